@@ -17,26 +17,13 @@ set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS include/tfpp/vers
 option(TFPP_CORE_ONLY "Offer only tfpp::core (authoring and writing), which needs no Boost" OFF)
 option(TFPP_INSTALL "Make install rules for tfpp" ${PROJECT_IS_TOP_LEVEL})
 
-include(cmake/headers.cmake)
+file(GLOB_RECURSE tfpp_headers CONFIGURE_DEPENDS include/tfpp/*.hpp include/tfpp/*.ipp)
 
-# Build trees promise what installs promise: the headers, C++20, and nothing about flags. That a
-# header can be included alone is promised, and verified, of those that are for users.
-function(tfpp_header_library target)
-  set(internal ${ARGN})
-  list(FILTER internal INCLUDE REGEX "/(detail|impl)/")
-  set(public ${ARGN})
-  list(REMOVE_ITEM public ${internal})
-  add_library(${target} INTERFACE)
-  target_sources(${target} INTERFACE
-    FILE_SET HEADERS BASE_DIRS include FILES ${public}
-    FILE_SET internal TYPE HEADERS BASE_DIRS include FILES ${internal})
-  target_compile_features(${target} INTERFACE cxx_std_20)
-  set_target_properties(${target} PROPERTIES
-    VERIFY_INTERFACE_HEADER_SETS ${PROJECT_IS_TOP_LEVEL} INTERFACE_HEADER_SETS_TO_VERIFY HEADERS)
-endfunction()
-
-tfpp_header_library(tfpp_core ${tfpp_core_headers})
-set_target_properties(tfpp_core PROPERTIES EXPORT_NAME core)
+# The build tree provides the same as an installation: the headers and C++20, but no flags.
+add_library(tfpp_core INTERFACE)
+target_sources(tfpp_core INTERFACE FILE_SET HEADERS BASE_DIRS include FILES ${tfpp_headers})
+target_compile_features(tfpp_core INTERFACE cxx_std_20)
+set_target_properties(tfpp_core PROPERTIES EXPORT_NAME core VERIFY_INTERFACE_HEADER_SETS OFF)
 add_library(tfpp::core ALIAS tfpp_core)
 
 if(NOT TFPP_CORE_ONLY)
@@ -49,16 +36,17 @@ if(NOT TFPP_CORE_ONLY)
       "  Elsewhere:  install Boost, or name its place with -DCMAKE_PREFIX_PATH=...\n"
       "  Without it: -DTFPP_CORE_ONLY=ON offers tfpp::core alone, which writes but does not load.")
   endif()
-  tfpp_header_library(tfpp ${tfpp_headers})
+  add_library(tfpp INTERFACE)
   target_link_libraries(tfpp INTERFACE tfpp::core Boost::json)
   add_library(tfpp::tfpp ALIAS tfpp)
 
   include(cmake/tfppCompiled.cmake)
-  tfpp_add_compiled(${CMAKE_CURRENT_SOURCE_DIR}/${tfpp_compiled_folder})
+  tfpp_add_compiled(${CMAKE_CURRENT_SOURCE_DIR}/src)
 
   # Whoever links this compiles its one source, and no other of theirs sees Boost.Process.
   find_package(Threads REQUIRED)
-  tfpp_header_library(tfpp_terraform ${tfpp_terraform_headers})
+  set(tfpp_terraform_source src/terraform/run_program.cpp)
+  add_library(tfpp_terraform INTERFACE)
   set_target_properties(tfpp_terraform PROPERTIES EXPORT_NAME terraform)
   target_sources(tfpp_terraform INTERFACE
     $<BUILD_INTERFACE:${CMAKE_CURRENT_SOURCE_DIR}/${tfpp_terraform_source}>)

@@ -106,16 +106,16 @@ tfpp_add_test(blocks RANDOM
   blocks/variable.test.cpp
   body.test.cpp)
 tfpp_add_test(document
-  detail/argument_encoder.test.cpp
-  detail/argument_index.test.cpp
-  detail/block_node.test.cpp
-  detail/block_tree.test.cpp
-  detail/body_store.test.cpp
-  detail/json_writer.test.cpp
-  detail/output.test.cpp
-  detail/placement.test.cpp
-  detail/readings.test.cpp
-  detail/variable_default.test.cpp
+  model/argument_encoder.test.cpp
+  model/argument_index.test.cpp
+  model/block_node.test.cpp
+  model/block_tree.test.cpp
+  model/body_store.test.cpp
+  write/json_writer.test.cpp
+  base/output.test.cpp
+  model/placement.test.cpp
+  model/reading_check.test.cpp
+  write/variable_default.test.cpp
   document.test.cpp
   error.test.cpp
   ostream.test.cpp
@@ -125,10 +125,10 @@ tfpp_add_test(document
   write_options.test.cpp)
 tfpp_add_test(compare RANDOM
   compare.test.cpp
-  compare_random.test.cpp
-  detail/block_address.test.cpp
-  detail/body_comparison.test.cpp
-  detail/meaning.test.cpp
+  compare/random.test.cpp
+  model/block_address.test.cpp
+  compare/body_comparison.test.cpp
+  compare/canonical_form.test.cpp
   diff.test.cpp)
 tfpp_add_test(evaluate
   evaluate.test.cpp
@@ -151,7 +151,7 @@ tfpp_add_test(evaluate
   evaluate/value.test.cpp
   evaluate/value_evaluator.test.cpp)
 tfpp_add_test(expr RANDOM
-  expr/address.test.cpp
+  syntax/address.test.cpp
   expr/call.test.cpp
   expr/canonical.test.cpp
   expr/compare.test.cpp
@@ -162,103 +162,103 @@ tfpp_add_test(expr RANDOM
   expr/loop.test.cpp
   expr/native.test.cpp
   expr/native_printer.test.cpp
-  expr/native_text.test.cpp
+  syntax/native_text.test.cpp
   expr/operators.test.cpp
   expr/reference.test.cpp
   expr/references.test.cpp
   expr/template.test.cpp
-  expr/traversal.test.cpp
+  syntax/traversal.test.cpp
   expr/typed.test.cpp
   expr/value_view.test.cpp
   expr/visit.test.cpp)
 tfpp_add_test(load RANDOM
-  detail/json_mending.test.cpp
-  detail/json_scanner.test.cpp
-  detail/path_at.test.cpp
-  detail/source_text.test.cpp
+  json/repair.test.cpp
+  json/scanner.test.cpp
+  places/path_finder.test.cpp
+  json/source_text.test.cpp
   diagnostic.test.cpp
   load.test.cpp
   load/cases.test.cpp
   load/round_trip_cases.test.cpp
   load_directory.test.cpp
   rewrite.test.cpp
-  rewrite_blocks.test.cpp
-  rewrite_edits.test.cpp
-  rewrite_random.test.cpp
+  rewrite/blocks.test.cpp
+  rewrite/edits.test.cpp
+  rewrite/random.test.cpp
   verify.test.cpp)
 tfpp_add_test(check
   check.test.cpp
-  check/action_triggers.test.cpp
-  check/addresses.test.cpp
+  check/rules/action_triggers.test.cpp
+  check/rules/addresses.test.cpp
   check/cases.test.cpp
-  check/child_modules.test.cpp
-  check/computed_keys.test.cpp
-  check/conditions.test.cpp
+  check/rules/child_modules.test.cpp
+  check/rules/computed_keys.test.cpp
+  check/rules/conditions.test.cpp
   check/corpus.test.cpp
-  check/cycles.test.cpp
-  check/encryption.test.cpp
-  check/evaluation.test.cpp
-  check/features.test.cpp
-  check/imports.test.cpp
-  check/lint.test.cpp
-  check/marks.test.cpp
-  check/meta_arguments.test.cpp
-  check/module_arguments.test.cpp
-  check/module_constants.test.cpp
-  check/module_data_files.test.cpp
-  check/module_scope.test.cpp
-  check/module_source.test.cpp
-  check/moves.test.cpp
-  check/overrides.test.cpp
-  check/planned_types.test.cpp
-  check/plan.test.cpp
-  check/provider_source.test.cpp
-  check/providers.test.cpp
-  check/reference_steps.test.cpp
-  check/references.test.cpp
-  check/required_version.test.cpp
-  check/rules.test.cpp
-  check/settings.test.cpp
-  check/slips.test.cpp
-  check/target_address.test.cpp
-  check/test_files.test.cpp
-  check/unevaluated.test.cpp
-  check/unused.test.cpp
-  check/value_references.test.cpp
-  check/variable_values.test.cpp
+  check/rules/cycles.test.cpp
+  check/rules/encryption.test.cpp
+  check/rules/evaluation.test.cpp
+  check/rules/features.test.cpp
+  check/rules/imports.test.cpp
+  check/rules/lint.test.cpp
+  check/rules/marks.test.cpp
+  check/rules/meta_arguments.test.cpp
+  check/rules/module_arguments.test.cpp
+  check/rules/module_constants.test.cpp
+  check/module/data_files.test.cpp
+  check/module/scope.test.cpp
+  check/rules/module_source.test.cpp
+  check/rules/moves.test.cpp
+  check/module/overrides.test.cpp
+  check/rules/planned_types.test.cpp
+  check/rules/plan.test.cpp
+  check/module/provider_source.test.cpp
+  check/rules/providers.test.cpp
+  check/module/reference_steps.test.cpp
+  check/rules/references.test.cpp
+  check/module/required_version.test.cpp
+  rules.test.cpp
+  check/rules/settings.test.cpp
+  check/rules/slips.test.cpp
+  check/module/target_address.test.cpp
+  check/rules/test_files.test.cpp
+  check/rules/unevaluated.test.cpp
+  check/rules/unused.test.cpp
+  check/module/value_references.test.cpp
+  check/rules/variable_values.test.cpp
   example_values.test.cpp
   implied_providers.test.cpp
   minimum_version.test.cpp
-  detail/document_places.test.cpp)
+  places/document_places.test.cpp)
 set_tests_properties(check PROPERTIES COST 30)
 target_compile_definitions(tfpp_check_tests PRIVATE TFPP_DOCS="${PROJECT_SOURCE_DIR}/docs")
 tfpp_add_test(round_trip RANDOM
   load/round_trip.test.cpp)
 tfpp_add_test(syntax RANDOM
-  expr/lexer.test.cpp
+  syntax/lexer.test.cpp
   expr/literal.test.cpp
-  expr/parser.test.cpp
-  expr/random_syntax.test.cpp
-  expr/syntax.test.cpp
-  expr/syntax_printer.test.cpp
-  expr/template_parts.test.cpp)
+  syntax/parser.test.cpp
+  syntax/random.test.cpp
+  syntax/tree.test.cpp
+  syntax/printer.test.cpp
+  syntax/template_parts.test.cpp)
 tfpp_add_test(value
-  detail/offset_index.test.cpp
-  detail/piece_encoder.test.cpp
-  detail/plain_array.test.cpp
-  detail/tape.test.cpp
-  detail/tape_encoder.test.cpp
+  tape/offset_index.test.cpp
+  tape/piece_encoder.test.cpp
+  base/plain_array.test.cpp
+  tape/tape.test.cpp
+  tape/tape_encoder.test.cpp
   identifiers.test.cpp
-  name.test.cpp
+  model/name.test.cpp
   type.test.cpp
   value.test.cpp)
 tfpp_add_test(model RANDOM
   access.test.cpp
-  access/path.test.cpp
+  view/path.test.cpp
   backend_config.test.cpp
   edit.test.cpp
   edit/member.test.cpp
-  collected_edits.test.cpp
+  edit/corpus.test.cpp
   json.test.cpp
   merge.test.cpp
   query_file.test.cpp
@@ -287,46 +287,46 @@ tfpp_add_test(text RANDOM
   text/utf8.test.cpp
   text/version_constraint.test.cpp)
 tfpp_add_test(running
-  detail/program_run.test.cpp
-  detail/terraform_events.test.cpp
-  detail/terraform_json.test.cpp
-  detail/terraform_text.test.cpp
+  terraform/program_run.test.cpp
+  terraform/events.test.cpp
+  terraform/json_output.test.cpp
+  terraform/text_output.test.cpp
   terraform/program.test.cpp
   terraform/results.test.cpp)
 tfpp_add_test(running_judged JUDGED
   terraform/predicates.test.cpp
   terraform/working_directory.test.cpp)
 tfpp_add_test(grammar_judged JUDGED
-  terraform/bug_cases.test.cpp
-  terraform/grammar_acceptance.test.cpp)
+  conformance/bug_cases.test.cpp
+  conformance/grammar_acceptance.test.cpp)
 tfpp_add_test(check_judged JUDGED
-  terraform/check_verdicts.test.cpp)
+  conformance/check_verdicts.test.cpp)
 tfpp_add_test(mutations_judged JUDGED RANDOM
-  terraform/mutations.test.cpp)
+  conformance/mutations.test.cpp)
 tfpp_add_test(evaluation JUDGED RANDOM
-  terraform/escaping.test.cpp
-  terraform/evaluation.test.cpp
-  terraform/identifiers.test.cpp
-  terraform/loops.test.cpp
-  terraform/numbers.test.cpp
-  terraform/typed.test.cpp
-  terraform/types.test.cpp)
+  conformance/escaping.test.cpp
+  conformance/evaluation.test.cpp
+  conformance/identifiers.test.cpp
+  conformance/loops.test.cpp
+  conformance/numbers.test.cpp
+  conformance/typed.test.cpp
+  conformance/types.test.cpp)
 tfpp_add_test(model_judged JUDGED RANDOM
-  terraform/editing.test.cpp
-  terraform/overriding.test.cpp
-  terraform/test_files.test.cpp
-  terraform/variable_values.test.cpp)
+  conformance/editing.test.cpp
+  conformance/overriding.test.cpp
+  conformance/test_files.test.cpp
+  conformance/variable_values.test.cpp)
 tfpp_add_test(load_judged JUDGED RANDOM
-  terraform/json_scanner.test.cpp
-  terraform/load_corpus.test.cpp)
+  conformance/json_scanner.test.cpp
+  conformance/load_corpus.test.cpp)
 tfpp_add_test(round_trip_judged JUDGED RANDOM
-  terraform/round_trip.test.cpp)
+  conformance/round_trip.test.cpp)
 tfpp_add_test(evaluate_judged JUDGED RANDOM
-  terraform/evaluate.test.cpp)
+  conformance/evaluate.test.cpp)
 tfpp_add_test(syntax_judged JUDGED RANDOM
-  terraform/syntax_corpus.test.cpp
-  terraform/syntax_evaluation.test.cpp
-  terraform/syntax_verdicts.test.cpp)
+  conformance/syntax_corpus.test.cpp
+  conformance/syntax_evaluation.test.cpp
+  conformance/syntax_verdicts.test.cpp)
 
 if(TARGET tfpp_command)
   tfpp_add_test(command_line command_line.test.cpp)

@@ -157,7 +157,7 @@ BOOST_AUTO_TEST_CASE(settles_by_file_and_place) {
     one.summary = std::to_string(number++);
     list.add(one);
   }
-  list.settle();
+  list.sort();
   std::string order;
   for (const Diagnostic& one : list) order += one.summary;
   BOOST_TEST(order == "41320");

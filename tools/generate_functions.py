@@ -35,7 +35,9 @@ def print_table():
 
 #include <tfpp/evaluate/function_signature.hpp>
 
-namespace tfpp::inline v1::detail {{
+namespace tfpp {{
+inline namespace v1 {{
+namespace detail {{
 
 // clang-format off
 /// Of all functions, in a row.
@@ -54,7 +56,7 @@ inline constexpr FunctionParameter function_parameters[] = {{""")
             count += 1
     print("};\n\n/// In the order of their names.\ninline constexpr FunctionSignature function_signatures[] = {")
     print("\n".join(rows))
-    print("};\n// clang-format on\n\n}  // namespace tfpp::inline v1::detail")
+    print("};\n// clang-format on\n\n}  // namespace detail\n}  // namespace v1\n}  // namespace tfpp")
 
 
 def cpp_name(name):
@@ -94,7 +96,9 @@ print(f"""// SPDX-License-Identifier: BSL-1.0
 /// Terraform calls optional is such a one: `lookup(map, key, default)`. The last of these may be
 /// `expand(list)`; for an expansion over other parameters there is `call`. It checks their types as
 /// far as it knows them, too. A result whose type Terraform tells is a `Ref`.
-namespace tfpp::inline v1::fn {{
+namespace tfpp {{
+inline namespace v1 {{
+namespace fn {{
 """)
 for name in sorted(functions):
     signature = functions[name]
@@ -125,5 +129,5 @@ for name in sorted(functions):
     inline = "" if rest else "inline "
     print(f"[[nodiscard]] {inline}{result} {cpp_name(name)}({', '.join(parameters)}) {{")
     print(f"  {checks}return {f'{result}({call})' if result != 'Expr' else call};\n}}\n")
-print("}  // namespace tfpp::inline v1::fn")
+print("}  // namespace fn\n}  // namespace v1\n}  // namespace tfpp")
 sys.stdout.flush()

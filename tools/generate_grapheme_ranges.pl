@@ -1,8 +1,8 @@
 #!/usr/bin/env perl
 # SPDX-License-Identifier: BSL-1.0
-# Writes include/tfpp/text/grapheme_ranges.hpp from two files of Unicode's database:
+# Writes include/tfpp/text/tables/grapheme_ranges.hpp from two files of Unicode's database:
 #   tools/generate_grapheme_ranges.pl GraphemeBreakProperty.txt emoji-data.txt \
-#     > include/tfpp/text/grapheme_ranges.hpp
+#     > include/tfpp/text/tables/grapheme_ranges.hpp
 # Terraform's JSON scanner goes by Unicode 15.0: https://www.unicode.org/Public/15.0.0/ucd/, folders
 # auxiliary and emoji.
 #
@@ -46,7 +46,9 @@ print <<'END';
 
 /// Ranges of code points beyond ASCII, in order: the first and the last of each. As string literals
 /// they cost the compiler next to nothing.
-namespace tfpp::inline v1::text::detail {
+namespace tfpp {
+inline namespace v1 {
+namespace text::detail {
 
 // clang-format off
 END
@@ -59,4 +61,4 @@ print "\n";
 table('SpacingMark', 'spacing_mark', 'The same for marks that take up space.');
 print "\n";
 table('Extended_Pictographic', 'pictograph', 'Emoji, which a zero width joiner joins.');
-print "// clang-format on\n\n}  // namespace tfpp::inline v1::text::detail\n";
+print "// clang-format on\n\n}  // namespace text::detail\n}  // namespace v1\n}  // namespace tfpp\n";

@@ -1,7 +1,7 @@
 #!/usr/bin/env perl
 # SPDX-License-Identifier: BSL-1.0
-# Writes include/tfpp/text/identifier_ranges.hpp from Perl's Unicode database:
-#   tools/generate_identifier_ranges.pl > include/tfpp/text/identifier_ranges.hpp
+# Writes include/tfpp/text/tables/identifier_ranges.hpp from Perl's Unicode database:
+#   tools/generate_identifier_ranges.pl > include/tfpp/text/tables/identifier_ranges.hpp
 #
 # Terraform's identifiers follow UAX #31 as of Unicode 9.0: ID_Start (or "_"), then ID_Continue (or "-"). Later
 # releases know more letters; those of 9.0 are the ones that every release accepts. Properties are those of
@@ -42,7 +42,9 @@ print <<'END';
 
 /// Ranges of code points, in order: the first and the last of each. As string literals they cost
 /// the compiler next to nothing.
-namespace tfpp::inline v1::text::detail {
+namespace tfpp {
+inline namespace v1 {
+namespace text::detail {
 
 // clang-format off
 /// ID_Start beyond ASCII.
@@ -50,4 +52,4 @@ END
 table('identifier_start_ranges', ranges(sub { !$not_start{$_[0]} && chr($_[0]) =~ /\p{ID_Start}/ }));
 print "\n/// ID_Continue beyond ASCII.\n";
 table('identifier_continue_ranges', ranges(sub { !$not_continue{$_[0]} && chr($_[0]) =~ /\p{ID_Continue}/ }));
-print "// clang-format on\n\n}  // namespace tfpp::inline v1::text::detail\n";
+print "// clang-format on\n\n}  // namespace text::detail\n}  // namespace v1\n}  // namespace tfpp\n";

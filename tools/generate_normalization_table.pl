@@ -1,7 +1,7 @@
 #!/usr/bin/env perl
 # SPDX-License-Identifier: BSL-1.0
-# Writes include/tfpp/text/normalization_table.hpp from Perl's Unicode database:
-#   tools/generate_normalization_table.pl > include/tfpp/text/normalization_table.hpp
+# Writes include/tfpp/text/tables/normalization_table.hpp from Perl's Unicode database:
+#   tools/generate_normalization_table.pl > include/tfpp/text/tables/normalization_table.hpp
 use strict;
 use warnings;
 use Unicode::Normalize qw(isComp_Ex getCombinClass);
@@ -43,7 +43,9 @@ print <<"END";
 
 /// What canonical normalization needs to know of code points beyond ASCII, but for Hangul. Three
 /// numbers a row, in order of the first. As string literals they cost the compiler next to nothing.
-namespace tfpp::inline v1::text::detail {
+namespace tfpp {
+inline namespace v1 {
+namespace text::detail {
 
 // clang-format off
 /// A code point, and the two that it is composed of.
@@ -53,4 +55,4 @@ print "\n/// A code point that is taken apart but never put together, and its on
 table('lone_decompositions', @other);
 print "\n/// The first and the last of a range, and their canonical combining class.\n";
 table('combining_classes', @classes);
-print "// clang-format on\n\n}  // namespace tfpp::inline v1::text::detail\n";
+print "// clang-format on\n\n}  // namespace text::detail\n}  // namespace v1\n}  // namespace tfpp\n";

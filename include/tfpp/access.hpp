@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/access/block_view.hpp>
-#include <tfpp/access/references.hpp>
-#include <tfpp/access/walk.hpp>
 #include <tfpp/document.hpp>
+#include <tfpp/view/block_view.hpp>
+#include <tfpp/view/references.hpp>
+#include <tfpp/view/walk.hpp>
 
 #include <cstddef>
 #include <cstdint>
@@ -28,7 +28,8 @@
 /// the prefix `resource.`.
 ///
 /// Views are good until the document changes.
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 namespace detail {
 
@@ -292,4 +293,5 @@ inline std::vector<BlockReference> Document::references_to(std::string_view addr
   return out;
 }
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

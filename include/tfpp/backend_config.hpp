@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/detail/values_file.hpp>
+#include <tfpp/edit/values_file.hpp>
 
 #include <initializer_list>
 #include <utility>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// Settings of a backend in a file of their own, for `terraform init -backend-config=FILE`. Not
 /// part of <tfpp/tfpp.hpp>.
@@ -30,4 +31,5 @@ class BackendConfig : public detail::ValuesFile<BackendConfig, FileKind::backend
   explicit BackendConfig(Document document) : ValuesFile(std::move(document)) {}
 };
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/detail/body_store.hpp>
 #include <tfpp/expr/reference.hpp>
 #include <tfpp/file_kind.hpp>
 #include <tfpp/fwd.hpp>
+#include <tfpp/model/body_store.hpp>
 
 #include <concepts>
 #include <initializer_list>
@@ -13,7 +13,8 @@
 #include <string_view>
 #include <type_traits>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 class Body;
 class Dynamic;
@@ -509,4 +510,5 @@ Derived& FluentBody<Derived>::dynamic(const Dynamic& blocks) {
   return self();
 }
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

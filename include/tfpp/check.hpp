@@ -5,7 +5,8 @@
 #include <tfpp/check/options.hpp>
 #include <tfpp/load_directory.hpp>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// Holds a document to the rules that Terraform applies before it asks any provider: whether names
 /// that are referred to are declared, where `each`, `count` and `self` may stand, and the others in
@@ -47,8 +48,9 @@ namespace tfpp::inline v1 {
 /// @throws Error also for two files of one name and for a document that is null
 [[nodiscard]] Diagnostics check(const ModuleFiles& files, const CheckOptions& options = {});
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/impl/check.hpp>
+#include <tfpp/check.ipp>
 #endif

@@ -6,7 +6,8 @@
 
 #include <concepts>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// What counts when documents, blocks and values are compared.
 struct CompareOptions {
@@ -71,8 +72,9 @@ struct Equality {
 };
 
 }  // namespace detail
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/impl/compare.hpp>
+#include <tfpp/compare.ipp>
 #endif

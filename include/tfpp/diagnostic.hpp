@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/detail/json_report.hpp>
-#include <tfpp/detail/output.hpp>
-#include <tfpp/detail/shown_line.hpp>
+#include <tfpp/base/output.hpp>
+#include <tfpp/diagnostic/json_report.hpp>
+#include <tfpp/diagnostic/shown_line.hpp>
 
 #include <algorithm>
 #include <cstddef>
@@ -14,7 +14,8 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 enum class Severity : std::uint8_t {
   error,   ///< Terraform would refuse this, or it would not mean what was meant.
@@ -128,7 +129,7 @@ class Diagnostics {
   [[nodiscard]] std::size_t warning_count() const noexcept { return size() - error_count(); }
 
   /// Sorts by file and place; what has the same place keeps its order. n log n.
-  void settle() {
+  void sort() {
     std::stable_sort(list_.begin(), list_.end(), [](const Diagnostic& a, const Diagnostic& b) {
       const int order = a.range.file.compare(b.range.file);
       return order != 0 ? order < 0 : a.range.start.offset < b.range.start.offset;
@@ -346,4 +347,5 @@ inline std::string Diagnostics::json() const {
   return std::move(report).text();
 }
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

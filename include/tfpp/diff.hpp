@@ -4,9 +4,9 @@
 /// What differs between two documents. Not part of <tfpp/tfpp.hpp>: tests and tools need it,
 /// programs that write configurations do not.
 
+#include <tfpp/base/output.hpp>
 #include <tfpp/compare.hpp>
-#include <tfpp/detail/difference_recorder.hpp>
-#include <tfpp/detail/output.hpp>
+#include <tfpp/compare/difference_recorder.hpp>
 
 #include <concepts>
 #include <cstddef>
@@ -15,7 +15,8 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// What counts as a difference.
 using DiffOptions = CompareOptions;
@@ -111,8 +112,9 @@ template <std::derived_from<Document> T>
   return detail::difference_between(before, after, options.comments);
 }
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/impl/diff.hpp>
+#include <tfpp/diff.ipp>
 #endif

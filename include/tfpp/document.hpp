@@ -2,8 +2,8 @@
 #pragma once
 
 #include <tfpp/body.hpp>
-#include <tfpp/detail/declarations.hpp>
 #include <tfpp/file_kind.hpp>
+#include <tfpp/model/declarations.hpp>
 #include <tfpp/write_options.hpp>
 
 #include <concepts>
@@ -14,7 +14,8 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 class Document;
 
@@ -228,4 +229,5 @@ struct DocumentAccess {
 };
 
 }  // namespace detail
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

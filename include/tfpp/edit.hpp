@@ -26,7 +26,8 @@
 /// The order of blocks and comments stays, and so does what is not changed, byte for byte. Each
 /// function either does all that it is asked for or throws and leaves the document as it was.
 /// Views of a document are good until one of these is called.
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// Lets `edit` change the block at an address, as an object of class `B`: `Resource`, `Variable`,
 /// ..., a class derived from one of these, or `Block` for any. Its place in the file, the line that
@@ -152,4 +153,5 @@ inline void move_block(Document& from, std::string_view address, Document& to) {
   from.erase(address);
 }
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

@@ -7,7 +7,8 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// What every tfpp function throws when it is misused: a bad name, text that is not UTF-8, a
 /// duplicate block. The message names the place (block and argument, with the C++ line that made
@@ -42,4 +43,5 @@ inline std::string to_text(const std::source_location& where) {
 }
 
 }  // namespace detail
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

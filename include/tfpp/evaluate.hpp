@@ -3,11 +3,12 @@
 
 #include <tfpp/evaluate/budget.hpp>
 #include <tfpp/evaluate/scope.hpp>
-#include <tfpp/expr/syntax.hpp>
+#include <tfpp/syntax/tree.hpp>
 
 #include <string_view>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// Evaluates an expression or template as far as it can be known without running Terraform, and
 /// finds what Terraform would refuse.
@@ -28,8 +29,9 @@ Evaluated evaluate(const SyntaxTree& tree, std::string_view source, EvaluationSc
 /// The same with a budget of its own.
 Evaluated evaluate(const SyntaxTree& tree, std::string_view source, EvaluationScope& scope);
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/impl/evaluate.hpp>
+#include <tfpp/evaluate.ipp>
 #endif

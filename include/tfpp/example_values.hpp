@@ -9,7 +9,8 @@
 #include <string>
 #include <vector>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 namespace detail {
 
@@ -72,4 +73,5 @@ inline Literal empty_value(const EvaluatedType& type) {
   return out;
 }
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

@@ -7,7 +7,8 @@
 #include <cstdint>
 #include <string_view>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// What a file is for; Terraform tells by its name.
 enum class FileKind : std::uint8_t {
@@ -59,4 +60,5 @@ constexpr bool holds_values(const grammar::BlockType& file) noexcept { return fi
 constexpr bool holds_values(FileKind kind) noexcept { return holds_values(*file_row(kind).row); }
 
 }  // namespace detail
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

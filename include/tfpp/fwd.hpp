@@ -10,7 +10,8 @@
 #endif
 
 /// Names of tfpp's types without their definitions. Costs nothing to include.
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 class Error;
 class Expr;
@@ -36,4 +37,5 @@ struct ArgumentView;
 struct BlockReference;
 struct RenameOptions;
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

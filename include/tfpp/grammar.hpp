@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/grammar/tables.hpp>
+#include <tfpp/grammar/tables/files.hpp>
 #include <tfpp/grammar/types.hpp>
 
 #include <cstddef>
@@ -12,7 +12,9 @@
 /// Comments need no lookup: every body may hold them, files included, and nothing else may. At a
 /// level of labels `//` is a label, in an expression a key, in an entry of `required_providers` an
 /// error.
-namespace tfpp::inline v1::grammar {
+namespace tfpp {
+inline namespace v1 {
+namespace grammar {
 
 // Versions.
 
@@ -263,4 +265,6 @@ constexpr bool is_top_level(const BlockType& row) {
   return nearest;
 }
 
-}  // namespace tfpp::inline v1::grammar
+}  // namespace grammar
+}  // namespace v1
+}  // namespace tfpp

@@ -8,7 +8,8 @@
 #include <string_view>
 #include <unordered_map>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// Any text as an identifier, for names of blocks that are made from data. Linear.
 ///
@@ -57,4 +58,5 @@ class Identifiers {
   std::unordered_map<std::string, std::string> texts_{};
 };
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

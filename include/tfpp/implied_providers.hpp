@@ -9,7 +9,8 @@
 #include <string_view>
 #include <unordered_set>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 namespace detail {
 
@@ -94,4 +95,5 @@ class ImpliedProviders {
   return detail::ImpliedProviders(document).requirements();
 }
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

@@ -28,7 +28,8 @@
 #include <system_error>
 #include <vector>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 namespace detail {
 
@@ -173,4 +174,5 @@ class BoostJsonBuilder final : public ValueSink {
   return builder.take();
 }
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/detail/output.hpp>
+#include <tfpp/base/output.hpp>
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/document.hpp>
 #include <tfpp/file_kind.hpp>
@@ -12,7 +12,8 @@
 #include <string>
 #include <utility>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// How a text is read.
 struct LoadOptions {
@@ -75,9 +76,9 @@ class Loaded {
 /// Reads a file as `load` does. One that cannot be read is a diagnostic, too.
 [[nodiscard]] Loaded load_file(const std::string& path, LoadOptions options = {});
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/impl/load.hpp>
-#include <tfpp/impl/rewrite_loaded.hpp>
+#include <tfpp/load.ipp>
 #endif

@@ -2,14 +2,15 @@
 #pragma once
 
 #include <tfpp/access.hpp>
-#include <tfpp/detail/output.hpp>
+#include <tfpp/base/output.hpp>
 #include <tfpp/load.hpp>
 
 #include <string>
 #include <utility>
 #include <vector>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// One file of a folder.
 struct LoadedFile {
@@ -92,8 +93,9 @@ struct ModuleText {
 /// @param options  `name`, `kind` and `override_file` have no meaning here: names of files tell
 [[nodiscard]] LoadedDirectory load_directory(const std::string& path, LoadOptions options = {});
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/impl/load_directory.hpp>
+#include <tfpp/load_directory.ipp>
 #endif

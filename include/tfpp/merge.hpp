@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/output.hpp>
 #include <tfpp/compare.hpp>
-#include <tfpp/detail/output.hpp>
 #include <tfpp/edit/document_editor.hpp>
 #include <tfpp/edit/filter.hpp>
-#include <tfpp/merge/override.hpp>
+#include <tfpp/edit/override.hpp>
 
 #include <cstdint>
 #include <source_location>
@@ -14,7 +14,8 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// Something that two documents declare and a module may declare once.
 struct MergeConflict {
@@ -189,4 +190,5 @@ class Merging {
   return std::move(merging).conflicts();
 }
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

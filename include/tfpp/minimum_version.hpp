@@ -11,7 +11,8 @@
 #include <string>
 #include <vector>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 namespace detail {
 
@@ -109,4 +110,5 @@ class MinimumVersionSearch {
   return detail::MinimumVersionSearch(product, check_files).run();
 }
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/detail/output.hpp>
+#include <tfpp/base/output.hpp>
 #include <tfpp/document.hpp>
 #include <tfpp/error.hpp>
-#include <tfpp/expr/address.hpp>
 #include <tfpp/expr/operators.hpp>
 #include <tfpp/file_kind.hpp>
 #include <tfpp/fwd.hpp>
+#include <tfpp/syntax/address.hpp>
 #include <tfpp/type.hpp>
 #include <tfpp/value.hpp>
 #include <tfpp/write.hpp>
@@ -27,7 +27,8 @@
 ///
 /// Expressions, values and types are printed in native syntax, documents and blocks as JSON. An
 /// expression still does not become text by accident: `std::ostringstream() << e` does not compile.
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 namespace detail {
 
@@ -122,4 +123,5 @@ Stream& operator<<(Stream& stream, const T& reference) {
                               ": ", reference.to}));
 }
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

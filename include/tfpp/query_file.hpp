@@ -10,7 +10,8 @@
 
 #include <concepts>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// Blocks that stand in query files.
 template <class B>
@@ -32,4 +33,5 @@ class QueryFile : public Document {
   }
 };
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

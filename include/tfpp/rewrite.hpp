@@ -6,7 +6,8 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// The document in the layout of a text, which may have been written by hand: what the text says
 /// already stays as it stands there, byte for byte; what is different is laid out like its
@@ -27,8 +28,9 @@ namespace tfpp::inline v1 {
 [[nodiscard]] std::string rewrite(std::string_view text, const Document& document,
                                   const LoadOptions& options = {});
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/impl/rewrite.hpp>
+#include <tfpp/rewrite.ipp>
 #endif

@@ -20,7 +20,8 @@
 #include <string_view>
 
 /// Writing files. POSIX systems only.
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 namespace detail {
 
@@ -265,4 +266,5 @@ inline bool Document::save(const std::string& path, const SaveOptions& options) 
   return tfpp::save(*this, path, options);
 }
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

@@ -2,7 +2,7 @@
 #pragma once
 
 #include <tfpp/body.hpp>
-#include <tfpp/detail/json_writer.hpp>
+#include <tfpp/write/json_writer.hpp>
 
 #include <concepts>
 #include <cstddef>
@@ -12,7 +12,8 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 namespace detail {
 
@@ -239,4 +240,5 @@ class StreamWriter {
   bool any_ = false;
 };
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

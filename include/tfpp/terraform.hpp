@@ -9,7 +9,7 @@
 ///
 /// and, for tests, `accepted_by_terraform(doc)` and `plans_in_terraform(doc)`.
 ///
-/// Link `tfpp::terraform`. Without CMake, compile `tfpp/terraform/run_program.cpp`, or include it
+/// Link `tfpp::terraform`. Without CMake, compile `src/terraform/run_program.cpp`, or include it
 /// in one of your files: it alone needs Boost.Process. POSIX systems only.
 
 #include <tfpp/terraform/error.hpp>

@@ -12,7 +12,8 @@
 #include <concepts>
 
 /// Terraform's own tests. Not part of <tfpp/tfpp.hpp>.
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 namespace detail {
 
@@ -68,4 +69,5 @@ class MockFile : public Document {
   }
 };
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

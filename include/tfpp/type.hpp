@@ -4,7 +4,7 @@
 #include <tfpp/expr/known_type.hpp>
 #include <tfpp/expr/native.hpp>
 #include <tfpp/expr/native_printer.hpp>
-#include <tfpp/expr/type_printer.hpp>
+#include <tfpp/syntax/type_printer.hpp>
 
 #include <concepts>
 #include <cstddef>
@@ -14,7 +14,8 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 class Type;
 
@@ -282,7 +283,8 @@ template <class Tree = SyntaxTree>
 }
 
 }  // namespace types
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp
 
 template <>
 struct std::hash<tfpp::Type> {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/detail/tape_encoder.hpp>
 #include <tfpp/fwd.hpp>
+#include <tfpp/tape/tape_encoder.hpp>
 
 #include <concepts>
 #include <cstddef>
@@ -11,7 +11,8 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 enum class ValueKind : std::uint8_t { null, boolean, number, text, expression, list, object };
 
@@ -312,4 +313,5 @@ List(std::initializer_list<ValueView>)->List<0>;
 template <int Nesting>
 explicit List(List<Nesting>) -> List<Nesting + 1>;
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/detail/values_file.hpp>
+#include <tfpp/edit/values_file.hpp>
 
 #include <initializer_list>
 #include <utility>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// Values of variables, for `terraform.tfvars.json`, `*.auto.tfvars.json` and `-var-file`. Not part
 /// of <tfpp/tfpp.hpp>.
@@ -28,4 +29,5 @@ class VariableValues : public detail::ValuesFile<VariableValues, FileKind::varia
   explicit VariableValues(Document document) : ValuesFile(std::move(document)) {}
 };
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/detail/output.hpp>
+#include <tfpp/base/output.hpp>
 #include <tfpp/diff.hpp>
 #include <tfpp/load.hpp>
 #include <tfpp/write.hpp>
@@ -9,7 +9,8 @@
 #include <string>
 #include <utility>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// Whether a document, written and loaded again, is still the same.
 class Verification {
@@ -54,8 +55,9 @@ class Verification {
 /// Linear. @throws Error for what `to_json` refuses.
 [[nodiscard]] Verification verify(const Document& document, const WriteOptions& options = {});
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/impl/verify.hpp>
+#include <tfpp/verify.ipp>
 #endif

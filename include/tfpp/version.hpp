@@ -11,13 +11,15 @@
 #define TFPP_QUOTE(x) #x
 #define TFPP_DOTTED(x, y, z) TFPP_QUOTE(x) "." TFPP_QUOTE(y) "." TFPP_QUOTE(z)
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// The version of these headers as text, such as "1.2.3".
 inline constexpr std::string_view version =
     TFPP_DOTTED(TFPP_VERSION_MAJOR, TFPP_VERSION_MINOR, TFPP_VERSION_PATCH);
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp
 
 #undef TFPP_DOTTED
 #undef TFPP_QUOTE

@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/detail/json_writer.hpp>
 #include <tfpp/document.hpp>
+#include <tfpp/write/json_writer.hpp>
 
 #include <concepts>
 #include <cstddef>
 #include <string>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 namespace detail {
 
@@ -59,4 +60,5 @@ void write(Stream& stream, const Document& document, const WriteOptions& options
       options);
 }
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

@@ -8,7 +8,8 @@
 #include <optional>
 #include <string_view>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 using grammar::Product;
 using grammar::Target;
@@ -100,4 +101,5 @@ struct SaveOptions {
   bool any_name = false;
 };
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

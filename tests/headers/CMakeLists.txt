@@ -1,15 +1,22 @@
 # SPDX-License-Identifier: BSL-1.0
-# All headers in one file: no two of them define the same name. They are included in one order by the
-# first file and in the opposite order by the second, and both files are linked: nothing is defined
-# once for each file. Names of the headers come from cmake/headers.cmake.
+set(include_dir ${PROJECT_SOURCE_DIR}/include)
+file(GLOB public_headers CONFIGURE_DEPENDS ${include_dir}/tfpp/*.hpp ${include_dir}/tfpp/blocks/*.hpp)
+
+# The target all_verify_interface_header_sets compiles each public header on its own.
+add_library(tfpp_public_headers INTERFACE)
+target_sources(tfpp_public_headers INTERFACE
+  FILE_SET HEADERS BASE_DIRS ${include_dir} FILES ${public_headers})
+target_link_libraries(tfpp_public_headers INTERFACE tfpp::tfpp)
+set_target_properties(tfpp_public_headers PROPERTIES VERIFY_INTERFACE_HEADER_SETS ON)
+
+# Two files include all public headers in opposite orders and are linked together. This fails if two
+# headers define the same name, or if a definition lacks `inline`.
 foreach(order IN ITEMS forwards backwards)
-  set(headers ${tfpp_core_headers} ${tfpp_headers} ${tfpp_terraform_headers})
-  # detail/ and impl/ come with the headers that need them.
-  list(FILTER headers EXCLUDE REGEX "/(detail|impl)/")
+  set(headers ${public_headers})
   if(order STREQUAL "backwards")
     list(REVERSE headers)
   endif()
-  list(TRANSFORM headers REPLACE "^include/(.*)$" "#include <\\1>\n")
+  list(TRANSFORM headers REPLACE "^.*/include/(tfpp/.*)$" "#include <\\1>\n")
   list(JOIN headers "" includes)
   file(CONFIGURE OUTPUT all_headers_${order}.hpp CONTENT "#pragma once\n@includes@" @ONLY)
 endforeach()

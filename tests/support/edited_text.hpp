@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/detail/json_scanner.hpp>
+#include <tfpp/json/scanner.hpp>
 #include <tfpp/load.hpp>
 
 #include <cstddef>

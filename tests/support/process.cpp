@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "process.hpp"
 
-#include <tfpp/detail/program_run.hpp>
 #include <tfpp/terraform/program.hpp>
+#include <tfpp/terraform/program_run.hpp>
 
 #include <unistd.h>
 

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: BSL-1.0
-# tools/check_layers.sh must accept a tree in order, and refuse each kind of disorder.
+# tools/check_layers.py must accept a tree in order, and refuse each kind of disorder.
 set -uo pipefail
-check=$(dirname "${BASH_SOURCE[0]}")/../../tools/check_layers.sh
+check=$(dirname "${BASH_SOURCE[0]}")/../../tools/check_layers.py
 root=$(mktemp -d)
 trap 'rm -rf "$root"' EXIT
 failed=0
@@ -13,13 +13,15 @@ header() {
   { printf '#pragma once\n'; printf '#include <%s>\n' "${@:2}"; } >"$root/include/tfpp/$1"
 }
 tidy_tree() {
-  rm -rf "${root:?}/include" && mkdir -p "$root/cmake"
+  rm -rf "${root:?}/include" && mkdir -p "$root/tools" "$root/docs"
   header error.hpp string
   header text/utf8.hpp tfpp/error.hpp string_view
-  header value.hpp tfpp/text/utf8.hpp vector
-  header load.hpp tfpp/value.hpp boost/json/value.hpp sstream
-  printf '%s\n' 'set(tfpp_core_headers' '  include/tfpp/error.hpp include/tfpp/text/utf8.hpp' \
-    '  include/tfpp/value.hpp)' 'set(tfpp_headers include/tfpp/load.hpp)' >"$root/cmake/headers.cmake"
+  header tape/tape.hpp tfpp/text/utf8.hpp
+  header value.hpp tfpp/tape/tape.hpp vector
+  header load.hpp tfpp/value.hpp tfpp/load.ipp
+  header load.ipp tfpp/load.hpp boost/json/value.hpp sstream
+  printf '%s\n' text tape load >"$root/tools/layers.txt"
+  echo '| values | `tfpp/value.hpp` | `tfpp::core` |' >"$root/docs/headers.md"
 }
 # expect pass|fail WORDS
 expect() {
@@ -33,24 +35,26 @@ expect() {
 }
 
 tidy_tree
-expect pass '4 headers in order'
-header text/utf8.hpp tfpp/value.hpp
-expect fail 'text/utf8.hpp:2: includes <tfpp/value.hpp>, which belongs to a layer above'
-header tfpp.hpp tfpp/load.hpp
-expect fail 'tfpp.hpp:2: includes <tfpp/load.hpp>, which belongs to a layer above'
-header value.hpp tfpp/hidden.hpp
-expect fail 'tfpp::core includes <tfpp/hidden.hpp>, which is not part of it'
-header value.hpp boost/json/value.hpp
-expect fail 'value.hpp:2: tfpp::core includes <boost/json/value.hpp>'
-for dear in iostream regex filesystem iomanip sstream; do
-  header value.hpp string "$dear"
-  expect fail "value.hpp:3: tfpp::core includes <$dear>, which is dear"
+expect pass '6 headers in order'
+header text/number.hpp tfpp/tape/tape.hpp
+expect fail 'text/number.hpp:2: <tfpp/tape/tape.hpp> needs the higher layer tfpp/tape'
+header text/tables/ranges.hpp tfpp/value.hpp
+expect fail 'ranges.hpp:2: <tfpp/value.hpp> needs the higher layer tfpp/tape'
+header tape/index.hpp tfpp/load.hpp
+expect fail 'index.hpp:2: <tfpp/load.hpp> needs the higher layer tfpp/load'
+header value.hpp tfpp/load.hpp
+expect fail 'load.ipp:3: tfpp::core must not include <boost/json/value.hpp>'
+for expensive in iostream regex filesystem iomanip sstream; do
+  header text/utf8.hpp string "$expensive"
+  expect fail "utf8.hpp:3: tfpp::core must not include <$expensive>"
 done
-header surprise.hpp string
-expect fail 'surprise.hpp: has no layer'
-header text/number.hpp string
-expect fail 'text/number.hpp: is not in cmake/headers.cmake'
+header surprise/one.hpp string
+expect fail 'surprise/one.hpp: its folder is not listed'
+rm "$root/include/tfpp/value.hpp"
+expect fail 'tfpp/value.hpp does not exist'
+: >"$root/docs/headers.md"
+expect fail 'no row assigns a header'
 header text/utf8.hpp tfpp/text/other.hpp
 header text/other.hpp tfpp/text/utf8.hpp
-expect fail 'in a circle: text/'
+expect fail 'form a cycle: tfpp/text/'
 exit "$failed"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "sarif.hpp"
 
-#include <tfpp/check/rules.hpp>
+#include <tfpp/rules.hpp>
 #include <tfpp/version.hpp>
 
 #include <boost/json/array.hpp>

@@ -7,7 +7,8 @@
 #include <source_location>
 #include <string_view>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// An `action` block: something that a provider does when resources ask for it, or the command line
 /// (Terraform 1.14). See `ActionTrigger`.
@@ -42,4 +43,5 @@ class Action : public FluentBody<Action>, public Repetition<Action>, public Prov
   [[nodiscard]] Expr operator[](const ValueView& key) const { return ref()[key]; }
 };
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

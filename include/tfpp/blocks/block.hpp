@@ -7,7 +7,8 @@
 #include <source_location>
 #include <string_view>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// A block of any type, known or not: `Block("action", {"aws_lambda_invoke", "warm"}, Body()...)`.
 ///
@@ -34,4 +35,5 @@ class Block : public FluentBody<Block> {
   }
 };
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

@@ -8,7 +8,8 @@
 #include <string_view>
 
 /// Blocks about objects that exist already: `moved`, `removed`, `import`.
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// An object that got another address (Terraform 1.1).
 ///
@@ -83,4 +84,5 @@ class Import : public FluentBody<Import>, public ProviderChoice<Import> {
   }
 };
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

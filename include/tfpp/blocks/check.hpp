@@ -6,7 +6,8 @@
 #include <source_location>
 #include <string_view>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// Assertions about the running infrastructure; a failed one only warns (Terraform 1.5).
 ///
@@ -31,4 +32,5 @@ class Check : public FluentBody<Check> {
   }
 };
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

@@ -8,7 +8,8 @@
 #include <string_view>
 
 /// OpenTofu's encryption of states and plans (OpenTofu 1.7): `Terraform::encryption`.
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// A `key_provider` block of `encryption`: where keys come from.
 ///
@@ -135,4 +136,5 @@ class Encryption : public FluentBody<Encryption> {
   }
 };
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

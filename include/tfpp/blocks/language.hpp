@@ -6,7 +6,8 @@
 #include <source_location>
 #include <string_view>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// A `language` block: which OpenTofu a module is written for (OpenTofu 1.12). Terraform does not
 /// have it.
@@ -29,4 +30,5 @@ class Language : public FluentBody<Language> {
   Language& edition(std::string_view edition) TFPP_LIFETIMEBOUND { return set("edition", edition); }
 };
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

@@ -10,7 +10,8 @@
 #include <source_location>
 #include <string_view>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// Conditions that Terraform checks around a step. `Derived` is the block class that holds them.
 template <class Derived>
@@ -141,4 +142,5 @@ class Lifecycle : public FluentBody<Lifecycle>, public Preconditions<Lifecycle> 
   }
 };
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

@@ -7,7 +7,8 @@
 #include <source_location>
 #include <string_view>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// A `list` block: asks a provider for the objects of a type that exist (Terraform 1.14).
 ///
@@ -50,4 +51,5 @@ class ListResource : public FluentBody<ListResource>,
   [[nodiscard]] Expr operator[](const ValueView& key) const { return ref()[key]; }
 };
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

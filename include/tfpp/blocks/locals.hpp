@@ -7,7 +7,8 @@
 #include <source_location>
 #include <string_view>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// Named values inside a module.
 ///
@@ -26,4 +27,5 @@ class Locals : public FluentBody<Locals> {
   [[nodiscard]] static Expr ref(std::string_view name) { return local(name); }
 };
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

@@ -9,7 +9,8 @@
 #include <string_view>
 
 /// Arguments that several block types share, each group one mixin. `Derived` is the block class.
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// A provider configuration, as `provider` and `providers` name it: `aws` or `aws.west`.
 class ProviderReference {
@@ -124,4 +125,5 @@ class ProviderChoice {
   }
 };
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

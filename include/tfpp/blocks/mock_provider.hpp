@@ -8,7 +8,8 @@
 #include <string_view>
 
 /// Providers that make up what they compute: `mock_provider`, and what it holds.
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// What a mocked provider computes for resources of a type.
 ///
@@ -94,4 +95,5 @@ class MockProvider : public FluentBody<MockProvider>,
   }
 };
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

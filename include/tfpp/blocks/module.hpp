@@ -7,7 +7,8 @@
 #include <source_location>
 #include <string_view>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// One pair of a module's `providers`: the configuration that the child sees under a name.
 struct ProviderMapping {
@@ -75,4 +76,5 @@ class Module : public FluentBody<Module>, public Repetition<Module>, public Depe
   [[nodiscard]] Expr operator[](const ValueView& key) const { return ref()[key]; }
 };
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

@@ -8,7 +8,8 @@
 #include <source_location>
 #include <string_view>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// An output value.
 ///
@@ -38,4 +39,5 @@ class Output : public FluentBody<Output>,
   }
 };
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

@@ -8,7 +8,8 @@
 #include <string_view>
 
 /// What stands for real objects in tests: `override_resource`, `override_data`, `override_module`.
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// A step of Terraform, as tests name it.
 enum class Command : std::uint8_t { plan, apply };
@@ -128,4 +129,5 @@ class ObjectOverrides {
   Derived& self() noexcept TFPP_LIFETIMEBOUND { return static_cast<Derived&>(*this); }
 };
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

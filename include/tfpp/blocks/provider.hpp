@@ -6,7 +6,8 @@
 #include <source_location>
 #include <string_view>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// A provider configuration. Several of one provider differ by their alias; one may have none.
 ///
@@ -45,4 +46,5 @@ class Provider : public FluentBody<Provider> {
   }
 };
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

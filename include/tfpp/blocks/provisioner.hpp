@@ -7,7 +7,8 @@
 #include <source_location>
 #include <string_view>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// When a provisioner runs.
 enum class When : std::uint8_t { create, destroy };
@@ -55,4 +56,5 @@ class Provisioner : public FluentBody<Provisioner> {
   }
 };
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

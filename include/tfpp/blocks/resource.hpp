@@ -10,7 +10,8 @@
 #include <source_location>
 #include <string_view>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 namespace detail {
 
@@ -114,4 +115,5 @@ class Ephemeral : public ProviderObject<Ephemeral> {
   }
 };
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

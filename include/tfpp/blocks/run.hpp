@@ -14,7 +14,8 @@
 #include <string_view>
 
 /// Blocks of test files: `run`, `variables`, `test`; and references in them.
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// @name References that only tests have. All throw Error for a name that is no identifier.
 /// @{
@@ -189,4 +190,5 @@ class Test : public FluentBody<Test> {
   Test& skip_cleanup(bool on = true) TFPP_LIFETIMEBOUND { return set("skip_cleanup", on); }
 };
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

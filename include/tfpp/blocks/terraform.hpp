@@ -7,7 +7,8 @@
 #include <source_location>
 #include <string_view>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// What a module requires of a provider. Empty members are not written.
 struct RequiredProvider {
@@ -113,4 +114,5 @@ class Terraform : public FluentBody<Terraform> {
   }
 };
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

@@ -7,7 +7,8 @@
 #include <source_location>
 #include <string_view>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// An input variable.
 ///
@@ -65,4 +66,5 @@ class Variable : public FluentBody<Variable> {
   [[nodiscard]] Expr operator[](const ValueView& key) const { return ref()[key]; }
 };
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

@@ -2,8 +2,8 @@
 #pragma once
 
 #include <tfpp/check/diagnostics.hpp>
+#include <tfpp/check/module/folders.hpp>
 #include <tfpp/check/module_check.hpp>
-#include <tfpp/check/module_folders.hpp>
 
 #include <cstddef>
 #include <optional>
@@ -11,7 +11,9 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp::inline v1::detail {
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
 
 /// Checks a root module and the modules that it calls from folders.
 class ConfigurationCheck {
@@ -37,8 +39,8 @@ class ConfigurationCheck {
     CheckProblems cycles(options_.disabled);
     cycles_.finish(cycles);
     add(cycles);
-    out.settle();
-    out.add(CheckDiagnostics(std::move(documents_)).tell(problems_));
+    out.sort();
+    out.add(CheckDiagnostics(std::move(documents_)).report(problems_));
     return out;
   }
 
@@ -65,4 +67,6 @@ class ConfigurationCheck {
   std::vector<CheckProblem> problems_{};
 };
 
-}  // namespace tfpp::inline v1::detail
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

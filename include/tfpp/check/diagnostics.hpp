@@ -2,10 +2,10 @@
 #pragma once
 
 #include <tfpp/access.hpp>
-#include <tfpp/check/report.hpp>
-#include <tfpp/check/rules.hpp>
-#include <tfpp/detail/document_places.hpp>
+#include <tfpp/check/module/report.hpp>
 #include <tfpp/diagnostic.hpp>
+#include <tfpp/places/document_places.hpp>
+#include <tfpp/rules.hpp>
 
 #include <algorithm>
 #include <cstddef>
@@ -18,7 +18,9 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp::inline v1::detail {
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
 
 /// When Terraform looks for a fault in an expression or in the body of a block: it reports those of
 /// the first phase that finds any, and stops.
@@ -60,7 +62,7 @@ class CheckDiagnostics {
   /// The diagnostics in the order of files and places. Within a block, what Terraform reports comes
   /// first, then what it would find next. Linear in the documents that have problems and, for each
   /// problem, in its block.
-  [[nodiscard]] Diagnostics tell(std::vector<CheckProblem>& problems) {
+  [[nodiscard]] Diagnostics report(std::vector<CheckProblem>& problems) {
     std::vector<Found> found;
     found.reserve(problems.size());
     for (CheckProblem& problem : problems) {
@@ -72,7 +74,7 @@ class CheckDiagnostics {
                      [](const Found& a, const Found& b) { return a.place() < b.place(); });
     if (is_too_long) found.resize(most);
     mark_late(found);
-    for (Found& one : found) one.diagnostic = tell(*one.problem);
+    for (Found& one : found) one.diagnostic = report(*one.problem);
     std::stable_sort(found.begin(), found.end(),
                      [](const Found& a, const Found& b) { return a.order() < b.order(); });
     Diagnostics out;
@@ -202,7 +204,7 @@ class CheckDiagnostics {
     return out;
   }
 
-  [[nodiscard]] Diagnostic tell(CheckProblem& problem) {
+  [[nodiscard]] Diagnostic report(CheckProblem& problem) {
     Diagnostic diagnostic;
     diagnostic.severity = problem.severity;
     diagnostic.rule = std::move(problem.rule);
@@ -258,4 +260,6 @@ class CheckDiagnostics {
   std::unordered_map<const char*, std::string> paths_{};
 };
 
-}  // namespace tfpp::inline v1::detail
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

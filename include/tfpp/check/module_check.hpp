@@ -1,41 +1,43 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/check/action_triggers.hpp>
-#include <tfpp/check/addresses.hpp>
-#include <tfpp/check/child_modules.hpp>
-#include <tfpp/check/computed_keys.hpp>
-#include <tfpp/check/conditions.hpp>
-#include <tfpp/check/cycles.hpp>
-#include <tfpp/check/encryption.hpp>
-#include <tfpp/check/evaluation.hpp>
-#include <tfpp/check/features.hpp>
-#include <tfpp/check/lint.hpp>
-#include <tfpp/check/marks.hpp>
-#include <tfpp/check/meta_arguments.hpp>
-#include <tfpp/check/module_arguments.hpp>
-#include <tfpp/check/module_constants.hpp>
-#include <tfpp/check/module_scope.hpp>
-#include <tfpp/check/module_source.hpp>
-#include <tfpp/check/moves.hpp>
+#include <tfpp/check/module/overrides.hpp>
+#include <tfpp/check/module/scope.hpp>
 #include <tfpp/check/options.hpp>
-#include <tfpp/check/overrides.hpp>
-#include <tfpp/check/plan.hpp>
-#include <tfpp/check/planned_types.hpp>
-#include <tfpp/check/providers.hpp>
-#include <tfpp/check/references.hpp>
-#include <tfpp/check/settings.hpp>
-#include <tfpp/check/slips.hpp>
-#include <tfpp/check/test_files.hpp>
-#include <tfpp/check/unevaluated.hpp>
-#include <tfpp/check/unused.hpp>
-#include <tfpp/check/variable_values.hpp>
+#include <tfpp/check/rules/action_triggers.hpp>
+#include <tfpp/check/rules/addresses.hpp>
+#include <tfpp/check/rules/child_modules.hpp>
+#include <tfpp/check/rules/computed_keys.hpp>
+#include <tfpp/check/rules/conditions.hpp>
+#include <tfpp/check/rules/cycles.hpp>
+#include <tfpp/check/rules/encryption.hpp>
+#include <tfpp/check/rules/evaluation.hpp>
+#include <tfpp/check/rules/features.hpp>
+#include <tfpp/check/rules/lint.hpp>
+#include <tfpp/check/rules/marks.hpp>
+#include <tfpp/check/rules/meta_arguments.hpp>
+#include <tfpp/check/rules/module_arguments.hpp>
+#include <tfpp/check/rules/module_constants.hpp>
+#include <tfpp/check/rules/module_source.hpp>
+#include <tfpp/check/rules/moves.hpp>
+#include <tfpp/check/rules/plan.hpp>
+#include <tfpp/check/rules/planned_types.hpp>
+#include <tfpp/check/rules/providers.hpp>
+#include <tfpp/check/rules/references.hpp>
+#include <tfpp/check/rules/settings.hpp>
+#include <tfpp/check/rules/slips.hpp>
+#include <tfpp/check/rules/test_files.hpp>
+#include <tfpp/check/rules/unevaluated.hpp>
+#include <tfpp/check/rules/unused.hpp>
+#include <tfpp/check/rules/variable_values.hpp>
 
 #include <optional>
 #include <string_view>
 #include <utility>
 
-namespace tfpp::inline v1::detail {
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
 
 /// Runs all rules over a module.
 class ModuleCheck {
@@ -175,4 +177,6 @@ class ModuleCheck {
   CycleCheck cycles_{module_, overrides_, problems_};
 };
 
-}  // namespace tfpp::inline v1::detail
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -11,7 +11,8 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// A file of a module that a program holds.
 struct ModuleFile {
@@ -59,4 +60,5 @@ class ModuleFiles {
   std::vector<ModuleFile> files_{};
 };
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

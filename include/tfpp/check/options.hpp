@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/check/module.hpp>
-#include <tfpp/check/report.hpp>
-#include <tfpp/check/rules.hpp>
+#include <tfpp/check/module/module.hpp>
+#include <tfpp/check/module/report.hpp>
+#include <tfpp/rules.hpp>
 
 #include <algorithm>
 #include <functional>
@@ -14,7 +14,8 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// Takes what a rule of your own finds.
 class RuleReport {
@@ -122,4 +123,5 @@ inline Diagnostics enabled(Diagnostics found, const CheckOptions& options) {
 }
 
 }  // namespace detail
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

@@ -9,7 +9,9 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp::inline v1::detail {
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
 
 /// Changes the blocks of a document. The order of blocks and comments stays, and the origin of
 /// blocks.
@@ -132,4 +134,6 @@ class DocumentEditor {
   Document& document_;
 };
 
-}  // namespace tfpp::inline v1::detail
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/access/block_view.hpp>
+#include <tfpp/view/block_view.hpp>
 
 #include <cstddef>
 #include <string_view>
 
 /// Blocks with some of their items left out.
-namespace tfpp::inline v1::detail {
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
 
 /// The block with those items for which `keep(item)` holds. Linear.
 template <class Keep>
@@ -26,4 +28,6 @@ inline BodyStore without_blocks(const BodyStore& block, std::string_view type) {
   return with_items(block, [&](const char* item) { return !is_block_of(item, type); });
 }
 
-}  // namespace tfpp::inline v1::detail
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

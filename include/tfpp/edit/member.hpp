@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/access/block_view.hpp>
-#include <tfpp/access/path.hpp>
 #include <tfpp/body.hpp>
+#include <tfpp/view/block_view.hpp>
+#include <tfpp/view/path.hpp>
 
 #include <cstddef>
 #include <initializer_list>
@@ -12,7 +12,8 @@
 #include <vector>
 
 /// Changing one member of an argument that is an object.
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 namespace detail {
 
@@ -114,4 +115,5 @@ Derived& FluentBody<Derived>::set_in(std::string_view path, const ValueView& val
   return self();
 }
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/access/block_view.hpp>
 #include <tfpp/body.hpp>
 #include <tfpp/edit/filter.hpp>
+#include <tfpp/view/block_view.hpp>
 
 #include <cstddef>
 #include <cstdint>
@@ -12,7 +12,8 @@
 #include <vector>
 
 /// Changing the nested blocks of a block, whether it was built or loaded.
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 namespace detail {
 
@@ -101,4 +102,5 @@ Derived& FluentBody<Derived>::edit_blocks(std::string_view type, const F& edit) 
   return self();
 }
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

@@ -15,7 +15,8 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// How `Document::rename` renames.
 struct RenameOptions {
@@ -162,4 +163,5 @@ class Renaming {
 };
 
 }  // namespace detail
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/access/walk.hpp>
-#include <tfpp/detail/argument_encoder.hpp>
-#include <tfpp/detail/tape_encoder.hpp>
+#include <tfpp/model/argument_encoder.hpp>
+#include <tfpp/tape/tape_encoder.hpp>
+#include <tfpp/view/walk.hpp>
 
 #include <cstddef>
 #include <cstdint>
@@ -12,7 +12,9 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp::inline v1::detail {
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
 
 /// What else becomes of a block on its way.
 struct NewNames {
@@ -132,4 +134,6 @@ class BlockRewriter {
   std::vector<std::string_view> names_{};
 };
 
-}  // namespace tfpp::inline v1::detail
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

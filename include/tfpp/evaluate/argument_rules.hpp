@@ -12,7 +12,8 @@
 /// What Terraform demands of the values of some arguments, whatever provider they are for. Each
 /// rule takes the value that the argument yields without faults, and yields what is wrong with it
 /// as a whole.
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// What is wrong with the value of an argument.
 struct ArgumentFault {
@@ -168,4 +169,5 @@ inline std::optional<ArgumentFault> check_validation_condition(const EvaluatedVa
   return fault;
 }
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

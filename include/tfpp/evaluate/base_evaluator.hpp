@@ -13,7 +13,9 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp::inline v1::detail {
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
 
 /// The first layer of the evaluator: variables, faults, and bounds of what is calculated. The
 /// layers above evaluate one kind of thing each; what nests comes back to `value`.
@@ -114,4 +116,6 @@ class BaseEvaluator {
   std::vector<Variable> variables_{};
 };
 
-}  // namespace tfpp::inline v1::detail
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

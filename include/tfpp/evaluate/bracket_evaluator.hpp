@@ -11,7 +11,9 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp::inline v1::detail {
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
 
 /// The layer of the evaluator for what stands in brackets: tuples, objects and `for`.
 class BracketEvaluator : public StepEvaluator {
@@ -217,4 +219,6 @@ class BracketEvaluator : public StepEvaluator {
   }
 };
 
-}  // namespace tfpp::inline v1::detail
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

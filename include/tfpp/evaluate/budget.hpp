@@ -3,7 +3,8 @@
 
 #include <cstddef>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// How much work may still be done. When it is used up, whatever is left to calculate is unknown,
 /// so that no expression takes long, however loops are nested in it.
@@ -29,4 +30,5 @@ class EvaluationBudget {
   std::size_t steps_;
 };
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

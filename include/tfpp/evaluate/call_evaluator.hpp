@@ -19,7 +19,9 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp::inline v1::detail {
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
 
 /// The layer of the evaluator for calls of functions.
 class CallEvaluator : public TemplateEvaluator {
@@ -306,4 +308,6 @@ class CallEvaluator : public TemplateEvaluator {
   }
 };
 
-}  // namespace tfpp::inline v1::detail
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

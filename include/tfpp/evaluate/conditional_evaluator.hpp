@@ -9,7 +9,9 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp::inline v1::detail {
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
 
 /// The layer of the evaluator for `condition ? yes : no`, which the directive `if` is, too.
 class ConditionalEvaluator : public OperatorEvaluator {
@@ -104,4 +106,6 @@ class ConditionalEvaluator : public OperatorEvaluator {
   }
 };
 
-}  // namespace tfpp::inline v1::detail
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

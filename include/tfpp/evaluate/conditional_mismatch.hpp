@@ -7,7 +7,9 @@
 #include <cstddef>
 #include <string>
 
-namespace tfpp::inline v1::detail {
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
 
 inline std::string conditional_mismatch(const EvaluatedType& yes, const EvaluatedType& no);
 
@@ -56,4 +58,6 @@ inline std::string conditional_mismatch(const EvaluatedType& yes, const Evaluate
   return "the first is " + with_article(yes.name()) + ", the second is " + with_article(no.name());
 }
 
-}  // namespace tfpp::inline v1::detail
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

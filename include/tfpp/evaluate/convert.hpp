@@ -12,7 +12,8 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// Why a value does not convert.
 struct ConversionFault {
@@ -324,4 +325,5 @@ inline Converted convert(const EvaluatedValue& value, const EvaluatedType& type)
   return convert(value, type, budget);
 }
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

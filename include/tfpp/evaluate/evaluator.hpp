@@ -7,7 +7,9 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp::inline v1::detail {
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
 
 /// Evaluates the nodes of a tree as Terraform does. What nests deeper than `max_depth` is unknown,
 /// so that no tree exhausts the stack.
@@ -80,4 +82,6 @@ class Evaluator final : public CallEvaluator {
   std::size_t depth_ = 0;
 };
 
-}  // namespace tfpp::inline v1::detail
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

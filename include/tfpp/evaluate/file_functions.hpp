@@ -18,7 +18,9 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp::inline v1::detail {
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
 
 /// Evaluates a template that a function renders. Defined next to `evaluate`, which this is part of.
 Evaluated evaluate_rendered(const SyntaxTree& tree, std::string_view source, EvaluationScope& scope,
@@ -177,4 +179,6 @@ class FileFunctions {
   EvaluationBudget& budget_;
 };
 
-}  // namespace tfpp::inline v1::detail
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

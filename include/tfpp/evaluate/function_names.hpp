@@ -9,7 +9,9 @@
 #include <iterator>
 #include <string_view>
 
-namespace tfpp::inline v1::detail {
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
 
 /// The function of this name; null if Terraform has none.
 inline const FunctionSignature* find_function(std::string_view name) noexcept {
@@ -38,4 +40,6 @@ inline std::string_view similar_function(std::string_view name) {
   return best;
 }
 
-}  // namespace tfpp::inline v1::detail
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

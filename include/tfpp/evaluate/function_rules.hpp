@@ -12,7 +12,9 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp::inline v1::detail {
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
 
 /// What further functions say of arguments whose types are wrong, and of which type their results
 /// are. Results that are easy to find are calculated; the others are unknown.
@@ -469,4 +471,6 @@ inline FunctionRules::Function FunctionRules::find(std::string_view name) noexce
   return nullptr;
 }
 
-}  // namespace tfpp::inline v1::detail
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -5,7 +5,9 @@
 #include <cstdint>
 #include <string_view>
 
-namespace tfpp::inline v1::detail {
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
 
 /// A parameter of one of Terraform's functions.
 struct FunctionParameter {
@@ -29,4 +31,6 @@ struct FunctionSignature {
   const FunctionParameter* own_parameters = nullptr;
 };
 
-}  // namespace tfpp::inline v1::detail
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

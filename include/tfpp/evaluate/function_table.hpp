@@ -4,7 +4,9 @@
 
 #include <tfpp/evaluate/function_signature.hpp>
 
-namespace tfpp::inline v1::detail {
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
 
 // clang-format off
 /// Of all functions, in a row.
@@ -298,4 +300,6 @@ inline constexpr FunctionSignature function_signatures[] = {
 };
 // clang-format on
 
-}  // namespace tfpp::inline v1::detail
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

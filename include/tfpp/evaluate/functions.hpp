@@ -14,7 +14,9 @@
 
 /// The functions that are calculated. What they would have to say of arguments that are wrong in
 /// other ways than their types is left to Terraform, but where it is plain.
-namespace tfpp::inline v1::detail {
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
 
 /// What a function says is wrong with one of its arguments, or with all of them.
 struct CallFault {
@@ -344,4 +346,6 @@ inline Functions::Function Functions::find(std::string_view name) noexcept {
   return nullptr;
 }
 
-}  // namespace tfpp::inline v1::detail
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -9,7 +9,9 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp::inline v1::detail {
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
 
 /// `a list of string`, `an object`
 inline std::string with_article(const std::string& type) {
@@ -105,4 +107,6 @@ inline std::string mismatch(const TypeRules& rules, const EvaluatedType& given,
   return due + " is due, and this is " + (here == due ? "one with other parts" : here);
 }
 
-}  // namespace tfpp::inline v1::detail
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

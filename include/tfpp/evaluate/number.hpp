@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/expr/type_default.hpp>
+#include <tfpp/syntax/type_default.hpp>
 
 #include <charconv>
 #include <compare>
@@ -13,7 +13,8 @@
 #include <string_view>
 #include <system_error>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// A number that is known exactly: `mantissa * 10^exponent`.
 ///
@@ -171,7 +172,7 @@ class EvaluatedNumber {
 
   constexpr EvaluatedNumber(std::int64_t mantissa, int exponent) noexcept
       : mantissa_(mantissa), exponent_(exponent) {
-    settle();
+    normalize();
   }
 
   static constexpr std::optional<EvaluatedNumber> make(std::int64_t mantissa,
@@ -184,7 +185,7 @@ class EvaluatedNumber {
   }
 
   /// One form for each number: no zeros at the end.
-  constexpr void settle() noexcept {
+  constexpr void normalize() noexcept {
     if (mantissa_ == 0) exponent_ = 0;
     for (; mantissa_ != 0 && mantissa_ % 10 == 0; mantissa_ /= 10) ++exponent_;
   }
@@ -218,4 +219,5 @@ class EvaluatedNumber {
   int exponent_ = 0;
 };
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

@@ -8,7 +8,9 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp::inline v1::detail {
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
 
 /// The layer of the evaluator for operators.
 class OperatorEvaluator : public BaseEvaluator {
@@ -127,4 +129,6 @@ class OperatorEvaluator : public BaseEvaluator {
   }
 };
 
-}  // namespace tfpp::inline v1::detail
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -5,7 +5,9 @@
 
 #include <string_view>
 
-namespace tfpp::inline v1::detail {
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
 
 inline constexpr FunctionParameter provider_function_value{"value", "any", false};
 inline constexpr FunctionParameter provider_function_source{"src", "string", false};
@@ -24,4 +26,6 @@ constexpr const FunctionSignature* find_builtin_provider_function(std::string_vi
   return nullptr;
 }
 
-}  // namespace tfpp::inline v1::detail
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

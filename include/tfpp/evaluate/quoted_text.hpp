@@ -4,7 +4,9 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp::inline v1::detail {
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
 
 /// Text in quotes, as Terraform's messages show it.
 inline std::string quoted_text(std::string_view text) {
@@ -42,4 +44,6 @@ inline std::string quoted_text(std::string_view text) {
   return out += '"';
 }
 
-}  // namespace tfpp::inline v1::detail
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

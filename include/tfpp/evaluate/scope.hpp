@@ -2,7 +2,7 @@
 #pragma once
 
 #include <tfpp/evaluate/value.hpp>
-#include <tfpp/expr/syntax.hpp>
+#include <tfpp/syntax/tree.hpp>
 
 #include <cstddef>
 #include <cstdint>
@@ -11,7 +11,8 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// What is wrong with an expression, where Terraform reports it.
 struct EvaluationFault {
@@ -94,4 +95,5 @@ struct Evaluated {
   [[nodiscard]] bool ok() const noexcept { return faults.empty(); }
 };
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

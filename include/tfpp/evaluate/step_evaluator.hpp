@@ -9,7 +9,9 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp::inline v1::detail {
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
 
 /// The layer of the evaluator for references, and for steps: attributes, indexes, splats.
 class StepEvaluator : public ConditionalEvaluator {
@@ -268,4 +270,6 @@ class StepEvaluator : public ConditionalEvaluator {
   }
 };
 
-}  // namespace tfpp::inline v1::detail
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/expr/syntax.hpp>
+#include <tfpp/syntax/tree.hpp>
 
 #include <cstddef>
 #include <string_view>
 
-namespace tfpp::inline v1::detail {
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
 
 /// Where Terraform says that a node is.
 struct SyntaxPlace {
@@ -161,4 +163,6 @@ class SyntaxPlaces {
   std::string_view source_;
 };
 
-}  // namespace tfpp::inline v1::detail
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -7,7 +7,9 @@
 #include <string>
 #include <utility>
 
-namespace tfpp::inline v1::detail {
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
 
 /// The layer of the evaluator for templates.
 class TemplateEvaluator : public BracketEvaluator {
@@ -66,4 +68,6 @@ class TemplateEvaluator : public BracketEvaluator {
   }
 };
 
-}  // namespace tfpp::inline v1::detail
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

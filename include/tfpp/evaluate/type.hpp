@@ -10,7 +10,8 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// What an `EvaluatedType` is, outermost.
 enum class EvaluatedKind : std::uint8_t {
@@ -217,4 +218,5 @@ inline bool operator==(const EvaluatedType& a, const EvaluatedType& b) noexcept 
          a.inner_->attributes == b.inner_->attributes;
 }
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

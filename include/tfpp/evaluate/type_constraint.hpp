@@ -14,7 +14,8 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 namespace detail {
 
@@ -153,4 +154,5 @@ class TypeConstraint {
   std::shared_ptr<const detail::TypeDefaults> defaults_{};
 };
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

@@ -2,12 +2,14 @@
 #pragma once
 
 #include <tfpp/evaluate/type.hpp>
-#include <tfpp/expr/syntax.hpp>
+#include <tfpp/syntax/tree.hpp>
 
 #include <utility>
 #include <vector>
 
-namespace tfpp::inline v1::detail {
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
 
 inline EvaluatedType type_of_words(const SyntaxNode& node);
 
@@ -47,4 +49,6 @@ inline EvaluatedType type_of_words(const SyntaxNode& node) {
   return EvaluatedType::tuple(std::move(elements));
 }
 
-}  // namespace tfpp::inline v1::detail
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -10,7 +10,9 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp::inline v1::detail {
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
 
 /// Which types convert to which, and what several convert to, as the library go-cty decides it.
 /// Where that depends on what is dynamic, or is too dear to find out, the answer is a guess: the
@@ -361,4 +363,6 @@ class TypeRules {
   mutable bool is_guess_ = false;
 };
 
-}  // namespace tfpp::inline v1::detail
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -16,7 +16,8 @@
 #include <variant>
 #include <vector>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// What Terraform notes about a value, and passes on to what is calculated from it. A set of bits.
 enum class EvaluatedMarks : std::uint8_t { none = 0, sensitive = 1, ephemeral = 2 };
@@ -226,7 +227,7 @@ inline EvaluatedValue EvaluatedValue::tuple(std::vector<EvaluatedValue> elements
 namespace detail {
 
 /// Sorts by name; of members with the same name the last stays.
-inline void settle(std::vector<EvaluatedValue::Member>& members) {
+inline void sort_members(std::vector<EvaluatedValue::Member>& members) {
   using Member = EvaluatedValue::Member;
   for (Member& member : members) {
     if (!text::is_surely_normal(member.name)) member.name = text::normalize(member.name);
@@ -245,7 +246,7 @@ inline void settle(std::vector<EvaluatedValue::Member>& members) {
 }  // namespace detail
 
 inline EvaluatedValue EvaluatedValue::object(std::vector<Member> members) {
-  detail::settle(members);
+  detail::sort_members(members);
   std::vector<EvaluatedType::Attribute> attributes;
   Items items;
   for (Member& member : members) {
@@ -263,7 +264,7 @@ inline EvaluatedValue EvaluatedValue::list(EvaluatedType element,
 }
 
 inline EvaluatedValue EvaluatedValue::map(EvaluatedType element, std::vector<Member> members) {
-  detail::settle(members);
+  detail::sort_members(members);
   Items items;
   for (Member& member : members) {
     items.keys.push_back(std::move(member.name));
@@ -376,4 +377,5 @@ inline std::optional<bool> equal(const EvaluatedValue& a, const EvaluatedValue& 
   }
 }
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/access/text_role.hpp>
-#include <tfpp/access/value_reader.hpp>
 #include <tfpp/evaluate.hpp>
 #include <tfpp/evaluate/convert.hpp>
 #include <tfpp/evaluate/quoted_text.hpp>
 #include <tfpp/text/identifier.hpp>
+#include <tfpp/view/text_role.hpp>
+#include <tfpp/view/value_reader.hpp>
 
 #include <cstddef>
 #include <map>
@@ -15,7 +15,8 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// What is wrong with a part of an argument's value.
 struct ValueFault {
@@ -183,4 +184,5 @@ inline EvaluatedArgument evaluate(const ValueReader& value, EvaluationScope& sco
   return evaluate(value, scope, budget);
 }
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

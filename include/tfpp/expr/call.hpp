@@ -10,7 +10,8 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// The elements of a list as the last arguments of a call; see `expand`.
 struct Expansion {
@@ -95,4 +96,5 @@ template <class... Arguments>
   return detail::call_variadic(name, {}, arguments...);
 }
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/detail/plain_array.hpp>
+#include <tfpp/base/plain_array.hpp>
 #include <tfpp/expr/visit.hpp>
 
 #include <cstddef>
 #include <cstdint>
 #include <string_view>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 namespace detail {
 
@@ -150,4 +151,5 @@ struct ExprEqual {
   bool operator()(const Expr& a, const Expr& b) const { return same(a, b); }
 };
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

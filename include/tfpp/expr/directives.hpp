@@ -8,7 +8,8 @@
 #include <type_traits>
 #include <utility>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 namespace detail {
 
@@ -71,4 +72,5 @@ template <class Lambda>
   return loop.directive(text.view().text.substr(0, text.view().text.size() - end.size()));
 }
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

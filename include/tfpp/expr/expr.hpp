@@ -2,8 +2,8 @@
 #pragma once
 
 #include <tfpp/expr/known_type.hpp>
-#include <tfpp/expr/native_text.hpp>
 #include <tfpp/fwd.hpp>
+#include <tfpp/syntax/native_text.hpp>
 #include <tfpp/text/short_text.hpp>
 
 #include <concepts>
@@ -12,7 +12,8 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// A non-owning look at an expression.
 struct ExprView {
@@ -284,4 +285,5 @@ inline std::string to_native(const Expr& e) {
   return std::string(out.view());
 }
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

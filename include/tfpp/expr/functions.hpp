@@ -13,7 +13,9 @@
 /// Terraform calls optional is such a one: `lookup(map, key, default)`. The last of these may be
 /// `expand(list)`; for an expansion over other parameters there is `call`. It checks their types as
 /// far as it knows them, too. A result whose type Terraform tells is a `Ref`.
-namespace tfpp::inline v1::fn {
+namespace tfpp {
+inline namespace v1 {
+namespace fn {
 
 /// `abs` returns the absolute value of the given number.
 [[nodiscard]] inline Ref<types::number> abs(const Argument<types::number>& num) {
@@ -725,4 +727,6 @@ template <class... More>
   return detail::call("zipmap", {&keys, &values});
 }
 
-}  // namespace tfpp::inline v1::fn
+}  // namespace fn
+}  // namespace v1
+}  // namespace tfpp

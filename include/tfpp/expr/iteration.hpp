@@ -9,7 +9,8 @@
 #include <type_traits>
 #include <utility>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// What the lambda of `for_map` returns: see `entry`.
 struct MapEntry {
@@ -168,4 +169,5 @@ template <class Lambda, class... Options>
   return loop.object();
 }
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

@@ -7,7 +7,9 @@
 #include <cstdint>
 #include <string_view>
 
-namespace tfpp::inline v1::types {
+namespace tfpp {
+inline namespace v1 {
+namespace types {
 
 /// What a known type is, outermost.
 enum class Word : std::uint8_t {
@@ -24,9 +26,12 @@ enum class Word : std::uint8_t {
   null,
 };
 
-}  // namespace tfpp::inline v1::types
+}  // namespace types
+}  // namespace v1
+}  // namespace tfpp
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// A type that the C++ compiler knows, and that can be a template argument: `types::string`,
 /// `types::list(types::number)`, `types::map(types::any)`. It converts to `Type`.
@@ -107,4 +112,5 @@ inline constexpr KnownType null{"null"};
 [[nodiscard]] constexpr KnownType map(const KnownType& element) { return element.inside("map"); }
 
 }  // namespace types
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

@@ -6,7 +6,8 @@
 #include <cstddef>
 #include <string_view>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 namespace detail {
 
@@ -64,4 +65,5 @@ template <detail::FixedText Native>
 }
 
 }  // namespace literals
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

@@ -11,7 +11,9 @@
 
 /// What the loops of Terraform's language have in common: variables that a C++ lambda sees as
 /// expressions, and names for them that mean nothing else where they stand.
-namespace tfpp::inline v1::detail {
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
 
 /// Loops of this thread whose lambda is running.
 inline constinit thread_local std::size_t open_loops = 0;
@@ -199,4 +201,6 @@ using LambdaResult =
 template <class Lambda>
 concept YieldsValue = !std::is_void_v<LambdaResult<Lambda>> && Viewable<LambdaResult<Lambda>, true>;
 
-}  // namespace tfpp::inline v1::detail
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

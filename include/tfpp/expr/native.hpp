@@ -2,8 +2,8 @@
 #pragma once
 
 #include <tfpp/expr/expr.hpp>
-#include <tfpp/expr/parser.hpp>
-#include <tfpp/expr/syntax_printer.hpp>
+#include <tfpp/syntax/parser.hpp>
+#include <tfpp/syntax/printer.hpp>
 
 #include <cstddef>
 #include <string>
@@ -11,7 +11,8 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// What came of parsing: a tree, or what is wrong with the text.
 class ParsedSyntax {
@@ -130,4 +131,5 @@ inline Expr to_expr(const SyntaxTree& tree, bool is_template) {
   return detail::to_expr(parsed.tree(), true);
 }
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

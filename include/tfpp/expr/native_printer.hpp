@@ -7,7 +7,9 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp::inline v1::detail {
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
 
 /// Prints a value in native syntax: `["a", { b = 1 }]`.
 class NativePrinter final : public ValueSink {
@@ -144,4 +146,6 @@ inline void append_operand(text::ShortText& out, const ValueView& value, Precede
   printer.print(value);
 }
 
-}  // namespace tfpp::inline v1::detail
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -7,7 +7,8 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 namespace detail {
 
@@ -118,4 +119,5 @@ inline Expr Expr::splat() const {
   return result;
 }
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

@@ -7,7 +7,8 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 namespace detail {
 
@@ -96,4 +97,5 @@ class Iterator {
   Expr value;  // NOLINT(misc-non-private-member-variables-in-classes)
 };
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/expr/address.hpp>
 #include <tfpp/expr/visit.hpp>
+#include <tfpp/syntax/address.hpp>
 
 #include <cstddef>
 #include <span>
@@ -11,7 +11,8 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// One place where an expression refers to an object.
 struct Reference {
@@ -215,4 +216,5 @@ Expr replace_references(const Expr& e, Replacement&& replacement) {
   });
 }
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

@@ -10,7 +10,9 @@
 #include <type_traits>
 
 /// What compilers say about that which is not a value. Each message is their first error line.
-namespace tfpp::inline v1::detail {
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
 
 /// False, and depends on a type that compilers name.
 template <class... T>
@@ -148,4 +150,6 @@ void refuse_value() {
   }
 }
 
-}  // namespace tfpp::inline v1::detail
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

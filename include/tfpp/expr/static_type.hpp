@@ -9,7 +9,9 @@
 #include <type_traits>
 #include <utility>
 
-namespace tfpp::inline v1::detail {
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
 
 /// Classes that say which type their values have for Terraform.
 template <class T>
@@ -87,4 +89,6 @@ consteval void check_template_operand() {
                 ".as<types::any>() turns this check off");
 }
 
-}  // namespace tfpp::inline v1::detail
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

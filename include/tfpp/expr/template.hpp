@@ -11,7 +11,8 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// Builds a template piece by piece, for text that is put together at run time.
 ///
@@ -225,4 +226,5 @@ template <class... Arguments>
   return detail::fill_template(format.view(), format.is_plain(), values);
 }
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

@@ -11,7 +11,8 @@
 #include <type_traits>
 #include <utility>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 namespace detail {
 
@@ -363,4 +364,5 @@ requires((detail::Typed<Condition> || detail::Typed<Yes> ||
       cond(ValueView(condition), ValueView(yes), ValueView(no)));
 }
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

@@ -12,7 +12,9 @@
 
 /// Which kind of value a C++ type is. Types of the standard library that not every program uses
 /// are known by what they can do, so that their headers need not be included.
-namespace tfpp::inline v1::detail {
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
 
 template <class T>
 concept TextLike = std::convertible_to<const T&, std::string_view>;
@@ -144,4 +146,6 @@ consteval bool is_viewable() {
   }
 }
 
-}  // namespace tfpp::inline v1::detail
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -6,7 +6,8 @@
 
 #include <string_view>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// Receives a value piece by piece. A user-defined type becomes a value through a function found by
 /// argument-dependent lookup:
@@ -74,4 +75,5 @@ class IgnoringSink : public ValueSink {
 };
 
 }  // namespace detail
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/detail/plain_array.hpp>
+#include <tfpp/base/plain_array.hpp>
 #include <tfpp/expr/refused_value.hpp>
 
 #include <concepts>
@@ -14,7 +14,8 @@
 #include <type_traits>
 #include <utility>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// The key of an object's member: text, or an expression that yields it. A string literal is kept
 /// by reference, and the compiler checks that it is UTF-8.
@@ -363,4 +364,5 @@ using LiteralMember = BasicMember<false>;
 
 void ValueSink::value(const ValueView& value) { value.emit(*this); }
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/detail/plain_array.hpp>
+#include <tfpp/base/plain_array.hpp>
 #include <tfpp/expr/native.hpp>
 
 #include <concepts>
@@ -9,7 +9,8 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// The tree of an expression or template. Linear.
 /// @throws Error when its text is no native syntax, as only `Expr::from_native` can make it.
@@ -59,4 +60,5 @@ void visit(const SyntaxNode& root, Visitor&& visitor) {
   }
 }
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

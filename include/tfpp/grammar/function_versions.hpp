@@ -5,7 +5,9 @@
 
 #include <string_view>
 
-namespace tfpp::inline v1::grammar {
+namespace tfpp {
+inline namespace v1 {
+namespace grammar {
 
 using namespace std::string_view_literals;
 
@@ -68,4 +70,6 @@ inline constexpr Since scoped_functions_since{{1, 8}, {1, 7}};
   return since;
 }
 
-}  // namespace tfpp::inline v1::grammar
+}  // namespace grammar
+}  // namespace v1
+}  // namespace tfpp

@@ -7,8 +7,10 @@
 #include <string_view>
 
 /// The vocabulary of the grammar table: how an argument is read, what a block type may hold.
-/// `grammar/tables.hpp` states the facts in these words; `grammar.hpp` looks them up.
-namespace tfpp::inline v1::grammar {
+/// `grammar/tables/files.hpp` states the facts in these words; `grammar.hpp` looks them up.
+namespace tfpp {
+inline namespace v1 {
+namespace grammar {
 
 /// A view of an array: `std::span` without its price (the tables would take three times as long to
 /// compile).
@@ -275,4 +277,6 @@ struct BlockType {
   bool is_demanding = demands_items(arguments, blocks);
 };
 
-}  // namespace tfpp::inline v1::grammar
+}  // namespace grammar
+}  // namespace v1
+}  // namespace tfpp

@@ -8,7 +8,9 @@
 #include <string_view>
 
 /// What is told of versions.
-namespace tfpp::inline v1::grammar {
+namespace tfpp {
+inline namespace v1 {
+namespace grammar {
 
 /// `1.5`
 [[nodiscard]] inline std::string version_text(Version version) {
@@ -45,4 +47,6 @@ namespace tfpp::inline v1::grammar {
   return detail::joined({target_text(target), " does not have ", what, ". ", since_text(since)});
 }
 
-}  // namespace tfpp::inline v1::grammar
+}  // namespace grammar
+}  // namespace v1
+}  // namespace tfpp

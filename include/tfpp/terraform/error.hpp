@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/detail/output.hpp>
+#include <tfpp/base/output.hpp>
 #include <tfpp/error.hpp>
 
 #include <cstddef>
@@ -10,7 +10,8 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// Why there is no answer from Terraform.
 enum class TerraformFailure : std::uint8_t {
@@ -51,4 +52,5 @@ class TerraformError : public Error {
   std::string err_;
 };
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

@@ -15,7 +15,8 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// A line that Terraform printed while it worked.
 struct ProgressEvent {
@@ -134,4 +135,5 @@ struct FormatOptions {
   RunOptions run{};
 };
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

@@ -15,7 +15,8 @@
 #include <utility>
 
 /// For tests: whether Terraform takes what a program generates.
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// What Terraform said of a document, or that there is no Terraform to ask: then it does not hold,
 /// and is `skipped`.
@@ -154,4 +155,5 @@ inline TerraformVerdict plans_in_terraform(const Document& document,
   });
 }
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

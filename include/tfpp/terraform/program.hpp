@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/detail/program_run.hpp>
-#include <tfpp/detail/terraform_json.hpp>
-#include <tfpp/detail/terraform_text.hpp>
 #include <tfpp/terraform/error.hpp>
+#include <tfpp/terraform/json_output.hpp>
 #include <tfpp/terraform/options.hpp>
+#include <tfpp/terraform/program_run.hpp>
 #include <tfpp/terraform/results.hpp>
+#include <tfpp/terraform/text_output.hpp>
 
 #include <unistd.h>
 
@@ -21,7 +21,8 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// What a command printed, and the status that it ended with.
 struct CommandOutput {
@@ -173,7 +174,7 @@ class TerraformProgram {
     call.stop = options.stop;
     if (options.on_progress) {
       call.on_line = [&](std::string_view line, bool is_error_stream) {
-        tell(options, line, is_error_stream);
+        report(options, line, is_error_stream);
       };
     }
     detail::ProgramOutcome outcome = detail::run_program(call);
@@ -188,7 +189,7 @@ class TerraformProgram {
   }
 
  private:
-  static void tell(const RunOptions& options, std::string_view line, bool is_error_stream) {
+  static void report(const RunOptions& options, std::string_view line, bool is_error_stream) {
     std::optional<boost::json::value> json;
     if (line.starts_with('{')) json = detail::read_json(line);
     const boost::json::value event = json ? *std::move(json) : boost::json::value();
@@ -246,4 +247,5 @@ inline TerraformProgram::TerraformProgram() {
   *this = *std::move(found);
 }
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

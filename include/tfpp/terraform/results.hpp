@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/detail/output.hpp>
+#include <tfpp/base/output.hpp>
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/error.hpp>
 #include <tfpp/expr/operators.hpp>
@@ -25,7 +25,8 @@
 /// Numbers in `boost::json::value` are the nearest `double` where no integer holds them. Members
 /// named `exact` have the same values with all digits, as text in the form that every argument and
 /// `variables` take: `outputs.at("big").exact.text()` is `123456789012345678901234567890`.
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// What program it is.
 struct TerraformVersion {
@@ -365,4 +366,5 @@ Stream& operator<<(Stream& stream, const FormatResult& result) {
   return stream << result.diagnostics;
 }
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

@@ -10,7 +10,8 @@
 #include <system_error>
 #include <utility>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// A new folder, which only this user can read, and which goes away with this object, whatever was
 /// put into it.
@@ -44,4 +45,5 @@ class TemporaryDirectory {
   std::filesystem::path path_{};
 };
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

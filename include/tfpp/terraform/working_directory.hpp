@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/detail/command_line.hpp>
-#include <tfpp/detail/terraform_events.hpp>
-#include <tfpp/detail/where_made.hpp>
 #include <tfpp/save.hpp>
+#include <tfpp/terraform/built_block_locator.hpp>
+#include <tfpp/terraform/command_line.hpp>
+#include <tfpp/terraform/events.hpp>
 #include <tfpp/terraform/program.hpp>
 #include <tfpp/terraform/temporary_directory.hpp>
 
@@ -16,7 +16,8 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// A working directory of Terraform: a folder with a configuration, its state and its providers.
 ///
@@ -289,4 +290,5 @@ class WorkingDirectory {
   detail::SavedDocuments documents_{};
 };
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

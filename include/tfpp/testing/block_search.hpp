@@ -13,7 +13,9 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp::inline v1::detail {
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
 
 /// Looks for blocks that fulfil expectations, and words what came of it.
 class BlockSearch {
@@ -170,4 +172,6 @@ class BlockSearch {
   std::vector<Candidate> candidates_{};
 };
 
-}  // namespace tfpp::inline v1::detail
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -12,7 +12,8 @@
 
 /// Predicates about blocks. All take any number of expectations, which must hold for a block
 /// together. Linear in the size of the document.
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 namespace detail {
 // All of the work, for expectations of any number.
@@ -96,8 +97,9 @@ Verdict none(const Subject& subject, const Selector& selector, const Expectation
   return detail::no_block(subject, selector, {expected...});
 }
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/impl/testing/blocks.hpp>
+#include <tfpp/testing/blocks.ipp>
 #endif

@@ -7,7 +7,8 @@
 
 #include <string_view>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// That nothing is wrong with a configuration, and nothing looks wrong: see `check`. The message
 /// has all errors and warnings.
@@ -32,8 +33,9 @@ Verdict has_diagnostic(const Subject& subject, std::string_view rule,
 Verdict has_diagnostic(const ModuleFiles& files, std::string_view rule,
                        std::string_view address = "*", const CheckOptions& options = {});
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/impl/testing/diagnostics.hpp>
+#include <tfpp/testing/diagnostics.ipp>
 #endif

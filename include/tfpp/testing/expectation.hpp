@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/access/path.hpp>
 #include <tfpp/testing/matchers.hpp>
+#include <tfpp/view/path.hpp>
 
 #include <string>
 #include <string_view>
 #include <vector>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// What is expected of a block at a path: what `with` and `without` make.
 class Expectation {
@@ -46,8 +47,9 @@ class Expectation {
 /// That nothing stands at a path.
 [[nodiscard]] inline Expectation without(std::string_view path) { return {path, absent()}; }
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/impl/testing/expectation.hpp>
+#include <tfpp/testing/expectation.ipp>
 #endif

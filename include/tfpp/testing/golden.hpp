@@ -6,7 +6,8 @@
 
 #include <filesystem>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 /// That the text of a document is the content of a file, byte for byte. With `TFPP_UPDATE_GOLDEN=1`
 /// in the environment the file is written instead, folders included, unless `CI` is set, too (`0`
 /// and `false` count as not set). The message shows what differs in meaning, as `diff` does; if
@@ -16,8 +17,9 @@ namespace tfpp::inline v1 {
 Verdict matches_golden(const Subject& subject, const std::filesystem::path& path,
                        const WriteOptions& options = {});
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/impl/testing/golden.hpp>
+#include <tfpp/testing/golden.ipp>
 #endif

@@ -10,7 +10,9 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp::inline v1::detail {
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
 
 /// A node of an expression as a value: objects and tuples of the language become objects and lists,
 /// what has to be evaluated stays an expression.
@@ -121,4 +123,6 @@ class JsonRule final : public MatcherRule {
   Matcher content_;
 };
 
-}  // namespace tfpp::inline v1::detail
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -9,7 +9,9 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp::inline v1::detail {
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
 
 /// Matches a list or nested blocks by their elements.
 class ListRule final : public MatcherRule {
@@ -87,4 +89,6 @@ class ListRule final : public MatcherRule {
   std::vector<Matcher> expected_;
 };
 
-}  // namespace tfpp::inline v1::detail
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

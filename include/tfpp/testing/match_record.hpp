@@ -10,7 +10,9 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp::inline v1::detail {
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
 
 /// One place where something else stands than is expected.
 struct Mismatch {
@@ -89,4 +91,6 @@ class MatchRecord {
   std::vector<std::function<void()>> captures_{};
 };
 
-}  // namespace tfpp::inline v1::detail
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

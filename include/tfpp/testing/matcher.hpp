@@ -11,7 +11,8 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 struct MemberMatcher;
 
@@ -108,4 +109,5 @@ struct MemberMatcher {
   Matcher matcher;
 };
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

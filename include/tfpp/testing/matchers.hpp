@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/access/value_reader.hpp>
 #include <tfpp/testing/matcher.hpp>
+#include <tfpp/view/value_reader.hpp>
 
 #include <concepts>
 #include <initializer_list>
@@ -15,7 +15,8 @@
 
 /// What can be expected of a value. Plain values are matchers, too: see `Matcher`. One that cannot
 /// work, such as a pattern that is none, throws nothing: whatever it is used in fails and says why.
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 namespace detail {
 
@@ -127,8 +128,9 @@ template <class T>
   return Matcher(std::make_shared<const detail::CaptureRule<T>>(into));
 }
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/impl/testing/matchers.hpp>
+#include <tfpp/testing/matchers.ipp>
 #endif

@@ -8,7 +8,9 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp::inline v1::detail {
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
 
 /// Matches an object or nested block member by member.
 class ObjectRule final : public MatcherRule {
@@ -62,4 +64,6 @@ class ScopeRule final : public MatcherRule {
   bool allows_more_;
 };
 
-}  // namespace tfpp::inline v1::detail
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

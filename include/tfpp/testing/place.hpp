@@ -2,9 +2,9 @@
 #pragma once
 
 #include <tfpp/access.hpp>
-#include <tfpp/access/path.hpp>
-#include <tfpp/detail/difference_recorder.hpp>
-#include <tfpp/detail/meaning.hpp>
+#include <tfpp/compare/canonical_form.hpp>
+#include <tfpp/compare/difference_recorder.hpp>
+#include <tfpp/view/path.hpp>
 
 #include <cstddef>
 #include <map>
@@ -13,7 +13,9 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp::inline v1::detail {
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
 
 /// Text for a message: the beginning of one that is very long.
 inline std::string shortened(std::string text) {
@@ -240,4 +242,6 @@ inline std::vector<Place::Member> Place::members() const {
   return out;
 }
 
-}  // namespace tfpp::inline v1::detail
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

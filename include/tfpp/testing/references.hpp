@@ -5,7 +5,8 @@
 
 #include <string_view>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// That a block refers to an object anywhere: in an expression, in `depends_on`, by `provider`.
 /// Both are addresses, in which `*` stands for any text and `?` for one byte. The object need not
@@ -17,8 +18,9 @@ namespace tfpp::inline v1 {
 /// Linear in the size of the document.
 Verdict references(const Subject& subject, std::string_view from, std::string_view to);
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/impl/testing/references.hpp>
+#include <tfpp/testing/references.ipp>
 #endif

@@ -4,7 +4,8 @@
 #include <tfpp/testing/subject.hpp>
 #include <tfpp/write_options.hpp>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// That a document, written and loaded again, is still the same, and that the loader finds nothing
 /// wrong with the text: see `verify`. The message shows what is wrong, and what differs.
@@ -12,8 +13,9 @@ namespace tfpp::inline v1 {
 ///     BOOST_TEST(round_trips(doc));
 Verdict round_trips(const Subject& subject, const WriteOptions& options = {});
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/impl/testing/round_trip.hpp>
+#include <tfpp/testing/round_trip.ipp>
 #endif

@@ -10,7 +10,8 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 namespace detail {
 
@@ -151,4 +152,5 @@ class Selector {
 }
 /// @}
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

@@ -11,7 +11,8 @@
 #include <string_view>
 #include <system_error>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 /// What a test predicate looks into, for the time of a call:
 ///
@@ -84,4 +85,5 @@ class Subject {
   std::string problem_{};
 };
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

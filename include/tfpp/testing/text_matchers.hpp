@@ -12,7 +12,9 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp::inline v1::detail {
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
 
 /// Matches text by a regular expression. By that of Boost, since that of the standard library takes
 /// the stack of the program for long texts.
@@ -86,4 +88,6 @@ class AnythingRule final : public MatcherRule {
   [[nodiscard]] std::string description() const override { return "any value"; }
 };
 
-}  // namespace tfpp::inline v1::detail
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/detail/value_comparison.hpp>
+#include <tfpp/compare/value_comparison.hpp>
 #include <tfpp/testing/matcher.hpp>
 
 #include <cstddef>
@@ -10,7 +10,9 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp::inline v1::detail {
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
 
 /// Hears what is found otherwise than expected, and passes over what may be there besides.
 class ExpectationListener {
@@ -49,7 +51,7 @@ class ExpectationListener {
 
   [[nodiscard]] bool hears_nothing() const noexcept { return !heard_; }
 
-  void tell(MatchRecord& record) {
+  void report(MatchRecord& record) {
     for (Change& change : recorder_.take()) {
       const auto shown = [](std::string json) {
         return json.empty() ? std::string("nothing") : shortened(std::move(json));
@@ -93,7 +95,7 @@ class ValueRule final : public MatcherRule {
     ValueComparison<ExpectationListener>(listener).values(expected, place.value(), place.reading(),
                                                           place.is_ordered());
     if (listener.hears_nothing() || may_be_alike(tag, expected, place, record)) return;
-    listener.tell(record);
+    listener.report(record);
   }
 
   /// Whether values are alike if what may be blocks within is looked at as such.
@@ -160,4 +162,6 @@ class AbsentRule final : public MatcherRule {
   [[nodiscard]] bool expects_nothing() const noexcept override { return true; }
 };
 
-}  // namespace tfpp::inline v1::detail
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/detail/output.hpp>
+#include <tfpp/base/output.hpp>
 
 #include <concepts>
 #include <string>
 #include <utility>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 namespace detail {
 
@@ -56,4 +57,5 @@ class [[nodiscard]] Verdict {
   std::string message_;
 };
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

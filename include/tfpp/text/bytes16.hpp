@@ -7,7 +7,9 @@
 
 /// Looking at sixteen bytes at a time, with the vector types of the compiler: <emmintrin.h>, which
 /// has names for the same instructions, takes 16 milliseconds to compile.
-namespace tfpp::inline v1::text::detail {
+namespace tfpp {
+inline namespace v1 {
+namespace text::detail {
 
 /// Sixteen bytes; of answers, all bits of a byte are set for yes and none for no.
 using Bytes16 [[gnu::vector_size(16)]] = unsigned char;
@@ -55,6 +57,8 @@ using Bytes16 [[gnu::vector_size(16)]] = unsigned char;
   return static_cast<unsigned>(__builtin_ia32_pmovmskb128(reinterpret_cast<Chars16>(bytes)));
 }
 
-}  // namespace tfpp::inline v1::text::detail
+}  // namespace text::detail
+}  // namespace v1
+}  // namespace tfpp
 
 #endif

@@ -3,7 +3,9 @@
 
 #include <cstdint>
 
-namespace tfpp::inline v1::text {
+namespace tfpp {
+inline namespace v1 {
+namespace text {
 
 /// Calls `put(char)` with each byte of a code point in UTF-8.
 /// @param code at most U+10FFFF, and no surrogate
@@ -25,4 +27,6 @@ constexpr void encode_utf8(std::uint32_t code, const Put& put_char) {
   put(0x80U | (code & 0x3FU));
 }
 
-}  // namespace tfpp::inline v1::text
+}  // namespace text
+}  // namespace v1
+}  // namespace tfpp

@@ -18,7 +18,9 @@
 ///   native quoting  `"a\nb"`      inside an expression,
 ///   template        `$${`, `%%{`  where Terraform reads a template,
 ///   JSON            `\"`, `\\`    always.
-namespace tfpp::inline v1::text {
+namespace tfpp {
+inline namespace v1 {
+namespace text {
 
 /// What a text needs on its way out; found once, when it comes in.
 enum TextNeeds : std::uint8_t {
@@ -453,4 +455,6 @@ void append_quoted(Text& out, std::string_view text) {
   out += '"';
 }
 
-}  // namespace tfpp::inline v1::text
+}  // namespace text
+}  // namespace v1
+}  // namespace tfpp

@@ -7,7 +7,9 @@
 #include <cstdint>
 #include <string_view>
 
-namespace tfpp::inline v1::text {
+namespace tfpp {
+inline namespace v1 {
+namespace text {
 
 /// Whether a letter forms one grapheme cluster with whatever follows it (grapheme break class
 /// Prepend). Terraform's JSON scanner steps by clusters, and would miss a quote behind such a
@@ -40,4 +42,6 @@ constexpr bool holds_joining_letter(std::string_view text) noexcept {
   return false;
 }
 
-}  // namespace tfpp::inline v1::text
+}  // namespace text
+}  // namespace v1
+}  // namespace tfpp

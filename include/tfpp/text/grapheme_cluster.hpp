@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/text/grapheme_ranges.hpp>
+#include <tfpp/text/tables/grapheme_ranges.hpp>
 
 #include <cstddef>
 #include <cstdint>
 #include <iterator>
 #include <string_view>
 
-namespace tfpp::inline v1::text {
+namespace tfpp {
+inline namespace v1 {
+namespace text {
 
 namespace detail {
 
@@ -232,4 +234,6 @@ constexpr std::size_t cluster_size(std::string_view text, std::size_t at) noexce
   return detail::ClusterReader(text, at).size();
 }
 
-}  // namespace tfpp::inline v1::text
+}  // namespace text
+}  // namespace v1
+}  // namespace tfpp

@@ -2,8 +2,8 @@
 #pragma once
 
 #include <tfpp/text/bytes16.hpp>
-#include <tfpp/text/identifier_ranges.hpp>
 #include <tfpp/text/short_text.hpp>
+#include <tfpp/text/tables/identifier_ranges.hpp>
 #include <tfpp/text/utf8.hpp>
 
 #include <bit>
@@ -12,7 +12,9 @@
 #include <string_view>
 #include <type_traits>
 
-namespace tfpp::inline v1::text {
+namespace tfpp {
+inline namespace v1 {
+namespace text {
 
 namespace detail {
 
@@ -219,4 +221,6 @@ constexpr bool is_provider_local_name(std::string_view text) noexcept {
   return true;
 }
 
-}  // namespace tfpp::inline v1::text
+}  // namespace text
+}  // namespace v1
+}  // namespace tfpp

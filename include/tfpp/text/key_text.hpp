@@ -10,7 +10,9 @@
 #include <string_view>
 #include <type_traits>
 
-namespace tfpp::inline v1::text {
+namespace tfpp {
+inline namespace v1 {
+namespace text {
 
 namespace detail {
 
@@ -121,4 +123,6 @@ class KeyText {
   bool is_identifier_ = false;
 };
 
-}  // namespace tfpp::inline v1::text
+}  // namespace text
+}  // namespace v1
+}  // namespace tfpp

@@ -2,7 +2,7 @@
 #pragma once
 
 #include <tfpp/text/code_point.hpp>
-#include <tfpp/text/normalization_table.hpp>
+#include <tfpp/text/tables/normalization_table.hpp>
 #include <tfpp/text/utf8.hpp>
 
 #include <algorithm>
@@ -14,7 +14,9 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp::inline v1::text {
+namespace tfpp {
+inline namespace v1 {
+namespace text {
 
 namespace detail {
 
@@ -189,4 +191,6 @@ inline std::string normalize(std::string_view text) {
   return out;
 }
 
-}  // namespace tfpp::inline v1::text
+}  // namespace text
+}  // namespace v1
+}  // namespace tfpp

@@ -11,7 +11,8 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp::inline v1 {
+namespace tfpp {
+inline namespace v1 {
 
 namespace text {
 
@@ -133,4 +134,5 @@ inline Number number(std::string_view text) {
   return Number(text);
 }
 
-}  // namespace tfpp::inline v1
+}  // namespace v1
+}  // namespace tfpp

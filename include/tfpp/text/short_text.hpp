@@ -8,7 +8,9 @@
 #include <new>
 #include <string_view>
 
-namespace tfpp::inline v1::text {
+namespace tfpp {
+inline namespace v1 {
+namespace text {
 
 /// Copies less than sixteen characters: a few of their bytes may be copied twice.
 [[gnu::always_inline]] inline void copy_short_text(char* to, const char* from,
@@ -169,4 +171,6 @@ class ShortText {
   char inline_[inline_capacity];
 };
 
-}  // namespace tfpp::inline v1::text
+}  // namespace text
+}  // namespace v1
+}  // namespace tfpp

@@ -5,7 +5,9 @@
 #include <cstdint>
 #include <string_view>
 
-namespace tfpp::inline v1::text {
+namespace tfpp {
+inline namespace v1 {
+namespace text {
 
 /// One decoded code point; `length == 0` when the bytes are not well-formed UTF-8.
 struct CodePoint {
@@ -63,4 +65,6 @@ constexpr std::size_t find_invalid_utf8(std::string_view text) noexcept {
   return std::string_view::npos;
 }
 
-}  // namespace tfpp::inline v1::text
+}  // namespace text
+}  // namespace v1
+}  // namespace tfpp

@@ -4,7 +4,9 @@
 #include <cstddef>
 #include <string_view>
 
-namespace tfpp::inline v1::text {
+namespace tfpp {
+inline namespace v1 {
+namespace text {
 
 namespace detail {
 
@@ -84,4 +86,6 @@ constexpr bool is_version_constraint(std::string_view text) noexcept {
   }
 }
 
-}  // namespace tfpp::inline v1::text
+}  // namespace text
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,244 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/check/module/data_files.hpp>
+#include <tfpp/check/module/module.hpp>
+#include <tfpp/check/module/overrides.hpp>
+#include <tfpp/check/module/provider_source.hpp>
+#include <tfpp/check/module/reference_steps.hpp>
+#include <tfpp/check/module/value_references.hpp>
+#include <tfpp/evaluate/type_constraint.hpp>
+#include <tfpp/evaluate/value_evaluator.hpp>
+#include <tfpp/grammar/function_versions.hpp>
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <unordered_map>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// The type constraint of a variable; `any` if it has none, or a faulty one, which was told when it
+/// was loaded.
+inline TypeConstraint constraint_of(const ValueReader& type) {
+  if (!type) return {};
+  try {
+    return TypeConstraint(tfpp::type(type.as_string()));
+  } catch (const Error&) {
+    return {};
+  }
+}
+
+/// What the references of a module stand for, as far as that is known before anything is planned:
+/// local values have their values, variables their types and marks, ephemeral resources their mark,
+/// and all else is unknown.
+class ModuleScope : public EvaluationScope {
+ public:
+  /// @param place where the module is; files are read only if that is known
+  ModuleScope(const CheckedModule& module, const Overrides& overrides, ModulePlace place = {})
+      : module_(module),
+        overrides_(overrides),
+        place_(std::move(place)),
+        files_(place_.root),
+        budget_(budget_for(module)) {
+    for (const CheckedFile& file : module.files()) {
+      if (file.document->kind() != FileKind::configuration) continue;
+      for (const BlockView& block : file.document->blocks()) {
+        if (&block.row() != &grammar::locals_block) continue;
+        for (const ArgumentView& local : block.arguments())
+          locals_[std::string(local.name)].source = local.value;
+      }
+    }
+  }
+
+  /// What a value of the module yields, with its faults.
+  EvaluatedArgument evaluate(const ValueReader& value) {
+    return tfpp::evaluate(value, *this, budget_);
+  }
+  /// For all values of the module together.
+  [[nodiscard]] EvaluationBudget& budget() noexcept { return budget_; }
+
+  /// What a local value yields, with its faults; each is evaluated once. Null if there is none, and
+  /// for one in a circle while it is evaluated.
+  const EvaluatedArgument* local(std::string_view name) {
+    Local* found = find_local(name);
+    if (found == nullptr) return nullptr;
+    if (found->state == Local::State::unseen) resolve(*found);
+    return found->result ? &*found->result : nullptr;
+  }
+
+  ReferencedValue value_of(const SyntaxNode& reference) override {
+    const ReferenceSteps steps(reference);
+    const AddressRoot* root = find_address_root(steps[0]);
+    // Such a key is reported where references are checked.
+    const std::size_t names = root == nullptr ? 1 : root->names;
+    if (steps.is_impossible_key(names + 1) && has_instances(root, steps))
+      return {EvaluatedValue(), names + 1};
+    if (root == nullptr || !steps.is_name(1)) return {};
+    const std::string_view name = steps[1];
+    switch (root->kind) {
+      case AddressKind::local: {
+        const EvaluatedArgument* known = local(name);
+        return {known == nullptr ? EvaluatedValue() : known->value, 1};
+      }
+      case AddressKind::variable:
+        return {variable(name), 1};
+      case AddressKind::module:
+        return module(name, steps);
+      case AddressKind::ephemeral:
+        return {ephemeral(name, steps[2]), 2};
+      case AddressKind::count:
+        return {EvaluatedValue::unknown(EvaluatedType::number()), 1};
+      case AddressKind::path:
+        return {path(name), 1};
+      case AddressKind::terraform:
+        return {name == "applying" ? applying() : EvaluatedValue::unknown(EvaluatedType::string()),
+                1};
+      default:
+        return {};
+    }
+  }
+
+  bool may_have_function(std::string_view name) override {
+    return !name.starts_with("provider::") && grammar::function_since(name) != grammar::Since();
+  }
+  bool may_have_provider(std::string_view local_name) override {
+    if (!module_.is_whole() || !module_.has(grammar::scoped_functions_since)) return true;
+    for (const BlockView& terraform : module_.merged().blocks(grammar::terraform_block.name)) {
+      for (const BlockView& required : terraform.blocks(grammar::required_providers_block.name)) {
+        if (required.get(local_name).exists()) return true;
+      }
+    }
+    return false;
+  }
+  ReferencedFile file_at(std::string_view path) override { return files_.find(path); }
+
+  bool is_builtin_provider(std::string_view local_name) override {
+    if (module_.is_for_opentofu()) return false;
+    for (const BlockView& terraform : module_.merged().blocks(grammar::terraform_block.name)) {
+      for (const BlockView& required : terraform.blocks(grammar::required_providers_block.name)) {
+        const ValueReader source = required.get(local_name)["source"];
+        if (!source.exists() || !source.is_string()) continue;
+        const ProviderSource provider = ProviderSource::parse(source.as_string());
+        return provider.is_built_in() && provider.type == "terraform";
+      }
+    }
+    return false;
+  }
+
+ private:
+  struct Local {
+    enum class State : std::uint8_t { unseen, open, done };
+
+    ValueReader source{};
+    std::optional<EvaluatedArgument> result{};
+    State state = State::unseen;
+  };
+
+  /// So much work for each byte: linear, whatever expressions do.
+  static EvaluationBudget budget_for(const CheckedModule& module) {
+    std::size_t size = 0;
+    for (const CheckedFile& file : module.files()) size += file.document->tape().size();
+    return EvaluationBudget(EvaluationBudget::usual + 128 * size);
+  }
+
+  Local* find_local(std::string_view name) {
+    const auto found = locals_.find(std::string(name));
+    return found == locals_.end() ? nullptr : &found->second;
+  }
+
+  /// Evaluates a local value, those that it refers to first: they may be a very long chain.
+  void resolve(Local& local) {
+    std::vector<Local*> open = {&local};
+    while (!open.empty()) {
+      Local& last = *open.back();
+      if (last.state == Local::State::unseen) {
+        last.state = Local::State::open;
+        push_locals(open, last.source);
+        continue;
+      }
+      open.pop_back();
+      if (last.state == Local::State::done) continue;
+      last.result = evaluate(last.source);
+      last.state = Local::State::done;
+    }
+  }
+  void push_locals(std::vector<Local*>& open, const ValueReader& source) {
+    for_each_reference_in(source, [&](const SyntaxNode& reference, const ValueReader&) {
+      if (reference.text() != "local") return;
+      const ReferenceSteps steps(reference);
+      Local* local = steps.is_name(1) ? find_local(steps[1]) : nullptr;
+      if (local != nullptr && local->state == Local::State::unseen) open.push_back(local);
+    });
+  }
+
+  /// Whether a reference is to something that may have several instances, and not to the iterator
+  /// of a dynamic block.
+  [[nodiscard]] bool has_instances(const AddressRoot* root, const ReferenceSteps& steps) const {
+    if (root != nullptr) return root->names == 2 || root->kind == AddressKind::module;
+    return module_.find(grammar::resource_block.name, {steps[0], steps[1]}).exists();
+  }
+
+  /// A module with `count` is a list, whatever its outputs are.
+  [[nodiscard]] ReferencedValue module(std::string_view name, const ReferenceSteps& steps) const {
+    const BlockView call = module_.find(grammar::module_block.name, {name});
+    const bool is_indexed = steps.is_key(2) || (steps.size() == 2 && steps.rest() &&
+                                                steps.rest()->kind() == SyntaxKind::index);
+    const bool has_step = is_indexed || steps.is_name(2);
+    if (!call || !call.get("count").exists() || !has_step) return {};
+    const EvaluatedType element = is_indexed ? EvaluatedType() : EvaluatedType::object({});
+    return {EvaluatedValue::unknown(EvaluatedType::list(element)), 1};
+  }
+
+  /// An ephemeral resource; one that is not declared is told as such alone.
+  [[nodiscard]] EvaluatedValue ephemeral(std::string_view type, std::string_view name) const {
+    const bool may_be_there =
+        !module_.is_whole() || module_.find(grammar::ephemeral_block.name, {type, name});
+    return may_be_there ? EvaluatedValue().with_marks(EvaluatedMarks::ephemeral) : EvaluatedValue();
+  }
+
+  /// `path.cwd` depends on how Terraform is called.
+  [[nodiscard]] EvaluatedValue path(std::string_view name) const {
+    if (name == "root") return EvaluatedValue::string(".");
+    if (name == "module" && !place_.path.empty()) return EvaluatedValue::string(place_.path);
+    return EvaluatedValue::unknown(EvaluatedType::string());
+  }
+
+  static EvaluatedValue applying() {
+    return EvaluatedValue::unknown(EvaluatedType::boolean()).with_marks(EvaluatedMarks::ephemeral);
+  }
+
+  EvaluatedValue variable(std::string_view name) {
+    const auto [known, is_new] = variables_.try_emplace(std::string(name));
+    if (!is_new) return known->second;
+    const BlockView block = module_.find(grammar::variable_block.name, {name});
+    if (!block) return known->second;
+    const auto is_set = [&](std::string_view flag) {
+      return overrides_.get(block, flag).try_as<bool>().value_or(false);
+    };
+    EvaluatedMarks marks = EvaluatedMarks::none;
+    if (is_set("sensitive")) marks = marks | EvaluatedMarks::sensitive;
+    if (is_set("ephemeral")) marks = marks | EvaluatedMarks::ephemeral;
+    const EvaluatedType type = constraint_of(block.get("type")).type().without_optional();
+    known->second = EvaluatedValue::unknown(type).with_marks(marks);
+    return known->second;
+  }
+
+  const CheckedModule& module_;
+  const Overrides& overrides_;
+  ModulePlace place_;
+  ModuleDataFiles files_;
+  EvaluationBudget budget_;
+  std::unordered_map<std::string, Local> locals_{};
+  std::unordered_map<std::string, EvaluatedValue> variables_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

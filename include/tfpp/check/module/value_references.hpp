@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/access.hpp>
+#include <tfpp/expr/references.hpp>
+
+#include <string_view>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Calls `found(const SyntaxTree&)` if a value is an expression or a template that parses. Linear.
+/// @param is_key whether it is the key of a member of an object
+template <class Found>
+void with_syntax_of(const ValueReader& value, bool is_key, const Found& found) {
+  if (!value) return;
+  const Node node = read_node(value.node());
+  if (node.tag != Tag::text && node.tag != Tag::expression) return;
+  const TextRole role = role_of(node, value.place().reading, is_key);
+  if (role != TextRole::native && role != TextRole::template_text) return;
+  const std::string_view text = text_of(value.node());
+  const ParsedSyntax parsed =
+      role == TextRole::template_text ? parse_template(text) : parse_expression(text);
+  if (parsed.ok()) found(parsed.tree());
+}
+
+/// Calls `found(const SyntaxNode& reference, const ValueReader& text)` for every reference in a
+/// value, those in the keys of objects included. Linear.
+template <class Found>
+void for_each_reference_in(const ValueReader& value, const Found& found, bool is_key = false) {
+  for (const ValueReader element : value) for_each_reference_in(element, found);
+  for (const ObjectMember& member : value.members()) {
+    for_each_reference_in(member.key, found, true);
+    for_each_reference_in(member.value, found);
+  }
+  with_syntax_of(value, is_key, [&](const SyntaxTree& tree) {
+    for_each_reference(tree, {},
+                       [&](const SyntaxNode& reference, const std::vector<std::string_view>&) {
+                         found(reference, value);
+                       });
+  });
+}
+
+/// Whether a value refers to anything. Linear.
+inline bool refers_to_anything(const ValueReader& value) {
+  bool refers = false;
+  for_each_reference_in(value, [&](const SyntaxNode&, const ValueReader&) { refers = true; });
+  return refers;
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/check/module/module.hpp>
+#include <tfpp/check/module/reference_steps.hpp>
+#include <tfpp/check/module/value_references.hpp>
+#include <tfpp/expr/references.hpp>
+
+#include <cstddef>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Holds `action_trigger` blocks to the events, actions and conditions that they may have.
+class ActionTriggerCheck {
+ public:
+  ActionTriggerCheck(const CheckedModule& module, CheckProblems& problems)
+      : module_(module), problems_(problems) {}
+
+  /// Looks at a block at the top of a file.
+  void check(const BlockView& block) {
+    if (&block.row() != &grammar::resource_block) return;
+    for (const BlockView& lifecycle : block.blocks(grammar::resource_lifecycle_block.name)) {
+      if (&lifecycle.row() != &grammar::resource_lifecycle_block) continue;
+      for (const BlockView& trigger : lifecycle.blocks(grammar::action_trigger_block.name))
+        check_trigger(trigger);
+    }
+  }
+
+  /// Looks at an element of `actions`.
+  void check(const CheckedExpression& expression) {
+    if (expression.argument() != "actions" ||
+        expression.reading() != grammar::Reading::native_expression_list)
+      return;
+    std::size_t actions = 0;
+    bool is_sound = true;
+    for_each_reference(expression.tree, {},
+                       [&](const SyntaxNode& node, const std::vector<std::string_view>&) {
+                         const ReferenceSteps steps(node);
+                         if (is_sound) is_sound = check_reference(expression, steps, actions);
+                       });
+    if (!is_sound || actions == 1) return;
+    if (actions == 0) return report_none(expression.part());
+    report(expression, "Invalid action expression",
+           "An element names one action; this one names several. Write an element for each.");
+  }
+
+ private:
+  static constexpr std::string_view rule = "action-trigger";
+
+  void check_trigger(const BlockView& trigger) {
+    std::vector<std::string> seen;
+    bool has_before_create = false;
+    bool has_destroy = false;
+    const ValueReader events = trigger.get("events");
+    for (const ValueReader event : events) {
+      const std::string name = event.try_as<std::string>().value_or("");
+      if (is_one_of(seen, name)) {
+        problems_.add(rule, joined({"Duplicate \"", name, "\" event"}),
+                      "Each event can be listed once. Remove the second.", {event.node()});
+      }
+      has_before_create = has_before_create || name == "before_create";
+      has_destroy = has_destroy || name.ends_with("_destroy");
+      seen.push_back(name);
+    }
+    const ValueReader actions = trigger.get("actions");
+    if (actions.is_list() && actions.empty()) report_none({trigger.node()});
+    if (events.is_list() && seen.empty()) {
+      problems_.add(rule, "No events specified",
+                    "An action_trigger needs an event, such as \"after_create\".",
+                    {trigger.node()});
+    }
+    const ValueReader condition = trigger.get("condition");
+    if (!condition || !module_.has(grammar::caller_since)) return;
+    if (has_destroy) {
+      problems_.add(rule, "Condition on destroy action",
+                    "An action that runs when its resource is destroyed cannot have a condition. "
+                    "Remove the condition, or put the event into an action_trigger of its own.",
+                    {condition.node()});
+    }
+    if (has_before_create && refers_to_self(condition)) {
+      problems_.add(rule, "Reference to self in before_create condition",
+                    "Before the resource is created, the attributes of self may be unknown. Put "
+                    "before_create into an action_trigger of its own.",
+                    {condition.node()});
+    }
+  }
+  static bool refers_to_self(const ValueReader& condition) {
+    bool found = false;
+    for_each_reference_in(condition, [&](const SyntaxNode& reference, const ValueReader&) {
+      found = found || reference.text() == "self";
+    });
+    return found;
+  }
+
+  void report_none(const DocumentPart& part) {
+    problems_.add(rule, "No actions specified",
+                  "An action_trigger needs an action, as in action.aws_lambda_invoke.notify.",
+                  part);
+  }
+  void report(const CheckedExpression& expression, std::string_view summary, std::string detail) {
+    problems_.add(rule, summary, std::move(detail), expression.part());
+  }
+
+  /// Whether the element may hold that reference.
+  bool check_reference(const CheckedExpression& expression, const ReferenceSteps& steps,
+                       std::size_t& actions) {
+    const std::string_view root = steps[0];
+    if (root == "count" || root == "each") return true;
+    if (root == "module") {
+      report(expression, "Invalid reference to action outside this module",
+             "A resource can trigger actions of its own module only.");
+      return false;
+    }
+    if (root != grammar::action_block.name || !steps.is_name(1) || !steps.is_name(2)) {
+      report(expression, "Invalid action argument inside action_triggers",
+             "An element names an action by type and name, as in action.aws_lambda_invoke.notify. "
+             "Its index can refer to count.index and each.key.");
+      return false;
+    }
+    ++actions;
+    if (module_.is_whole() && !module_.find(root, {steps[1], steps[2]}))
+      report_undeclared(expression, joined({steps[1], ".", steps[2]}));
+    return true;
+  }
+  void report_undeclared(const CheckedExpression& expression, const std::string& name) {
+    const std::string near = CheckedModule::suggestion(name, [&](const auto& consider) {
+      for (const BlockView& action : module_.merged().blocks(grammar::action_block.name))
+        consider(joined({action.label(0), ".", action.label(1)}));
+    });
+    problems_.add("undeclared-action", "action_trigger actions references non-existent action",
+                  joined({"The module has no action.", name, ".", near}), expression.part());
+  }
+
+  const CheckedModule& module_;
+  CheckProblems& problems_;
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

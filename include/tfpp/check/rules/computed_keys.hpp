@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/check/module/module.hpp>
+#include <tfpp/check/module/reference_steps.hpp>
+#include <tfpp/check/module/unknown_value.hpp>
+#include <tfpp/check/module/value_references.hpp>
+
+#include <string>
+#include <string_view>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Finds keys of `for_each` that Terraform does not know when it plans a resource for the first
+/// time: those made of the `id` of another resource.
+class ComputedKeyCheck {
+ public:
+  ComputedKeyCheck(const CheckedModule& module, CheckProblems& problems)
+      : module_(module), problems_(problems) {}
+
+  /// Looks at a block at the top of a file.
+  void check(const BlockView& block) {
+    if (!has_instances(block)) return;
+    const ValueReader keys = block.get("for_each");
+    for (const ObjectMember& member : keys.members()) {
+      with_syntax_of(member.key, true,
+                     [&](const SyntaxTree& key) { check_key(member.key, key.root()); });
+    }
+    with_syntax_of(keys, false, [&](const SyntaxTree& tree) {
+      const SyntaxNode root = tree.root();
+      if (root.kind() == SyntaxKind::call && root.text() == "toset" && !root.empty())
+        check_set(keys, *root.begin());
+      if (root.kind() == SyntaxKind::object) check_object(keys, root);
+      if (root.kind() == SyntaxKind::for_object) check_loop(keys, root);
+    });
+  }
+
+ private:
+  static bool has_instances(const BlockView& block) noexcept {
+    const grammar::BlockType* row = &block.row();
+    return row == &grammar::resource_block || row == &grammar::data_block ||
+           row == &grammar::module_block || row == &grammar::ephemeral_block;
+  }
+
+  void check_object(const ValueReader& text, const SyntaxNode& object) {
+    bool is_key = true;
+    for (const SyntaxNode part : object) {
+      if (is_key) check_key(text, part);
+      is_key = !is_key;
+    }
+  }
+  void check_set(const ValueReader& text, const SyntaxNode& elements) {
+    if (elements.kind() != SyntaxKind::tuple) return check_key(text, elements);
+    for (const SyntaxNode element : elements) check_key(text, element);
+  }
+
+  /// `{ for s in aws_subnet.a : s.id => s }`
+  void check_loop(const ValueReader& text, const SyntaxNode& loop) {
+    std::string_view element;
+    SyntaxNode::Iterator part = loop.begin();
+    for (; (*part).kind() == SyntaxKind::name; ++part) element = (*part).text();
+    const SyntaxNode collection = *part;
+    const SyntaxNode key = *++part;
+    if (collection.kind() != SyntaxKind::reference || key.kind() != SyntaxKind::reference) return;
+    const ReferenceSteps resource(collection);
+    const ReferenceSteps id(key);
+    const bool is_id = id.is_whole() && id.size() == 2 && id[0] == element && id[1] == "id";
+    if (is_id && resource.is_whole() && resource.size() == 2 && has_computed_id(resource))
+      report(text, key, resource);
+  }
+
+  void check_key(const ValueReader& text, const SyntaxNode& key) {
+    is_surely_unknown(key, [&](const SyntaxNode& reference) {
+      if (!is_id(reference)) return false;
+      report(text, reference, ReferenceSteps(reference));
+      return true;
+    });
+  }
+
+  /// Whether a reference is `TYPE.NAME.id`, maybe of one instance or of all.
+  [[nodiscard]] bool is_id(const SyntaxNode& reference) const {
+    SyntaxNode::Iterator step = reference.begin();
+    const SyntaxNode::Iterator end = reference.end();
+    if (step == end || ++step == end) return false;
+    if ((*step).kind() != SyntaxKind::attribute && ++step == end) return false;
+    const SyntaxNode last = *step;
+    return last.kind() == SyntaxKind::attribute && last.text() == "id" && ++step == end &&
+           has_computed_id(ReferenceSteps(reference));
+  }
+
+  /// Whether the provider makes up the id of a resource when it creates it: nothing sets it, and no
+  /// resource that exists is imported.
+  [[nodiscard]] bool has_computed_id(const ReferenceSteps& steps) const {
+    if (find_address_root(steps[0]) != nullptr || !steps.is_name(1)) return false;
+    const BlockView resource = module_.find(grammar::resource_block.name, {steps[0], steps[1]});
+    if (!resource || resource.get("id")) return false;
+    return module_.merged().blocks(grammar::import_block.name).empty();
+  }
+
+  void report(const ValueReader& text, const SyntaxNode& node, const ReferenceSteps& resource) {
+    const std::string address = joined({resource[0], ".", resource[1]});
+    problems_.add("computed-for-each-key", "Invalid for_each argument",
+                  joined({"Terraform knows the id of ", address,
+                          " only after it has created it, but needs the keys of for_each to plan. "
+                          "Use keys from the configuration, and the id as a value: { main = ",
+                          address, ".id }."}),
+                  {text.node(), node.begin_offset(), node.end_offset() - node.begin_offset()},
+                  Severity::warning);
+  }
+
+  const CheckedModule& module_;
+  CheckProblems& problems_;
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

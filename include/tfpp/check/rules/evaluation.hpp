@@ -1,0 +1,215 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/check/module/fault_report.hpp>
+#include <tfpp/check/module/scope.hpp>
+#include <tfpp/check/rules/imports.hpp>
+#include <tfpp/evaluate/argument_rules.hpp>
+
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <unordered_set>
+#include <utility>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Evaluates what Terraform evaluates when it validates, as far as values are known, and tells what
+/// goes wrong.
+class EvaluationCheck {
+ public:
+  EvaluationCheck(const CheckedModule& module, const Overrides& overrides, ModuleScope& scope,
+                  CheckProblems& problems)
+      : module_(module), problems_(problems), overrides_(overrides), scope_(scope) {}
+
+  void check() {
+    // Override files come last.
+    for (const bool is_override : {false, true}) {
+      for (const CheckedFile& file : module_.files()) {
+        const bool is_due = file.document->kind() == FileKind::configuration;
+        if (is_due && file.is_override == is_override) check_file(*file.document, is_override);
+      }
+    }
+  }
+
+  /// The same for what Terraform evaluates when it plans.
+  void check_planned() {
+    is_planning_ = true;
+    check();
+  }
+
+ private:
+  void check_file(const Document& document, bool is_override) {
+    for (const BlockView& block : document.blocks()) {
+      if (problems_.is_full()) return;
+      if (&block.row() == &grammar::variable_block) {
+        check_default_of(block);
+        if (is_override && overrides_.is_last(block)) check_merged_default(block);
+      }
+      check_top(block);
+    }
+  }
+
+  void check_top(const BlockView& block) {
+    const grammar::BlockType& row = block.row();
+    if (&row == &grammar::locals_block) return check_locals(block);
+    check_body(block, block);
+    if (&row == &grammar::output_block) check_preconditions(block);
+  }
+
+  void check_locals(const BlockView& block) {
+    for (const ArgumentView& local : block.arguments()) {
+      if (overrides_.replace(block, local.name)) continue;
+      if (const EvaluatedArgument* result = scope_.local(local.name)) report(result->faults);
+    }
+  }
+
+  /// Terraform holds a default to the rest of its own block before it merges files.
+  void check_default_of(const BlockView& variable) {
+    const ValueReader value = variable.get("default");
+    if (!value) return;
+    const EvaluatedArgument result = scope_.evaluate(value);
+    if (!result.ok()) return;
+    const auto fault = fault_of_default(variable, result.value);
+    if (fault) {
+      faulty_defaults_.insert(variable.address());
+    } else {
+      faulty_defaults_.erase(variable.address());
+    }
+    report(value, fault);
+  }
+  /// What files say together is held to the same rules.
+  void check_merged_default(const BlockView& override_block) {
+    const BlockView variable = module_.merged_block(override_block);
+    const ValueReader value = variable.get("default");
+    if (!value) return;
+    const EvaluatedArgument result = scope_.evaluate(value);
+    if (!result.ok()) return;
+    // In the place of a faulty value Terraform has an unknown one, but for null.
+    const bool is_told = faulty_defaults_.contains(variable.address()) && !result.value.is_null();
+    const auto fault = is_told ? std::nullopt : fault_of_default(variable, result.value);
+    if (!fault) return;
+    problems_.add(rule_of_summary(fault->summary), fault->summary, fault->detail,
+                  {override_block.node()});
+  }
+  static std::optional<ArgumentFault> fault_of_default(const BlockView& variable,
+                                                       const EvaluatedValue& value) {
+    const bool nullable = variable.get("nullable").try_as<bool>().value_or(true);
+    return tfpp::check_default(value, constraint_of(variable.get("type")), nullable);
+  }
+
+  /// @param top the block around, or the body itself
+  void check_body(const BlockView& top, const BlockView& body) {
+    if (&body.row() == &grammar::import_block) ImportCheck(module_, scope_, problems_).check(body);
+    for (const ArgumentView& argument : body.arguments()) {
+      if (!is_live(argument.value.place().reading) || !is_evaluated(body, argument.name)) continue;
+      const bool is_of_top = body.node() == top.node() || Overrides::is_merged(body.row());
+      if (is_of_top && overrides_.replace(top, argument.name)) continue;
+      const bool is_listed = grammar::find_argument(body.row(), argument.name) != nullptr;
+      if (is_listed) {
+        check_argument(top, body, argument);
+      } else if (body.row().content == grammar::Content::provider_schema) {
+        check_open(argument.value);
+      } else {
+        report(scope_.evaluate(argument.value).faults);
+      }
+    }
+    for (const BlockView& nested : body.blocks()) {
+      if (body.node() != top.node() || !overrides_.replace(top, nested)) check_body(top, nested);
+    }
+  }
+
+  /// Whether an argument is evaluated like all others. `ImportCheck` looks at the `id` of an
+  /// import, and Terraform leaves the condition of an assertion alone until it plans.
+  [[nodiscard]] bool is_evaluated(const BlockView& body, std::string_view name) const {
+    if (&body.row() == &grammar::import_block) return name != "id";
+    return is_planning_ || &body.row() != &grammar::assert_block || name != "condition";
+  }
+
+  void check_argument(const BlockView& top, const BlockView& body, const ArgumentView& argument) {
+    // Conditions that refer to nothing are told as such alone.
+    if (argument.name == "condition" && !refers_to_anything(argument.value)) return;
+    const EvaluatedArgument result = scope_.evaluate(argument.value);
+    report(result.faults);
+    if (!result.ok()) return;
+    report(argument.value, fault_of(body.row(), argument.name, result.value));
+    if (argument.name == "error_message" && is_message_evaluated(top, body))
+      report(argument.value, check_error_message(result.value));
+  }
+
+  /// Whether Terraform certainly looks at the value of `error_message`: not when it validates a
+  /// resource, and that of a variable only if the condition fails.
+  [[nodiscard]] bool is_message_evaluated(const BlockView& top, const BlockView& body) const {
+    const ValueReader condition = body.get("condition");
+    if (!condition || !refers_to_anything(condition)) return false;
+    if (&top.row() == &grammar::check_block || &top.row() == &grammar::output_block) return true;
+    return is_planning_ && &body.row() != &grammar::validation_block;
+  }
+
+  /// What is wrong with the value of an argument for which the language itself has a rule.
+  static std::optional<ArgumentFault> fault_of(const grammar::BlockType& row, std::string_view name,
+                                               const EvaluatedValue& value) {
+    if (&row == &grammar::dynamic_block)
+      return name == "for_each" ? check_dynamic_for_each(value) : std::nullopt;
+    if (name == "count") return check_count(value);
+    if (name == "enabled") return check_enabled(value);
+    if (name == "for_each")
+      return &row == &grammar::import_block ? check_import_for_each(value) : check_for_each(value);
+    if (&row == &grammar::validation_block && name == "condition")
+      return check_validation_condition(value);
+    return std::nullopt;
+  }
+
+  /// An argument, or nested blocks: only the provider knows. What stands in texts is evaluated in
+  /// both.
+  void check_open(const ValueReader& value) {
+    const Tag tag = read_node(value.node()).tag;
+    if (tag == Tag::text || tag == Tag::expression) return report(scope_.evaluate(value).faults);
+    for (const ValueReader element : value) check_open(element);
+    for (const ObjectMember& member : value.members()) {
+      // A comment, if it is a block.
+      if (member.name != "//") check_open(member.value);
+    }
+  }
+
+  /// An output cannot fail later than when its value is known. The results of other conditions are
+  /// looked at when Terraform plans.
+  void check_preconditions(const BlockView& output) {
+    for (const BlockView& precondition : output.blocks(grammar::precondition_block.name)) {
+      const ValueReader condition = precondition.get("condition");
+      if (!condition || !refers_to_anything(condition)) continue;
+      const EvaluatedValue value = scope_.evaluate(condition).value;
+      report(condition, check_condition(value));
+      const Converted holds = convert(value, EvaluatedType::boolean(), scope_.budget());
+      if (!holds.ok() || !holds.value.has_content() || holds.value.as_boolean()) continue;
+      problems_.add("failed-precondition", "Module output value precondition failed",
+                    joined({"The condition is false whatever the variables are, so ",
+                            output.address(), " can never be calculated."}),
+                    {condition.node()});
+    }
+  }
+
+  // What is wrong.
+
+  template <class Faults>
+  void report(const Faults& faults) {
+    for (const ValueFault& one : faults) report_fault(problems_, one);
+  }
+  void report(const ValueReader& value, const std::optional<ArgumentFault>& fault) {
+    if (fault) report_fault(problems_, value, *fault);
+  }
+  const CheckedModule& module_;
+  CheckProblems& problems_;
+  const Overrides& overrides_;
+  ModuleScope& scope_;
+  /// The variables whose default was refused.
+  std::unordered_set<std::string> faulty_defaults_{};
+  bool is_planning_ = false;
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

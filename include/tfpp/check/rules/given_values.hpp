@@ -1,0 +1,178 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/check/module/fault_report.hpp>
+#include <tfpp/check/module/scope.hpp>
+#include <tfpp/check/rules/conditions.hpp>
+#include <tfpp/evaluate/argument_rules.hpp>
+
+#include <functional>
+#include <map>
+#include <string>
+#include <string_view>
+#include <utility>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// The scope of a module in which one variable has a value.
+class ScopeWithVariable : public EvaluationScope {
+ public:
+  ScopeWithVariable(ModuleScope& module, std::string_view name, const EvaluatedValue& value)
+      : module_(module), name_(name), value_(value) {}
+
+  ReferencedValue value_of(const SyntaxNode& reference) override {
+    const ReferenceSteps steps(reference);
+    if (steps[0] == "var" && steps.is_name(1) && steps[1] == name_) return {value_, 1};
+    return module_.value_of(reference);
+  }
+  bool may_have_function(std::string_view name) override { return module_.may_have_function(name); }
+  bool may_have_provider(std::string_view local_name) override {
+    return module_.may_have_provider(local_name);
+  }
+  ReferencedFile file_at(std::string_view path) override { return module_.file_at(path); }
+
+ private:
+  ModuleScope& module_;
+  std::string_view name_;
+  const EvaluatedValue& value_;
+};
+
+/// Holds values that are given to the variables of a module to what these take: types, null,
+/// validations.
+class GivenValues {
+ public:
+  explicit GivenValues(const CheckedModule& module)
+      : overrides_(module), scope_(module, overrides_) {
+    for (const CheckedFile& file : module.files()) {
+      if (file.document->kind() != FileKind::configuration) continue;
+      for (const BlockView& block : file.document->blocks()) {
+        if (&block.row() != &grammar::variable_block) continue;
+        Variable& variable = variables_[std::string(block.label(0))];
+        if (!file.is_override || !variable.block) variable.block = block;
+        // Those of an override file replace the others.
+        if (has_validations(block)) variable.validated = block;
+      }
+    }
+  }
+
+  /// Whether a variable takes any value, or does not exist.
+  [[nodiscard]] bool takes_anything(std::string_view name) const {
+    const auto found = variables_.find(name);
+    if (found == variables_.end()) return true;
+    const Variable& variable = found->second;
+    return !variable.validated && !overrides_.get(variable.block, "type").exists() &&
+           overrides_.get(variable.block, "nullable").try_as<bool>().value_or(true);
+  }
+
+  /// @param value what is given, without faults
+  /// @param part  where to report what is wrong with it
+  void check(std::string_view name, const EvaluatedValue& value, const DocumentPart& part,
+             CheckProblems& problems) {
+    const auto found = variables_.find(name);
+    if (found == variables_.end()) return;
+    const Variable& variable = found->second;
+    const Converted taken = constraint_of(overrides_.get(variable.block, "type")).convert(value);
+    if (!taken.ok()) {
+      return problems.add("invalid-variable-value", "Invalid value for input variable",
+                          joined({"The value does not fit the type of ", variable.block.address(),
+                                  ": ", taken.fault->text(), "."}),
+                          part);
+    }
+    const bool takes_null =
+        overrides_.get(variable.block, "nullable").try_as<bool>().value_or(true);
+    if (taken.value.is_null() && !takes_null) {
+      // A default takes its place.
+      if (overrides_.get(variable.block, "default").exists()) return;
+      return problems.add("null-module-argument", "Required variable not set",
+                          joined({"The variable \"", name,
+                                  "\" of the module does not take null. Give it a value."}),
+                          part);
+    }
+    check_validations(variable, name, taken.value, part, problems);
+  }
+
+  /// The same for the defaults of variables with validations that are not among `given`.
+  template <class IsGiven>
+  void check_defaults(const IsGiven& is_given, const DocumentPart& part, CheckProblems& problems) {
+    for (const auto& [name, variable] : variables_) {
+      if (!variable.validated || is_given(name)) continue;
+      const ValueReader value = overrides_.get(variable.block, "default");
+      if (!value) continue;
+      const EvaluatedArgument result = scope_.evaluate(value);
+      const Converted taken =
+          constraint_of(overrides_.get(variable.block, "type")).convert(result.value);
+      if (result.ok() && taken.ok()) check_validations(variable, name, taken.value, part, problems);
+    }
+  }
+
+ private:
+  struct Variable {
+    BlockView block{};
+    /// Where its validations are.
+    BlockView validated{};
+  };
+
+  static bool has_validations(const BlockView& block) {
+    for (const BlockView& nested : block.blocks()) {
+      if (&nested.row() == &grammar::validation_block) return true;
+    }
+    return false;
+  }
+
+  void check_validations(const Variable& variable, std::string_view name,
+                         const EvaluatedValue& value, const DocumentPart& part,
+                         CheckProblems& problems) {
+    if (!variable.validated) return;
+    for (const BlockView& validation : variable.validated.blocks()) {
+      if (&validation.row() != &grammar::validation_block || problems.is_full()) continue;
+      const ValueReader condition = validation.get("condition");
+      // Conditions that refer to nothing are reported as such alone.
+      if (!condition || !refers_to_anything(condition)) continue;
+      ScopeWithVariable scope(scope_, name, value);
+      const EvaluatedArgument result = tfpp::evaluate(condition, scope, scope_.budget());
+      if (const bool is_false = report_condition(condition, result, problems); !is_false) continue;
+      problems.add("failed-validation", "Invalid value for variable",
+                   joined({"The value does not pass a validation of ", variable.block.address(),
+                           message_of(validation, scope, value)}),
+                   part);
+    }
+  }
+
+  /// Reports what is wrong with a condition because of the value. @return whether it is false
+  bool report_condition(const ValueReader& condition, const EvaluatedArgument& result,
+                        CheckProblems& problems) {
+    if (!result.ok()) {
+      // If it fails without the value as well, that is reported with the module.
+      if (scope_.evaluate(condition).ok()) report_fault(problems, result.faults.front());
+      return false;
+    }
+    if (const auto fault = check_validation_condition(result.value)) {
+      if (!check_validation_condition(scope_.evaluate(condition).value))
+        report_fault(problems, condition, *fault);
+      return false;
+    }
+    const Converted holds = convert(result.value, EvaluatedType::boolean(), scope_.budget());
+    return holds.ok() && holds.value.has_content() && !holds.value.as_boolean();
+  }
+
+  std::string message_of(const BlockView& validation, ScopeWithVariable& scope,
+                         const EvaluatedValue& value) {
+    const ValueReader text = validation.get("error_message");
+    if (!text || value.deep_marks() != EvaluatedMarks::none) return ".";
+    const EvaluatedArgument message = tfpp::evaluate(text, scope, scope_.budget());
+    const bool is_shown = message.ok() && message.value.has_content() &&
+                          message.value.kind() == EvaluatedKind::string &&
+                          message.value.deep_marks() == EvaluatedMarks::none;
+    return is_shown ? joined({": ", message.value.as_string()}) : ".";
+  }
+
+  Overrides overrides_;
+  ModuleScope scope_;
+  std::map<std::string, Variable, std::less<>> variables_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

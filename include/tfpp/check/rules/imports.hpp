@@ -1,0 +1,241 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/check/module/fault_report.hpp>
+#include <tfpp/check/module/instances.hpp>
+#include <tfpp/check/module/scope.hpp>
+#include <tfpp/check/rules/features.hpp>
+
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// A module's scope in which `each.key` and `each.value` are known.
+class EachScope : public EvaluationScope {
+ public:
+  struct Pair {
+    EvaluatedValue key;
+    EvaluatedValue value;
+  };
+
+  EachScope(ModuleScope& module, const Pair& pair) : module_(module), pair_(pair) {}
+
+  ReferencedValue value_of(const SyntaxNode& reference) override {
+    const ReferenceSteps steps(reference);
+    if (steps[0] == "each" && steps[1] == "key") return {pair_.key, 1};
+    if (steps[0] == "each" && steps[1] == "value") return {pair_.value, 1};
+    return module_.value_of(reference);
+  }
+  bool may_have_function(std::string_view name) override { return module_.may_have_function(name); }
+  bool may_have_provider(std::string_view local_name) override {
+    return module_.may_have_provider(local_name);
+  }
+  bool is_builtin_provider(std::string_view local_name) override {
+    return module_.is_builtin_provider(local_name);
+  }
+
+ private:
+  ModuleScope& module_;
+  const Pair& pair_;
+};
+
+/// Evaluates `id` and `to` of `import` blocks, with `for_each` once for each element.
+class ImportCheck {
+ public:
+  ImportCheck(const CheckedModule& module, ModuleScope& scope, CheckProblems& problems)
+      : module_(module), scope_(scope), problems_(problems) {}
+
+  /// Looks at an `import` block.
+  void check(const BlockView& block) {
+    const ValueReader to = block.get("to");
+    const ValueReader id = block.get("id");
+    if (module_.is_for_opentofu()) {
+      check_id(id, scope_);
+      return;
+    }
+    const std::optional<ParsedSyntax> parsed = parse(to);
+    std::optional<Target> target;
+    if (parsed) target = read_target(parsed->tree().root());
+    if (target && report_own_id(id, *target)) return;
+    const ValueReader for_each = block.get("for_each");
+    if (!for_each.exists()) {
+      check_id(id, scope_);
+      return;
+    }
+    // Terraform evaluates nothing for elements that are not known.
+    for (const EachScope::Pair& pair : pairs_of(scope_.evaluate(for_each).value)) {
+      EachScope each(scope_, pair);
+      if (target && !check_to(to, *target, each)) return;
+      if (!check_id(id, each)) return;
+    }
+  }
+
+ private:
+  /// A resource of this module that something is imported to.
+  struct Target {
+    std::string type{};
+    std::string name{};
+    BlockView resource{};
+    /// The index behind the name, if there is one.
+    std::optional<SyntaxNode> key{};
+  };
+
+  static std::optional<ParsedSyntax> parse(const ValueReader& value) {
+    if (!value.exists()) return std::nullopt;
+    const Tag tag = read_node(value.node()).tag;
+    if (tag != Tag::text && tag != Tag::expression) return std::nullopt;
+    ParsedSyntax parsed = parse_expression(text_of(value.node()));
+    if (!parsed.ok() || parsed.tree().root().kind() != SyntaxKind::reference) return std::nullopt;
+    return parsed;
+  }
+
+  [[nodiscard]] std::optional<Target> read_target(const SyntaxNode& reference) const {
+    std::vector<std::string_view> names;
+    Target target;
+    if (reference.text() != "resource") {
+      if (find_address_root(reference.text()) != nullptr) return std::nullopt;
+      names.push_back(reference.text());
+    }
+    for (const SyntaxNode step : reference) {
+      if (target.key) return std::nullopt;
+      if (names.size() < 2) {
+        if (step.kind() != SyntaxKind::attribute) return std::nullopt;
+        names.push_back(step.text());
+      } else {
+        if (step.kind() != SyntaxKind::index) return std::nullopt;
+        target.key = *step.begin();
+      }
+    }
+    if (names.size() != 2) return std::nullopt;
+    target.type = names[0];
+    target.name = names[1];
+    target.resource = module_.find(grammar::resource_block.name, {names[0], names[1]});
+    return target;
+  }
+
+  // id
+
+  /// Reports an `id` that refers to what is imported, even where that is not evaluated.
+  bool report_own_id(const ValueReader& id, const Target& target) {
+    const bool is_text = !module_.has(FeatureCheck::import_id_since);
+    if (!id.exists() || !target.resource || is_text) return false;
+    bool found = false;
+    for_each_reference_in(id, [&](const SyntaxNode& reference, const ValueReader& text) {
+      const ReferenceSteps steps(reference);
+      const std::size_t first = steps[0] == "resource" ? 1 : 0;
+      if (found || steps[first] != target.type || steps[first + 1] != target.name) return;
+      found = true;
+      const std::size_t begin = reference.begin_offset();
+      problems_.add("invalid-import-id", "Invalid import id argument",
+                    joined({"The ID must be known before ", target.resource.address(),
+                            " is imported, so it cannot refer to it."}),
+                    {text.node(), begin, steps.end(first + 1) - begin});
+    });
+    return found;
+  }
+
+  /// @returns whether there is nothing wrong
+  bool check_id(const ValueReader& id, EvaluationScope& scope) {
+    if (!id.exists()) return true;
+    const EvaluatedArgument result = tfpp::evaluate(id, scope, scope_.budget());
+    for (const ValueFault& fault : result.faults) report_fault(problems_, fault);
+    if (!result.ok()) return false;
+    const auto fault = check_import_id(result.value);
+    if (fault) report_fault(problems_, id, *fault);
+    return !fault;
+  }
+
+  // for_each
+
+  /// The elements, if all of them are known.
+  static std::vector<EachScope::Pair> pairs_of(const EvaluatedValue& value) {
+    using enum EvaluatedKind;
+    std::vector<EachScope::Pair> pairs;
+    const bool is_set = value.kind() == set;
+    const bool is_known = value.has_content() && !value.type().is_primitive() &&
+                          value.marks() == EvaluatedMarks::none &&
+                          value.size() <= Instances::most && (!is_set || value.is_wholly_known());
+    if (!is_known) return pairs;
+    const bool has_names = value.kind() == object || value.kind() == map;
+    for (std::size_t i = 0; i < value.size(); ++i) {
+      const EvaluatedValue& element = value.elements()[i];
+      pairs.push_back({is_set      ? element
+                       : has_names ? EvaluatedValue::string(value.key(i))
+                                   : EvaluatedValue::count(i),
+                       element});
+    }
+    return pairs;
+  }
+
+  // to
+
+  /// @returns whether there is nothing wrong
+  bool check_to(const ValueReader& to, const Target& target, EvaluationScope& scope) {
+    // Without an index the resource can be one that Terraform generates; see AddressCheck.
+    const bool is_literal = !target.key || target.key->kind() == SyntaxKind::text ||
+                            target.key->kind() == SyntaxKind::number;
+    if (!target.resource && (is_literal || !module_.is_whole())) return true;
+    const bool has_count = target.resource && target.resource.get("count").exists();
+    const bool has_for_each = target.resource && target.resource.get("for_each").exists();
+    if (!target.key) {
+      if (!has_count && !has_for_each) return true;
+      return fail_instance(to,
+                           joined({address_of(target), " has ", has_count ? "count" : "for_each",
+                                   ". Add the index of the instance to import, such as "
+                                   "[each.key]."}));
+    }
+    const std::string_view text = text_of(to.node());
+    const std::size_t begin = target.key->begin_offset();
+    const std::string_view source = text.substr(begin, target.key->end_offset() - begin);
+    const ParsedSyntax parsed = parse_expression(source);
+    if (!parsed.ok()) return true;
+    const Evaluated key = tfpp::evaluate(parsed.tree(), source, scope, scope_.budget());
+    for (const EvaluationFault& fault : key.faults) {
+      problems_.add(rule_of_summary(fault.summary), fault.summary, fault.detail,
+                    {to.node(), begin + fault.begin, fault.end - fault.begin});
+    }
+    if (!key.ok()) return false;
+    if (!key.value.is_known()) return true;
+    return check_key(to, target, key.value, has_count, has_for_each);
+  }
+
+  bool check_key(const ValueReader& to, const Target& target, const EvaluatedValue& key,
+                 bool has_count, bool has_for_each) {
+    const bool is_text = key.kind() == EvaluatedKind::string;
+    const bool is_number = key.kind() == EvaluatedKind::number;
+    const bool is_key = !key.is_null() && (is_text || is_number);
+    if (!is_key || (is_number && !key.as_number().is_integer())) {
+      problems_.add("invalid-address", "Invalid address",
+                    "The index of an instance must be a whole number or a string.", {to.node()});
+      return false;
+    }
+    if (is_text ? has_for_each : has_count) return true;
+    return fail_instance(
+        to, joined({"The index is a ", is_text ? "string" : "number", ", but ", address_of(target),
+                    " does not have ", is_text ? "for_each." : "count."}));
+  }
+
+  bool fail_instance(const ValueReader& to, std::string detail) {
+    problems_.add("import-instance", "Invalid import 'to' expression", std::move(detail),
+                  {to.node()});
+    return false;
+  }
+  static std::string address_of(const Target& target) {
+    return joined({target.type, ".", target.name});
+  }
+
+  const CheckedModule& module_;
+  ModuleScope& scope_;
+  CheckProblems& problems_;
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/check/module/folders.hpp>
+#include <tfpp/check/module/module.hpp>
+#include <tfpp/check/module/reference_steps.hpp>
+#include <tfpp/check/rules/references.hpp>
+#include <tfpp/check/rules/test_targets.hpp>
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// A module that runs of test files test, with the rules for references to what it declares.
+class ModuleUnderTest {
+ public:
+  ModuleUnderTest(const CheckedModule& module, CheckProblems& problems)
+      : module_(module), references_(module, problems), targets_(module, problems) {}
+
+  [[nodiscard]] ReferenceCheck& references() noexcept { return references_; }
+  [[nodiscard]] TestTargetCheck& targets() noexcept { return targets_; }
+
+  [[nodiscard]] bool has_output(std::string_view name) const {
+    return !module_.is_whole() || module_.find(grammar::output_block.name, {name}).exists();
+  }
+  [[nodiscard]] std::string suggest_output(std::string_view name) const {
+    return CheckedModule::suggestion(name, [&](const auto& consider) {
+      for (const BlockView& output : module_.merged().blocks(grammar::output_block.name))
+        consider(output.label(0));
+    });
+  }
+
+  /// What an entry of `expect_failures` names.
+  enum class Expected : std::uint8_t {
+    can_fail,
+    has_no_condition,
+    is_missing,
+  };
+  /// @param steps refer to a variable, an output, a `check` or a resource
+  [[nodiscard]] Expected expected(const ReferenceSteps& steps) const {
+    if (!module_.is_whole()) return Expected::can_fail;
+    if (steps[0] == "check") return judge(module_.find(grammar::check_block.name, {steps[1]}), "");
+    if (steps[0] == "output")
+      return judge(module_.find(grammar::output_block.name, {steps[1]}), "precondition");
+    if (steps[0] == "var")
+      return judge(module_.find(grammar::variable_block.name, {steps[1]}), "validation");
+    return expected_resource(steps);
+  }
+
+ private:
+  /// @param condition the nested blocks that can fail; empty if there always is one
+  static Expected judge(const BlockView& block, std::string_view condition) {
+    if (!block) return Expected::is_missing;
+    const bool can_fail = condition.empty() || !block.blocks(condition).empty();
+    return can_fail ? Expected::can_fail : Expected::has_no_condition;
+  }
+  [[nodiscard]] Expected expected_resource(const ReferenceSteps& steps) const {
+    const AddressRoot* root = find_address_root(steps[0]);
+    const AddressKind kind = root == nullptr ? AddressKind::resource : root->kind;
+    const std::size_t type = root == nullptr ? 0 : 1;
+    if (!steps.is_name(type + 1)) return Expected::can_fail;
+    if (kind == AddressKind::data &&
+        module_.find_scoped_data(steps[type], steps[type + 1]) != nullptr)
+      return Expected::can_fail;
+    const grammar::BlockType& row = kind == AddressKind::data        ? grammar::data_block
+                                    : kind == AddressKind::ephemeral ? grammar::ephemeral_block
+                                                                     : grammar::resource_block;
+    const BlockView block = module_.find(row.name, {steps[type], steps[type + 1]});
+    if (!block) return Expected::is_missing;
+    const std::vector<BlockView> lifecycles = block.blocks("lifecycle");
+    const bool can_fail =
+        std::any_of(lifecycles.begin(), lifecycles.end(), [](const BlockView& lifecycle) {
+          return !lifecycle.blocks("precondition").empty() ||
+                 !lifecycle.blocks("postcondition").empty();
+        });
+    return can_fail ? Expected::can_fail : Expected::has_no_condition;
+  }
+
+  const CheckedModule& module_;
+  ReferenceCheck references_;
+  TestTargetCheck targets_;
+};
+
+/// The modules that the test files of a module test: the module itself, and those in folders that
+/// runs name.
+class ModulesUnderTest {
+ public:
+  /// @param folders where the modules of runs are loaded to
+  ModulesUnderTest(const CheckedModule& module, ModuleFolders& folders, CheckProblems& problems)
+      : module_(module), folders_(folders), problems_(problems), own_(module, problems) {}
+
+  /// The module to which the test files belong.
+  [[nodiscard]] ModuleUnderTest& own() noexcept { return own_; }
+
+  /// The module that a run tests; null if it is not known.
+  ModuleUnderTest* tested_by(const BlockView& run) {
+    const BlockView call = run.block(grammar::run_module_block.name);
+    if (!call) return &own_;
+    const std::optional<std::string> path = path_of(call);
+    const ModuleFolder* folder = path ? folders_.find(*path) : nullptr;
+    if (folder == nullptr || folder->module() == nullptr) return nullptr;
+    return &others_.try_emplace(folder->module(), *folder->module(), problems_).first->second;
+  }
+
+  /// Reports a run whose module is in a folder that does not exist.
+  void check_source(const BlockView& run) {
+    const BlockView call = run.block(grammar::run_module_block.name);
+    const std::optional<std::string> path = call ? path_of(call) : std::nullopt;
+    if (!path || folders_.find(*path) != nullptr) return;
+    problems_.add(
+        "unreadable-module", "Unreadable module directory",
+        joined({"There is no folder ", *path, ", where the module of the run \"", run.label(0),
+                "\" should be. The path starts at the folder of the module that the test "
+                "file belongs to, even if the file is in its folder tests."}),
+        {call.get("source").node()});
+  }
+
+ private:
+  /// The folder of a run's module, if it is a folder and can be found.
+  [[nodiscard]] std::optional<std::string> path_of(const BlockView& call) const {
+    const auto source = call.get("source").try_as<std::string>();
+    if (!source || !ModuleFolders::is_local(*source) || !is_in_its_folder()) return std::nullopt;
+    return ModuleFolders::path_of(module_.folder(), *source);
+  }
+  /// Test files alone belong to a module in another folder.
+  [[nodiscard]] bool is_in_its_folder() const {
+    const std::vector<CheckedFile>& files = module_.files();
+    return !module_.folder().empty() &&
+           std::any_of(files.begin(), files.end(), [](const CheckedFile& file) {
+             return file.document->kind() == FileKind::configuration;
+           });
+  }
+
+  const CheckedModule& module_;
+  ModuleFolders& folders_;
+  CheckProblems& problems_;
+  ModuleUnderTest own_;
+  std::map<const CheckedModule*, ModuleUnderTest> others_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

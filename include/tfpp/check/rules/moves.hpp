@@ -1,0 +1,213 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/check/module/module.hpp>
+#include <tfpp/check/module/reference_steps.hpp>
+
+#include <algorithm>
+#include <cstddef>
+#include <string>
+#include <string_view>
+#include <unordered_map>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Holds `moved` and `removed` blocks to the configuration and to each other. Terraform does so
+/// when it plans.
+class MoveCheck {
+ public:
+  MoveCheck(const CheckedModule& module, CheckProblems& problems)
+      : module_(module), problems_(problems) {}
+
+  /// Linear in the blocks of the module, but for long chains of moves.
+  void check() {
+    const std::size_t before = problems_.list().size();
+    std::vector<Move> moves;
+    for (const CheckedFile& file : module_.files()) {
+      // Override files cannot move, and what they remove is ignored.
+      if (file.document->kind() != FileKind::configuration || file.is_override) continue;
+      for (const BlockView& block : file.document->blocks(grammar::moved_block.name))
+        take(moves, block);
+      for (const BlockView& block : file.document->blocks(grammar::removed_block.name))
+        check_removed(block);
+    }
+    check_pairs(moves);
+    // Terraform looks for circles only if nothing else is wrong.
+    if (problems_.list().size() == before) check_circles(moves);
+  }
+
+ private:
+  /// What a block names.
+  struct Place {
+    /// As the language writes it, without the prefix `resource.`.
+    std::string text{};
+    /// The call or the resource, if it is one of this module; else one that does not exist.
+    BlockView block{};
+    bool has_key = false;
+    std::string key{};
+    bool is_valid = false;
+  };
+  struct Move {
+    BlockView block;
+    Place from;
+    Place to;
+  };
+
+  Place read(const ValueReader& value) const {
+    Place place;
+    if (!value.exists()) return place;
+    const Tag tag = read_node(value.node()).tag;
+    if (tag != Tag::text && tag != Tag::expression) return place;
+    const ParsedSyntax parsed = parse_expression(text_of(value.node()));
+    if (!parsed.ok() || parsed.tree().root().kind() != SyntaxKind::reference) return place;
+    const ReferenceSteps steps(parsed.tree().root());
+    if (!steps.is_whole()) return place;
+    const std::size_t first = steps[0] == "resource" ? 1 : 0;
+    for (std::size_t i = first; i < steps.size(); ++i) {
+      if (steps.is_name(i)) {
+        place.text += place.text.empty() ? "" : ".";
+        place.text += steps[i];
+      } else {
+        place.text += joined({"[", steps[i], "]"});
+      }
+    }
+    place.is_valid = steps.is_name(first) && steps.is_name(first + 1);
+    const std::size_t names = first + 2;
+    const bool is_short =
+        steps.size() == names || (steps.size() == names + 1 && steps.is_key(names));
+    if (!place.is_valid || !is_short) return place;
+    place.has_key = steps.size() > names;
+    place.key = steps[names];
+    const bool is_module = first == 0 && steps[0] == grammar::module_block.name;
+    place.block =
+        is_module ? module_.find(grammar::module_block.name, {steps[1]})
+                  : module_.find(grammar::resource_block.name, {steps[first], steps[first + 1]});
+    return place;
+  }
+
+  void take(std::vector<Move>& moves, const BlockView& block) {
+    Move move{block, read(block.get("from")), read(block.get("to"))};
+    if (!move.from.is_valid || !move.to.is_valid) return;
+    if (move.from.text == move.to.text) {
+      return problems_.add("redundant-move", "Redundant move statement",
+                           joined({"Both addresses are ", move.from.text, ". Remove the block."}),
+                           {block.node()});
+    }
+    if (is_declared(move.from, move.to)) {
+      problems_.add("moved-object-exists", "Moved object still exists",
+                    joined({move.from.text, " is still declared, so it cannot have become ",
+                            move.to.text, ". Remove its declaration, or the moved block."}),
+                    {block.node()});
+    }
+    moves.push_back(std::move(move));
+  }
+
+  /// Whether the configuration surely has what was moved. Without a key on either side the block is
+  /// about all instances, else about one.
+  static bool is_declared(const Place& from, const Place& to) {
+    if (!from.block) return false;
+    const ValueReader count = from.block.get("count");
+    const ValueReader for_each = from.block.get("for_each");
+    const bool has_instances = count.exists() || for_each.exists();
+    if (!from.has_key) return !to.has_key || !has_instances;
+    if (count.exists() && read_node(count.node()).tag == Tag::number) {
+      const auto instances = count.try_as<int>();
+      const auto is_digit = [](char c) { return c >= '0' && c <= '9'; };
+      const bool is_index = !from.key.empty() && from.key.size() < 9 &&
+                            std::all_of(from.key.begin(), from.key.end(), is_digit);
+      return instances && is_index && std::stoi(from.key) < *instances;
+    }
+    return for_each.exists() && for_each.is_object() && for_each[from.key].exists();
+  }
+
+  // removed
+
+  void check_removed(const BlockView& block) {
+    const Place from = read(block.get("from"));
+    if (!from.is_valid || !from.block || from.has_key) return;
+    const bool is_module = &from.block.row() == &grammar::module_block;
+    const std::string_view what = is_module ? "module" : "resource";
+    problems_.add(
+        "removed-object-exists",
+        joined({"Removed ", what, module_.is_for_opentofu() ? " block" : "", " still exists"}),
+        joined({from.text,
+                " is declared here, and a removed block says that it is gone. "
+                "Remove one of the two."}),
+        {declaration_of(from.block).node()});
+  }
+
+  /// The block of a file that declares what the whole module has.
+  [[nodiscard]] BlockView declaration_of(const BlockView& merged) const {
+    for (const CheckedFile& file : module_.files()) {
+      if (file.is_override) continue;
+      for (const BlockView& block : file.document->blocks(merged.type()))
+        if (block.address() == merged.address()) return block;
+    }
+    return merged;
+  }
+
+  // Several moves.
+
+  void check_pairs(const std::vector<Move>& moves) {
+    std::unordered_map<std::string, const Move*> by_from;
+    std::unordered_map<std::string, const Move*> by_to;
+    for (const Move& move : moves) {
+      const Move* same_from = by_from.emplace(move.from.text, &move).first->second;
+      const Move* same_to = by_to.emplace(move.to.text, &move).first->second;
+      if (same_from->to.text != move.to.text) {
+        report_ambiguous(move, *same_from,
+                         joined({move.from.text, " becomes both ", same_from->to.text, " and ",
+                                 move.to.text, ". Remove one of the blocks."}));
+      } else if (same_to->from.text != move.from.text) {
+        report_ambiguous(move, *same_to,
+                         joined({"Both ", same_to->from.text, " and ", move.from.text, " become ",
+                                 move.to.text, ". Remove one of the blocks."}));
+      }
+    }
+  }
+  void report_ambiguous(const Move& move, const Move& earlier, std::string detail) {
+    CheckProblem problem;
+    problem.rule = "ambiguous-move";
+    problem.summary = "Ambiguous move statements";
+    problem.detail = std::move(detail);
+    problem.part = {move.block.node()};
+    problem.related = {earlier.block.node()};
+    problem.related_note = "the other moved block";
+    problems_.add(std::move(problem));
+  }
+
+  void check_circles(const std::vector<Move>& moves) {
+    std::unordered_map<std::string, const Move*> by_from;
+    for (const Move& move : moves) by_from.emplace(move.from.text, &move);
+    std::unordered_map<const Move*, std::size_t> seen;
+    std::size_t walk = 0;
+    for (const Move& start : moves) {
+      ++walk;
+      std::string chain = start.from.text;
+      for (const Move* at = &start; at != nullptr;) {
+        const auto [found, is_new] = seen.emplace(at, walk);
+        if (!is_new) {
+          if (found->second != walk) break;
+          problems_.add("move-cycle", "Cyclic dependency in move statements",
+                        joined({"The moves lead back to where they began: ", chain,
+                                ". Remove one of the moved blocks."}),
+                        {at->block.node()});
+          break;
+        }
+        chain += " -> " + at->to.text;
+        const auto next = by_from.find(at->to.text);
+        at = next == by_from.end() ? nullptr : next->second;
+      }
+    }
+  }
+
+  const CheckedModule& module_;
+  CheckProblems& problems_;
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

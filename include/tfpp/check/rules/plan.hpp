@@ -1,0 +1,295 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/check/module/instances.hpp>
+#include <tfpp/check/rules/child_modules.hpp>
+#include <tfpp/check/rules/evaluation.hpp>
+#include <tfpp/places/document_places.hpp>
+
+#include <cstddef>
+#include <string>
+#include <string_view>
+#include <unordered_map>
+#include <unordered_set>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// What the references of a module stand for when Terraform plans: it knows then which instances
+/// there are.
+class PlannedScope : public ModuleScope {
+ public:
+  /// @param validated what is known before anything is planned
+  PlannedScope(const CheckedModule& module, const Overrides& overrides, ModuleScope& validated,
+               const ChildModuleCheck& children)
+      : ModuleScope(module, overrides),
+        module_(module),
+        validated_(validated),
+        children_(children) {}
+
+  ReferencedValue value_of(const SyntaxNode& reference) override {
+    const ReferenceSteps steps(reference);
+    const AddressRoot* root = find_address_root(steps[0]);
+    const std::size_t names = root == nullptr ? 1 : root->names;
+    const BlockView block = find_block(steps, root);
+    if (!block || steps.is_impossible_key(names + 1)) return ModuleScope::value_of(reference);
+    const auto [known, is_new] = values_.try_emplace(block.node());
+    if (is_new) known->second = value_of_all(block);
+    if (!known->second.is_known()) return ModuleScope::value_of(reference);
+    return {known->second, names};
+  }
+
+  /// The instances of a block as the whole module has it; each block is evaluated once.
+  const Instances& instances(const BlockView& block) {
+    const auto [known, is_new] = instances_.try_emplace(block.node());
+    if (is_new) known->second = Instances::of(block, validated_);
+    return known->second;
+  }
+
+  /// The managed resource, data source or module that a reference is to, if it is declared.
+  [[nodiscard]] BlockView find_block(const ReferenceSteps& steps, const AddressRoot* root) const {
+    if (root == nullptr) return module_.find(grammar::resource_block.name, {steps[0], steps[1]});
+    if (root->kind == AddressKind::module)
+      return module_.find(grammar::module_block.name, {steps[1]});
+    if (root->kind == AddressKind::resource)
+      return module_.find(grammar::resource_block.name, {steps[1], steps[2]});
+    if (root->kind == AddressKind::data)
+      return module_.find(grammar::data_block.name, {steps[1], steps[2]});
+    return {};
+  }
+
+ private:
+  EvaluatedValue value_of_all(const BlockView& block) {
+    const Instances& all = instances(block);
+    if (!all.is_known) return {};
+    std::vector<EvaluatedValue::Member> members;
+    switch (all.kind) {
+      case Instances::Kind::by_count:
+        return EvaluatedValue::tuple(std::vector<EvaluatedValue>(all.count));
+      case Instances::Kind::by_for_each:
+        for (const std::string& key : all.keys) members.push_back({key, {}});
+        return EvaluatedValue::object(std::move(members));
+      default:
+        return &block.row() == &grammar::module_block ? outputs_of(block) : EvaluatedValue();
+    }
+  }
+  [[nodiscard]] EvaluatedValue outputs_of(const BlockView& call) const {
+    const CheckedModule* child = children_.called(call.label(0));
+    if (child == nullptr || !child->is_whole()) return {};
+    std::vector<EvaluatedValue::Member> members;
+    for (const BlockView& output : child->merged().blocks(grammar::output_block.name))
+      members.push_back({std::string(output.label(0)), {}});
+    return EvaluatedValue::object(std::move(members));
+  }
+
+  const CheckedModule& module_;
+  ModuleScope& validated_;
+  const ChildModuleCheck& children_;
+  std::unordered_map<const char*, Instances> instances_{};
+  std::unordered_map<const char*, EvaluatedValue> values_{};
+};
+
+/// Finds what is wrong only once the instances of resources and modules are known: `terraform
+/// validate` accepts it, and every plan fails. For the root module, since others may not be
+/// planned.
+class PlanCheck {
+ public:
+  /// @param disabled rules that are not reported
+  PlanCheck(const CheckedModule& module, const Overrides& overrides, ModuleScope& scope,
+            const ChildModuleCheck& children, const std::vector<std::string>& disabled,
+            CheckProblems& problems)
+      : module_(module),
+        overrides_(overrides),
+        disabled_(disabled),
+        planned_(module, overrides, scope, children),
+        problems_(problems) {}
+
+  /// Comes after all rules that Terraform holds a module to before it plans. Linear.
+  void check() {
+    if (module_.is_for_opentofu() || !has_instances()) return;
+    for (const CheckProblem& problem : problems_.list())
+      if (problem.severity == Severity::error) reported_.insert(problem.part.node);
+    check_values();
+    for (const CheckedFile& file : module_.files()) {
+      if (file.document->kind() != FileKind::configuration) continue;
+      for (const BlockView& block : file.document->blocks(grammar::resource_block.name))
+        check_triggers(block);
+    }
+  }
+
+ private:
+  static constexpr std::string_view trigger_rule = "missing-trigger";
+
+  /// Whether there is anything that only a plan knows. If not, nothing is evaluated again.
+  [[nodiscard]] bool has_instances() const {
+    for (const BlockView& block : module_.merged().blocks()) {
+      const grammar::BlockType& row = block.row();
+      if (&row == &grammar::module_block) return true;
+      if (&row != &grammar::resource_block && &row != &grammar::data_block) continue;
+      const bool is_repeated = block.get("count") || block.get("for_each");
+      if (is_repeated || block.block(grammar::resource_lifecycle_block.name)) return true;
+    }
+    return false;
+  }
+
+  // Values.
+
+  void check_values() {
+    CheckProblems found(disabled_);
+    EvaluationCheck(module_, overrides_, planned_, found).check_planned();
+    for (CheckProblem& problem : found.list()) {
+      if (reported_.contains(problem.part.node) || !is_planned(problem.part.node)) continue;
+      problem.rule = "planned-value";
+      problem.detail += " Terraform finds this when it plans.";
+      problems_.add(std::move(problem));
+    }
+  }
+
+  /// Whether every plan evaluates what stands there.
+  bool is_planned(const char* node) {
+    for (const CheckedFile& file : module_.files()) {
+      const std::uint32_t entry = entry_around(*file.document, node);
+      if (entry == BlockTree::none) continue;
+      const BlockView block(file.document->tape().at(file.document->tree().entry(entry).block));
+      const grammar::BlockType& row = block.row();
+      if (&row == &grammar::locals_block || &row == &grammar::output_block ||
+          &row == &grammar::check_block)
+        return true;
+      const bool is_repeatable = &row == &grammar::resource_block || &row == &grammar::data_block ||
+                                 &row == &grammar::module_block;
+      return is_repeatable && is_planned_in(block, node);
+    }
+    return false;
+  }
+  bool is_planned_in(const BlockView& block, const char* node) {
+    for (const std::string_view name : {"count", "for_each"})
+      if (is_in(argument_item_of(block.node(), name), node)) return true;
+    // These run, or may run, when the plan is applied.
+    for (const BlockView& nested : block.blocks()) {
+      const bool is_late = is_row_named(nested.row(), grammar::provisioner_block) ||
+                           is_row_named(nested.row(), grammar::connection_block) ||
+                           is_row_named(nested.row(), grammar::dynamic_block);
+      if (is_late && is_in(nested.node(), node)) return false;
+    }
+    return planned_.instances(module_.merged_block(block)).has_any();
+  }
+  static bool is_in(const char* item, const char* node) noexcept {
+    return item != nullptr && item <= node && node < after_item(item);
+  }
+
+  // replace_triggered_by
+
+  void check_triggers(const BlockView& block) {
+    const Instances& own = planned_.instances(module_.merged_block(block));
+    if (!own.has_any()) return;
+    for (const BlockView& lifecycle : block.blocks(grammar::resource_lifecycle_block.name)) {
+      if (overrides_.replace(block, "replace_triggered_by")) return;
+      for (const ValueReader element : lifecycle.get("replace_triggered_by")) {
+        const Tag tag = read_node(element.node()).tag;
+        const bool is_text = tag == Tag::text || tag == Tag::expression;
+        if (!is_text || reported_.contains(element.node())) continue;
+        const ParsedSyntax parsed = parse_expression(text_of(element.node()));
+        if (!parsed.ok()) continue;
+        const SyntaxNode root = parsed.tree().root();
+        if (root.kind() == SyntaxKind::reference) {
+          check_trigger(block, own, element, ReferenceSteps(root));
+        } else {
+          report(element, "Invalid replace_triggered_by expression",
+                 "An element must be a reference, without calculations.");
+        }
+      }
+    }
+  }
+
+  void check_trigger(const BlockView& block, const Instances& own, const ValueReader& element,
+                     const ReferenceSteps& steps) {
+    const AddressRoot* root = find_address_root(steps[0]);
+    if (root != nullptr && root->kind != AddressKind::resource) return;
+    const std::size_t key = root == nullptr ? 2 : 3;
+    const BlockView resource = planned_.find_block(steps, root);
+    if (!resource || steps.is_impossible_key(key)) return;
+    const Instances& all = planned_.instances(resource);
+    const std::string address = resource.address();
+    const bool is_calculated = steps.size() == key && steps.rest();
+    if (is_calculated) return check_calculated_key(own, element, *steps.rest(), address, all);
+    if (steps.is_key(key)) {
+      const bool is_text = steps.kind(key) == ReferenceSteps::Kind::text_key;
+      const std::string_view text = steps[key];
+      if (!(is_text ? lacks(all, text) : lacks(all, index_of(text)))) return;
+      const std::string_view quote = is_text ? "\"" : "";
+      return report_missing(element, joined({address, "[", quote, text, quote, "]"}));
+    }
+    const bool is_itself = resource.address() == block.address();
+    const bool is_part = steps.size() > key && all.kind != Instances::Kind::single;
+    const bool is_none = all.is_known && !all.has_any();
+    if (is_part || is_none || (is_itself && all.kind == Instances::Kind::single))
+      report_missing(element, address);
+  }
+
+  /// Whether there certainly is no instance with that key.
+  static bool lacks(const Instances& all, std::string_view key) {
+    return all.kind != Instances::Kind::by_for_each || (all.is_known && !all.has(key));
+  }
+  static bool lacks(const Instances& all, std::size_t index) noexcept {
+    return all.kind != Instances::Kind::by_count || (all.is_known && index >= all.count);
+  }
+  static std::size_t index_of(std::string_view text) {
+    const auto number = EvaluatedNumber::parse(text);
+    const auto index = number ? number->integer() : std::nullopt;
+    return index && *index >= 0 ? static_cast<std::size_t>(*index) : 0;
+  }
+
+  /// Beside literals, only `count.index` and `each.key` can choose an instance.
+  void check_calculated_key(const Instances& own, const ValueReader& element,
+                            const SyntaxNode& step, const std::string& address,
+                            const Instances& all) {
+    using Kind = Instances::Kind;
+    const SyntaxNode key = step.kind() == SyntaxKind::index ? *step.begin() : step;
+    const bool is_reference = key.kind() == SyntaxKind::reference;
+    const ReferenceSteps steps(key);
+    const bool is_index = is_reference && steps[0] == "count" && steps[1] == "index";
+    const bool is_key = is_reference && steps[0] == "each" && steps[1] == "key";
+    if (!is_index && !is_key) {
+      return report(element, "Invalid replace_triggered_by expression",
+                    joined({"The index of ", address,
+                            " must be a number, a string, count.index or each.key."}));
+    }
+    if (own.kind != (is_index ? Kind::by_count : Kind::by_for_each)) {
+      return report(element,
+                    is_index ? "Reference to \"count\" in non-counted context"
+                             : "Reference to \"each\" in context without for_each",
+                    joined({is_index ? "count.index" : "each.key", " needs ",
+                            is_index ? "count" : "for_each", " in the resource around it."}));
+    }
+    if (is_index && lacks(all, own.count - 1))
+      return report_missing(element, joined({address, "[", std::to_string(own.count - 1), "]"}));
+    for (const std::string& one : own.keys)
+      if (lacks(all, one)) return report_missing(element, joined({address, "[\"", one, "\"]"}));
+  }
+
+  void report_missing(const ValueReader& element, const std::string& address) {
+    report(element, joined({"no change found for ", address, " in the root module"}),
+           joined({"There is no ", address,
+                   ". Name a resource without count and for_each, an "
+                   "instance that exists, or a resource with all its instances."}));
+  }
+  void report(const ValueReader& element, std::string_view summary, const std::string& detail) {
+    problems_.add(trigger_rule, summary, joined({detail, " Terraform finds this when it plans."}),
+                  {element.node()});
+  }
+
+  const CheckedModule& module_;
+  const Overrides& overrides_;
+  const std::vector<std::string>& disabled_;
+  PlannedScope planned_;
+  CheckProblems& problems_;
+  /// Values with errors that other rules have found.
+  std::unordered_set<const char*> reported_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

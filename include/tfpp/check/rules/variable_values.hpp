@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/check/rules/given_values.hpp>
+
+#include <optional>
+#include <string_view>
+#include <utility>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Holds files with values of variables to what the root module declares.
+class VariableValueCheck {
+ public:
+  VariableValueCheck(const CheckedModule& module, CheckProblems& problems)
+      : module_(module), problems_(problems) {}
+
+  void check() {
+    for (const CheckedFile& file : module_.files()) {
+      if (file.document->kind() != FileKind::variables) continue;
+      check_declarations(*file.document);
+      if (module_.is_whole()) check(*file.document);
+    }
+  }
+
+ private:
+  /// Values of a variable that is named `variable` must not look like declarations.
+  void check_declarations(const Document& document) {
+    DocumentAccess::header(document).view().for_each_item([&](const char* item) {
+      const bool is_named =
+          read_node(item).tag == Tag::argument && text_of(item) == grammar::variable_block.name;
+      if (!is_named || !has_declaration(value_of_argument(item))) return;
+      problems_.add(
+          "variable-declaration-in-values", "Variable declaration in .tfvars file",
+          "This file has values of variables, as in {\"env\": \"dev\"}. Declare variables "
+          "in a file whose name ends in .tf.json.",
+          {item});
+    });
+  }
+  /// Whether Terraform finds a block in the value: below a name there is an object, or a list that
+  /// is not empty.
+  static bool has_declaration(const char* value) {
+    const Node node = read_node(value);
+    const bool is_list = node.tag == Tag::list;
+    if (!is_list && node.tag != Tag::object) return false;
+    const char* end = after_value(value);
+    for (const char* part = value + sizeof node; part != end; part = after_value(part)) {
+      if (!is_list) part = after_value(part);
+      const Node body = read_node(part);
+      const bool is_block = body.tag == Tag::object || (body.tag == Tag::list && body.size != 0);
+      if (is_list ? body.tag == Tag::object && has_declaration(part) : is_block) return true;
+    }
+    return false;
+  }
+
+  void check(const Document& document) {
+    const BlockView values = DocumentAccess::header(document).view();
+    values.for_each_item([&](const char* item) {
+      if (read_node(item).tag != Tag::argument) return;
+      const std::string_view name = text_of(item);
+      if (name == grammar::variable_block.name && has_declaration(value_of_argument(item))) return;
+      if (module_.find(grammar::variable_block.name, {name})) return check_value(values, name);
+      problems_.add(
+          "undeclared-variable-value", "Value for undeclared variable",
+          joined({"The root module has no variable \"", name, "\", so the value has no effect.",
+                  CheckedModule::suggestion(name,
+                                            [&](const auto& consider) {
+                                              for (const BlockView& variable :
+                                                   module_.merged().blocks(
+                                                       grammar::variable_block.name))
+                                                consider(variable.label(0));
+                                            })}),
+          {item}, Severity::warning);
+    });
+  }
+
+  void check_value(const BlockView& values, std::string_view name) {
+    if (!variables_) variables_.emplace(module_);
+    if (variables_->takes_anything(name)) return;
+    const ValueReader value = values.get(name);
+    EvaluationScope nothing;
+    const EvaluatedArgument result = evaluate(value, nothing);
+    if (!result.ok()) return;
+    variables_->check(name, result.value, {value.node()}, problems_);
+  }
+
+  const CheckedModule& module_;
+  CheckProblems& problems_;
+  std::optional<GivenValues> variables_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

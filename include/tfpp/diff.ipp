@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/base/inline.hpp>
+#include <tfpp/compare/document_comparison.hpp>
+#include <tfpp/diff.hpp>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+TFPP_INLINE Difference difference_between(const Document& before, const Document& after,
+                                          bool with_comments) {
+  DifferenceRecorder recorder;
+  DocumentComparison<DifferenceRecorder>(with_comments, recorder).documents(before, after);
+  return Difference(recorder.take());
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

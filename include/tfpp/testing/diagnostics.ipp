@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/base/inline.hpp>
+#include <tfpp/check.hpp>
+#include <tfpp/testing/diagnostics.hpp>
+#include <tfpp/view/block_address.hpp>
+
+#include <algorithm>
+#include <string>
+#include <string_view>
+#include <utility>
+
+namespace tfpp {
+inline namespace v1 {
+
+namespace detail {
+
+inline Diagnostics check_subject(const Subject& subject, const CheckOptions& options) {
+  return subject.visit([&](const auto& what) { return check(what, options); });
+}
+
+/// A message that begins like this, and what was found.
+inline Verdict failed_check(std::string_view message, const Diagnostics& found) {
+  std::string text = joined({message, ":\n", found.text()});
+  text.pop_back();
+  return {false, std::move(text)};
+}
+
+inline Verdict is_clean(const Diagnostics& found) {
+  if (found.empty()) return {true, "nothing is wrong"};
+  return failed_check("expected that nothing is wrong, found", found);
+}
+
+inline Verdict has_found(const Diagnostics& found, std::string_view rule,
+                         std::string_view address) {
+  const bool is_found = std::any_of(found.begin(), found.end(), [&](const Diagnostic& one) {
+    return matches_glob(rule, one.rule) && matches_glob(address, one.address);
+  });
+  const std::string wanted =
+      joined({"[", rule, "]", address == "*" ? "" : " in ", address == "*" ? "" : address});
+  if (is_found) return {true, joined({"there is ", wanted})};
+  if (found.empty()) return {false, joined({"expected ", wanted, ", found nothing wrong"})};
+  return failed_check(joined({"expected ", wanted, ", found"}), found);
+}
+
+}  // namespace detail
+
+TFPP_INLINE Verdict checks_clean(const Subject& subject, const CheckOptions& options) {
+  return detail::is_clean(detail::check_subject(subject, options));
+}
+TFPP_INLINE Verdict checks_clean(const ModuleFiles& files, const CheckOptions& options) {
+  return detail::is_clean(check(files, options));
+}
+
+TFPP_INLINE Verdict has_diagnostic(const Subject& subject, std::string_view rule,
+                                   std::string_view address, const CheckOptions& options) {
+  return detail::has_found(detail::check_subject(subject, options), rule, address);
+}
+TFPP_INLINE Verdict has_diagnostic(const ModuleFiles& files, std::string_view rule,
+                                   std::string_view address, const CheckOptions& options) {
+  return detail::has_found(check(files, options), rule, address);
+}
+
+}  // namespace v1
+}  // namespace tfpp

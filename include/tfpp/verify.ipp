@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/base/inline.hpp>
+#include <tfpp/verify.hpp>
+#include <tfpp/write.hpp>
+
+#include <utility>
+
+namespace tfpp {
+inline namespace v1 {
+
+TFPP_INLINE Verification verify(const Document& document, const WriteOptions& options) {
+  LoadOptions load_options;
+  load_options.kind = document.kind();
+  load_options.target = options.target;
+  // What is missing is reported with all that loading reports.
+  WriteOptions write_options = options;
+  write_options.override_file = true;
+  Loaded loaded = load(to_json(document, write_options), load_options);
+  Difference differences = diff(document, *loaded);
+  return {std::move(loaded).diagnostics(), std::move(differences)};
+}
+
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/tape/tape.hpp>
+
+#include <string_view>
+
+/// Whether the default of a variable can become what its type says. Only what Terraform surely
+/// refuses is found; `check` converts as Terraform does.
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// The type within `list(...)` when `type` is a `list`, else empty.
+constexpr std::string_view element_type(std::string_view type, std::string_view collection) {
+  const std::size_t open = collection.size();
+  if (!type.starts_with(collection) || type.size() < open + 2 || type[open] != '(') return {};
+  return type.substr(open + 1, type.size() - open - 2);
+}
+
+inline bool looks_numeric(std::string_view text) noexcept {
+  return text.find_first_of("0123456789") != std::string_view::npos &&
+         text.find_first_not_of("0123456789+-.eEpP_") == std::string_view::npos;
+}
+
+/// What a literal value must be instead to become a value of `type`, which is as `Type` prints it;
+/// empty if it may become one.
+inline std::string_view expected_instead(std::string_view type, const char* value) {
+  const Node node = read_node(value);
+  if (node.tag == Tag::null || node.tag == Tag::expression) return {};
+  const bool is_list = node.tag == Tag::list;
+  const bool is_object = node.tag == Tag::object;
+  if (type == "string") return is_list || is_object ? "text" : "";
+  if (type == "number") {
+    const bool fits =
+        node.tag == Tag::number || (node.tag == Tag::text && looks_numeric(text_of(value, node)));
+    return fits ? "" : "a number";
+  }
+  if (type == "bool") {
+    const std::string_view text = node.tag == Tag::text ? text_of(value, node) : "";
+    const bool fits =
+        node.tag == Tag::boolean || text == "true" || text == "false" || text == "1" || text == "0";
+    return fits ? "" : "true or false";
+  }
+  std::string_view element = element_type(type, "list");
+  if (element.empty()) element = element_type(type, "set");
+  if (element.empty() && element_type(type, "tuple").empty()) {
+    element = element_type(type, "map");
+    if (element.empty() && element_type(type, "object").empty()) return {};
+    if (!is_object) return "an object";
+  } else if (!is_list) {
+    return "a list";
+  }
+  if (element.empty()) return {};
+  const char* end = after_value(value);
+  for (const char* p = value + sizeof node; p != end; p = after_value(p)) {
+    if (is_object) p = after_value(p);  // its key
+    if (const std::string_view expected = expected_instead(element, p); !expected.empty())
+      return expected;
+  }
+  return {};
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: BSL-1.0
+#include "support/checked.hpp"
+#include <tfpp/check/rules/imports.hpp>
+
+#include <boost/test/unit_test.hpp>
+
+#include <string>
+
+namespace check_imports_tests {
+
+using namespace tfpp_test;
+
+std::string rules_of(const std::string& import, const std::string& resource = "") {
+  return broken_rules(R"({"import": {)" + import + R"(}, "variable": {"v": {}},
+    "resource": {"terraform_data": {"a": {)" +
+                          resource + "}, \"b\": {}}}}",
+                      for_terraform(11));
+}
+/// With a `for_each`, and `each.key` and `each.value` as index and ID.
+std::string repeated(const std::string& for_each, const std::string& resource) {
+  return rules_of(
+      R"("to": "terraform_data.a[each.key]", "id": "${each.value}", "for_each": )" + for_each,
+      resource);
+}
+
+BOOST_AUTO_TEST_SUITE(imports)
+
+BOOST_AUTO_TEST_CASE(an_id_cannot_refer_to_what_is_imported) {
+  const std::string to = R"("to": "terraform_data.a", "id": )";
+  BOOST_TEST(rules_of(to + R"("${terraform_data.a.id}")") == "invalid-import-id");
+  BOOST_TEST(rules_of(to + R"("${true ? \"x\" : resource.terraform_data.a.id}")") ==
+             "invalid-import-id");
+  BOOST_TEST(rules_of(to + R"("${terraform_data.b.id}")") == "");
+}
+
+BOOST_AUTO_TEST_CASE(evaluates_the_id_for_each_element) {
+  const std::string named = R"("for_each": {"k": 1})";
+  BOOST_TEST(repeated(R"({"k": "x"})", named) == "");
+  BOOST_TEST(repeated(R"({"k": {}})", named) == "value-type");
+  BOOST_TEST(repeated(R"({"k": null})", named) == "invalid-import-id");
+  BOOST_TEST(repeated(R"({"k": "x", "l": ""})", named) == "invalid-import-id");
+  // Without elements nothing is evaluated.
+  const std::string empty_id = R"("to": "terraform_data.a[each.key]", "id": "", "for_each": )";
+  BOOST_TEST(rules_of(empty_id + "{}", named) == "");
+  BOOST_TEST(rules_of(empty_id + R"("${var.v}")", named) == "");
+}
+
+BOOST_AUTO_TEST_CASE(the_index_must_suit_the_resource) {
+  BOOST_TEST(repeated(R"({"k": "x"})", "") == "import-instance");
+  BOOST_TEST(repeated(R"({"k": "x"})", R"("count": 1)") == "import-instance");
+  BOOST_TEST(repeated(R"(["x"])", R"("count": 1)") == "");
+  BOOST_TEST(repeated(R"(["x"])", R"("for_each": {"k": 1})") == "import-instance");
+  BOOST_TEST(repeated("[]", "") == "");
+  BOOST_TEST(rules_of(R"("to": "terraform_data.c[each.key]", "id": "x", "for_each": {"k": 1})") ==
+             "import-instance");
+  BOOST_TEST(rules_of(R"("to": "terraform_data.a[each.value]", "id": "x", "for_each": [true])") ==
+             "invalid-address");
+  BOOST_TEST(rules_of(R"("to": "terraform_data.a[each.value.x]", "id": "x", "for_each": [{}])") ==
+             "unsupported-attribute");
+  BOOST_TEST(rules_of(R"("to": "terraform_data.a[var.v]", "id": "x")", R"("count": 1)") ==
+             "invalid-expression");
+}
+
+BOOST_AUTO_TEST_SUITE_END()
+
+}  // namespace check_imports_tests

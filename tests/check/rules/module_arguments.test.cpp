@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: BSL-1.0
+#include "support/check_folder.hpp"
+#include <tfpp/check/rules/module_arguments.hpp>
+
+#include <boost/test/unit_test.hpp>
+
+#include <string>
+#include <vector>
+
+namespace check_module_arguments_tests {
+
+using namespace tfpp;
+using tfpp_test::check_folder;
+using tfpp_test::Findings;
+
+/// A value for a variable of a local module, on line 2, and what is wrong with it.
+struct Case {
+  std::string value;
+  std::string variable;
+  std::string summary;
+};
+
+/// A number given to a variable with this condition.
+Case with_condition(const std::string& condition, std::string summary) {
+  return {"3", R"({"validation": {"condition": ")" + condition + R"(", "error_message": "m"}})",
+          std::move(summary)};
+}
+
+const std::string refused = "main.tf.json:2 Invalid value for input variable";
+const std::string failed = "main.tf.json:2 Invalid value for variable";
+const std::string is_null = "main.tf.json:2 Required variable not set";
+
+const std::vector<Case> cases = {
+    {R"~("5")~", R"~({"type": "number"})~", ""},
+    {R"~("y")~", R"~({"type": "number"})~", refused},
+    {R"~("${local.text}")~", R"~({"type": "number"})~", refused},
+    {R"~("${sensitive(\"y\")}")~", R"~({"type": "number"})~", refused},
+    {R"~("${var.list}")~", R"~({"type": "string"})~", refused},
+    {R"~("${var.text}")~", R"~({"type": "number"})~", ""},
+    {R"~("${var.text}")~", R"~({"type": "list(string)"})~", refused},
+    {R"~("${var.any}")~", R"~({"type": "list(string)"})~", ""},
+    {R"~(["a", ["b"]])~", R"~({"type": "list(any)"})~", refused},
+    {R"~(["a", ["b"]])~", "{}", ""},
+    {R"~({"a": 1})~", R"~({"type": "object({a = number, b = string})"})~", refused},
+    {R"~({"a": 1})~", R"~({"type": "object({a = number, b = optional(string, \"z\")})"})~", ""},
+    {R"~({"a": [1]})~", R"~({"type": "object({a = string, b = optional(string)})"})~", refused},
+    {"null", R"~({"type": "number"})~", ""},
+    {"null", R"~({"type": "number", "nullable": false})~", is_null},
+    {R"~("${null}")~", R"~({"nullable": false})~", is_null},
+    {"null", R"~({"type": "number", "nullable": false, "default": 1})~", ""},
+    {R"~("${1 + []}")~", R"~({"type": "string"})~", "main.tf.json:2 Invalid operand"},
+    with_condition("${var.x > 2}", ""),
+    with_condition("${var.x > 3}", failed),
+    with_condition("${alltrue([for v in [var.x] : v > 3])}", failed),
+    with_condition("${contains([1, 2], var.x)}", failed),
+    with_condition("${var.x > var.other}", ""),
+    with_condition("${var.x + local.one > 5}", failed),
+    with_condition("${length(var.x) > 3}", "c/main.tf.json:1 Error in function call"),
+    with_condition("${var.x}", "c/main.tf.json:1 Invalid variable validation result"),
+    {R"~({"a": 1})~",
+     R"~({"type": "object({a = number, b = optional(number, 5)})",
+         "validation": {"condition": "${var.x.b > 5}", "error_message": "m"}})~",
+     failed},
+};
+
+Findings found_in(const std::string& arguments, const std::string& variable) {
+  const std::string declared = R"~({"variable": {"any": {}, "text": {"type": "string"},
+        "list": {"type": "list(string)"}}, "locals": {"text": "y"},)~";
+  return check_folder(
+      {{"main.tf.json", declared + "\"module\": {\"m\": {\"source\": \"./c\"" + arguments + "}}}"},
+       {"c/main.tf.json", R"({"locals": {"one": 1}, "variable": {"other": {"default": 1}, "x": )" +
+                              variable + "}}"}});
+}
+
+BOOST_AUTO_TEST_SUITE(check_module_arguments)
+
+BOOST_AUTO_TEST_CASE(values_fit_the_variables_of_local_modules) {
+  for (const Case& one : cases) {
+    Findings expected;
+    if (!one.summary.empty()) expected = {one.summary};
+    // The call starts on line 2 of the file.
+    BOOST_TEST(found_in(", \"x\": " + one.value, one.variable) == expected,
+               one.value << " for " << one.variable);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(values_among_escaped_arguments_count_as_well) {
+  BOOST_TEST(found_in(R"(, "_": {"x": "y"})", R"({"type": "number"})") == Findings{refused});
+}
+
+BOOST_AUTO_TEST_CASE(modules_without_instances_are_no_exception) {
+  BOOST_TEST(found_in(R"(, "count": 0, "x": "y")", R"({"type": "number"})") == Findings{refused});
+}
+
+BOOST_AUTO_TEST_CASE(defaults_that_take_the_place_of_values_are_validated) {
+  const std::string variable =
+      R"({"default": 1, "validation": {"condition": "${var.x > 5}", "error_message": "m"}})";
+  BOOST_TEST(found_in("", variable) == Findings{failed});
+  BOOST_TEST(found_in(", \"x\": 6", variable) == Findings{});
+}
+
+BOOST_AUTO_TEST_CASE(messages_name_the_variable_and_show_the_message_of_the_validation) {
+  const auto detail = [](const std::string& value) {
+    const Diagnostics found = tfpp_test::check_folder_fully(
+        {{"main.tf.json", R"({"module": {"m": {"source": "./c", "x": )" + value + "}}}"},
+         {"c/main.tf.json", R"({"variable": {"x": {"validation":
+            {"condition": "${var.x > 5}", "error_message": "At least 6."}}}})"}});
+    return found.empty() ? std::string() : found[0].detail;
+  };
+  BOOST_TEST(detail("1") == "The value does not pass a validation of var.x: At least 6.");
+  BOOST_TEST(detail(R"("${sensitive(1)}")") == "The value does not pass a validation of var.x.");
+}
+
+BOOST_AUTO_TEST_SUITE_END()
+
+}  // namespace check_module_arguments_tests

@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: BSL-1.0
+#include "support/checked.hpp"
+#include <tfpp/check/rules/moves.hpp>
+
+#include <boost/test/unit_test.hpp>
+
+#include <string>
+
+namespace check_moves_tests {
+
+using namespace tfpp_test;
+
+std::string with(const std::string& resources, const std::string& more) {
+  return R"({"resource":{"terraform_data":{)" + resources + "}}," + more + "}";
+}
+std::string moved(const std::string& from, const std::string& to) {
+  return R"({"from":")" + from + R"(","to":")" + to + "\"}";
+}
+std::string rules(const std::string& resources, const std::string& moves) {
+  return broken_rules(with(resources, "\"moved\":[" + moves + "]"), for_terraform(11));
+}
+
+BOOST_AUTO_TEST_SUITE(check_moves)
+
+BOOST_AUTO_TEST_CASE(what_was_moved_is_gone) {
+  BOOST_TEST(checked({{"main.tf.json",
+                       with(R"("a":{},"b":{})",
+                            "\"moved\":" + moved("terraform_data.a", "terraform_data.b"))}}) ==
+             "main.tf.json:1:56 moved-object-exists: Moved object still exists\n");
+  BOOST_TEST(rules(R"("b":{})", moved("terraform_data.a", "terraform_data.b")) == "");
+  BOOST_TEST(rules(R"("a":{},"b":{})", moved("terraform_data.a", "resource.terraform_data.b")) ==
+             "moved-object-exists");
+  BOOST_TEST(rules(R"("a":{"count":0})", moved("terraform_data.a", "terraform_data.b")) ==
+             "moved-object-exists");
+  BOOST_TEST(rules(R"("a":{})", moved("terraform_data.a", "module.m.terraform_data.x")) ==
+             "moved-object-exists");
+}
+
+BOOST_AUTO_TEST_CASE(instances_are_told_apart) {
+  const auto told = [](const std::string& a, const std::string& from, const std::string& to) {
+    return rules("\"a\":{" + a + "}", moved("terraform_data.a" + from, "terraform_data." + to));
+  };
+  BOOST_TEST(told(R"("count":2)", "", "a[0]") == "");
+  BOOST_TEST(told("", "[0]", "a") == "");
+  BOOST_TEST(told("", "", "b[0]") == "moved-object-exists");
+  BOOST_TEST(told(R"("count":2)", "[0]", "a[1]") == "moved-object-exists");
+  BOOST_TEST(told(R"("count":2)", "[2]", "a[1]") == "");
+  BOOST_TEST(told(R"("count":"${length([1])}")", "[0]", "a[1]") == "");
+  BOOST_TEST(told(R"("for_each":{"k":1})", R"([\"k\"])", R"(a[\"l\"])") == "moved-object-exists");
+  BOOST_TEST(told(R"("for_each":{"l":1})", R"([\"k\"])", R"(a[\"l\"])") == "");
+}
+
+BOOST_AUTO_TEST_CASE(calls_of_modules_are_moved_alike) {
+  const auto told = [](const std::string& calls, const std::string& from, const std::string& to) {
+    return broken_rules("{\"module\":{" + calls + "},\"moved\":" + moved(from, to) + "}",
+                        for_terraform(11));
+  };
+  const std::string m = R"("m":{"source":"a/b/c"})";
+  BOOST_TEST(told(m, "module.m", "module.n") == "moved-object-exists");
+  BOOST_TEST(told(m, "module.n", "module.m") == "");
+  BOOST_TEST(told(R"("m":{"source":"a/b/c","count":2})", "module.m", "module.m[0]") == "");
+  BOOST_TEST(told(m, "module.m.module.n", "module.o") == "");
+}
+
+BOOST_AUTO_TEST_CASE(moves_lead_somewhere) {
+  const std::string a = "terraform_data.a";
+  const std::string b = "terraform_data.b";
+  const std::string c = "terraform_data.c";
+  BOOST_TEST(rules(R"("a":{})", moved(a, a)) == "redundant-move");
+  BOOST_TEST(rules(R"("c":{})", moved(a, b) + "," + moved(b, c)) == "");
+  BOOST_TEST(rules(R"("c":{})", moved(a, b) + "," + moved(b, a)) == "move-cycle");
+  BOOST_TEST(rules("\"d\":{}", moved(a, b) + "," + moved(b, c) + "," + moved(c, a)) ==
+             "move-cycle");
+  // Terraform looks for circles last.
+  BOOST_TEST(rules(R"("c":{})", moved(a, b) + "," + moved(b, c) + "," + moved(c, a)) ==
+             "moved-object-exists");
+}
+
+BOOST_AUTO_TEST_CASE(moves_are_unambiguous) {
+  const std::string a = "terraform_data.a";
+  const std::string b = "terraform_data.b";
+  const std::string c = "terraform_data.c";
+  BOOST_TEST(rules(R"("c":{})", moved(a, c) + "," + moved(b, c)) == "ambiguous-move");
+  BOOST_TEST(rules(R"("c":{})", moved(a, c) + "," + moved(a, b)) == "ambiguous-move");
+  BOOST_TEST(rules(R"("c":{})", moved(a, c) + "," + moved(a, c)) == "");
+}
+
+BOOST_AUTO_TEST_CASE(what_was_removed_is_gone) {
+  const std::string text = with(R"("a":{})", R"("removed":{"from":"terraform_data.a"})");
+  BOOST_TEST(checked({{"main.tf.json", text}}, for_terraform(11)) ==
+             "main.tf.json:1:36 removed-object-exists: Removed resource still exists\n");
+  BOOST_TEST(checked({{"main.tf.json", text}}, for_opentofu(10)) ==
+             "main.tf.json:1:36 removed-object-exists: Removed resource block still exists\n");
+  BOOST_TEST(checked({{"main.tf.json", R"({"module":{"m":{"source":"a/b/c"}},
+    "removed":{"from":"module.m"}})"}},
+                     for_terraform(11)) ==
+             "main.tf.json:1:16 removed-object-exists: Removed module still exists\n");
+  BOOST_TEST(broken_rules(with(R"("b":{})", R"("removed":{"from":"terraform_data.a"})")) == "");
+  // Terraform does not read what override files remove.
+  BOOST_TEST(checked({{"main.tf.json", R"({"resource":{"terraform_data":{"a":{}}}})"},
+                      {"x_override.tf.json", R"({"removed":{"from":"terraform_data.a"}})"}},
+                     for_terraform(11)) == "");
+}
+
+BOOST_AUTO_TEST_SUITE_END()
+
+}  // namespace check_moves_tests

@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: BSL-1.0
+#include "support/checked.hpp"
+#include <tfpp/check/rules/planned_types.hpp>
+
+#include <boost/test/unit_test.hpp>
+
+#include <string>
+
+namespace check_planned_values_tests {
+
+using namespace tfpp_test;
+
+const std::string variables =
+    R"~({"variable":{"l":{"type":"list(string)"},"s":{"type":"string"},"a":{},"b":{"type":"bool"}},)~";
+
+std::string value(const std::string& text) {
+  return broken_rules(variables + R"("output":{"o":{"value":")" + text + "\"}}}");
+}
+std::string condition(const std::string& text) {
+  return broken_rules(variables + R"("output":{"o":{"value":1,"precondition":{"condition":")" +
+                      text + R"(","error_message":"x"}}}})");
+}
+
+BOOST_AUTO_TEST_SUITE(check_planned_values)
+
+BOOST_AUTO_TEST_CASE(templates_cannot_contain_lists) {
+  BOOST_TEST(value("a ${var.l}") == "plan-type-mismatch");
+  BOOST_TEST(value("a ${toset(var.l)}") == "plan-type-mismatch");
+  BOOST_TEST(value("a ${var.s}${var.a}${length(var.l)}") == "");
+  BOOST_TEST(value("${var.l}") == "");
+  BOOST_TEST(broken_rules(variables + R"("locals":{"a":["a ${var.l}"]}})") == "plan-type-mismatch");
+}
+
+BOOST_AUTO_TEST_CASE(values_that_may_be_unknown_in_a_plan_are_left_alone) {
+  BOOST_TEST(value("a ${split(\\\"-\\\", timestamp())}") == "");
+  BOOST_TEST(value("${try(\\\"a ${var.l}\\\", 1)}") == "");
+}
+
+BOOST_AUTO_TEST_CASE(conditions_of_outputs_must_be_able_to_be_bools) {
+  BOOST_TEST(condition("${var.s} == 1") == "plan-type-mismatch");
+  BOOST_TEST(condition("${length(var.l)}") == "plan-type-mismatch");
+  BOOST_TEST(condition("t${var.s}") == "");
+  BOOST_TEST(condition("${var.s}") == "");
+  BOOST_TEST(condition("${var.b}") == "");
+  BOOST_TEST(condition("${var.a}") == "");
+}
+
+BOOST_AUTO_TEST_SUITE_END()
+
+}  // namespace check_planned_values_tests

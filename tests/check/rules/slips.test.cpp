@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: BSL-1.0
+#include "support/checked.hpp"
+#include <tfpp/check/rules/slips.hpp>
+
+#include <boost/test/unit_test.hpp>
+
+#include <string>
+#include <string_view>
+
+namespace check_slips_tests {
+
+using namespace tfpp;
+using namespace tfpp_test;
+
+std::string linted(const std::string& text) {
+  return broken_rules(
+      text, {.lint = true, .disabled = {"unused-variable", "unused-local", "unused-data"}});
+}
+
+BOOST_AUTO_TEST_SUITE(check_slips)
+
+BOOST_AUTO_TEST_CASE(names_near_those_of_the_language_are_told) {
+  const auto resource = [](std::string_view name) {
+    return linted(detail::joined({R"({"resource":{"t_x":{"r":{")", name, R"(":"x"}}}})"}));
+  };
+  for (const std::string_view name :
+       {"depend_on", "dependson", "depends_one", "provisoner", "life_cycle", "lifecylce", "foreach",
+        "cuont", "conection", "dynmaic"}) {
+    BOOST_TEST_CONTEXT(name) { BOOST_TEST(resource(name) == "near-meta-argument"); }
+  }
+  for (const std::string_view name :
+       {"mount", "account", "counts", "providers", "connections", "on_depends", "for"}) {
+    BOOST_TEST_CONTEXT(name) { BOOST_TEST(resource(name) == ""); }
+  }
+  BOOST_TEST(linted(R"({"data":{"t_x":{"r":{"depend_on":"x"}}}})") == "near-meta-argument");
+  BOOST_TEST(linted(R"({"module":{"m":{"source":"a/b/c","verison":"1"}}})") ==
+             "near-meta-argument");
+  BOOST_TEST(linted(R"({"module":{"m":{"source":"a/b/c","sources":"1"}}})") == "");
+  BOOST_TEST(linted(R"({"provider":{"p":{"ailas":"x"}}})") == "near-meta-argument");
+  BOOST_TEST(linted(R"({"resource":{"t_x":{"r":{"a":{"depend_on":"x"}}}}})") == "");
+}
+
+BOOST_AUTO_TEST_CASE(objects_in_place_of_their_ids_are_told) {
+  const auto subnet = [](std::string_view argument, std::string_view value) {
+    return linted(
+        detail::joined({R"({"resource":{"aws_vpc":{"main":{}},"aws_subnet":{"a":{")", argument,
+                        R"(":)", value, R"(}}},"data":{"aws_vpc":{"d":{}}}})"}));
+  };
+  BOOST_TEST(subnet("vpc_id", R"("${aws_vpc.main}")") == "whole-object");
+  BOOST_TEST(subnet("vpc_id", R"("${resource.aws_vpc.main}")") == "whole-object");
+  BOOST_TEST(subnet("vpc_id", R"("${data.aws_vpc.d}")") == "whole-object");
+  BOOST_TEST(subnet("role_arn", R"("${aws_vpc.main}")") == "whole-object");
+  BOOST_TEST(subnet("vpc_ids", R"(["${aws_vpc.main}"])") == "whole-object");
+  BOOST_TEST(subnet("network", R"({"vpc_id":"${aws_vpc.main}"})") == "whole-object");
+  BOOST_TEST(subnet("vpc_id", R"("${aws_vpc.main.id}")") == "");
+  BOOST_TEST(subnet("vpc_id", R"("${data.aws_vpc.d.id}")") == "");
+  BOOST_TEST(subnet("vpc", R"("${aws_vpc.main}")") == "");
+  BOOST_TEST(linted(R"({"resource":{"aws_vpc":{"main":{"count":2}},)"
+                    R"("aws_subnet":{"a":{"vpc_id":"${aws_vpc.main[0]}"}}}})") == "whole-object");
+}
+
+BOOST_AUTO_TEST_CASE(labels_in_the_wrong_order_are_told) {
+  const std::string swapped = R"("resource":{"web":{"aws_instance":{}}}})";
+  BOOST_TEST(linted(R"({"provider":{"aws":{}},)" + swapped) == "swapped-labels");
+  BOOST_TEST(linted(R"({"terraform":{"required_providers":{"aws":"1"}},)" + swapped) ==
+             "swapped-labels");
+  BOOST_TEST(linted(R"({"data":{"aws_ami":{"x":{}}},)" + swapped) == "swapped-labels");
+  BOOST_TEST(linted("{" + swapped) == "");
+  BOOST_TEST(linted(R"({"provider":{"aws":{},"web":{}},)" + swapped) == "");
+  BOOST_TEST(linted(R"({"provider":{"aws":{}},"resource":{"aws_instance":{"aws_web":{}}}})") == "");
+  BOOST_TEST(linted(R"({"provider":{"aws":{}},"resource":{"random_id":{"aws_web":{}}}})") == "");
+  BOOST_TEST(linted(R"({"resource":{"clumio_connection":{"clumio_callback":{}}}})") == "");
+  BOOST_TEST(linted(R"({"provider":{"aws":{}},"data":{"http":{"aws_web":{}}}})") == "");
+}
+
+BOOST_AUTO_TEST_CASE(texts_that_look_like_references_are_told) {
+  const auto input = [](std::string_view value) {
+    return linted(
+        detail::joined({R"({"variable":{"env":{}},"locals":{"l":1},"module":{"m":)",
+                        R"({"source":"a/b/c"}},"resource":{"terraform_data":{"x":{},"y":)",
+                        R"({"input":")", value, R"("}}}})"}));
+  };
+  for (const std::string_view value :
+       {"web-$${var.env}", "$${var.env}", "$${upper(var.env)}", "${var.env}-$${local.l}",
+        "terraform_data.x.id", "var.env", "local.l", "module.m.id"}) {
+    BOOST_TEST_CONTEXT(value) { BOOST_TEST(input(value) == "reference-in-text"); }
+  }
+  for (const std::string_view value :
+       {"$${HOME}", "$${var.other}", "terraform_data.x", "terraform_data.z.id", "var.other",
+        "see var.env", "example.com", "$${a.b}", "${var.env}", "module.m"}) {
+    BOOST_TEST_CONTEXT(value) { BOOST_TEST(input(value) == ""); }
+  }
+  BOOST_TEST(linted(R"({"variable":{"env":{"description":"var.env"}}})") == "");
+  // What C++ gives as text is text.
+  Document doc;
+  doc.add(Variable("env"));
+  doc.add(Resource("terraform_data", "a").set("input", "web-${var.env}"));
+  const Diagnostics found = tfpp::check(doc, {.lint = true, .disabled = {"unused-variable"}});
+  BOOST_TEST_REQUIRE(found.size() == 1U);
+  BOOST_TEST(found.begin()->rule == "reference-in-text");
+}
+
+BOOST_AUTO_TEST_SUITE_END()
+
+}  // namespace check_slips_tests

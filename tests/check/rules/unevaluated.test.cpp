@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: BSL-1.0
+#include "support/check_folder.hpp"
+#include <tfpp/check/rules/unevaluated.hpp>
+
+#include <boost/test/unit_test.hpp>
+
+#include <string>
+
+namespace check_unevaluated_tests {
+
+using namespace tfpp;
+using tfpp_test::check_folder;
+using tfpp_test::Findings;
+
+Findings found(const std::string& members) {
+  return check_folder({{"main.tf.json", "{" + members + "}"}});
+}
+Findings warning(const std::string& summary) { return {"warning main.tf.json:1 " + summary}; }
+Findings error(const std::string& summary) { return {"main.tf.json:1 " + summary}; }
+
+BOOST_AUTO_TEST_SUITE(check_unevaluated)
+
+BOOST_AUTO_TEST_CASE(warns_of_faults_in_provider_configurations_that_nothing_uses) {
+  const std::string resource = R"(, "resource": {"terraform_data": {"a": {}}})";
+  const auto provider = [](const std::string& members) {
+    return R"("provider": {"terraform": {)" + members + "}}";
+  };
+  const std::pair<std::string, std::string> faults[] = {
+      {R"("a": "${var.nope}")", "Reference to undeclared input variable"},
+      {R"("a": "${nofunc(1)}")", "Call to unknown function"},
+      {R"("a": "${1 + []}")", "Invalid operand"},
+      {R"("a": "${1+}")", "Invalid expression"},
+      {R"("a": 1, "a": 2)", "Duplicate argument"},
+      {R"("a": {"b": 1, "b": 2})", "Duplicate object attribute"},
+      {R"("dynamic": [])", "Missing block label"},
+      {R"("dynamic": false)", "Incorrect JSON value type"},
+  };
+  for (const auto& [members, summary] : faults) {
+    BOOST_TEST_CONTEXT(members) {
+      BOOST_TEST(found(provider(members)).front() == warning(summary).front());
+      BOOST_TEST(found(provider(R"("alias": "x", )" + members) + resource).front() ==
+                 warning(summary).front());
+      BOOST_TEST(found(provider(members) + resource).front() == error(summary).front());
+    }
+  }
+  // These are read.
+  BOOST_TEST(found(provider(R"("alias": "a", "alias": "b")")) == error("Duplicate argument"));
+  BOOST_TEST(found(provider(R"("lifecycle": false)")) == error("Incorrect JSON value type"));
+}
+
+BOOST_AUTO_TEST_CASE(warns_of_faults_that_count_when_a_resource_is_removed) {
+  const auto removed = [](const std::string& members) {
+    return R"("removed": {"from": "terraform_data.a", )" + members + "}";
+  };
+  BOOST_TEST(found(removed(R"("connection": {"host": "${var.nope}"})")) ==
+             warning("Reference to undeclared input variable"));
+  BOOST_TEST(found(removed(R"("connection": {"host": "${nofunc(1)}"})")) ==
+             warning("Call to unknown function"));
+  const auto provisioner = [&](const std::string& command) {
+    return removed(R"("provisioner": {"local-exec": {"when": "destroy", "command": ")" + command +
+                   "\"}}");
+  };
+  BOOST_TEST(found(provisioner("${1 + []}")) == warning("Invalid operand"));
+  BOOST_TEST(found(provisioner("${var.nope}")) ==
+             error("Invalid reference from destroy provisioner"));
+}
+
+BOOST_AUTO_TEST_SUITE_END()
+
+}  // namespace check_unevaluated_tests
