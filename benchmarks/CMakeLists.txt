@@ -2,7 +2,7 @@
 find_package(benchmark QUIET)
 
 if(NOT CMAKE_BUILD_TYPE MATCHES "^(Release|RelWithDebInfo)$")
-  message(WARNING "Benchmarks without optimisation measure nothing; try cmake --preset bench")
+  message(WARNING "Unoptimized benchmarks are meaningless; use cmake --preset bench")
 endif()
 
 function(tfpp_add_benchmark target)
@@ -13,11 +13,11 @@ endfunction()
 # Runs one implementation of the workload; `benchmarks` starts it many times.
 tfpp_add_benchmark(workload_run workload_run.cpp)
 
-# The report of all that is promised.
+# Measures every performance goal and prints a report.
 configure_file(paths.hpp.in paths.hpp @ONLY)
 tfpp_add_benchmark(benchmarks report.cpp)
 target_link_libraries(benchmarks PRIVATE tfpp::compiled)
-# The same without tfpp::compiled, which matters to `--only load`.
+# The same report without tfpp::compiled. Only `--only load` is affected.
 tfpp_add_benchmark(benchmarks_header_only report.cpp)
 set_target_properties(benchmarks_header_only PROPERTIES EXCLUDE_FROM_ALL ON)
 foreach(target IN ITEMS benchmarks benchmarks_header_only)

@@ -11,8 +11,8 @@
 
 namespace bench {
 
-/// The plain way to print a tree nicely, after the example in Boost.JSON's own manual: one function
-/// that calls itself, the indentation as a string, scalars through `boost::json::serialize`.
+/// Pretty-prints a tree the way Boost.JSON's manual suggests: recursively, with the indentation in
+/// a string and `boost::json::serialize` for scalars.
 inline void print_plainly(std::string& out, const boost::json::value& value, std::string& indent) {
   if (const auto* object = value.if_object(); object != nullptr && !object->empty()) {
     out += "{\n";
@@ -57,8 +57,8 @@ inline std::string pretty_plain(const boost::json::value& value) {
   return out;
 }
 
-/// A printer made to be fast: straight into a buffer, indentation as wide stores, no temporary
-/// strings.
+/// A fast printer. It writes directly into a buffer, indents with wide stores and creates no
+/// temporary strings.
 class GoodPrinter {
  public:
   std::string print(const boost::json::value& value) {

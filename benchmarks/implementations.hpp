@@ -23,18 +23,18 @@
 #include <string>
 #include <string_view>
 
-/// Everything that is measured, by name.
+/// The implementations to measure, by name.
 namespace bench {
 
-/// What is timed: gives its text to the file, or keeps it in memory where the name is empty.
-/// Returns the bytes of text.
+/// The timed work. Writes its text to `path`, or keeps it in memory if `path` is empty. Returns the
+/// size of the text in bytes.
 using Job = std::function<std::size_t(const std::string& path)>;
 
 struct Implementation {
   std::string_view name;
-  /// Does what is not timed, and returns what is.
+  /// Does the untimed setup and returns the timed job.
   Job (*prepare)(std::size_t n, Style style);
-  /// Whether it gives the text of the workload.
+  /// Whether the job produces the workload's text.
   bool gives_text = true;
 };
 
@@ -59,8 +59,8 @@ Job whole(std::size_t n, Style style) {
   return [=](const std::string& path) { return put(write(n, style), path); };
 }
 
-/// Builds and writes block by block, straight to a file: `write(n, style, path)`. A path that is
-/// not given is a temporary file: `/dev/null` does not bear being replaced.
+/// Streams the blocks to a file: `write(n, style, path)`. The default is a temporary file, because
+/// saving would replace `/dev/null`.
 template <auto write>
 Job streamed(std::size_t n, Style style) {
   return [=](const std::string& path) {
@@ -72,7 +72,7 @@ Job streamed(std::size_t n, Style style) {
   };
 }
 
-/// Writes the text of a document that is there: `print(build(n), style)`.
+/// Serializes an existing document: `print(build(n), style)`.
 template <auto build, auto print>
 Job print_only(std::size_t n, Style style) {
   return [document = std::make_shared<decltype(build(n))>(build(n)),
@@ -97,7 +97,7 @@ Job read_only(std::size_t n, Style style) {
   };
 }
 
-/// Copies the finished text: what no writer can beat.
+/// Copies the finished text. This is the lower bound for any writer.
 inline Job copy_only(std::size_t n, Style style) {
   const auto text = std::make_shared<std::string>(workload_handwritten(n, style));
   const auto copy = std::make_shared<std::string>(text->size(), '\0');
@@ -112,7 +112,7 @@ inline void parse_boost(std::string_view text) {
   const boost::json::value root = boost::json::parse(text, &memory);
 }
 
-/// Loads the file that is there; the only one that reads what the others write.
+/// Loads a file that another implementation wrote.
 inline Job load_file(std::size_t, Style) {
   return [](const std::string& path) -> std::size_t {
     if (path.empty()) return 0;

@@ -11,8 +11,7 @@
 
 namespace bench {
 
-/// Writes JSON token by token, straight into a growing buffer: the writer that one keeps at hand
-/// where a tree of values would be too slow.
+/// Writes JSON token by token into a growing buffer, as programs do when a tree is too slow.
 class JsonWriter {
  public:
   explicit JsonWriter(Style style) : pretty_(style == Style::pretty) {}
@@ -75,7 +74,7 @@ class JsonWriter {
     number(value);
   }
 
-  /// Ends the text and gives it away.
+  /// Finishes the text and returns it.
   std::string finish() {
     if (pretty_) out_.append('\n');
     return out_.take();
@@ -96,7 +95,7 @@ class JsonWriter {
     first_ = false;
   }
 
-  /// What stands between the token before and the next one.
+  /// Writes the separator before the next token.
   void next() {
     if (after_key_) {
       after_key_ = false;

@@ -15,7 +15,7 @@
 
 namespace bench {
 
-/// Compiles sources without optimisation, as in the inner loop of whoever uses the library.
+/// Compiles sources without optimization, as in a user's edit-and-compile cycle.
 class Compiler {
  public:
   explicit Compiler(const Settings& settings) : settings_(settings) {}
@@ -26,7 +26,7 @@ class Compiler {
     return path;
   }
 
-  /// Adds the CPU seconds of one compilation; says what is wrong where it fails.
+  /// Appends the CPU time of one compilation to `seconds`. Returns an error message if it fails.
   std::string compile(const std::string& path, std::vector<double>& seconds) const {
     std::vector<std::string> command{settings_.compiler, "-std=c++20", "-O0"};
     for (const auto& directory : settings_.include_directories) command.push_back("-I" + directory);
@@ -37,7 +37,7 @@ class Compiler {
     return "";
   }
 
-  /// Fills in what a file takes.
+  /// Stores the file's compile time in `row`.
   void measure(const std::string& path, Row& row) const {
     std::vector<double> seconds;
     for (std::size_t run = 0; run < settings_.runs && row.note.empty(); ++run)
@@ -45,7 +45,7 @@ class Compiler {
     if (row.note.empty()) row.measured = median(seconds);
   }
 
-  /// Fills in what `more` costs over `less`, from compilations in turn.
+  /// Stores how much longer `more` takes to compile than `less`. The compilations alternate.
   void compare(const std::string& less, const std::string& more, Row& row) const {
     std::vector<double> without;
     std::vector<double> with;
@@ -66,7 +66,7 @@ class Compiler {
   const Settings& settings_;
 };
 
-/// A program with so many expressions that the compiler checks, each of 60 characters and another.
+/// Returns a program with `count` distinct `_tf` literals of 60 characters each.
 inline std::string checked_expressions(std::size_t count) {
   std::string out =
       "#include <tfpp/tfpp.hpp>\nusing namespace tfpp;\nvoid use(const Expr&);\n"
@@ -78,7 +78,7 @@ inline std::string checked_expressions(std::size_t count) {
   return out + "}\n";
 }
 
-/// Boost.Test as a library that is linked, and as a header that has all of it.
+/// The two ways to use Boost.Test: linked and header-only.
 inline constexpr std::string_view linked_boost_test =
     "#define BOOST_TEST_DYN_LINK\n#define BOOST_TEST_MODULE network\n"
     "#include <boost/test/unit_test.hpp>\n";
@@ -104,7 +104,7 @@ BOOST_AUTO_TEST_CASE(network_is_as_designed) {
 }
 )";
 
-/// What a file of unit tests takes, with its framework.
+/// Measures the compile time of a unit test file, including its framework.
 inline void measure_tests(const Compiler& compiler, Report& report) {
   constexpr std::string_view separate = "#define TFPP_SEPARATE_COMPILATION\n";
   const auto measure = [&](const char* name, std::string_view first, std::string_view framework,

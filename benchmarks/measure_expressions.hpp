@@ -20,7 +20,7 @@
 
 namespace bench {
 
-/// Strings that hold an expression, one behind the other as in a file.
+/// Template strings, stored contiguously as they are in a file.
 struct Templates {
   std::string text;
   std::vector<std::size_t> ends;
@@ -49,8 +49,8 @@ inline void collect_templates(const boost::json::value& value, Templates& out) {
   }
 }
 
-/// The tokens of a template that uses no more than the workload does, counted by a loop written for
-/// that alone. The measure of what reading the bytes costs.
+/// Counts a template's tokens with a loop that handles only the workload's syntax. This is the
+/// baseline cost of reading the bytes.
 inline std::size_t count_tokens_by_hand(std::string_view text) {
   const auto is_word = [](char c) {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_' ||
@@ -93,7 +93,7 @@ double seconds_of(Function&& function) {
   return std::chrono::duration<double>(std::chrono::steady_clock::now() - start).count();
 }
 
-/// Expressions as programs build them; `i` makes each another.
+/// Builds typical expressions, each one different.
 inline std::size_t build_with_dsl(const std::vector<std::string>& names) {
   using namespace tfpp;
   std::size_t bytes = 0;
@@ -110,7 +110,7 @@ inline std::size_t build_with_dsl(const std::vector<std::string>& names) {
   return bytes;
 }
 
-/// The same text, put together by hand.
+/// Builds the same text by concatenating strings.
 inline std::size_t build_by_hand(const std::vector<std::string>& names) {
   std::size_t bytes = 0;
   const auto use = [&](const std::string& text) { bytes += text.size(); };
@@ -126,18 +126,19 @@ inline std::size_t build_by_hand(const std::vector<std::string>& names) {
   return bytes;
 }
 
-/// Reading and building expressions.
+/// Measures parsing and building expressions.
 inline void measure_expressions(const Settings& settings, const WorkloadRunner&, Report& report) {
   Templates templates;
   collect_templates(boost::json::parse(tfpp::to_json(TfppWorkload(10'000).document())), templates);
   templates.for_each([](std::string_view text) {
     if (count_tokens(text) != count_tokens_by_hand(text))
-      throw std::runtime_error("the loop by hand finds other tokens in " + std::string(text));
+      throw std::runtime_error("the hand-written loop counts different tokens in " +
+                               std::string(text));
   });
   std::vector<std::string> names;
   for (std::size_t i = 0; i < 10'000; ++i) names.push_back("server_" + std::to_string(i));
   if (build_with_dsl(names) != build_by_hand(names))
-    throw std::runtime_error("expressions built by hand have another size");
+    throw std::runtime_error("the concatenated expressions differ in size");
 
   std::vector<double> parse;
   std::vector<double> tokens_by_hand;
@@ -165,8 +166,8 @@ inline void measure_expressions(const Settings& settings, const WorkloadRunner&,
                  ratio(megabytes, minimum(parse))});
   report.add(Row{"... against a loop that counts their tokens", "x", Bar::none, 0,
                  paired_ratio(parse, tokens_by_hand)});
-  report.add(Row{"building expressions / putting their text together by hand", "x", Bar::at_most,
-                 1.3, paired_ratio(dsl, text_by_hand)});
+  report.add(Row{"building expressions / concatenating their text", "x", Bar::at_most, 1.3,
+                 paired_ratio(dsl, text_by_hand)});
 }
 
 }  // namespace bench

@@ -17,7 +17,7 @@
 
 namespace bench {
 
-/// Memory: a document that is held or was loaded, and a text that is streamed.
+/// Measures the memory needed to build, load and stream a document.
 inline void measure_memory(const Settings& settings, const WorkloadRunner& runner, Report& report) {
   const std::size_t n = settings.quick ? 10'000 : 100'000;
   const std::string scratch = settings.work_directory + "/streamed.tf.json";
@@ -51,22 +51,22 @@ inline void measure_memory(const Settings& settings, const WorkloadRunner& runne
   };
 
   const std::string size = ", N = " + std::to_string(n);
-  report.add({"memory to hold, a byte of pretty text" + size, "x", Bar::at_most, 1.5,
+  report.add({"memory to hold, per byte of pretty text" + size, "x", Bar::at_most, 1.5,
               ratio(grown("tfpp-hold"), text),
               runner.knows("tfpp-hold") ? "" : missing("tfpp-hold")});
   report.add(
       {"  the same, tuned Boost.JSON tree", "x", Bar::none, 0, ratio(grown("boost-hold"), text)});
-  report.add({"memory of a loaded document, a byte of pretty text" + size, "x", Bar::at_most, 3,
+  report.add({"memory of a loaded document, per byte of pretty text" + size, "x", Bar::at_most, 3,
               ratio(loaded(), text),
               runner.knows("tfpp-load-file") ? "" : missing("tfpp-load-file")});
   report.add({"memory to stream" + size, "MiB", Bar::at_most, 4,
               ratio(grown("tfpp-stream"), 1024.0 * 1024),
               runner.knows("tfpp-stream") ? "" : missing("tfpp-stream")});
-  report.add({"pretty text, bytes a resource" + size, "", Bar::none, 0,
+  report.add({"pretty text, bytes per resource" + size, "", Bar::none, 0,
               ratio(median(large.bytes), static_cast<double>(n))});
 }
 
-/// What a run may use: as much as was allowed, and no more than the machine has.
+/// Returns the configured memory limit, capped at the machine's memory.
 inline double memory_limit(const Settings& settings) {
   constexpr double gib = 1024.0 * 1024 * 1024;
   double limit = settings.memory_limit_gib * gib;
@@ -79,14 +79,14 @@ inline double memory_limit(const Settings& settings) {
   return limit;
 }
 
-/// How an implementation grows, an element a size.
+/// How an implementation scales. Each vector has one element per size.
 struct Growth {
   std::vector<Measured> times;
   std::vector<Measured> peaks;
 };
 
-/// The time a resource without that of the start: whole processes, so that what the kernel does for
-/// their memory counts too. Sizes grow tenfold; one that would not fit is left out.
+/// Measures the time per resource, excluding startup. Times whole processes so that page faults
+/// count. Sizes grow tenfold for as long as they fit in memory.
 inline Growth grow(const Settings& settings, const WorkloadRunner& runner, const std::string& name,
                    const std::vector<std::size_t>& sizes) {
   const std::size_t small_n = 100;
@@ -99,7 +99,7 @@ inline Growth grow(const Settings& settings, const WorkloadRunner& runner, const
   for (const std::size_t n : sizes) {
     Samples samples;
     const bool fits = growth.peaks.empty() || 10 * growth.peaks.back().value_or(limit) < limit;
-    // What takes seconds need not be measured so often.
+    // Long runs need fewer repetitions.
     const std::size_t runs =
         n < 1'000'000 ? settings.runs : std::min<std::size_t>(settings.runs, 3);
     for (std::size_t run = 0; fits && run < runs; ++run) runner.run(samples, name, n);
@@ -115,13 +115,13 @@ inline void measure_growth(const Settings& settings, const WorkloadRunner& runne
   const auto sizes = settings.quick ? std::vector<std::size_t>{1'000, 10'000}
                                     : std::vector<std::size_t>{1'000, 10'000, 100'000, 1'000'000};
   const std::size_t base = settings.quick ? 0 : 1;
-  Table times{"ns a resource as N grows (whole process, CPU, less that of N = 100)", {}, {}};
+  Table times{"ns per resource as N grows (whole process, CPU, minus N = 100)", {}, {}};
   Table peaks{"peak memory in MiB as N grows", {}, {}};
   for (const std::size_t n : sizes) {
     times.columns.push_back(std::to_string(n));
     peaks.columns.push_back(std::to_string(n));
   }
-  Row goal{"growth: ns a resource, N = " + times.columns.back() + " over " + times.columns[base],
+  Row goal{"growth: ns per resource, N = " + times.columns.back() + " over " + times.columns[base],
            "x",
            Bar::at_most,
            1.5,

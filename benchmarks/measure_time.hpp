@@ -23,12 +23,12 @@ inline std::string missing(std::string_view name) {
   return "no implementation \"" + std::string(name) + '"';
 }
 
-/// The number of resources that design goals are stated for, and repetitions within a process.
+/// The workload size that the goals refer to, and the number of repetitions per process.
 inline constexpr std::size_t usual_n = 10'000;
 
 inline std::size_t repetitions(const Settings& settings) { return settings.quick ? 5 : 15; }
 
-/// Building and writing, against others that do the same.
+/// Compares building and writing with the other implementations.
 inline void measure_build_and_write(const Settings& settings, const WorkloadRunner& runner,
                                     Report& report) {
   std::vector<std::string> names = rivals;
@@ -54,7 +54,7 @@ inline void measure_build_and_write(const Settings& settings, const WorkloadRunn
                 paired_ratio(cold["tfpp"].cpu, cold[rival].cpu), note});
   }
 
-  Table table{"ns a resource, N = " + std::to_string(usual_n),
+  Table table{"ns per resource, N = " + std::to_string(usual_n),
               {"best in process", "median in process", "/ hand-written", "process, CPU",
                "process, wall", "/ hand-written"},
               {}};
@@ -69,28 +69,28 @@ inline void measure_build_and_write(const Settings& settings, const WorkloadRunn
   report.add(std::move(table));
 }
 
-/// Writing a finished document, against copying its text.
+/// Compares serializing a finished document with copying its text.
 inline void measure_text(const Settings& settings, const WorkloadRunner& runner, Report& report) {
   SamplesByName samples = runner.run_in_turn({"memcpy", "tfpp-write-only", "boost-write-only"},
                                              usual_n, repetitions(settings), settings.runs);
-  const auto gigabytes_a_second = [&](const std::string& name) {
+  const auto gigabytes_per_second = [&](const std::string& name) {
     return ratio(ratio(median(samples["memcpy"].bytes), static_cast<double>(usual_n)),
                  minimum(samples[name].best));
   };
   // The bar is stated for a machine whose memcpy reaches 20 GB/s.
-  const Measured copying = gigabytes_a_second("memcpy");
+  const Measured copying = gigabytes_per_second("memcpy");
   const double scale = std::min(1.0, copying.value_or(20) / 20);
   report.add({"text of a finished document", "GB/s", Bar::at_least, 1.5 * scale,
-              gigabytes_a_second("tfpp-write-only"),
+              gigabytes_per_second("tfpp-write-only"),
               runner.knows("tfpp-write-only") ? "" : missing("tfpp-write-only")});
   report.add({"  the same, tuned Boost.JSON tree, good printer", "GB/s", Bar::none, 0,
-              gigabytes_a_second("boost-write-only")});
+              gigabytes_per_second("boost-write-only")});
   report.add({"  the same, memcpy of the text", "GB/s", Bar::none, 0, copying});
 }
 
-/// What callgrind counts for a resource: no load on the machine disturbs it.
+/// Counts instructions per resource with callgrind. Machine load does not affect the count.
 inline void measure_instructions(const Settings&, const WorkloadRunner& runner, Report& report) {
-  Row goal{"instructions a resource (callgrind)", "", Bar::at_most, 16'000, {}};
+  Row goal{"instructions per resource (callgrind)", "", Bar::at_most, 16'000, {}};
   if (!run_process({"valgrind", "--version"}).succeeded) {
     goal.note = "no valgrind on PATH";
     report.add(goal);
@@ -105,8 +105,8 @@ inline void measure_instructions(const Settings&, const WorkloadRunner& runner, 
     if (!process.succeeded || at == std::string::npos) return std::nullopt;
     return std::strtod(process.output.c_str() + at + mark.size(), nullptr);
   };
-  // The difference of two sizes is free of the start of the process.
-  Table table{"instructions a resource, N = 1500 minus N = 500", {"instructions"}, {}};
+  // Subtracting two sizes cancels the startup cost.
+  Table table{"instructions per resource, N = 1500 minus N = 500", {"instructions"}, {}};
   for (const std::string& name : rivals) {
     if (!runner.knows(name)) continue;
     const Measured each =

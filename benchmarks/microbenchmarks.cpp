@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
-// The implementations of the workload under Google Benchmark: for work on one of them, with its
-// filters, counters and statistics. What is judged is measured by `benchmarks`.
+// Runs the workload under Google Benchmark, whose filters and statistics help with tuning one
+// implementation. The performance goals are measured by `benchmarks`.
 #include "implementations.hpp"
 #include "warm_memory.hpp"
 #include "workload.hpp"

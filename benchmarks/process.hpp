@@ -16,7 +16,7 @@
 
 namespace bench {
 
-/// What became of a program that was run, and what it used, its own children included.
+/// The result and resource usage of a finished process, including its children.
 struct Process {
   bool succeeded = false;
   /// Standard output and standard error.

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-// Measures what the library promises to cost, and says whether it keeps the promise.
+// Measures the library against its performance goals.
 #include "report.hpp"
 
 #include "measure_compile.hpp"
@@ -27,15 +27,15 @@ constexpr std::string_view usage =
     "benchmarks [OPTION...]\n"
     "  --quick              up to 10,000 resources, fewer runs\n"
     "  --json               the report as JSON\n"
-    "  --gate               fail where a bar is missed\n"
+    "  --gate               fail if a goal is missed\n"
     "  --only GROUP         build, text, load, memory, growth, instructions, expressions or\n"
     "                       compile; may be given several times\n"
     "  --runs COUNT         runs of each measurement (7; quick: 3)\n"
-    "  --memory-limit GIB   the most that a run may use (12)\n"
-    "Other places than those of this build:\n"
+    "  --memory-limit GIB   memory limit per run (12)\n"
+    "To override the paths of this build:\n"
     "  --runner FILE        workload_run\n"
     "  --work-dir DIR       for temporary files\n"
-    "  --compiler PROGRAM   what compiles; --include DIR: with these headers\n"
+    "  --compiler PROGRAM   the compiler; --include DIR: the headers\n"
     "  --quickstart FILE    the source whose compile time is reported\n"
     "  --one-class FILE     --two-classes FILE: sources that differ in one generated class\n";
 
@@ -53,7 +53,7 @@ constexpr Group groups[] = {
     {"expressions", bench::measure_expressions},
     {"compile", [](const auto& settings, const auto&,
                    auto& report) { bench::measure_compile(settings, report); }},
-    // Last, for what this process holds then counts for those that it starts.
+    // Runs last, because child processes inherit this process's peak memory.
     {"load", bench::measure_load},
 };
 
@@ -66,7 +66,7 @@ bench::Settings defaults() {
   return settings;
 }
 
-/// Sets what an option without a value says; false if there is no such option.
+/// Applies an option that takes no value. Returns false if the option is unknown.
 bool set_flag(bench::Settings& settings, std::string_view option) {
   if (option == "--quick") {
     settings.quick = true;
@@ -133,7 +133,7 @@ int main(int argc, char** argv) try {
     std::fputs(usage.data(), stderr);
     return 2;
   }
-  // A compiler that remembers what it compiled would be measured for that.
+  // Cache hits would distort the compile times.
   setenv("CCACHE_DISABLE", "1", 1);
   const bench::WorkloadRunner runner(*settings);
   bench::Report report;

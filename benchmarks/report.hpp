@@ -18,14 +18,14 @@ namespace bench {
 
 enum class Bar { at_most, at_least, none };
 
-/// One thing that was measured, and what it may be.
+/// A measurement and its goal.
 struct Row {
   std::string what;
   std::string unit;
   Bar kind = Bar::none;
   double bar = 0;
   Measured measured;
-  /// Where the bar was bent, or why nothing was measured.
+  /// Explains an adjusted goal or a missing measurement.
   std::string note = {};
 
   std::string_view verdict() const {
@@ -35,7 +35,7 @@ struct Row {
   }
 };
 
-/// Numbers behind the rows.
+/// The raw figures that the rows are derived from.
 struct Table {
   std::string title;
   std::vector<std::string> columns;
@@ -79,7 +79,7 @@ class Report {
  private:
   using Line = std::vector<std::string>;
 
-  /// Three significant digits or all before the point.
+  /// Formats three significant digits, or the whole integer part if that is longer.
   static std::string short_text(double value) {
     const double size = std::abs(value);
     const int decimals = size >= 100 ? 0 : size >= 10 ? 1 : size >= 1 ? 2 : 3;

@@ -7,17 +7,17 @@
 
 namespace bench {
 
-/// What `benchmarks` measures, with what, and how often.
+/// The command-line options of `benchmarks`.
 struct Settings {
   std::string runner;
   std::string compiler;
   std::vector<std::string> include_directories;
   std::string quickstart;
-  /// Two sources that differ in one generated class; empty where there are none.
+  /// Two sources that differ in one generated class. Optional.
   std::string one_class = {};
   std::string two_classes = {};
   std::string work_directory;
-  /// Of each measurement; zero stands for as many as are usual.
+  /// Runs per measurement. Zero selects the default.
   std::size_t runs = 0;
   double memory_limit_gib = 12;
   bool quick = false;

@@ -9,7 +9,7 @@
 
 namespace bench {
 
-/// Nothing where nothing was measured.
+/// A result; empty if the measurement was skipped.
 using Measured = std::optional<double>;
 
 inline Measured minimum(const std::vector<double>& values) {
@@ -23,8 +23,8 @@ inline Measured median(std::vector<double> values) {
   return values[values.size() / 2];
 }
 
-/// The median of `combine(a, b)` over runs that were made in turn: what disturbs a pair disturbs
-/// both of it.
+/// Returns the median of `combine(a, b)` over alternating runs, so that noise affects both sides of
+/// a pair alike.
 template <typename Combine>
 Measured paired(const std::vector<double>& a, const std::vector<double>& b, Combine combine) {
   std::vector<double> values;

@@ -12,8 +12,8 @@
 
 namespace bench {
 
-/// A growing text with what JSON needs. A token asks once for the room that it may take in a short
-/// buffer, which goes to the text when it is full; the runs between escapes are copied whole.
+/// A growing string for JSON output. Each token reserves space once in a small buffer, which is
+/// flushed when full. Runs of characters between escapes are copied in one piece.
 class TextBuffer {
  public:
   void append(char c) {
@@ -23,7 +23,7 @@ class TextBuffer {
 
   void append(std::string_view text) { used_ += copy(text, room(text.size())); }
 
-  /// Starts a line that is indented.
+  /// Starts an indented line.
   void append_line(std::size_t indent) {
     char* const to = room(1 + indent);
     *to = '\n';
@@ -31,7 +31,7 @@ class TextBuffer {
     used_ += 1 + indent;
   }
 
-  /// The same, as one wide store where the indentation is short.
+  /// Like `append_line`, but writes short indentation with one wide store.
   void append_line_wide(std::size_t indent) {
     static constexpr std::string_view blanks = "\n                               ";
     if (indent >= blanks.size()) return append_line(indent);
@@ -46,7 +46,7 @@ class TextBuffer {
         static_cast<std::size_t>(std::to_chars(begin, begin + longest_number, value).ptr - begin);
   }
 
-  /// A string of which it is known that nothing in it needs an escape.
+  /// Appends a quoted string that is known to need no escapes.
   void append_plain_quoted(std::string_view text) {
     char* to = room(text.size() + 2);
     *to++ = '"';

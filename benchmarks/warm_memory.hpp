@@ -5,8 +5,8 @@
 
 namespace bench {
 
-/// From now on freed memory stays with the process, whatever its size. Runs after the first then
-/// cost what the code costs, without the page faults of the kernel.
+/// Stops the allocator from returning memory to the system, so that later runs measure the code and
+/// not page faults.
 inline void keep_memory_warm() {
   mallopt(M_MMAP_MAX, 0);
   mallopt(M_TRIM_THRESHOLD, 2'147'483'647);

@@ -9,8 +9,8 @@
 #include <string>
 #include <string_view>
 
-/// The comparison workload: a deterministic, AWS-like configuration of N resources, N a multiple
-/// of 100. Here is what all implementations of it share; each spells out the blocks its own way.
+/// The workload is a deterministic, AWS-like configuration of N resources, where N is a multiple of
+/// 100. This header holds the data that all implementations share.
 namespace bench {
 
 enum class Style { pretty, compact };
@@ -32,7 +32,8 @@ struct IngressRule {
 inline constexpr std::array<IngressRule, 3> ingress_rules{
     {{"https", 443}, {"http", 80}, {"ssh", 22}}};
 
-/// Where resource `i` stands: ten make a group, and the place in the group decides the kind.
+/// The position of a resource. Resources come in groups of ten, and the position within the group
+/// determines the type.
 struct Place {
   explicit constexpr Place(std::size_t i) : index(i), group(i / 10), in_group(i % 10) {}
 
@@ -46,8 +47,7 @@ struct Place {
   std::size_t in_group;
 };
 
-/// Joins short strings and numbers in a buffer that it uses again: a view holds until the next
-/// call.
+/// Joins short strings and numbers in a reused buffer. The result is valid until the next call.
 class Text {
  public:
   template <typename... Parts>
@@ -80,7 +80,7 @@ std::string concat(const Parts&... parts) {
   return std::string(Text()(parts...));
 }
 
-/// The literal escape of Terraform: `${` becomes `$${`, `%{` becomes `%%{`.
+/// Escapes template markers: `${` becomes `$${` and `%{` becomes `%%{`.
 inline std::string esc(std::string_view text) {
   std::string out;
   out.reserve(text.size() + 8);

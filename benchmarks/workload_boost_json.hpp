@@ -13,7 +13,7 @@
 #include <memory>
 #include <string>
 
-/// The workload through a tree of Boost.JSON: each way to build it with each way to print it.
+/// The workload as a Boost.JSON tree, in each combination of builder and printer.
 namespace bench {
 
 inline std::string workload_boost_naive(std::size_t n, Style style) {
@@ -21,7 +21,7 @@ inline std::string workload_boost_naive(std::size_t n, Style style) {
   return style == Style::pretty ? pretty_plain(root) : boost::json::serialize(root);
 }
 
-/// A tree and the memory that it lives in.
+/// A tree and its memory resource.
 struct BoostTree {
   explicit BoostTree(std::size_t n) : root(tuned::build(n, &memory)) {}
 

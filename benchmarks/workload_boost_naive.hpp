@@ -11,7 +11,7 @@
 #include <string>
 #include <utility>
 
-/// The workload as a tree of Boost.JSON, written as a tutorial would: braces, `operator[]`, default
+/// Builds the workload as a Boost.JSON tree in tutorial style: braces, `operator[]` and default
 /// storage.
 namespace bench::naive {
 

@@ -14,8 +14,8 @@
 #include <string_view>
 #include <utility>
 
-/// The workload as a tree of Boost.JSON, as fast as the library lets one build it: one memory
-/// resource that never frees, room reserved, members emplaced, no temporary strings.
+/// Builds the workload as a Boost.JSON tree as fast as possible: a monotonic resource, reserved
+/// capacity, emplaced members and no temporary strings.
 namespace bench::tuned {
 
 namespace json = boost::json;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-// All implementations of the workload give the same text, and the text is the workload.
+// Checks that all implementations produce the same, correct text.
 #include "implementations.hpp"
 #include "workload.hpp"
 
@@ -40,7 +40,7 @@ std::string text_of(const bench::Implementation& implementation, std::size_t n, 
   return text;
 }
 
-/// The same values, with the members of each object in the same order.
+/// Returns true if the values are equal and their members are in the same order.
 bool same_in_order(const json::value& a, const json::value& b) {
   if (a.is_object() && b.is_object()) {
     return std::equal(a.get_object().begin(), a.get_object().end(), b.get_object().begin(),
@@ -76,7 +76,7 @@ std::string difference(std::string_view expected, std::string_view text) {
          excerpt(expected, at) + "\n  got      " + excerpt(text, at) + '\n';
 }
 
-/// The newline at the end is a matter of taste.
+/// Implementations may differ in the final newline.
 std::string_view without_last_newline(std::string_view text) {
   if (text.ends_with('\n')) text.remove_suffix(1);
   return text;
@@ -94,7 +94,7 @@ void check_that_all_agree(std::size_t n, Style style) {
   }
 }
 
-/// What all share could be wrong in all of them: some values, spelled out.
+/// Checks some values explicitly, because a bug in shared code would affect all implementations.
 void check_values() {
   const json::value root = json::parse(bench::workload_handwritten(200, Style::compact));
   const auto check_value = [&](std::string_view pointer, const json::value& expected) {

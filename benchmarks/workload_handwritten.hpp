@@ -10,7 +10,7 @@
 
 namespace bench {
 
-/// The workload written by hand, one call a member: what it costs without any model of the blocks.
+/// Writes the workload with one call per member. This is the cost without any block model.
 class HandwrittenWorkload {
  public:
   HandwrittenWorkload(std::size_t n, Style style) : n_(n), writer_(style) {}

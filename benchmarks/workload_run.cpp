@@ -21,7 +21,7 @@ constexpr std::string_view usage =
     "workload_run IMPLEMENTATION N [pretty|compact] [--repeat R] [--output FILE]\n"
     "workload_run --list\n"
     "Runs the workload of N resources (a multiple of 100) once, or R times; prints the bytes of\n"
-    "text and the nanoseconds a resource. --list prints the names of the implementations.\n";
+    "text and the nanoseconds per resource. --list prints the names of the implementations.\n";
 
 struct Options {
   const bench::Implementation* implementation = nullptr;

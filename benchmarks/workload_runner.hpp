@@ -16,17 +16,17 @@
 
 namespace bench {
 
-/// Runs of one implementation: an element a run, times in nanoseconds a resource.
+/// The results of one implementation, one element per run. Times are nanoseconds per resource.
 struct Samples {
-  /// Within the process, the best and the middle of its repetitions.
+  /// The best and the median repetition within the process.
   std::vector<double> best;
   std::vector<double> middle;
-  /// The whole process with start and end, user and system time.
+  /// User and system time of the whole process.
   std::vector<double> cpu;
   std::vector<double> wall;
-  /// The whole process, in bytes.
+  /// Peak memory in bytes.
   std::vector<double> peak;
-  /// The text, in bytes.
+  /// Output size in bytes.
   std::vector<double> bytes;
 };
 
@@ -48,7 +48,7 @@ class WorkloadRunner {
 
   const std::string& program() const { return program_; }
 
-  /// Adds one run of `repeat` repetitions; nothing for an implementation that is not there.
+  /// Adds one run of `repeat` repetitions. Ignores an unknown implementation.
   void run(Samples& samples, const std::string& name, std::size_t n, std::size_t repeat = 1,
            const std::string& output = "") const {
     if (!knows(name)) return;
@@ -72,7 +72,7 @@ class WorkloadRunner {
     samples.bytes.push_back(bytes);
   }
 
-  /// A B C A B C ...: whatever else the machine does, it does to all of them.
+  /// Interleaves the runs (A B C A B C ...) so that machine load affects all of them alike.
   SamplesByName run_in_turn(const std::vector<std::string>& names, std::size_t n,
                             std::size_t repeat, std::size_t rounds) const {
     SamplesByName samples;

@@ -38,7 +38,7 @@ class TfppWorkload {
     return document;
   }
 
-  /// The same, block by block, with the resources type by type.
+  /// Produces the same blocks one at a time, with resources grouped by type.
   template <class Write>
   void stream(Write write, const tfpp::WriteOptions& options) {
     tfpp::StreamWriter out(std::move(write), options);

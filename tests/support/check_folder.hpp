@@ -11,18 +11,18 @@
 
 namespace tfpp_test {
 
-/// What is wrong, as `main.tf.json:3 Summary`, in the order of the text. Warnings begin with
-/// `warning `.
+/// Diagnostics in source order, formatted as `main.tf.json:3 Summary`. Warnings start with `warning
+/// `.
 using Findings = std::vector<std::string>;
 
-/// What `check` says of a folder with these files.
+/// Runs `check` on a directory that contains `files`.
 [[nodiscard]] Findings check_folder(const Files& files, const tfpp::CheckOptions& options = {});
 
-/// Everything about what `check` says.
+/// Like `check_folder`, but returns the full diagnostics.
 [[nodiscard]] tfpp::Diagnostics check_folder_fully(const Files& files,
                                                    const tfpp::CheckOptions& options = {});
 
-/// What Terraform says; places that it does not name are line 0.
+/// Formats Terraform's diagnostics. A missing location becomes line 0.
 [[nodiscard]] Findings findings_of(const Verdict& verdict);
 
 }  // namespace tfpp_test

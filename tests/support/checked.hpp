@@ -9,14 +9,13 @@
 
 namespace tfpp_test {
 
-/// What is wrong with files that are one module, each as `file:line:column rule: summary` on a line
-/// of its own, in the order of the diagnostics.
+/// Checks `files` as one module. Returns one `file:line:column rule: summary` line per diagnostic.
 [[nodiscard]] std::string checked(const Files& files, const tfpp::CheckOptions& options = {});
 
-/// The rules that the only file of a module breaks, separated by blanks.
+/// Checks a single-file module. Returns the IDs of the violated rules, separated by spaces.
 [[nodiscard]] std::string broken_rules(std::string text, const tfpp::CheckOptions& options = {});
 
-/// The sentences that the only file of a module is told off with.
+/// Checks a single-file module. Returns the details of its diagnostics.
 [[nodiscard]] std::string details(std::string text, const tfpp::CheckOptions& options = {});
 
 [[nodiscard]] inline tfpp::CheckOptions for_terraform(std::uint8_t minor) {

@@ -10,10 +10,10 @@
 
 namespace tfpp_test {
 
-/// A configuration that others wrote, and what Terraform says of it.
+/// A third-party configuration and Terraform's verdict on it.
 struct CollectedFile {
   std::string name{};
-  /// `loads`, or `fails`, or what else there is to say.
+  /// `loads`, `fails`, or a free-form remark.
   std::string load{};
   /// `valid`, `invalid`, or why there is no verdict.
   std::string validate{};

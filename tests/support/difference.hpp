@@ -7,7 +7,7 @@
 
 namespace tfpp_test {
 
-/// What differs between two documents, for messages.
+/// Formats the differences between two documents for a failure message.
 [[nodiscard]] std::string difference(const tfpp::Document& before, const tfpp::Document& after);
 
 }  // namespace tfpp_test

@@ -10,10 +10,10 @@
 #include <string_view>
 #include <vector>
 
-/// Documents that were loaded and then changed, made of the texts before and after.
+/// Builds a loaded-and-edited document from its text before and after the edit.
 namespace tfpp_test {
 
-/// The JSON without white space.
+/// Strips whitespace from JSON.
 [[nodiscard]] inline std::string without_space(std::string_view text) {
   using tfpp::detail::JsonTokenType;
   std::string out;
@@ -29,9 +29,8 @@ namespace tfpp_test {
   return out;
 }
 
-/// The document of the text `before` in which blocks have been changed so that it is the document
-/// of `after`. Nothing of the layout of `after` is left.
-/// @param at where the texts begin to differ, if that is not the first byte that does
+/// Loads `before` and edits its blocks until it equals `after`. The layout of `after` is discarded.
+/// @param at the offset where the edit starts; defaults to the first differing byte
 [[nodiscard]] inline tfpp::Document edited_document(const std::string& before,
                                                     const std::string& after,
                                                     const tfpp::LoadOptions& options = {},

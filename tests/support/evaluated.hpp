@@ -22,7 +22,7 @@ inline std::ostream& operator<<(std::ostream& out, const EvaluationFault& fault)
 
 namespace tfpp_test {
 
-/// A scope with some values by the text of their references, of two names each: `local.a`.
+/// A scope that maps two-part references, such as `local.a`, to values.
 class NamedValues final : public tfpp::EvaluationScope {
  public:
   void set(std::string_view name, tfpp::EvaluatedValue value) {
@@ -47,15 +47,15 @@ class NamedValues final : public tfpp::EvaluationScope {
 /// Evaluates the text of a template.
 tfpp::Evaluated evaluated(std::string_view text, tfpp::EvaluationScope& scope);
 tfpp::Evaluated evaluated(std::string_view text);
-/// What an expression in native syntax yields, as `native_text`; of faults, each with what is at
-/// fault: `Invalid index [9]`.
+/// Evaluates a native expression. Returns its `native_text`, or each error with the offending
+/// source: `Invalid index [9]`.
 std::string yields(std::string_view native, tfpp::EvaluationScope& scope);
 std::string yields(std::string_view native);
-/// The detail of the first fault.
+/// Returns the detail of the first error.
 std::string detail_of(std::string_view native, tfpp::EvaluationScope& scope);
 std::string detail_of(std::string_view native);
-/// A value in native syntax, of exactly its type; nothing where the language has no way to say it.
-/// What is not known is `unknown(its type)`.
+/// Prints a value in native syntax, preserving its exact type. Returns nothing if the language
+/// cannot express it. An unknown value prints as `unknown(TYPE)`.
 std::optional<std::string> native_text(const tfpp::EvaluatedValue& value);
 
 }  // namespace tfpp_test

@@ -9,7 +9,7 @@
 
 namespace tfpp_test {
 
-/// A shell script that stands for a program.
+/// A shell script that imitates a program.
 class FakeProgram {
  public:
   explicit FakeProgram(const std::string& script) {
@@ -18,7 +18,7 @@ class FakeProgram {
   }
 
   [[nodiscard]] std::filesystem::path path() const { return directory_.path() / "program"; }
-  /// A folder to run it in.
+  /// Returns a directory to run the script in.
   [[nodiscard]] const std::filesystem::path& folder() const noexcept { return directory_.path(); }
 
  private:

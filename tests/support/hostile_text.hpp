@@ -11,14 +11,13 @@
 #include <string>
 #include <string_view>
 
-/// Random texts made of what escaping gets wrong.
+/// Random strings built from fragments that are hard to escape.
 namespace tfpp_test {
 
-/// The seed of every run that names no other: a first run finds what the last one found. `./dev
-/// hunt` draws new seeds.
+/// The default seed is fixed so that runs are reproducible. `./dev hunt` draws new seeds.
 inline constexpr std::uint32_t default_seed = 1;
 
-/// The seed of this run, printed once: `TFPP_TEST_SEED=...` in the environment sets another.
+/// Returns the seed and prints it once. The environment variable `TFPP_TEST_SEED` overrides it.
 inline std::uint32_t test_seed() {
   static const std::uint32_t seed = [] {
     const char* given = std::getenv("TFPP_TEST_SEED");
@@ -31,18 +30,17 @@ inline std::uint32_t test_seed() {
   return seed;
 }
 
-/// The decorator of tests that draw from `Random`, by which `./dev hunt` finds them:
-/// `BOOST_AUTO_TEST_CASE(name, *random_test())`, in a program that CMake lists as RANDOM.
+/// Marks a test that uses `Random`, so that `./dev hunt` finds it: `BOOST_AUTO_TEST_CASE(name,
+/// *random_test())`. CMake must list the program as RANDOM.
 inline boost::unit_test::label random_test() { return boost::unit_test::label("random"); }
 
-/// How much more than usual to ask: `TFPP_TEST_ROUNDS=50` in the environment asks fifty times as
-/// much.
+/// Returns the multiplier for the number of random inputs, from `TFPP_TEST_ROUNDS`.
 inline std::size_t test_rounds() {
   const char* given = std::getenv("TFPP_TEST_ROUNDS");
   return given == nullptr ? 1 : std::strtoul(given, nullptr, 10);
 }
 
-/// Sanitizers take ten times as long, and find as much in a tenth of the work.
+/// Sanitized builds are ten times slower, so they run a tenth of the inputs.
 #ifdef __has_feature
 #if __has_feature(address_sanitizer)
 inline constexpr std::size_t sanitized = 10;
@@ -53,15 +51,15 @@ inline constexpr std::size_t sanitized = 1;
 inline constexpr std::size_t sanitized = 1;
 #endif
 
-/// Random numbers of this run; each `stream` is another sequence, so that tests do not shift each
-/// other's.
+/// A seeded random number generator. Each `stream` is an independent sequence, so that tests do not
+/// affect each other.
 class Random {
  public:
   explicit Random(std::uint32_t stream) {
     std::seed_seq seeds{test_seed(), stream};
     engine_.seed(seeds);
   }
-  /// A number from `low` to `high`, both included.
+  /// Returns a number from `low` to `high`, inclusive.
   template <class T>
   T between(T low, T high) {
     return std::uniform_int_distribution<T>(low, high)(engine_);
@@ -76,18 +74,18 @@ class Random {
   std::mt19937 engine_;
 };
 
-/// Pieces that may follow each other in any order: together they stay in the normal form NFC, which
-/// Terraform turns every text into.
+/// Fragments whose concatenation in any order is in NFC, the form that Terraform normalizes all
+/// strings to.
 inline constexpr std::string_view hostile_pieces[] = {
-    // markers, whole and in parts
+    // complete and partial template markers
     "$", "$", "$$", "%", "%%", "{", "{", "}", "${", "%{", "$${", "%%{", "${a}", "${\"$\"}",
     "%{ if true }", "%{~", "~", "~}", "${~",
-    // quotes, backslashes, what looks like an escape
+    // quotes, backslashes and escape lookalikes
     "\"", "\"", "\\", "\\", "\\n", "\\\"", "\\u0041", "\\${", "'", "`",
     // white space and control characters
     " ", "\n", "\r", "\r\n", "\t", std::string_view("\0", 1), "\x01", "\x08", "\x0c", "\x1f",
     "\x7f", "\u0085", "\u00a0",
-    // what starts or ends something in native syntax
+    // delimiters of the native syntax
     "#", "//", "/*", "*/", "<<EOT\n", "\nEOT\n", "(", ")", "[", "]", ",", "=", ":", "?", "&", "<",
     ">", "...", "=>",
     // text, in scripts of one to four bytes; the combining mark has no composed form with q
@@ -96,7 +94,7 @@ inline constexpr std::string_view hostile_pieces[] = {
     // letters that Terraform's JSON reader joins with what follows
     "\u06dd", "\U000110bd"};
 
-/// Up to `most` pieces; the empty text is among them.
+/// Concatenates zero to `most` fragments.
 inline std::string hostile_text(Random& random, std::size_t most) {
   std::string text;
   for (auto pieces = random.between<std::size_t>(0, most); pieces > 0; --pieces)
@@ -104,7 +102,7 @@ inline std::string hostile_text(Random& random, std::size_t most) {
   return text;
 }
 
-/// A text as C++ writes it, for messages.
+/// Formats a string as a C++ literal for a failure message.
 inline std::string visible(std::string_view text) {
   std::string out = "\"";
   for (const char c : text) {

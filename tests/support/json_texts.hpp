@@ -3,12 +3,12 @@
 
 #include <string_view>
 
-/// Small JSON texts, byte for byte: what Terraform takes for JSON, and what it does not.
+/// Small inputs that Terraform's JSON parser accepts or rejects.
 namespace tfpp_test {
 
 using namespace std::string_view_literals;
 
-/// JSON, whether or not it means anything to Terraform.
+/// Valid JSON, though not necessarily a valid configuration.
 inline constexpr std::string_view valid_json_texts[] = {
     "{}\n"sv,
     "[\n  {\n    \"locals\": {\n      \"a\": 1\n    }\n  },\n  {\n    \"//\": \"second part\",\n    \"output\": {\n      \"o\": {\n        \"value\": \"${local.a + 1}\"\n      }\n    }\n  }\n]\n"sv,
@@ -49,7 +49,7 @@ inline constexpr std::string_view valid_json_texts[] = {
     R"({"locals":{"a":0e99,"b":1e2147483646,"c":123456e2147483630,"d":1e-2147483649,"e":0e999999999999}})"sv,
 };
 
-/// Not JSON to Terraform, each in another way.
+/// Inputs that Terraform rejects as malformed, each for a different reason.
 inline constexpr std::string_view malformed_json_texts[] = {
     ""sv,
     "  \n\t\n"sv,

@@ -47,13 +47,13 @@ class Printer {
   }
 
  private:
-  /// Ends a line; the next is about the value at `path`.
+  /// Ends a line. The next line belongs to the value at `path`.
   void end_line(std::string path) {
     out_.text += '\n';
     out_.paths.push_back(std::move(path));
   }
 
-  // The first line is about the root.
+  // The first line belongs to the root.
   PrintedTree out_{.paths = {""}};
 };
 

@@ -10,7 +10,7 @@
 
 namespace tfpp_test {
 
-/// JSON that can be changed in ways that no parser's value allows, such as one key twice.
+/// A mutable JSON tree. Unlike a parser's value type, it allows duplicate keys.
 struct JsonTree {
   enum class Kind : char { scalar, array, object };
 
@@ -19,7 +19,7 @@ struct JsonTree {
   std::string scalar = "null";
   /// Elements, or the values of members.
   std::vector<JsonTree> children{};
-  /// The keys of members; elements have none.
+  /// The member keys; empty for an array.
   std::vector<std::string> keys{};
 
   [[nodiscard]] static JsonTree from(const boost::json::value& value);
@@ -33,11 +33,11 @@ struct JsonTree {
   void erase(std::size_t index);
 };
 
-/// A text, and which value begins on each of its lines.
+/// Printed JSON, with the path of the value that starts on each line.
 struct PrintedTree {
   std::string text{};
-  /// For each line the keys from the root to the value on it, joined by line breaks; elements add
-  /// nothing.
+  /// For each line, the keys from the root to its value, joined by newlines. Array indexes are
+  /// omitted.
   std::vector<std::string> paths{};
 
   [[nodiscard]] std::string_view path_at(std::size_t line) const {
@@ -45,15 +45,15 @@ struct PrintedTree {
   }
 };
 
-/// One member or element a line.
+/// Prints one member or element per line.
 [[nodiscard]] PrintedTree print(const JsonTree& tree);
 
-/// Leaves out as much as it can while `fails(tree)` holds: members and elements, then brackets
-/// around one element, then all but the kind of a value. At most `most` questions are asked.
+/// Shrinks the tree while `fails(tree)` is true. Removes members and elements, unwraps single
+/// elements, then empties values. Calls `fails` at most `most` times.
 template <class Fails>
 JsonTree reduced(JsonTree tree, const Fails& fails, std::size_t most = 300);
 
-/// All values of a tree, the root first, each before what is in it.
+/// Lists all values of a tree in pre-order.
 template <class Tree>
 void append_values(Tree& tree, std::vector<Tree*>& out) {
   out.push_back(&tree);
@@ -63,7 +63,7 @@ void append_values(Tree& tree, std::vector<Tree*>& out) {
 template <class Fails>
 JsonTree reduced(JsonTree tree, const Fails& fails, std::size_t most) {
   std::size_t asked = 0;
-  // Tries a change of the value with this number, and keeps it when the tree still fails.
+  // Changes the value at this index, and keeps the change if the tree still fails.
   const auto keeps = [&](std::size_t number, const auto& change) {
     if (asked >= most) return false;
     JsonTree candidate = tree;

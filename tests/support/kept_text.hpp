@@ -10,18 +10,18 @@
 #include <string>
 #include <string_view>
 
-/// What becomes of a text when the document that was loaded from it is changed.
+/// Helpers for testing that edits preserve the layout of a loaded file.
 namespace tfpp_test {
 
 inline constexpr tfpp::WriteOptions as_loaded{.layout = tfpp::Layout::as_loaded};
 
-/// The text of the document of `before` when it has been changed to that of `after`.
+/// Loads `before`, edits it to equal `after`, and returns the rewritten text.
 [[nodiscard]] inline std::string kept(const std::string& before, const std::string& after,
                                       const tfpp::LoadOptions& options = {}) {
   return tfpp::to_json(edited_document(before, after, options), as_loaded);
 }
 
-/// A text with a layout of its own.
+/// A file with an unusual layout.
 inline const std::string instance = R"({
     "//": "written by hand",
     "resource": {
@@ -45,7 +45,7 @@ inline const std::string instance = R"({
     }
 })";
 
-/// `text` with `from`, which it has once, replaced.
+/// Replaces the only occurrence of `from` in `text`.
 [[nodiscard]] inline std::string with(std::string text, std::string_view from,
                                       std::string_view to) {
   const std::size_t at = text.find(from);
@@ -53,7 +53,7 @@ inline const std::string instance = R"({
   return text.replace(at, from.size(), to);
 }
 
-/// Changes the text in the same way in a loaded document, and expects just that text.
+/// Checks that an edit of the loaded document gives the same result as the textual replacement.
 inline void expect_kept(const std::string& before, std::string_view from, std::string_view to) {
   const std::string after = with(before, from, to);
   BOOST_TEST(kept(before, after) == after);

@@ -9,8 +9,7 @@
 
 namespace tfpp_test {
 
-/// The document with this JSON text, whatever is wrong with it. Required arguments may be missing,
-/// as in override files.
+/// Loads JSON and ignores its diagnostics. Required arguments may be missing, as in override files.
 [[nodiscard]] inline tfpp::Document loaded(std::string_view text) {
   tfpp::LoadOptions options;
   options.override_file = true;

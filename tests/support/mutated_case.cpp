@@ -108,7 +108,7 @@ constexpr std::string_view mutated_references[] = {"var.v",
                                                    "x",
                                                    "x.y"};
 
-/// What may stand where an expression was cut.
+/// Stray tokens to insert into an expression.
 constexpr std::string_view mutated_strays[] = {
     "${", "}",    "%{",      "%{ endif }", "~", "(",  ")", "[",       "]",   "[*]", ".0",   ".*",
     ",",  "?",    ":",       "=",          "!", "==", "+", "\"",      "\\",  "a",   " in ", " for ",
@@ -118,7 +118,7 @@ bool is_word_letter(char c) {
   return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_';
 }
 
-/// The words of a text with the dots and indexes that belong to them.
+/// Finds the identifiers in a string, including their attribute and index steps.
 std::vector<std::pair<std::size_t, std::size_t>> references_in(std::string_view text) {
   std::vector<std::pair<std::size_t, std::size_t>> out;
   for (std::size_t at = 0; at < text.size(); ++at) {
@@ -150,7 +150,7 @@ JsonTree empty_object() {
   return tree;
 }
 
-/// The values of a tree with the key that leads to each; those of elements have the list's.
+/// A value and its key. Array elements have the key of their array.
 struct Keyed {
   JsonTree* value = nullptr;
   std::string_view key{};
@@ -202,7 +202,7 @@ CaseMutator::CaseMutator(Random& random, const std::vector<RecordedCase>& cases)
 RecordedCase CaseMutator::next() {
   const bool from_valid = random_.between(0, 3) != 0;
   RecordedCase out = from_valid ? cases_[random_.pick(valid_)] : random_.pick(cases_);
-  // One change shows more than several, which hide each other.
+  // Prefer a single mutation, because several can mask each other.
   const int kinds = random_.between(0, 5);
   for (int changes = kinds < 3 ? 1 : kinds - 1; changes > 0; --changes) mutate(out.root);
   return out;
@@ -290,7 +290,7 @@ bool CaseMutator::mutate_value(JsonTree& value) {
       return true;
     }
     case 4:
-      // Out of its brackets.
+      // Unwrap the value.
       if (value.children.empty()) return false;
       {
         const JsonTree inner = random_.pick(value.children);
@@ -329,7 +329,7 @@ bool CaseMutator::mutate_text(JsonTree& value) {
   return true;
 }
 
-/// A member goes into another object.
+/// Moves a member into another object.
 void CaseMutator::move_member(JsonTree& root) {
   std::vector<JsonTree*> objects;
   append_values(root, objects);
@@ -348,7 +348,7 @@ void CaseMutator::move_member(JsonTree& root) {
   random_.pick(objects)->add(std::move(key), std::move(value));
 }
 
-/// A member of another case goes where the key above it is the same.
+/// Copies a member from another case into an object that has the same key as its parent.
 void CaseMutator::graft(JsonTree& root) {
   for (int tries = 0; tries < 30; ++tries) {
     JsonTree other = random_.pick(cases_).root;

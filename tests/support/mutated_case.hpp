@@ -11,25 +11,25 @@
 
 namespace tfpp_test {
 
-/// A recorded case (tests/cases) that is a `main.tf.json`.
+/// A recorded case from tests/cases that has a `main.tf.json`.
 struct RecordedCase {
   std::string name{};
   JsonTree root{};
-  /// What stands next to it in its folder.
+  /// The other files in its directory.
   Files more{};
   bool is_valid = false;
 };
 
-/// The cases whose text is JSON with an object for root.
+/// Returns the cases whose root is a JSON object.
 [[nodiscard]] std::vector<RecordedCase> recorded_cases();
 
-/// Changes cases at random: members and names, kinds of values, references, expressions, pieces of
-/// other cases.
+/// Randomly mutates the members, names, value types, references and expressions of cases, and
+/// grafts in parts of other cases.
 class CaseMutator {
  public:
   CaseMutator(Random& random, const std::vector<RecordedCase>& cases);
 
-  /// One of the cases, changed one to three times.
+  /// Returns a case with one to three mutations.
   [[nodiscard]] RecordedCase next();
 
  private:
@@ -45,7 +45,7 @@ class CaseMutator {
   Random& random_;
   const std::vector<RecordedCase>& cases_;
   std::vector<std::size_t> valid_{};
-  /// All keys of all cases, as often as they occur there.
+  /// The keys of all cases, including repeats.
   std::vector<std::string> keys_{};
 };
 

@@ -7,21 +7,21 @@
 namespace tfpp_test {
 
 struct ProcessResult {
-  int status = 0;  ///< exit status; 128 + the signal's number where a signal ended the process
+  int status = 0;  ///< the exit status, or 128 plus the number of the fatal signal
   std::string out;
   std::string err;
 };
 
-/// Runs a program, found on PATH, to its end; no shell reads the arguments.
-/// @param environment all of it, as NAME=value; see `environment_without`.
-/// @throws tfpp::TerraformError when it cannot be started.
+/// Runs a program from PATH without a shell and waits for it.
+/// @param environment the complete environment as NAME=value entries; see `environment_without`.
+/// @throws tfpp::TerraformError if the program cannot be started.
 [[nodiscard]] ProcessResult run_process(const std::vector<std::string>& arguments,
                                         const std::vector<std::string>& environment);
 
-/// This process's environment but for the variables whose names start with `prefix`.
+/// Returns this process's environment without the variables that start with `prefix`.
 [[nodiscard]] std::vector<std::string> environment_without(const std::string& prefix);
 
-/// True where PATH (or the name itself, if it has a slash) leads to an executable file.
+/// Returns true if `name` is an executable on PATH or a path to an executable.
 [[nodiscard]] bool is_program(const std::string& name);
 
 }  // namespace tfpp_test

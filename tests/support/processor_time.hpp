@@ -9,8 +9,7 @@
 
 namespace tfpp_test {
 
-/// Seconds of this process's processor time that `work()` takes, at best in a few rounds: what else
-/// the machine does counts little.
+/// Returns the CPU seconds that `work()` takes. Uses the best of several rounds to reduce noise.
 template <class F>
 double processor_seconds(const F& work, int rounds = 3) {
   double best = std::numeric_limits<double>::max();
@@ -22,8 +21,8 @@ double processor_seconds(const F& work, int rounds = 3) {
   return best;
 }
 
-/// Fails the test unless `work(count)` takes time in proportion to `count`: fifty times as many may
-/// take four hundred times as long, where comparing each with all others would take 2,500 times.
+/// Fails the test unless `work(count)` scales linearly. An input 50 times larger may take 400 times
+/// as long; quadratic work would take 2,500 times as long.
 template <class F>
 void hold_to_linear_time(const F& work, int count) {
   const double few = processor_seconds([&] { work(count); }, 9);

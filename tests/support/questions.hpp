@@ -16,13 +16,13 @@
 
 namespace tfpp_test {
 
-/// Many values that one `terraform apply` evaluates, each with the result that it must have.
+/// A batch of expressions and their expected values, evaluated by one `terraform apply`.
 class Questions {
  public:
-  /// What the questions refer to goes here.
+  /// Holds the blocks that the expressions refer to.
   tfpp::Document document{};
 
-  /// @param about says in a message what it was
+  /// @param about identifies the expression in a failure message
   void ask(std::string about, const tfpp::ValueView& value, boost::json::value expected) {
     const std::string name = "q" + std::to_string(questions_.size());
     document.add(tfpp::Output(name).value(value));
@@ -31,7 +31,7 @@ class Questions {
 
   [[nodiscard]] std::size_t size() const { return questions_.size(); }
 
-  /// Asks Terraform; every answer that differs is an error of the current test.
+  /// Runs Terraform and fails the current test for each unexpected value.
   void check() const {
     const auto outputs = TerraformJudge::outputs({{"main.tf.json", to_json(document)}});
     BOOST_TEST(outputs.size() == questions_.size());

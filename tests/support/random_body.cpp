@@ -32,7 +32,7 @@ std::vector<std::string> RandomBody::labels(const grammar::BlockType& row) {
 }
 
 std::vector<std::string> RandomBody::unlisted_labels(std::string_view type) {
-  // Blocks of one type all have as many.
+  // All blocks of one type have the same number of labels.
   const int count = type == "setting" ? 1 : type == "rule" ? 2 : type == "b_lock" ? 3 : 0;
   std::vector<std::string> labels;
   labels.reserve(static_cast<std::size_t>(count));

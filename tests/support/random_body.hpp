@@ -15,21 +15,21 @@
 
 namespace tfpp_test {
 
-/// What a function that has called a setter returns: it knew the name.
+/// Wraps a setter call and reports that the name was handled.
 template <class B>
 bool done(const B& /*block*/) {
   return true;
 }
 
-/// Fills bodies with all that their rows of the grammar allow, in any order; sometimes through the
-/// setters of typed classes.
+/// Fills bodies with anything their grammar rows allow, in any order. Sometimes uses the typed
+/// setters.
 class RandomBody {
  public:
   explicit RandomBody(RandomValues& values) : values_(values) {}
 
   RandomValues& values() noexcept { return values_; }
 
-  /// Adds items to a body or block that will follow `row`.
+  /// Adds the items that `row` allows to a body or block.
   template <class B>
   void fill(B& body, const tfpp::grammar::BlockType& row, int depth) {
     for (const Item& item : plan(row, depth)) {
@@ -39,7 +39,7 @@ class RandomBody {
       if (!stays) body = before;
     }
   }
-  /// A block with what its row allows.
+  /// Fills a block according to its grammar row.
   template <class B>
   B filled(B block, int depth) {
     fill(block, block.row(), depth);
@@ -56,14 +56,14 @@ class RandomBody {
   tfpp::Body body(const tfpp::grammar::BlockType& row, int depth);
 
  private:
-  /// One thing that is going to be in a body.
+  /// An item to add to a body.
   struct Item {
     enum class Kind { argument, unlisted_argument, block, unlisted_block, dynamic, comment };
     Kind kind{};
     std::string name{};
     const tfpp::grammar::Argument* argument = nullptr;
     const tfpp::grammar::NestedBlock* place = nullptr;
-    /// Terraform requires it, or it belongs to something that is there.
+    /// Whether Terraform or another item requires this item.
     bool is_needed = false;
   };
 
@@ -82,7 +82,7 @@ class RandomBody {
         return;
       case Item::Kind::argument:
         if (!values_.random().flip() || !set_typed(body, item.name, depth))
-          body.set(item.name, values_.suiting(item.argument->reading, item.argument, depth));
+          body.set(item.name, values_.value_for(item.argument->reading, item.argument, depth));
         if (&row == &tfpp::grammar::variable_block) fit_type(body);
         return;
       case Item::Kind::unlisted_argument:
@@ -101,7 +101,7 @@ class RandomBody {
     }
   }
 
-  /// A variable whose type its default cannot have is of any type.
+  /// Widens a variable's type to `any` if its default does not fit.
   static void fit_type(tfpp::detail::BodyStore& variable) {
     const char* type = variable.find_value("type");
     const char* value = variable.find_value("default");
@@ -116,7 +116,7 @@ class RandomBody {
     if (row.rest == tfpp::grammar::Reading::expression) {
       values_.give_value(depth, [&](const tfpp::ValueView& value) { body.set(name, value); });
     } else {
-      body.set(name, values_.suiting(row.rest, nullptr, depth));
+      body.set(name, values_.value_for(row.rest, nullptr, depth));
     }
   }
 
@@ -152,8 +152,8 @@ class RandomBody {
     }
   }
 
-  // What typed classes have beside `set` and `block`; these return whether they did it. For other
-  // classes and names there is nothing.
+  // These overloads call a typed setter instead of `set` or `block`. They return false if the class
+  // has no setter for the name.
 
   template <class B>
   bool set_typed(B& /*block*/, std::string_view /*name*/, int /*depth*/) {

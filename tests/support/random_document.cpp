@@ -17,7 +17,7 @@ class RandomBlocks {
   RandomBlocks(RandomDocument& out, RandomValues& values)
       : out_(out), values_(values), bodies_(values) {}
 
-  /// A block of a typed class.
+  /// Adds a typed block.
   void add_typed(int depth) {
     switch (values_.random().between(0, 13)) {
       case 0:
@@ -52,7 +52,7 @@ class RandomBlocks {
     }
   }
 
-  /// A block of a typed class that stands in test files, or files of mock data.
+  /// Adds a typed block to a test file or mock data file.
   void add_typed_test(const grammar::BlockType& file, int depth) {
     switch (&file == &grammar::test_file ? values_.random().between(0, 8) : 8) {
       case 0:
@@ -91,13 +91,13 @@ class RandomBlocks {
     }
   }
 
-  /// A block of a typed class that stands in query files.
+  /// Adds a typed block to a query file.
   void add_typed_query(int depth) {
     if (values_.random().flip()) return add_locals(depth);
     add(bodies_.filled(tfpp::ListResource("aws_x", values_.identifier()), depth));
   }
 
-  /// A block of any type that stands in such a file.
+  /// Adds a block of any type that `file` allows.
   void add_listed(const grammar::BlockType& file, int depth) {
     const auto at = values_.random().between<std::size_t>(0, file.blocks.size() - 1);
     const grammar::NestedBlock& place = file.blocks[at];
@@ -105,7 +105,7 @@ class RandomBlocks {
     add_generic(*place.type, std::string(place.type->name), bodies_.labels(*place.type), depth);
   }
 
-  /// A block of a type that nobody knows.
+  /// Adds a block of an unknown type.
   void add_unknown(int depth) {
     out_.has_unknown_blocks = true;
     if (values_.random().flip()) {
@@ -116,7 +116,7 @@ class RandomBlocks {
   }
 
  private:
-  /// Adds a block if it stands in such a file.
+  /// Adds a block if the file kind allows it.
   template <class B>
   void add(const B& block, const grammar::BlockType& file) {
     if (grammar::find_block(file, block.row().name) != nullptr) add(block);
@@ -147,7 +147,7 @@ class RandomBlocks {
     try {
       out_.document.add(block);
     } catch (const tfpp::Error& error) {
-      // What Terraform takes once only. Anything else is a fault.
+      // Only duplicates and conflicts are expected here.
       const std::string_view message = error.what();
       if (message.find("declared twice") == std::string_view::npos &&
           message.find("cannot be combined with") == std::string_view::npos)
@@ -161,7 +161,7 @@ class RandomBlocks {
   RandomBody bodies_;
 };
 
-/// Some are for a product and version that reads more than others do.
+/// Gives some documents a target that supports additional features.
 void choose_target(Random& random, RandomDocument& out) {
   switch (random.between(0, 11)) {
     case 0:
@@ -221,7 +221,7 @@ RandomDocument any_document(Random& random, Parts& parts) {
   }
   out.document = empty_document(*out.load.kind);
   const grammar::BlockType& file = *tfpp::detail::file_row(*out.load.kind).row;
-  // Such files are for versions that know them.
+  // These file kinds need a target that supports them.
   const bool is_typed = values.is_known(file.since) && values.random().flip();
   const int count = values.one_in(50) ? random.between(10, 30) : random.between(0, 4);
   for (int i = 0; i < count; ++i) {

@@ -11,22 +11,22 @@
 
 namespace tfpp_test {
 
-/// A document, and how its text is written and read.
+/// A document with its write and load options.
 struct RandomDocument {
   tfpp::Document document{};
   tfpp::LoadOptions load{};
   tfpp::WriteOptions write{};
-  /// It has blocks of a type that the grammar does not know, which the loader complains about.
+  /// Whether it has block types outside the grammar, which the loader reports.
   bool has_unknown_blocks = false;
-  /// It has text that the target alone makes literal, or an expression. Such text comes back as
-  /// raw, since another target might be asked for then.
+  /// Whether the target decides if one of its strings is literal or a template. Such strings load
+  /// as raw, because they might later be written for another target.
   bool is_decided_by_target = false;
-  /// How many blocks the document refused beside the others.
+  /// The number of blocks rejected because they conflict with earlier blocks.
   std::size_t refused = 0;
 };
 
-/// A document of anything that the API builds: every class of blocks, with all that they hold, in
-/// any order, for files of every kind. The same random numbers make the same document.
+/// Returns a document of any file kind with anything the API can build, in any order. The same seed
+/// gives the same document.
 RandomDocument any_document(Random& random, Parts& parts);
 
 }  // namespace tfpp_test

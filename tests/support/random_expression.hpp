@@ -10,13 +10,13 @@
 
 namespace tfpp_test {
 
-/// Grows random expressions to evaluate. Most of them make sense: a number is calculated with, a
-/// list is gone through. Now and then something else stands there.
+/// Generates random expressions to evaluate. Most are well typed; a few have an operand of the
+/// wrong type.
 class RandomExpression {
  public:
   enum class Kind { any, number, string, boolean, sequence, mapping };
 
-  /// @param references what the expressions may refer to, such as `local.a`
+  /// @param references the references that expressions may use, such as `local.a`
   RandomExpression(Random& random, std::vector<std::string> references)
       : random_(random), names_(std::move(references)) {}
 

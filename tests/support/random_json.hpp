@@ -10,8 +10,8 @@
 
 namespace tfpp_test {
 
-/// Letters and bytes that decide where grapheme clusters end, and what of them no JSON string may
-/// hold. Some are not UTF-8.
+/// Characters and bytes that affect grapheme cluster boundaries. Some are not allowed in JSON
+/// strings, and some are not UTF-8.
 inline constexpr std::string_view cluster_pieces[] = {
     "a", "Z", "0", " ", "é", "ß", "漢", "あ", "\u00ad", "\u0085", "\ufeff", "\ufffd", "\U000e0001",
     // marks
@@ -39,7 +39,7 @@ inline std::string random_letter(Random& random) {
   return {byte(0xF0U | code >> 18U), tail(12), tail(6), tail(0)};
 }
 
-/// Grows random JSON, with white space of all kinds.
+/// Generates random JSON with all kinds of whitespace.
 class RandomJson {
  public:
   explicit RandomJson(Random& random) : random_(random) {}
@@ -97,7 +97,7 @@ class RandomJson {
     return std::string(random_.pick(numbers));
   }
 
-  /// No letter in it hides what follows.
+  /// Returns a string in which no character merges with the next into one grapheme cluster.
   std::string string() {
     constexpr std::string_view pieces[] = {
         "a",      "name",           " ",       "é",   "漢", "😀", "\\n", "\\\"", "\\/",

@@ -129,7 +129,7 @@ Value RandomModule::any(int depth) {
   }
 }
 
-/// Terraform wants conditions that depend on something; this one always holds.
+/// Returns a condition that is always true. It has a reference because Terraform requires that.
 Expr RandomModule::condition() {
   const Expr test = declared(Kind::number) > number(1);
   return tfpp::to_expr(truth(1)) || test || !test;

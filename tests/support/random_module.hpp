@@ -12,12 +12,12 @@
 
 namespace tfpp_test {
 
-/// A module that Terraform accepts with no provider but the one that is built in. What is to be
-/// declared comes first, each thing before those that refer to it; blocks stand in another order.
+/// Generates a valid module that needs only the built-in provider. Objects are generated in
+/// dependency order, and their blocks are then shuffled.
 class RandomModule {
  public:
   /// @param leaf the source of a module with the variables `a` and `b` and the output `x`
-  /// @param is_root whether blocks come in that stand in root modules only
+  /// @param is_root whether to include blocks that only root modules may have
   RandomModule(Random& random, Parts& parts, std::string leaf, bool is_root)
       : values_(random, parts, {}), random_(random), leaf_(std::move(leaf)), is_root_(is_root) {}
 
@@ -26,7 +26,7 @@ class RandomModule {
  private:
   enum class Kind { number, text, truth, list };
 
-  /// Something that expressions can refer to.
+  /// An object that expressions can refer to.
   struct Declared {
     tfpp::Expr reference;
     Kind kind;
@@ -35,7 +35,7 @@ class RandomModule {
   std::string name(std::string_view prefix);
   std::string text() { return values_.text(); }
 
-  // Expressions of one type over what was declared; each refers to something if `live`.
+  // Typed expressions over the declared objects. If `live` is true, each contains a reference.
 
   tfpp::Expr declared(Kind kind);
   tfpp::Value number(int depth);

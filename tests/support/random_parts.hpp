@@ -7,22 +7,22 @@
 
 namespace tfpp_test {
 
-/// The parts of something random that can be left out, in the order in which they are made.
+/// Selects the optional parts of a random input, in generation order.
 ///
-/// What is left out is made all the same, and then not used: so the rest stays as it was, and a
-/// large thing that shows a fault shrinks to a small one.
+/// An omitted part is still generated and then discarded. The random sequence stays the same, so a
+/// large failing input can be shrunk.
 class Parts {
  public:
   Parts() = default;
-  /// @param left_out for each part, whether it is left out; those behind the last stay
+  /// @param left_out whether to omit each part; parts past the end are kept
   explicit Parts(std::vector<bool> left_out) : left_out_(std::move(left_out)) {}
 
-  /// Whether the next part stays.
+  /// Returns whether to keep the next part.
   [[nodiscard]] bool next() {
     const std::size_t part = count_++;
     return part >= left_out_.size() || !left_out_[part];
   }
-  /// How many parts there were so far.
+  /// Returns the number of parts so far.
   [[nodiscard]] std::size_t count() const noexcept { return count_; }
 
  private:
@@ -30,8 +30,8 @@ class Parts {
   std::size_t count_ = 0;
 };
 
-/// Leaves out as many parts as it can while `fails(left_out)` holds: first many at once, then one
-/// by one. At most `most` questions are asked.
+/// Omits as many parts as possible while `fails(left_out)` is true, first in groups and then one at
+/// a time. Calls `fails` at most `most` times.
 template <class Fails>
 std::vector<bool> shrink(std::size_t parts, const Fails& fails, std::size_t most = 2000) {
   std::vector<bool> left_out(parts, false);

@@ -10,17 +10,17 @@
 
 namespace tfpp_test {
 
-/// An expression in canonical form, and the same one written by somebody else: other spacing,
-/// comments, line breaks, needless parentheses, old spellings, other escapes, heredocs.
+/// An expression in canonical form and in an equivalent form with different spacing, comments,
+/// parentheses, legacy syntax, escapes or heredocs.
 struct TwoTexts {
   std::string canonical{};
   std::string wild{};
 };
 
-/// Grows random expressions of Terraform's language, knowing nothing of the parser.
+/// Generates random Terraform expressions independently of the parser.
 class RandomSyntax {
  public:
-  /// What the names in expressions are.
+  /// The names that expressions may use.
   enum class Names {
     any,    ///< whatever the grammar takes
     closed  ///< only variables of `for`, so that Terraform can evaluate the expression
@@ -55,7 +55,7 @@ class RandomSyntax {
     return to;
   }
 
-  /// Nothing, or white space and comments; with line breaks where they mean nothing.
+  /// Returns optional whitespace and comments, with line breaks only where they are insignificant.
   std::string gap() {
     constexpr std::string_view gaps[] = {
         "", "", "", "", " ", "  ", "\t", " ", "/**/", "/* } */", " /* ${ \" */ "};
@@ -64,13 +64,13 @@ class RandomSyntax {
     if (!in_object_ && random_.between(0, 9) == 0) return std::string(random_.pick(breaks));
     return std::string(random_.pick(gaps));
   }
-  /// A gap between two words that must not grow together.
+  /// Returns a non-empty gap to separate two words.
   std::string space() {
     std::string out = gap();
     return out.empty() ? " " : out;
   }
 
-  /// Blanks around, and sometimes parentheses.
+  /// Surrounds an expression with spaces, and sometimes parentheses.
   Texts spread(Texts text) {
     text.wild = gap() + text.wild + gap();
     return text;
@@ -83,7 +83,7 @@ class RandomSyntax {
     return {"(" + text.canonical + ")", "(" + gap() + text.wild + gap() + ")"};
   }
 
-  /// While an item of an object is written, a line break would end it.
+  /// Suppresses line breaks inside an object item, where they would end the item.
   class InObject {
    public:
     InObject(RandomSyntax& syntax, bool value)
@@ -107,7 +107,7 @@ class RandomSyntax {
     append(out, joint(":"));
     return append(out, operand(depth - 1));
   }
-  /// Where any expression may stand. Half of those that are to be evaluated may fail.
+  /// Returns any expression. Half of the evaluable ones may fail.
   Texts operand(int depth) {
     if (names_ == Names::closed && depth > 0 && random_.flip()) {
       return in_brackets([&] {
@@ -120,11 +120,11 @@ class RandomSyntax {
                                                    : perhaps_parenthesised(conditional(depth));
   }
   Texts joint(std::string_view op) {
-    // A slash before a comment would start another.
+    // A slash directly before a comment would start a comment itself.
     return {" " + std::string(op) + " ", space() + std::string(op) + (op == "/" ? " " : space())};
   }
 
-  /// Operators of at least the level `least`; what binds looser gets parentheses.
+  /// Returns a binary expression, in parentheses if its precedence is below `least`.
   Texts binary(int depth, std::size_t least) {
     struct Level {
       std::string_view operators[4];
@@ -163,7 +163,7 @@ class RandomSyntax {
     return names_ == Names::any ? open_steps(depth) : closed_steps(depth);
   }
 
-  /// Any steps behind a name or a bracket.
+  /// Returns arbitrary traversal steps after a name or bracket.
   Texts open_steps(int depth) {
     Texts out = random_.flip() ? same(name()) : primary_for_steps(depth);
     bool after_index = false;
@@ -210,7 +210,7 @@ class RandomSyntax {
     }
   }
 
-  /// Steps that have a value.
+  /// Returns a traversal that can be evaluated.
   Texts closed_steps(int depth) {
     switch (random_.between(0, 4)) {
       case 0: {
@@ -431,7 +431,7 @@ class RandomSyntax {
 
   // ---- templates
 
-  /// A text without markers; the pairs are two ways to write it.
+  /// Returns a literal without template markers, in two spellings.
   Texts text_literal() {
     constexpr std::pair<std::string_view, std::string_view> texts[] = {
         {"\"\"", "\"\""},
@@ -460,8 +460,8 @@ class RandomSyntax {
     return out;
   }
 
-  /// Pieces of a template, a literal on either side of each; strip markers beside white space of
-  /// their own.
+  /// Returns template parts with a literal on each side. Strip markers come with their own
+  /// whitespace.
   Texts parts(int depth) {
     Texts out = same("-");
     for (int i = random_.between(0, 3); i > 0; --i) {
@@ -495,7 +495,7 @@ class RandomSyntax {
     return {std::string(plain), std::string(random_.flip() ? plain : wild)};
   }
 
-  /// What opens a sequence, with white space in front that it strips.
+  /// Returns an opening marker, preceded by any whitespace that it strips.
   std::string opening(char sign) {
     std::string out;
     const bool strips = random_.between(0, 2) == 0;
@@ -504,16 +504,16 @@ class RandomSyntax {
     if (strips) out += '~';
     return out + gap();
   }
-  /// What closes it, with white space behind that it strips.
+  /// Returns a closing marker, followed by any whitespace that it strips.
   std::string closing() { return gap() + (random_.between(0, 3) == 0 ? "~} " : "}"); }
 
   Texts interpolation(int depth) {
     Texts out{"${", opening('$')};
     append(out, spread(template_value(depth)));
-    // The literal keeps what markers strip apart from the next piece.
+    // The literal separates the stripped whitespace from the next part.
     return append(out, Texts{"}|", closing() + "|"});
   }
-  /// An interpolated text would become part of the literal, so this is a call.
+  /// Returns a call, because an interpolated string would merge into the literal.
   Texts template_value(int depth) {
     Texts out = same(names_ == Names::any ? "f(" : "try(");
     append(out, operand(depth - 1));

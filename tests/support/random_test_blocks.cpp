@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-// The setters of the classes that stand in test files, files of mock data and query files.
+// Calls the typed setters of blocks in test, mock data and query files.
 #include "random_body.hpp"
 
 namespace tfpp_test {

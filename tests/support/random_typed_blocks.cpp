@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-// The setters that typed classes have beside `set` and `block`.
+// Calls the typed setters of blocks in configuration files.
 #include "random_body.hpp"
 
 namespace tfpp_test {
@@ -132,7 +132,7 @@ bool RandomBody::add_typed(tfpp::Module& block, std::string_view name, int depth
   return true;
 }
 
-// Objects of providers.
+// Provider objects.
 
 template <class B>
 bool RandomBody::set_object(B& block, std::string_view name, int depth) {
@@ -180,7 +180,7 @@ bool RandomBody::add_typed(tfpp::Ephemeral& block, std::string_view name, int de
   return true;
 }
 
-// What exists already.
+// Changes to existing objects.
 
 bool RandomBody::set_typed(tfpp::Import& block, std::string_view name, int depth) {
   if (name == "id") return done(block.id(values_.value(depth)));
@@ -207,7 +207,7 @@ bool RandomBody::add_typed(tfpp::Check& block, std::string_view name, int depth)
   return false;
 }
 
-// Parts of blocks.
+// Nested blocks.
 
 bool RandomBody::set_typed(tfpp::Lifecycle& block, std::string_view name, int /*depth*/) {
   const bool on = values_.random().flip();
@@ -265,7 +265,7 @@ bool RandomBody::set_typed(tfpp::Dynamic& block, std::string_view name, int dept
 bool RandomBody::add_typed(tfpp::Dynamic& block, std::string_view name, int depth) {
   if (name != "content") return false;
   const tfpp::Body own = body(tfpp::grammar::dynamic_content_block, depth);
-  // A function takes no other iterator afterwards.
+  // The iterator cannot be changed after a function has set the content.
   if (block.find_value("iterator") == nullptr) return done(block.content(own));
   block.content([&](tfpp::Body& body, const tfpp::Iterator& iterator) {
     body = own;

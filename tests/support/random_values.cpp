@@ -15,7 +15,7 @@ using tfpp::Expr;
 using tfpp::Value;
 using tfpp::grammar::Reading;
 
-// Texts and names.
+// Strings and names.
 
 std::string RandomValues::text() {
   if (one_in(300)) {
@@ -210,7 +210,7 @@ Value RandomValues::scalar(bool markers) {
   }
 }
 
-/// Text that is a template without faults.
+/// Returns a valid template.
 std::string RandomValues::raw_text(int depth) {
   std::string text;
   if (random_.flip()) {
@@ -260,7 +260,7 @@ Value RandomValues::object(int depth) {
   return object;
 }
 
-/// Lists and objects around each other, deeper than the stack of a careless reader.
+/// Returns lists and objects nested deeply enough to overflow a naive recursive reader.
 Value RandomValues::deep() {
   Value value = text();
   for (int i = random_.between(40, 400); i > 0; --i) {
@@ -367,7 +367,7 @@ Value RandomValues::list_of(const std::function<Value()>& element) {
 }
 
 Value RandomValues::provider_reference() {
-  // Keys of instances are OpenTofu's.
+  // Only OpenTofu supports instance keys here.
   if (is_known({tfpp::grammar::never, {1, 9}}) && one_in(6))
     return provider_name() + "." + identifier() + (random_.flip() ? "[each.key]" : "[\"a\"]");
   return provider().text();
@@ -398,7 +398,7 @@ Value RandomValues::provider_requirement() {
   return entry;
 }
 
-Value RandomValues::suiting(Reading reading, const tfpp::grammar::Argument* listed, int depth) {
+Value RandomValues::value_for(Reading reading, const tfpp::grammar::Argument* listed, int depth) {
   if (target_ && tfpp::grammar::reading_for(reading, *target_) != reading) {
     decided_by_target_ = true;
     const bool any_value = reading == Reading::backend_argument || reading == Reading::mock_data;

@@ -12,11 +12,11 @@
 
 namespace tfpp_test {
 
-/// Values of all kinds, as the grammar reads them.
+/// Generates random values for every reading in the grammar.
 class RandomValues {
  public:
-  /// @param target the reader of what is written; without one, text that would mean different
-  /// things to different readers is left out
+  /// @param target the product and version to write for. Without a target, strings whose meaning
+  /// depends on it are not generated.
   RandomValues(Random& random, Parts& parts, std::optional<tfpp::Target> target)
       : random_(random), parts_(parts), target_(target) {}
 
@@ -28,10 +28,10 @@ class RandomValues {
     return !target_ || tfpp::grammar::available(since, *target_);
   }
 
-  /// Whether a value was made whose meaning depends on the target.
+  /// Returns true if the meaning of a generated value depends on the target.
   [[nodiscard]] bool is_decided_by_target() const noexcept { return decided_by_target_; }
 
-  // Texts and names.
+  // Strings and names.
 
   /// Any text: mostly plain, often hostile, rarely very long.
   std::string text();
@@ -40,26 +40,26 @@ class RandomValues {
   std::string identifier();
   std::string provider_name();
   std::string version_constraint();
-  /// A reference to something, without `${ }`; `steps` lets instances and attributes in.
+  /// Returns a reference without `${ }`. `steps` allows indexes and attributes.
   std::string reference(bool steps);
   tfpp::Type type(int depth);
   tfpp::ProviderReference provider();
 
   // Values.
 
-  /// An expression or template of any form that the API makes.
+  /// Returns any expression or template that the API can build.
   tfpp::Expr expression(int depth);
-  /// Anything that can stand where an expression can.
+  /// Returns any value that is allowed in an expression position.
   tfpp::Value value(int depth);
-  /// What `for_each` takes: any value, but only names in a list.
+  /// Returns a value for `for_each`. Lists contain only names.
   tfpp::Value instances(int depth);
-  /// The same without expressions; `markers` lets in what looks like one.
+  /// Returns a value without expressions. `markers` allows strings that look like templates.
   tfpp::Value literal(int depth, bool markers = true);
-  /// Lets `use` have a value in one of the forms that a parameter takes.
+  /// Calls `use` with a value in one of the forms that `ValueView` accepts.
   void give_value(int depth, const std::function<void(const tfpp::ValueView&)>& use);
-  /// A value for an argument.
-  tfpp::Value suiting(tfpp::grammar::Reading reading, const tfpp::grammar::Argument* listed,
-                      int depth);
+  /// Returns a value that fits the reading.
+  tfpp::Value value_for(tfpp::grammar::Reading reading, const tfpp::grammar::Argument* listed,
+                        int depth);
 
  private:
   tfpp::Expr loop(int depth);

@@ -17,14 +17,14 @@ inline std::string inside(const std::string& text, std::size_t before, std::size
 
 }  // namespace detail
 
-/// The compact JSON of a value where Terraform reads an expression.
+/// Returns the compact JSON of a value in an expression position.
 inline std::string json_of(const tfpp::ValueView& value) {
   const auto text = to_json(tfpp::Document().add(tfpp::Output("o").value(value)),
                             {.layout = tfpp::Layout::compact});
   return detail::inside(text, std::string(R"({"output":{"o":{"value":)").size(), 3);
 }
 
-/// The compact JSON of a value where Terraform reads it literally.
+/// Returns the compact JSON of a value in a literal position.
 inline std::string literal_json_of(const tfpp::LiteralView& value) {
   const auto text = to_json(tfpp::Document().add(tfpp::Variable("v").default_value(value)),
                             {.layout = tfpp::Layout::compact});

@@ -9,11 +9,10 @@
 #include <string_view>
 #include <vector>
 
-/// What tests of the parser ask of a tree.
+/// Helpers that format syntax trees for parser tests.
 namespace tfpp_test {
 
-/// A tree as text, with everything that distinguishes it from another:
-/// `binary +(number 1, reference a(attribute b))`.
+/// Formats the complete structure of a tree: `binary +(number 1, reference a(attribute b))`.
 inline std::string structure(const tfpp::SyntaxNode& node) {
   constexpr std::string_view names[] = {
       "null",   "boolean",   "number",     "text",   "reference",   "postfix", "attribute",
@@ -39,7 +38,7 @@ inline std::string structure(const tfpp::ParsedSyntax& parsed) {
   return structure(parsed.tree().root());
 }
 
-/// The problems of a text as `1:5 Summary`, one a line.
+/// Formats syntax errors as `1:5 Summary`, one per line.
 inline std::string problems(const tfpp::ParsedSyntax& parsed) {
   std::string out;
   for (const tfpp::SyntaxProblem& problem : parsed.problems()) {
@@ -50,14 +49,14 @@ inline std::string problems(const tfpp::ParsedSyntax& parsed) {
   return out;
 }
 
-/// How the expression is printed, or what is wrong with it.
+/// Returns the canonical form of an expression, or its errors.
 inline std::string canonical(std::string_view native) {
   const tfpp::ParsedSyntax parsed = tfpp::parse_expression(native);
   if (!parsed.ok()) return problems(parsed);
   return std::string(tfpp::detail::to_expr(parsed.tree(), false).view().text);
 }
 
-/// The same of a template.
+/// Returns the canonical form of a template, or its errors.
 inline std::string canonical_template(std::string_view text) {
   const tfpp::ParsedSyntax parsed = tfpp::parse_template(text);
   if (!parsed.ok()) return problems(parsed);

@@ -5,7 +5,7 @@
 
 namespace tfpp_test {
 
-/// Templates, valid and broken, of all that the language has.
+/// Valid and invalid templates that cover the whole language.
 inline constexpr std::string_view syntax_texts[] = {
     "${!{ for v0, v1 in 1.5 : null? \"\u00e9\"",
     "${{ for v in 1 : a ? b }}",

@@ -7,10 +7,10 @@
 
 namespace tfpp_test {
 
-/// Files of one configuration: path below the directory -> content.
+/// The files of a configuration: relative path -> content.
 using Files = std::map<std::string, std::string>;
 
-/// A fresh directory that goes away with this object, whatever was put into it.
+/// A new directory. The destructor removes it with all its contents.
 class TemporaryDirectory {
  public:
   TemporaryDirectory();
@@ -20,14 +20,14 @@ class TemporaryDirectory {
 
   [[nodiscard]] const std::filesystem::path& path() const noexcept { return path_; }
 
-  /// Writes each file, making the folders on its way.
+  /// Writes each file and creates its parent directories.
   void write(const Files& files) const;
 
  private:
   std::filesystem::path path_;
 };
 
-/// The bytes of a file. @throws std::runtime_error when it cannot be read.
+/// Returns the contents of a file. @throws std::runtime_error if it cannot be read.
 [[nodiscard]] std::string read_file(const std::filesystem::path& file);
 
 }  // namespace tfpp_test

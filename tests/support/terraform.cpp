@@ -28,7 +28,7 @@ std::string variable(const char* name) {
   return value == nullptr ? "" : value;
 }
 
-/// A configuration in a folder of its own, and one way of starting terraform on it.
+/// A configuration in its own directory, and the command that runs Terraform on it.
 class Workspace {
  public:
   Workspace(tfpp::TerraformProgram program, const Files& files)
@@ -94,7 +94,7 @@ std::map<std::string, json::value> outputs_in(const Workspace& workspace) {
   return result;
 }
 
-/// `terraform plan -json` says one JSON object a line, diagnostics among them.
+/// Extracts the diagnostics from `terraform plan -json`, which prints one JSON object per line.
 std::vector<Complaint> diagnostics_of_lines(const std::string& text) {
   std::vector<Complaint> result;
   std::istringstream lines(text);
@@ -113,7 +113,7 @@ tfpp::TerraformProgram offline_terraform(const std::string& schemas) {
   return tfpp::TerraformProgram(variable("TFPP_TERRAFORM_OFFLINE"), {"-schemas", file.string()});
 }
 
-/// Runs, and how each ended.
+/// Extracts the status of each run.
 std::map<std::string, std::string> runs_of_lines(const std::string& text) {
   std::map<std::string, std::string> result;
   std::istringstream lines(text);
@@ -145,7 +145,7 @@ boost::unit_test::precondition run_if(bool available, bool required, std::string
         boost::test_tools::assertion_result result(available || required);
         if (!result) {
           result.message() << message;
-          // At its default level the framework says nothing of skipped tests.
+          // Boost.Test does not report skipped tests at its default log level.
           std::cerr << "skipped "
                     << boost::unit_test::framework::get(id, boost::unit_test::TUT_ANY).full_name()
                     << ": " << message << '\n';
@@ -233,7 +233,7 @@ bool ReplayJudge::available() {
 }
 
 std::string ReplayJudge::skip_message() {
-  return "TFPP_TERRAFORM_OFFLINE and TFPP_SCHEMAS name no recorded provider schemas";
+  return "TFPP_TERRAFORM_OFFLINE and TFPP_SCHEMAS do not point to recorded provider schemas";
 }
 
 Verdict ReplayJudge::validate(const Files& files) const {
@@ -270,7 +270,7 @@ boost::unit_test::precondition needs_collected_configurations() {
   return run_if(std::filesystem::is_directory(collected_configurations("corpus/tfjson")) &&
                     std::filesystem::is_directory(collected_configurations("spec/cases")),
                 !variable("TFPP_SHARED").empty(),
-                "TFPP_SHARED names no folder with corpus/tfjson and spec/cases");
+                "TFPP_SHARED does not point to a directory with corpus/tfjson and spec/cases");
 }
 
 }  // namespace tfpp_test

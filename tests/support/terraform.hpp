@@ -14,24 +14,24 @@
 #include <utility>
 #include <vector>
 
-/// Real terraforms as judges. Every call gets a fresh directory and an environment of its own, so
+/// Runs a real Terraform as a test oracle. Each call gets its own directory and environment, so
 /// neither the developer's settings nor an earlier call can change a verdict.
 namespace tfpp_test {
 
-/// What Terraform said about one place of a configuration.
+/// A diagnostic from Terraform.
 struct Complaint {
   std::string severity{};  ///< "error" or "warning"
   std::string summary{};
   std::string detail{};
-  std::string filename{};  ///< empty, and line and column 0, where Terraform names no place
+  std::string filename{};  ///< empty if there is no location; line and column are then 0
   unsigned line = 0;
   unsigned column = 0;
-  std::size_t offset = 0;  ///< bytes of the file before it
+  std::size_t offset = 0;  ///< the byte offset in the file
 
   friend bool operator==(const Complaint&, const Complaint&) = default;
 };
 
-/// `BOOST_TEST(verdict.valid, verdict)` shows all of it when the test fails.
+/// Terraform's result. `BOOST_TEST(verdict.valid, verdict)` prints it on failure.
 struct Verdict {
   bool valid = false;
   std::vector<Complaint> diagnostics{};
@@ -39,7 +39,7 @@ struct Verdict {
   friend std::ostream& operator<<(std::ostream& out, const Verdict& verdict);
 };
 
-/// What `terraform test` said. `BOOST_TEST(report.passed, report)` shows all of it.
+/// The result of `terraform test`. `BOOST_TEST(report.passed, report)` prints it on failure.
 struct TestReport {
   bool passed = false;
   /// `pass`, `fail`, `error` or `skip` of each run, by `file: run`.
@@ -49,7 +49,7 @@ struct TestReport {
   friend std::ostream& operator<<(std::ostream& out, const TestReport& report);
 };
 
-/// The `terraform` on PATH: whatever needs no provider but the built-in one.
+/// Runs the `terraform` on PATH, for configurations that need only the built-in provider.
 class TerraformJudge {
  public:
   [[nodiscard]] static bool available();
@@ -58,11 +58,11 @@ class TerraformJudge {
   /// `terraform validate`.
   [[nodiscard]] static Verdict validate(const Files& files);
 
-  /// `terraform init -backend=false` first, which modules need; its own errors are a verdict too.
+  /// Runs `terraform init -backend=false` first, for modules. Its errors count as the verdict.
   [[nodiscard]] static Verdict init_and_validate(const Files& files);
 
-  /// `terraform get` first, which modules in folders need and no provider; what it says against the
-  /// configuration, `validate` says again.
+  /// Runs `terraform get` first, which installs local modules but no providers. Its errors are
+  /// ignored because `validate` repeats them.
   [[nodiscard]] static Verdict get_and_validate(const Files& files);
 
   /// `terraform plan`, which finds more than `validate`. Needs values for all variables.
@@ -72,23 +72,23 @@ class TerraformJudge {
   /// @throws std::runtime_error with Terraform's message when `init` fails.
   [[nodiscard]] static TestReport test(const Files& files);
 
-  /// The outputs after `terraform apply`. One call costs a few processes however many outputs there
-  /// are, so put hundreds into one.
-  /// @throws std::runtime_error with Terraform's message when it does not apply.
+  /// Returns the outputs after `terraform apply`. Each call starts several processes, so batch many
+  /// outputs into one call.
+  /// @throws std::runtime_error with Terraform's message if the apply fails.
   [[nodiscard]] static std::map<std::string, boost::json::value> outputs(const Files& files);
 
-  /// The same with `terraform init` first, which modules need.
+  /// Like `outputs`, but runs `terraform init` first, for modules.
   [[nodiscard]] static std::map<std::string, boost::json::value> init_and_outputs(
       const Files& files);
 };
 
-/// A terraform with recorded provider schemas replayed: resources of real providers, offline.
+/// Runs Terraform with recorded provider schemas, to test real resource types offline.
 /// Environment: TFPP_TERRAFORM_OFFLINE names a program that is called as
 /// `terraform-offline -schemas FILE COMMAND...`, TFPP_SCHEMAS the folder of schema files.
 class ReplayJudge {
  public:
-  /// @param schemas name of a file in the folder of schemas, or a whole path; a small one starts
-  /// faster
+  /// @param schemas a file name in the schema directory, or an absolute path. Small files load
+  /// faster.
   explicit ReplayJudge(std::string schemas) : schemas_(std::move(schemas)) {}
 
   [[nodiscard]] static bool available();
@@ -106,15 +106,15 @@ class ReplayJudge {
   std::string schemas_;
 };
 
-/// Decorators: `BOOST_AUTO_TEST_CASE(name, *needs_terraform())`. Where the judge is missing the
-/// test is skipped and says so; with TFPP_REQUIRE_TERRAFORM=1 it runs, and fails. Recorded schemas
-/// are required as soon as TFPP_TERRAFORM_OFFLINE is set. TFPP_SHARED names a folder with collected
-/// configurations, in `corpus/tfjson` and `spec/cases`.
+/// Test decorators: `BOOST_AUTO_TEST_CASE(name, *needs_terraform())`. If Terraform is missing, the
+/// test is skipped with a message, or fails if TFPP_REQUIRE_TERRAFORM=1. Recorded schemas are
+/// required if TFPP_TERRAFORM_OFFLINE is set. TFPP_SHARED points to a directory with third-party
+/// configurations in `corpus/tfjson` and `spec/cases`.
 [[nodiscard]] boost::unit_test::precondition needs_terraform();
 [[nodiscard]] boost::unit_test::precondition needs_recorded_schemas();
 [[nodiscard]] boost::unit_test::precondition needs_collected_configurations();
 
-/// A folder below that which TFPP_SHARED names.
+/// Returns a subdirectory of TFPP_SHARED.
 [[nodiscard]] std::filesystem::path collected_configurations(const char* folder);
 
 }  // namespace tfpp_test

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-// The judges themselves, on JSON written by hand: a judge that says yes to everything proves
-// nothing.
+// Tests the judges on hand-written JSON, because a judge that accepts everything proves nothing.
 #include "terraform.hpp"
 
 #include "process.hpp"

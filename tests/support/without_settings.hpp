@@ -5,8 +5,7 @@
 
 namespace tfpp_test {
 
-/// Runs Terraform as if nobody had set anything: no variable that begins with `TF_`, no
-/// configuration of the command line.
+/// Returns options that run Terraform without `TF_` variables or a CLI configuration file.
 [[nodiscard]] tfpp::RunOptions without_settings();
 
 }  // namespace tfpp_test

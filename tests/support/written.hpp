@@ -10,10 +10,10 @@
 #include <string>
 #include <string_view>
 
-/// What blocks come to, and what is refused.
+/// Helpers for testing the JSON of blocks and the errors they throw.
 namespace tfpp_test {
 
-/// The document of these blocks, which may be incomplete, on one line.
+/// Returns the compact JSON of a document with these blocks, which may be incomplete.
 template <class... Blocks>
 [[nodiscard]] std::string written(const Blocks&... blocks) {
   tfpp::Document document;
@@ -32,7 +32,7 @@ template <class F>
   return "(nothing was refused)";
 }
 
-/// Whether a text has these parts, one after the other.
+/// Checks that a string contains these parts in order.
 [[nodiscard]] inline boost::test_tools::assertion_result says(
     std::string_view text, std::initializer_list<std::string_view> parts) {
   boost::test_tools::assertion_result result(true);
@@ -44,25 +44,25 @@ template <class F>
       continue;
     }
     result = false;
-    result.message() << '`' << text << "` does not say `" << part << "` in its place";
+    result.message() << '`' << text << "` does not contain `" << part << "` in the expected order";
     return result;
   }
   return result;
 }
 
-/// Whether the call throws a `tfpp::Error` whose message has these parts, one after the other.
+/// Checks that the call throws a `tfpp::Error` whose message contains these parts in order.
 template <class F>
 [[nodiscard]] boost::test_tools::assertion_result refuses(
     const F& call, std::initializer_list<std::string_view> parts) {
   return says(refusal(call), parts);
 }
 
-/// How messages name the line that made a block: `body.test.cpp:12`.
+/// Returns the C++ location of a block as messages print it: `body.test.cpp:12`.
 [[nodiscard]] inline std::string line_of(const tfpp::detail::BodyStore& block) {
   return tfpp::detail::to_text(block.where());
 }
 
-/// How messages begin to name a line of the file that calls this: `body.test.cpp:`.
+/// Returns the location prefix for the calling file: `body.test.cpp:`.
 [[nodiscard]] inline std::string this_file(
     const std::source_location& where = std::source_location::current()) {
   const std::string line = tfpp::detail::to_text(where);

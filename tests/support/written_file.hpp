@@ -8,7 +8,7 @@
 
 namespace tfpp_test {
 
-/// A file of that class with these blocks on one line; empty unless it comes back as it was.
+/// Returns the compact JSON of a `File` with these blocks, or "" if it does not round-trip.
 template <class File, class... Blocks>
 [[nodiscard]] std::string written_in(const Blocks&... blocks) {
   File file;
