@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: BSL-1.0
-# 3.24 is the first CMake that can compile each header of a file set alone.
+# CMake 3.24 added VERIFY_INTERFACE_HEADER_SETS.
 cmake_minimum_required(VERSION 3.24)
 
-# The header is the one place that knows the version.
+# version.hpp is the only source of the version.
 file(STRINGS include/tfpp/version.hpp version_lines
      REGEX "^#define TFPP_VERSION_(MAJOR|MINOR|PATCH) [0-9]+$")
 list(TRANSFORM version_lines REPLACE "^.* " "")
@@ -14,8 +14,8 @@ project(tfpp
   LANGUAGES CXX)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS include/tfpp/version.hpp)
 
-option(TFPP_CORE_ONLY "Offer only tfpp::core (authoring and writing), which needs no Boost" OFF)
-option(TFPP_INSTALL "Make install rules for tfpp" ${PROJECT_IS_TOP_LEVEL})
+option(TFPP_CORE_ONLY "Provide only tfpp::core (authoring and writing), which needs no Boost" OFF)
+option(TFPP_INSTALL "Generate install rules for tfpp" ${PROJECT_IS_TOP_LEVEL})
 
 file(GLOB_RECURSE tfpp_headers CONFIGURE_DEPENDS include/tfpp/*.hpp include/tfpp/*.ipp)
 
@@ -30,11 +30,11 @@ if(NOT TFPP_CORE_ONLY)
   find_package(Boost 1.81 QUIET CONFIG COMPONENTS json)
   if(NOT Boost_FOUND)
     message(FATAL_ERROR
-      "tfpp::tfpp needs Boost 1.81 or newer with Boost.JSON, and CMake finds none.\n"
+      "tfpp::tfpp needs Boost 1.81 or newer with Boost.JSON, but CMake did not find it.\n"
       "  Debian 12:  apt-get install libboost1.81-dev libboost-json1.81-dev\n"
       "              (libboost-dev is 1.74 there, which has no Boost.JSON)\n"
-      "  Elsewhere:  install Boost, or name its place with -DCMAKE_PREFIX_PATH=...\n"
-      "  Without it: -DTFPP_CORE_ONLY=ON offers tfpp::core alone, which writes but does not load.")
+      "  Elsewhere:  install Boost, or set its location with -DCMAKE_PREFIX_PATH=...\n"
+      "  Without it: -DTFPP_CORE_ONLY=ON provides only tfpp::core, which writes but does not load.")
   endif()
   add_library(tfpp INTERFACE)
   target_link_libraries(tfpp INTERFACE tfpp::core Boost::json)
@@ -43,7 +43,7 @@ if(NOT TFPP_CORE_ONLY)
   include(cmake/tfppCompiled.cmake)
   tfpp_add_compiled(${CMAKE_CURRENT_SOURCE_DIR}/src)
 
-  # Whoever links this compiles its one source, and no other of theirs sees Boost.Process.
+  # Targets that link this compile one extra source file. Only that file includes Boost.Process.
   find_package(Threads REQUIRED)
   set(tfpp_terraform_source src/terraform/run_program.cpp)
   add_library(tfpp_terraform INTERFACE)
@@ -58,7 +58,7 @@ if(TFPP_INSTALL)
   include(cmake/install.cmake)
 endif()
 
-# Whoever adds tfpp as a subdirectory sees no developer option, target or flag.
+# Projects that add tfpp as a subdirectory get no developer options, targets or flags.
 if(PROJECT_IS_TOP_LEVEL)
   include(cmake/developer.cmake)
 endif()

@@ -1,8 +1,7 @@
 # SPDX-License-Identifier: BSL-1.0
-# Installs the headers with a CMake package and pkg-config files, as the component tfpp_headers:
-# `cmake --install BUILD --component tfpp_headers`. None of it is built. Everything is text without an
-# architecture, so everything goes below include/ and share/. tools/ installs the command line, as the
-# component tfpp_command.
+# Installs the headers, the CMake package and the pkg-config files as the component tfpp_headers.
+# They need no build and are architecture-independent, so they go under include/ and share/. tools/
+# installs the command line as the component tfpp_command.
 include(CMakePackageConfigHelpers)
 include(GNUInstallDirs)
 
@@ -24,7 +23,7 @@ endif()
 
 configure_package_config_file(cmake/tfppConfig.cmake.in tfppConfig.cmake
   INSTALL_DESTINATION ${package_dir} PATH_VARS data_dir NO_SET_AND_CHECK_MACRO)
-# Before 1.0 a new minor version may break its users.
+# Before 1.0, a new minor version may be incompatible.
 write_basic_package_version_file(tfppConfigVersion.cmake
   COMPATIBILITY SameMinorVersion ARCH_INDEPENDENT)
 install(FILES
@@ -32,8 +31,8 @@ install(FILES
   ${CMAKE_CURRENT_BINARY_DIR}/tfppConfigVersion.cmake
   DESTINATION ${package_dir})
 
-# ${pcfiledir} keeps the files right wherever `cmake --install --prefix` puts them; an include
-# directory that was given as an absolute path stays absolute.
+# ${pcfiledir} makes the files relocatable for `cmake --install --prefix`. An absolute include
+# directory stays absolute.
 cmake_path(APPEND pkgconfig_dir ${CMAKE_INSTALL_DATADIR} pkgconfig)
 cmake_path(RELATIVE_PATH CMAKE_INSTALL_PREFIX
   BASE_DIRECTORY ${CMAKE_INSTALL_PREFIX}/${pkgconfig_dir} OUTPUT_VARIABLE pc_up)

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: BSL-1.0
-# tfpp_add_compiled(FOLDER): the target tfpp::compiled, tfpp::tfpp with what is dear to compile in a
-# library, from the sources in FOLDER. It is built as part of whatever project uses it, with the same
-# compiler and flags, and only if something links it.
+# tfpp_add_compiled(FOLDER): defines tfpp::compiled, a static library of the code that is expensive
+# to compile, from the sources in FOLDER. The consuming project builds it with its own compiler and
+# flags, and only if a target links it.
 function(tfpp_add_compiled folder)
   file(GLOB sources CONFIGURE_DEPENDS ${folder}/*.cpp)
   add_library(tfpp_compiled STATIC EXCLUDE_FROM_ALL ${sources})
@@ -9,8 +9,8 @@ function(tfpp_add_compiled folder)
   set_target_properties(tfpp_compiled PROPERTIES POSITION_INDEPENDENT_CODE ON)
   target_compile_definitions(tfpp_compiled PUBLIC TFPP_SEPARATE_COMPILATION)
   target_link_libraries(tfpp_compiled PUBLIC tfpp::tfpp)
-  # The limits of g++ for inlining are for large programs. They keep parts of Boost.JSON's parser out
-  # of its loops here, which makes loading a tenth slower.
+  # With its default inlining limits, g++ leaves parts of Boost.JSON's parser out of line, which
+  # makes loading 10 % slower.
   set_source_files_properties(${folder}/load.cpp PROPERTIES COMPILE_OPTIONS
     "$<$<CXX_COMPILER_ID:GNU>:-fno-semantic-interposition;--param=inline-unit-growth=400;--param=max-inline-insns-single=400>")
   add_library(tfpp::compiled ALIAS tfpp_compiled)

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
-// What is dear to compile, once for a program: link the CMake target `tfpp::compiled`. Without
-// CMake, compile the files beside this one, and all that includes tfpp with
-// -DTFPP_SEPARATE_COMPILATION.
+// Compiles the loader once per program. The CMake target `tfpp::compiled` builds this file. Without
+// CMake, compile the files in this directory and pass -DTFPP_SEPARATE_COMPILATION for every file
+// that includes tfpp.
 #ifndef TFPP_SEPARATE_COMPILATION
-#error "This file is for programs that are compiled with -DTFPP_SEPARATE_COMPILATION"
+#error "Compile this file and the rest of the program with -DTFPP_SEPARATE_COMPILATION"
 #endif
 
 #include <tfpp/load.ipp>

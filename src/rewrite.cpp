@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
-// Part of what load.cpp is about.
+// Compiles the layout-preserving writer once per program; see load.cpp.
 #ifndef TFPP_SEPARATE_COMPILATION
-#error "This file is for programs that are compiled with -DTFPP_SEPARATE_COMPILATION"
+#error "Compile this file and the rest of the program with -DTFPP_SEPARATE_COMPILATION"
 #endif
 
 #include <tfpp/load_directory.ipp>

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: BSL-1.0
 find_package(Boost 1.81 REQUIRED CONFIG COMPONENTS unit_test_framework)
 
-# Boost.Test is linked, never included: half a second a test file instead of ten.
+# Linking Boost.Test costs half a second per file; including it would cost ten.
 add_library(tfpp_test_support STATIC
   support/check_folder.cpp
   support/checked.cpp
@@ -34,22 +34,22 @@ target_precompile_headers(tfpp_test_support PRIVATE
   <tfpp/load_directory.hpp>
   <tfpp/tfpp.hpp>
   <vector>)
-# Must see Boost.Test for the first time after its #define.
+# This file must include Boost.Test after its #define.
 set_source_files_properties(support/main.cpp PROPERTIES
   SKIP_PRECOMPILE_HEADERS ON SKIP_UNITY_BUILD_INCLUSION ON)
 set_target_properties(tfpp_test_support PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 8)
 
 set(listed_tests)
 
-# All test binaries but those that ask Terraform.
+# All test programs that do not run Terraform.
 add_custom_target(tfpp_unit_tests)
 
-# What `./dev hunt` runs with new seeds.
+# The programs that `./dev hunt` runs with new seeds.
 add_custom_target(tfpp_random_tests)
 
-# tfpp_add_test(NAME [JUDGED] [RANDOM] SOURCE...): one binary and one ctest entry. JUDGED are those that
-# ask a real Terraform; once is enough, and other compilers leave them out. RANDOM are those with tests
-# that draw random numbers.
+# tfpp_add_test(NAME [JUDGED] [RANDOM] SOURCE...): adds one program and one ctest entry. JUDGED
+# programs run a real Terraform, so CI builds them with one compiler only. RANDOM programs contain
+# randomized tests.
 function(tfpp_add_test name)
   cmake_parse_arguments(PARSE_ARGV 1 test "JUDGED;RANDOM" "" "")
   set(sources ${test_UNPARSED_ARGUMENTS})
@@ -57,8 +57,8 @@ function(tfpp_add_test name)
   add_executable(${target} ${sources})
   target_link_libraries(${target} PRIVATE tfpp_test_support)
   target_precompile_headers(${target} REUSE_FROM tfpp_test_support)
-  # All files of a binary are compiled as one: what they share of the library's templates and inline
-  # functions is compiled once, which takes a sixth of the time.
+  # A unity build compiles the library's templates and inline functions once per program, which is
+  # six times faster.
   set_target_properties(${target} PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)
   add_test(NAME ${name} COMMAND ${target})
   set(labels)
@@ -343,14 +343,14 @@ add_subdirectory(readme)
 add_subdirectory(testing/frameworks)
 add_subdirectory(tools)
 
-# A test that nobody lists would never fail.
+# An unlisted test would never run.
 file(GLOB_RECURSE found_tests RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS *.test.cpp)
 list(REMOVE_ITEM found_tests ${listed_tests})
 if(found_tests)
   message(FATAL_ERROR "tests/CMakeLists.txt does not list: ${found_tests}")
 endif()
 
-# Files that are compiled as one share what they declare, unnamed namespaces included.
+# Files in a unity build share their unnamed namespace.
 foreach(test IN LISTS listed_tests)
   file(STRINGS ${test} unnamed REGEX "^namespace {")
   if(unnamed)

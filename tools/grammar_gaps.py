@@ -1,11 +1,11 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: BSL-1.0
-"""Lists what the language of a Terraform or OpenTofu has and tfpp's grammar lacks.
+"""Lists the Terraform or OpenTofu arguments and blocks that are missing from tfpp's grammar.
 
     tools/grammar_gaps.py SOURCES [--revision REVISION] [--compiler COMPILER]
 
 SOURCES is a checkout of hashicorp/terraform or opentofu/opentofu, or a git directory of one. The schemas of
-blocks are literals of hcl.BodySchema in its Go files, and tags of structs for OpenTofu's encryption. Each is held
+blocks are literals of hcl.BodySchema in its Go files, and tags of structs for OpenTofu's encryption. Each is checked
 against the rows of the grammar that `schema_rows` names for it. Every name that these lack, or have for later
 versions only, is a line of output, as is a schema that `schema_rows` does not know. Exits with 1 if there are any.
 """
@@ -18,7 +18,7 @@ import tempfile
 
 root = pathlib.Path(__file__).resolve().parent.parent
 
-# Which rows, by their paths, a schema describes. Functions that hold a literal go by the name of the function.
+# The grammar rows that each schema describes. A literal inside a function has the function's name.
 resource = ["module/resource"]
 lifecycles = ["module/resource/lifecycle", "module/data/lifecycle", "module/ephemeral/lifecycle"]
 mocks = ["test/mock_provider", "mock"]
@@ -84,12 +84,12 @@ schema_rows = {
 }
 # Schemas that no row describes, and why.
 not_of_the_grammar = {
-    "fromBlockSchema": "of files for `terraform state migrate`, which have no JSON form",
+    "fromBlockSchema": "describes files for `terraform state migrate`, which have no JSON form",
     "stateMigrationFileSchema": "the same",
-    "schemaForOverrides": "makes another schema of one",
+    "schemaForOverrides": "derives a schema from another",
     "schemaWithDynamic": "the same",
 }
-# What the parameters of functions with a literal can be: a name in any of the rows is enough.
+# Parameterized schemas: a name needs to appear in only one of the rows.
 parameters = {"attributeName": ["values", "outputs"]}
 folders = ["internal/configs", "internal/encryption/config"]
 
@@ -119,13 +119,13 @@ class Sources:
 
 
 def without_comments(text):
-    """The text with comments blanked; what is between quotes stays."""
+    """Replaces comments with spaces, except inside strings."""
     token = re.compile(r'"(?:\\.|[^"\\])*"|`[^`]*`|//[^\n]*|/\*.*?\*/', re.S)
     return token.sub(lambda match: match[0] if match[0][0] in '"`' else " ", text)
 
 
 def braced(text, begin):
-    """What is between the brace at `begin` and the one that closes it."""
+    """Returns the text between the brace at `begin` and its closing brace."""
     depth = 0
     for match in re.compile(r'"(?:\\.|[^"\\])*"|`[^`]*`|[{}]', re.S).finditer(text, begin):
         if match[0] in "{}":
@@ -148,7 +148,7 @@ class Package:
                 self.lists[match[1]] = braced(text, match.end() - 1)
 
     def values(self, word):
-        """The names that an expression stands for; None for one that nobody knows."""
+        """Resolves an expression to names, or to None if it is unknown."""
         if word.startswith('"'):
             return [word[1:-1]]
         if word in self.constants:
@@ -156,7 +156,7 @@ class Package:
         return parameters.get(word)
 
     def schemas(self):
-        """Of each schema: the file, its name, and its entries (kind, word, labels)."""
+        """Yields each schema's file, name and entries (kind, word, labels)."""
         for file, text in self.files.items():
             for match in re.finditer(r"(?:var (\w+) = )?&?hcl\.BodySchema\{", text):
                 name = match[1] or re.findall(r"^func (?:\([^)]*\) )?(\w+)", text[:match.start()], re.M)[-1]
@@ -197,7 +197,7 @@ class Grammar:
             self.rows.setdefault(path, {}).setdefault(name, []).append((kind, int(labels), since))
 
     def gap(self, path, kind, name, labels, product, version):
-        """What is wrong with the row at this name; None if nothing is."""
+        """Describes the row's mismatch for this name, or returns None."""
         found = self.rows.get(path, {}).get(name)
         if not found:
             return f'{path} lacks the {kind} "{name}"'
@@ -207,11 +207,11 @@ class Grammar:
             if entry_kind != kind:
                 continue
             if labels is not None and entry_labels != labels:
-                return f'{path}: the block "{name}" has {labels} labels, and {entry_labels} in the grammar'
+                return f'{path}: the block "{name}" has {labels} labels, but {entry_labels} in the grammar'
             first = since[product]
             is_experimental = since == ["never", "never"]
             if not is_experimental and (first == "never" or version_of(first) > version):
-                return f'{path}: the {kind} "{name}" is there already, and in the grammar from {first} on'
+                return f'{path}: the {kind} "{name}" exists, but its first version in the grammar is {first}'
             return None
         return f'{path}: "{name}" is of the kind {kind}, and {found[0][0]} in the grammar'
 
@@ -226,12 +226,12 @@ def gaps(sources, grammar):
             if schema in not_of_the_grammar or not entries:
                 continue
             if schema not in schema_rows:
-                yield f"{file}: nothing is known of the schema {schema}"
+                yield f"{file}: unknown schema {schema}"
                 continue
             for kind, word, labels in entries:
                 names = package.values(word)
                 if names is None:
-                    yield f"{file}: {schema}: nothing is known of {word}"
+                    yield f"{file}: {schema}: cannot resolve {word}"
                     continue
                 for path in schema_rows[schema]:
                     found = [grammar.gap(path, kind, name, labels, product, version) for name in names]
@@ -242,7 +242,7 @@ def gaps(sources, grammar):
 def main():
     parser = argparse.ArgumentParser(description=__doc__.split("\n")[0])
     parser.add_argument("sources", help="a checkout, or a git directory")
-    parser.add_argument("--revision", help="the commit of a git directory; HEAD without")
+    parser.add_argument("--revision", help="the commit of a git directory; defaults to HEAD")
     parser.add_argument("--compiler", default="c++", help="a C++20 compiler")
     arguments = parser.parse_args()
     found = list(gaps(Sources(arguments.sources, arguments.revision), Grammar(arguments.compiler)))

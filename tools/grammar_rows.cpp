@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
-// Prints the rows of the grammar, for tools/grammar_gaps.py: one name of a body in a line,
+// Prints the grammar for tools/grammar_gaps.py, one argument or block per line:
 //
 //     PATH KIND NAME LABELS TERRAFORM OPENTOFU
 //
-// separated by tabs. PATH names the file and the blocks around it, KIND is argument, block or
-// reserved, LABELS the number of labels of a block, and the last two are the first versions that
-// have it.
+// Fields are separated by tabs. PATH is the file kind and the enclosing blocks. KIND is argument,
+// block or reserved. LABELS is the label count. The last two are the first supporting versions.
 #include <tfpp/grammar.hpp>
 
 #include <cstdio>

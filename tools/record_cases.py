@@ -1,17 +1,17 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: BSL-1.0
-"""Asks Terraform about every configuration of a folder, and writes down what it said.
+"""Records Terraform's verdict on every configuration in a directory.
 
     tools/record_cases.py SOURCE TARGET [-j N]
 
-SOURCE has pairs of files NAME.tf.json and NAME.expect.json; of the latter these are used:
+SOURCE has pairs of files NAME.tf.json and NAME.expect.json. The second can have these keys:
 
     as      the name under which Terraform sees the file (main.tf.json)
-    files   further files of the module, path -> text
+    files   other files of the module, path -> text
     init    true: `terraform init` comes first
-    stub    true: the provider `stub` of stub-provider.js beside SOURCE is there
+    stub    true: the provider `stub` of stub-provider.js next to SOURCE is available
 
-TARGET gets the configurations and verdicts.json: for each case its further files and the
+TARGET gets the configurations and verdicts.json: for each case its other files and the
 diagnostics of `terraform validate` with file, line and column.
 """
 import json

@@ -8,16 +8,16 @@
 #include <string_view>
 #include <vector>
 
-/// Changes JSON into other JSON, so that a fuzzer gets behind the parser.
+/// Mutates JSON into valid JSON, so that the fuzzer gets past the parser.
 namespace tfpp_fuzz {
 
-/// A string with its quotes, a list or object with its brackets, or another word.
+/// The range of a string, array, object or bare word, including its delimiters.
 struct Span {
   std::size_t begin = 0;
   std::size_t end = 0;
 };
 
-/// The pieces of a text that is roughly JSON.
+/// Splits approximately valid JSON into pieces.
 inline std::vector<Span> spans(std::string_view text) {
   std::vector<Span> all;
   std::vector<std::size_t> open;
@@ -44,7 +44,7 @@ inline std::vector<Span> spans(std::string_view text) {
   return all;
 }
 
-/// Puts a piece in the place of another, or something around it, or more beside it.
+/// Replaces a piece, wraps it, or adds a sibling.
 inline std::string mutate_json(const std::string& text, unsigned seed) {
   std::minstd_rand random(seed);
   const auto below = [&](std::size_t n) { return static_cast<std::size_t>(random()) % n; };

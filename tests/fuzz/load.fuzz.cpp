@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
-// Any bytes: the loader neither throws nor crashes, and what it takes without errors is written
-// in a form that comes back as the same document and the same bytes.
+// The loader must not throw or crash on any input. Input that loads without errors must round-trip
+// to the same document and the same bytes.
 #include "json_mutator.hpp"
 #include <tfpp/compare.hpp>
 #include <tfpp/load.hpp>
@@ -32,23 +32,23 @@ tfpp::Loaded load(const std::string& text, tfpp::FileKind kind) {
   }
 }
 
-/// Only what was complained about may be refused.
+/// Writing may throw only if loading reported a diagnostic.
 bool write(std::string& out, const tfpp::Loaded& loaded) {
   try {
     out = tfpp::to_json(*loaded);
     return true;
   } catch (const tfpp::Error& error) {
-    if (loaded.diagnostics().empty()) fail("what was loaded is refused", "", error.what());
+    if (loaded.diagnostics().empty()) fail("a loaded document cannot be written", "", error.what());
     return false;
   }
 }
 
-/// Problems stand in the text.
+/// Every diagnostic must point into the input.
 void check_places(const tfpp::Loaded& loaded, std::string_view text) {
   for (const tfpp::Diagnostic& diagnostic : loaded.diagnostics()) {
     const tfpp::SourceRange& range = diagnostic.range;
     if (range.end.offset < range.start.offset || range.end.offset > text.size())
-      fail("a problem out of place", text, diagnostic.summary);
+      fail("a diagnostic has an invalid location", text, diagnostic.summary);
   }
 }
 
@@ -58,11 +58,11 @@ void check(const std::string& text, tfpp::FileKind kind) {
   std::string first;
   if (!write(first, loaded) || !loaded) return;
   const tfpp::Loaded again = load(first, kind);
-  if (!again) fail("what is written is refused", first, again.diagnostics().begin()->summary);
+  if (!again) fail("the written text does not load", first, again.diagnostics().begin()->summary);
   std::string second;
   if (!write(second, again) || first != second)
     fail("written differently when loaded again", first, second);
-  if (!(*again == *loaded)) fail("another document when loaded again", text, first);
+  if (!(*again == *loaded)) fail("a different document when loaded again", text, first);
 }
 
 }  // namespace

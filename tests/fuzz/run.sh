@@ -1,10 +1,9 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: BSL-1.0
-# Feeds the parser and the loader with texts, both at once:
+# Fuzzes the parser and the loader in parallel:
 #   run.sh BUILD_FOLDER replay                      the recorded texts
 #   run.sh BUILD_FOLDER SECONDS [LIBFUZZER_ARG...]  mutations of them, with a new seed each time
-# Texts that once failed are in `found`, and never fail again. New ones are kept in the build folder;
-# FUZZER.log there has what each program says.
+# `found` holds inputs that failed in the past. New inputs and FUZZER.log go to the build directory.
 set -uo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 folder=$1

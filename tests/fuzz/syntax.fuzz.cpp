@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-// Any bytes: the parser neither crashes nor takes what its printer cannot print for good.
+// The parser must not crash on any input. Printing and reparsing valid input must be stable.
 #include <tfpp/expr/native.hpp>
 
 #include <cstddef>
@@ -26,7 +26,7 @@ tfpp::ParsedSyntax parse(std::string_view text, bool is_template) {
   return is_template ? tfpp::parse_template(text) : tfpp::parse_expression(text);
 }
 
-/// Problems stand in the text, in order.
+/// Errors must point into the input, in source order.
 void check_problems(const tfpp::ParsedSyntax& parsed, std::string_view text) {
   std::size_t last = 0;
   for (const tfpp::SyntaxProblem& problem : parsed.problems()) {
@@ -44,7 +44,7 @@ void check(std::string_view text, bool is_template) {
   if (!parsed.ok()) return;
   const std::string first = print(parsed, is_template);
   const tfpp::ParsedSyntax again = parse(first, is_template);
-  if (!again.ok()) fail("what is printed is refused", first, again.problems().front().summary);
+  if (!again.ok()) fail("the printed text does not parse", first, again.problems().front().summary);
   const std::string second = print(again, is_template);
   if (first != second) fail("printed differently when read again", first, second);
 }

@@ -3,7 +3,7 @@
 
 std::size_t tests_written_by_the_other_file();
 
-// A class that two headers defined differently would link, and be two things of two sizes.
+// A class with two different definitions would still link, so compare its sizes.
 int main() {
   tfpp::TestFile tests;
   tests.add(tfpp::Run("plans").plan_options(tfpp::RunPlanOptions().refresh(true)));

@@ -8,6 +8,6 @@ cd "$(dirname "${BASH_SOURCE[0]}")"
 cmake -S "$1" -B "$build" "${@:2}"
 cmake --build "$build" --parallel "$(nproc)"
 "$build/consumer" | diff expected.tf.json -
-# Nothing of tfpp becomes part of what a consumer installs.
+# Installing the consumer must not install tfpp.
 cmake --install "$build" --prefix "$build/installed"
 [[ ! -e $build/installed/include ]]

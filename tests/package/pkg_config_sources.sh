@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: BSL-1.0
-# pkg_config_sources.sh FOLDER PREFIX PACKAGE VARIABLE [FLAG...]: compiles the program there, and the
-# sources that the variable of the package names, with the flags; and checks its output.
+# pkg_config_sources.sh FOLDER PREFIX PACKAGE VARIABLE [FLAG...]: compiles the program in FOLDER
+# with the sources that the pkg-config variable lists, and checks its output.
 set -euo pipefail
 build=$(mktemp -d)
 trap 'rm -rf "$build"' EXIT

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: BSL-1.0
-# Installs tfpp, whole and core alone, and builds every consumer project against it.
+# Installs tfpp, in full and core-only, and builds every consumer project against it.
 # shellcheck disable=SC2317  # functions that `try` calls
 set -uo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")" || exit
@@ -9,7 +9,7 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 failed=0
 
-# install_tfpp PREFIX CMAKE-ARG...: without a build, since headers need none.
+# install_tfpp PREFIX CMAKE-ARG...: installs the headers without a build.
 install_tfpp() {
   cmake -S "$source_dir" -B "$work/build" --fresh "${@:2}" &&
     cmake --install "$work/build" --prefix "$1" && [[ ! -e $1/bin/tfpp ]]
@@ -17,7 +17,7 @@ install_tfpp() {
 
 files_in() { (cd "$1" && find . -type f | sort); }
 
-# Headers and what finds them, and nothing of the command line, even where that is built.
+# The headers component must not include the command line, even if it was built.
 installs_headers_only() {
   cmake --install "$work/plain" --prefix "$work/headers" --component tfpp_headers &&
     diff <(files_in "$work/whole") <(files_in "$work/headers")
@@ -34,8 +34,8 @@ try() {
   fi
 }
 
-# What the README tells users to do. Nothing is built but what is installed: the command line with its
-# manual page and completions, where there is what it needs. No warning comes up.
+# Follows the README. The build must give no warnings and produce only installed files: the command
+# line, its manual page and its completions.
 builds_and_installs() {
   local log=$work/plain.log
   { cmake -S "$source_dir" -B "$work/plain" -DCMAKE_BUILD_TYPE=Release &&
@@ -49,8 +49,8 @@ builds_and_installs() {
     [[ -s $work/command/share/bash-completion/completions/tfpp ]]
 }
 
-# A whole installation must not be asked from one that is not whole.
-refuses_the_whole() {
+# A core-only installation must reject a request for the full package.
+rejects_the_full_package() {
   ! output=$(find_package/run.sh "$1" 2>&1) && [[ $output == *'installed with TFPP_CORE_ONLY'* ]]
 }
 
@@ -64,7 +64,7 @@ try 'add_subdirectory' add_subdirectory/run.sh
 try 'install of the core alone, no Boost' \
   install_tfpp "$work/core" -DTFPP_CORE_ONLY=ON -DCMAKE_DISABLE_FIND_PACKAGE_Boost=ON
 try 'find_package of the core from it' core_only/run.sh "$work/core"
-try 'the whole is refused from it, with the reason' refuses_the_whole "$work/core"
+try 'a request for the full package fails with the reason' rejects_the_full_package "$work/core"
 try 'cmake, build, install' builds_and_installs
 try 'install of the headers alone' installs_headers_only
 exit "$failed"

@@ -8,7 +8,7 @@ add_test(NAME readme/programs
 add_test(NAME readme/consumers
   COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/consumers.test.sh ${PROJECT_SOURCE_DIR}/README.md
     ${CMAKE_CXX_COMPILER})
-# Other compilers leave these out.
+# The label lets builds with other compilers skip these tests.
 set_tests_properties(readme/programs readme/consumers PROPERTIES LABELS readme)
-# What takes long should begin early.
+# Start the slow test early.
 set_tests_properties(readme/programs PROPERTIES COST 40)

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: BSL-1.0
-# The README cannot lie: with each CMake block, and with the shell block that asks pkg-config, its
-# first program builds against an installed tfpp and writes what is shown.
+# Builds the README's first program against an installed tfpp, once for each CMake block and once
+# with pkg-config, and compares its output with the README.
 #   consumers.test.sh README COMPILER
 set -euo pipefail
 readme=$(realpath "$1")
@@ -15,7 +15,7 @@ mkdir "$work/fences" "$work/app" "$work/app/third_party"
 split_fences "$readme" "$work/fences"
 cd "$work"
 
-# quietly COMMAND...: its output only if it fails.
+# quietly COMMAND...: prints the command's output only if it fails.
 quietly() { "$@" >log 2>&1 || { cat log; return 1; }; }
 
 quietly cmake -S "$source_dir" -B tfpp
@@ -50,5 +50,5 @@ for block in fences/*.sh; do
   writes_what_is_shown app/app
   blocks=$((blocks + 1))
 done
-printf '%s ways of use work\n' "$blocks"
+printf '%s methods work\n' "$blocks"
 ((blocks > 1))

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: BSL-1.0
-# The README cannot lie: each C++ block is a program that compiles; a JSON block behind it is the
-# main.tf.json that it writes, a text block what it prints.
+# Compiles and runs each C++ block of the README. A JSON block after it must match the main.tf.json
+# it writes, and a text block must match its output.
 #   programs.test.sh README COMPILER FLAG... -- LIBRARY...
 # A source file among the libraries is compiled once.
 set -euo pipefail
@@ -34,7 +34,7 @@ programs=0
 outputs=0
 for program in [0-9]*.cpp; do
   mkdir run
-  # The compiler's name for the file is part of what the programs print.
+  # The programs print their source file name.
   cp "$program" run/main.cpp
   (cd run && "${compile[@]}" main.cpp -o main "${libraries[@]:1}" && ./main >printed)
   next=$(printf '%02d' $((10#${program%.cpp} + 1)))

@@ -21,7 +21,7 @@ Files main_file(std::string text) { return {{"main.tf.json", std::move(text)}}; 
 
 BOOST_AUTO_TEST_SUITE(process)
 
-BOOST_AUTO_TEST_CASE(hands_arguments_and_environment_over_as_they_are) {
+BOOST_AUTO_TEST_CASE(passes_arguments_and_environment_unchanged) {
   const auto result = run_process(
       {"sh", "-c", R"(printf '%s|%s' "$1" "$X"; printf e >&2; exit 3)", "sh", "a b\"$c'"},
       {"X=1 2", "PATH=/usr/bin:/bin"});
@@ -77,7 +77,7 @@ BOOST_AUTO_TEST_CASE(accepts_a_valid_configuration) {
   BOOST_TEST(verdict.diagnostics.empty());
 }
 
-BOOST_AUTO_TEST_CASE(refuses_an_unknown_argument_and_says_where) {
+BOOST_AUTO_TEST_CASE(rejects_an_unknown_argument_and_says_where) {
   const auto verdict =
       TerraformJudge::validate(main_file("{\"output\": {\"o\": {\n  \"valeu\": 1}}}"));
   BOOST_TEST(!verdict.valid);
@@ -90,7 +90,7 @@ BOOST_AUTO_TEST_CASE(refuses_an_unknown_argument_and_says_where) {
   BOOST_TEST(!first.summary.empty());
 }
 
-BOOST_AUTO_TEST_CASE(refuses_broken_json) {
+BOOST_AUTO_TEST_CASE(rejects_broken_json) {
   BOOST_TEST(!TerraformJudge::validate(main_file("{")).valid);
 }
 
@@ -103,7 +103,7 @@ BOOST_AUTO_TEST_CASE(reads_outputs) {
   BOOST_TEST(outputs.at("list").as_array().size() == 2U);
 }
 
-BOOST_AUTO_TEST_CASE(throws_what_terraform_said_when_it_does_not_apply) {
+BOOST_AUTO_TEST_CASE(throws_terraforms_message_if_apply_fails) {
   const auto apply = [] {
     return TerraformJudge::outputs(main_file(R"({"output": {"o": {"value": "${var.missing}"}}})"));
   };

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: BSL-1.0
-# tools/check_layers.py must accept a tree in order, and refuse each kind of disorder.
+# tools/check_layers.py must accept a valid tree and reject each kind of violation.
 set -uo pipefail
 check=$(dirname "${BASH_SOURCE[0]}")/../../tools/check_layers.py
 root=$(mktemp -d)

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: BSL-1.0
-# tools/grammar_gaps.py must find what the grammar lacks in a made-up tree of sources, and nothing else.
+# tools/grammar_gaps.py must find exactly the gaps in a made-up source tree.
 # Skipped (77) without python3.
 # usage: grammar_gaps.test.sh COMPILER
 set -uo pipefail
@@ -69,12 +69,12 @@ GO
 expect 1 \
   'internal/configs/resource.go: dataBlockSchema: module/data lacks the argument "shared_news"' \
   'internal/configs/resource.go: dataBlockSchema: module/data lacks the block "connection"' \
-  'internal/configs/resource.go: dataBlockSchema: module/data: the block "_" has 2 labels, and 0 in the grammar' \
-  'internal/configs/resource.go: nothing is known of the schema nobodyKnowsThis' \
-  'internal/configs/resource.go: decodeOverrideBlock: nothing is known of unknownWord'
+  'internal/configs/resource.go: dataBlockSchema: module/data: the block "_" has 2 labels, but 0 in the grammar' \
+  'internal/configs/resource.go: unknown schema nobodyKnowsThis' \
+  'internal/configs/resource.go: decodeOverrideBlock: cannot resolve unknownWord'
 rm "$root/internal/configs/resource.go"
 
-# What the grammar has for later versions only, or for the other product.
+# Names that the grammar lists only for later versions or for the other product.
 cat >"$root/internal/configs/import.go" <<'GO'
 var importBlockSchema = &hcl.BodySchema{Attributes: []hcl.AttributeSchema{{Name: "identity"}}}
 var moduleLifecycleBlockSchema = &hcl.BodySchema{Attributes: []hcl.AttributeSchema{{Name: "enabled"}}}
@@ -82,8 +82,8 @@ var configFileSchema = &hcl.BodySchema{Blocks: []hcl.BlockHeaderSchema{{Type: "l
 GO
 product github.com/hashicorp/terraform 1.11.3
 expect 1 \
-  'internal/configs/import.go: importBlockSchema: module/import: the argument "identity" is there already, and in the grammar from 1.12 on' \
-  'internal/configs/import.go: configFileSchema: module: the block "language" is there already, and in the grammar from never on'
+  'internal/configs/import.go: importBlockSchema: module/import: the argument "identity" exists, but its first version in the grammar is 1.12' \
+  'internal/configs/import.go: configFileSchema: module: the block "language" exists, but its first version in the grammar is never'
 product github.com/opentofu/opentofu 1.12.1
 expect 0
 

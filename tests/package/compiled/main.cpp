@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-// Calls all that is compiled once, and prints what the other consumers print.
+// Calls every separately compiled part, and prints the same output as the other consumers.
 #include <tfpp/testing.hpp>
 #include <tfpp/tfpp.hpp>
 

@@ -1,7 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: BSL-1.0
-# run.sh PREFIX: uses the compiled part of the tfpp that is installed there, with CMake, and with
-# pkg-config alone.
+# run.sh PREFIX: uses the installed tfpp::compiled, through CMake and through pkg-config.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 ./cmake_consumer.sh compiled -DCMAKE_PREFIX_PATH="$1"

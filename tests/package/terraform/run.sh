@@ -1,7 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: BSL-1.0
-# run.sh PREFIX: uses what runs programs in the tfpp that is installed there, with CMake, and with
-# pkg-config alone.
+# run.sh PREFIX: uses the installed tfpp::terraform, through CMake and through pkg-config.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 ./cmake_consumer.sh terraform -DCMAKE_PREFIX_PATH="$1"
