@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-// What no expression may do: take long, or much memory, or exhaust the stack.
+// No expression may take long, use much memory or overflow the stack.
 #include "support/evaluated.hpp"
 #include <tfpp/evaluate.hpp>
 #include <tfpp/expr/native.hpp>
@@ -23,7 +23,7 @@ std::string repeated(std::string_view text, std::size_t count) {
 
 BOOST_AUTO_TEST_SUITE(evaluate_all)
 
-BOOST_AUTO_TEST_CASE(the_example_of_its_documentation_holds) {
+BOOST_AUTO_TEST_CASE(the_documented_example_works) {
   const std::string_view text = "[1, 2][3]";
   const ParsedSyntax parsed = parse_expression(text);
   EvaluationScope nothing;
@@ -42,25 +42,25 @@ BOOST_AUTO_TEST_CASE(deep_trees_are_unknown) {
   BOOST_TEST(yields("1" + repeated(" + 1", 100)) == "101");
 }
 
-BOOST_AUTO_TEST_CASE(loops_in_loops_end) {
+BOOST_AUTO_TEST_CASE(nested_loops_are_bounded) {
   std::string text = "1";
   for (int i = 0; i < 12; ++i) text = "[for x in [1, 2, 3, 4, 5, 6, 7, 8, 9, 10] : " + text + "]";
   BOOST_TEST(yields(text).starts_with("unknown"));
 }
 
-BOOST_AUTO_TEST_CASE(texts_that_double_end) {
+BOOST_AUTO_TEST_CASE(strings_that_double_are_bounded) {
   std::string text = "\"x\"";
   for (int i = 0; i < 60; ++i) text = "[for v in [" + text + "] : \"${v}${v}\"][0]";
   BOOST_TEST(yields(text).starts_with("unknown"));
 }
 
-BOOST_AUTO_TEST_CASE(values_that_double_end) {
+BOOST_AUTO_TEST_CASE(values_that_double_are_bounded) {
   std::string text = "1";
   for (int i = 0; i < 60; ++i) text = "[for v in [" + text + "] : [v, v]][0]";
   const Evaluated doubled = evaluated("${" + text + "}");
   BOOST_TEST(doubled.ok());
   BOOST_TEST(!doubled.value.is_wholly_known());
-  // So do faults.
+  // The number of errors is bounded too.
   std::string faulty = "[].a";
   for (int i = 0; i < 12; ++i)
     faulty = "[for x in [1, 2, 3, 4, 5, 6, 7, 8, 9, 10] : " + faulty + "]";
@@ -69,14 +69,14 @@ BOOST_AUTO_TEST_CASE(values_that_double_end) {
   BOOST_TEST(result.faults.size() < 200'000U);
 }
 
-BOOST_AUTO_TEST_CASE(types_that_double_end) {
+BOOST_AUTO_TEST_CASE(types_that_double_are_bounded) {
   std::string text = "{}";
   for (int i = 0; i < 40; ++i)
     text = "[for v in [" + text + "] : { a = tolist([v, v]), b = [v, v] }][0]";
   BOOST_TEST(yields(text).starts_with("unknown"));
 }
 
-BOOST_AUTO_TEST_CASE(a_budget_that_is_used_up_makes_no_faults) {
+BOOST_AUTO_TEST_CASE(an_exhausted_budget_causes_no_errors) {
   const std::string_view text =
       "{for x in [1, 2] : upper(x) => merge({ a = x }, { b = [x][0] }).a + length([x])}";
   const ParsedSyntax parsed = parse_expression(text);

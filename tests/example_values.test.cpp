@@ -18,14 +18,14 @@ std::string example(const std::string& variables) {
 
 BOOST_AUTO_TEST_SUITE(example_variable_values)
 
-BOOST_AUTO_TEST_CASE(are_defaults) {
+BOOST_AUTO_TEST_CASE(uses_defaults) {
   BOOST_TEST(
       example(R"x("a":{"default":"${x}"},"b":{"type":"list(string)","default":["y",null]})x") ==
       R"({"a":"${x}","b":["y",null]})");
   BOOST_TEST(example(R"("a":{"default":null})") == R"({"a":null})");
 }
 
-BOOST_AUTO_TEST_CASE(are_empty_values_of_the_type_where_there_is_no_default) {
+BOOST_AUTO_TEST_CASE(uses_an_empty_value_without_a_default) {
   const auto of_type = [](const std::string& type) {
     return example(R"("a":{"type":")" + type + "\"}");
   };
@@ -41,7 +41,7 @@ BOOST_AUTO_TEST_CASE(are_empty_values_of_the_type_where_there_is_no_default) {
   BOOST_TEST(example(R"("a":{})") == R"({"a":null})");
 }
 
-BOOST_AUTO_TEST_CASE(are_explained_by_descriptions) {
+BOOST_AUTO_TEST_CASE(writes_descriptions_as_comments) {
   BOOST_TEST(example(R"("a":{"type":"number","description":"How many."},"b":{"default":1})") ==
              R"({"//":"a: How many.","a":0,"b":1})");
 }

@@ -10,8 +10,8 @@
 namespace tfpp {
 inline namespace v1 {
 
-/// Evaluates an expression or template as far as it can be known without running Terraform, and
-/// finds what Terraform would refuse.
+/// Evaluates an expression or template as far as possible without running Terraform, and reports
+/// the errors that Terraform would report.
 ///
 ///     const std::string_view text = "[1, 2][3]";
 ///     const ParsedSyntax parsed = parse_expression(text);
@@ -19,14 +19,17 @@ inline namespace v1 {
 ///     const Evaluated result = evaluate(parsed.tree(), text, nothing);
 ///     result.faults.front().summary                     "Invalid index"
 ///
-/// What depends on something unknown is unknown, and no fault; neither is what takes too much work.
-/// A fault is one that Terraform reports for these values.
+/// A result is unknown if it depends on an unknown value or exceeds the budget. That is not an
+/// error. Errors are returned, not thrown.
 ///
-/// @param tree of a text without problems
-/// @param source the text that it was parsed from
+/// @param tree a tree that parsed without errors
+/// @param source the text that `tree` was parsed from
+/// @param scope resolves references
+/// @param budget limits the work; several calls can share it
+/// @see https://developer.hashicorp.com/terraform/language/expressions
 Evaluated evaluate(const SyntaxTree& tree, std::string_view source, EvaluationScope& scope,
                    EvaluationBudget& budget);
-/// The same with a budget of its own.
+/// Evaluates with the default budget.
 Evaluated evaluate(const SyntaxTree& tree, std::string_view source, EvaluationScope& scope);
 
 }  // namespace v1

@@ -14,8 +14,8 @@ inline namespace v1 {
 
 namespace detail {
 
-/// The emptiest value of a type: `""`, `0`, `false`, `[]`, `{}`; objects have their attributes, but
-/// for optional ones.
+/// Returns a placeholder of the type: `""`, `0`, `false`, `[]` or `{}`. Objects get their required
+/// attributes.
 inline Literal empty_value(const EvaluatedType& type) {
   switch (type.kind()) {
     case EvaluatedKind::boolean:
@@ -47,15 +47,16 @@ inline Literal empty_value(const EvaluatedType& type) {
 
 }  // namespace detail
 
-/// Values for all variables of a document, to be filled in: the default of each variable, or an
-/// empty value of its type. The descriptions are the comment of the file.
+/// Returns a value for each variable of a document: its default, or an empty placeholder of its
+/// type. The variables' descriptions become the file's comment.
 ///
 ///     example_values(doc).save("example.tfvars.json");
 ///
 ///     { "//": "size: How many servers.", "env": "dev", "size": 0 }
 ///
-/// Linear. Not part of <tfpp/tfpp.hpp>.
-/// @throws Error for a type that is not one
+/// Takes linear time.
+/// @throws Error if a variable has an invalid type constraint.
+/// @see https://developer.hashicorp.com/terraform/language/values/variables
 [[nodiscard]] inline VariableValues example_values(const Document& document) {
   VariableValues out;
   for (const BlockView& variable : document.variables()) {

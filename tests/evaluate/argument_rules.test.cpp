@@ -27,7 +27,7 @@ std::string for_each(std::string_view native) { return said(check_for_each(value
 
 BOOST_AUTO_TEST_SUITE(evaluate_argument_rules)
 
-BOOST_AUTO_TEST_CASE(a_count_is_a_whole_number_from_zero) {
+BOOST_AUTO_TEST_CASE(a_count_is_a_non_negative_whole_number) {
   for (const std::string_view good : {"0", "3", "\"2\"", "local.a", "sensitive(1)", "1e3"})
     BOOST_TEST(count(good).empty(), good);
   BOOST_TEST(
@@ -41,7 +41,7 @@ BOOST_AUTO_TEST_CASE(a_count_is_a_whole_number_from_zero) {
   BOOST_TEST(count("null") == "Invalid count argument: count is null; a whole number is due.");
 }
 
-BOOST_AUTO_TEST_CASE(for_each_takes_maps_objects_and_sets_of_texts) {
+BOOST_AUTO_TEST_CASE(for_each_takes_maps_objects_and_sets_of_strings) {
   for (const std::string_view good : {"{}", "{ a = 1 }", "tomap({ a = 1 })", "toset([\"a\"])",
                                       "toset([])", "local.a", "toset([local.a])"})
     BOOST_TEST(for_each(good).empty(), good);
@@ -58,7 +58,7 @@ BOOST_AUTO_TEST_CASE(for_each_takes_maps_objects_and_sets_of_texts) {
   BOOST_TEST(for_each("sensitive({})").starts_with("Invalid for_each argument: The keys become"));
 }
 
-BOOST_AUTO_TEST_CASE(dynamic_blocks_take_whatever_can_be_gone_through) {
+BOOST_AUTO_TEST_CASE(dynamic_blocks_take_any_iterable_value) {
   const auto check = [](std::string_view native) {
     return said(check_dynamic_for_each(value_of(native)));
   };
@@ -73,7 +73,7 @@ BOOST_AUTO_TEST_CASE(dynamic_blocks_take_whatever_can_be_gone_through) {
       "due.");
 }
 
-BOOST_AUTO_TEST_CASE(defaults_suit_their_variables) {
+BOOST_AUTO_TEST_CASE(defaults_fit_their_variables) {
   const auto check = [](std::string_view native, std::string_view constraint, bool nullable) {
     return said(check_default(value_of(native), TypeConstraint(type(constraint)), nullable));
   };
@@ -109,7 +109,7 @@ BOOST_AUTO_TEST_CASE(imports_need_an_id) {
              "Incorrect value type: id does not suit: a string is due, and this is a tuple.");
 }
 
-BOOST_AUTO_TEST_CASE(conditions_are_truth_values) {
+BOOST_AUTO_TEST_CASE(conditions_are_bools) {
   const auto check = [](std::string_view native) {
     return said(check_condition(value_of(native)));
   };
@@ -122,7 +122,7 @@ BOOST_AUTO_TEST_CASE(conditions_are_truth_values) {
              "number.");
 }
 
-BOOST_AUTO_TEST_CASE(for_each_of_an_import_takes_what_has_elements) {
+BOOST_AUTO_TEST_CASE(for_each_of_an_import_takes_any_iterable_value) {
   for (const std::string_view good : {"[\"a\"]", "{ a = 1 }", "toset([1])", "tolist([1])", "null",
                                       "local.a", "[local.a]", "sensitive([\"a\"])", "{}"})
     BOOST_TEST(import_for_each(good).empty(), good);
@@ -135,7 +135,7 @@ BOOST_AUTO_TEST_CASE(for_each_of_an_import_takes_what_has_elements) {
                  .starts_with("Invalid for_each argument: for_each depends on an ephemeral value"));
 }
 
-BOOST_AUTO_TEST_CASE(a_validation_comes_out_true_or_false) {
+BOOST_AUTO_TEST_CASE(a_validation_must_be_true_or_false) {
   const auto validation = [](std::string_view native) {
     return said(check_validation_condition(value_of(native)));
   };

@@ -20,8 +20,8 @@ BOOST_AUTO_TEST_CASE(constructors_make_tuples_and_objects) {
              "{\"4\" = 5, \"a\" = 2, \"b\" = 6, \"c\" = 3}");
 }
 
-BOOST_AUTO_TEST_CASE(keys_are_texts) {
-  // Terraform names the place of the value.
+BOOST_AUTO_TEST_CASE(keys_are_strings) {
+  // Terraform reports this at the value.
   BOOST_TEST(yields("{ (null) = 1 + 1 }") == "Null value as key `1 + 1`");
   BOOST_TEST(yields("{ ([]) = 1 }") == "Incorrect key type `([])`");
   BOOST_TEST(detail_of("{ ([]) = 1 }") ==
@@ -39,14 +39,14 @@ BOOST_AUTO_TEST_CASE(loops_make_tuples_and_objects) {
   BOOST_TEST(yields("[for x in [[1], [2]] : [for y in x : y + x[0]]]") == "[[2], [4]]");
 }
 
-BOOST_AUTO_TEST_CASE(what_cannot_be_gone_through_is_a_fault) {
+BOOST_AUTO_TEST_CASE(a_non_iterable_value_is_an_error) {
   BOOST_TEST(yields("[for x in null : x]") == "Iteration over null value `null`");
   BOOST_TEST(yields("[for x in (1) : x]") == "Iteration over non-iterable value `(1)`");
   BOOST_TEST(detail_of("[for x in \"a\" : x]") ==
              "A for cannot go through a string; a list, set, map, tuple or object is due.");
 }
 
-BOOST_AUTO_TEST_CASE(keys_of_loops_differ) {
+BOOST_AUTO_TEST_CASE(loop_keys_must_be_unique) {
   BOOST_TEST(yields("{for x in [1, 1] : x => x}") == "Duplicate object key `x`");
   BOOST_TEST(detail_of("{for x in [1, 1] : x => x}") ==
              "The key \"1\" comes more than once. Write ... behind the value to collect the values "
@@ -56,14 +56,14 @@ BOOST_AUTO_TEST_CASE(keys_of_loops_differ) {
              "The key does not suit: a string is due, and this is a tuple.");
 }
 
-BOOST_AUTO_TEST_CASE(conditions_of_loops_are_truth_values) {
+BOOST_AUTO_TEST_CASE(conditions_of_loops_are_bools) {
   BOOST_TEST(yields("[for x in [] : x if 1]") == "Invalid 'for' condition `1`");
   BOOST_TEST(yields("[for x in [] : x if null]") == "Condition is null `null`");
   BOOST_TEST(yields("[for x in [null, 1] : x if x]") == "Invalid 'for' condition `x`");
   BOOST_TEST(yields("[for x in [1] : x if local.a]") == "unknown(dynamic)");
 }
 
-BOOST_AUTO_TEST_CASE(each_element_has_its_faults) {
+BOOST_AUTO_TEST_CASE(each_element_has_its_errors) {
   BOOST_TEST(yields("[for x in [1, 2] : x.a]") ==
              "Unsupported attribute `.a`; Unsupported attribute `.a`");
   BOOST_TEST(yields("[for x in local.a : x.a]") == "unknown(dynamic)");

@@ -14,7 +14,7 @@ using namespace tfpp_test;
 
 BOOST_AUTO_TEST_SUITE(evaluate_call_evaluator)
 
-BOOST_AUTO_TEST_CASE(functions_that_do_not_exist_are_faults) {
+BOOST_AUTO_TEST_CASE(functions_that_do_not_exist_are_errors) {
   BOOST_TEST(yields("uper(\"a\")") == "Call to unknown function `uper`");
   BOOST_TEST(detail_of("uper(\"a\")") == "There is no function \"uper\". Did you mean \"upper\"?");
   BOOST_TEST(detail_of("[for x in [1] : uper(x)]").ends_with("Did you mean \"upper\"?"));
@@ -31,7 +31,7 @@ BOOST_AUTO_TEST_CASE(functions_that_another_version_may_have_are_unknown) {
   BOOST_TEST(yields("newer(1)") == "Call to unknown function `newer`");
 }
 
-BOOST_AUTO_TEST_CASE(what_is_not_calculated_has_the_marks_that_are_certain) {
+BOOST_AUTO_TEST_CASE(an_uncomputed_call_has_the_marks_that_are_certain) {
   const auto marks = [](std::string_view native) {
     return evaluated("${" + std::string(native) + "}").value.marks();
   };
@@ -92,14 +92,14 @@ BOOST_AUTO_TEST_CASE(arguments_have_types) {
   BOOST_TEST(yields("pow(2, 3)") == "unknown(number)");
 }
 
-BOOST_AUTO_TEST_CASE(null_is_an_argument_only_where_it_may_be) {
+BOOST_AUTO_TEST_CASE(null_is_an_argument_only_where_allowed) {
   BOOST_TEST(detail_of("upper(null)") ==
              "The argument \"str\" does not suit: a value is due, and this is null.");
   BOOST_TEST(yields("jsonencode(null)") == "unknown(dynamic)");
   BOOST_TEST(yields("tostring(null)") == "tostring(null)");
 }
 
-BOOST_AUTO_TEST_CASE(what_is_not_calculated_is_unknown_of_its_type) {
+BOOST_AUTO_TEST_CASE(an_uncomputed_call_is_unknown_of_its_type) {
   BOOST_TEST(yields("timestamp()") == "unknown(string)");
   BOOST_TEST(yields("split(\",\", local.a)") == "unknown(list of string)");
   BOOST_TEST(yields("split(\",\", local.a).b") == "Unsupported attribute `.b`");
@@ -108,7 +108,7 @@ BOOST_AUTO_TEST_CASE(what_is_not_calculated_is_unknown_of_its_type) {
   BOOST_TEST(yields("list(1)") == "unknown(dynamic)");
 }
 
-BOOST_AUTO_TEST_CASE(try_takes_what_succeeds_first) {
+BOOST_AUTO_TEST_CASE(try_takes_the_first_successful_argument) {
   BOOST_TEST(yields("try([][0], {}.a, 3)") == "3");
   BOOST_TEST(yields("try(local.a, 3)") == "unknown(dynamic)");
   BOOST_TEST(yields("try([][0], {}.a)") == "Error in function call `try([][0], {}.a)`");

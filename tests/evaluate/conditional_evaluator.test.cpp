@@ -24,7 +24,7 @@ BOOST_AUTO_TEST_CASE(both_results_get_one_type) {
              "tolist([])[*]`");
 }
 
-BOOST_AUTO_TEST_CASE(results_without_a_common_type_are_a_fault) {
+BOOST_AUTO_TEST_CASE(results_without_a_common_type_are_an_error) {
   BOOST_TEST(yields("true ? 1 : ([2])") == "Inconsistent conditional result types `1 : ([2])`");
   const auto difference = [](std::string_view native) {
     const std::string detail = detail_of(native);
@@ -48,7 +48,7 @@ BOOST_AUTO_TEST_CASE(results_without_a_common_type_are_a_fault) {
              "each element: attribute \"a\": the first is a tuple, the second is a number");
 }
 
-BOOST_AUTO_TEST_CASE(the_condition_is_a_truth_value) {
+BOOST_AUTO_TEST_CASE(the_condition_is_a_bool) {
   BOOST_TEST(yields("\"true\" ? 1 : 2") == "1");
   BOOST_TEST(yields("[] ? 1 : 2") == "Incorrect condition type `[]`");
   BOOST_TEST(detail_of("[] ? 1 : 2") ==
@@ -56,24 +56,24 @@ BOOST_AUTO_TEST_CASE(the_condition_is_a_truth_value) {
   BOOST_TEST(yields("null ? 1 : 2") == "Null condition `null`");
 }
 
-BOOST_AUTO_TEST_CASE(faults_of_the_other_result_do_not_count) {
+BOOST_AUTO_TEST_CASE(errors_of_the_other_result_do_not_count) {
   BOOST_TEST(yields("true ? 1 : [][0]") == "1");
   BOOST_TEST(yields("false ? 1 : [][0]") == "Invalid index `[0]`");
   BOOST_TEST(yields("local.a ? [][0] : [][1]") == "unknown(dynamic)");
 }
 
-BOOST_AUTO_TEST_CASE(an_unknown_condition_leaves_the_type) {
+BOOST_AUTO_TEST_CASE(an_unknown_condition_keeps_the_type) {
   BOOST_TEST(yields("local.a ? 1 : \"a\"") == "unknown(string)");
   BOOST_TEST(yields("local.a ? null : null") == "null");
 }
 
-BOOST_AUTO_TEST_CASE(results_that_may_turn_out_to_suit_are_no_fault) {
+BOOST_AUTO_TEST_CASE(results_that_may_turn_out_to_fit_are_accepted) {
   NamedValues scope;
   BOOST_TEST(yields("true ? [1, local.a] : [{}, 2, 3]", scope) == "unknown(dynamic)");
   BOOST_TEST(yields("true ? local.a : 1", scope) == "unknown(dynamic)");
 }
 
-BOOST_AUTO_TEST_CASE(a_result_that_does_not_convert_after_all_is_a_fault) {
+BOOST_AUTO_TEST_CASE(a_result_that_does_not_convert_after_all_is_an_error) {
   BOOST_TEST(yields("true ? \"x\" : \"y\"") == "\"x\"");
   BOOST_TEST(detail_of("true ? tomap({ a = \"x\" }) : { a = 1, b = true }") == "");
 }

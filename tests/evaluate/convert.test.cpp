@@ -62,7 +62,7 @@ BOOST_AUTO_TEST_CASE(objects_lose_attributes_and_gain_optional_ones) {
   BOOST_TEST(converted("[1, 2]", "tuple([string, number])") == "[\"1\", 2]");
 }
 
-BOOST_AUTO_TEST_CASE(faults_say_what_is_due_and_what_is_there) {
+BOOST_AUTO_TEST_CASE(errors_name_the_expected_and_actual_types) {
   BOOST_TEST(converted("[1]", "string") == "a string is due, and this is a tuple");
   BOOST_TEST(converted("{}", "list(string)") == "a list of string is due, and this is an object");
   BOOST_TEST(converted("tomap({})", "list(any)").starts_with("a list of any single type is due"));
@@ -70,7 +70,7 @@ BOOST_AUTO_TEST_CASE(faults_say_what_is_due_and_what_is_there) {
              "a tuple with 2 in it is due, and this has 1");
 }
 
-BOOST_AUTO_TEST_CASE(faults_name_the_first_part_that_does_not_suit) {
+BOOST_AUTO_TEST_CASE(errors_name_the_first_part_that_does_not_fit) {
   BOOST_TEST(converted("[1, {}]", "list(any)") == "the elements have no type in common");
   BOOST_TEST(converted("{ a = 1, b = [] }", "map(number)") ==
              "element \"b\": a number is due, and this is a tuple");
@@ -87,7 +87,7 @@ BOOST_AUTO_TEST_CASE(faults_name_the_first_part_that_does_not_suit) {
              "each element: a number is due, and this is a tuple");
 }
 
-BOOST_AUTO_TEST_CASE(faults_deep_inside_come_with_their_path) {
+BOOST_AUTO_TEST_CASE(errors_deep_inside_come_with_their_path) {
   BOOST_TEST(converted("{ a = [\"1\", \"x\"] }", "object({ a = list(number) })") ==
              ".a[1]: a number is due, and this string is none");
   BOOST_TEST(converted("{ \"k\" = \"Q\" }", "map(bool)").starts_with("[\"k\"]: a bool is due"));
@@ -96,14 +96,14 @@ BOOST_AUTO_TEST_CASE(faults_deep_inside_come_with_their_path) {
              "[\"a\"]: a number is due, and this is a tuple");
 }
 
-BOOST_AUTO_TEST_CASE(a_fault_makes_a_sentence_about_the_value) {
+BOOST_AUTO_TEST_CASE(an_error_makes_a_sentence_about_the_value) {
   const Converted result = convert(EvaluatedValue::string("x"), EvaluatedType::number());
   BOOST_REQUIRE(!result.ok());
   BOOST_TEST(result.fault->about("count") ==
              "count does not suit: a number is due, and this string is none.");
 }
 
-BOOST_AUTO_TEST_CASE(what_is_unknown_is_a_fault_only_if_no_value_converts) {
+BOOST_AUTO_TEST_CASE(an_unknown_value_is_an_error_only_if_no_value_converts) {
   const auto of = [](std::string_view from, std::string_view to) {
     const Converted result = convert(EvaluatedValue::unknown(type_named(from)), type_named(to));
     return result.ok() ? native_text(result.value).value_or("?") : result.fault->text();
@@ -120,8 +120,8 @@ BOOST_AUTO_TEST_CASE(marks_are_kept) {
   BOOST_TEST((convert(secret, EvaluatedType::number()).value.marks() == EvaluatedMarks::sensitive));
 }
 
-BOOST_AUTO_TEST_CASE(elements_that_do_not_fit_the_common_type_are_faults) {
-  // The type that they have in common is found without looking next to the null.
+BOOST_AUTO_TEST_CASE(elements_that_do_not_fit_the_common_type_are_errors) {
+  // The common type is computed without the siblings of the null.
   constexpr std::string_view all[] = {
       "tolist([{ a = null, b = [1] }, tomap({ a = 1 })])",
       "tomap({ a = { a = null, b = [1] }, b = tomap({ a = 1 }) })",
@@ -131,8 +131,8 @@ BOOST_AUTO_TEST_CASE(elements_that_do_not_fit_the_common_type_are_faults) {
     BOOST_TEST(yields(text).starts_with("Invalid function argument"), text);
 }
 
-BOOST_AUTO_TEST_CASE(no_type_takes_long) {
-  // Each element is of another type; all would have to be compared with all.
+BOOST_AUTO_TEST_CASE(many_distinct_types_convert_quickly) {
+  // Each element has a different type, so naive unification would be quadratic.
   std::string text = "${tolist([";
   for (int i = 0; i < 3000; ++i) text += "{ a" + std::to_string(i) + " = 1 }, ";
   const Evaluated result = evaluated(text + "])}");

@@ -58,7 +58,7 @@ BOOST_AUTO_TEST_CASE(file_yields_the_text_of_a_file) {
   BOOST_TEST(in_scope("fileexists(\"b.txt\")") == "false");
 }
 
-BOOST_AUTO_TEST_CASE(missing_and_binary_files_are_faults) {
+BOOST_AUTO_TEST_CASE(missing_and_binary_files_are_errors) {
   BOOST_TEST(in_scope("file(\"b\")") == "Invalid function argument `b\"`");
   BOOST_TEST(in_scope("filebase64(\"d\")") == "Invalid function argument `d\"`");
   BOOST_TEST(in_scope("filemd5(\"b\")") == "Error in function call `filemd5(\"b\")`");
@@ -77,14 +77,14 @@ BOOST_AUTO_TEST_CASE(templatefile_renders_the_file) {
   BOOST_TEST(in_scope("templatefile(local.a, 1)") == "unknown(dynamic)");
 }
 
-BOOST_AUTO_TEST_CASE(templatefile_demands_the_variables_of_the_file) {
+BOOST_AUTO_TEST_CASE(templatefile_requires_the_variables_of_the_file) {
   BOOST_TEST(in_scope("templatefile(\"x.tpl\", {})") == "Invalid function argument `{}`");
   BOOST_TEST(in_scope("templatefile(\"x.tpl\", { \"x y\" = 1, x = 1 })") ==
              "Invalid function argument `{ \"x y\" = 1, x = 1 }`");
   BOOST_TEST(in_scope("templatefile(\"b\", {})") == "Invalid function argument `b\"`");
 }
 
-BOOST_AUTO_TEST_CASE(what_fails_in_a_template_fails_the_call) {
+BOOST_AUTO_TEST_CASE(an_error_in_a_template_fails_the_call) {
   constexpr std::string_view calls[] = {
       "templatefile(\"syntax.tpl\", { x = 1 })", "templatefile(\"nested.tpl\", {})",
       "templatefile(\"x.tpl\", { x = [] })", "templatefile(\"null.tpl\", { x = null })"};

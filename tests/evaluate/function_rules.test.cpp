@@ -40,7 +40,7 @@ struct TypedValues {
 
 BOOST_FIXTURE_TEST_SUITE(evaluate_function_rules, TypedValues)
 
-BOOST_AUTO_TEST_CASE(arguments_of_wrong_types_are_faults_though_they_are_unknown) {
+BOOST_AUTO_TEST_CASE(arguments_of_wrong_types_are_errors_though_they_are_unknown) {
   for (const std::string_view call :
        {"element(toset([\"a\"]), 0)", "element(var.set, 0)", "element(\"a\", 0)", "flatten({})",
         "index({}, 1)", "coalesce(1, [])", "coalesce(var.list, {})", "coalescelist({})",
@@ -71,7 +71,7 @@ BOOST_AUTO_TEST_CASE(arguments_of_wrong_types_are_faults_though_they_are_unknown
                                       "templatestring(\"a\", [])",
                                       "templatefile(\"a\", 1)"})
     BOOST_TEST(fails_argument(call), call << ": " << result(call));
-  // Terraform looks at the variables when it has the template.
+  // Terraform checks the variables only when the template is known.
   BOOST_TEST(!fails_argument("templatefile(var.text, 1)"));
   BOOST_TEST(detail_of("element(toset([\"a\"]), 0)") ==
              "The arguments do not suit: expected a list or tuple, but this is a set of string.");
@@ -80,7 +80,7 @@ BOOST_AUTO_TEST_CASE(arguments_of_wrong_types_are_faults_though_they_are_unknown
       "The argument \"list\" does not suit: expected a list or tuple, but this is an object.");
 }
 
-BOOST_AUTO_TEST_CASE(arguments_that_decide_by_their_values_are_faults_when_they_are_known) {
+BOOST_AUTO_TEST_CASE(invalid_argument_values_are_errors_when_they_are_known) {
   for (const std::string_view call :
        {"element([], 0)", "element(tolist([]), 0)", "element([1], 0.5)", "index([], 1)",
         "index([1, 2], 3)", "coalesce(null, \"\")", "coalescelist([], [])", "chunklist([1], -1)",
@@ -100,7 +100,7 @@ BOOST_AUTO_TEST_CASE(an_argument_of_an_unknown_type_leaves_the_others_alone) {
     BOOST_TEST(result(call) == "unknown(dynamic)", call);
   BOOST_TEST(fails("merge(1, var.any)"));
   BOOST_TEST(fails("coalescelist({}, var.any)"));
-  // The argument of concat is no fault, and what comes later is one.
+  // The argument of concat is valid; the later error is still reported.
   BOOST_TEST(result("(\"x %{ for v in concat({ a = 1 }, var.any) }y%{ endfor }\")[*].a")
                  .starts_with("Unsupported attribute"));
 }
@@ -138,7 +138,7 @@ BOOST_AUTO_TEST_CASE(results_have_the_types_that_arguments_give_them) {
   BOOST_TEST(result("zipmap(var.list, var.list)") == "unknown(map of string)");
 }
 
-BOOST_AUTO_TEST_CASE(what_is_marked_is_not_shown_to_have_no_marks) {
+BOOST_AUTO_TEST_CASE(marked_values_are_never_reported_as_unmarked) {
   BOOST_TEST(result("issensitive(element([sensitive(1)], 0))") == "unknown(bool)");
   BOOST_TEST(result("issensitive(one([1]))") == "false");
 }

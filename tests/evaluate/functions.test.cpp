@@ -36,7 +36,7 @@ BOOST_AUTO_TEST_CASE(length_counts_letters_and_elements) {
       "is a number.");
 }
 
-BOOST_AUTO_TEST_CASE(collections_are_looked_into) {
+BOOST_AUTO_TEST_CASE(collections_are_inspected) {
   BOOST_TEST(yields("keys({ b = 1, a = 2 })") == "[\"a\", \"b\"]");
   BOOST_TEST(yields("keys(tomap({ a = 1 }))") == "tolist([\"a\"])");
   BOOST_TEST(yields("values({ b = 1, a = \"x\" })") == "[\"x\", 1]");
@@ -47,7 +47,7 @@ BOOST_AUTO_TEST_CASE(collections_are_looked_into) {
   BOOST_TEST(yields("contains({}, 1)") == "Error in function call `contains({}, 1)`");
 }
 
-BOOST_AUTO_TEST_CASE(collections_are_put_together) {
+BOOST_AUTO_TEST_CASE(collections_are_combined) {
   BOOST_TEST(yields("concat([1], tolist([\"a\"]))") == "[1, \"a\"]");
   BOOST_TEST(yields("concat(tolist([1]), tolist([2]))") == "tolist([1, 2])");
   BOOST_TEST(yields("concat([1], 2)") == "Invalid function argument `2`");
@@ -58,13 +58,13 @@ BOOST_AUTO_TEST_CASE(collections_are_put_together) {
   BOOST_TEST(yields("merge({}, [])") == "Error in function call `merge({}, [])`");
 }
 
-BOOST_AUTO_TEST_CASE(letters_beyond_ascii_keep_their_case_to_terraform) {
+BOOST_AUTO_TEST_CASE(case_conversion_beyond_ascii_is_unknown) {
   BOOST_TEST(yields("upper(\"aB1\")") == "\"AB1\"");
   BOOST_TEST(yields("lower(\"aB1\")") == "\"ab1\"");
   BOOST_TEST(yields("upper(\"\u00e9\")") == "unknown(string)");
 }
 
-BOOST_AUTO_TEST_CASE(marks_are_set_and_taken_away) {
+BOOST_AUTO_TEST_CASE(marks_are_set_and_removed) {
   const auto marks_of = [](std::string_view text) { return evaluated(text).value.marks(); };
   BOOST_TEST((marks_of("${sensitive({})}") == EvaluatedMarks::sensitive));
   BOOST_TEST((marks_of("${upper(sensitive(\"a\"))}") == EvaluatedMarks::sensitive));

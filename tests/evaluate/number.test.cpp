@@ -20,7 +20,7 @@ EvaluatedNumber number_of(std::string_view text) { return EvaluatedNumber::parse
 
 BOOST_AUTO_TEST_SUITE(evaluate_number)
 
-BOOST_AUTO_TEST_CASE(texts_are_read_and_written_as_terraform_does) {
+BOOST_AUTO_TEST_CASE(strings_are_read_and_written_as_terraform_does) {
   BOOST_TEST(read("0") == "0");
   BOOST_TEST(read("+12") == "12");
   BOOST_TEST(read("-1.50") == "-1.5");
@@ -32,7 +32,7 @@ BOOST_AUTO_TEST_CASE(texts_are_read_and_written_as_terraform_does) {
   BOOST_TEST(read("999999999999999999") == "999999999999999999");
 }
 
-BOOST_AUTO_TEST_CASE(what_is_no_number_or_not_exact_is_nothing) {
+BOOST_AUTO_TEST_CASE(invalid_or_inexact_numbers_do_not_parse) {
   for (const std::string_view text :
        {"", "x", "0x10", "1_000", "1e", "-", ".", "inf", "1p4", "-0", "1000000000000000001",
         "12345678901234567890123", "1e100", "1e-100", "1e99999999999"}) {
@@ -50,7 +50,7 @@ BOOST_AUTO_TEST_CASE(numbers_are_compared_whatever_their_exponents) {
   BOOST_TEST((number_of("999999999999999999e-60") < number_of("1e-42")));
 }
 
-BOOST_AUTO_TEST_CASE(what_is_exact_is_calculated) {
+BOOST_AUTO_TEST_CASE(exact_results_are_calculated) {
   BOOST_TEST(text_of(add(number_of("0.5"), number_of("1e3"))) == "1000.5");
   BOOST_TEST(text_of(subtract(number_of("1"), number_of("1.25"))) == "-0.25");
   BOOST_TEST(text_of(multiply(number_of("-1.5"), number_of("4"))) == "-6");
@@ -62,7 +62,7 @@ BOOST_AUTO_TEST_CASE(what_is_exact_is_calculated) {
   BOOST_TEST(text_of(number_of("0.1").negated()) == "-0.1");
 }
 
-BOOST_AUTO_TEST_CASE(what_terraform_may_round_is_not_calculated) {
+BOOST_AUTO_TEST_CASE(results_that_terraform_may_round_are_not_calculated) {
   BOOST_TEST(text_of(add(number_of("0.1"), number_of("0.2"))) == "nothing");
   BOOST_TEST(text_of(multiply(number_of("0.1"), number_of("10"))) == "nothing");
   BOOST_TEST(text_of(divide(number_of("1"), number_of("3"))) == "nothing");
@@ -88,7 +88,7 @@ BOOST_AUTO_TEST_CASE(negative_zero_is_left_to_terraform) {
   BOOST_TEST(text_of(subtract(number_of("1"), number_of("1"))) == "0");
 }
 
-BOOST_AUTO_TEST_CASE(integers_are_told_from_fractions) {
+BOOST_AUTO_TEST_CASE(integers_are_distinguished_from_fractions) {
   BOOST_TEST(number_of("1e3").integer().value() == std::int64_t{1000});
   BOOST_TEST(!number_of("1.5").integer());
   BOOST_TEST(!number_of("1e30").integer());

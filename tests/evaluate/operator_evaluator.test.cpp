@@ -29,7 +29,7 @@ BOOST_AUTO_TEST_CASE(equality_compares_types_too) {
   BOOST_TEST(yields("{ a = [1] } == { a = [1] }") == "true");
 }
 
-BOOST_AUTO_TEST_CASE(operands_that_do_not_convert_are_faults) {
+BOOST_AUTO_TEST_CASE(operands_that_do_not_convert_are_errors) {
   BOOST_TEST(yields("1 < 2 < 3") == "Invalid operand `1 < 2`");
   BOOST_TEST(detail_of("1 < 2 < 3") ==
              "The left operand does not suit: a number is due, and this is a bool.");
@@ -41,7 +41,7 @@ BOOST_AUTO_TEST_CASE(operands_that_do_not_convert_are_faults) {
              "The operand does not suit: a number is due, and this is a tuple.");
 }
 
-BOOST_AUTO_TEST_CASE(null_is_no_operand) {
+BOOST_AUTO_TEST_CASE(null_is_not_a_valid_operand) {
   BOOST_TEST(yields("(1 + null)") == "Operation failed `1 + null`");
   BOOST_TEST(detail_of("1 + null") ==
              "An operand is null; coalesce can put another value in its place.");
@@ -49,12 +49,12 @@ BOOST_AUTO_TEST_CASE(null_is_no_operand) {
   BOOST_TEST(yields("local.a < null") == "Operation failed `local.a < null`");
 }
 
-BOOST_AUTO_TEST_CASE(both_sides_are_evaluated_whatever_the_first_says) {
+BOOST_AUTO_TEST_CASE(both_sides_are_evaluated_without_short_circuiting) {
   BOOST_TEST(yields("false && [][0]") == "Invalid index `[0]`");
   BOOST_TEST(yields("local.a || {}.x") == "Unsupported attribute `.x`");
 }
 
-BOOST_AUTO_TEST_CASE(what_is_unknown_stays_so_and_has_a_type) {
+BOOST_AUTO_TEST_CASE(an_unknown_value_stays_unknown_and_has_a_type) {
   BOOST_TEST(yields("local.a + 1") == "unknown(number)");
   BOOST_TEST(yields("false && local.a") == "unknown(bool)");
   BOOST_TEST(yields("local.a == 1") == "unknown(bool)");
@@ -63,7 +63,7 @@ BOOST_AUTO_TEST_CASE(what_is_unknown_stays_so_and_has_a_type) {
   BOOST_TEST(yields("(local.a + 1).b") == "Unsupported attribute `.b`");
 }
 
-BOOST_AUTO_TEST_CASE(zero_by_zero_is_a_fault) {
+BOOST_AUTO_TEST_CASE(zero_by_zero_is_an_error) {
   BOOST_TEST(detail_of("0 / 0") == "Zero is divided by zero, which has no result.");
 }
 

@@ -22,7 +22,7 @@ BOOST_AUTO_TEST_CASE(steps_lead_to_parts) {
   BOOST_TEST(yields("[[7]].0[0]") == "7");
 }
 
-BOOST_AUTO_TEST_CASE(the_scope_says_what_references_are) {
+BOOST_AUTO_TEST_CASE(the_scope_resolves_references) {
   NamedValues scope;
   scope.set("local.o", EvaluatedValue::object({{"a", EvaluatedValue::string("x")}}));
   scope.set("local.n", EvaluatedValue::null());
@@ -34,7 +34,7 @@ BOOST_AUTO_TEST_CASE(the_scope_says_what_references_are) {
   BOOST_TEST(yields("local.other.x[0].y", scope) == "unknown(dynamic)");
 }
 
-BOOST_AUTO_TEST_CASE(attributes_that_are_not_there_are_faults) {
+BOOST_AUTO_TEST_CASE(missing_attributes_are_errors) {
   BOOST_TEST(yields("\"x\".a") == "Unsupported attribute `.a`");
   BOOST_TEST(detail_of("\"x\".a") == "This is a string, which has no attributes.");
   BOOST_TEST(detail_of("{}.a") == "There is no attribute \"a\" in the object.");
@@ -48,7 +48,7 @@ BOOST_AUTO_TEST_CASE(attributes_that_are_not_there_are_faults) {
              "[*].");
 }
 
-BOOST_AUTO_TEST_CASE(indexes_that_lead_nowhere_are_faults) {
+BOOST_AUTO_TEST_CASE(invalid_indexes_are_errors) {
   BOOST_TEST(yields("[1][9]") == "Invalid index `[9]`");
   BOOST_TEST(detail_of("[1, 2][3]") == "There is no element 3: the tuple has 2, numbered from 0.");
   BOOST_TEST(detail_of("tolist([1])[1e30]").starts_with("There is no element 1"));
@@ -64,13 +64,13 @@ BOOST_AUTO_TEST_CASE(indexes_that_lead_nowhere_are_faults) {
   BOOST_TEST(yields("toset([1])[0]") == "Invalid index `[0]`");
 }
 
-BOOST_AUTO_TEST_CASE(what_is_marked_is_not_shown) {
+BOOST_AUTO_TEST_CASE(marked_values_are_not_shown) {
   BOOST_TEST(detail_of("[1][sensitive(7)]") == "There is no such element.");
   BOOST_TEST(detail_of("sensitive([1])[7]") == "There is no such element.");
   BOOST_TEST(detail_of("tomap({ a = 1 })[sensitive(\"k\")]") == "There is no such element.");
 }
 
-BOOST_AUTO_TEST_CASE(of_an_unknown_tuple_the_length_is_known) {
+BOOST_AUTO_TEST_CASE(an_unknown_tuple_has_a_known_length) {
   NamedValues scope;
   scope.set("var.t", EvaluatedValue::unknown(EvaluatedType::tuple({EvaluatedType::string()})));
   scope.set("var.l", EvaluatedValue::unknown(EvaluatedType::list(EvaluatedType::string())));
@@ -80,7 +80,7 @@ BOOST_AUTO_TEST_CASE(of_an_unknown_tuple_the_length_is_known) {
   BOOST_TEST(yields("var.l[7].a", scope) == "Unsupported attribute `.a`");
 }
 
-BOOST_AUTO_TEST_CASE(splats_apply_what_follows_to_each_element) {
+BOOST_AUTO_TEST_CASE(splats_apply_later_steps_to_each_element) {
   BOOST_TEST(yields("[{ a = 1 }, { a = 2 }][*].a") == "[1, 2]");
   BOOST_TEST(yields("[{ a = [1, 2] }].*.a[0]") == "[1, 2]");
   BOOST_TEST(yields("[{ a = [1, 2] }][*].a[0]") == "[1]");
@@ -91,7 +91,7 @@ BOOST_AUTO_TEST_CASE(splats_apply_what_follows_to_each_element) {
   BOOST_TEST(yields("[1, 2][*].a") == "Unsupported attribute `.a`; Unsupported attribute `.a`");
 }
 
-BOOST_AUTO_TEST_CASE(splats_of_what_is_unknown_know_their_type) {
+BOOST_AUTO_TEST_CASE(splats_of_an_unknown_value_know_their_type) {
   NamedValues scope;
   scope.set("var.l", EvaluatedValue::unknown(EvaluatedType::list(
                          EvaluatedType::object({{"a", EvaluatedType::number()}}))));

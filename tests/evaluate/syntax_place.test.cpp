@@ -24,7 +24,7 @@ std::string first_child(std::string_view text) {
 
 BOOST_AUTO_TEST_SUITE(evaluate_syntax_place)
 
-BOOST_AUTO_TEST_CASE(parentheses_belong_to_what_is_in_them) {
+BOOST_AUTO_TEST_CASE(parentheses_belong_to_their_content) {
   BOOST_TEST(first_child("( ( a ) ) + 1") == "( ( a ) ) from a ) ) + 1");
   BOOST_TEST(first_child("f((a))") == "(a) from a))");
   BOOST_TEST(first_child("f(a)") == "a from a)");
@@ -41,7 +41,7 @@ BOOST_AUTO_TEST_CASE(quotes_belong_to_what_they_wrap) {
   BOOST_TEST(first_child("\"${~ a ~}\" + 1") == "\"${~ a ~}\" from \"${~ a ~}\" + 1");
 }
 
-BOOST_AUTO_TEST_CASE(what_starts_where_depends_on_its_kind) {
+BOOST_AUTO_TEST_CASE(the_start_of_a_node_depends_on_its_kind) {
   BOOST_TEST(first_child("f(\"ab\")") == "\"ab\" from ab\")");
   BOOST_TEST(first_child("f(\"\")") == "\"\" from )");
   BOOST_TEST(first_child("f(\"a${b}\")") == "\"a${b}\" from a${b}\")");

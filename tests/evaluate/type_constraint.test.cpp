@@ -21,7 +21,7 @@ std::string converted(std::string_view native, std::string_view constraint) {
 
 BOOST_AUTO_TEST_SUITE(evaluate_type_constraint)
 
-BOOST_AUTO_TEST_CASE(all_types_can_be_said) {
+BOOST_AUTO_TEST_CASE(all_types_are_supported) {
   BOOST_TEST(converted("\"5\"", "number") == "5");
   BOOST_TEST(converted("[1]", "any") == "[1]");
   BOOST_TEST(converted("[1, \"a\"]", "list") == "tolist([\"1\", \"a\"])");
@@ -45,7 +45,7 @@ BOOST_AUTO_TEST_CASE(any_below_another_type_is_one_type_for_all_elements) {
              "the elements of a set must all have the same type");
 }
 
-BOOST_AUTO_TEST_CASE(defaults_stand_for_what_is_missing_or_null) {
+BOOST_AUTO_TEST_CASE(defaults_replace_missing_or_null_attributes) {
   constexpr std::string_view constraint =
       "object({ a = optional(string, \"x\"), b = optional(number), c = string })";
   BOOST_TEST(converted("{ c = 1 }", constraint) ==

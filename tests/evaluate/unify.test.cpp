@@ -32,7 +32,7 @@ bool unify_to(std::initializer_list<std::string_view> types, std::string_view ex
 
 BOOST_AUTO_TEST_SUITE(evaluate_unify)
 
-BOOST_AUTO_TEST_CASE(scalars_become_texts) {
+BOOST_AUTO_TEST_CASE(scalars_become_strings) {
   BOOST_TEST(unify_to({"number", "number"}, "number"));
   BOOST_TEST(unify_to({"number", "string"}, "string"));
   BOOST_TEST(unify_to({"bool", "string", "number"}, "string"));
@@ -61,7 +61,7 @@ BOOST_AUTO_TEST_CASE(collections_unify_by_their_elements) {
   BOOST_TEST(unify_to({"map(bool)", "map(number)"}, ""));
 }
 
-BOOST_AUTO_TEST_CASE(what_may_turn_out_to_suit_is_guessed) {
+BOOST_AUTO_TEST_CASE(uncertain_conversions_are_assumed_to_succeed) {
   EvaluationBudget budget;
   const TypeRules rules(budget);
   BOOST_TEST(rules.converts(type_named("tuple([any, number])"), type_named("list(any)")));
@@ -70,7 +70,7 @@ BOOST_AUTO_TEST_CASE(what_may_turn_out_to_suit_is_guessed) {
   BOOST_TEST(rules.is_guess());
 }
 
-BOOST_AUTO_TEST_CASE(nothing_is_refused_once_the_budget_is_used_up) {
+BOOST_AUTO_TEST_CASE(nothing_is_rejected_once_the_budget_is_used_up) {
   EvaluationBudget budget(1);
   const TypeRules rules(budget);
   BOOST_TEST(rules.converts(type_named("list(number)"), type_named("list(object({}))")));

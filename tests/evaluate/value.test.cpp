@@ -30,7 +30,7 @@ BOOST_AUTO_TEST_CASE(values_know_their_types) {
   BOOST_TEST(EvaluatedType().constraint_name() == "any type");
 }
 
-BOOST_AUTO_TEST_CASE(members_are_sorted_and_the_last_of_a_name_counts) {
+BOOST_AUTO_TEST_CASE(members_are_sorted_and_the_last_duplicate_wins) {
   const Value object =
       Value::object({{"b", number_of(1)}, {"a", number_of(2)}, {"b", number_of(3)}});
   BOOST_REQUIRE(object.size() == 2U);
@@ -39,13 +39,13 @@ BOOST_AUTO_TEST_CASE(members_are_sorted_and_the_last_of_a_name_counts) {
   BOOST_TEST(object.find("c") == object.size());
 }
 
-BOOST_AUTO_TEST_CASE(texts_are_normalized) {
+BOOST_AUTO_TEST_CASE(strings_are_normalized) {
   BOOST_TEST(text("e\u0301").as_string() == "\u00e9");
   const Value object = Value::object({{"e\u0301", number_of(1)}, {"\u00e9", number_of(2)}});
   BOOST_TEST(object.size() == 1U);
 }
 
-BOOST_AUTO_TEST_CASE(sets_are_sorted_and_hold_everything_once) {
+BOOST_AUTO_TEST_CASE(sets_are_sorted_and_deduplicated) {
   const Value set =
       Value::set(EvaluatedType::string(),
                  {text("b"), Value::null(EvaluatedType::string()), text("a"), text("b")});
@@ -60,21 +60,21 @@ BOOST_AUTO_TEST_CASE(sets_are_sorted_and_hold_everything_once) {
   BOOST_TEST(!tuples.has_known_order());
 }
 
-BOOST_AUTO_TEST_CASE(a_set_with_something_unknown_is_unknown) {
+BOOST_AUTO_TEST_CASE(a_set_with_an_unknown_part_is_unknown) {
   const Value set =
       Value::set(EvaluatedType::string(), {text("a"), Value::unknown(EvaluatedType::string())});
   BOOST_TEST(!set.is_known());
   BOOST_TEST(set.type().name() == "set of string");
 }
 
-BOOST_AUTO_TEST_CASE(a_list_with_something_unknown_is_known_but_not_wholly) {
+BOOST_AUTO_TEST_CASE(a_list_with_an_unknown_part_is_known_but_not_wholly) {
   const Value list =
       Value::list(EvaluatedType::string(), {text("a"), Value::unknown(EvaluatedType::string())});
   BOOST_TEST(list.is_known());
   BOOST_TEST(!list.is_wholly_known());
 }
 
-BOOST_AUTO_TEST_CASE(marks_stay_where_they_are_but_for_those_in_sets) {
+BOOST_AUTO_TEST_CASE(marks_stay_where_they_are_except_in_sets) {
   const Value secret = text("a").with_marks(EvaluatedMarks::sensitive);
   const Value tuple = Value::tuple({secret});
   BOOST_TEST((tuple.marks() == EvaluatedMarks::none));
@@ -94,21 +94,21 @@ BOOST_AUTO_TEST_CASE(equality_is_typed) {
   BOOST_TEST(equal(Value::tuple({Value::null()}), Value::tuple({Value::null()})).value());
 }
 
-BOOST_AUTO_TEST_CASE(equality_with_something_unknown_is_unknown) {
+BOOST_AUTO_TEST_CASE(equality_with_an_unknown_part_is_unknown) {
   const Value some_text = Value::unknown(EvaluatedType::string());
   BOOST_TEST(!equal(some_text, text("a")));
   BOOST_TEST(!equal(some_text, Value::null()));
   BOOST_TEST(!equal(some_text, Value::unknown(EvaluatedType::number())));
   BOOST_TEST(!equal(Value(), number_of(1)));
   BOOST_TEST(equal(some_text, number_of(1)).value() == false);
-  // What comes first decides.
+  // The first unknown or unequal pair decides.
   BOOST_TEST(equal(Value::tuple({number_of(1), some_text}), Value::tuple({number_of(2), text("a")}))
                  .value() == false);
   BOOST_TEST(
       !equal(Value::tuple({some_text, number_of(1)}), Value::tuple({text("a"), number_of(2)})));
 }
 
-BOOST_AUTO_TEST_CASE(what_is_too_deep_or_too_heavy_is_unknown) {
+BOOST_AUTO_TEST_CASE(oversized_values_are_unknown) {
   Value deep = number_of(1);
   for (int i = 0; i < 1000; ++i) deep = Value::tuple({deep});
   BOOST_TEST(deep.depth() <= Value::max_depth);

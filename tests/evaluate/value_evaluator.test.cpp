@@ -51,7 +51,7 @@ BOOST_AUTO_TEST_CASE(literal_positions_are_data) {
   BOOST_TEST(yields_json(R"(["${x}"])", "variable", "default") == R"(["${x}"])");
 }
 
-BOOST_AUTO_TEST_CASE(faults_are_in_the_texts_where_they_stand) {
+BOOST_AUTO_TEST_CASE(errors_point_into_their_strings) {
   BOOST_TEST(yields_json(R"("a${null}")") == "Invalid template interpolation value at  3");
   BOOST_TEST(yields_json(R"({"a": [1, "x${[]}"], "b c": "y${[]}"})") ==
              "Invalid template interpolation value at .a[1] 3; "
@@ -59,7 +59,7 @@ BOOST_AUTO_TEST_CASE(faults_are_in_the_texts_where_they_stand) {
   BOOST_TEST(yields_json(R"({"k${[]}": 1})").starts_with("Invalid template interpolation value"));
 }
 
-BOOST_AUTO_TEST_CASE(keys_differ_and_are_texts) {
+BOOST_AUTO_TEST_CASE(keys_are_unique_strings) {
   BOOST_TEST(yields_json(R"({"a": 1, "${\"a\"}": 2})").starts_with("Duplicate object attribute"));
   BOOST_TEST(
       yields_json("{\"e\u0301\": 1, \"\u00e9\": 2}").starts_with("Duplicate object attribute"));
@@ -67,7 +67,7 @@ BOOST_AUTO_TEST_CASE(keys_differ_and_are_texts) {
   BOOST_TEST(yields_json(R"({"${[]}": 1})").starts_with("Invalid object key expression"));
 }
 
-BOOST_AUTO_TEST_CASE(a_duplicate_knows_the_key_before) {
+BOOST_AUTO_TEST_CASE(a_duplicate_points_to_the_earlier_key) {
   const auto loaded = load(R"({"output": {"o": {"value": {"a": 1, "${\"a\"}": 2}}}})");
   BOOST_REQUIRE(loaded);
   const Document& document = *loaded;
@@ -81,7 +81,7 @@ BOOST_AUTO_TEST_CASE(a_duplicate_knows_the_key_before) {
   BOOST_TEST(fault.earlier.as_string() == "a");
 }
 
-BOOST_AUTO_TEST_CASE(what_is_not_there_yields_nothing) {
+BOOST_AUTO_TEST_CASE(a_missing_value_evaluates_to_nothing) {
   EvaluationScope nothing;
   const EvaluatedArgument result = evaluate(ValueReader(), nothing);
   BOOST_TEST(result.ok());

@@ -9,9 +9,8 @@
 #include <string_view>
 #include <utility>
 
-/// What Terraform demands of the values of some arguments, whatever provider they are for. Each
-/// rule takes the value that the argument yields without faults, and yields what is wrong with it
-/// as a whole.
+/// Terraform's provider-independent rules for argument values. Each function takes a value that
+/// evaluated without errors, and returns the violation if there is one.
 namespace tfpp {
 inline namespace v1 {
 
@@ -23,7 +22,7 @@ struct ArgumentFault {
   friend bool operator==(const ArgumentFault&, const ArgumentFault&) = default;
 };
 
-/// `count` of a resource, data source, or module.
+/// Checks the `count` of a resource, data source or module.
 inline std::optional<ArgumentFault> check_count(const EvaluatedValue& value) {
   constexpr const char* summary = "Invalid count argument";
   const Converted number = convert(value, EvaluatedType::number());
@@ -42,7 +41,7 @@ inline std::optional<ArgumentFault> check_count(const EvaluatedValue& value) {
   return std::nullopt;
 }
 
-/// `enabled` in the lifecycle of a resource, data source or module, of OpenTofu.
+/// Checks OpenTofu's `enabled` in the lifecycle of a resource, data source or module.
 inline std::optional<ArgumentFault> check_enabled(const EvaluatedValue& value) {
   constexpr const char* summary = "Invalid enabled argument";
   if (has_mark(value.marks(), EvaluatedMarks::sensitive)) {
@@ -61,7 +60,7 @@ inline std::optional<ArgumentFault> check_enabled(const EvaluatedValue& value) {
   return std::nullopt;
 }
 
-/// `for_each` of a resource, data source, or module.
+/// Checks the `for_each` of a resource, data source or module.
 inline std::optional<ArgumentFault> check_for_each(const EvaluatedValue& value) {
   using enum EvaluatedKind;
   constexpr const char* summary = "Invalid for_each argument";
@@ -93,7 +92,7 @@ inline std::optional<ArgumentFault> check_for_each(const EvaluatedValue& value) 
   return ArgumentFault{set_summary, "The set holds null, which cannot be a key. Remove it."};
 }
 
-/// `for_each` of an `import` block, which takes whatever has elements.
+/// Checks the `for_each` of an `import` block, which accepts any value that has elements.
 inline std::optional<ArgumentFault> check_import_for_each(const EvaluatedValue& value) {
   constexpr const char* summary = "Invalid for_each argument";
   if (!value.is_wholly_known() || value.is_null()) return std::nullopt;
@@ -107,7 +106,7 @@ inline std::optional<ArgumentFault> check_import_for_each(const EvaluatedValue& 
                                     "; a list, set, map, tuple or object is due."};
 }
 
-/// `for_each` of a `dynamic` block.
+/// Checks the `for_each` of a `dynamic` block.
 inline std::optional<ArgumentFault> check_dynamic_for_each(const EvaluatedValue& value) {
   constexpr const char* summary = "Invalid dynamic for_each value";
   const bool is_scalar = value.type().is_primitive();
@@ -117,7 +116,7 @@ inline std::optional<ArgumentFault> check_dynamic_for_each(const EvaluatedValue&
                    "; a list, set, map, tuple or object is due."};
 }
 
-/// `default` of a variable. `nullable` is what the variable says, or true.
+/// Checks a variable's `default` against its type and its `nullable` setting.
 inline std::optional<ArgumentFault> check_default(const EvaluatedValue& value,
                                                   const TypeConstraint& type, bool nullable) {
   constexpr const char* summary = "Invalid default value for variable";
@@ -130,7 +129,7 @@ inline std::optional<ArgumentFault> check_default(const EvaluatedValue& value,
       "or set nullable to true."};
 }
 
-/// `id` of an `import` block.
+/// Checks the `id` of an `import` block.
 inline std::optional<ArgumentFault> check_import_id(const EvaluatedValue& value) {
   constexpr const char* summary = "Invalid import id argument";
   const Converted id = convert(value, EvaluatedType::string());
@@ -141,8 +140,7 @@ inline std::optional<ArgumentFault> check_import_id(const EvaluatedValue& value)
   return ArgumentFault{summary, "id is empty" + due};
 }
 
-/// `condition` of a check, wherever it stands, as far as the value can be one. Whether it fails,
-/// that is, is false, is another question.
+/// Checks that a `condition` converts to a bool. It does not have to be true.
 inline std::optional<ArgumentFault> check_condition(const EvaluatedValue& value) {
   constexpr const char* summary = "Invalid condition result";
   if (value.is_null())
@@ -153,7 +151,7 @@ inline std::optional<ArgumentFault> check_condition(const EvaluatedValue& value)
   return ArgumentFault{summary, truth.fault->about("The condition")};
 }
 
-/// `error_message` of a check, wherever it stands.
+/// Checks the `error_message` of a condition.
 inline std::optional<ArgumentFault> check_error_message(const EvaluatedValue& value) {
   constexpr const char* summary = "Invalid error message";
   const Converted message = convert(value, EvaluatedType::string());
@@ -162,7 +160,7 @@ inline std::optional<ArgumentFault> check_error_message(const EvaluatedValue& va
   return ArgumentFault{summary, "error_message is null; it must be a string."};
 }
 
-/// `condition` of the validation of a variable.
+/// Checks the `condition` of a variable validation.
 inline std::optional<ArgumentFault> check_validation_condition(const EvaluatedValue& value) {
   std::optional<ArgumentFault> fault = check_condition(value);
   if (fault) fault->summary = "Invalid variable validation result";

@@ -17,8 +17,8 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// The first layer of the evaluator: variables, faults, and bounds of what is calculated. The
-/// layers above evaluate one kind of thing each; what nests comes back to `value`.
+/// The evaluator's base class: loop variables, errors and limits. Each derived class evaluates one
+/// kind of node and calls `value` for the children.
 class BaseEvaluator {
  public:
   BaseEvaluator(const BaseEvaluator&) = delete;
@@ -32,13 +32,13 @@ class BaseEvaluator {
       : scope_(scope), budget_(budget), places_(source) {}
   ~BaseEvaluator() = default;
 
-  /// What a node below the one at hand yields; not known once the budget is used up.
+  /// Evaluates a child node. The result is unknown once the budget is exhausted.
   virtual Value value(const SyntaxNode& node) = 0;
 
-  // ---- Faults
+  // ---- Errors
 
   void fault(SyntaxPlace place, std::string summary, std::string detail) {
-    // Each costs about as much memory as some steps.
+    // Errors use memory, so they count against the budget.
     budget_.spend(16);
     faults_.push_back({std::move(summary), std::move(detail), place.begin, place.end});
   }
@@ -46,13 +46,13 @@ class BaseEvaluator {
     fault(places_.whole(node), std::move(summary), std::move(detail));
   }
 
-  /// A value, and the faults on the way to it.
+  /// A value and the errors found while evaluating it.
   struct Outcome {
     Value value{};
     Faults faults{};
     [[nodiscard]] bool failed() const noexcept { return !faults.empty(); }
   };
-  /// Evaluates a node without reporting its faults.
+  /// Evaluates a node without reporting its errors.
   Outcome attempt(const SyntaxNode& node) {
     Faults before = std::exchange(faults_, {});
     Outcome outcome{value(node), {}};
@@ -64,7 +64,7 @@ class BaseEvaluator {
                    std::make_move_iterator(faults.end()));
   }
 
-  /// Evaluates a node, and tells whether that went wrong.
+  /// Evaluates a node and sets `failed` if that reported an error.
   Value value(const SyntaxNode& node, bool& failed) {
     const std::size_t before = faults_.size();
     Value result = value(node);
@@ -86,7 +86,7 @@ class BaseEvaluator {
     return nullptr;
   }
 
-  /// Sets variables as long as it lives.
+  /// Binds loop variables for the lifetime of this object.
   class Variables {
    public:
     explicit Variables(BaseEvaluator& evaluator) noexcept

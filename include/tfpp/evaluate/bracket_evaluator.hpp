@@ -15,7 +15,7 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// The layer of the evaluator for what stands in brackets: tuples, objects and `for`.
+/// Evaluates tuples, objects and `for` expressions.
 class BracketEvaluator : public StepEvaluator {
  protected:
   using StepEvaluator::StepEvaluator;
@@ -37,7 +37,7 @@ class BracketEvaluator : public StepEvaluator {
       const Value key = value(key_node, has_no_key);
       Value member = value(value_node);
       if (!has_no_key && key.is_null()) {
-        // Terraform names the place of the value here.
+        // Terraform reports this at the value, not at the key.
         fault(value_node, "Null value as key", "The key is null; a string is due.");
         has_no_key = true;
       }
@@ -58,7 +58,7 @@ class BracketEvaluator : public StepEvaluator {
     return Value::object(std::move(members)).with_marks(marks);
   }
 
-  /// `for_tuple`, `for_object`, and `template_for`, whose texts are the elements of a tuple.
+  /// Evaluates `for_tuple`, `for_object` or `template_for`. The last gives a tuple of strings.
   Value for_expression(const SyntaxNode& node) {
     Loop loop(node);
     const Value all = value(*loop.collection);
@@ -107,7 +107,7 @@ class BracketEvaluator : public StepEvaluator {
     bool groups = false;
 
     EvaluatedMarks marks = EvaluatedMarks::none;
-    /// Whether everything that decides about the keys is known.
+    /// Whether all keys and conditions are known.
     bool is_known = true;
     std::vector<Value> elements{};
     std::map<std::string, std::vector<Value>, std::less<>> members{};
@@ -130,7 +130,7 @@ class BracketEvaluator : public StepEvaluator {
     variables.add(loop.names.back(), std::move(element));
   }
 
-  /// Looks at the condition with nothing known, as Terraform does before it starts.
+  /// Evaluates the condition with unknown loop variables, as Terraform does before it iterates.
   bool has_sound_condition(Loop& loop) {
     Variables variables(*this);
     set_variables(variables, loop, {}, {});
@@ -163,7 +163,7 @@ class BracketEvaluator : public StepEvaluator {
   bool is_included(Loop& loop) {
     const Value condition = value(*loop.condition);
     const auto fail = [&](std::string_view detail) {
-      // Only the first of these is reported.
+      // Only the first such error is reported.
       if (loop.is_known) {
         fault(*loop.condition, "Invalid 'for' condition", std::string(detail));
       }

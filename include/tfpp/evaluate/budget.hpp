@@ -6,16 +6,16 @@
 namespace tfpp {
 inline namespace v1 {
 
-/// How much work may still be done. When it is used up, whatever is left to calculate is unknown,
-/// so that no expression takes long, however loops are nested in it.
+/// Limits the work of evaluation. Once the budget is exhausted, all remaining results are unknown,
+/// so even deeply nested loops finish quickly.
 class EvaluationBudget {
  public:
-  /// Enough for whatever people write; used up in some tenths of a second.
+  /// The default: enough for realistic expressions, and exhausted in under a second.
   static constexpr std::size_t usual = 1U << 20U;
 
   explicit EvaluationBudget(std::size_t steps = usual) noexcept : steps_(steps) {}
 
-  /// Takes `steps`. @returns whether there were as many; if not, none is left.
+  /// Deducts `steps`. If too few are left, empties the budget and returns false.
   bool spend(std::size_t steps = 1) noexcept {
     if (steps > steps_) {
       steps_ = 0;

@@ -23,7 +23,7 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// The layer of the evaluator for calls of functions.
+/// Evaluates function calls.
 class CallEvaluator : public TemplateEvaluator {
  protected:
   using TemplateEvaluator::TemplateEvaluator;
@@ -40,7 +40,7 @@ class CallEvaluator : public TemplateEvaluator {
   }
 
  private:
-  /// An argument: its node, and its value if it is one of those that `...` stands for.
+  /// An argument's node, and its value if it comes from a `...` expansion.
   struct Argument {
     SyntaxNode node;
     std::optional<Value> value{};
@@ -58,11 +58,11 @@ class CallEvaluator : public TemplateEvaluator {
     return call_with(node, signature, *arguments, values);
   }
 
-  // ---- functions that Terraform itself does not have
+  // ---- functions that are not built in
 
   /// @param core_name the name without `core::`
   Value call_other(const SyntaxNode& node, std::string_view core_name) {
-    // These two are there, only to say that they are gone.
+    // Terraform keeps these two only to report that they were removed.
     if (core_name == "list" || core_name == "map") return {};
     if (scope_.may_have_function(core_name)) return call_unknown(node);
     const std::string_view name = node.text();
@@ -104,7 +104,7 @@ class CallEvaluator : public TemplateEvaluator {
                                    "; it has decode_tfvars, encode_expr and encode_tfvars.");
   }
 
-  /// Of a function of which nothing is known.
+  /// Calls a function whose signature is unknown.
   Value call_unknown(const SyntaxNode& node) {
     for (const SyntaxNode argument : node) value(argument);
     return {};
@@ -118,7 +118,7 @@ class CallEvaluator : public TemplateEvaluator {
   // ---- functions that evaluate their arguments themselves
 
   Value call_try(const SyntaxNode& node) {
-    // Of what `...` stands for, nothing can fail any more.
+    // Expanded arguments are already evaluated, so they cannot fail.
     if (node.expands()) {
       static_cast<void>(expanded_arguments(node));
       return {};
@@ -158,8 +158,7 @@ class CallEvaluator : public TemplateEvaluator {
     return function_parameters[signature.first + (i < last ? i : last)];
   }
 
-  /// The arguments, with those that `...` stands for; nothing if they are not known or there is a
-  /// fault.
+  /// Returns the arguments with `...` expanded, or nothing if the expansion is unknown or fails.
   std::optional<std::vector<Argument>> expanded_arguments(const SyntaxNode& node) {
     std::vector<Argument> arguments;
     for (const SyntaxNode argument : node) arguments.push_back({argument, {}});
@@ -197,7 +196,7 @@ class CallEvaluator : public TemplateEvaluator {
     SyntaxNode::Iterator argument = node.begin();
     for (std::size_t i = 0; i < signature.count; ++i) {
       SyntaxNode::Iterator next = argument;
-      // All further arguments may stand for the last node.
+      // All remaining arguments may come from expanding the last node.
       if (++next == node.end()) break;
       argument = next;
     }
@@ -242,7 +241,7 @@ class CallEvaluator : public TemplateEvaluator {
         fail_argument(arguments[i], wanted, "a value is due, and this is null");
         return {};
       }
-      // Terraform looks no further than at the first argument whose type is open.
+      // Terraform stops checking at the first argument of unknown type.
       has_dynamic = has_dynamic || values[i].type().is_dynamic();
     }
     if (!budget_.spend()) return {};
@@ -269,7 +268,7 @@ class CallEvaluator : public TemplateEvaluator {
     return Value::unknown(std::move(type)).with_marks(marks);
   }
 
-  /// Whether a value may be written as the values of variables.
+  /// Returns true if the value can be encoded as a `.tfvars` file.
   static bool is_tfvars(const Value& value) {
     if (value.type().is_dynamic()) return true;
     if (value.kind() != EvaluatedKind::object && value.kind() != EvaluatedKind::map) return false;
@@ -279,9 +278,9 @@ class CallEvaluator : public TemplateEvaluator {
     return true;
   }
 
-  /// The marks that the result of a function that is not calculated surely has.
+  /// Returns the marks that the result certainly has, for a function that tfpp does not compute.
   static EvaluatedMarks certain_marks(std::string_view name, const std::vector<Value>& arguments) {
-    // Functions that look at marks themselves; what they keep of them differs between versions.
+    // These functions handle marks themselves, and versions differ in which marks they keep.
     constexpr std::string_view unsure[] = {
         "chunklist", "coalesce", "coalescelist", "concat",         "element", "index", "merge",
         "reverse",   "slice",    "templatefile", "templatestring", "type",    "zipmap"};

@@ -12,9 +12,8 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Pushes those children of a node that Terraform evaluates whenever it evaluates the node, and
-/// whose faults it tells then: not the branches of conditions, what is tried, or what depends on
-/// the elements of a collection.
+/// Pushes the children whose errors Terraform always reports when it evaluates the node. Skips
+/// conditional branches, the arguments of `try` and `can`, and loop bodies.
 inline void push_evaluated(std::vector<SyntaxNode>& nodes, const SyntaxNode& node) {
   using enum SyntaxKind;
   const bool is_short_circuit =

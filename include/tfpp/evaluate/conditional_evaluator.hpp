@@ -13,7 +13,7 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// The layer of the evaluator for `condition ? yes : no`, which the directive `if` is, too.
+/// Evaluates `condition ? yes : no` and the `%{ if }` directive.
 class ConditionalEvaluator : public OperatorEvaluator {
  protected:
   using OperatorEvaluator::OperatorEvaluator;
@@ -34,7 +34,7 @@ class ConditionalEvaluator : public OperatorEvaluator {
       return {};
     }
     const EvaluatedMarks branch_marks = yes.value.marks() | no.value.marks();
-    // Terraform may have ended here.
+    // Terraform may stop here with an error.
     if (common.is_open) return Value().with_marks(branch_marks | attempt(condition).value.marks());
     const Value choice = value(condition);
     if (choice.is_null()) {
@@ -61,13 +61,13 @@ class ConditionalEvaluator : public OperatorEvaluator {
   }
 
  private:
-  /// The type of both results.
+  /// The common type of the two results.
   struct Common {
     EvaluatedType type{};
     bool exists = true;
-    /// Whether nobody can tell.
+    /// Whether the common type cannot be determined.
     bool is_open = false;
-    /// Whether it may be another one once more is known.
+    /// Whether the type may change once unknown values are known.
     bool may_change = false;
   };
 
@@ -79,7 +79,7 @@ class ConditionalEvaluator : public OperatorEvaluator {
     };
     if (is_bare_null(yes)) return {no.type()};
     if (is_bare_null(no)) return {yes.type()};
-    // What has failed gets no type any more.
+    // The type of a failed branch cannot become known later.
     const auto is_open = [](const Outcome& outcome) {
       return outcome.value.type().is_dynamic() && !outcome.failed();
     };

@@ -13,7 +13,7 @@ namespace detail {
 
 inline std::string conditional_mismatch(const EvaluatedType& yes, const EvaluatedType& no);
 
-/// For two objects that differ; empty if no difference is found.
+/// Describes the first difference between two object types, or returns "".
 inline std::string object_difference(const EvaluatedType& yes, const EvaluatedType& no) {
   for (const EvaluatedType::Attribute& attribute : yes.attributes()) {
     const std::string name = "attribute " + quoted_text(attribute.name);
@@ -29,7 +29,7 @@ inline std::string object_difference(const EvaluatedType& yes, const EvaluatedTy
   return {};
 }
 
-/// For two tuples that differ; empty if no difference is found.
+/// Describes the first difference between two tuple types, or returns "".
 inline std::string tuple_difference(const EvaluatedType& yes, const EvaluatedType& no) {
   const std::size_t size = yes.elements().size();
   if (size != no.elements().size()) {
@@ -45,7 +45,7 @@ inline std::string tuple_difference(const EvaluatedType& yes, const EvaluatedTyp
   return {};
 }
 
-/// Where the results of a conditional differ that have no type in common.
+/// Explains why the two results of a conditional have no common type.
 inline std::string conditional_mismatch(const EvaluatedType& yes, const EvaluatedType& no) {
   using enum EvaluatedKind;
   std::string difference;

@@ -17,22 +17,22 @@ inline namespace v1 {
 
 /// Why a value does not convert.
 struct ConversionFault {
-  /// What is due, and what this is: `a number is due, and this is a tuple`.
+  /// The mismatch: `expected a number, but found a tuple`.
   std::string message{};
-  /// Where in the value: `.name[0]["key"]`; empty for the value itself.
+  /// The path within the value, such as `.name[0]["key"]`; empty for the value itself.
   std::string path{};
 
-  /// Both: `.name: a number is due, and this is a tuple`.
+  /// Returns the path and the message: `.name: expected a number, but found a tuple`.
   [[nodiscard]] std::string text() const { return path.empty() ? message : path + ": " + message; }
-  /// As a sentence about the value: `The default does not suit: a number is due, ...`.
+  /// Returns a sentence about the value: `The default is invalid: expected a number, ...`.
   [[nodiscard]] std::string about(std::string_view value) const {
     return std::string(value).append(" does not suit: ").append(text()).append(".");
   }
 };
 
-/// What came of a conversion.
+/// The result of a conversion.
 struct Converted {
-  /// Not known if there is a fault.
+  /// Unknown if the conversion failed.
   EvaluatedValue value{};
   std::optional<ConversionFault> fault{};
 
@@ -43,7 +43,7 @@ namespace detail {
 
 class Converter {
  public:
-  /// @param value what is to be converted
+  /// @param value the value to convert
   Converter(const EvaluatedValue& value, EvaluationBudget& budget) noexcept
       : value_(value), budget_(budget), rules_(budget, dynamic_in(value)) {}
 
@@ -54,7 +54,7 @@ class Converter {
       return {EvaluatedValue::unknown(), ConversionFault{mismatch(rules_, value.type(), type), {}}};
     }
     std::optional<EvaluatedValue> result = apply(value, type);
-    // What something unknown turns out to be may decide about the type of the rest.
+    // An unknown part may determine the type of the other parts.
     const bool may_change = value.is_known() && !value.is_wholly_known() &&
                             value.type().has_dynamic() && type.has_dynamic();
     if (rules_.is_guess() || may_change || budget_.is_used_up())
@@ -68,13 +68,13 @@ class Converter {
   using Values = std::vector<EvaluatedValue>;
   using Members = std::vector<EvaluatedValue::Member>;
 
-  /// What dynamic types in the type of a value stand for.
+  /// Returns whether dynamic types in the value come from nulls or from unknown values.
   static TypeRules::Dynamic dynamic_in(const EvaluatedValue& value) noexcept {
     return value.is_wholly_known() ? TypeRules::Dynamic::is_null
                                    : TypeRules::Dynamic::may_be_anything;
   }
 
-  /// Adds a step to the path as long as it lives.
+  /// Extends the path for the lifetime of this object.
   class Step {
    public:
     Step(std::string& path, std::string_view step) : path_(path), size_(path.size()) {
@@ -94,7 +94,7 @@ class Converter {
     return std::nullopt;
   }
 
-  /// @pre The type of the value converts to `type`, as far as types tell.
+  /// @pre The value's type is convertible to `type`.
   std::optional<Value> apply(const Value& value, const EvaluatedType& type) {
     using enum EvaluatedKind;
     if (type.is_dynamic() || value.type() == type) return value;
@@ -121,8 +121,8 @@ class Converter {
     return out;
   }
 
-  /// The same for a type of which it is not certain that the value converts: what several elements
-  /// have in common is found without those that are null, and may not fit what is next to these.
+  /// Like `apply`, but without its precondition. The common type of several elements ignores nulls,
+  /// so it may not fit their siblings.
   std::optional<Value> to_element(const Value& value, const EvaluatedType& type) {
     if (!rules_.converts(value.type(), type)) return fail(mismatch(rules_, value.type(), type));
     return apply(value, type);
@@ -217,7 +217,7 @@ class Converter {
     return Value::map(std::move(common), std::move(members));
   }
 
-  /// To a list or set.
+  /// Converts to a list or set.
   std::optional<Value> to_sequence(const Value& value, const EvaluatedType& type) {
     EvaluatedType element = element_type(value, type);
     Values values;
@@ -239,7 +239,7 @@ class Converter {
                    : Value::set(std::move(common), std::move(values));
   }
 
-  /// What the elements are converted to.
+  /// Returns the type to convert the elements to.
   EvaluatedType element_type(const Value& value, const EvaluatedType& type) const {
     if (!type.element().is_dynamic()) return type.element();
     if (value.type().is_collection()) return value.type().element();
@@ -249,10 +249,10 @@ class Converter {
         .value_or(EvaluatedType());
   }
 
-  /// Gives elements whose types differ, as they may where the demanded type has `any` below another
-  /// type, the one type that they have in common. Leaves them alone where that is not certain.
-  /// @param may_convert not for sets, whose elements must have that type
-  /// @return whether there is such a type
+  /// Converts elements to their common type. Their types can differ if the target type contains a
+  /// nested `any`. Leaves them unchanged if the common type is uncertain.
+  /// @param may_convert false for sets, whose elements must already have the same type
+  /// @return whether a common type exists
   bool unify_elements(Values& values, bool may_convert) {
     std::vector<EvaluatedType> types;
     bool is_certain = true;
@@ -284,8 +284,7 @@ class Converter {
     return true;
   }
 
-  /// The type that all of the values have; dynamic if they differ, as they may where the demanded
-  /// type leaves something open.
+  /// Returns the type that all values share, or the dynamic type if they differ.
   static EvaluatedType one_type(const Values& values, const EvaluatedType& element) {
     if (values.empty()) return element.without_optional();
     for (const Value& value : values) {
@@ -306,20 +305,21 @@ class Converter {
 
 }  // namespace detail
 
-/// Converts a value to a type, as Terraform does for arguments of functions and defaults of
-/// variables: numbers and strings into each other, tuples into lists, objects into maps. What is
-/// not known stays so, and is a fault only if no value of its type converts.
+/// Converts a value to a type, as Terraform does for function arguments and variable defaults:
+/// between numbers and strings, from tuples to lists, and from objects to maps. An unknown value
+/// stays unknown, and fails only if no value of its type could convert.
 ///
 ///     convert(EvaluatedValue::string("12"), EvaluatedType::number())       12
 ///     convert(EvaluatedValue::string("x"), EvaluatedType::number())
 ///         a number is due, and this string is none
 ///
-/// @param type may hold `any` and optional attributes, which are null if they are missing
+/// @param type may contain `any` and optional attributes; missing attributes become null
+/// @see https://developer.hashicorp.com/terraform/language/expressions/types#type-conversion
 inline Converted convert(const EvaluatedValue& value, const EvaluatedType& type,
                          EvaluationBudget& budget) {
   return detail::Converter(value, budget).convert(type);
 }
-/// The same with a budget of its own.
+/// Converts with the default budget.
 inline Converted convert(const EvaluatedValue& value, const EvaluatedType& type) {
   EvaluationBudget budget;
   return convert(value, type, budget);

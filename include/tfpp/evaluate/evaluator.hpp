@@ -11,13 +11,21 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Evaluates the nodes of a tree as Terraform does. What nests deeper than `max_depth` is unknown,
-/// so that no tree exhausts the stack.
+/// Evaluates a syntax tree as Terraform does.
+///
+/// In: a tree, and an `EvaluationScope` that resolves its references.
+/// Out: a known, null or unknown value of some type, and the errors that Terraform would report.
+///
+/// The evaluator knows nothing about modules, files or line numbers. When it cannot be sure of
+/// Terraform's result, the value is unknown and no error is reported. That includes nodes deeper
+/// than `max_depth`, so no tree can overflow the stack.
+///
+/// @see https://github.com/hashicorp/hcl/blob/main/hclsyntax/spec.md
 class Evaluator final : public CallEvaluator {
  public:
   static constexpr std::size_t max_depth = 400;
 
-  /// @param source what the tree was parsed from
+  /// @param source the text that the tree was parsed from
   Evaluator(std::string_view source, EvaluationScope& scope, EvaluationBudget& budget) noexcept
       : CallEvaluator(source, scope, budget) {}
 
@@ -74,7 +82,7 @@ class Evaluator final : public CallEvaluator {
       case SyntaxKind::template_for:
         return template_loop(node);
       default:
-        // Steps and names are looked at by the nodes that they belong to.
+        // Steps and names are handled by their parent nodes.
         return {};
     }
   }

@@ -22,12 +22,12 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Evaluates a template that a function renders. Defined next to `evaluate`, which this is part of.
+/// Evaluates a template that a function renders. Defined in evaluate.ipp.
 Evaluated evaluate_rendered(const SyntaxTree& tree, std::string_view source, EvaluationScope& scope,
                             EvaluationBudget& budget);
 
-/// What surrounds a template that `templatefile` renders: the variables that it is given, and
-/// nothing of the module but its functions.
+/// The scope of a template that `templatefile` renders. It has the given variables and the module's
+/// functions, but not the module's objects.
 class TemplateScope final : public EvaluationScope {
  public:
   /// @param variables a map or object
@@ -47,7 +47,7 @@ class TemplateScope final : public EvaluationScope {
   ReferencedFile file_at(std::string_view path) override { return module_.file_at(path); }
   bool may_render_templates() override { return false; }
 
-  /// The first variable that the template refers to and is not given.
+  /// Returns the first referenced variable that was not provided.
   [[nodiscard]] const std::optional<std::string>& missing() const noexcept { return missing_; }
 
  private:
@@ -56,7 +56,7 @@ class TemplateScope final : public EvaluationScope {
   std::optional<std::string> missing_{};
 };
 
-/// The functions that read files, as far as the scope knows these.
+/// Implements the functions that read files, using the files that the scope provides.
 class FileFunctions {
  public:
   using Value = EvaluatedValue;
@@ -65,7 +65,7 @@ class FileFunctions {
   FileFunctions(EvaluationScope& scope, EvaluationBudget& budget) noexcept
       : scope_(scope), budget_(budget) {}
 
-  /// @pre The arguments are as many as the function takes, and of the types of its parameters.
+  /// @pre The number and types of the arguments match the function's signature.
   CallResult call(std::string_view name, const Arguments& arguments) {
     const bool is_template = name == "templatefile" || name == "templatestring";
     if (is_template && !scope_.may_render_templates())
@@ -100,7 +100,7 @@ class FileFunctions {
     return std::find(std::begin(names), std::end(names), name) != std::end(names);
   }
 
-  /// A path in a message, unless it is secret.
+  /// Formats a path for a message. Hides a sensitive path.
   static std::string shown(const Value& path) {
     return path.marks() == EvaluatedMarks::none ? quoted_text(path.as_string())
                                                 : std::string("at this path");
@@ -114,12 +114,12 @@ class FileFunctions {
 
   static CallResult fail_missing(std::string_view name, const ReferencedFile& file,
                                  const Value& path) {
-    // Functions that calculate a hash blame no argument.
+    // Hash functions report the error at the call, not at an argument.
     const bool is_hash = name != "file" && name != "filebase64" && name != "templatefile";
     const std::size_t argument = is_hash ? CallFault::no_argument : 0;
     if (file.kind == ReferencedFile::Kind::folder)
       return fail(shown(path) + " is a folder, not a file", argument);
-    // `${path.module}` begins with a dot; an absolute path or one below "~" is meant as it is.
+    // `${path.module}` starts with a dot. Paths that start with / or ~ need no hint either.
     const bool is_plain = path.as_string().find_first_of("./~") != 0;
     return fail("there is no file " + shown(path) +
                     (is_plain ? "; Terraform looks in the folder in which it runs, so begin the "
@@ -139,7 +139,7 @@ class FileFunctions {
       const SyntaxProblem& first = parsed.problems().front();
       return fail_template(arguments[0], first.line, first.summary, first.detail);
     }
-    // What is wrong with other types is told for all templates.
+    // FunctionRules reports the other types.
     if (!is_map) return {};
     for (std::size_t i = 0; i < variables.size(); ++i) {
       if (!text::is_identifier(variables.key(i)))
@@ -152,7 +152,7 @@ class FileFunctions {
                       quoted_text(*scope.missing()) + ", which is not among its variables",
                   1);
     }
-    // What becomes of marks differs between versions.
+    // Versions differ in how they propagate marks here.
     const bool is_marked = (arguments[0].marks() | variables.deep_marks()) != EvaluatedMarks::none;
     if (is_marked || budget_.is_used_up()) return {};
     if (!result.ok()) {

@@ -13,7 +13,7 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// The function of this name; null if Terraform has none.
+/// Returns the built-in function with this name, or null.
 inline const FunctionSignature* find_function(std::string_view name) noexcept {
   const auto* found =
       std::lower_bound(std::begin(function_signatures), std::end(function_signatures), name,

@@ -16,8 +16,8 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// What further functions say of arguments whose types are wrong, and of which type their results
-/// are. Results that are easy to find are calculated; the others are unknown.
+/// Argument checks and result types for the functions that functions.hpp does not implement. Simple
+/// results are computed; the others are unknown.
 class FunctionRules {
  public:
   using Value = EvaluatedValue;
@@ -25,15 +25,15 @@ class FunctionRules {
 
   explicit FunctionRules(EvaluationBudget& budget) noexcept : budget_(budget) {}
 
-  /// @pre The arguments are as many as the function takes, and of the types of its parameters. None
-  /// is of an unknown type where the function does not take that.
+  /// @pre The number and types of the arguments match the function's signature. An argument has an
+  /// unknown type only if `takes_unknown_type(name)`.
   CallResult call(std::string_view name, const Arguments& arguments) {
     const auto function = find(name);
     return function == nullptr ? CallResult() : (this->*function)(arguments);
   }
 
-  /// Whether a function looks at an argument whose type is not known. Otherwise the result of the
-  /// call is not known, and nothing is wrong with the other arguments.
+  /// Returns true if the function runs even when an argument's type is unknown. Other functions
+  /// return an unknown result without checking their remaining arguments.
   static bool takes_unknown_type(std::string_view name) noexcept {
     constexpr std::string_view names[] = {
         "coalesce",     "coalescelist", "ephemeralasnull", "format",      "formatlist",
@@ -69,13 +69,13 @@ class FunctionRules {
     return std::any_of(a.begin(), a.end(),
                        [](const Value& one) { return one.deep_marks() != EvaluatedMarks::none; });
   }
-  /// A result that was calculated. What marks become of it is left to Terraform.
+  /// Returns a computed result, without predicting how Terraform propagates marks.
   static CallResult calculated(Value value, const Arguments& a) {
     if (have_marks(a)) return unknown(value.type());
     return {std::move(value), {}};
   }
 
-  /// The type of several, as a conversion would choose it.
+  /// The common type of several values.
   struct Unified {
     std::optional<EvaluatedType> type{};
     bool is_open = false;
@@ -108,7 +108,7 @@ class FunctionRules {
     if (!index.is_integer()) return fail("the index is a fraction; it must be a whole number");
     const std::size_t size = is_list(from) ? from.size() : from.type().elements().size();
     if (size == 0) return fail("the list is empty, so it has no elements");
-    // Negative ones are allowed by some versions.
+    // Some versions allow negative indexes.
     if (index.is_negative() || !index.integer()) return unknown(type);
     const std::size_t at = static_cast<std::size_t>(*index.integer()) % size;
     if (!from.is_known()) return unknown(from.type().elements()[at]);
@@ -213,7 +213,7 @@ class FunctionRules {
     std::vector<Value> all;
     return flatten_into(all, a[0]) ? calculated(Value::tuple(std::move(all)), a) : unknown();
   }
-  /// Appends what is in a wholly known sequence, unless the order is hidden or it is too much.
+  /// Appends the elements of a wholly known sequence. Fails if it is unordered or too large.
   bool flatten_into(std::vector<Value>& all, const Value& sequence) {
     if (!sequence.has_known_order() || !budget_.spend(sequence.size())) return false;
     for (const Value& one : sequence.elements()) {
@@ -292,7 +292,7 @@ class FunctionRules {
     return unknown(a[0].type());
   }
 
-  /// Whether all elements are true, or any is. Null is false.
+  /// Implements `alltrue` and `anytrue`. Null counts as false.
   CallResult truth_of(const Arguments& a, bool of_all) {
     const Value& list = a[0];
     CallResult open = unknown(EvaluatedType::boolean());
@@ -400,7 +400,7 @@ class FunctionRules {
     const std::vector<EvaluatedType>& types = values.type().elements();
     if (keys.size() != types.size()) return fail_length(types.size());
     std::vector<EvaluatedType::Attribute> attributes;
-    // Of keys that are the same, the last counts.
+    // The last duplicate key wins.
     for (std::size_t i = types.size(); i > 0; --i) {
       if (keys.elements()[i - 1].is_null()) return fail("a key is null");
       attributes.push_back({keys.elements()[i - 1].as_string(), types[i - 1], false});
@@ -421,7 +421,7 @@ class FunctionRules {
   }
 
   CallResult template_variables(const Arguments& a) {
-    // Terraform looks at neither before it knows both.
+    // Terraform checks the arguments only when both are known.
     if (!are_known(a)) return {};
     if (!is_map(a[1]) && !is_object(a[1])) return fail_type("a map or object", a[1], 1);
     return {};

@@ -12,7 +12,7 @@ namespace detail {
 /// A parameter of one of Terraform's functions.
 struct FunctionParameter {
   std::string_view name{};
-  /// As a type constraint: `list(string)`.
+  /// A type constraint, such as `list(string)`.
   std::string_view type{};
   bool is_nullable = false;
 };
@@ -20,14 +20,14 @@ struct FunctionParameter {
 /// One of Terraform's functions.
 struct FunctionSignature {
   std::string_view name{};
-  /// As a type constraint; `any` in it where that depends on the arguments.
+  /// A type constraint. It contains `any` where the type depends on the arguments.
   std::string_view result{};
-  /// Where its parameters start in `function_parameters`.
+  /// The index of the first parameter in `function_parameters`.
   std::uint16_t first = 0;
   std::uint16_t count = 0;
-  /// Whether one parameter more takes all further arguments.
+  /// Whether an extra parameter takes all remaining arguments.
   bool is_variadic = false;
-  /// Of a function that is not in the table of Terraform's own functions: its parameters.
+  /// The parameters of a function that is not in the table of built-in functions.
   const FunctionParameter* own_parameters = nullptr;
 };
 

@@ -12,20 +12,20 @@
 #include <utility>
 #include <vector>
 
-/// The functions that are calculated. What they would have to say of arguments that are wrong in
-/// other ways than their types is left to Terraform, but where it is plain.
+/// The functions that tfpp computes. They report wrong argument types and obviously invalid values,
+/// and leave other errors to Terraform.
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// What a function says is wrong with one of its arguments, or with all of them.
+/// An error in one argument of a call, or in the call as a whole.
 struct CallFault {
   static constexpr std::size_t no_argument = static_cast<std::size_t>(-1);
   std::size_t argument = no_argument;
   std::string message{};
 };
 
-/// What came of a call: a value, a fault, or neither where the function is not calculated.
+/// The result of a call: a value, an error, or neither if tfpp does not compute the function.
 struct CallResult {
   std::optional<EvaluatedValue> value{};
   std::optional<CallFault> fault{};
@@ -38,7 +38,7 @@ class Functions {
 
   explicit Functions(EvaluationBudget& budget) noexcept : budget_(budget) {}
 
-  /// @pre The arguments are as many as the function takes, and of the types of its parameters.
+  /// @pre The number and types of the arguments match the function's signature.
   CallResult call(std::string_view name, const Arguments& arguments) {
     const auto function = find(name);
     return function == nullptr ? CallResult() : (this->*function)(arguments);
@@ -92,7 +92,7 @@ class Functions {
   CallResult ephemeral_as_null(const Arguments& a) {
     const Value& given = a[0];
     if (!has_mark(given.deep_marks(), EvaluatedMarks::ephemeral)) return {given, {}};
-    // What is marked inside is seldom, and left to Terraform.
+    // Nested marks are rare, so the result is left unknown.
     if (!has_mark(given.marks(), EvaluatedMarks::ephemeral)) return unknown();
     const EvaluatedMarks rest = without_mark(given.marks(), EvaluatedMarks::ephemeral);
     return {(given.is_known() ? Value::null(given.type()) : Value::unknown(given.type()))
@@ -217,7 +217,7 @@ class Functions {
 
   CallResult concat_lists(const Arguments& a, const EvaluatedType& type, bool is_known,
                           EvaluatedMarks marks) {
-    // Of arguments that are not known, Terraform loses the marks.
+    // Terraform drops the marks of unknown arguments.
     if (!is_known) return unknown(type);
     std::vector<Value> all;
     for (const Value& part : a) {
@@ -234,7 +234,7 @@ class Functions {
     std::vector<Value> all;
     for (std::size_t i = 0; i < a.size(); ++i) {
       if (a[i].kind() != list && a[i].kind() != tuple) return fail_type("a list or tuple", a[i], i);
-      // How many elements the result has is not known.
+      // The length of the result is unknown.
       if (a[i].kind() == list && !a[i].is_known()) return unknown();
       if (a[i].kind() == tuple)
         types.insert(types.end(), a[i].type().elements().begin(), a[i].type().elements().end());
@@ -255,7 +255,7 @@ class Functions {
     for (const Value& part : a) {
       if (part.type().is_dynamic()) return unknown();
       if (part.kind() != map && part.kind() != object) return fail_type("a map or object", part);
-      // Null has rules of its own.
+      // Terraform treats null specially here.
       if (part.is_null()) return unknown();
       is_plain = is_plain && part.is_known();
       are_same = are_same && part.type() == a[0].type();
@@ -274,11 +274,11 @@ class Functions {
     return {merged.with_marks(marks), {}};
   }
 
-  /// Of maps and objects that are not all known.
+  /// Returns the result type of `merge` when some arguments are unknown.
   EvaluatedType merged_type(const Arguments& a, bool are_same) {
     if (are_same) return a[0].type();
     std::vector<EvaluatedType::Attribute> attributes;
-    // Of attributes with the same name, that of the last counts, which is the first here.
+    // The last duplicate attribute wins, so iterate backwards.
     for (std::size_t i = a.size(); i > 0; --i) {
       const Value& part = a[i - 1];
       if (part.kind() == EvaluatedKind::object) {
@@ -297,7 +297,7 @@ class Functions {
 
   // ---- strings
 
-  /// Letters beyond ASCII are left to Terraform.
+  /// Changes the case of an ASCII string. The result for other strings is unknown.
   CallResult with_case(const Value& given, char first, char last, char replacement) {
     const EvaluatedMarks marks = given.deep_marks();
     if (!given.is_known()) return {Value::unknown(EvaluatedType::string()).with_marks(marks), {}};

@@ -13,7 +13,7 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// `a list of string`, `an object`
+/// Prefixes a type name with its article: `a list of string`, `an object`.
 inline std::string with_article(const std::string& type) {
   return (type.starts_with('o') ? "an " : "a ") + type;
 }
@@ -28,7 +28,7 @@ inline std::string missing_attributes(const std::vector<std::string>& names) {
   return out + (names.size() == 1 ? " is missing" : " are missing");
 }
 
-/// What is wrong with the parts of an object or map as attributes; empty if nothing is found.
+/// Explains why an object or map does not convert to an object type, or returns "".
 inline std::string attribute_mismatch(const TypeRules& rules, const EvaluatedType& given,
                                       const EvaluatedType& wanted) {
   const auto find = [&](const std::string& name) -> const EvaluatedType* {
@@ -50,7 +50,7 @@ inline std::string attribute_mismatch(const TypeRules& rules, const EvaluatedTyp
   return missing.empty() ? first : missing_attributes(missing);
 }
 
-/// What is wrong with the elements of a tuple as those of another; empty if nothing is found.
+/// Explains why a tuple does not convert to another tuple type, or returns "".
 inline std::string tuple_mismatch(const TypeRules& rules, const EvaluatedType& given,
                                   const EvaluatedType& wanted) {
   const std::size_t size = wanted.elements().size();
@@ -67,7 +67,7 @@ inline std::string tuple_mismatch(const TypeRules& rules, const EvaluatedType& g
   return {};
 }
 
-/// What is wrong with the parts of what is to become a collection; empty if nothing is found.
+/// Explains why elements do not convert to a collection's element type, or returns "".
 inline std::string element_mismatch(const TypeRules& rules, const EvaluatedType& given,
                                     const EvaluatedType& element) {
   if (given.is_collection()) return "each element: " + mismatch(rules, given.element(), element);
@@ -89,8 +89,7 @@ inline std::string element_mismatch(const TypeRules& rules, const EvaluatedType&
   return {};
 }
 
-/// Why `given` does not convert to `wanted`: what is due where, and what is there. Of several
-/// reasons it is the first.
+/// Explains why `given` does not convert to `wanted`. Reports only the first reason.
 inline std::string mismatch(const TypeRules& rules, const EvaluatedType& given,
                             const EvaluatedType& wanted) {
   using enum EvaluatedKind;
@@ -104,7 +103,8 @@ inline std::string mismatch(const TypeRules& rules, const EvaluatedType& given,
   if (!inside.empty()) return inside;
   const std::string due = with_article(wanted.constraint_name());
   const std::string here = with_article(given.name());
-  return due + " is due, and this is " + (here == due ? "one with other parts" : here);
+  return due + " is due, and this is " +
+         (here == due ? here + " with a different structure" : here);
 }
 
 }  // namespace detail

@@ -18,16 +18,16 @@ inline namespace v1 {
 
 /// A number that is known exactly: `mantissa * 10^exponent`.
 ///
-/// Terraform calculates with 512 binary digits. What is exact here is exact there: up to 18
-/// decimal digits and exponents from -60 to 60. Operations whose result Terraform might round, or
-/// that leaves this range, yield nothing, and so do negative zero and infinity.
+/// Terraform computes with 512 bits of precision. This class holds up to 18 decimal digits with an
+/// exponent from -60 to 60. An operation returns nothing if Terraform might round its result, or if
+/// the result is out of range, negative zero or infinite.
 class EvaluatedNumber {
  public:
   constexpr EvaluatedNumber() noexcept = default;
   constexpr explicit EvaluatedNumber(std::int32_t value) noexcept : EvaluatedNumber(value, 0) {}
 
-  /// The number in a text that Terraform reads as one: `-1.5e3`.
-  /// @returns nothing for other texts, and for numbers out of range.
+  /// Parses a number as Terraform does: `-1.5e3`.
+  /// @returns nothing if the string is not numeric or the number is out of range.
   static std::optional<EvaluatedNumber> parse(std::string_view text) {
     if (!detail::is_number_text(text)) return std::nullopt;
     const bool is_negative = text.starts_with('-');
@@ -47,7 +47,7 @@ class EvaluatedNumber {
         return std::nullopt;
     }
     if (at < text.size()) {
-      // `p` is for powers of two, `inf` is no digits.
+      // Binary exponents (`p`) and `inf` are not supported.
       if (text[at] != 'e' && text[at] != 'E') return std::nullopt;
       text.remove_prefix(at + 1);
       if (text.starts_with('+')) text.remove_prefix(1);
@@ -60,7 +60,7 @@ class EvaluatedNumber {
     return make(is_negative ? -mantissa : mantissa, exponent);
   }
 
-  /// As Terraform converts it to a string: `1500`, `0.25`.
+  /// Formats the number as Terraform does: `1500`, `0.25`.
   [[nodiscard]] std::string text() const {
     std::string digits = std::to_string(mantissa_);
     if (exponent_ >= 0) return digits.append(static_cast<std::size_t>(exponent_), '0');
@@ -74,7 +74,7 @@ class EvaluatedNumber {
   [[nodiscard]] constexpr bool is_zero() const noexcept { return mantissa_ == 0; }
   [[nodiscard]] constexpr bool is_negative() const noexcept { return mantissa_ < 0; }
   [[nodiscard]] constexpr bool is_integer() const noexcept { return exponent_ >= 0; }
-  /// @returns nothing for fractions and for what does not fit.
+  /// @returns nothing if the number is a fraction or does not fit.
   [[nodiscard]] constexpr std::optional<std::int64_t> integer() const noexcept {
     if (exponent_ < 0) return std::nullopt;
     return scaled(mantissa_, exponent_);
@@ -84,7 +84,7 @@ class EvaluatedNumber {
   friend constexpr std::strong_ordering operator<=>(const EvaluatedNumber& a,
                                                     const EvaluatedNumber& b) noexcept {
     if (sign(a) != sign(b)) return sign(a) <=> sign(b);
-    // The place of the first digit decides, unless it is the same.
+    // Compare the magnitudes first.
     const int a_places = places(a.mantissa_) + a.exponent_;
     const int b_places = places(b.mantissa_) + b.exponent_;
     if (a_places != b_places)
@@ -128,7 +128,7 @@ class EvaluatedNumber {
     return make(product, a.exponent_ + b.exponent_);
   }
 
-  /// @returns nothing for a divisor of zero, too
+  /// @returns nothing if the result is inexact or the divisor is zero.
   friend constexpr std::optional<EvaluatedNumber> divide(const EvaluatedNumber& a,
                                                          const EvaluatedNumber& b) noexcept {
     if (b.is_zero() || !a.is_binary() || !b.is_binary()) return std::nullopt;
@@ -155,7 +155,7 @@ class EvaluatedNumber {
     return quotient && quotient->is_binary() ? quotient : std::nullopt;
   }
 
-  /// What is left of an integer division, with the sign of `a`. Nothing for fractions.
+  /// Returns the remainder with the sign of `a`, or nothing if an operand is a fraction.
   friend constexpr std::optional<EvaluatedNumber> remainder(const EvaluatedNumber& a,
                                                             const EvaluatedNumber& b) noexcept {
     if (b.is_zero()) return a;
@@ -167,7 +167,7 @@ class EvaluatedNumber {
 
  private:
   static constexpr int max_exponent = 60;
-  /// No mantissa is larger, so each can be negated.
+  /// Small enough that negating a mantissa cannot overflow.
   static constexpr std::int64_t max_mantissa = 999'999'999'999'999'999;
 
   constexpr EvaluatedNumber(std::int64_t mantissa, int exponent) noexcept
@@ -184,7 +184,7 @@ class EvaluatedNumber {
     return number;
   }
 
-  /// One form for each number: no zeros at the end.
+  /// Strips trailing zeros, so that each number has one representation.
   constexpr void normalize() noexcept {
     if (mantissa_ == 0) exponent_ = 0;
     for (; mantissa_ != 0 && mantissa_ % 10 == 0; mantissa_ /= 10) ++exponent_;
@@ -206,7 +206,7 @@ class EvaluatedNumber {
     return count;
   }
 
-  /// Whether it is exact in binary digits: 0.5 is, 0.1 is not.
+  /// Returns true if the number is exact in binary: 0.5 is, but 0.1 is not.
   [[nodiscard]] constexpr bool is_binary() const noexcept {
     std::int64_t rest = mantissa_;
     for (int i = exponent_; i < 0; ++i, rest /= 5) {

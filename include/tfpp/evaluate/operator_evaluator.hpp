@@ -12,7 +12,7 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// The layer of the evaluator for operators.
+/// Evaluates unary and binary operators.
 class OperatorEvaluator : public BaseEvaluator {
  protected:
   using BaseEvaluator::BaseEvaluator;
@@ -25,7 +25,7 @@ class OperatorEvaluator : public BaseEvaluator {
     if (!input.ok()) fault(*node.begin(), "Invalid operand", input.fault->about("The operand"));
     if (failed || !input.ok()) return Value::unknown(type);
     if (input.value.is_null()) return fail_null(node, type);
-    // Of what is not known, Terraform loses the marks.
+    // Terraform drops the marks of an unknown operand.
     if (!input.value.is_known()) return Value::unknown(type);
     return negated(node.op(), input.value).with_marks(input.value.deep_marks());
   }
@@ -41,13 +41,14 @@ class OperatorEvaluator : public BaseEvaluator {
     Value b = value(right, right_failed);
     const bool is_equality =
         node.op() == SyntaxOperator::equal || node.op() == SyntaxOperator::not_equal;
-    const bool is_left_fit = is_equality || suits(left, "The left operand", node.op(), a);
-    const bool is_right_fit = is_equality || suits(right, "The right operand", node.op(), b);
+    const bool is_left_fit = is_equality || convert_operand(left, "The left operand", node.op(), a);
+    const bool is_right_fit =
+        is_equality || convert_operand(right, "The right operand", node.op(), b);
     if (left_failed || right_failed || !is_left_fit || !is_right_fit) return Value::unknown(type);
     const EvaluatedMarks marks = a.deep_marks() | b.deep_marks();
     if (is_equality) return equality(node.op(), a, b).with_marks(marks);
     if (a.is_null() || b.is_null()) return fail_null(node, type);
-    // One operand may decide alone; which marks are left then differs between versions.
+    // Logical operators may short-circuit, and versions differ in which marks remain.
     const bool is_logical = operand_type(node.op()).is(EvaluatedKind::boolean);
     if (is_logical && marks != EvaluatedMarks::none) return Value::unknown(type);
     return (type.is(EvaluatedKind::number) ? arithmetic(node, a, b) : comparison(node.op(), a, b))
@@ -64,8 +65,9 @@ class OperatorEvaluator : public BaseEvaluator {
     return is_logical ? EvaluatedType::boolean() : EvaluatedType::number();
   }
 
-  /// Converts an operand, or reports why it cannot be.
-  bool suits(const SyntaxNode& node, std::string_view which, SyntaxOperator op, Value& operand) {
+  /// Converts an operand, or reports why that fails.
+  bool convert_operand(const SyntaxNode& node, std::string_view which, SyntaxOperator op,
+                       Value& operand) {
     Converted input = converted(operand, operand_type(op));
     if (!input.ok()) fault(node, "Invalid operand", input.fault->about(which));
     operand = std::move(input.value);

@@ -19,7 +19,7 @@ inline constexpr FunctionSignature builtin_provider_functions[] = {
     {"encode_tfvars", "string", 0, 1, false, &provider_function_value},
 };
 
-/// The function of the built-in provider with this name; null if there is none.
+/// Returns the built-in provider's function with this name, or null.
 constexpr const FunctionSignature* find_builtin_provider_function(std::string_view name) noexcept {
   for (const FunctionSignature& function : builtin_provider_functions)
     if (function.name == name) return &function;

@@ -8,7 +8,7 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Text in quotes, as Terraform's messages show it.
+/// Quotes and escapes a string as Terraform's messages do.
 inline std::string quoted_text(std::string_view text) {
   constexpr std::string_view digits = "0123456789abcdef";
   std::string out = "\"";

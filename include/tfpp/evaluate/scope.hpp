@@ -26,24 +26,24 @@ struct EvaluationFault {
   friend bool operator==(const EvaluationFault&, const EvaluationFault&) = default;
 };
 
-/// What a reference stands for.
+/// The value that a reference resolves to.
 struct ReferencedValue {
   EvaluatedValue value{};
-  /// How many of the steps behind the first name are part of what has this value: one for
-  /// `local.a.b`, where it is that of `local.a`, two for `data.aws_ami.web.id`.
+  /// The number of steps after the root name that the scope consumed: one for `local.a.b` (the
+  /// value is `local.a`), two for `data.aws_ami.web.id`.
   std::size_t steps = 0;
 };
 
-/// What is found at the path that a function such as `file` is given.
+/// The result of looking up a path for a function such as `file`.
 struct ReferencedFile {
   enum class Kind : std::uint8_t { unknown, missing, folder, file };
   Kind kind = Kind::unknown;
-  /// The bytes of a file; nothing if they are not known, as those of a very large one.
+  /// The file's contents; empty if they are unknown, for example because the file is too large.
   std::optional<std::string> content{};
 };
 
-/// What surrounds an expression. By itself it knows nothing, so that all references are unknown and
-/// no file is read.
+/// Resolves the references, functions and files that an expression uses. Derive from it to provide
+/// values. In the base class, all references are unknown and no file is read.
 class EvaluationScope {
  public:
   EvaluationScope() = default;
@@ -51,43 +51,41 @@ class EvaluationScope {
   EvaluationScope& operator=(const EvaluationScope&) = delete;
   virtual ~EvaluationScope() = default;
 
-  /// The value of a reference: `node.text()` is its first name, its children are the steps. The
-  /// variables of `for` are not asked for.
+  /// Resolves a reference. `reference.text()` is its root name and its children are the steps. Not
+  /// called for loop variables.
   virtual ReferencedValue value_of(const SyntaxNode& reference) {
     static_cast<void>(reference);
     return {};
   }
-  /// Whether a function that Terraform 1.11 does not have is there all the same, since it belongs
-  /// to another version or product.
+  /// Returns true if the target may have this function although Terraform 1.11 does not.
   virtual bool may_have_function(std::string_view name) {
     static_cast<void>(name);
     return false;
   }
-  /// Whether functions of the provider of this local name (`provider::name::function`) may be
-  /// called: not if the name is for sure in no `required_providers`.
+  /// Returns false if `required_providers` certainly lacks this local name, so that
+  /// `provider::name::function` cannot be called.
   virtual bool may_have_provider(std::string_view local_name) {
     static_cast<void>(local_name);
     return true;
   }
-  /// What is at a path, as the functions `file`, `fileexists` and `templatefile` read it: seen from
-  /// the folder in which Terraform runs.
+  /// Looks up a path for `file`, `fileexists` and `templatefile`. The path is relative to
+  /// Terraform's working directory.
   virtual ReferencedFile file_at(std::string_view path) {
     static_cast<void>(path);
     return {};
   }
-  /// Whether `templatefile` and `templatestring` may be called. Templates that they render may not.
+  /// Returns whether `templatefile` and `templatestring` are allowed. They cannot be nested.
   virtual bool may_render_templates() { return true; }
-  /// Whether this local name certainly means the provider that is built into Terraform, whose
-  /// functions are known.
+  /// Returns true if this local name certainly refers to Terraform's built-in provider.
   virtual bool is_builtin_provider(std::string_view local_name) {
     static_cast<void>(local_name);
     return false;
   }
 };
 
-/// What an expression yields.
+/// The result of evaluating an expression.
 struct Evaluated {
-  /// Not known where there are faults.
+  /// Unknown if there are errors.
   EvaluatedValue value{};
   /// In the order in which Terraform reports them.
   std::vector<EvaluationFault> faults{};

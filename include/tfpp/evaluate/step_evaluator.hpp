@@ -13,7 +13,7 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// The layer of the evaluator for references, and for steps: attributes, indexes, splats.
+/// Evaluates references and traversal steps: attributes, indexes and splats.
 class StepEvaluator : public ConditionalEvaluator {
  protected:
   using ConditionalEvaluator::ConditionalEvaluator;
@@ -35,12 +35,12 @@ class StepEvaluator : public ConditionalEvaluator {
   }
 
  private:
-  /// Some steps of a node.
+  /// A range of a node's steps.
   struct Steps {
     SyntaxNode node;
     SyntaxNode::Iterator first{};
     SyntaxNode::Iterator end{};
-    /// How many faults there were before the node.
+    /// The number of errors before the node was evaluated.
     std::size_t faults = 0;
   };
 
@@ -68,7 +68,7 @@ class StepEvaluator : public ConditionalEvaluator {
     return at;
   }
 
-  /// Whether a step behind a splat is applied to each element.
+  /// Returns true if a step after a splat applies to each element.
   static bool belongs_to(const SyntaxNode& splat, const SyntaxNode& step) noexcept {
     if (!splat.is_attribute_only()) return true;
     return step.kind() == SyntaxKind::attribute ||
@@ -157,7 +157,7 @@ class StepEvaluator : public ConditionalEvaluator {
   Value fail_index(const SyntaxNode& step, std::string detail) {
     return fail_step(step, "Invalid index", std::move(detail));
   }
-  /// @param marks of the value and the index, neither of which is shown if it has any
+  /// @param marks the marks of the value and the index; if there are any, the detail is hidden
   Value fail_missing(const SyntaxNode& step, EvaluatedMarks marks, std::string detail) {
     return fail_index(
         step, marks == EvaluatedMarks::none ? std::move(detail) : "There is no such element.");
@@ -171,7 +171,7 @@ class StepEvaluator : public ConditionalEvaluator {
       return Value::unknown(is_list ? from.type().element() : EvaluatedType())
           .with_marks(from.marks());
     }
-    // Of a tuple, the length is known even where the elements are not.
+    // A tuple's length is known even if its elements are not.
     const std::size_t size = is_list ? from.size() : from.type().elements().size();
     const EvaluatedNumber& number = place.value.as_number();
     if (!number.is_integer())
@@ -184,7 +184,8 @@ class StepEvaluator : public ConditionalEvaluator {
       return (from.is_known() ? from.elements()[at] : Value::unknown(from.type().elements()[at]))
           .with_marks(from.marks() | key.marks());
     }
-    const std::string count = size == 0 ? "none" : std::to_string(size) + ", numbered from 0";
+    const std::string count =
+        size == 0 ? "no elements" : std::to_string(size) + ", numbered from 0";
     return fail_missing(step, from.marks() | key.marks(),
                         "There is no element " + number.text() + ": the " +
                             (is_list ? "list" : "tuple") + " has " + count + ".");
@@ -230,7 +231,7 @@ class StepEvaluator : public ConditionalEvaluator {
       if (!budget_.spend()) return {};
       results.push_back(steps(element, {each.node, each.first, each.end, faults_.size()}));
     }
-    // A scalar that may turn out to be null yields one element or none.
+    // An unknown scalar may be null, so the result has zero or one elements.
     if (!from.is_known() || !from.has_known_order()) return Value().with_marks(from.marks());
     if (faults_.size() != before) return failed_splat(from, each);
     if (!is_typed) return Value::tuple(std::move(results)).with_marks(from.marks());
@@ -244,7 +245,7 @@ class StepEvaluator : public ConditionalEvaluator {
     return Value::list(std::move(type), std::move(results)).with_marks(from.marks());
   }
 
-  /// The type of a splat of this type, found by asking for elements that are not known.
+  /// Infers the result type of a splat by applying its steps to unknown elements.
   EvaluatedType splat_type(const EvaluatedType& from, const Steps& each) {
     const auto type_of = [&](const EvaluatedType& element) {
       return steps(Value::unknown(element), {each.node, each.first, each.end, faults_.size()})
@@ -261,7 +262,7 @@ class StepEvaluator : public ConditionalEvaluator {
     return EvaluatedType::tuple(std::move(types));
   }
 
-  /// The faults have been reported; the type is still of use.
+  /// Returns the result of a splat whose errors were already reported. Its type is still useful.
   Value failed_splat(const Value& from, const Steps& each) {
     const Faults reported = faults_;
     Value result = Value::unknown(splat_type(from.type(), each));

@@ -10,36 +10,36 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Where Terraform says that a node is.
+/// The source range that Terraform reports for a node.
 struct SyntaxPlace {
   std::size_t begin = 0;
   std::size_t end = 0;
 };
 
-/// Finds the places of nodes, with the parentheses and quotes around them that the tree leaves out.
-/// Comments inside of these are not looked through.
+/// Finds the source ranges of nodes, including the parentheses and quotes that the tree omits. The
+/// search stops at a comment.
 class SyntaxPlaces {
  public:
-  /// @param source what the tree was parsed from
+  /// @param source the text that the tree was parsed from
   explicit SyntaxPlaces(std::string_view source) noexcept : source_(source) {}
 
-  /// All of a node, with what is around it.
+  /// Returns the node's range with its enclosing parentheses and quotes.
   [[nodiscard]] SyntaxPlace whole(const SyntaxNode& node) const {
     return node.has(enclosed) ? around(inner(node)) : inner(node);
   }
-  /// All of a node, without what is around it.
+  /// Returns the node's range without them.
   [[nodiscard]] SyntaxPlace inner(const SyntaxNode& node) const {
     SyntaxPlace place{node.begin_offset(), node.end_offset()};
     if (has_leading_child(node)) place.begin = whole(*node.begin()).begin;
     return place;
   }
 
-  /// The place that Terraform calls the start of a node, up to the end of the node. What it is
-  /// depends on the kind of the node; of an index it is the bracket.
+  /// Returns the range from Terraform's start position to the end of the node. That position
+  /// depends on the kind of node; for an index it is the bracket.
   [[nodiscard]] SyntaxPlace start(const SyntaxNode& node) const {
     SyntaxPlace place = inner(node);
     if (!node.has(enclosed)) return {start_of(node), place.end};
-    // Parentheses start where what is in them does, quotes with themselves.
+    // Parentheses do not count as the start, but quotes do.
     std::size_t quote = std::string_view::npos;
     place = around(place, &quote);
     return {quote != std::string_view::npos ? quote : start_of(node), place.end};
@@ -61,7 +61,7 @@ class SyntaxPlaces {
       case SyntaxKind::postfix:
         return start_of_steps(node);
       case SyntaxKind::text:
-        // Of an empty text it is the end.
+        // An empty string starts at its end.
         if (is_quoted && node.text().empty()) return node.end_offset();
         return is_quoted ? start_of_text(node.begin_offset() + 1) : node.begin_offset();
       case SyntaxKind::template_text:
@@ -76,7 +76,7 @@ class SyntaxPlaces {
     }
   }
 
-  /// Whether an interpolation of an empty text begins there, which the tree leaves out.
+  /// Returns true if `${""}`, which the tree omits, begins at this offset.
   [[nodiscard]] bool begins_with_empty_text(std::size_t at) const {
     std::string_view text = source_.substr(at);
     if (!text.starts_with("${")) return false;
@@ -86,7 +86,7 @@ class SyntaxPlaces {
     return text.starts_with("}") || text.starts_with("~}");
   }
 
-  /// Text that was interpolated is text, but starts within.
+  /// Returns the start of a literal, which is inside the quotes if it was interpolated.
   [[nodiscard]] std::size_t start_of_text(std::size_t at) const {
     while (source_.substr(at, 2) == "${") {
       const std::size_t quote = source_.find('"', at);
@@ -117,8 +117,8 @@ class SyntaxPlaces {
     return start_offset;
   }
 
-  /// The place with all parentheses, or quotes and `${ }`, that are closely around it.
-  /// @param quote if given, gets the place of the first of the quotes around it
+  /// Extends a range over the directly enclosing parentheses and `"${ }"`.
+  /// @param quote if not null, receives the offset of the first enclosing quote
   [[nodiscard]] SyntaxPlace around(SyntaxPlace place, std::size_t* quote = nullptr) const {
     while (true) {
       const std::string_view before = trimmed_end(source_.substr(0, place.begin));
@@ -136,7 +136,7 @@ class SyntaxPlaces {
     }
   }
 
-  /// Whether the parenthesis at the end belongs to the name of a function.
+  /// Returns true if the parenthesis at the end opens a function call.
   static bool is_call(std::string_view before) noexcept {
     before = trimmed_end(before.substr(0, before.size() - 1));
     std::size_t begin = before.size();

@@ -11,7 +11,7 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// The layer of the evaluator for templates.
+/// Evaluates templates.
 class TemplateEvaluator : public BracketEvaluator {
  protected:
   using BracketEvaluator::BracketEvaluator;
@@ -45,7 +45,7 @@ class TemplateEvaluator : public BracketEvaluator {
     return finish(is_known, text).with_marks(marks);
   }
 
-  /// `%{ for }`
+  /// Evaluates the `%{ for }` directive.
   Value template_loop(const SyntaxNode& node) {
     const Value texts = for_expression(node);
     if (!texts.is_known()) return Value::unknown(EvaluatedType::string()).with_marks(texts.marks());

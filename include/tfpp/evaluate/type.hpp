@@ -13,9 +13,9 @@
 namespace tfpp {
 inline namespace v1 {
 
-/// What an `EvaluatedType` is, outermost.
+/// The outermost kind of an `EvaluatedType`.
 enum class EvaluatedKind : std::uint8_t {
-  dynamic,  ///< not known, or whatever is given
+  dynamic,  ///< unknown, or `any` in a constraint
   boolean,
   number,
   string,
@@ -26,15 +26,15 @@ enum class EvaluatedKind : std::uint8_t {
   object,
 };
 
-/// The type of a value while it is evaluated; as a constraint, a type with `any` and optional
-/// attributes in it.
+/// The type of an evaluated value. As a constraint, it may contain `any` and optional attributes.
 ///
-/// A value: cheap to copy, since what is inside is shared and never changes.
+/// Copies are cheap, because nested types are shared and immutable.
+/// @see https://developer.hashicorp.com/terraform/language/expressions/type-constraints
 class EvaluatedType {
  public:
   struct Attribute;
 
-  /// The type that is not known: `any`.
+  /// Creates the unknown type, `any`.
   EvaluatedType() noexcept = default;
   static EvaluatedType boolean() noexcept { return EvaluatedType(EvaluatedKind::boolean); }
   static EvaluatedType number() noexcept { return EvaluatedType(EvaluatedKind::number); }
@@ -51,7 +51,7 @@ class EvaluatedType {
   /// @param kind list, set or map
   static EvaluatedType collection(EvaluatedKind kind, EvaluatedType element);
   static EvaluatedType tuple(std::vector<EvaluatedType> elements);
-  /// @param attributes in any order; of those with the same name one counts
+  /// @param attributes in any order; duplicates are dropped
   static EvaluatedType object(std::vector<Attribute> attributes);
 
   [[nodiscard]] EvaluatedKind kind() const noexcept { return kind_; }
@@ -63,31 +63,31 @@ class EvaluatedType {
   [[nodiscard]] bool is_collection() const noexcept {
     return kind_ >= EvaluatedKind::list && kind_ <= EvaluatedKind::map;
   }
-  /// List, set or tuple.
+  /// Returns true for a list, set or tuple.
   [[nodiscard]] bool is_sequence() const noexcept {
     return is(EvaluatedKind::list) || is(EvaluatedKind::set) || is(EvaluatedKind::tuple);
   }
 
-  /// Of a collection.
+  /// Returns the element type of a collection.
   [[nodiscard]] const EvaluatedType& element() const noexcept;
-  /// Of a tuple.
+  /// Returns the element types of a tuple.
   [[nodiscard]] const std::vector<EvaluatedType>& elements() const noexcept;
-  /// Of an object, sorted by name.
+  /// Returns the attributes of an object, sorted by name.
   [[nodiscard]] const std::vector<Attribute>& attributes() const noexcept;
-  /// Of an object: where the attribute is in `attributes()`, or its size.
+  /// Returns the index of an attribute, or `attributes().size()` if it is missing.
   [[nodiscard]] std::size_t find(std::string_view name) const noexcept;
 
-  /// Whether something in it is not known.
+  /// Returns true if the type contains `any`.
   [[nodiscard]] bool has_dynamic() const noexcept;
-  /// Without `optional`, which only constraints have.
+  /// Returns the type with all attributes required.
   [[nodiscard]] EvaluatedType without_optional() const;
-  /// How much there is in it, as a tree.
+  /// Returns the size of the type as a tree.
   [[nodiscard]] std::size_t weight() const noexcept;
   [[nodiscard]] std::size_t depth() const noexcept;
 
-  /// As Terraform calls it in messages: `list of string`, `object`.
+  /// Returns Terraform's name for the type: `list of string`, `object`.
   [[nodiscard]] std::string name() const { return name_where(Naming::type); }
-  /// The same for what is demanded: `any type`, `list of any single type`.
+  /// Returns its name as a constraint: `any type`, `list of any single type`.
   [[nodiscard]] std::string constraint_name() const { return name_where(Naming::constraint); }
 
   friend bool operator==(const EvaluatedType& a, const EvaluatedType& b) noexcept;
@@ -114,7 +114,7 @@ struct EvaluatedType::Attribute {
 };
 
 struct EvaluatedType::Inner {
-  /// One for a collection.
+  /// A collection has exactly one entry.
   std::vector<EvaluatedType> elements{};
   std::vector<Attribute> attributes{};
   bool has_dynamic = false;

@@ -23,9 +23,9 @@ namespace detail {
 struct TypeDefaults {
   bool is_object = false;
   bool is_tuple = false;
-  /// Of an object's attributes.
+  /// The defaults of an object's attributes.
   std::map<std::string, EvaluatedValue, std::less<>> values{};
-  /// For what is inside, by attribute or by index; `""` for the elements of a collection.
+  /// The defaults of nested types, by attribute name or index. Collection elements use `""`.
   std::map<std::string, std::shared_ptr<const TypeDefaults>, std::less<>> inner{};
 
   [[nodiscard]] const TypeDefaults* find(bool is_part, const std::string& name) const {
@@ -34,7 +34,7 @@ struct TypeDefaults {
   }
 };
 
-/// Gathers the defaults of a constraint without faults.
+/// Collects the defaults of a valid constraint.
 class DefaultsReader {
  public:
   explicit DefaultsReader(std::string_view source) noexcept : source_(source) {}
@@ -88,23 +88,23 @@ class DefaultsReader {
 
 }  // namespace detail
 
-/// A type constraint to hold values to, with the defaults of optional attributes in it.
+/// A type constraint that values can be converted to, with the defaults of its optional attributes.
 class TypeConstraint {
  public:
-  /// `any`.
+  /// Creates the constraint `any`.
   TypeConstraint() = default;
-  /// Linear, but for the sorting of attributes.
+  /// Takes linear time, apart from sorting attributes.
   explicit TypeConstraint(const Type& type) {
     const ParsedSyntax parsed = parse_expression(type.text());
     type_ = detail::type_of_words(parsed.tree().root());
     defaults_ = detail::DefaultsReader(type.text()).read(parsed.tree().root());
   }
 
-  /// With optional attributes marked as such.
+  /// Returns the type, with its optional attributes marked.
   [[nodiscard]] const EvaluatedType& type() const noexcept { return type_; }
 
-  /// Puts defaults in the place of attributes that are missing or null, then converts, as Terraform
-  /// does with the default of a variable and with what is given to one.
+  /// Applies defaults to missing or null attributes, then converts. Terraform does this with every
+  /// variable value.
   [[nodiscard]] Converted convert(const EvaluatedValue& value) const {
     EvaluationBudget budget;
     return tfpp::convert(defaults_ ? filled(value, *defaults_) : value, type_, budget);

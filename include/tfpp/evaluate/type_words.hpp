@@ -25,14 +25,14 @@ inline EvaluatedType object_type(const SyntaxNode& attributes) {
   return EvaluatedType::object(std::move(out));
 }
 
-/// The type that a type constraint says.
-/// @pre `node` is a constraint without faults, as the text of a `Type`.
+/// Returns the type that a parsed constraint describes.
+/// @pre `node` is a valid constraint, such as the text of a `Type`.
 inline EvaluatedType type_of_words(const SyntaxNode& node) {
   const std::string_view word = node.text();
   if (word == "string") return EvaluatedType::string();
   if (word == "number") return EvaluatedType::number();
   if (word == "bool") return EvaluatedType::boolean();
-  // `list` and `map` alone leave their elements open.
+  // A bare `list` or `map` has elements of any type.
   const bool has_inner = node.kind() == SyntaxKind::call;
   if (word == "list" || word == "set" || word == "map") {
     const EvaluatedKind kind = word == "list"  ? EvaluatedKind::list

@@ -14,12 +14,11 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Which types convert to which, and what several convert to, as the library go-cty decides it.
-/// Where that depends on what is dynamic, or is too dear to find out, the answer is a guess: the
-/// one that is no fault.
+/// Type conversion and unification, following the go-cty library. If an answer depends on a dynamic
+/// type or is too expensive to compute, it is a guess that reports no error.
 class TypeRules {
  public:
-  /// Whether a dynamic type is that of null, and not one that may still turn out.
+  /// Whether a dynamic type belongs to a null or to a value that is not known yet.
   enum class Dynamic : bool { is_null, may_be_anything };
 
   explicit TypeRules(EvaluationBudget& budget, Dynamic dynamic = Dynamic::may_be_anything) noexcept
@@ -34,7 +33,7 @@ class TypeRules {
     if (!budget_.spend(1 + std::min(from.weight(), to.weight()))) return guess();
     if (to.is_dynamic() || from.is_dynamic() || from == to) return true;
     if (from.is_primitive() && to.is_primitive()) {
-      // A number is no truth value, nor the other way round.
+      // Numbers and bools do not convert to each other.
       return from.is(string) || to.is(string);
     }
     if (to.is(object) && from.is(object)) return object_to_object(from, to);
@@ -55,10 +54,10 @@ class TypeRules {
     return false;
   }
 
-  /// The type that values of all these convert to; nothing if there is none.
+  /// Returns the type that all of these convert to, if there is one.
   [[nodiscard]] std::optional<EvaluatedType> unify(std::vector<EvaluatedType> types) const {
     if (types.empty()) return std::nullopt;
-    // Of equal types one counts; so long lists cost no more than short ones.
+    // Drop duplicates, so that long uniform lists stay cheap.
     std::vector<EvaluatedType> distinct;
     bool has_dynamic = false;
     for (EvaluatedType& type : types) {
@@ -77,7 +76,7 @@ class TypeRules {
     return EvaluatedType();
   }
 
-  /// `to`, with what is dynamic in it replaced by what it is in `from`.
+  /// Returns `to` with each dynamic part replaced by the matching part of `from`.
   [[nodiscard]] EvaluatedType replace_dynamic(const EvaluatedType& from,
                                               const EvaluatedType& to) const {
     using enum EvaluatedKind;
@@ -123,7 +122,7 @@ class TypeRules {
   }
 
  private:
-  /// Beyond, nobody can tell; it is too dear to find out.
+  /// Unifying more distinct types is too expensive, so the result is a guess.
   static constexpr std::size_t max_distinct = 32;
   using Types = std::vector<EvaluatedType>;
 
@@ -150,7 +149,7 @@ class TypeRules {
     if (!element.is_dynamic()) return all_convert(parts, element);
     const std::optional<EvaluatedType> common = unify(parts);
     if (!common || !common->is_dynamic()) return common.has_value();
-    // A list of nulls alone can be had.
+    // A list of only nulls is allowed.
     const bool are_all = std::all_of(parts.begin(), parts.end(),
                                      [](const EvaluatedType& part) { return part.is_dynamic(); });
     return are_all || is_guess_ || (dynamic_ == Dynamic::may_be_anything && guess());
@@ -210,7 +209,7 @@ class TypeRules {
     return to_collection(kind, std::move(elements), types);
   }
 
-  /// Structures that stand among collections, as a collection.
+  /// Unifies a mix of structural and collection types as a collection.
   [[nodiscard]] std::optional<EvaluatedType> unify_as(EvaluatedKind structure, EvaluatedKind kind,
                                                       Types types) const {
     Types structures;
@@ -287,7 +286,7 @@ class TypeRules {
 
   // ---- which type is the most general
 
-  /// Below 0 if `a` is more general than `b`, above if it is the other way round.
+  /// Returns a negative number if `a` is more general than `b`, and a positive one if `b` is.
   [[nodiscard]] int compare(const EvaluatedType& a, const EvaluatedType& b) const {
     using enum EvaluatedKind;
     if (!budget_.spend()) return 0;
@@ -332,7 +331,7 @@ class TypeRules {
     return verdict.result();
   }
 
-  /// Indexes of the types, more general ones first, else in the order that they come.
+  /// Returns the indexes of the types, most general first. Ties keep their order.
   [[nodiscard]] std::vector<std::size_t> by_preference(const Types& types) const {
     const std::size_t size = types.size();
     std::vector<std::vector<std::size_t>> below(size);

@@ -19,7 +19,7 @@
 namespace tfpp {
 inline namespace v1 {
 
-/// What Terraform notes about a value, and passes on to what is calculated from it. A set of bits.
+/// A bit set of the marks that Terraform propagates from a value to results derived from it.
 enum class EvaluatedMarks : std::uint8_t { none = 0, sensitive = 1, ephemeral = 2 };
 
 constexpr EvaluatedMarks operator|(EvaluatedMarks a, EvaluatedMarks b) noexcept {
@@ -33,19 +33,18 @@ constexpr EvaluatedMarks without_mark(EvaluatedMarks marks, EvaluatedMarks mark)
   return static_cast<EvaluatedMarks>(static_cast<unsigned>(marks) & ~static_cast<unsigned>(mark));
 }
 
-/// What an expression yields, as far as it can be known without running Terraform: a value, null of
-/// a type, or a value of a type (perhaps itself not known) that is not known.
+/// The value of an expression: known, null or unknown. It always has a type, which may be dynamic.
 ///
-/// A value: cheap to copy, since what is inside is shared and never changes. What would become
-/// deeper than `max_depth` or heavier than `max_weight` is not known, so that nothing exhausts
-/// stack or memory.
+/// Copies are cheap, because the contents are shared and immutable. A value that exceeds
+/// `max_depth` or `max_weight` becomes unknown, which bounds stack and memory use.
+/// @see https://developer.hashicorp.com/terraform/language/expressions/types
 class EvaluatedValue {
  public:
   static constexpr std::size_t max_depth = 128;
   static constexpr std::size_t max_weight = 1U << 18U;
   struct Member;
 
-  /// A value of which nothing is known.
+  /// Creates an unknown value of unknown type.
   EvaluatedValue() noexcept = default;
   static EvaluatedValue unknown(EvaluatedType type = {}) {
     return {std::move(type), State::unknown, {}};
@@ -57,29 +56,29 @@ class EvaluatedValue {
   static EvaluatedValue number(EvaluatedNumber value) {
     return {EvaluatedType::number(), State::known, value};
   }
-  /// A size or an index.
+  /// Creates a number from a size or an index.
   static EvaluatedValue count(std::size_t value) {
     return number(EvaluatedNumber(static_cast<std::int32_t>(value)));
   }
   /// @param value UTF-8; it is normalized, as Terraform does
   static EvaluatedValue string(std::string_view value);
   static EvaluatedValue tuple(std::vector<EvaluatedValue> elements);
-  /// @param members in any order; of those with the same name the last counts
+  /// @param members in any order; the last duplicate wins
   static EvaluatedValue object(std::vector<Member> members);
   /// @pre All elements are of the type `element`.
   static EvaluatedValue list(EvaluatedType element, std::vector<EvaluatedValue> elements);
   static EvaluatedValue map(EvaluatedType element, std::vector<Member> members);
-  /// A set with an element that is not wholly known is not known: elements might be the same.
+  /// The set is unknown unless every element is wholly known, because elements might be equal.
   static EvaluatedValue set(EvaluatedType element, std::vector<EvaluatedValue> elements);
 
   [[nodiscard]] const EvaluatedType& type() const noexcept { return type_; }
   [[nodiscard]] EvaluatedKind kind() const noexcept { return type_.kind(); }
-  /// Null is known, and so is a list that holds something unknown.
+  /// Null counts as known, and so does a list with unknown elements.
   [[nodiscard]] bool is_known() const noexcept { return state_ != State::unknown; }
   [[nodiscard]] bool is_null() const noexcept { return state_ == State::null; }
-  /// Whether it is known and not null, so that the following can be asked.
+  /// Returns true if the value is known and not null.
   [[nodiscard]] bool has_content() const noexcept { return state_ == State::known; }
-  /// Whether nothing in it is unknown.
+  /// Returns true if neither the value nor any part of it is unknown.
   [[nodiscard]] bool is_wholly_known() const noexcept;
 
   /// @pre `has_content()`, and the type is a boolean.
@@ -93,37 +92,37 @@ class EvaluatedValue {
     return *std::get<std::shared_ptr<const std::string>>(data_);
   }
 
-  /// Elements or members; 0 for what has none.
+  /// Returns the number of elements or members; 0 for other values.
   [[nodiscard]] std::size_t size() const noexcept { return elements().size(); }
-  /// Elements of a list, set or tuple, values of a map or object in the order of their names.
+  /// Returns the elements of a sequence, or the values of a map or object sorted by key.
   [[nodiscard]] const std::vector<EvaluatedValue>& elements() const noexcept;
-  /// The name of the member that `elements()[index]` is the value of.
-  /// @pre A map or object with such a member.
+  /// Returns the key of `elements()[index]`.
+  /// @pre The value is a map or object, and `index < size()`.
   [[nodiscard]] const std::string& key(std::size_t index) const noexcept;
-  /// Where the member of a map or object is in `elements()`, or `size()`.
+  /// Returns the index of a member in `elements()`, or `size()` if it is missing.
   [[nodiscard]] std::size_t find(std::string_view key) const;
-  /// Whether the elements are in the order in which Terraform goes through them. It is hidden for
-  /// sets of anything but scalars.
+  /// Returns true if `elements()` is in Terraform's iteration order. That order is unspecified for
+  /// sets of non-scalars.
   [[nodiscard]] bool has_known_order() const noexcept {
     return kind() != EvaluatedKind::set || size() < 2 || type_.element().is_primitive();
   }
 
   [[nodiscard]] EvaluatedMarks marks() const noexcept { return marks_; }
-  /// Marks of anything in it, too.
+  /// Returns the marks of the value and all its parts.
   [[nodiscard]] EvaluatedMarks deep_marks() const noexcept;
   [[nodiscard]] EvaluatedValue with_marks(EvaluatedMarks marks) const {
     EvaluatedValue out = *this;
     out.marks_ = out.marks_ | marks;
     return out;
   }
-  /// The same without marks of its own.
+  /// Returns a copy without its top-level marks.
   [[nodiscard]] EvaluatedValue unmarked() const {
     EvaluatedValue out = *this;
     out.marks_ = EvaluatedMarks::none;
     return out;
   }
 
-  /// How much there is in it, as a tree.
+  /// Returns the size of the value as a tree.
   [[nodiscard]] std::size_t weight() const noexcept { return type_.weight() + own_weight(); }
   [[nodiscard]] std::size_t depth() const noexcept;
 
@@ -154,7 +153,7 @@ struct EvaluatedValue::Member {
 
 struct EvaluatedValue::Items {
   std::vector<EvaluatedValue> values{};
-  /// Of a map.
+  /// Used only by maps.
   std::vector<std::string> keys{};
   bool is_wholly_known = true;
   EvaluatedMarks marks = EvaluatedMarks::none;
@@ -162,8 +161,8 @@ struct EvaluatedValue::Items {
   std::size_t depth = 1;
 };
 
-/// Whether two values are equal, as `==` says: two nulls are, whatever their types; values of
-/// different types are not. Nothing if that depends on something unknown. Linear.
+/// Implements Terraform's `==`. Any two nulls are equal; other values of different types are not.
+/// Returns nothing if the result depends on an unknown value. Takes linear time.
 std::optional<bool> equal(const EvaluatedValue& a, const EvaluatedValue& b);
 
 inline const EvaluatedValue::Items& EvaluatedValue::items() const noexcept {
@@ -226,7 +225,7 @@ inline EvaluatedValue EvaluatedValue::tuple(std::vector<EvaluatedValue> elements
 
 namespace detail {
 
-/// Sorts by name; of members with the same name the last stays.
+/// Sorts members by name. The last duplicate wins.
 inline void sort_members(std::vector<EvaluatedValue::Member>& members) {
   using Member = EvaluatedValue::Member;
   for (Member& member : members) {
@@ -284,8 +283,8 @@ inline std::size_t EvaluatedValue::find(std::string_view key) const {
 
 namespace detail {
 
-/// Orders wholly known values of one type: scalars as Terraform does, with null last, and the rest
-/// somehow. Linear.
+/// Orders wholly known values of one type. Scalars follow Terraform's order, with null last; other
+/// values have an arbitrary but consistent order. Takes linear time.
 inline bool is_before(const EvaluatedValue& a, const EvaluatedValue& b) {
   if (a.is_null() || b.is_null()) return !a.is_null();
   switch (a.kind()) {
@@ -314,7 +313,7 @@ inline EvaluatedValue EvaluatedValue::set(EvaluatedType element,
                                           std::vector<EvaluatedValue> elements) {
   Items items;
   EvaluatedMarks marks = EvaluatedMarks::none;
-  // Between dynamic types there is no order.
+  // Values of dynamic type cannot be ordered.
   bool is_known = !element.has_dynamic() || elements.empty();
   for (EvaluatedValue& value : elements) {
     marks = marks | value.deep_marks();
@@ -336,7 +335,7 @@ namespace detail {
 
 inline std::optional<bool> equal_items(const EvaluatedValue& a, const EvaluatedValue& b) {
   if (a.size() != b.size()) return false;
-  // Terraform stops at the first pair that is unknown or differs. Members come in any order there.
+  // Terraform stops at the first unknown or unequal pair, and visits members in arbitrary order.
   const bool is_ordered = a.type().is_sequence();
   std::optional<bool> all = true;
   for (std::size_t i = 0; i < a.size(); ++i) {
@@ -354,7 +353,7 @@ inline std::optional<bool> equal_items(const EvaluatedValue& a, const EvaluatedV
 inline std::optional<bool> equal(const EvaluatedValue& a, const EvaluatedValue& b) {
   if (!a.is_known() && !b.is_known()) return std::nullopt;
   if (!a.is_known() || !b.is_known()) {
-    // Something unknown may turn out to be null, which is equal to null of any type.
+    // An unknown value may be null, which equals a null of any type.
     if (a.is_null() || b.is_null() || a.type().has_dynamic() || b.type().has_dynamic())
       return std::nullopt;
     return a.type() == b.type() ? std::nullopt : std::optional(false);

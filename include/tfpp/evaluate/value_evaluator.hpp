@@ -22,18 +22,18 @@ inline namespace v1 {
 struct ValueFault {
   /// Where in the text of `at`, unless `is_whole`.
   EvaluationFault fault{};
-  /// The value, or the key of a member, that is at fault.
+  /// The value or key that has the error.
   ValueReader at{};
-  /// Where `at` is, behind the name of the argument: `[0].name`; empty for the argument's value.
+  /// The path from the argument to `at`, such as `[0].name`; empty for the whole value.
   std::string path{};
   bool is_key = false;
-  /// All of `at` is at fault, not a place in its text.
+  /// Whether the error applies to all of `at` rather than to a range in its text.
   bool is_whole = false;
-  /// Of a duplicate: the key that came first.
+  /// For a duplicate key, its first occurrence.
   ValueReader earlier{};
 };
 
-/// What the value of an argument yields.
+/// The result of evaluating an argument.
 struct EvaluatedArgument {
   EvaluatedValue value{};
   std::vector<ValueFault> faults{};
@@ -43,8 +43,8 @@ struct EvaluatedArgument {
 
 namespace detail {
 
-/// Evaluates a value on a tape as Terraform evaluates JSON: texts and keys of objects are templates
-/// where the position says so.
+/// Evaluates a value on a tape as Terraform evaluates JSON. In expression positions, strings and
+/// object keys are templates.
 class ValueEvaluator {
  public:
   ValueEvaluator(EvaluationScope& scope, EvaluationBudget& budget) noexcept
@@ -169,16 +169,16 @@ class ValueEvaluator {
 
 }  // namespace detail
 
-/// Evaluates the value of an argument, or a part of it, as Terraform evaluates JSON there.
+/// Evaluates an argument's value, or part of it, as Terraform does at that position.
 ///
 ///     "value": {"a": 1, "${"a"}": 2}                    Duplicate object attribute
 ///
-/// Text that does not parse is unknown; who loads it has been told.
+/// A string that does not parse is unknown; the loader has already reported it.
 inline EvaluatedArgument evaluate(const ValueReader& value, EvaluationScope& scope,
                                   EvaluationBudget& budget) {
   return detail::ValueEvaluator(scope, budget).evaluate(value);
 }
-/// The same with a budget of its own.
+/// Evaluates with the default budget.
 inline EvaluatedArgument evaluate(const ValueReader& value, EvaluationScope& scope) {
   EvaluationBudget budget;
   return evaluate(value, scope, budget);
