@@ -5,13 +5,13 @@
 
 #include <cstring>
 
-/// Looking at sixteen bytes at a time, with the vector types of the compiler: <emmintrin.h>, which
-/// has names for the same instructions, takes 16 milliseconds to compile.
+/// SSE2 operations on sixteen bytes at a time. They use the compiler's vector types because
+/// <emmintrin.h>, which wraps the same instructions, takes 16 ms to compile.
 namespace tfpp {
 inline namespace v1 {
 namespace text::detail {
 
-/// Sixteen bytes; of answers, all bits of a byte are set for yes and none for no.
+/// A vector of sixteen bytes. In the result of a comparison, 0xFF means true and 0 means false.
 using Bytes16 [[gnu::vector_size(16)]] = unsigned char;
 
 [[gnu::always_inline]] inline Bytes16 load16(const char* from) noexcept {
@@ -22,7 +22,7 @@ using Bytes16 [[gnu::vector_size(16)]] = unsigned char;
 [[gnu::always_inline]] inline void store16(char* to, Bytes16 bytes) noexcept {
   std::memcpy(to, &bytes, sizeof bytes);
 }
-/// Eight bytes from each place, and back.
+/// Loads eight bytes from each address. `store_halves16` is the inverse.
 [[gnu::always_inline]] inline Bytes16 load_halves16(const char* low, const char* high) noexcept {
   using Halves [[gnu::vector_size(16)]] = unsigned long long;
   unsigned long long halves[2];
@@ -38,20 +38,20 @@ using Bytes16 [[gnu::vector_size(16)]] = unsigned char;
   std::memcpy(low, &first, 8);
   std::memcpy(high, &second, 8);
 }
-/// Which bytes are this one.
+/// Marks the bytes that equal `byte`.
 [[gnu::always_inline]] inline Bytes16 equal16(Bytes16 bytes, unsigned char byte) noexcept {
   return reinterpret_cast<Bytes16>(bytes == byte);
 }
-/// Which bytes, as unsigned numbers, are at most this one.
+/// Marks the bytes that are at most `byte`, compared as unsigned.
 [[gnu::always_inline]] inline Bytes16 at_most16(Bytes16 bytes, unsigned char byte) noexcept {
   return reinterpret_cast<Bytes16>(bytes <= byte);
 }
-/// Which bytes, as signed numbers, are below this one; those beyond ASCII are negative.
+/// Marks the bytes that are less than `byte`, compared as signed: non-ASCII bytes are negative.
 [[gnu::always_inline]] inline Bytes16 below16(Bytes16 bytes, signed char byte) noexcept {
   using Signed16 [[gnu::vector_size(16)]] = signed char;
   return reinterpret_cast<Bytes16>(reinterpret_cast<Signed16>(bytes) < byte);
 }
-/// The top bit of each byte, that of the first byte lowest.
+/// Returns the top bit of each byte, with the first byte in the lowest bit.
 [[gnu::always_inline]] inline unsigned mask16(Bytes16 bytes) noexcept {
   using Chars16 [[gnu::vector_size(16)]] = char;
   return static_cast<unsigned>(__builtin_ia32_pmovmskb128(reinterpret_cast<Chars16>(bytes)));

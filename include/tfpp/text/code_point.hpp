@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+// UTF-8 encoding. Decoding is in text/utf8.hpp.
+
 #include <cstdint>
 
 namespace tfpp {
 inline namespace v1 {
 namespace text {
 
-/// Calls `put(char)` with each byte of a code point in UTF-8.
-/// @param code at most U+10FFFF, and no surrogate
+/// Calls `put_char(char)` with each byte of the UTF-8 encoding of `code`, which must be at most
+/// U+10FFFF and not a surrogate.
 template <class Put>
 constexpr void encode_utf8(std::uint32_t code, const Put& put_char) {
   const auto put = [&](std::uint32_t byte) { put_char(static_cast<char>(byte)); };

@@ -1,6 +1,18 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+// The text layer: escaping, identifiers, UTF-8 and numbers. It takes plain strings and classifies
+// or escapes them by Terraform's lexical rules. It knows nothing about expressions, blocks or
+// documents.
+//
+// A string passes through up to three levels of escaping on its way into a file, in this order:
+//
+//     native quoting   "a\nb"     inside an expression
+//     template         $${, %%{   where Terraform reads a template
+//     JSON             \", \\     always
+//
+// See https://developer.hashicorp.com/terraform/language/expressions/strings#escape-sequences
+
 #include <tfpp/error.hpp>
 #include <tfpp/text/bytes16.hpp>
 #include <tfpp/text/grapheme.hpp>
@@ -14,54 +26,51 @@
 #include <string>
 #include <string_view>
 
-/// The layers of escaping. A string on its way into a `.tf.json` passes up to three of them:
-///   native quoting  `"a\nb"`      inside an expression,
-///   template        `$${`, `%%{`  where Terraform reads a template,
-///   JSON            `\"`, `\\`    always.
 namespace tfpp {
 inline namespace v1 {
 namespace text {
 
-/// What a text needs on its way out; found once, when it comes in.
+/// The escaping that a string needs when it is written. Computed once, when the string is stored.
 enum TextNeeds : std::uint8_t {
   nothing = 0,
-  /// It holds a quote, a backslash, a control character or a letter that joins what follows.
+  /// The string contains a quote, a backslash, a control character or a Prepend character (see
+  /// `joins_what_follows`).
   json_escape = 1,
-  /// It holds `${` or `%{`, or starts with U+FEFF, so a template must escape it.
+  /// The string contains `${` or `%{`, or starts with U+FEFF.
   template_escape = 2,
 };
 
-/// Whether a text has `${` or `%{`, escaped or not. Linear.
+/// Returns whether `text` contains `${` or `%{`, escaped or not.
 [[nodiscard]] constexpr bool has_template_markers(std::string_view text) noexcept {
   return text.find("${") != std::string_view::npos || text.find("%{") != std::string_view::npos;
 }
 
 namespace detail {
 
-/// What was found in a text.
-struct Findings {
+/// The kinds of special bytes that occur in a string.
+struct SpecialBytes {
   /// A byte that JSON escapes.
   bool escapes = false;
-  /// A brace behind a dollar or percent sign.
+  /// A `{` after `$` or `%`.
   bool markers = false;
-  bool beyond_ascii = false;
+  bool non_ascii = false;
 };
 
 #ifdef __SSE2__
 
-/// For each byte whether it must be looked at closely: what JSON escapes, what is beyond ASCII, and
-/// braces where `Markers` matter.
+/// Marks the special bytes, which need the slow path: bytes that JSON escapes, non-ASCII bytes and,
+/// if `Markers` is set, opening braces.
 template <bool Markers>
 [[gnu::always_inline]] inline Bytes16 special_bytes(Bytes16 bytes) noexcept {
-  // Swapping blanks and quotes makes one comparison of those with a quote and with control
+  // Swapping the codes of space and quote lets one comparison catch both quotes and control
   // characters.
   constexpr unsigned char swap = '"' ^ ' ';
   const Bytes16 special = below16(bytes ^ swap, ' ' + 1) | equal16(bytes, '\\');
   return Markers ? special | equal16(bytes, '{') : special;
 }
 
-/// Whether none of `size` bytes must be looked at closely. Sixteen bytes behind the end must be
-/// readable; what they hold does not matter.
+/// Returns whether `size` bytes contain no special byte. The sixteen bytes after the end must be
+/// readable; their values are ignored.
 template <bool Markers>
 [[gnu::always_inline]] inline bool is_plain(const char* data, std::size_t size) noexcept {
   for (std::size_t at = 0; at < size; at += 16) {
@@ -72,11 +81,11 @@ template <bool Markers>
   return true;
 }
 
-/// Copies less than sixteen bytes, as `copy_short_text` does, and looks at the same registers.
+/// Implements `copy_plain` for fewer than sixteen bytes.
 template <bool Markers>
 [[gnu::always_inline]] inline bool copy_short_plain(char* to, const char* from,
                                                     std::size_t size) noexcept {
-  // Two halves that may overlap: some bytes are looked at twice.
+  // The two halves may overlap, so some bytes are examined twice.
   if (size >= 8) {
     const Bytes16 bytes = load_halves16(from, from + size - 8);
     store_halves16(to, to + size - 8, bytes);
@@ -86,14 +95,14 @@ template <bool Markers>
   return is_plain<Markers>(to, size);
 }
 
-/// Copies `size` bytes, and tells whether none of them must be looked at closely; each is in a
-/// register anyway.
+/// Copies `size` bytes and returns whether they contain no special byte. The test is nearly free
+/// because each byte is already in a register.
 template <bool Markers>
 [[gnu::always_inline]] inline bool copy_plain(char* to, const char* from,
                                               std::size_t size) noexcept {
   if (size < 16) return copy_short_plain<Markers>(to, from, size);
   Bytes16 special{};
-  // The last sixteen bytes may overlap those before.
+  // The last chunk may overlap the previous chunk.
   for (std::size_t next = 0; next < size; next += 16) {
     const std::size_t at = next <= size - 16 ? next : size - 16;
     const Bytes16 bytes = load16(from + at);
@@ -103,15 +112,16 @@ template <bool Markers>
   return mask16(special) == 0;
 }
 
-/// For each byte of a text that JSON escapes nowhere, in the top bit: what `special_bytes` finds.
+/// Like `special_bytes`, for a string known to need no JSON escapes. Only the top bit of each
+/// result byte is meaningful.
 template <bool Markers>
 [[gnu::always_inline]] inline Bytes16 special_bytes_of_unescaped(Bytes16 bytes) noexcept {
   return Markers ? bytes | equal16(bytes, '{') : bytes;
 }
 
-/// As `copy_plain`, for bytes of which JSON escapes none, and that are followed by `wide_padding`
-/// ones, in both places. Up to 32 bytes take no decision by their number, which no processor could
-/// guess.
+/// Like `copy_plain`, for a string known to need no JSON escapes. Both buffers must be followed by
+/// `wide_padding` bytes. All sizes up to 32 take the same path, because a branch on the size would
+/// be unpredictable.
 template <bool Markers>
 [[gnu::always_inline]] inline bool copy_unescaped_padded(char* to, const char* from,
                                                          std::size_t size) noexcept {
@@ -132,8 +142,8 @@ template <bool Markers>
   }
 }
 
-/// Looks at `size` bytes, as `is_plain` does.
-inline Findings look(const char* data, std::size_t size) noexcept {
+/// Classifies the special bytes in a string. Requires the same padding as `is_plain`.
+inline SpecialBytes classify(const char* data, std::size_t size) noexcept {
   unsigned escapes = 0;
   unsigned markers = 0;
   unsigned high = 0;
@@ -168,14 +178,14 @@ inline bool copy_unescaped_padded(char* to, const char* from, std::size_t size) 
   return copy_plain<Markers>(to, from, size);
 }
 
-inline Findings look(const char* data, std::size_t size) noexcept {
-  Findings found;
+inline SpecialBytes classify(const char* data, std::size_t size) noexcept {
+  SpecialBytes found;
   for (std::size_t i = 0; i < size; ++i) {
     const auto byte = static_cast<unsigned char>(data[i]);
     found.escapes = found.escapes || byte < 0x20 || byte == '"' || byte == '\\';
     found.markers =
         found.markers || (byte == '{' && i > 0 && (data[i - 1] == '$' || data[i - 1] == '%'));
-    found.beyond_ascii = found.beyond_ascii || byte >= 0x80;
+    found.non_ascii = found.non_ascii || byte >= 0x80;
   }
   return found;
 }
@@ -188,25 +198,25 @@ namespace detail {
 
 inline void check_utf8(std::string_view text) {
   if (const std::size_t bad = find_invalid_utf8(text); bad != std::string_view::npos) {
-    tfpp::detail::fail({"the text is not valid UTF-8 at byte ", std::to_string(bad),
-                        "; convert it to UTF-8, or pass binary data through base64"});
+    tfpp::detail::fail({"the string is not valid UTF-8 at byte ", std::to_string(bad),
+                        "; convert it to UTF-8, or encode binary data as base64"});
   }
 }
 
 }  // namespace detail
 
-/// Bytes behind a text that `scan_padded` may read.
+/// The number of bytes past the end of a string that `scan_padded` may read.
 inline constexpr std::size_t scan_padding = 16;
-/// Bytes behind a text that `copy_unescaped_scanned` may read, and write.
+/// The number of bytes past the end of a string that `copy_unescaped_scanned` may read and write.
 inline constexpr std::size_t wide_padding = 32;
 
 namespace detail {
 
-[[gnu::noinline]] inline std::uint8_t scan_closely(std::string_view text) {
-  const Findings found = look(text.data(), text.size());
+[[gnu::noinline]] inline std::uint8_t scan_slow_path(std::string_view text) {
+  const SpecialBytes found = classify(text.data(), text.size());
   auto needs = static_cast<std::uint8_t>((found.escapes ? json_escape : 0) |
                                          (found.markers ? template_escape : 0));
-  if (found.beyond_ascii) {
+  if (found.non_ascii) {
     check_utf8(text);
     if (text.starts_with(byte_order_mark)) needs |= template_escape;
     if (holds_joining_letter(text)) needs |= json_escape;
@@ -216,36 +226,35 @@ namespace detail {
 
 }  // namespace detail
 
-/// Checks that `text` is UTF-8 and finds what it needs: a set of `TextNeeds`. The text must be
-/// followed by `scan_padding` readable bytes.
-/// @throws Error naming the byte offset when it is not UTF-8.
+/// Returns the `TextNeeds` of `text`, which must be followed by `scan_padding` readable bytes.
+/// @throws Error with the byte offset if `text` is not valid UTF-8.
 [[gnu::always_inline]] inline std::uint8_t scan_padded(std::string_view text) {
   return detail::is_plain<true>(text.data(), text.size()) ? std::uint8_t{nothing}
-                                                          : detail::scan_closely(text);
+                                                          : detail::scan_slow_path(text);
 }
 
-/// Copies `text` to a place that is followed by `scan_padding` readable bytes, and scans it. Of its
-/// needs only those in `Sought` are found.
-/// @throws Error naming the byte offset when it is not UTF-8.
-template <std::uint8_t Sought = json_escape | template_escape>
+/// Copies `text` and returns its `TextNeeds`, masked by `Mask`. The destination must be followed by
+/// `scan_padding` readable bytes.
+/// @throws Error with the byte offset if `text` is not valid UTF-8.
+template <std::uint8_t Mask = json_escape | template_escape>
 [[gnu::always_inline]] inline std::uint8_t copy_scanned(char* to, std::string_view text) {
-  constexpr bool markers = (Sought & template_escape) != 0;
+  constexpr bool markers = (Mask & template_escape) != 0;
   if (detail::copy_plain<markers>(to, text.data(), text.size())) [[likely]]
     return nothing;
-  return detail::scan_closely({to, text.size()}) & Sought;
+  return detail::scan_slow_path({to, text.size()}) & Mask;
 }
 
-/// As `copy_scanned`, for text as it stands between quotes in JSON, without a backslash, and that
-/// is followed by `wide_padding` readable bytes, as is the place.
-template <std::uint8_t Sought = json_escape | template_escape>
+/// Like `copy_scanned`, for the contents of a JSON string that has no backslash. Source and
+/// destination must both be followed by `wide_padding` bytes.
+template <std::uint8_t Mask = json_escape | template_escape>
 [[gnu::always_inline]] inline std::uint8_t copy_unescaped_scanned(char* to, std::string_view text) {
-  constexpr bool markers = (Sought & template_escape) != 0;
+  constexpr bool markers = (Mask & template_escape) != 0;
   if (detail::copy_unescaped_padded<markers>(to, text.data(), text.size())) [[likely]]
     return nothing;
-  return detail::scan_closely({to, text.size()}) & Sought;
+  return detail::scan_slow_path({to, text.size()}) & Mask;
 }
 
-/// As `scan_padded`, for text with nothing behind it.
+/// Like `scan_padded`, but requires no padding.
 inline std::uint8_t scan(std::string_view text) {
   char copy[64 + scan_padding];
   if (text.size() <= 64) return copy_scanned(copy, text);
@@ -257,8 +266,8 @@ inline std::uint8_t scan(std::string_view text) {
 
 namespace detail {
 
-/// For each byte: 0 when JSON takes it as it is, 'u' for `\u00XX`, else the letter after the
-/// backslash.
+/// Maps each byte to its JSON escape: 0 for no escape, 'u' for `\u00XX`, and otherwise the
+/// character after the backslash.
 inline constexpr auto json_escapes = [] {
   struct Table {
     char letter[256];
@@ -273,12 +282,12 @@ inline constexpr auto json_escapes = [] {
 
 }  // namespace detail
 
-/// The most bytes that one byte of text can take in JSON (`\u001f`).
+/// The maximum number of bytes that one byte expands to in JSON (`\u001f`).
 inline constexpr std::size_t json_growth = 6;
 
 namespace detail {
 
-/// Writes `\uXXXX`; returns the end.
+/// Writes `\uXXXX` and returns the end of the output.
 inline char* write_json_unit(char* out, std::uint32_t unit) noexcept {
   constexpr char digits[] = "0123456789abcdef";
   *out++ = '\\';
@@ -287,8 +296,8 @@ inline char* write_json_unit(char* out, std::uint32_t unit) noexcept {
   return out;
 }
 
-/// Writes the code point that starts at `at` as JSON wants it, and moves `at` behind it; returns
-/// the end.
+/// Writes the code point at offset `at`, escaped for JSON, and advances `at` past it. Returns the
+/// end of the output.
 inline char* write_json_code_point(char* out, std::string_view text, std::size_t& at) noexcept {
   const char c = text[at];
   const auto byte = static_cast<unsigned char>(c);
@@ -314,12 +323,12 @@ inline char* write_json_code_point(char* out, std::string_view text, std::size_t
 
 }  // namespace detail
 
-/// Writes `text` as the inside of a JSON string; returns the end. `out` must have room for
-/// `json_growth * text.size()` bytes.
+/// Writes `text` as a JSON string without the quotes and returns the end of the output. `out` must
+/// have room for `json_growth * text.size()` bytes.
 inline char* write_json_escaped(char* out, std::string_view text) noexcept {
   std::size_t at = 0;
 #ifdef __SSE2__
-  // Sixteen bytes are copied at once, and count up to the first that needs a closer look.
+  // Copy sixteen bytes at once, but advance only as far as the first special byte.
   while (text.size() - at >= 16) {
     const detail::Bytes16 bytes = detail::load16(text.data() + at);
     detail::store16(out, bytes);
@@ -334,8 +343,9 @@ inline char* write_json_escaped(char* out, std::string_view text) noexcept {
   return out;
 }
 
-/// Position of the first carriage return from `at` on that no line feed follows; `npos` for none.
-/// Terraform's scanner takes all that follows one in a template for literal text.
+/// Returns the offset of the first carriage return at or after `at` that is not followed by a line
+/// feed, or `npos`. Terraform's scanner treats the rest of a template as literal text after such a
+/// bare carriage return.
 constexpr std::size_t find_bare_return(std::string_view text, std::size_t at = 0) noexcept {
   do {
     at = text.find('\r', at);
@@ -343,8 +353,9 @@ constexpr std::size_t find_bare_return(std::string_view text, std::size_t at = 0
   return at;
 }
 
-/// `text` inside a template: `${` becomes `$${`, `%{` becomes `%%{`, and a bare carriage return an
-/// interpolated string, together with the dollars before it, which would escape the interpolation.
+/// Appends `text` as a literal part of a template: `${` becomes `$${` and `%{` becomes `%%{`. A
+/// bare carriage return moves into an interpolated string. Dollar signs just before it move too,
+/// because they would escape the interpolation.
 template <class Text>
 void append_marker_escaped(Text& out, std::string_view text) {
   std::size_t start = 0;
@@ -367,8 +378,8 @@ void append_marker_escaped(Text& out, std::string_view text) {
   out += text.substr(start);
 }
 
-/// `text` as a template that evaluates to exactly `text`. A leading U+FEFF, which Terraform would
-/// drop, is put into an interpolated string.
+/// Appends a template that evaluates to exactly `text`. A leading U+FEFF, which Terraform would
+/// drop, moves into an interpolated string.
 template <class Text>
 void append_template_escaped(Text& out, std::string_view text) {
   if (text.starts_with(byte_order_mark)) {
@@ -380,8 +391,8 @@ void append_template_escaped(Text& out, std::string_view text) {
 
 namespace detail {
 
-/// For each byte: 0 when native quotes take it as it is, 'u' for `\u00XX`, '{' for what a marker
-/// ends with, else the letter after the backslash.
+/// Maps each byte to its escape in a native quoted string: 0 for no escape, 'u' for `\u00XX`, '{'
+/// for the possible end of a template marker, and otherwise the character after the backslash.
 inline constexpr auto native_escapes = [] {
   struct Table {
     char letter[256];
@@ -399,8 +410,8 @@ inline constexpr auto native_escapes = [] {
 
 enum class Markers : bool { kept, escaped };
 
-/// The escapes of native quoted strings: `\n \r \t \" \\` and `\uXXXX`, and those of the template
-/// markers if they shall be.
+/// Appends `text` with the escapes of a native quoted string: `\n \r \t \" \\` and `\uXXXX`. Also
+/// escapes template markers if `markers` asks for it.
 template <class Text>
 void append_backslash_escaped(Text& out, std::string_view text, Markers markers = Markers::kept) {
   constexpr char digits[] = "0123456789abcdef";
@@ -413,7 +424,7 @@ void append_backslash_escaped(Text& out, std::string_view text, Markers markers 
     if (letter == '{' && (!ends_marker || markers != Markers::escaped)) continue;
     out += std::string_view(text.data() + start, i - start);
     if (letter == '{') {
-      start = i - 1;  // the sign comes twice
+      start = i - 1;  // repeats the `$` or `%`
       continue;
     }
     start = i + 1;
@@ -428,16 +439,17 @@ void append_backslash_escaped(Text& out, std::string_view text, Markers markers 
   out += std::string_view(text.data() + start, text.size() - start);
 }
 
-/// How much of a literal can stand before a marker that starts with `marker` (`$` of `${`, `%` of
-/// `%{`): without the signs at its end, which would escape the marker. `marker` 0 is no marker.
+/// Returns the length of the prefix of `text` that can safely precede a template marker. The prefix
+/// excludes trailing characters that would escape the marker.
+/// @param marker `$` for `${`, `%` for `%{`, or 0 if no marker follows
 constexpr std::size_t size_before_marker(std::string_view text, char marker) noexcept {
   if (marker == '\0' || !text.ends_with(marker)) return text.size();
   const std::size_t size = text.find_last_not_of(marker) + 1;
-  // The signs go into an interpolation, which dollars before it would escape.
+  // The percent signs move into an interpolation, which a preceding `$` would escape in turn.
   return marker == '%' ? text.substr(0, size).find_last_not_of('$') + 1 : size;
 }
 
-/// `text` as it stands between the quotes of a native string that evaluates to it: `a\n$${b}`.
+/// Like `append_quoted`, but omits the quotes: `a\n$${b}`.
 template <class Text>
 void append_quoted_text(Text& out, std::string_view text) {
   if (const std::size_t mark = byte_order_mark_length(text); mark != 0) {
@@ -447,7 +459,7 @@ void append_quoted_text(Text& out, std::string_view text) {
   append_backslash_escaped(out, text, Markers::escaped);
 }
 
-/// `text` as a native quoted string that evaluates to exactly `text`: `"a\n$${b}"`.
+/// Appends a native quoted string that evaluates to exactly `text`: `"a\n$${b}"`.
 template <class Text>
 void append_quoted(Text& out, std::string_view text) {
   out += '"';

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+// Detects the characters that would hide a closing quote from Terraform's JSON scanner.
+
 #include <tfpp/text/utf8.hpp>
 
 #include <cstddef>
@@ -11,9 +13,9 @@ namespace tfpp {
 inline namespace v1 {
 namespace text {
 
-/// Whether a letter forms one grapheme cluster with whatever follows it (grapheme break class
-/// Prepend). Terraform's JSON scanner steps by clusters, and would miss a quote behind such a
-/// letter; JSON's `\u` escapes keep it out of the way.
+/// Returns whether `code` forms one grapheme cluster with the next character (grapheme break class
+/// Prepend). Terraform's JSON scanner advances by clusters and would miss a quote after such a
+/// character, so tfpp writes it as a `\u` escape.
 constexpr bool joins_what_follows(std::uint32_t code) noexcept {
   if (code < 0x600) return false;
   struct Range {
@@ -32,7 +34,7 @@ constexpr bool joins_what_follows(std::uint32_t code) noexcept {
   return false;
 }
 
-/// Whether such a letter stands in a text, which must be UTF-8. Linear.
+/// Returns whether the UTF-8 string `text` contains a Prepend character.
 constexpr bool holds_joining_letter(std::string_view text) noexcept {
   for (std::size_t at = 0; at < text.size();) {
     const CodePoint code = decode_utf8(text, at);

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+// Splits text into grapheme clusters the way Terraform's JSON scanner does.
+// See https://www.unicode.org/reports/tr29/
+
 #include <tfpp/text/tables/grapheme_ranges.hpp>
 
 #include <cstddef>
@@ -14,7 +17,7 @@ namespace text {
 
 namespace detail {
 
-/// What decides where a grapheme cluster ends. `hangul_lv` is a syllable without a final consonant.
+/// The grapheme break class of a character. `hangul_lv` is a syllable without a final consonant.
 enum class LetterClass : std::uint8_t {
   invalid,
   other,
@@ -36,13 +39,13 @@ enum class LetterClass : std::uint8_t {
 
 struct Letter {
   LetterClass type = LetterClass::invalid;
-  /// Bytes; 0 when there is no letter.
+  /// The length in bytes, or 0 if there is no valid character.
   std::size_t size = 0;
-  /// Whether they have the form of UTF-8.
+  /// Whether the lead byte is followed by proper continuation bytes.
   bool is_utf8 = true;
 };
 
-/// The bytes of UTF-8 as one number, so that an order of bytes is an order of numbers.
+/// Packs the UTF-8 encoding of `code` into an integer, so that byte sequences compare as numbers.
 constexpr std::uint32_t utf8_number(std::uint32_t code) noexcept {
   if (code < 0x80) return code;
   if (code < 0x800) return 0xC080U | code >> 6U << 8U | (code & 0x3FU);
@@ -52,13 +55,13 @@ constexpr std::uint32_t utf8_number(std::uint32_t code) noexcept {
          (code >> 6U & 0x3FU) << 8U | (code & 0x3FU);
 }
 
-constexpr bool lies_between(std::uint32_t bytes, std::uint32_t first, std::uint32_t last) noexcept {
+constexpr bool in_range(std::uint32_t bytes, std::uint32_t first, std::uint32_t last) noexcept {
   return bytes >= utf8_number(first) && bytes <= utf8_number(last);
 }
 
-/// Whether bytes lie in one of the ranges, which are pairs of code points in order.
+/// Returns whether `bytes` falls in one of `ranges`, a sorted list of (first, last) code points.
 template <std::size_t Size>
-constexpr bool lies_in(std::uint32_t bytes, const char32_t (&ranges)[Size]) noexcept {
+constexpr bool in_any_range(std::uint32_t bytes, const char32_t (&ranges)[Size]) noexcept {
   std::size_t low = 0;
   std::size_t high = (Size - 1) / 2;
   while (low < high) {
@@ -73,11 +76,11 @@ constexpr bool lies_in(std::uint32_t bytes, const char32_t (&ranges)[Size]) noex
 
 constexpr LetterClass hangul_class(std::uint32_t bytes) noexcept {
   using enum LetterClass;
-  if (lies_between(bytes, 0x1100, 0x115F) || lies_between(bytes, 0xA960, 0xA97C)) return hangul_l;
-  if (lies_between(bytes, 0x1160, 0x11A7) || lies_between(bytes, 0xD7B0, 0xD7C6)) return hangul_v;
-  if (lies_between(bytes, 0x11A8, 0x11FF) || lies_between(bytes, 0xD7CB, 0xD7FB)) return hangul_t;
-  if (!lies_between(bytes, 0xAC00, 0xD7A3)) return invalid;
-  // The last syllable without a final consonant that is not behind these bytes; 27 with one follow.
+  if (in_range(bytes, 0x1100, 0x115F) || in_range(bytes, 0xA960, 0xA97C)) return hangul_l;
+  if (in_range(bytes, 0x1160, 0x11A7) || in_range(bytes, 0xD7B0, 0xD7C6)) return hangul_v;
+  if (in_range(bytes, 0x11A8, 0x11FF) || in_range(bytes, 0xD7CB, 0xD7FB)) return hangul_t;
+  if (!in_range(bytes, 0xAC00, 0xD7A3)) return invalid;
+  // Find the last LV syllable that is not greater than `bytes`. 27 LVT syllables follow it.
   std::uint32_t low = 0;
   std::uint32_t high = (0xD7A4 - 0xAC00) / 28;
   while (high - low > 1) {
@@ -86,25 +89,25 @@ constexpr LetterClass hangul_class(std::uint32_t bytes) noexcept {
   }
   const std::uint32_t first = 0xAC00 + 28 * low;
   if (bytes == utf8_number(first)) return hangul_lv;
-  return lies_between(bytes, first + 1, first + 27) ? hangul_lvt : invalid;
+  return in_range(bytes, first + 1, first + 27) ? hangul_lvt : invalid;
 }
 
-constexpr LetterClass class_beyond_ascii(std::uint32_t bytes) noexcept {
+constexpr LetterClass non_ascii_class(std::uint32_t bytes) noexcept {
   using enum LetterClass;
-  // Letters of Europe and of China are the most frequent by far, and nothing special.
-  if (lies_between(bytes, 0xC0, 0x2FF) || lies_between(bytes, 0x4E00, 0x9FFF)) return other;
+  // Fast path: Latin and Chinese characters are by far the most common and need no special rules.
+  if (in_range(bytes, 0xC0, 0x2FF) || in_range(bytes, 0x4E00, 0x9FFF)) return other;
   if (bytes == utf8_number(0x200D)) return joiner;
-  if (bytes == utf8_number(0xFFFD) || lies_in(bytes, control_ranges)) return control;
-  if (lies_in(bytes, extend_ranges)) return extend;
-  if (lies_in(bytes, spacing_mark_ranges)) return spacing_mark;
-  if (lies_in(bytes, pictograph_ranges)) return pictograph;
-  if (lies_between(bytes, 0x1F1E6, 0x1F1FF)) return regional;
-  if (lies_in(bytes, prepend_ranges)) return prepend;
+  if (bytes == utf8_number(0xFFFD) || in_any_range(bytes, control_ranges)) return control;
+  if (in_any_range(bytes, extend_ranges)) return extend;
+  if (in_any_range(bytes, spacing_mark_ranges)) return spacing_mark;
+  if (in_any_range(bytes, pictograph_ranges)) return pictograph;
+  if (in_range(bytes, 0x1F1E6, 0x1F1FF)) return regional;
+  if (in_any_range(bytes, prepend_ranges)) return prepend;
   const LetterClass hangul = hangul_class(bytes);
   return hangul == invalid ? other : hangul;
 }
 
-/// The letter at `at`, which may be the end of the text.
+/// Classifies the character at offset `at`, which may be the end of `text`.
 constexpr Letter letter_at(std::string_view text, std::size_t at) noexcept {
   using enum LetterClass;
   if (at >= text.size()) return {};
@@ -124,17 +127,17 @@ constexpr Letter letter_at(std::string_view text, std::size_t at) noexcept {
     continues = continues && (byte & 0xC0U) == 0x80U;
     bytes = bytes << 8U | byte;
   }
-  const LetterClass type = class_beyond_ascii(bytes);
+  const LetterClass type = non_ascii_class(bytes);
   return type == other && !continues ? Letter{} : Letter{type, size, continues};
 }
 
-/// Finds the end of one cluster, letter by letter.
+/// Finds the end of one cluster, character by character.
 class ClusterReader {
  public:
   constexpr ClusterReader(std::string_view text, std::size_t at) noexcept
       : text_(text), start_(at), at_(at), letter_(letter_at(text, at)) {}
 
-  /// Bytes of the cluster.
+  /// Returns the length of the cluster in bytes.
   constexpr std::size_t size() noexcept {
     using enum LetterClass;
     while (take(prepend)) {
@@ -169,7 +172,7 @@ class ClusterReader {
         take_joined_marks();
         break;
       default:
-        // What is not UTF-8 can follow as a mark, but cannot come first.
+        // Invalid UTF-8 can continue a cluster as a mark, but cannot start a cluster.
         if (!letter_.is_utf8) return alone ? 1 : at_ - start_;
         take(letter_.type);
         while (take(extend) || take(spacing_mark) || take(joiner)) {
@@ -195,14 +198,15 @@ class ClusterReader {
       const bool has_medial = take(hangul_lv);
       bool has_vowel = false;
       while (take(hangul_v)) has_vowel = true;
-      // A quirk: behind an initial, a syllable takes a final only if a vowel stands between.
+      // Terraform quirk: after an initial consonant, a syllable takes a final consonant only if
+      // there is a vowel between them.
       takes_final = has_vowel || (has_medial ? !has_initial : takes_final);
     }
     while (takes_final && take(hangul_t)) {
     }
   }
 
-  /// Marks, and pictographs that a joiner joins, whatever stands before it.
+  /// Consumes marks and joiner-pictograph pairs, regardless of what precedes the joiner.
   constexpr void take_joined_marks() noexcept {
     using enum LetterClass;
     while (true) {
@@ -222,12 +226,14 @@ class ClusterReader {
 
 }  // namespace detail
 
-/// Bytes of the grapheme cluster that starts at `at`, which must be below `text.size()`, as
-/// Terraform's JSON scanner takes it: Unicode 15.0, with its quirks. One is of consequence: some
-/// byte sequences that are not UTF-8 count as letters, so that in Latin-1 text `\xEB` takes two
-/// more bytes, be they quotes. Any other byte that is not UTF-8 is a cluster.
+/// Returns the length in bytes of the grapheme cluster at offset `at`, which must be less than
+/// `text.size()`.
+///
+/// Follows Unicode 15.0 with the quirks of Terraform's JSON scanner. The quirk that matters is that
+/// some invalid UTF-8 sequences count as characters: in Latin-1 text, `\xEB` swallows the next two
+/// bytes even if they are quotes. Any other invalid byte is a cluster by itself.
 constexpr std::size_t cluster_size(std::string_view text, std::size_t at) noexcept {
-  // In ASCII only a line break has more than one letter.
+  // CRLF is the only ASCII cluster with more than one character.
   if (static_cast<signed char>(text[at]) >= 0 && text[at] != '\r' &&
       (at + 1 == text.size() || static_cast<signed char>(text[at + 1]) >= 0))
     return 1;

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+// Recognizes identifiers and other kinds of names.
+// See https://developer.hashicorp.com/terraform/language/syntax/configuration#identifiers
+
 #include <tfpp/text/bytes16.hpp>
 #include <tfpp/text/short_text.hpp>
 #include <tfpp/text/tables/identifier_ranges.hpp>
@@ -18,8 +21,7 @@ namespace text {
 
 namespace detail {
 
-/// Whether one of the ranges holds the code point; `ranges` is a literal with the first and the
-/// last of each.
+/// Returns whether `code` falls in one of `ranges`, a sorted list of (first, last) code points.
 template <std::size_t N>
 constexpr bool contains(const char32_t (&ranges)[N], std::uint32_t code) noexcept {
   constexpr std::size_t count = (N - 1) / 2;
@@ -44,13 +46,13 @@ constexpr bool is_ascii_digit(std::uint32_t code) noexcept { return code >= '0' 
 
 }  // namespace detail
 
-/// Whether an identifier may start with this code point: Unicode ID_Start or `_`.
+/// Returns whether `code` can start an identifier: Unicode ID_Start or `_`.
 constexpr bool starts_identifier(std::uint32_t code) noexcept {
   if (code < 0x80) return detail::is_ascii_letter(code) || code == '_';
   return detail::contains(detail::identifier_start_ranges, code);
 }
 
-/// Whether an identifier may go on with this code point: Unicode ID_Continue or `-`.
+/// Returns whether `code` can continue an identifier: Unicode ID_Continue or `-`.
 constexpr bool continues_identifier(std::uint32_t code) noexcept {
   if (code < 0x80) {
     return detail::is_ascii_letter(code) || detail::is_ascii_digit(code) || code == '_' ||
@@ -61,7 +63,7 @@ constexpr bool continues_identifier(std::uint32_t code) noexcept {
 
 namespace detail {
 
-/// For each byte: 1 when it may start an identifier, 2 when it may go on with one, 3 for both.
+/// Maps each byte to a bit set: 1 if it can start an identifier, 2 if it can continue one.
 inline constexpr auto identifier_bytes = [] {
   struct Table {
     std::uint8_t use[256];
@@ -79,7 +81,7 @@ inline constexpr auto identifier_bytes = [] {
 
 namespace detail {
 
-/// Which of sixteen bytes may start an identifier, and which may go on with one; ASCII only.
+/// Bit masks of the ASCII bytes in a vector that can start or continue an identifier.
 struct IdentifierMasks {
   unsigned starts;
   unsigned continues;
@@ -95,8 +97,8 @@ inline IdentifierMasks identifier_masks(Bytes16 bytes) noexcept {
   return {starts, starts | mask16(others)};
 }
 
-/// Whether a text of 8 to 32 bytes is an identifier of ASCII letters; false for all that needs a
-/// closer look. Some bytes are looked at twice.
+/// Returns whether a string of 8 to 32 bytes is an ASCII identifier. False is inconclusive, since
+/// the string may be a non-ASCII identifier. The two loads may overlap.
 inline bool is_short_ascii_identifier(std::string_view text) noexcept {
   const char* const end = text.data() + text.size();
   if (text.size() < 16) {
@@ -112,20 +114,21 @@ inline bool is_short_ascii_identifier(std::string_view text) noexcept {
 
 #endif
 
-/// Whether an identifier may start with this byte of UTF-8; beyond ASCII it must be looked at.
+/// Returns whether the byte `c` might start an identifier. Always true for non-ASCII bytes, which
+/// the caller must decode to be sure.
 constexpr bool may_start_identifier(char c) noexcept {
   const auto byte = static_cast<unsigned char>(c);
   return byte >= 0x80 || (detail::identifier_bytes.use[byte] & 1U) != 0;
 }
 
-/// Where the identifier that starts at `begin` (at most `text.size()`) ends; `begin` when there is
-/// none.
+/// Returns the end of the identifier that starts at `begin`, or `begin` if no identifier starts
+/// there. Requires `begin <= text.size()`.
 constexpr std::size_t identifier_end(std::string_view text, std::size_t begin) noexcept {
   std::size_t at = begin;
-  unsigned use = 1;  // the first byte must start an identifier, the others go on with one
+  unsigned use = 1;  // the `identifier_bytes` bit that the next byte must have
 #ifdef __SSE2__
   if (!std::is_constant_evaluated() && text.size() >= 16 && begin != text.size()) {
-    // Near the end of the text, sixteen bytes that start before `begin`.
+    // Near the end of the string, start the load before `begin` to stay in bounds.
     const std::size_t last = text.size() - 16;
     const std::size_t from = begin < last ? begin : last;
     const detail::IdentifierMasks masks =
@@ -151,13 +154,13 @@ constexpr std::size_t identifier_end(std::string_view text, std::size_t begin) n
   }
 }
 
-/// Length in bytes of the identifier at the start of `text`; 0 when there is none.
+/// Returns the length in bytes of the identifier at the start of `text`, or 0.
 constexpr std::size_t identifier_length(std::string_view text) noexcept {
   return identifier_end(text, 0);
 }
 
-/// Whether Terraform takes `text` as an identifier: the name of an argument, variable, resource,
-/// ... Keywords such as `for` and `null` are identifiers too.
+/// Returns whether Terraform accepts `text` as an identifier, such as the name of an argument,
+/// variable or resource. Keywords such as `for` and `null` are identifiers too.
 constexpr bool is_identifier(std::string_view text) noexcept {
 #ifdef __SSE2__
   if (!std::is_constant_evaluated() && text.size() >= 8 && text.size() <= 32 &&
@@ -168,9 +171,9 @@ constexpr bool is_identifier(std::string_view text) noexcept {
   return !text.empty() && identifier_length(text) == text.size();
 }
 
-/// Whether `text` is identifiers of ASCII letters with single dots between them; tells for most
-/// that are, and is false for all that needs a closer look. The first sixteen bytes must be
-/// readable, even if the text has less.
+/// Returns true if `text` is at most 32 bytes of ASCII identifiers separated by single dots. This
+/// is a fast path, so false is inconclusive. Sixteen bytes must be readable even if `text` is
+/// shorter.
 inline bool is_short_dotted_name(std::string_view text) noexcept {
 #ifdef __SSE2__
   const std::size_t size = text.size();
@@ -179,17 +182,17 @@ inline bool is_short_dotted_name(std::string_view text) noexcept {
   std::uint64_t starts = 0;
   std::uint64_t continues = 0;
   std::uint64_t dots = 0;
-  const auto look = [&](std::size_t from) {
+  const auto classify = [&](std::size_t from) {
     const detail::Bytes16 bytes = detail::load16(at + from);
     const detail::IdentifierMasks masks = detail::identifier_masks(bytes);
     starts |= std::uint64_t{masks.starts} << from;
     continues |= std::uint64_t{masks.continues} << from;
     dots |= std::uint64_t{detail::mask16(detail::equal16(bytes, '.'))} << from;
   };
-  look(0);
-  if (size > 16) look(size - 16);
+  classify(0);
+  if (size > 16) classify(size - 16);
   const std::uint64_t inside = (std::uint64_t{1} << size) - 1;
-  // Also of what would follow a dot at the end.
+  // The positions where a name must start, including the position after a trailing dot.
   const std::uint64_t firsts = (dots & inside) << 1U | 1U;
   return (inside & ~(continues | dots)) == 0 && (firsts & ~(starts & inside)) == 0;
 #else
@@ -198,15 +201,15 @@ inline bool is_short_dotted_name(std::string_view text) noexcept {
 #endif
 }
 
-/// Whether `text` can be a key in native syntax without quotes. `for` cannot; `true`, `false` and
-/// `null` could, but would be misread by people.
+/// Returns whether `text` is written as an unquoted object key in native syntax. `for` must be
+/// quoted. `true`, `false` and `null` would be valid without quotes, but would confuse readers.
 constexpr bool is_bare_key(std::string_view text) noexcept {
   return is_identifier(text) && text != "for" && text != "true" && text != "false" &&
          text != "null";
 }
 
-/// Whether `text` is a provider's local name: letters, digits and single inner dashes, lower case.
-/// Letters beyond ASCII are accepted as they are.
+/// Returns whether `text` is a valid provider local name: lowercase letters, digits and single
+/// interior dashes. The case of non-ASCII letters is not checked.
 constexpr bool is_provider_local_name(std::string_view text) noexcept {
   if (text.empty() || text.front() == '-' || text.back() == '-') return false;
   for (std::size_t at = 0; at < text.size();) {

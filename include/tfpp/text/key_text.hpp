@@ -16,14 +16,14 @@ namespace text {
 
 namespace detail {
 
-// Not constexpr: calling this while a literal is checked makes the compiler name it.
+// Deliberately not constexpr: calling it at compile time puts its name in the compiler's error.
 void this_literal_is_not_valid_utf8();
 
 }  // namespace detail
 
 namespace detail {
 
-/// `Size` bytes as a number, the first of them lowest.
+/// Loads `Size` bytes as a little-endian integer.
 template <std::size_t Size>
 constexpr std::uint64_t load_bytes(const char* from) noexcept {
   if (std::is_constant_evaluated()) {
@@ -43,14 +43,15 @@ constexpr std::uint64_t mix_hash(std::uint64_t value, std::uint64_t word) noexce
 
 }  // namespace detail
 
-/// A hash of a name, the same when compiling and when running; never part of any output.
+/// Hashes a name. The result is the same at compile time and at run time, and never appears in any
+/// output.
 [[gnu::always_inline]] constexpr std::uint32_t hash(std::string_view text) noexcept {
   using detail::load_bytes;
   using detail::mix_hash;
   const std::size_t size = text.size();
   const char* at = text.data();
   std::uint64_t value = size * 0x9E3779B97F4A7C15U;
-  // The last bytes may overlap those before.
+  // The last load may overlap the previous load.
   if (size >= 8) {
     for (const char* last = at + size - 8; at < last; at += 8)
       value = mix_hash(value, load_bytes<8>(at));
@@ -64,47 +65,48 @@ constexpr std::uint64_t mix_hash(std::uint64_t value, std::uint64_t word) noexce
   return static_cast<std::uint32_t>(value ^ value >> 29);
 }
 
-/// A name or key as a parameter. What can be known of a string literal is found by the compiler,
-/// and its characters are kept by reference.
+/// A parameter type for names and keys. A string literal is hashed and classified at compile time,
+/// and its characters are never copied.
 class KeyText {
  public:
   template <std::size_t N>
   static consteval KeyText from_literal(const char (&literal)[N]) {
     KeyText key({literal, N - 1}, 0);
     key.is_static_ = true;
-    key.look();
+    key.classify();
     return key;
   }
   static KeyText from_text(std::string_view text) noexcept { return {text, text::hash(text)}; }
 
   [[nodiscard]] constexpr std::string_view view() const noexcept { return text_; }
   [[nodiscard]] constexpr std::uint32_t hash() const noexcept { return hash_; }
-  /// The characters live as long as the program.
+  /// Returns whether the characters have static storage duration.
   [[nodiscard]] constexpr bool is_static() const noexcept { return is_static_; }
-  /// Known to be an identifier; false for text that came at run time.
+  /// Returns whether the key is known to be an identifier. Always false for run-time strings.
   [[nodiscard]] constexpr bool is_identifier() const noexcept { return is_identifier_; }
-  /// `TextNeeds`. @throws Error unless text that came at run time is UTF-8.
+  /// Returns the key's `TextNeeds`.
+  /// @throws Error if a run-time string is not valid UTF-8.
   [[nodiscard]] std::uint8_t needs() const { return is_static_ ? needs_ : scan(text_); }
 
  private:
   constexpr KeyText(std::string_view text, std::uint32_t hash) noexcept
       : text_(text), hash_(hash) {}
 
-  /// Finds all in one go: this runs in the compiler for every literal.
-  constexpr void look() {
-    char before = 0;
+  /// Computes all properties in one pass, because the compiler evaluates this for every literal.
+  constexpr void classify() {
+    char previous = 0;
     bool ascii = true;
     bool identifier = !text_.empty();
     for (const char c : text_) {
       const auto byte = static_cast<unsigned char>(c);
       ascii = ascii && byte < 0x80;
       if (byte < 0x20 || c == '"' || c == '\\') needs_ |= json_escape;
-      if (c == '{' && (before == '$' || before == '%')) needs_ |= template_escape;
+      if (c == '{' && (previous == '$' || previous == '%')) needs_ |= template_escape;
       const bool letter =
           (byte >= 'a' && byte <= 'z') || (byte >= 'A' && byte <= 'Z') || byte == '_';
-      identifier =
-          identifier && (letter || (before != 0 && ((byte >= '0' && byte <= '9') || byte == '-')));
-      before = c;
+      identifier = identifier &&
+                   (letter || (previous != 0 && ((byte >= '0' && byte <= '9') || byte == '-')));
+      previous = c;
     }
     hash_ = text::hash(text_);
     is_identifier_ = identifier;

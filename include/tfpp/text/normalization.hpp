@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+// Unicode Normalization Form C (NFC), which Terraform applies to all strings.
+// See https://www.unicode.org/reports/tr15/
+
 #include <tfpp/text/code_point.hpp>
 #include <tfpp/text/tables/normalization_table.hpp>
 #include <tfpp/text/utf8.hpp>
@@ -20,7 +23,7 @@ namespace text {
 
 namespace detail {
 
-/// Hangul syllables are put together by calculation.
+/// Constants for Hangul syllables, which are composed arithmetically instead of by table.
 struct Hangul {
   static constexpr std::uint32_t syllables = 0xAC00;
   static constexpr std::uint32_t leads = 0x1100;
@@ -32,7 +35,7 @@ struct Hangul {
   static constexpr std::uint32_t syllable_count = lead_count * vowel_count * tail_count;
 };
 
-/// The row of `table`, three numbers each, whose first is `code`; null if there is none.
+/// Returns the row of the three-column `table` that starts with `code`, or null.
 template <std::size_t Size>
 constexpr const char32_t* find_row(const char32_t (&table)[Size], std::uint32_t code) noexcept {
   std::size_t low = 0;
@@ -86,12 +89,12 @@ inline void decompose(std::vector<Decomposed>& out, std::uint32_t code) {
     out.push_back({code, combining_class(code)});
     return;
   }
-  // At most four deep.
+  // The recursion is at most four levels deep.
   decompose(out, row[1]);
   if (row[2] != 0) decompose(out, row[2]);
 }
 
-/// What two code points are together; 0 if nothing.
+/// Returns the composition of two code points, or 0 if they do not compose.
 inline std::uint32_t compose(std::uint32_t first, std::uint32_t second) {
   const std::uint32_t lead = first - Hangul::leads;
   const std::uint32_t vowel = second - Hangul::vowels;
@@ -117,7 +120,7 @@ inline std::uint32_t compose(std::uint32_t first, std::uint32_t second) {
   return found != pairs.end() && found->first == key ? found->second : 0;
 }
 
-/// Puts what is in order together, in place; returns how much is left.
+/// Composes canonically ordered code points in place and returns the new length.
 inline std::size_t compose(std::vector<Decomposed>& codes) {
   std::size_t size = 0;
   std::size_t starter = 0;
@@ -144,20 +147,20 @@ inline std::size_t compose(std::vector<Decomposed>& codes) {
 
 }  // namespace detail
 
-/// Whether `text`, which is UTF-8, is in normal form C for sure: nothing in it combines. Linear.
+/// Returns true if the UTF-8 string `text` has no character that could combine, and is therefore
+/// already in NFC. False is inconclusive.
 constexpr bool is_surely_normal(std::string_view text) noexcept {
-  // What is below U+0300 is normal in whatever order.
+  // Any sequence of code points below U+0300 is in NFC.
   for (const char c : text) {
     if (static_cast<unsigned char>(c) >= 0xCC) return false;
   }
   return true;
 }
 
-/// `text` in Unicode's normal form C, in which Terraform holds all its strings: a letter and an
-/// accent become one letter. What is no UTF-8 becomes U+FFFD. O(n log n) where accents pile up,
-/// else linear.
+/// Returns `text` in NFC, where a letter and its accent are one code point. Replaces invalid UTF-8
+/// with U+FFFD. Takes linear time, or O(n log n) for long runs of combining marks.
 ///
-///     normalize("e\u0301")     "\u00e9"
+///     normalize("e\u0301")   // "\u00e9"
 inline std::string normalize(std::string_view text) {
   if (is_surely_normal(text)) return std::string(text);
   std::vector<detail::Decomposed> codes;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+// Numbers as exact decimal text.
+
 #include <tfpp/error.hpp>
 
 #include <charconv>
@@ -20,11 +22,11 @@ template <class T>
 concept Character = std::same_as<T, char> || std::same_as<T, wchar_t> || std::same_as<T, char8_t> ||
     std::same_as<T, char16_t> || std::same_as<T, char32_t>;
 
-/// Integers that are numbers, not characters or truth values.
+/// An integral type other than `bool` and the character types.
 template <class T>
 concept Integer = std::integral<T> && !std::same_as<T, bool> && !Character<T>;
 
-/// Floating-point types; each has a shortest text that reads back as the same value.
+/// A floating-point type that `std::to_chars` can format in its shortest round-trip form.
 template <class T>
 concept Real = std::same_as<T, float> || std::same_as<T, double> || std::same_as<T, long double>;
 
@@ -44,7 +46,7 @@ inline constexpr auto digit_pairs = [] {
 
 }  // namespace detail
 
-/// Decimal text of one number, formatted in place.
+/// The decimal representation of a number, formatted into an inline buffer.
 class NumberText {
  public:
   template <Integer T>
@@ -53,7 +55,7 @@ class NumberText {
     const bool negative = value < T{0};
     auto rest = static_cast<std::uint64_t>(value);
     if (negative) rest = 0 - rest;
-    // Most integers in a configuration are short: two digits at a time, from the end.
+    // Most integers in a configuration are short. Write two digits at a time, from the end.
     std::size_t at = sizeof text_;
     for (; rest >= 10; rest /= 100)
       std::memcpy(text_ + (at -= 2), detail::digit_pairs.pair[rest % 100], 2);
@@ -63,8 +65,8 @@ class NumberText {
     size_ = sizeof text_ - at;
   }
 
-  /// The shortest text that reads back as the same value.
-  /// @throws Error when the value is NaN or infinite: JSON has no such numbers.
+  /// Formats the shortest string that parses back to the same value.
+  /// @throws Error if `value` is NaN or infinite.
   template <Real T>
   explicit NumberText(T value) {
     if (!(value - value == T{0})) {
@@ -82,7 +84,7 @@ class NumberText {
   std::size_t size_ = 0;
 };
 
-/// Whether `text` is a number as JSON writes it: `-0.5e+10`, but not `01`, `+1`, `.5` or `1.`.
+/// Returns whether `text` is a JSON number: `-0.5e+10`, but not `01`, `+1`, `.5` or `1.`.
 constexpr bool is_json_number(std::string_view text) noexcept {
   std::size_t at = 0;
   const auto digits = [&] {
@@ -108,7 +110,7 @@ constexpr bool is_json_number(std::string_view text) noexcept {
 
 }  // namespace text
 
-/// A number given as decimal text of any length, kept digit by digit. Made by `number`.
+/// A decimal number of any length, stored exactly as written. Created by `number`.
 class Number {
  public:
   [[nodiscard]] std::string_view text() const noexcept { return text_; }
@@ -120,16 +122,18 @@ class Number {
   std::string text_;
 };
 
-/// A number beyond the range or precision of C++'s types.
+/// Creates a number that may exceed the range or precision of the C++ types.
 ///
-///     .set("size", number("1e400"))          "size": 1e400
+///     .set("size", number("1e400"))   // "size": 1e400
 ///
-/// @throws Error unless `text` is a number as JSON writes it.
+/// @throws Error if `text` is not a JSON number.
+/// @see https://developer.hashicorp.com/terraform/language/expressions/types
 inline Number number(std::string_view text) {
   if (!text::is_json_number(text)) {
-    detail::fail({"\"", text,
-                  "\" is not a number as JSON writes it: digits, then optional fraction and "
-                  "exponent, no leading zero or +"});
+    detail::fail(
+        {"\"", text,
+         "\" is not a JSON number; expected digits with an optional fraction and exponent, "
+         "and no leading zero or +"});
   }
   return Number(text);
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+// Fast copying and storage of short strings.
+
 #include <cstddef>
 #include <cstdint>
 #include <cstdlib>
@@ -12,7 +14,7 @@ namespace tfpp {
 inline namespace v1 {
 namespace text {
 
-/// Copies less than sixteen characters: a few of their bytes may be copied twice.
+/// Copies fewer than sixteen bytes, using loads and stores that may overlap.
 [[gnu::always_inline]] inline void copy_short_text(char* to, const char* from,
                                                    std::size_t size) noexcept {
   if (size >= 8) {
@@ -36,7 +38,7 @@ namespace text {
   }
 }
 
-/// Copies characters; short runs, which most are, without a call.
+/// Copies `size` bytes. Avoids a function call for short strings, which are the common case.
 [[gnu::always_inline]] inline void copy_text(char* to, const char* from,
                                              std::size_t size) noexcept {
   if (size < 16) {
@@ -53,13 +55,13 @@ namespace text {
   }
 }
 
-/// A growing text that holds what most expressions need (`aws_security_group.web.id`) without an
-/// allocation.
+/// A growable string whose inline buffer fits most expressions, such as
+/// `aws_security_group.web.id`, without allocating.
 class ShortText {
  public:
   ShortText() noexcept = default;
   explicit ShortText(std::string_view text) { append(text); }
-  /// A short literal, for constants that the compiler makes.
+  /// A literal that fits the inline buffer, for constant initialization.
   struct Literal {
     std::string_view text;
   };
@@ -85,8 +87,8 @@ class ShortText {
   constexpr ~ShortText() { release(); }
 
   [[nodiscard]] std::string_view view() const noexcept {
-    // A view that is made of anything but a `const char*` and a `std::size_t` has the compiler go
-    // through the concepts of iterators once more, for 12 ms.
+    // Constructing the view from anything but a `const char*` and a `std::size_t` makes the
+    // compiler evaluate the iterator concepts again, which costs 12 ms.
     const char* const characters = data_;
     return {characters, size_};
   }
@@ -98,7 +100,7 @@ class ShortText {
   [[gnu::always_inline]] void append(std::string_view text) {
     if (capacity_ - size_ < text.size()) [[unlikely]]
       return append_grown(text);
-    // The copy comes last, so that nothing need be kept across its call of `memcpy`.
+    // Copy last, so that no register has to be preserved across the call to `memcpy`.
     char* const end = data_ + size_;
     size_ += text.size();
     copy_text(end, text.data(), text.size());
@@ -116,13 +118,13 @@ class ShortText {
     return *this;
   }
   void pop_back() noexcept { --size_; }
-  /// Leaves the first `size` characters.
+  /// Keeps only the first `size` characters.
   void truncate(std::size_t size) noexcept { size_ = size; }
 
  private:
   static constexpr std::size_t inline_capacity = 48;
 
-  /// `text` may be part of this text.
+  /// Reallocates and appends `text`, which may point into this string.
   [[gnu::noinline]] void append_grown(std::string_view text) {
     std::size_t capacity = capacity_ * 2;
     while (capacity - size_ < text.size()) capacity *= 2;
@@ -136,10 +138,10 @@ class ShortText {
     size_ += text.size();
   }
 
-  /// This text is empty.
+  /// Copies `other` into this string, which must be empty.
   void copy(const ShortText& other) {
     if (other.size_ > inline_capacity || data_ != inline_) return append(other.view());
-    // All of it, whatever is used: a constant size takes no decisions.
+    // Copy the whole buffer: a constant size needs no branches.
     std::memcpy(inline_, other.data_, inline_capacity);
     size_ = other.size_;
   }
@@ -165,8 +167,8 @@ class ShortText {
 
   char* data_ = inline_;
   std::size_t capacity_ = inline_capacity;
-  // Not beside `data_`: compilers would load both as one for `view`, and processors make such a
-  // load wait for the size that was just stored alone.
+  // Not adjacent to `data_`: compilers would merge the two loads in `view`, and the wide load
+  // stalls on store forwarding when only the size has just been written.
   std::size_t size_ = 0;
   char inline_[inline_capacity];
 };

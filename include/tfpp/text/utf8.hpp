@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+// UTF-8 decoding and validation.
+
 #include <cstddef>
 #include <cstdint>
 #include <string_view>
@@ -15,8 +17,8 @@ struct CodePoint {
   std::size_t length = 0;
 };
 
-/// Decodes the code point that starts at `at` (which must be below `text.size()`).
-/// Overlong forms, surrogates and values above U+10FFFF are not well-formed.
+/// Decodes the code point at offset `at`, which must be less than `text.size()`. Rejects overlong
+/// encodings, surrogates and values above U+10FFFF.
 constexpr CodePoint decode_utf8(std::string_view text, std::size_t at) noexcept {
   const auto byte = [&](std::size_t i) { return static_cast<std::uint8_t>(text[at + i]); };
   const auto continues = [&](std::size_t i) {
@@ -40,18 +42,18 @@ constexpr CodePoint decode_utf8(std::string_view text, std::size_t at) noexcept 
   return {};
 }
 
-/// U+FEFF. At the start of a text Terraform drops it.
+/// U+FEFF, which Terraform drops at the start of a string.
 inline constexpr std::string_view byte_order_mark = "\xEF\xBB\xBF";
 
-/// Length of the byte order mark that `text` starts with; 0 when there is none.
+/// Returns the length of the byte order mark at the start of `text`, or 0.
 constexpr std::size_t byte_order_mark_length(std::string_view text) noexcept {
-  // Most texts are told by one byte, without a call.
+  // The first byte rules out most strings without a function call.
   const bool is_marked =
       !text.empty() && text.front() == byte_order_mark.front() && text.starts_with(byte_order_mark);
   return is_marked ? byte_order_mark.size() : 0;
 }
 
-/// Offset of the first byte that is not part of well-formed UTF-8; `npos` when all is well. Linear.
+/// Returns the offset of the first byte that is not well-formed UTF-8, or `npos`.
 constexpr std::size_t find_invalid_utf8(std::string_view text) noexcept {
   for (std::size_t at = 0; at < text.size();) {
     if (static_cast<unsigned char>(text[at]) < 0x80) {

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+// The syntax of version constraints.
+// See https://developer.hashicorp.com/terraform/language/expressions/version-constraints
+
 #include <cstddef>
 #include <string_view>
 
@@ -10,11 +13,11 @@ namespace text {
 
 namespace detail {
 
-constexpr std::string_view without_blanks(std::string_view text) noexcept {
-  constexpr std::string_view blanks = " \t\n\f\r";
-  const std::size_t first = text.find_first_not_of(blanks);
+constexpr std::string_view trim_whitespace(std::string_view text) noexcept {
+  constexpr std::string_view whitespace = " \t\n\f\r";
+  const std::size_t first = text.find_first_not_of(whitespace);
   if (first == std::string_view::npos) return {};
-  return text.substr(first, text.find_last_not_of(blanks) - first + 1);
+  return text.substr(first, text.find_last_not_of(whitespace) - first + 1);
 }
 
 constexpr bool is_digit(char c) noexcept { return c >= '0' && c <= '9'; }
@@ -23,8 +26,8 @@ constexpr bool is_version_letter(char c) noexcept {
   return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '-' || c == '~';
 }
 
-/// Length of words of letters and digits, joined by dots, at the start of `text`; 0 when a word is
-/// empty.
+/// Returns the length of the dot-separated alphanumeric words at the start of `text`, or 0 if any
+/// word is empty.
 constexpr std::size_t words_length(std::string_view text) noexcept {
   std::size_t at = 0;
   while (true) {
@@ -36,7 +39,7 @@ constexpr std::size_t words_length(std::string_view text) noexcept {
   }
 }
 
-/// `1`, `1.2.3`, `v1.2.0-beta.1+build`, `1.2beta`
+/// Returns whether `text` is a version, such as `1`, `1.2.3`, `v1.2.0-beta.1+build` or `1.2beta`.
 constexpr bool is_version(std::string_view text) noexcept {
   if (text.starts_with('v')) text.remove_prefix(1);
   std::size_t at = 0;
@@ -65,18 +68,17 @@ struct VersionComparison {
   std::string_view version{};
 };
 
-/// Takes apart what stands between two commas of a constraint: `>= 1.5`. Without an operator it
-/// means `=`.
+/// Splits a comparison such as `>= 1.5` into operator and version. The operator defaults to `=`.
 constexpr VersionComparison version_comparison(std::string_view text) noexcept {
-  text = detail::without_blanks(text);
+  text = detail::trim_whitespace(text);
   for (const std::string_view op : {"!=", ">=", "<=", "~>", "=", ">", "<"}) {
-    if (text.starts_with(op)) return {op, detail::without_blanks(text.substr(op.size()))};
+    if (text.starts_with(op)) return {op, detail::trim_whitespace(text.substr(op.size()))};
   }
   return {"=", text};
 }
 
-/// Whether `text` is a version constraint: comparisons joined by commas, such as `>= 1.5, < 2.0` or
-/// `~> 5.0`.
+/// Returns whether `text` is a version constraint: a comma-separated list of comparisons, such as
+/// `>= 1.5, < 2.0` or `~> 5.0`.
 constexpr bool is_version_constraint(std::string_view text) noexcept {
   while (true) {
     const std::size_t comma = text.find(',');
