@@ -32,29 +32,30 @@ BOOST_AUTO_TEST_CASE(a_count_is_a_non_negative_whole_number) {
     BOOST_TEST(count(good).empty(), good);
   BOOST_TEST(
       count("\"two\"") ==
-      "Incorrect value type: count does not suit: a number is due, and this string is none.");
+      "Incorrect value type: count is invalid: expected a number, but this string is not numeric.");
   BOOST_TEST(count("true") ==
-             "Incorrect value type: count does not suit: a number is due, and this is a bool.");
-  BOOST_TEST(count("1.5") ==
-             "Invalid count argument: count is a fraction or too large; a whole number is due.");
-  BOOST_TEST(count("-1") == "Invalid count argument: count is negative; 0 or more is due.");
-  BOOST_TEST(count("null") == "Invalid count argument: count is null; a whole number is due.");
+             "Incorrect value type: count is invalid: expected a number, but found a bool.");
+  BOOST_TEST(
+      count("1.5") ==
+      "Invalid count argument: count is a fraction or too large; it must be a whole number.");
+  BOOST_TEST(count("-1") == "Invalid count argument: count is negative; it must be 0 or more.");
+  BOOST_TEST(count("null") == "Invalid count argument: count is null; it must be a whole number.");
 }
 
 BOOST_AUTO_TEST_CASE(for_each_takes_maps_objects_and_sets_of_strings) {
   for (const std::string_view good : {"{}", "{ a = 1 }", "tomap({ a = 1 })", "toset([\"a\"])",
                                       "toset([])", "local.a", "toset([local.a])"})
     BOOST_TEST(for_each(good).empty(), good);
-  const std::string due = "; a map, an object or a set of strings is due.";
-  BOOST_TEST(for_each("[\"a\"]") == "Invalid for_each argument: for_each is a tuple" + due +
-                                        " toset makes a set of a list.");
-  BOOST_TEST(for_each("1") == "Invalid for_each argument: for_each is a number" + due);
-  BOOST_TEST(for_each("null") == "Invalid for_each argument: for_each is null" + due);
+  const std::string expected = "; it must be a map, an object or a set of strings.";
+  BOOST_TEST(for_each("[\"a\"]") == "Invalid for_each argument: for_each is a tuple" + expected +
+                                        " Use toset() to convert a list to a set.");
+  BOOST_TEST(for_each("1") == "Invalid for_each argument: for_each is a number" + expected);
+  BOOST_TEST(for_each("null") == "Invalid for_each argument: for_each is null" + expected);
   BOOST_TEST(for_each("toset([1])") ==
-             "Invalid for_each set argument: for_each is a set of number" + due);
+             "Invalid for_each set argument: for_each is a set of number" + expected);
   BOOST_TEST(
       for_each("toset([\"a\", null])") ==
-      "Invalid for_each set argument: The set holds null, which cannot be a key. Remove it.");
+      "Invalid for_each set argument: The set contains null, which cannot be a key. Remove it.");
   BOOST_TEST(for_each("sensitive({})").starts_with("Invalid for_each argument: The keys become"));
 }
 
@@ -65,12 +66,11 @@ BOOST_AUTO_TEST_CASE(dynamic_blocks_take_any_iterable_value) {
   for (const std::string_view good : {"[]", "{}", "toset([1])", "local.a"})
     BOOST_TEST(check(good).empty(), good);
   BOOST_TEST(check("\"x\"") ==
-             "Invalid dynamic for_each value: for_each is a string; a list, set, map, tuple or "
-             "object is due.");
-  BOOST_TEST(
-      check("null") ==
-      "Invalid dynamic for_each value: for_each is null; a list, set, map, tuple or object is "
-      "due.");
+             "Invalid dynamic for_each value: for_each is a string; expected a list, set, map, "
+             "tuple or object.");
+  BOOST_TEST(check("null") ==
+             "Invalid dynamic for_each value: for_each is null; expected a list, set, map, tuple "
+             "or object.");
 }
 
 BOOST_AUTO_TEST_CASE(defaults_fit_their_variables) {
@@ -81,14 +81,13 @@ BOOST_AUTO_TEST_CASE(defaults_fit_their_variables) {
   BOOST_TEST(check("null", "number", true).empty());
   BOOST_TEST(check("{}", "object({ a = optional(string, \"x\") })", false).empty());
   BOOST_TEST(check("\"x\"", "number", true) ==
-             "Invalid default value for variable: The default does not suit: a number is due, and "
-             "this string is none.");
-  BOOST_TEST(
-      check("[{ a = \"x\" }]", "list(object({ a = number }))", true) ==
-      "Invalid default value for variable: The default does not suit: [0].a: a number is due, "
-      "and this string is none.");
+             "Invalid default value for variable: The default is invalid: expected a number, but "
+             "this string is not numeric.");
+  BOOST_TEST(check("[{ a = \"x\" }]", "list(object({ a = number }))", true) ==
+             "Invalid default value for variable: The default is invalid: [0].a: expected a "
+             "number, but this string is not numeric.");
   BOOST_TEST(check("null", "any", false) ==
-             "Invalid default value for variable: The default is null, and the variable is not "
+             "Invalid default value for variable: The default is null, but the variable is not "
              "nullable. Set another default, or set nullable to true.");
 }
 
@@ -100,13 +99,13 @@ BOOST_AUTO_TEST_CASE(imports_need_an_id) {
   BOOST_TEST(check("5").empty());
   BOOST_TEST(check("local.a").empty());
   BOOST_TEST(check("null") ==
-             "Invalid import id argument: id is null; the ID under which the provider knows the "
-             "object is due.");
+             "Invalid import id argument: id is null; it must be the provider's ID of the object "
+             "to import.");
   BOOST_TEST(check("\"\"") ==
-             "Invalid import id argument: id is empty; the ID under which the provider knows the "
-             "object is due.");
+             "Invalid import id argument: id is empty; it must be the provider's ID of the object "
+             "to import.");
   BOOST_TEST(check("[]") ==
-             "Incorrect value type: id does not suit: a string is due, and this is a tuple.");
+             "Incorrect value type: id is invalid: expected a string, but found a tuple.");
 }
 
 BOOST_AUTO_TEST_CASE(conditions_are_bools) {
@@ -116,9 +115,9 @@ BOOST_AUTO_TEST_CASE(conditions_are_bools) {
   for (const std::string_view good : {"true", "\"false\"", "local.a", "local.a == 1"})
     BOOST_TEST(check(good).empty(), good);
   BOOST_TEST(check("null") ==
-             "Invalid condition result: The condition is null; true or false is due.");
+             "Invalid condition result: The condition is null; it must be true or false.");
   BOOST_TEST(check("1") ==
-             "Invalid condition result: The condition does not suit: a bool is due, and this is a "
+             "Invalid condition result: The condition is invalid: expected a bool, but found a "
              "number.");
 }
 
@@ -126,10 +125,9 @@ BOOST_AUTO_TEST_CASE(for_each_of_an_import_takes_any_iterable_value) {
   for (const std::string_view good : {"[\"a\"]", "{ a = 1 }", "toset([1])", "tolist([1])", "null",
                                       "local.a", "[local.a]", "sensitive([\"a\"])", "{}"})
     BOOST_TEST(import_for_each(good).empty(), good);
-  BOOST_TEST(
-      import_for_each("\"a\"") ==
-      "Invalid for_each argument: for_each is a string; a list, set, map, tuple or object is "
-      "due.");
+  BOOST_TEST(import_for_each("\"a\"") ==
+             "Invalid for_each argument: for_each is a string; expected a list, set, map, tuple or "
+             "object.");
   const EvaluatedValue list = value_of("[1]").with_marks(EvaluatedMarks::ephemeral);
   BOOST_TEST(said(check_import_for_each(list))
                  .starts_with("Invalid for_each argument: for_each depends on an ephemeral value"));
@@ -141,11 +139,12 @@ BOOST_AUTO_TEST_CASE(a_validation_must_be_true_or_false) {
   };
   for (const std::string_view good : {"true", "false", "\"true\"", "local.a"})
     BOOST_TEST(validation(good).empty(), good);
-  BOOST_TEST(validation("null") ==
-             "Invalid variable validation result: The condition is null; true or false is due.");
+  BOOST_TEST(
+      validation("null") ==
+      "Invalid variable validation result: The condition is null; it must be true or false.");
   BOOST_TEST(validation("[]") ==
-             "Invalid variable validation result: The condition does not suit: a bool is due, and "
-             "this is a tuple.");
+             "Invalid variable validation result: The condition is invalid: expected a bool, but "
+             "found a tuple.");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -25,7 +25,7 @@ BOOST_AUTO_TEST_CASE(keys_are_strings) {
   BOOST_TEST(yields("{ (null) = 1 + 1 }") == "Null value as key `1 + 1`");
   BOOST_TEST(yields("{ ([]) = 1 }") == "Incorrect key type `([])`");
   BOOST_TEST(detail_of("{ ([]) = 1 }") ==
-             "The key does not suit: a string is due, and this is a tuple.");
+             "The key is invalid: expected a string, but found a tuple.");
   BOOST_TEST(yields("{ (local.a) = 1, b = 2 }") == "unknown(dynamic)");
 }
 
@@ -42,18 +42,19 @@ BOOST_AUTO_TEST_CASE(loops_make_tuples_and_objects) {
 BOOST_AUTO_TEST_CASE(a_non_iterable_value_is_an_error) {
   BOOST_TEST(yields("[for x in null : x]") == "Iteration over null value `null`");
   BOOST_TEST(yields("[for x in (1) : x]") == "Iteration over non-iterable value `(1)`");
-  BOOST_TEST(detail_of("[for x in \"a\" : x]") ==
-             "A for cannot go through a string; a list, set, map, tuple or object is due.");
+  BOOST_TEST(
+      detail_of("[for x in \"a\" : x]") ==
+      "A for expression cannot iterate over a string; expected a list, set, map, tuple or object.");
 }
 
 BOOST_AUTO_TEST_CASE(loop_keys_must_be_unique) {
   BOOST_TEST(yields("{for x in [1, 1] : x => x}") == "Duplicate object key `x`");
   BOOST_TEST(detail_of("{for x in [1, 1] : x => x}") ==
-             "The key \"1\" comes more than once. Write ... behind the value to collect the values "
-             "of each key, or make the keys differ.");
+             "The key \"1\" appears more than once. Make the keys unique, or write ... after the "
+             "value to group the values by key.");
   BOOST_TEST(yields("{for x in [null] : x => 1}") == "Invalid object key `x`");
   BOOST_TEST(detail_of("{for x in [[]] : x => 1}") ==
-             "The key does not suit: a string is due, and this is a tuple.");
+             "The key is invalid: expected a string, but found a tuple.");
 }
 
 BOOST_AUTO_TEST_CASE(conditions_of_loops_are_bools) {

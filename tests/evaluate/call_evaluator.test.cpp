@@ -52,20 +52,22 @@ BOOST_AUTO_TEST_CASE(functions_of_providers_need_the_provider) {
   BOOST_TEST(detail_of("provider::absent::f(1)", scope) ==
              "The module declares no provider \"absent\". Add it to required_providers.");
   BOOST_TEST(detail_of("foo::bar()", scope) ==
-             "\"foo\" holds no functions. Those of providers are called as "
+             "\"foo\" is not a function namespace. Call a provider function as "
              "provider::NAME::FUNCTION.");
   BOOST_TEST(detail_of("provider::f()", scope) ==
-             "The call names no provider. It is due in front of the function: "
+             "The call does not name a provider. Write the provider before the function: "
              "provider::NAME::FUNCTION.");
 }
 
 BOOST_AUTO_TEST_CASE(arguments_are_counted) {
   BOOST_TEST(yields("upper()") == "Not enough function arguments `)`");
-  BOOST_TEST(detail_of("upper()") == "upper takes 1, and here are 0: \"str\" is missing.");
+  BOOST_TEST(detail_of("upper()") ==
+             "upper takes 1 argument, but the call has 0: \"str\" is missing.");
   BOOST_TEST(detail_of("format()") ==
-             "format takes 1 or more, and here are 0: \"format\" is missing.");
+             "format takes at least 1 argument, but the call has 0: \"format\" is missing.");
   BOOST_TEST(yields("upper(\"a\", 1 + 1, 3)") == "Too many function arguments `1 + 1`");
-  BOOST_TEST(detail_of("upper(\"a\", 2)") == "upper takes 1, and here are 2. Remove the rest.");
+  BOOST_TEST(detail_of("upper(\"a\", 2)") ==
+             "upper takes 1 argument, but the call has 2. Remove the extra arguments.");
 }
 
 BOOST_AUTO_TEST_CASE(arguments_are_expanded) {
@@ -73,9 +75,9 @@ BOOST_AUTO_TEST_CASE(arguments_are_expanded) {
   BOOST_TEST(yields("upper([\"a\", \"b\"]...)") == "Too many function arguments `[\"a\", \"b\"]`");
   BOOST_TEST(yields("upper(null...)") == "Invalid expanding argument value `null`");
   BOOST_TEST(detail_of("upper(null...)") ==
-             "A list, set or tuple is due before ..., and this is null.");
+             "Expected a list, set or tuple before ..., but found null.");
   BOOST_TEST(detail_of("upper({}...)") ==
-             "A list, set or tuple is due before ..., and this is an object.");
+             "Expected a list, set or tuple before ..., but found an object.");
   BOOST_TEST(yields("upper({}...)") == "Invalid expanding argument value `{}`");
   BOOST_TEST(yields("upper(local.a...)") == "unknown(dynamic)");
 }
@@ -83,18 +85,19 @@ BOOST_AUTO_TEST_CASE(arguments_are_expanded) {
 BOOST_AUTO_TEST_CASE(arguments_have_types) {
   BOOST_TEST(yields("upper([])") == "Invalid function argument `[]`");
   BOOST_TEST(detail_of("upper([])") ==
-             "The argument \"str\" does not suit: a string is due, and this is a tuple.");
-  BOOST_TEST(detail_of("pow(2, \"x\")") ==
-             "The argument \"power\" does not suit: a number is due, and this string is none.");
+             "The argument \"str\" is invalid: expected a string, but found a tuple.");
+  BOOST_TEST(
+      detail_of("pow(2, \"x\")") ==
+      "The argument \"power\" is invalid: expected a number, but this string is not numeric.");
   BOOST_TEST(detail_of("join(\",\", [[]])") ==
-             "The argument \"lists\" does not suit: element 0: a string is due, and this is a "
+             "The argument \"lists\" is invalid: element 0: expected a string, but found a "
              "tuple.");
   BOOST_TEST(yields("pow(2, 3)") == "unknown(number)");
 }
 
 BOOST_AUTO_TEST_CASE(null_is_an_argument_only_where_allowed) {
   BOOST_TEST(detail_of("upper(null)") ==
-             "The argument \"str\" does not suit: a value is due, and this is null.");
+             "The argument \"str\" is invalid: expected a value, but found null.");
   BOOST_TEST(yields("jsonencode(null)") == "unknown(dynamic)");
   BOOST_TEST(yields("tostring(null)") == "tostring(null)");
 }
@@ -113,7 +116,7 @@ BOOST_AUTO_TEST_CASE(try_takes_the_first_successful_argument) {
   BOOST_TEST(yields("try(local.a, 3)") == "unknown(dynamic)");
   BOOST_TEST(yields("try([][0], {}.a)") == "Error in function call `try([][0], {}.a)`");
   BOOST_TEST(detail_of("try([][0], {}.a)") ==
-             "All arguments fail. Add one that never does, such as null.");
+             "Every argument of try fails. Add a fallback value, such as null.");
   BOOST_TEST(yields("can([][0])") == "false");
   BOOST_TEST(yields("can(1)") == "true");
   BOOST_TEST(yields("can(local.a)") == "unknown(bool)");

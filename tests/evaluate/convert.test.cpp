@@ -29,16 +29,16 @@ BOOST_AUTO_TEST_SUITE(evaluate_convert)
 
 BOOST_AUTO_TEST_CASE(scalars_convert_as_far_as_their_text_allows) {
   BOOST_TEST(converted("\"12\"", "number") == "12");
-  BOOST_TEST(converted("\"x\"", "number") == "a number is due, and this string is none");
+  BOOST_TEST(converted("\"x\"", "number") == "expected a number, but this string is not numeric");
   BOOST_TEST(converted("\"1e400\"", "number") == "unknown(number)");
   BOOST_TEST(converted("1.50", "string") == "\"1.5\"");
   BOOST_TEST(converted("true", "string") == "\"true\"");
   BOOST_TEST(converted("\"1\"", "bool") == "true");
   BOOST_TEST(converted("\"yes\"", "bool") ==
-             "a bool is due, and this string is neither \"true\" nor \"false\"");
-  BOOST_TEST(converted("\"TRUE\"", "bool") == "a bool is due; write \"true\" in lower case");
-  BOOST_TEST(converted("1", "bool") == "a bool is due, and this is a number");
-  BOOST_TEST(converted("true", "number") == "a number is due, and this is a bool");
+             "expected a bool, but this string is neither \"true\" nor \"false\"");
+  BOOST_TEST(converted("\"TRUE\"", "bool") == "expected a bool; write \"true\" in lower case");
+  BOOST_TEST(converted("1", "bool") == "expected a bool, but found a number");
+  BOOST_TEST(converted("true", "number") == "expected a number, but found a bool");
   BOOST_TEST(converted("null", "number") == "tonumber(null)");
 }
 
@@ -63,44 +63,44 @@ BOOST_AUTO_TEST_CASE(objects_lose_attributes_and_gain_optional_ones) {
 }
 
 BOOST_AUTO_TEST_CASE(errors_name_the_expected_and_actual_types) {
-  BOOST_TEST(converted("[1]", "string") == "a string is due, and this is a tuple");
-  BOOST_TEST(converted("{}", "list(string)") == "a list of string is due, and this is an object");
-  BOOST_TEST(converted("tomap({})", "list(any)").starts_with("a list of any single type is due"));
+  BOOST_TEST(converted("[1]", "string") == "expected a string, but found a tuple");
+  BOOST_TEST(converted("{}", "list(string)") == "expected a list of string, but found an object");
+  BOOST_TEST(converted("tomap({})", "list(any)").starts_with("expected a list of any single type"));
   BOOST_TEST(converted("[1]", "tuple([number, number])") ==
-             "a tuple with 2 in it is due, and this has 1");
+             "expected a tuple of length 2, but found length 1");
 }
 
 BOOST_AUTO_TEST_CASE(errors_name_the_first_part_that_does_not_fit) {
   BOOST_TEST(converted("[1, {}]", "list(any)") == "the elements have no type in common");
   BOOST_TEST(converted("{ a = 1, b = [] }", "map(number)") ==
-             "element \"b\": a number is due, and this is a tuple");
+             "element \"b\": expected a number, but found a tuple");
   BOOST_TEST(converted("[1, []]", "set(string)") ==
-             "element 1: a string is due, and this is a tuple");
+             "element 1: expected a string, but found a tuple");
   BOOST_TEST(converted("{}", "object({ a = any })") == "the attribute \"a\" is missing");
   BOOST_TEST(converted("{}", "object({ a = any, b = any, c = any })") ==
              "the attributes \"a\", \"b\", \"c\" are missing");
   BOOST_TEST(converted("{ a = [] }", "object({ a = number })") ==
-             "attribute \"a\": a number is due, and this is a tuple");
+             "attribute \"a\": expected a number, but found a tuple");
   BOOST_TEST(converted("tomap({ a = [1] })", "object({ a = number })") ==
-             "attribute \"a\": a number is due, and this is a tuple");
+             "attribute \"a\": expected a number, but found a tuple");
   BOOST_TEST(converted("tolist([[1]])", "list(number)") ==
-             "each element: a number is due, and this is a tuple");
+             "each element: expected a number, but found a tuple");
 }
 
 BOOST_AUTO_TEST_CASE(errors_deep_inside_come_with_their_path) {
   BOOST_TEST(converted("{ a = [\"1\", \"x\"] }", "object({ a = list(number) })") ==
-             ".a[1]: a number is due, and this string is none");
-  BOOST_TEST(converted("{ \"k\" = \"Q\" }", "map(bool)").starts_with("[\"k\"]: a bool is due"));
+             ".a[1]: expected a number, but this string is not numeric");
+  BOOST_TEST(converted("{ \"k\" = \"Q\" }", "map(bool)").starts_with("[\"k\"]: expected a bool"));
   BOOST_TEST(converted("tomap({})", "object({ a = string })") == "the attribute \"a\" is missing");
   BOOST_TEST(converted("tomap({ a = [1] })", "object({ a = optional(number) })") ==
-             "[\"a\"]: a number is due, and this is a tuple");
+             "[\"a\"]: expected a number, but found a tuple");
 }
 
 BOOST_AUTO_TEST_CASE(an_error_makes_a_sentence_about_the_value) {
   const Converted result = convert(EvaluatedValue::string("x"), EvaluatedType::number());
   BOOST_REQUIRE(!result.ok());
   BOOST_TEST(result.fault->about("count") ==
-             "count does not suit: a number is due, and this string is none.");
+             "count is invalid: expected a number, but this string is not numeric.");
 }
 
 BOOST_AUTO_TEST_CASE(an_unknown_value_is_an_error_only_if_no_value_converts) {
@@ -110,7 +110,7 @@ BOOST_AUTO_TEST_CASE(an_unknown_value_is_an_error_only_if_no_value_converts) {
   };
   BOOST_TEST(of("string", "number") == "unknown(number)");
   BOOST_TEST(of("any", "number") == "unknown(number)");
-  BOOST_TEST(of("list(string)", "number") == "a number is due, and this is a list of string");
+  BOOST_TEST(of("list(string)", "number") == "expected a number, but found a list of string");
   BOOST_TEST(of("tuple([string, number])", "list(any)") == "unknown(list of string)");
   BOOST_TEST(of("tuple([any, object({})])", "list(any)") == "unknown(dynamic)");
 }

@@ -74,10 +74,9 @@ BOOST_AUTO_TEST_CASE(arguments_of_wrong_types_are_errors_though_they_are_unknown
   // Terraform checks the variables only when the template is known.
   BOOST_TEST(!fails_argument("templatefile(var.text, 1)"));
   BOOST_TEST(detail_of("element(toset([\"a\"]), 0)") ==
-             "The arguments do not suit: expected a list or tuple, but this is a set of string.");
-  BOOST_TEST(
-      detail_of("reverse({})") ==
-      "The argument \"list\" does not suit: expected a list or tuple, but this is an object.");
+             "The arguments are invalid: expected a list or tuple, but found a set of string.");
+  BOOST_TEST(detail_of("reverse({})") ==
+             "The argument \"list\" is invalid: expected a list or tuple, but found an object.");
 }
 
 BOOST_AUTO_TEST_CASE(invalid_argument_values_are_errors_when_they_are_known) {

@@ -16,12 +16,13 @@ BOOST_AUTO_TEST_SUITE(evaluate_functions)
 
 BOOST_AUTO_TEST_CASE(conversions_say_what_they_cannot_do) {
   BOOST_TEST(yields("tonumber(\"5\")") == "5");
-  const std::string start = "The argument \"v\" does not suit: ";
-  BOOST_TEST(detail_of("tonumber(\"x\")") == start + "a number is due, and this string is none.");
+  const std::string start = "The argument \"v\" is invalid: ";
+  BOOST_TEST(detail_of("tonumber(\"x\")") ==
+             start + "expected a number, but this string is not numeric.");
   BOOST_TEST(detail_of("tobool(\"x\")") ==
-             start + "a bool is due, and this string is neither \"true\" nor \"false\".");
+             start + "expected a bool, but this string is neither \"true\" nor \"false\".");
   BOOST_TEST(detail_of("tolist([1, {}])") == start + "the elements have no type in common.");
-  BOOST_TEST(detail_of("tostring([])") == start + "a string is due, and this is a tuple.");
+  BOOST_TEST(detail_of("tostring([])") == start + "expected a string, but found a tuple.");
 }
 
 BOOST_AUTO_TEST_CASE(length_counts_letters_and_elements) {
@@ -30,10 +31,9 @@ BOOST_AUTO_TEST_CASE(length_counts_letters_and_elements) {
   BOOST_TEST(yields("length({ a = local.a })") == "1");
   BOOST_TEST(yields("length(local.a)") == "unknown(number)");
   BOOST_TEST(yields("length(1)") == "Error in function call `length(1)`");
-  BOOST_TEST(
-      detail_of("length(1)") ==
-      "The arguments do not suit: a string, list, set, map, tuple or object is due, and this "
-      "is a number.");
+  BOOST_TEST(detail_of("length(1)") ==
+             "The arguments are invalid: expected a string, list, set, map, tuple or object, but "
+             "found a number.");
 }
 
 BOOST_AUTO_TEST_CASE(collections_are_inspected) {

@@ -32,19 +32,17 @@ BOOST_AUTO_TEST_CASE(equality_compares_types_too) {
 BOOST_AUTO_TEST_CASE(operands_that_do_not_convert_are_errors) {
   BOOST_TEST(yields("1 < 2 < 3") == "Invalid operand `1 < 2`");
   BOOST_TEST(detail_of("1 < 2 < 3") ==
-             "The left operand does not suit: a number is due, and this is a bool.");
+             "The left operand is invalid: expected a number, but found a bool.");
   BOOST_TEST(yields("\"a\" + []") == "Invalid operand `\"a\"`; Invalid operand `[]`");
   BOOST_TEST(detail_of("1 - \"a\"") ==
-             "The right operand does not suit: a number is due, and this string is none.");
+             "The right operand is invalid: expected a number, but this string is not numeric.");
   BOOST_TEST(yields("1 + ( [ ] )") == "Invalid operand `( [ ] )`");
-  BOOST_TEST(detail_of("-[]") ==
-             "The operand does not suit: a number is due, and this is a tuple.");
+  BOOST_TEST(detail_of("-[]") == "The operand is invalid: expected a number, but found a tuple.");
 }
 
 BOOST_AUTO_TEST_CASE(null_is_not_a_valid_operand) {
   BOOST_TEST(yields("(1 + null)") == "Operation failed `1 + null`");
-  BOOST_TEST(detail_of("1 + null") ==
-             "An operand is null; coalesce can put another value in its place.");
+  BOOST_TEST(detail_of("1 + null") == "An operand is null. Use coalesce() to provide a fallback.");
   BOOST_TEST(yields("true || null") == "Operation failed `true || null`");
   BOOST_TEST(yields("local.a < null") == "Operation failed `local.a < null`");
 }
@@ -64,7 +62,7 @@ BOOST_AUTO_TEST_CASE(an_unknown_value_stays_unknown_and_has_a_type) {
 }
 
 BOOST_AUTO_TEST_CASE(zero_by_zero_is_an_error) {
-  BOOST_TEST(detail_of("0 / 0") == "Zero is divided by zero, which has no result.");
+  BOOST_TEST(detail_of("0 / 0") == "Cannot divide zero by zero.");
 }
 
 BOOST_AUTO_TEST_CASE(marks_go_from_operands_to_results) {

@@ -41,25 +41,25 @@ BOOST_AUTO_TEST_CASE(missing_attributes_are_errors) {
   BOOST_TEST(yields("tomap({}).a") == "Missing map element `.a`");
   BOOST_TEST(detail_of("[1].a") == "This is a tuple, which has no attributes.");
   BOOST_TEST(detail_of("tolist([{ a = 1 }]).a") ==
-             "This is a list of object, which has no attributes. Take one of its elements, as in "
-             "[0], or all, with [*].");
-  BOOST_TEST(detail_of("toset([{ a = 1 }]).a") ==
-             "This is a set of object, which has no attributes. Take all of its elements, with "
-             "[*].");
+             "This is a list of object, which has no attributes. Select one element with an index "
+             "such as [0], or all elements with [*].");
+  BOOST_TEST(
+      detail_of("toset([{ a = 1 }]).a") ==
+      "This is a set of object, which has no attributes. Use [*] to select all of its elements.");
 }
 
 BOOST_AUTO_TEST_CASE(invalid_indexes_are_errors) {
   BOOST_TEST(yields("[1][9]") == "Invalid index `[9]`");
   BOOST_TEST(detail_of("[1, 2][3]") == "There is no element 3: the tuple has 2, numbered from 0.");
   BOOST_TEST(detail_of("tolist([1])[1e30]").starts_with("There is no element 1"));
-  BOOST_TEST(detail_of("[][0]") == "There is no element 0: the tuple has none.");
+  BOOST_TEST(detail_of("[][0]") == "There is no element 0: the tuple has no elements.");
   BOOST_TEST(detail_of("[1][-1]") == "The index is negative; elements are numbered from 0.");
-  BOOST_TEST(detail_of("[1][0.5]") == "The index is a fraction; a whole number is due.");
+  BOOST_TEST(detail_of("[1][0.5]") == "The index is a fraction; it must be a whole number.");
   BOOST_TEST(detail_of("[1][\"a\"]") ==
-             "The index does not suit: a number is due, and this string is none.");
+             "The index is invalid: expected a number, but this string is not numeric.");
   BOOST_TEST(detail_of("{}[0]") == "There is no attribute \"0\" in the object.");
   BOOST_TEST(detail_of("tomap({})[\"k\"]") == "There is no key \"k\" in the map.");
-  BOOST_TEST(detail_of("[1][null]") == "The index is null; a number or string is due.");
+  BOOST_TEST(detail_of("[1][null]") == "The index is null; it must be a number or a string.");
   BOOST_TEST(detail_of("1[0]") == "This is a number, which has no elements.");
   BOOST_TEST(yields("toset([1])[0]") == "Invalid index `[0]`");
 }

@@ -27,10 +27,10 @@ BOOST_AUTO_TEST_CASE(a_lone_interpolation_keeps_its_type) {
 
 BOOST_AUTO_TEST_CASE(null_and_non_strings_are_errors) {
   BOOST_TEST(yields("\"a${null}\"") == "Invalid template interpolation value `null`");
-  BOOST_TEST(detail_of("\"a${null}\"") == "The value is null; a string is due.");
+  BOOST_TEST(detail_of("\"a${null}\"") == "The value is null; it must be a string.");
   BOOST_TEST(yields("\"a${[1]}\"") == "Invalid template interpolation value `[1]`");
   BOOST_TEST(detail_of("\"a${[1]}\"") ==
-             "The value does not suit: a string is due, and this is a tuple.");
+             "The value is invalid: expected a string, but found a tuple.");
 }
 
 BOOST_AUTO_TEST_CASE(a_text_with_an_unknown_part_is_an_unknown_text) {

@@ -27,7 +27,7 @@ BOOST_AUTO_TEST_CASE(all_types_are_supported) {
   BOOST_TEST(converted("[1, \"a\"]", "list") == "tolist([\"1\", \"a\"])");
   BOOST_TEST(converted("{ a = 1 }", "map(string)") == "tomap({\"a\" = \"1\"})");
   BOOST_TEST(converted("[1, 2]", "tuple([string, bool])") ==
-             "element 1: a bool is due, and this is a number");
+             "element 1: expected a bool, but found a number");
 }
 
 BOOST_AUTO_TEST_CASE(any_below_another_type_is_one_type_for_all_elements) {

@@ -28,16 +28,18 @@ inline std::optional<ArgumentFault> check_count(const EvaluatedValue& value) {
   const Converted number = convert(value, EvaluatedType::number());
   if (!number.ok()) return ArgumentFault{"Incorrect value type", number.fault->about("count")};
   if (has_mark(number.value.marks(), EvaluatedMarks::ephemeral)) {
-    return ArgumentFault{
-        summary, "How many there are is stored, so it must not depend on an ephemeral value."};
+    return ArgumentFault{summary,
+                         "count must not depend on an ephemeral value, because Terraform stores "
+                         "the number of instances."};
   }
   if (number.value.is_null())
-    return ArgumentFault{summary, "count is null; a whole number is due."};
+    return ArgumentFault{summary, "count is null; it must be a whole number."};
   if (!number.value.is_known()) return std::nullopt;
   const EvaluatedNumber& count = number.value.as_number();
   if (!count.integer())
-    return ArgumentFault{summary, "count is a fraction or too large; a whole number is due."};
-  if (count.is_negative()) return ArgumentFault{summary, "count is negative; 0 or more is due."};
+    return ArgumentFault{summary, "count is a fraction or too large; it must be a whole number."};
+  if (count.is_negative())
+    return ArgumentFault{summary, "count is negative; it must be 0 or more."};
   return std::nullopt;
 }
 
@@ -45,14 +47,15 @@ inline std::optional<ArgumentFault> check_count(const EvaluatedValue& value) {
 inline std::optional<ArgumentFault> check_enabled(const EvaluatedValue& value) {
   constexpr const char* summary = "Invalid enabled argument";
   if (has_mark(value.marks(), EvaluatedMarks::sensitive)) {
-    return ArgumentFault{summary,
-                         "Whether the object exists is shown, so enabled must not depend on a "
-                         "sensitive value. If it is no secret, pass it through nonsensitive."};
+    return ArgumentFault{
+        summary,
+        "enabled must not depend on a sensitive value, because the plan shows whether the object "
+        "exists. If the value is not secret, wrap it in nonsensitive()."};
   }
   if (has_mark(value.marks(), EvaluatedMarks::ephemeral)) {
     return ArgumentFault{summary,
-                         "Whether the object exists is stored, so enabled must not depend on an "
-                         "ephemeral value."};
+                         "enabled must not depend on an ephemeral value, because the state records "
+                         "whether the object exists."};
   }
   if (value.is_null()) return ArgumentFault{summary, "enabled is null; it must be true or false."};
   const Converted on = convert(value, EvaluatedType::boolean());
@@ -65,31 +68,33 @@ inline std::optional<ArgumentFault> check_for_each(const EvaluatedValue& value) 
   using enum EvaluatedKind;
   constexpr const char* summary = "Invalid for_each argument";
   constexpr const char* set_summary = "Invalid for_each set argument";
-  const std::string due = "; a map, an object or a set of strings is due.";
+  const std::string expected = "; it must be a map, an object or a set of strings.";
   if (has_mark(value.marks(), EvaluatedMarks::sensitive)) {
-    return ArgumentFault{summary,
-                         "The keys become part of addresses, which are shown, so they must not "
-                         "depend on a sensitive value. If they are no secret, pass them through "
-                         "nonsensitive."};
+    return ArgumentFault{
+        summary,
+        "for_each must not depend on a sensitive value, because its keys appear in instance "
+        "addresses. If the value is not secret, wrap it in nonsensitive()."};
   }
   if (has_mark(value.marks(), EvaluatedMarks::ephemeral)) {
     return ArgumentFault{summary,
-                         "The keys become part of addresses, which are stored, so they must not "
-                         "depend on an ephemeral value."};
+                         "for_each must not depend on an ephemeral value, because Terraform stores "
+                         "its keys in instance addresses."};
   }
-  if (value.is_null()) return ArgumentFault{summary, "for_each is null" + due};
+  if (value.is_null()) return ArgumentFault{summary, "for_each is null" + expected};
   if (value.type().is_dynamic()) return std::nullopt;
-  const std::string is_of_type = "for_each is " + detail::with_article(value.type().name()) + due;
+  const std::string is_of_type =
+      "for_each is " + detail::with_article(value.type().name()) + expected;
   if (value.kind() != map && value.kind() != set && value.kind() != object) {
-    return ArgumentFault{
-        summary, is_of_type + (value.type().is_sequence() ? " toset makes a set of a list." : "")};
+    return ArgumentFault{summary, is_of_type + (value.type().is_sequence()
+                                                    ? " Use toset() to convert a list to a set."
+                                                    : "")};
   }
   if (value.kind() != set || !value.is_wholly_known() || value.size() == 0) return std::nullopt;
   if (!value.type().element().is(string)) return ArgumentFault{set_summary, is_of_type};
   const bool has_null = std::any_of(value.elements().begin(), value.elements().end(),
                                     [](const EvaluatedValue& item) { return item.is_null(); });
   if (!has_null) return std::nullopt;
-  return ArgumentFault{set_summary, "The set holds null, which cannot be a key. Remove it."};
+  return ArgumentFault{set_summary, "The set contains null, which cannot be a key. Remove it."};
 }
 
 /// Checks the `for_each` of an `import` block, which accepts any value that has elements.
@@ -98,12 +103,12 @@ inline std::optional<ArgumentFault> check_import_for_each(const EvaluatedValue& 
   if (!value.is_wholly_known() || value.is_null()) return std::nullopt;
   if (has_mark(value.marks(), EvaluatedMarks::ephemeral)) {
     return ArgumentFault{summary,
-                         "for_each depends on an ephemeral value, but what is imported is stored. "
-                         "Use values that are not ephemeral."};
+                         "for_each must not depend on an ephemeral value, because Terraform stores "
+                         "the imported objects."};
   }
   if (!value.type().is_primitive()) return std::nullopt;
   return ArgumentFault{summary, "for_each is " + detail::with_article(value.type().name()) +
-                                    "; a list, set, map, tuple or object is due."};
+                                    "; expected a list, set, map, tuple or object."};
 }
 
 /// Checks the `for_each` of a `dynamic` block.
@@ -113,7 +118,7 @@ inline std::optional<ArgumentFault> check_dynamic_for_each(const EvaluatedValue&
   if (!is_scalar && !value.is_null()) return std::nullopt;
   return ArgumentFault{
       summary, "for_each is " + (is_scalar ? detail::with_article(value.type().name()) : "null") +
-                   "; a list, set, map, tuple or object is due."};
+                   "; expected a list, set, map, tuple or object."};
 }
 
 /// Checks a variable's `default` against its type and its `nullable` setting.
@@ -125,7 +130,7 @@ inline std::optional<ArgumentFault> check_default(const EvaluatedValue& value,
   if (nullable || !converted.value.is_null()) return std::nullopt;
   return ArgumentFault{
       summary,
-      "The default is null, and the variable is not nullable. Set another default, "
+      "The default is null, but the variable is not nullable. Set another default, "
       "or set nullable to true."};
 }
 
@@ -134,17 +139,17 @@ inline std::optional<ArgumentFault> check_import_id(const EvaluatedValue& value)
   constexpr const char* summary = "Invalid import id argument";
   const Converted id = convert(value, EvaluatedType::string());
   if (!id.ok()) return ArgumentFault{"Incorrect value type", id.fault->about("id")};
-  const std::string due = "; the ID under which the provider knows the object is due.";
-  if (id.value.is_null()) return ArgumentFault{summary, "id is null" + due};
+  const std::string expected = "; it must be the provider's ID of the object to import.";
+  if (id.value.is_null()) return ArgumentFault{summary, "id is null" + expected};
   if (!id.value.is_known() || !id.value.as_string().empty()) return std::nullopt;
-  return ArgumentFault{summary, "id is empty" + due};
+  return ArgumentFault{summary, "id is empty" + expected};
 }
 
 /// Checks that a `condition` converts to a bool. It does not have to be true.
 inline std::optional<ArgumentFault> check_condition(const EvaluatedValue& value) {
   constexpr const char* summary = "Invalid condition result";
   if (value.is_null())
-    return ArgumentFault{summary, "The condition is null; true or false is due."};
+    return ArgumentFault{summary, "The condition is null; it must be true or false."};
   if (!value.is_known()) return std::nullopt;
   const Converted truth = convert(value, EvaluatedType::boolean());
   if (truth.ok()) return std::nullopt;

@@ -38,7 +38,7 @@ class BracketEvaluator : public StepEvaluator {
       Value member = value(value_node);
       if (!has_no_key && key.is_null()) {
         // Terraform reports this at the value, not at the key.
-        fault(value_node, "Null value as key", "The key is null; a string is due.");
+        fault(value_node, "Null value as key", "The key is null; it must be a string.");
         has_no_key = true;
       }
       if (has_no_key) {
@@ -63,16 +63,17 @@ class BracketEvaluator : public StepEvaluator {
     Loop loop(node);
     const Value all = value(*loop.collection);
     if (all.is_null()) {
-      fault(*loop.collection, "Iteration over null value",
-            "A for cannot go through null; a list, set, map, tuple or object is due.");
+      fault(
+          *loop.collection, "Iteration over null value",
+          "A for expression cannot iterate over null; expected a list, set, map, tuple or object.");
       return {};
     }
     if (all.type().is_dynamic()) return {};
     loop.marks = all.marks();
     if (all.type().is_primitive()) {
       fault(*loop.collection, "Iteration over non-iterable value",
-            "A for cannot go through " + with_article(all.type().name()) +
-                "; a list, set, map, tuple or object is due.");
+            "A for expression cannot iterate over " + with_article(all.type().name()) +
+                "; expected a list, set, map, tuple or object.");
       return {};
     }
     if (loop.condition && !has_sound_condition(loop)) return {};
@@ -87,7 +88,8 @@ class BracketEvaluator : public StepEvaluator {
   }
 
  private:
-  static constexpr std::string_view null_condition = "The condition is null; true or false is due.";
+  static constexpr std::string_view null_condition =
+      "The condition is null; it must be true or false.";
 
   struct Loop {
     explicit Loop(const SyntaxNode& node) : groups(node.groups()) {
@@ -185,7 +187,7 @@ class BracketEvaluator : public StepEvaluator {
       loop.is_known = false;
       return std::nullopt;
     };
-    if (key.is_null()) return fail("The key is null; a string is due.");
+    if (key.is_null()) return fail("The key is null; it must be a string.");
     loop.marks = loop.marks | key.marks();
     if (key.is_known()) {
       const Converted name = converted(key, EvaluatedType::string());
@@ -204,8 +206,8 @@ class BracketEvaluator : public StepEvaluator {
     }
     fault(*loop.key, "Duplicate object key",
           "The key " + quoted_text(name) +
-              " comes more than once. Write ... behind the value to collect the values of each "
-              "key, or make the keys differ.");
+              " appears more than once. Make the keys unique, or write ... after the value to "
+              "group the values by key.");
   }
 
   static Value collected(Loop& loop) {

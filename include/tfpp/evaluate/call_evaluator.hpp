@@ -78,7 +78,7 @@ class CallEvaluator : public TemplateEvaluator {
     const std::string_view first = name.substr(0, name.find("::"));
     if (first != "provider") {
       return fail_provider(node, quoted_text(first) +
-                                     " holds no functions. Those of providers are called as " +
+                                     " is not a function namespace. Call a provider function as " +
                                      form + ".");
     }
     const std::string_view space = name.substr(0, separator + 2);
@@ -87,12 +87,13 @@ class CallEvaluator : public TemplateEvaluator {
         start < space.size() ? space.substr(start, space.find("::", start) - start) : "";
     if (provider.empty()) {
       return fail_provider(
-          node, "The call names no provider. It is due in front of the function: " + form + ".");
+          node, "The call does not name a provider. Write the provider before the function: " +
+                    form + ".");
     }
     if (scope_.is_builtin_provider(provider))
       return call_builtin_provider(node, name.substr(start + provider.size() + 2));
     if (scope_.may_have_provider(provider)) return call_unknown(node);
-    return fail_provider(node, "The module declares no provider " + quoted_text(provider) +
+    return fail_provider(node, "The module does not declare the provider " + quoted_text(provider) +
                                    ". Add it to required_providers.");
   }
 
@@ -130,8 +131,8 @@ class CallEvaluator : public TemplateEvaluator {
     }
     if (budget_.is_used_up()) return {};
     fault(places_.inner(node), "Error in function call",
-          node.empty() ? "It has no arguments; one or more are due."
-                       : "All arguments fail. Add one that never does, such as null.");
+          node.empty() ? "try needs at least one argument."
+                       : "Every argument of try fails. Add a fallback value, such as null.");
     return {};
   }
 
@@ -171,7 +172,7 @@ class CallEvaluator : public TemplateEvaluator {
     const bool suits = all.type().is_dynamic() || all.type().is_sequence();
     if (!suits || all.is_null()) {
       fault(last, "Invalid expanding argument value",
-            "A list, set or tuple is due before ..., and this is " +
+            "Expected a list, set or tuple before ..., but found " +
                 (suits ? "null" : with_article(all.type().name())) + ".");
       return std::nullopt;
     }
@@ -185,8 +186,9 @@ class CallEvaluator : public TemplateEvaluator {
   bool has_right_count(const SyntaxNode& node, const FunctionSignature& signature,
                        std::size_t count) {
     const std::string difference =
-        std::string(node.text()) + " takes " + std::to_string(signature.count) +
-        (signature.is_variadic ? " or more" : "") + ", and here are " + std::to_string(count);
+        std::string(node.text()) + (signature.is_variadic ? " takes at least " : " takes ") +
+        std::to_string(signature.count) + (signature.count == 1 ? " argument" : " arguments") +
+        ", but the call has " + std::to_string(count);
     if (count < signature.count) {
       fault({node.end_offset() - 1, node.end_offset()}, "Not enough function arguments",
             difference + ": " + quoted_text(parameter(signature, count).name) + " is missing.");
@@ -201,7 +203,7 @@ class CallEvaluator : public TemplateEvaluator {
       argument = next;
     }
     fault(places_.start(*argument), "Too many function arguments",
-          difference + ". Remove the rest.");
+          difference + ". Remove the extra arguments.");
     return false;
   }
 
@@ -227,7 +229,7 @@ class CallEvaluator : public TemplateEvaluator {
                      const std::string& reason) {
     fault(argument.value ? places_.whole(argument.node) : places_.start(argument.node),
           "Invalid function argument",
-          "The argument " + quoted_text(wanted.name) + " does not suit: " + reason + ".");
+          "The argument " + quoted_text(wanted.name) + " is invalid: " + reason + ".");
   }
 
   // ---- the call itself
@@ -238,7 +240,7 @@ class CallEvaluator : public TemplateEvaluator {
     for (std::size_t i = 0; i < values.size(); ++i) {
       const FunctionParameter& wanted = parameter(signature, i);
       if (values[i].is_null() && !wanted.is_nullable && !has_dynamic) {
-        fail_argument(arguments[i], wanted, "a value is due, and this is null");
+        fail_argument(arguments[i], wanted, "expected a value, but found null");
         return {};
       }
       // Terraform stops checking at the first argument of unknown type.
@@ -302,7 +304,7 @@ class CallEvaluator : public TemplateEvaluator {
       return {};
     }
     fault(places_.inner(node), "Error in function call",
-          "The arguments do not suit: " + why.message + ".");
+          "The arguments are invalid: " + why.message + ".");
     return {};
   }
 };

@@ -38,7 +38,7 @@ class ConditionalEvaluator : public OperatorEvaluator {
     if (common.is_open) return Value().with_marks(branch_marks | attempt(condition).value.marks());
     const Value choice = value(condition);
     if (choice.is_null()) {
-      fault(condition, "Null condition", "The condition is null; true or false is due.");
+      fault(condition, "Null condition", "The condition is null; it must be true or false.");
       return Value::unknown(common.type);
     }
     const EvaluatedMarks marks = choice.marks() | branch_marks;

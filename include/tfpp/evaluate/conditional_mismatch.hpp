@@ -33,7 +33,7 @@ inline std::string object_difference(const EvaluatedType& yes, const EvaluatedTy
 inline std::string tuple_difference(const EvaluatedType& yes, const EvaluatedType& no) {
   const std::size_t size = yes.elements().size();
   if (size != no.elements().size()) {
-    return "the first is a tuple with " + std::to_string(size) + " in it, the second with " +
+    return "the first is a tuple of length " + std::to_string(size) + ", the second of length " +
            std::to_string(no.elements().size());
   }
   for (std::size_t i = 0; i < size; ++i) {
@@ -54,7 +54,7 @@ inline std::string conditional_mismatch(const EvaluatedType& yes, const Evaluate
   if (!difference.empty()) return difference;
   if (yes.is_collection() && yes.kind() == no.kind())
     return "each element: " + conditional_mismatch(yes.element(), no.element());
-  if (yes.name() == no.name()) return "they differ in their parts";
+  if (yes.name() == no.name()) return "their structures differ";
   return "the first is " + with_article(yes.name()) + ", the second is " + with_article(no.name());
 }
 

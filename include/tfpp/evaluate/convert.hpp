@@ -26,7 +26,7 @@ struct ConversionFault {
   [[nodiscard]] std::string text() const { return path.empty() ? message : path + ": " + message; }
   /// Returns a sentence about the value: `The default is invalid: expected a number, ...`.
   [[nodiscard]] std::string about(std::string_view value) const {
-    return std::string(value).append(" does not suit: ").append(text()).append(".");
+    return std::string(value).append(" is invalid: ").append(text()).append(".");
   }
 };
 
@@ -137,7 +137,7 @@ class Converter {
     }
     const std::string& text = value.as_string();
     if (type.is(number)) {
-      if (!is_number_text(text)) return fail("a number is due, and this string is none");
+      if (!is_number_text(text)) return fail("expected a number, but this string is not numeric");
       const auto number = EvaluatedNumber::parse(text);
       return number ? Value::number(*number) : Value::unknown(EvaluatedType::number());
     }
@@ -147,8 +147,8 @@ class Converter {
     for (const char c : text.substr(0, 8))
       lower += c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
     if (lower == "true" || lower == "false")
-      return fail("a bool is due; write " + quoted_text(lower) + " in lower case");
-    return fail("a bool is due, and this string is neither \"true\" nor \"false\"");
+      return fail("expected a bool; write " + quoted_text(lower) + " in lower case");
+    return fail("expected a bool, but this string is neither \"true\" nor \"false\"");
   }
 
   std::optional<Value> to_tuple(const Value& value, const EvaluatedType& type) {
@@ -311,7 +311,7 @@ class Converter {
 ///
 ///     convert(EvaluatedValue::string("12"), EvaluatedType::number())       12
 ///     convert(EvaluatedValue::string("x"), EvaluatedType::number())
-///         a number is due, and this string is none
+///         expected a number, but this string is not numeric
 ///
 /// @param type may contain `any` and optional attributes; missing attributes become null
 /// @see https://developer.hashicorp.com/terraform/language/expressions/types#type-conversion

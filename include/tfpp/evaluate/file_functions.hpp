@@ -107,7 +107,7 @@ class FileFunctions {
   }
 
   static CallResult exists(const ReferencedFile& file, const Value& path) {
-    if (file.kind == ReferencedFile::Kind::folder) return fail(shown(path) + " is a folder");
+    if (file.kind == ReferencedFile::Kind::folder) return fail(shown(path) + " is a directory");
     const bool is_there = file.kind == ReferencedFile::Kind::file;
     return {Value::boolean(is_there).with_marks(path.marks()), {}};
   }
@@ -118,12 +118,12 @@ class FileFunctions {
     const bool is_hash = name != "file" && name != "filebase64" && name != "templatefile";
     const std::size_t argument = is_hash ? CallFault::no_argument : 0;
     if (file.kind == ReferencedFile::Kind::folder)
-      return fail(shown(path) + " is a folder, not a file", argument);
+      return fail(shown(path) + " is a directory, not a file", argument);
     // `${path.module}` starts with a dot. Paths that start with / or ~ need no hint either.
     const bool is_plain = path.as_string().find_first_of("./~") != 0;
     return fail("there is no file " + shown(path) +
-                    (is_plain ? "; Terraform looks in the folder in which it runs, so begin the "
-                                "path with ${path.module}/ for a file of this module"
+                    (is_plain ? "; paths are relative to Terraform's working directory, so start "
+                                "the path with ${path.module}/ for a file of this module"
                               : ""),
                 argument);
   }
@@ -143,7 +143,7 @@ class FileFunctions {
     if (!is_map) return {};
     for (std::size_t i = 0; i < variables.size(); ++i) {
       if (!text::is_identifier(variables.key(i)))
-        return fail(quoted_text(variables.key(i)) + " cannot be the name of a variable", 1);
+        return fail(quoted_text(variables.key(i)) + " is not a valid variable name", 1);
     }
     TemplateScope scope(scope_, variables);
     Evaluated result = evaluate_rendered(parsed.tree(), source, scope, budget_);
@@ -163,7 +163,8 @@ class FileFunctions {
                            first.detail);
     }
     if (result.value.is_null())
-      return fail("the template " + shown(arguments[0]) + " yields null; it must yield a value");
+      return fail("the template " + shown(arguments[0]) +
+                  " evaluates to null; it must produce a value");
     return {std::move(result.value), {}};
   }
 

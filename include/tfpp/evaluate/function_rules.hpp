@@ -54,7 +54,7 @@ class FunctionRules {
   }
   static CallResult fail_type(std::string_view expected, const Value& given,
                               std::size_t argument = CallFault::no_argument) {
-    return fail(std::string("expected ").append(expected) + ", but this is " +
+    return fail(std::string("expected ").append(expected) + ", but found " +
                     with_article(given.type().name()),
                 argument);
   }
@@ -164,7 +164,7 @@ class FunctionRules {
     const Value& from = a[0];
     if (!are_known(a)) return unknown(EvaluatedType::number());
     if (!is_list(from) && !is_tuple(from)) return fail_type("a list or tuple", from);
-    if (from.size() == 0) return fail("the list is empty, so it does not have the value");
+    if (from.size() == 0) return fail("the list is empty, so it does not contain the value");
     for (std::size_t i = 0; i < from.size(); ++i) {
       if (!budget_.spend(std::min(from.elements()[i].weight(), a[1].weight())))
         return unknown(EvaluatedType::number());
@@ -172,7 +172,7 @@ class FunctionRules {
       if (!is_here) return unknown(EvaluatedType::number());
       if (*is_here) return calculated(Value::count(i), a);
     }
-    return fail("the list does not have the value");
+    return fail("the list does not contain the value");
   }
 
   CallResult coalesce(const Arguments& a) {
@@ -180,7 +180,7 @@ class FunctionRules {
     for (const Value& one : a) types.push_back(one.type());
     Unified common = unify(a, std::move(types));
     if (common.is_open) return unknown();
-    if (a.empty()) return fail("there are none; expected one or more");
+    if (a.empty()) return fail("expected at least one argument");
     if (!common.type) return fail("they must all have the same type");
     for (const Value& one : a) {
       Converted candidate = convert(one, *common.type, budget_);
@@ -194,7 +194,7 @@ class FunctionRules {
   }
 
   CallResult coalescelist(const Arguments& a) {
-    if (a.empty()) return fail("there are none; expected one or more");
+    if (a.empty()) return fail("expected at least one argument");
     for (const Value& one : a) {
       if (!one.is_known()) return unknown();
       if (!is_list(one) && !is_tuple(one)) return fail_type("lists or tuples", one);
@@ -316,12 +316,12 @@ class FunctionRules {
     const Value& from = a[0];
     if (!from.is_known()) return unknown(EvaluatedType::number());
     if (!from.type().is_sequence()) return fail_type("a list, set or tuple of numbers", from, 0);
-    if (from.size() == 0) return fail("it is empty, which has no sum", 0);
+    if (from.size() == 0) return fail("cannot sum an empty collection", 0);
     if (!from.is_wholly_known()) return unknown(EvaluatedType::number());
     for (const Value& one : from.elements()) {
       if (!budget_.spend()) break;
       if (one.is_null() || !convert(one, EvaluatedType::number(), budget_).ok())
-        return fail("it must hold nothing but numbers", 0);
+        return fail("it must contain only numbers", 0);
     }
     return unknown(EvaluatedType::number());
   }
@@ -332,11 +332,10 @@ class FunctionRules {
   }
 
   CallResult one_or_more(const Arguments& a) {
-    return a.empty() ? fail("there are none; expected one or more") : CallResult();
+    return a.empty() ? fail("expected at least one argument") : CallResult();
   }
   CallResult join(const Arguments& a) {
-    return a.size() == 1 && are_known(a) ? fail("there are no lists; expected one or more")
-                                         : CallResult();
+    return a.size() == 1 && are_known(a) ? fail("expected at least one list") : CallResult();
   }
   CallResult bcrypt(const Arguments& a) {
     return a.size() > 2 && are_known(a) ? fail("bcrypt takes one or two arguments") : CallResult();
@@ -389,7 +388,7 @@ class FunctionRules {
       return fail_type("a list or tuple of values", values);
     const auto fail_length = [&](std::size_t size) {
       return fail("there are " + std::to_string(keys.size()) + " keys and " + std::to_string(size) +
-                  " values; expected as many of both");
+                  " values; expected the same number of each");
     };
     if (is_list(values)) {
       const bool are_counted = keys.is_wholly_known() && values.is_known();

@@ -52,10 +52,11 @@ class Functions {
   static CallResult fail(std::string message, std::size_t argument = CallFault::no_argument) {
     return {{}, CallFault{argument, std::move(message)}};
   }
-  static CallResult fail_type(std::string due, const Value& given,
+  static CallResult fail_type(std::string expected, const Value& given,
                               std::size_t argument = CallFault::no_argument) {
-    return fail(std::move(due) + " is due, and this is " + with_article(given.type().name()),
-                argument);
+    return fail(
+        "expected " + std::move(expected) + ", but found " + with_article(given.type().name()),
+        argument);
   }
   static CallResult unknown(EvaluatedType type = {}) {
     return {Value::unknown(std::move(type)), {}};
@@ -192,7 +193,7 @@ class Functions {
 
   CallResult concat(const Arguments& a) {
     using enum EvaluatedKind;
-    if (a.empty()) return fail("there are none, and one or more are due");
+    if (a.empty()) return fail("expected at least one argument");
     EvaluatedMarks marks = EvaluatedMarks::none;
     bool is_known = true;
     bool are_lists = true;

@@ -55,7 +55,7 @@ inline std::string tuple_mismatch(const TypeRules& rules, const EvaluatedType& g
                                   const EvaluatedType& wanted) {
   const std::size_t size = wanted.elements().size();
   if (given.elements().size() != size) {
-    return "a tuple with " + std::to_string(size) + " in it is due, and this has " +
+    return "expected a tuple of length " + std::to_string(size) + ", but found length " +
            std::to_string(given.elements().size());
   }
   for (std::size_t i = 0; i < size; ++i) {
@@ -101,10 +101,10 @@ inline std::string mismatch(const TypeRules& rules, const EvaluatedType& given,
   const bool is_like_list = (wanted.is(list) || wanted.is(set)) && given.is_sequence();
   if (is_like_map || is_like_list) inside = element_mismatch(rules, given, wanted.element());
   if (!inside.empty()) return inside;
-  const std::string due = with_article(wanted.constraint_name());
+  const std::string expected = with_article(wanted.constraint_name());
   const std::string here = with_article(given.name());
-  return due + " is due, and this is " +
-         (here == due ? here + " with a different structure" : here);
+  return "expected " + expected + ", but found " +
+         (here == expected ? here + " with a different structure" : here);
 }
 
 }  // namespace detail

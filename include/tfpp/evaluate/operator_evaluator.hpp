@@ -79,7 +79,7 @@ class OperatorEvaluator : public BaseEvaluator {
     return Value::unknown(result_type(node.op()));
   }
   Value fail_null(const SyntaxNode& node, const EvaluatedType& type) {
-    fail_operation(node, "An operand is null; coalesce can put another value in its place.");
+    fail_operation(node, "An operand is null. Use coalesce() to provide a fallback.");
     return Value::unknown(type);
   }
 
@@ -123,7 +123,7 @@ class OperatorEvaluator : public BaseEvaluator {
         return number(multiply(left, right));
       case SyntaxOperator::divide:
         if (left.is_zero() && right.is_zero())
-          return fail_operation(node, "Zero is divided by zero, which has no result.");
+          return fail_operation(node, "Cannot divide zero by zero.");
         return number(divide(left, right));
       default:
         return number(remainder(left, right));

@@ -89,7 +89,7 @@ class StepEvaluator : public ConditionalEvaluator {
     if (from.is_null()) {
       return fail_step(step, "Attempt to get attribute from null value",
                        "This is null, which has no attribute " + quoted_text(name) +
-                           "; try can give another value then.");
+                           ". Use try() to provide a fallback.");
     }
     if (from.type().is_dynamic()) return Value().with_marks(from.marks());
     if (from.kind() == object) {
@@ -107,7 +107,7 @@ class StepEvaluator : public ConditionalEvaluator {
       if (i != from.size()) return from.elements()[i].with_marks(from.marks());
       return fail_step(step, "Missing map element",
                        "There is no key " + quoted_text(name) +
-                           " in the map; lookup can give another value then.");
+                           " in the map. Use lookup() to provide a default.");
     }
     return fail_attribute(step, no_attributes(from.type()));
   }
@@ -121,8 +121,10 @@ class StepEvaluator : public ConditionalEvaluator {
     std::string detail = "This is " + with_article(type.name()) + ", which has no attributes.";
     const bool has_objects = (type.is(list) || type.is(set)) && type.element().is(object);
     if (!has_objects) return detail;
-    return detail + (type.is(set) ? " Take all of its elements, with [*]."
-                                  : " Take one of its elements, as in [0], or all, with [*].");
+    return detail +
+           (type.is(set)
+                ? " Use [*] to select all of its elements."
+                : " Select one element with an index such as [0], or all elements with [*].");
   }
 
   // ---- indexes
@@ -131,9 +133,10 @@ class StepEvaluator : public ConditionalEvaluator {
     using enum EvaluatedKind;
     if (from.is_null()) {
       return fail_step(step, "Attempt to index null value",
-                       "This is null, which has no elements; try can give another value then.");
+                       "This is null, which has no elements. Use try() to provide a fallback.");
     }
-    if (key.is_null()) return fail_index(step, "The index is null; a number or string is due.");
+    if (key.is_null())
+      return fail_index(step, "The index is null; it must be a number or a string.");
     if (key.type().is_dynamic() || from.type().is_dynamic())
       return Value().with_marks(from.marks());
     switch (from.kind()) {
@@ -146,8 +149,7 @@ class StepEvaluator : public ConditionalEvaluator {
       case set:
         return fail_index(
             step,
-            "The elements of a set have no index. Take all of them, with [*], or make "
-            "a list of it with tolist.");
+            "A set cannot be indexed. Select all elements with [*], or convert it with tolist().");
       default:
         return fail_index(
             step, "This is " + with_article(from.type().name()) + ", which has no elements.");
@@ -175,7 +177,7 @@ class StepEvaluator : public ConditionalEvaluator {
     const std::size_t size = is_list ? from.size() : from.type().elements().size();
     const EvaluatedNumber& number = place.value.as_number();
     if (!number.is_integer())
-      return fail_index(step, "The index is a fraction; a whole number is due.");
+      return fail_index(step, "The index is a fraction; it must be a whole number.");
     if (number.is_negative())
       return fail_index(step, "The index is negative; elements are numbered from 0.");
     const auto i = number.integer();
@@ -217,7 +219,7 @@ class StepEvaluator : public ConditionalEvaluator {
       if (!is_sequence) return Value::tuple({}).with_marks(from.marks());
       fault(SyntaxPlace{places_.inner(each.node).begin, marker.begin_offset()},
             "Splat of null value",
-            "A splat cannot go through null; coalesce can put another value in its place.");
+            "A splat cannot be applied to null. Use coalesce() to provide a fallback.");
       return {};
     }
     if (from.type().is_dynamic()) return Value().with_marks(from.marks());

@@ -24,7 +24,7 @@ class TemplateEvaluator : public BracketEvaluator {
     for (const SyntaxNode part : node) {
       const Value piece = value(part);
       if (piece.is_null()) {
-        fail_piece(part, "The value is null; a string is due.");
+        fail_piece(part, "The value is null; it must be a string.");
         continue;
       }
       marks = marks | piece.marks();

@@ -131,14 +131,14 @@ class ValueEvaluator {
       if (!name.ok()) {
         fail_key(member, "Invalid object key expression", name.fault->about("The key"));
       } else if (name.value.is_null()) {
-        fail_key(member, "Invalid object key expression", "The key is null; a string is due.");
+        fail_key(member, "Invalid object key expression", "The key is null; it must be a string.");
       } else if (!name.value.is_known() || name.value.marks() != EvaluatedMarks::none) {
         is_known = false;
       } else if (const auto [place, is_new] = keys.emplace(name.value.as_string(), member.key);
                  !is_new) {
         fail_key(member, "Duplicate object attribute",
-                 "The object has the key " + quoted_text(place->first) +
-                     " already. Remove one of the two.");
+                 "The object already has the key " + quoted_text(place->first) +
+                     ". Remove one of the two.");
         faults_.back().earlier = place->second;
       } else {
         members.push_back({place->first, std::move(value)});
