@@ -77,6 +77,7 @@ endfunction()
 
 # Few binaries with several files each: linking costs more than compiling a small test.
 tfpp_add_test(base
+  base/similar_names.test.cpp
   file_kind.test.cpp
   grammar.test.cpp
   grammar/function_versions.test.cpp

@@ -677,18 +677,6 @@ BOOST_AUTO_TEST_CASE(a_word_is_found_whole) {
   static_assert(!has_word("count for_each", "count for_each"));
 }
 
-BOOST_AUTO_TEST_CASE(distances_are_counted_up_to_the_limit) {
-  static_assert(edit_distance("", "", 2) == 0);
-  static_assert(edit_distance("count", "count", 2) == 0);
-  static_assert(edit_distance("count", "cuont", 2) == 2);
-  static_assert(edit_distance("kitten", "sitting", 3) == 3);
-  static_assert(edit_distance("kitten", "sitting", 2) == 3);
-  static_assert(edit_distance("", "ab", 2) == 2);
-  const std::string long_word(64, 'x');
-  BOOST_TEST(edit_distance(long_word, long_word, 2) == 3u);
-  BOOST_TEST(edit_distance(long_word.substr(1), long_word.substr(1), 2) == 0u);
-}
-
 BOOST_AUTO_TEST_CASE(a_misspelt_name_finds_the_one_that_was_meant) {
   static_assert(nearest_name(variable_block, "typ") == "type");
   static_assert(nearest_name(variable_block, "desciption") == "description");

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/similar_names.hpp>
 #include <tfpp/document.hpp>
 #include <tfpp/view/block_view.hpp>
 #include <tfpp/view/references.hpp>
@@ -62,12 +63,9 @@ class BlockFinder {
   /// Throws the error that nothing is there. Linear.
   [[noreturn]] void fail_missing(std::string_view address) const {
     std::string nearest;
-    std::size_t limit = 2;
-    const auto consider = [&](std::string candidate) {
-      const std::size_t distance = grammar::edit_distance(candidate, address, limit);
-      if (distance > limit || (distance == limit && !nearest.empty())) return;
-      nearest = std::move(candidate);
-      limit = distance;
+    SimilarNames similar(address);
+    const auto consider = [&](const std::string& candidate) {
+      if (similar.consider(candidate)) nearest = candidate;
     };
     for (const BlockTree::Entry& entry : tree_.entries()) {
       const char* block = base_ + entry.block;

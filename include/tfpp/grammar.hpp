@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/similar_names.hpp>
 #include <tfpp/grammar/tables/files.hpp>
 #include <tfpp/grammar/types.hpp>
 
@@ -217,52 +218,16 @@ constexpr bool is_top_level(const BlockType& row) {
 
 // Suggestions.
 
-/// How many bytes must be inserted, removed or replaced to make one word of the other, but
-/// `limit + 1` if they are more than the limit, or a word is longer than 63 bytes.
-[[nodiscard]] constexpr std::size_t edit_distance(std::string_view a, std::string_view b,
-                                                  std::size_t limit) {
-  constexpr std::size_t longest = 63;
-  if (a.size() > longest || b.size() > longest) return limit + 1;
-  if (a.size() > b.size() + limit || b.size() > a.size() + limit) return limit + 1;
-  // The distance between the beginning of `a` so far and each beginning of `b`.
-  std::size_t row[longest + 1] = {};
-  for (std::size_t j = 0; j <= b.size(); ++j) row[j] = j;
-  for (std::size_t i = 1; i <= a.size(); ++i) {
-    std::size_t diagonal = row[0];
-    row[0] = i;
-    std::size_t least = i;
-    for (std::size_t j = 1; j <= b.size(); ++j) {
-      std::size_t distance = a[i - 1] == b[j - 1] ? diagonal : diagonal + 1;
-      if (row[j] + 1 < distance) distance = row[j] + 1;
-      if (row[j - 1] + 1 < distance) distance = row[j - 1] + 1;
-      diagonal = row[j];
-      row[j] = distance;
-      if (distance < least) least = distance;
-    }
-    if (least > limit) return limit + 1;
-  }
-  return row[b.size()] <= limit ? row[b.size()] : limit + 1;
-}
-
-/// The listed argument or nested block that the name may be a misspelling of: the nearest within
-/// two edits, the first of equals. Empty if there is none.
+/// Returns the argument or nested block of `block` whose name is most similar to `name`, or an
+/// empty view if no name is similar.
+///
+///     nearest_name(variable_block, "typ");  // "type"
 [[nodiscard]] constexpr std::string_view nearest_name(const BlockType& block,
                                                       std::string_view name) {
-  std::string_view nearest;
-  std::size_t limit = 2;
-  bool found = false;
-  const auto consider = [&](std::string_view candidate) {
-    const std::size_t distance = edit_distance(candidate, name, limit);
-    // Two edits make anything of a word of two letters.
-    const bool alike = distance < candidate.size() || distance < name.size();
-    if (!alike || distance > limit || (found && distance == limit)) return;
-    nearest = candidate;
-    limit = distance;
-    found = true;
-  };
-  for (const Argument& argument : block.arguments) consider(argument.name);
-  for (const NestedBlock& nested : block.blocks) consider(nested.type->name);
-  return nearest;
+  tfpp::detail::SimilarNames similar(name);
+  for (const Argument& argument : block.arguments) similar.consider(argument.name);
+  for (const NestedBlock& nested : block.blocks) similar.consider(nested.type->name);
+  return similar.best();
 }
 
 }  // namespace grammar

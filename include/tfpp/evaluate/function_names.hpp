@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/similar_names.hpp>
 #include <tfpp/evaluate/function_table.hpp>
 #include <tfpp/grammar.hpp>
 
@@ -24,20 +25,11 @@ inline const FunctionSignature* find_function(std::string_view name) noexcept {
   return is_found ? found : nullptr;
 }
 
-/// The function whose name is nearest to `name`; empty if none is near. Terraform takes any that is
-/// near.
+/// Returns the function name that is most similar to `name`, or an empty view.
 inline std::string_view similar_function(std::string_view name) {
-  constexpr std::size_t limit = 2;
-  std::string_view best;
-  std::size_t least = limit + 1;
-  for (const FunctionSignature& signature : function_signatures) {
-    const std::size_t distance = grammar::edit_distance(signature.name, name, limit);
-    if (distance < least) {
-      best = signature.name;
-      least = distance;
-    }
-  }
-  return best;
+  SimilarNames similar(name);
+  for (const FunctionSignature& signature : function_signatures) similar.consider(signature.name);
+  return similar.best();
 }
 
 }  // namespace detail

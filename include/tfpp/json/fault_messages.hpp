@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/similar_names.hpp>
 #include <tfpp/error.hpp>
 #include <tfpp/json/lexer.hpp>
 #include <tfpp/json/spelling.hpp>
@@ -165,32 +166,16 @@ inline std::string remedy_for_number(std::string_view word, NumberFault fault) {
                  "if it is meant as text."});
 }
 
-/// How many letters must be put in, left out or replaced to make one word the other.
-inline std::size_t edit_distance(std::string_view from, std::string_view to) {
-  std::vector<std::size_t> row(to.size() + 1);
-  for (std::size_t i = 0; i <= to.size(); ++i) row[i] = i;
-  for (std::size_t i = 0; i < from.size(); ++i) {
-    std::size_t diagonal = row[0];
-    row[0] = i + 1;
-    for (std::size_t k = 0; k < to.size(); ++k) {
-      const std::size_t above = row[k + 1];
-      row[k + 1] = std::min({above + 1, row[k] + 1, diagonal + (from[i] == to[k] ? 0 : 1)});
-      diagonal = above;
-    }
-  }
-  return row[to.size()];
-}
-
 inline std::string remedy_for_keyword(std::string_view word, bool is_name) {
   if (is_name)
     return joined({"The name of a property stands in double quotes: ", quoted_word(word), "."});
   if (word == "undefined" || word == "NaN" || word == "Infinity")
     return joined(
         {quoted_word(word), " is JavaScript; JSON has no such value. null is the nearest."});
-  for (const std::string_view keyword : {"false", "true", "null"}) {
-    if (word.size() < 9 && edit_distance(word, keyword) < 3)
-      return joined({quoted_word(word), " is no word of JSON. Did you mean ", keyword, "?"});
-  }
+  SimilarNames similar(word);
+  for (const std::string_view keyword : {"false", "true", "null"}) similar.consider(keyword);
+  if (!similar.best().empty())
+    return joined({quoted_word(word), " is no word of JSON. Did you mean ", similar.best(), "?"});
   return joined({quoted_word(word),
                  " is no word of JSON, which has true, false and null. Text stands "
                  "in double quotes."});

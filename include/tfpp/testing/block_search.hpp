@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/similar_names.hpp>
 #include <tfpp/grammar.hpp>
 #include <tfpp/testing/expectation.hpp>
 #include <tfpp/testing/selector.hpp>
@@ -139,14 +140,10 @@ class BlockSearch {
     const std::vector<Candidate> others = selector_.find_others(subject_.document());
     const std::string wanted = selector_.wanted();
     const Candidate* nearest = nullptr;
-    std::size_t limit = std::min<std::size_t>(2, wanted.size() / 2);
+    SimilarNames similar(wanted);
     for (const Candidate& other : others) {
-      for (const std::string_view name : names_of(other.address)) {
-        const std::size_t distance = grammar::edit_distance(name, wanted, limit);
-        if (distance > limit || (nearest != nullptr && distance == limit)) continue;
-        nearest = &other;
-        limit = distance;
-      }
+      for (const std::string_view name : names_of(other.address))
+        if (similar.consider(name)) nearest = &other;
     }
     if (nearest != nullptr) return message += joined({"; did you mean ", nearest->address, "?"});
     if (others.empty()) return message += "; there is none of any name";

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/access.hpp>
+#include <tfpp/base/similar_names.hpp>
 #include <tfpp/compare/canonical_form.hpp>
 #include <tfpp/compare/difference_recorder.hpp>
 #include <tfpp/view/path.hpp>
@@ -199,14 +200,9 @@ inline Place Place::member(std::string_view name) const {
 
 inline std::string Place::nearest_name(std::string_view name) const {
   std::string nearest;
-  // Two edits make anything of a short word.
-  std::size_t limit = (name.size() < 6 ? 1 : 2) + 1;
-  for (const Member& member : members()) {
-    const std::size_t distance = grammar::edit_distance(member.name, name, limit - 1);
-    if (distance >= limit || distance >= name.size()) continue;
-    nearest = member.name;
-    limit = distance;
-  }
+  SimilarNames similar(name);
+  for (const Member& member : members())
+    if (similar.consider(member.name)) nearest = member.name;
   if (nearest.empty() && value_ == nullptr && blocks_.size() == 1)
     nearest = grammar::nearest_name(blocks_.front().row(), name);
   // One that is spelled right and is not set.

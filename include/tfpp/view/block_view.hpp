@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/similar_names.hpp>
 #include <tfpp/model/body_store.hpp>
 #include <tfpp/view/block_address.hpp>
 #include <tfpp/view/typed_copy.hpp>
@@ -290,15 +291,10 @@ inline ValueReader BlockView::at(std::string_view name) const {
   if (const ValueReader value = get(name)) return value;
   std::string message = node() != nullptr ? detail::describe_with_place(node_) : address();
   message.append(" has no argument \"").append(name).append("\"");
-  std::string_view nearest;
-  std::size_t limit = 2;
-  for (const ArgumentView& argument : arguments()) {
-    const std::size_t distance = grammar::edit_distance(argument.name, name, limit);
-    if (distance > limit || distance >= name.size()) continue;
-    nearest = argument.name;
-    limit = distance == 0 ? 0 : distance - 1;
-  }
-  if (!nearest.empty()) message.append("; did you mean \"").append(nearest).append("\"?");
+  detail::SimilarNames similar(name);
+  for (const ArgumentView& argument : arguments()) similar.consider(argument.name);
+  if (!similar.best().empty())
+    message += detail::joined({"; did you mean \"", similar.best(), "\"?"});
   throw Error(message);
 }
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/access.hpp>
+#include <tfpp/base/similar_names.hpp>
 #include <tfpp/check/module/report.hpp>
 #include <tfpp/load.hpp>
 
@@ -117,15 +118,9 @@ class CheckedModule {
   template <class ForEach>
   static std::string suggestion(std::string_view name, const ForEach& for_each) {
     std::string nearest;
-    std::size_t limit = 3;
+    SimilarNames similar(name);
     for_each([&](std::string_view candidate) {
-      // Nothing is nearer than one edit.
-      if (limit == 1) return;
-      const std::size_t distance = grammar::edit_distance(candidate, name, limit - 1);
-      const bool is_alike = distance < candidate.size() || distance < name.size();
-      if (distance >= limit || !is_alike) return;
-      nearest = candidate;
-      limit = distance;
+      if (similar.consider(candidate)) nearest = candidate;
     });
     return nearest.empty() ? std::string() : joined({" Did you mean \"", nearest, "\"?"});
   }

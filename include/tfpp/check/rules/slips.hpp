@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/similar_names.hpp>
 #include <tfpp/check/module/module.hpp>
 #include <tfpp/check/rules/providers.hpp>
 #include <tfpp/expr/references.hpp>
@@ -106,7 +107,7 @@ class SlipCheck {
   static bool is_slip(std::string_view meant, std::string_view name) {
     constexpr std::size_t shortest = 6;
     if (is_plural(meant, name) || is_plural(name, meant)) return false;
-    if (meant.size() >= shortest && grammar::edit_distance(meant, name, 1) == 1) return true;
+    if (meant.size() >= shortest && edit_distance(meant, name, 1) == 1) return true;
     return are_swapped(meant, name) || without_underscores(meant) == without_underscores(name);
   }
   static bool is_plural(std::string_view plural, std::string_view singular) noexcept {
