@@ -178,6 +178,7 @@ tfpp_add_test(load RANDOM
   places/path_finder.test.cpp
   json/source_text.test.cpp
   diagnostic.test.cpp
+  diagnostic/finding.test.cpp
   load.test.cpp
   load/cases.test.cpp
   load/round_trip_cases.test.cpp

@@ -15,10 +15,10 @@
 #include <fstream>
 #include <optional>
 #include <set>
-#include <span>
 #include <sstream>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 namespace check_rules_tests {
@@ -32,12 +32,6 @@ const std::filesystem::path pages = std::filesystem::path(TFPP_DOCS) / "rules";
 constexpr std::string_view without_example[] = {"json-limit",      "not-writable",
                                                 "too-deep",        "too-many-problems",
                                                 "unreadable-file", "unreadable-folder"};
-
-std::vector<Rule> all_rules() {
-  std::vector<Rule> all;
-  for (const auto& table : rule_tables) all.insert(all.end(), table.begin(), table.end());
-  return all;
-}
 
 /// The files of an example: the blocks of code from a line that begins with `word` on, up to one
 /// that begins with `until`. A line that is a file name in backticks names the block below it; a
@@ -102,26 +96,28 @@ std::vector<Diagnostic> found(const Example& example, const Rule& about) {
 BOOST_AUTO_TEST_SUITE(check_rule_table)
 
 BOOST_AUTO_TEST_CASE(is_in_order_without_duplicates) {
-  for (const auto& table : rule_tables) BOOST_TEST(std::ranges::is_sorted(table, {}, &Rule::id));
+  const auto key = [](const Rule& rule) { return std::pair(rule.stage, rule.id); };
+  BOOST_TEST(std::ranges::is_sorted(all_rules, {}, key));
   std::set<std::string_view> ids;
-  for (const Rule& rule : all_rules()) BOOST_TEST(ids.insert(rule.id).second, rule.id);
+  for (const Rule& rule : all_rules) BOOST_TEST(ids.insert(rule.id).second, rule.id);
 }
 
 BOOST_AUTO_TEST_CASE(evaluation_rules_are_told_apart_by_their_summaries) {
   std::set<std::string_view> summaries;
-  for (const Rule& rule : evaluation_rules)
-    BOOST_TEST(summaries.insert(rule.summary).second, rule.id);
+  for (const Rule& rule : all_rules)
+    if (rule.stage == RuleStage::evaluation)
+      BOOST_TEST(summaries.insert(rule.summary).second, rule.id);
 }
 
 BOOST_AUTO_TEST_CASE(rules_are_found_by_name_in_all_tables) {
-  BOOST_TEST(find_rule("json-syntax") == &*std::ranges::find(load_rules, "json-syntax", &Rule::id));
+  BOOST_TEST(find_rule("json-syntax") == &*std::ranges::find(all_rules, "json-syntax", &Rule::id));
   BOOST_TEST(find_rule("undeclared-variable")->summary == "Reference to undeclared input variable");
   BOOST_TEST(find_rule("unknown-function")->summary == "Call to unknown function");
   BOOST_TEST(find_rule("no-such-rule") == nullptr);
 }
 
 BOOST_AUTO_TEST_CASE(each_rule_has_a_page_that_says_what_terraform_says) {
-  for (const Rule& rule : all_rules()) {
+  for (const Rule& rule : all_rules) {
     BOOST_TEST_CONTEXT(rule.id) {
       const std::filesystem::path file = pages / (std::string(rule.id) + ".md");
       BOOST_REQUIRE(std::filesystem::exists(file));
@@ -136,7 +132,7 @@ BOOST_AUTO_TEST_CASE(each_rule_has_a_page_that_says_what_terraform_says) {
 }
 
 BOOST_AUTO_TEST_CASE(examples_on_pages_are_as_the_page_says) {
-  for (const Rule& rule : all_rules()) {
+  for (const Rule& rule : all_rules) {
     BOOST_TEST_CONTEXT(rule.id) {
       const std::string page = tfpp_test::read_file(pages / (std::string(rule.id) + ".md"));
       const bool is_warning = page.find("\nWarned of") != std::string::npos;
@@ -169,11 +165,10 @@ BOOST_AUTO_TEST_CASE(no_page_is_without_a_rule) {
   }
 }
 
-void append_index(std::string& out, std::string_view title, std::span<const Rule> rules,
-                  bool is_lint = false) {
+void append_index(std::string& out, std::string_view title, RuleStage stage, bool is_lint = false) {
   out += detail::joined({"\n## ", title, "\n\n| rule | summary |\n| --- | --- |\n"});
-  for (const Rule& rule : rules) {
-    if ((rule.level == RuleLevel::lint) != is_lint) continue;
+  for (const Rule& rule : all_rules) {
+    if (rule.stage != stage || (rule.level == RuleLevel::lint) != is_lint) continue;
     out += detail::joined({"| [", rule.id, "](", rule.id, ".md) | ", rule.summary, " |\n"});
   }
 }
@@ -182,10 +177,10 @@ BOOST_AUTO_TEST_CASE(the_index_lists_every_rule) {
   std::string index =
       "# Rules\n\nWhat tfpp holds configurations to: the names that diagnostics carry, and what "
       "Terraform says of\nthe same. `...` stands for what depends on the configuration.\n";
-  append_index(index, "Found by `load` and `load_directory`", load_rules);
-  append_index(index, "Found by `check`", check_rules);
-  append_index(index, "Found by `check` when it evaluates expressions", evaluation_rules);
-  append_index(index, "Found by `check` with `CheckOptions::lint`", check_rules, true);
+  append_index(index, "Found by `load` and `load_directory`", RuleStage::load);
+  append_index(index, "Found by `check`", RuleStage::check);
+  append_index(index, "Found by `check` when it evaluates expressions", RuleStage::evaluation);
+  append_index(index, "Found by `check` with `CheckOptions::lint`", RuleStage::check, true);
   const std::filesystem::path file = pages / "README.md";
   if (std::getenv("TFPP_UPDATE_GOLDEN") != nullptr) std::ofstream(file) << index;
   BOOST_TEST((tfpp_test::read_file(file) == index),

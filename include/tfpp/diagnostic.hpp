@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/base/output.hpp>
+#include <tfpp/diagnostic/finding.hpp>
 #include <tfpp/diagnostic/json_report.hpp>
 #include <tfpp/diagnostic/shown_line.hpp>
 
@@ -16,11 +17,6 @@
 
 namespace tfpp {
 inline namespace v1 {
-
-enum class Severity : std::uint8_t {
-  error,   ///< Terraform would refuse this, or it would not mean what was meant.
-  warning  ///< Terraform takes this, but it looks like a mistake.
-};
 
 /// A place in a text.
 struct SourcePosition {
@@ -152,6 +148,14 @@ class Diagnostics {
 };
 
 namespace detail {
+
+/// Converts a finding to a diagnostic. The caller fills in the location.
+inline Diagnostic to_diagnostic(Finding finding) {
+  return {.severity = finding.severity,
+          .rule = std::string(finding.rule->id),
+          .summary = std::move(finding.summary),
+          .detail = std::move(finding.detail)};
+}
 
 constexpr std::string_view word_of(Severity severity) noexcept {
   return severity == Severity::error ? "error" : "warning";

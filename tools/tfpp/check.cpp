@@ -117,8 +117,7 @@ std::string_view level_name(tfpp::RuleLevel level) {
 
 /// All rules by name, one a line.
 void print_rules(std::ostream& out) {
-  std::vector<tfpp::Rule> rules;
-  for (const auto& table : tfpp::rule_tables) rules.insert(rules.end(), table.begin(), table.end());
+  std::vector<tfpp::Rule> rules(std::begin(tfpp::all_rules), std::end(tfpp::all_rules));
   std::ranges::sort(rules, {}, &tfpp::Rule::id);
   const auto length = [](const tfpp::Rule& rule) { return static_cast<int>(rule.id.size()); };
   const int width = length(std::ranges::max(rules, {}, length)) + 2;

@@ -48,8 +48,8 @@ inline CheckPhase phase_of(std::string_view rule) noexcept {
   for (const std::string_view one : references)
     if (one == rule) return CheckPhase::references;
   if (rule == "unknown-output") return CheckPhase::evaluation;
-  for (const Rule& one : evaluation_rules)
-    if (one.id == rule) return CheckPhase::evaluation;
+  for (const Rule& one : all_rules)
+    if (one.stage == RuleStage::evaluation && one.id == rule) return CheckPhase::evaluation;
   return CheckPhase::any;
 }
 

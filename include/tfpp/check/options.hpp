@@ -8,7 +8,6 @@
 #include <algorithm>
 #include <functional>
 #include <optional>
-#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -100,8 +99,7 @@ inline void check_names(const CheckOptions& options) {
     if (find_rule(id) != nullptr || std::any_of(options.rules.begin(), options.rules.end(), is_own))
       return;
     const std::string near = CheckedModule::suggestion(id, [](const auto& consider) {
-      for (const std::span<const Rule> table : rule_tables)
-        for (const Rule& rule : table) consider(rule.id);
+      for (const Rule& rule : all_rules) consider(rule.id);
     });
     fail({"no rule is called \"", id, "\", so it cannot be ", consequence, ".", near});
   };

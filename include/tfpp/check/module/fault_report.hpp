@@ -15,11 +15,11 @@ namespace detail {
 
 /// The rule that a fault of evaluation belongs to.
 inline std::string_view rule_of_summary(std::string_view summary) noexcept {
-  for (const Rule& rule : evaluation_rules) {
-    if (rule.summary == summary) return rule.id;
+  for (const Rule& rule : all_rules) {
+    if (rule.stage == RuleStage::evaluation && rule.summary == summary) return rule.id;
   }
-  for (const Rule& rule : load_rules) {
-    if (rule.summary == summary) return rule.id;
+  for (const Rule& rule : all_rules) {
+    if (rule.stage == RuleStage::load && rule.summary == summary) return rule.id;
   }
   return "evaluation";
 }
