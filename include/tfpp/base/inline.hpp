@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-/// Before the definitions in <tfpp/impl/...>. Each is part of its header, and so of every
-/// translation unit, unless TFPP_SEPARATE_COMPILATION says that the files in <tfpp/compiled/> are
-/// compiled, once for the program.
+/// Marks the definitions in `.ipp` files. By default each `.ipp` file is included by its header,
+/// and its definitions are inline. With TFPP_SEPARATE_COMPILATION they are compiled once per
+/// program, by the sources in `src/`.
 #ifdef TFPP_SEPARATE_COMPILATION
 #define TFPP_INLINE
 #else

@@ -10,13 +10,13 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Where text goes: a stretch of memory that is asked for before it is filled.
+/// A destination for text. Callers reserve memory, fill it, and then commit the bytes they wrote.
 class Output {
  public:
   Output(const Output&) = delete;
   Output& operator=(const Output&) = delete;
 
-  /// Room for `bytes`; write there, then `advance` to the end of what was written.
+  /// Returns space for at least `bytes` bytes. Write there, then call `advance` with the new end.
   char* reserve(std::size_t bytes) {
     if (static_cast<std::size_t>(end_ - at_) < bytes) [[unlikely]]
       more(bytes);
@@ -38,18 +38,18 @@ class Output {
  protected:
   Output() = default;
   ~Output() = default;
-  /// Makes room for at least `bytes` behind `at_`.
+  /// Makes at least `bytes` bytes available at `at_`.
   virtual void more(std::size_t bytes) = 0;
 
   char* at_ = nullptr;   // NOLINT(misc-non-private-member-variables-in-classes)
   char* end_ = nullptr;  // NOLINT(misc-non-private-member-variables-in-classes)
 };
 
-/// Text into a string. The string is cleared only a little ahead of the text, so that the memory is
-/// still in the cache when the text comes.
+/// Collects text in a string. The string is resized in small steps, so the memory that `resize`
+/// zeroes is still in the cache when the text overwrites it.
 class StringOutput final : public Output {
  public:
-  /// @param expected how much text is likely to come
+  /// @param expected The estimated size of the text, in bytes.
   explicit StringOutput(std::size_t expected) { text_.reserve(expected); }
 
   [[nodiscard]] std::string take() {
@@ -58,7 +58,7 @@ class StringOutput final : public Output {
   }
 
  private:
-  /// Small enough that clearing it is a few wide stores.
+  /// Small enough to be zeroed with a few wide stores.
   static constexpr std::size_t step = 2000;
 
   [[nodiscard]] std::size_t used() const noexcept {
@@ -81,8 +81,7 @@ class StringOutput final : public Output {
   std::string text_{};
 };
 
-/// Text in pieces to a function `void(const char*, std::size_t)`, through a buffer of constant
-/// size.
+/// Buffers text and passes it in chunks to a function `void(const char*, std::size_t)`.
 template <class Write>
 class PieceOutput final : public Output {
  public:
@@ -113,7 +112,7 @@ class PieceOutput final : public Output {
   std::string buffer_;
 };
 
-/// A stream of characters: <iosfwd> need not be known.
+/// Matches output streams without requiring <iosfwd>.
 template <class Stream>
 concept TextStream = requires(Stream& stream, const char* data) {
   stream.write(data, 1);

@@ -8,19 +8,26 @@
 #include <type_traits>
 #include <utility>
 
+/// The base layer: general-purpose utilities for all other layers.
+///
+/// It provides a growable array, a string arena, buffered text output and file reading. Most of
+/// these replace standard facilities that would make <tfpp/tfpp.hpp> slow to compile. They take and
+/// return plain bytes and strings, and must know nothing about Terraform or JSON.
+///
+/// @see docs/architecture/base.md
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// A growing array of plain data: what tfpp needs of `std::vector`, which costs the compiler eight
-/// milliseconds for each type of element.
+/// A growable array of trivially copyable elements. It replaces `std::vector`, which takes about 8
+/// ms to instantiate for each element type.
 template <class T>
 class PlainArray {
  public:
   static_assert(std::is_trivially_copyable_v<T>);
 
   constexpr PlainArray() noexcept = default;
-  /// `size` copies of `item`.
+  /// Creates an array with `size` copies of `item`.
   constexpr PlainArray(std::size_t size, const T& item) {
     allocate(size);
     while (size_ != size) data_[size_++] = item;
@@ -57,10 +64,10 @@ class PlainArray {
     data_[size_++] = item;
   }
   constexpr void pop_back() noexcept { --size_; }
-  /// Leaves the first `size` items.
+  /// Keeps only the first `size` items.
   constexpr void truncate(std::size_t size) noexcept { size_ = size; }
   constexpr void clear() noexcept { size_ = 0; }
-  /// Adds `count` items, which must not be this array's own.
+  /// Appends `count` items. `items` must not point into this array.
   constexpr void append(const T* items, std::size_t count) {
     if (count == 0) return;
     if (size_ + count > capacity_) allocate(larger(size_ + count, capacity_ * 2));
@@ -80,7 +87,7 @@ class PlainArray {
     }
   }
 
-  /// Apart from `push_back`, so that compilers take that for small and put it where it is called.
+  /// Kept out of line so that `push_back` stays small enough to be inlined.
   [[gnu::noinline]] constexpr void grow() { allocate(capacity_ == 0 ? 8 : capacity_ * 2); }
   constexpr void allocate(std::size_t capacity) {
     if (std::is_constant_evaluated()) {
@@ -108,8 +115,9 @@ class PlainArray {
   std::size_t capacity_ = 0;
 };
 
-/// Sorts by `less`; equal items keep their order. Runs of a few items by insertion, then merged: it
-/// compares no more than `std::sort` does, and needs no <algorithm>, which takes 35 milliseconds.
+/// Sorts `items` by `less`, keeping equal items in order. Short runs are insertion-sorted and then
+/// merged. This needs no more comparisons than `std::sort` and avoids <algorithm>, which takes 35
+/// ms to compile.
 template <class T, class Less>
 void sort(PlainArray<T>& items, const Less& less) {
   constexpr std::size_t few = 8;

@@ -12,7 +12,8 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// The content of a file; on failure, `error` says why.
+/// Returns the contents of the file at `path`. Sets `error` to `errno` on failure and to 0
+/// otherwise.
 inline std::string read_file(const std::string& path, int& error) {
   std::string text;
   error = 0;

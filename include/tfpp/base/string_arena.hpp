@@ -11,8 +11,7 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Owns texts that were made on the way; views of them stay good as long as this lives. Many texts
-/// to an allocation.
+/// Owns copies of strings, packing many of them into each allocation.
 class StringArena {
  public:
   StringArena() = default;
@@ -22,6 +21,7 @@ class StringArena {
     for (char* const page : pages_) delete[] page;  // NOLINT(cppcoreguidelines-owning-memory)
   }
 
+  /// Copies `text` and returns a view that stays valid for the lifetime of the arena.
   std::string_view keep(std::string_view text) {
     if (text.size() > left_) {
       left_ = text.size() > page_size ? text.size() : page_size;

@@ -10,12 +10,12 @@
 #include <cstdint>
 #include <string_view>
 
-/// Arguments on their way onto a tape, as the grammar reads them.
+/// Appends arguments to a tape and validates them against the grammar.
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Appends the first part of an argument.
+/// Appends the header and name of an argument. The value must be appended next.
 [[gnu::always_inline]] inline void append_argument_name(Tape& tape, const text::KeyText& name,
                                                         grammar::Reading reading) {
   const auto aux =
@@ -29,13 +29,13 @@ namespace detail {
   }
 }
 
-/// Whether the names of arguments that the row does not list need no more than to be identifiers.
+/// Returns whether `row` accepts any identifier as the name of an unlisted argument.
 inline bool takes_any_identifier(const grammar::BlockType& row) noexcept {
   return row.content != grammar::Content::closed &&
          row.rest_name != grammar::NameKind::provider_local_name;
 }
 
-/// The elements of a list as `toset` must get them to make a set of strings.
+/// Emits a list with its elements converted to strings, so that `toset` produces a set of strings.
 struct InstanceNames {
   const char* list;
 
@@ -61,7 +61,7 @@ struct InstanceNames {
     } else if (text_of(element).find_first_of(".eE") == std::string_view::npos) {
       sink.text(text_of(element), false);
     } else {
-      // Terraform knows the digits.
+      // Let Terraform decide how to format fractions and exponents.
       const Stored number{element};
       const ValueView view(number);
       sink.expression(call("tostring", {&view}).view());
@@ -69,13 +69,14 @@ struct InstanceNames {
   }
 };
 
-/// Whether the value at `value` is a list that Terraform takes as a set only.
+/// Returns whether `value` is a list given to an argument that needs a set, such as `for_each`.
 inline bool is_list_of_instances(const grammar::Argument& argument, const char* value) noexcept {
   const Node node = read_node(value);
   return argument.names_instances && node.tag == Tag::list && (node.flags & verbatim) == 0;
 }
 
-/// Makes `toset([...])` of a list, which is the value of the argument at `at` and ends the tape.
+/// Wraps the list value of the argument at `at` in `toset(...)`. The argument must be last on the
+/// tape.
 inline void make_set_of_instances(Tape& tape, std::size_t at) {
   const char* value = value_of_argument(tape.at(at));
   const InstanceNames names{value};
@@ -85,7 +86,7 @@ inline void make_set_of_instances(Tape& tape, std::size_t at) {
   append_value(tape, EncodeMode::any, ValueView(set));
 }
 
-/// As `append_argument`, for any name and row.
+/// The slow path of `append_argument`, which handles every name and row.
 [[gnu::noinline]] inline std::uint16_t append_checked_argument(
     Tape& tape, const grammar::BlockType& row, const text::KeyText& name, bool is_listed,
     const ValueView& value, std::size_t items) {
@@ -110,14 +111,14 @@ inline void make_set_of_instances(Tape& tape, std::size_t at) {
   return depth;
 }
 
-/// Appends an argument of a body that follows `row` and whose items start at `items`; returns how
-/// deep its value is nested.
+/// Appends an argument to a body that `row` describes and whose items start at offset `items`.
+/// Returns the nesting depth of the value.
 [[gnu::always_inline]] inline std::uint16_t append_argument(Tape& tape,
                                                             const grammar::BlockType& row,
                                                             const text::KeyText& name,
                                                             bool is_listed, const ValueView& value,
                                                             std::size_t items) {
-  // Most arguments are those of a provider, which the grammar does not list.
+  // Most arguments are defined by a provider and are not listed in the grammar.
   const bool usual = !is_listed && name.is_identifier() && takes_any_identifier(row) &&
                      row.rest == grammar::Reading::expression;
   if (!usual) [[unlikely]]

@@ -11,7 +11,7 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// The argument with this name among the items from `item` to `end`, or `end`.
+/// Returns the argument called `name` among the items in [item, end), or `end`.
 inline const char* find_argument(const char* item, const char* end,
                                  const text::KeyText& name) noexcept {
   for (; item != end; item = after_item(item)) {
@@ -23,19 +23,20 @@ inline const char* find_argument(const char* item, const char* end,
   return item;
 }
 
-/// Where the arguments of a body stand on its tape. Finding one is constant time on average,
-/// however many there are.
+/// Maps the argument names of a body to tape offsets. Lookups take constant time on average.
 class ArgumentIndex {
  public:
   static constexpr std::size_t none = static_cast<std::size_t>(-1);
 
-  /// Whether an argument may have the name; mostly none does, and no more must be known.
+  /// Returns false if no argument is called `name`, which is the common case. May give false
+  /// positives.
   [[nodiscard]] bool may_hold(const text::KeyText& name) const noexcept {
     const std::uint32_t bit = name.hash() & 127U;
     return (seen_[bit / 64] >> (bit % 64) & 1U) != 0;
   }
 
-  /// The place of the argument with this name; `items` is that of the body's first item.
+  /// Returns the offset of the argument called `name`, or `none`. The body starts at offset
+  /// `items`.
   [[nodiscard]] std::size_t find(const Tape& tape, std::size_t items,
                                  const text::KeyText& name) const {
     if (!may_hold(name)) [[likely]]
@@ -51,7 +52,7 @@ class ArgumentIndex {
     return item == end ? none : static_cast<std::size_t>(item - tape.data());
   }
 
-  /// An argument was added at `at`; those behind it are added later.
+  /// Records the argument at offset `at`. Arguments must be recorded in tape order.
   void add(const Tape& tape, std::size_t items, const text::KeyText& name, std::size_t at) {
     see(name.hash());
     ++count_;
@@ -62,19 +63,19 @@ class ArgumentIndex {
     }
   }
 
-  /// A nested block was added.
+  /// Records the type of a nested block.
   void note_block(std::uint32_t hash_of_type) noexcept {
     blocks_ |= std::uint64_t{1} << (hash_of_type & 63U);
   }
-  /// Whether a nested block may have the type; mostly none does.
+  /// Returns false if no nested block has the type `name`. May give false positives.
   [[nodiscard]] bool may_be_block(const text::KeyText& name) const noexcept {
     return (blocks_ >> (name.hash() & 63U) & 1U) != 0;
   }
 
-  /// An argument is going to be removed.
+  /// Records that an argument is about to be removed.
   void remove() noexcept { --count_; }
 
-  /// Items have moved; indexes the arguments up to the one at `last`.
+  /// Reindexes the arguments up to and including offset `last`. Call this after items have moved.
   void rebuild(const Tape& tape, std::size_t items, std::size_t last = none) {
     index_.clear();
     if (count_ <= few) return;
@@ -95,9 +96,9 @@ class ArgumentIndex {
     seen_[bit / 64] |= std::uint64_t{1} << (bit % 64);
   }
 
-  /// A bit for some of each name's hash.
+  /// A filter with one bit set per argument name, selected by its hash.
   std::uint64_t seen_[2] = {0, 0};
-  /// The same for the types of blocks.
+  /// The same kind of filter for nested block types.
   std::uint64_t blocks_ = 0;
   std::uint32_t count_ = 0;
   OffsetIndex index_{};

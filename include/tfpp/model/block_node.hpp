@@ -13,25 +13,26 @@
 #include <string_view>
 #include <type_traits>
 
+/// The layout of a block on a tape, and functions to read and describe it.
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Labels that a block may have; no type of Terraform's language has more than two.
+/// The maximum number of labels on a block. Terraform's own block types use at most two.
 inline constexpr std::size_t max_labels = 4;
 
-/// The labels of a block that is to be made.
+/// A non-owning list of block labels.
 using Labels = grammar::List<std::string_view>;
 
-/// What stands behind the header of a block node.
+/// The fixed-size data that follows the header of a block node.
 struct BlockHead {
-  /// Distance from this block's node to the next block of the same body; 0 when it is the last.
+  /// The distance in bytes to the next block in the same body, or 0 for the last block.
   std::uint32_t next = 0;
-  /// Distance from this block's node to its first item.
+  /// The distance in bytes from the block's node to its first item.
   std::uint32_t items = 0;
-  /// The row of the grammar that the block follows.
+  /// The grammar row that describes the block.
   const grammar::BlockType* row = nullptr;
-  /// The C++ line that made the block.
+  /// The C++ source location that created the block.
   std::source_location where{};
 };
 static_assert(std::is_trivially_copyable_v<BlockHead>);
@@ -48,7 +49,7 @@ inline const char* type_of_block(const char* block) noexcept {
   return block + sizeof(Node) + sizeof(BlockHead);
 }
 
-/// Distance from this block's node to the next block of the same body; 0 when it is the last.
+/// Returns `BlockHead::next` without copying the whole head.
 inline std::uint32_t next_of_block(const char* block) noexcept {
   std::uint32_t next = 0;
   std::memcpy(&next, block + sizeof(Node) + offsetof(BlockHead, next), sizeof next);
@@ -58,7 +59,7 @@ inline void set_next_of_block(char* block, std::uint32_t next) noexcept {
   std::memcpy(block + sizeof(Node) + offsetof(BlockHead, next), &next, sizeof next);
 }
 
-/// Appends what stands before the items of a block.
+/// Appends everything that precedes a block's items: the node header, `BlockHead`, type and labels.
 inline void append_block_head(Tape& tape, const grammar::BlockType& row, const text::KeyText& type,
                               Labels labels, const std::source_location& where) {
   const std::size_t at = tape.size();
@@ -79,7 +80,7 @@ inline void append_block_head(Tape& tape, const grammar::BlockType& row, const t
   std::memcpy(tape.at(at) + sizeof(Node) + offsetof(BlockHead, items), &items, sizeof items);
 }
 
-/// `resource "aws_instance" "web"`
+/// Returns a description such as `resource "aws_instance" "web"`.
 inline std::string describe_block(const char* block) {
   const char* text = type_of_block(block);
   std::string out(text_of(text));
@@ -92,7 +93,7 @@ inline std::string describe_block(const char* block) {
   return out;
 }
 
-/// Whether two blocks have the same type and labels.
+/// Returns whether two blocks have the same type and labels.
 inline bool same_labels(const char* a, const char* b) noexcept {
   if (read_node(a).aux != read_node(b).aux) return false;
   const char* x = type_of_block(a);
@@ -105,12 +106,12 @@ inline bool same_labels(const char* a, const char* b) noexcept {
   return false;
 }
 
-/// `resource "aws_instance" "web" (main.cpp:12)`
+/// Returns a description such as `resource "aws_instance" "web" (main.cpp:12)`.
 inline std::string describe_with_place(const char* block) {
   return joined({describe_block(block), " (", to_text(read_head(block).where), ")"});
 }
 
-/// The item that is a block's argument, or null. Linear.
+/// Returns the argument of `block` called `name`, or null. Takes linear time.
 inline const char* argument_item_of(const char* block, std::string_view name) {
   const char* end = after_item(block);
   for (const char* item = block + read_head(block).items; item != end; item = after_item(item)) {

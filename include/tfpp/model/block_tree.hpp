@@ -12,17 +12,17 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Blocks grouped as JSON groups them: by type, then label by label, in the order of first
+/// Groups blocks the way the JSON syntax does: by type, then by each label, in order of first
 /// appearance.
 ///
-/// The tree knows places in a buffer, not the buffer: whoever asks passes its start. Adding and
-/// finding are constant time on average.
+/// The tree stores offsets, so callers pass the start of the tape as `base`. Insertion and lookup
+/// take constant time on average.
 class BlockTree {
  public:
   static constexpr std::uint32_t none = UINT32_MAX;
 
   struct Node {
-    /// Place of the text node with the type or label, or of a comment between blocks.
+    /// The offset of the type or label node, or of a comment between blocks.
     std::size_t key = 0;
     std::uint32_t hash = 0;
     std::uint32_t parent = none;
@@ -30,7 +30,7 @@ class BlockTree {
     std::uint32_t last_child = none;
     std::uint32_t next_sibling = none;
     std::uint32_t children = 0;
-    /// Entries of the blocks that end here; those of ordered types all end at their type.
+    /// The blocks whose last key is this node. Blocks of ordered types are attached to their type.
     std::uint32_t first_entry = none;
     std::uint32_t last_entry = none;
     bool is_comment = false;
@@ -39,7 +39,7 @@ class BlockTree {
   struct Entry {
     std::size_t block = 0;
     std::uint32_t next = none;
-    /// Which token of the document's source begins the block's body; `none` if it was not loaded.
+    /// The index of the source token that opens the body, or `none` if the block was not loaded.
     std::uint32_t origin = none;
   };
 
@@ -51,7 +51,7 @@ class BlockTree {
   [[nodiscard]] const Entry& entry(std::uint32_t id) const noexcept { return entries_[id]; }
   [[nodiscard]] const PlainArray<Entry>& entries() const noexcept { return entries_; }
 
-  /// The entry of the first block with the same type and labels as the block at `block`, or `none`.
+  /// Returns the entry of the first block with the same type and labels as `block`, or `none`.
   [[nodiscard]] std::uint32_t find_equal(const char* base, const char* block) const {
     std::uint32_t at = 0;
     for_each_key(block, [&](const char* key) {
@@ -60,8 +60,8 @@ class BlockTree {
     return at == none ? none : node(at).first_entry;
   }
 
-  /// Adds a block, unless `unique` is set and there is one with the same type and labels: then
-  /// returns its entry.
+  /// Adds a block and returns `none`. If `unique` is set and a block with the same type and labels
+  /// exists, returns the entry of that block instead.
   std::uint32_t add(const char* base, const char* block, bool unique = false,
                     std::uint32_t origin = none) {
     if (nodes_.empty()) start();
@@ -69,7 +69,7 @@ class BlockTree {
     std::uint32_t* recent = recent_;
     const char* key = type_of_block(block);
     for (int labels = labels_of(block); labels > 0; --labels, key = after_value(key)) {
-      // Blocks of one type mostly come together.
+      // Blocks of one type are usually added consecutively, so try the previous path first.
       const std::string_view text = text_of(key);
       if (nodes_[*recent].parent != at || !same_key(text_of(base + nodes_[*recent].key), text))
         *recent = find_or_add_child(base, at, key, text);
@@ -89,7 +89,7 @@ class BlockTree {
     return none;
   }
 
-  /// The block of an entry stands elsewhere now, with the same type and labels.
+  /// Points `entry` at a new offset. The block there must have the same type and labels.
   void move_block(std::uint32_t entry, std::size_t block) noexcept {
     entries_[entry].block = block;
   }
@@ -101,7 +101,7 @@ class BlockTree {
     nodes_[id].is_comment = true;
   }
 
-  /// The child of a node with this text and its `text::hash`, or `none`.
+  /// Returns the child of `parent` with the key `text`, or `none`. `hash` is its `text::hash`.
   [[nodiscard]] std::uint32_t find_child(const char* base, std::uint32_t parent, std::uint32_t hash,
                                          std::string_view text) const {
     if (nodes_.empty()) return none;
@@ -117,7 +117,7 @@ class BlockTree {
   }
 
  private:
-  /// Begins anew, with the root; what was moved from may have left the rest behind.
+  /// Creates the root and clears any state left over from a move.
   void start() {
     nodes_.push_back({});
     entries_.clear();
@@ -125,7 +125,7 @@ class BlockTree {
     for (std::uint32_t& id : recent_) id = 0;
   }
 
-  /// Nodes with more children than this find them by hash.
+  /// Nodes with more children than this use the hash index.
   static constexpr std::uint32_t few_children = 8;
 
   template <class F>
@@ -135,12 +135,12 @@ class BlockTree {
     for (int labels = labels_of(block); labels > 0; --labels) f(key = after_value(key));
   }
 
-  /// How many labels of a block group it.
+  /// Returns the number of labels by which `block` is grouped.
   static int labels_of(const char* block) noexcept {
     return read_head(block).row->ordered ? 0 : read_node(block).aux;
   }
 
-  /// Types that are literals mostly stand at the same place.
+  /// Compares pointers first, because equal string literals usually share an address.
   static bool same_key(std::string_view a, std::string_view b) noexcept {
     return a.size() == b.size() && (a.data() == b.data() || a == b);
   }
@@ -170,7 +170,7 @@ class BlockTree {
     return hash ^ (parent * 0x85EBCA6BU);
   }
 
-  /// Adds a child that is in the index, if its siblings are.
+  /// Links a new child to `parent`. The caller is responsible for updating the hash index.
   std::uint32_t append_child(std::uint32_t parent, std::uint32_t hash, std::size_t key) {
     const auto id = static_cast<std::uint32_t>(nodes_.size());
     nodes_.push_back({.key = key, .hash = hash, .parent = parent});
@@ -200,7 +200,7 @@ class BlockTree {
   }
 
   PlainArray<Node> nodes_{};
-  /// The way to the block that was added last.
+  /// The path to the most recently added block.
   std::uint32_t recent_[1 + max_labels] = {};
   PlainArray<Entry> entries_{};
   OffsetIndex index_{};

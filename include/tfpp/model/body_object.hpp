@@ -8,21 +8,21 @@
 #include <cstddef>
 #include <string_view>
 
-/// Nested blocks as values: the objects that stand for them in JSON.
+/// Converts nested blocks to the values that represent them in JSON.
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// The object that stands for the items of a body; where the order of plain and generated blocks
-/// asks for it, a list of objects.
+/// Emits the items of a body as an object, or as a list of objects if that is needed to preserve
+/// the order of static and generated blocks.
 struct BodyObject {
   const char* first;
   const char* end;
 
   friend void emit_value(ValueSink& sink, const BodyObject& body) { body.emit(sink, {}, false); }
 
-  /// @param labels those of the block, each of which takes an object around the body
-  /// @param in_list whether it is an element of a list of blocks
+  /// Emits the body, wrapped in one object per label.
+  /// @param in_list Whether the result is an element of a list of blocks.
   void emit(ValueSink& sink, Labels labels, bool in_list) const {
     for (const std::string_view label : labels) {
       sink.begin_object();
@@ -36,7 +36,7 @@ struct BodyObject {
   void emit_body(ValueSink& sink, bool in_list) const {
     const char* part_end = end_of_part(first, end);
     if (part_end == end) return emit_items(sink);
-    // A list of objects by itself would be as many blocks.
+    // Without an outer list, Terraform would read each part as a separate block.
     if (!in_list) sink.begin_list();
     sink.begin_list();
     for (const char* part = first; part != end; part = part_end) {
@@ -72,7 +72,7 @@ struct BodyObject {
     return count;
   }
 
-  /// All comments, under one key.
+  /// Emits all comments under one key.
   void emit_comments(ValueSink& sink, const char* comment) const {
     const auto is_comment = [](const char* item) { return read_node(item).tag == Tag::comment; };
     const std::size_t count = count_items(is_comment);
@@ -89,7 +89,7 @@ struct BodyObject {
     if (count > 1) sink.end_list();
   }
 
-  /// The blocks of a type, if `block` is the first of them.
+  /// Emits all blocks of the same type as `block`, provided that `block` is the first of them.
   void emit_blocks(ValueSink& sink, const char* block) const {
     const std::string_view type = text_of(type_of_block(block));
     const auto is_of_type = [&](const char* item) { return is_block_of(item, type); };
@@ -115,8 +115,8 @@ struct BodyObject {
   }
 };
 
-/// Whether the value of an argument may stand for nested blocks: an object, or a list of objects.
-/// A body may be a list of objects itself.
+/// Returns whether `value` could represent nested blocks: an object or a list of objects. Two
+/// levels of lists are allowed, because a single body can itself be a list of objects.
 inline bool may_be_blocks(const char* value, int lists = 2) noexcept {
   const Node node = read_node(value);
   if (node.tag == Tag::object) return true;
@@ -128,11 +128,11 @@ inline bool may_be_blocks(const char* value, int lists = 2) noexcept {
   return true;
 }
 
-/// The value of an argument that stands for nested blocks, with one more of them.
+/// Emits an argument value that represents nested blocks, with one more block appended.
 struct ExtendedBlocks {
-  /// The value before; null for none.
+  /// The existing value, or null.
   const char* before;
-  /// Whether a single block stands in a list, too.
+  /// Whether to emit a list even for a single block.
   bool always_list;
   Labels labels;
   BodyObject body;

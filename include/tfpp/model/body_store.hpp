@@ -21,17 +21,28 @@
 #include <utility>
 #include <vector>
 
+/// The model layer: bodies, blocks and their arrangement in a document.
+///
+/// It takes names, labels and values from the public setters, validates them against the grammar,
+/// and stores them on a tape. `BodyStore` holds one block. `BlockTree` and `Declarations` index the
+/// blocks of a document.
+///
+/// This layer must not know the typed block classes, provider schemas, or how JSON text is read and
+/// written.
+///
+/// @see docs/architecture/model.md
+/// @see https://developer.hashicorp.com/terraform/language/syntax/configuration
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// A body, or a block with its body, on a tape of its own: the one store behind all block classes.
+/// Stores a body, or a block and its body, on its own tape. All block classes derive from it.
 ///
-/// Items stand in the order in which they were set, comments first. Looking up an argument is
-/// constant time on average, however many there are.
+/// Comments come first, followed by the other items in insertion order. Argument lookup takes
+/// constant time on average.
 class BodyStore : public ExpressionOperators {
  public:
-  /// A body that belongs to no block yet: it is taken for one whose schema a provider knows.
+  /// Creates a standalone body. Until it is added to a block, it is treated as provider-defined.
   BodyStore() noexcept = default;
   BodyStore(const BodyStore&) = default;
   BodyStore(BodyStore&& other) noexcept {
@@ -69,10 +80,10 @@ class BodyStore : public ExpressionOperators {
     items_ = tape_.size();
   }
 
-  /// A body whose block's type is known.
+  /// Creates a body for a known block type.
   explicit BodyStore(const grammar::BlockType& row) noexcept : row_(&row) {}
 
-  /// A copy of a block that stands on a tape and ends at `end`. Linear in its size.
+  /// Returns a copy of the block stored in [block, end). Takes linear time.
   [[nodiscard]] static BodyStore copy_of(const char* block, const char* end) {
     BodyStore copy(*read_head(block).row);
     copy.items_ = read_head(block).items;
@@ -84,7 +95,8 @@ class BodyStore : public ExpressionOperators {
     return copy;
   }
 
-  /// This block or body with the items of a tape that starts with the same head.
+  /// Returns this block or body with the items of `tape`, which must start with the same block
+  /// head.
   [[nodiscard]] BodyStore with_items_of(const Tape& tape) const {
     if (is_block()) return copy_of(tape.data(), tape.at(tape.size()));
     BodyStore copy(*row_);
@@ -103,14 +115,14 @@ class BodyStore : public ExpressionOperators {
     if (is_block()) return describe_block(tape_.data());
     return is_moved_from() ? "moved-from block" : "body";
   }
-  /// Whether this was a block, which is somewhere else now.
+  /// Returns whether this is a moved-from block.
   [[nodiscard]] bool is_moved_from() const noexcept { return row_ == &moved_from_row; }
-  /// The label by which references name the block.
+  /// Returns a label for use in a reference. Throws `Error` if the block was moved from.
   [[nodiscard]] std::string_view referred_label(int index) const {
     if (!is_block()) throw Error("cannot refer to a moved-from block");
     return label(index);
   }
-  /// Text of the label with this index.
+  /// Returns the label at `index`, or an empty string if this is not a block.
   [[nodiscard]] std::string_view label(int index) const noexcept {
     if (!is_block()) return {};
     const char* text = type_of_block(tape_.data());
@@ -121,21 +133,21 @@ class BodyStore : public ExpressionOperators {
     return is_block() ? read_head(tape_.data()).where : std::source_location();
   }
 
-  /// Value node of the argument with this name, or null.
+  /// Returns the value node of the argument called `name`, or null.
   [[nodiscard]] const char* find_value(const Name& name) const {
     const std::size_t at = find_argument(name);
     return at == npos ? nullptr : value_of_argument(tape_.at(at));
   }
 
-  /// Sets an argument as the row of the grammar says. An argument that is set already keeps its
-  /// place; an absent value removes it. On an exception nothing has changed.
+  /// Validates and sets an argument. An existing argument keeps its position, and an absent value
+  /// removes it. The body is unchanged if this throws.
   void set(const Name& name, const ValueView& value) {
     if (is_read_) [[unlikely]]
       return set_copy(name, value);
     set_value(name, value);
   }
 
-  /// Sets an argument of a list in braces, where none may be given twice.
+  /// Sets an argument from a braced list. Throws `Error` if it is already set.
   void set_once(const MemberView& argument) {
     const Name name = name_of(argument);
     if (find_argument(name) != npos) guard(name.view(), [&] { fail_twice(name.view()); });
@@ -147,18 +159,18 @@ class BodyStore : public ExpressionOperators {
     if (const std::size_t at = find_argument(name); at != npos) erase_argument(at);
   }
 
-  /// Adds elements to an argument that is a list; an element that is a list itself adds its
-  /// elements. `check` may throw for the text of a reference among them.
+  /// Appends `elements` to a list argument, flattening nested lists. If given, `check` validates
+  /// the text of each reference and throws to reject it.
   void add_to_list(const Name& name, std::initializer_list<ValueView> elements,
                    void (*check)(std::string_view) = nullptr) {
     const char* existing = find_value(name);
     if (existing == nullptr) return set(name, ExtendedList{nullptr, elements, check});
-    // A copy, since the tape moves while it grows.
+    // Copy the value, because growing the tape may move it.
     const Value before(Stored{existing});
     set(name, ExtendedList{before.node(), elements, check});
   }
 
-  /// Adds a comment before all items but earlier comments.
+  /// Inserts a comment after the existing leading comments and before all other items.
   void comment(std::string_view text) {
     guard({}, [&] {
       if (is_moved_from()) throw Error("cannot add a comment to a moved-from block");
@@ -190,7 +202,7 @@ class BodyStore : public ExpressionOperators {
     });
   }
 
-  /// Adds a nested block with these arguments, straight onto the tape.
+  /// Adds a nested block, encoding `arguments` directly onto this tape.
   void add_block(const Name& type, Labels labels, std::initializer_list<MemberView> arguments,
                  const std::source_location& where) {
     guard(type.view(), [&] {
@@ -229,8 +241,8 @@ class BodyStore : public ExpressionOperators {
     });
   }
 
-  /// Adds a nested block for an object, or for each of a list of objects, that stands at `value`;
-  /// their members are the arguments.
+  /// Adds one nested block per object in `value`, which is an object or a list of objects. The
+  /// members become arguments.
   void add_blocks(const Name& type, Labels labels, const char* value,
                   const std::source_location& where) {
     const Node node = read_node(value);
@@ -257,7 +269,7 @@ class BodyStore : public ExpressionOperators {
       key = after_value(value);
     }
   }
-  /// Refuses a value that is not the body of a block: an object whose keys are text.
+  /// Throws unless `value` can serve as a block body, that is, it is an object with string keys.
   static void check_body(const char* value) {
     const Node node = read_node(value);
     if (node.tag != Tag::object)
@@ -268,7 +280,7 @@ class BodyStore : public ExpressionOperators {
     }
   }
 
-  /// The name of an argument in braces.
+  /// Returns the name of an argument in a braced list. Throws `Error` if it is an expression.
   static const text::KeyText& name_of(const MemberView& argument) {
     if (const text::KeyText* name = argument.key.as_text()) return *name;
     name_is_expression();
@@ -278,7 +290,7 @@ class BodyStore : public ExpressionOperators {
         "the name of an argument must be text; an expression can be the key of an object only");
   }
 
-  /// Adds a block that was built by itself.
+  /// Adds a copy of a separately built block.
   void add_block(const BodyStore& block) {
     const std::string_view type =
         block.is_block() ? text_of(type_of_block(block.tape_.data())) : "";
@@ -289,7 +301,7 @@ class BodyStore : public ExpressionOperators {
       for (std::size_t i = 0; i < count; ++i) labels[i] = block.label(static_cast<int>(i));
       const Name name(type);
       const grammar::BlockType& row = nested_row(*row_, name, {labels, count});
-      // A block of a known type stands where the grammar lists it.
+      // A built-in block type is allowed only where the grammar lists it.
       const bool misplaced = &row == grammar::unlisted_block(*row_) && block.row_ != &row;
       if (misplaced) fail_unknown(*row_, "block", type);
       check_labels(row, type, {labels, count});
@@ -301,20 +313,20 @@ class BodyStore : public ExpressionOperators {
     });
   }
 
-  /// Adds a body to the argument that stands for nested blocks of a type, which is a list; sets the
-  /// argument if there is none.
+  /// Appends `body` to the list argument that represents the nested blocks of `type`. Creates the
+  /// argument if necessary.
   void add_block_to_list(const Name& type, const BodyStore& body) {
     if (find_argument(type) == npos)
       return set(type, ExtendedBlocks{nullptr, true, {}, body.as_object()});
     guard(type.view(), [&] { extend_argument(type, {}, body, true); });
   }
 
-  /// The object that stands for the items in JSON; good until the body changes.
+  /// Returns a view of the items as a JSON object. It is valid until the body changes.
   [[nodiscard]] BodyObject as_object() const noexcept {
     return {tape_.at(items_), tape_.at(tape_.size())};
   }
 
-  /// Appends the items of a body that was built by itself.
+  /// Appends the items of a separately built body.
   void add_items(const BodyStore& body) {
     guard({}, [&] {
       const std::size_t at = tape_.size();
@@ -335,7 +347,7 @@ class BodyStore : public ExpressionOperators {
         arguments_.add(tape_, items_, name.key(), own);
       }
       if (!body.unsettled_) return;
-      // What takes another form in this row than in a body by itself.
+      // A standalone body did not know which lists to wrap in `toset`, so wrap them now.
       for (const grammar::Argument& argument : row_->arguments) {
         const char* value = argument.names_instances ? find_value(Name(argument.name)) : nullptr;
         if (value == nullptr || !is_list_of_instances(argument, value)) continue;
@@ -345,7 +357,7 @@ class BodyStore : public ExpressionOperators {
     });
   }
 
-  /// Appends arguments and comments that are on a tape already, whatever the row says.
+  /// Appends already encoded arguments and comments without validating them.
   void append_items(const char* items, std::size_t size) {
     const std::size_t at = tape_.size();
     tape_.append(items, size);
@@ -357,8 +369,8 @@ class BodyStore : public ExpressionOperators {
     }
   }
 
-  /// Lets `edit` change the body of the first nested block of a type without labels; adds the block
-  /// if there is none.
+  /// Calls `edit` on the body of the first nested block of an unlabeled type. Adds the block if it
+  /// does not exist.
   template <class F>
   void edit_block(const Name& type, const std::source_location& where, const F& edit) {
     std::size_t at = items_;
@@ -380,7 +392,7 @@ class BodyStore : public ExpressionOperators {
     });
   }
 
-  /// Sets a flag of the first nested block of a type.
+  /// Sets `flag` on the first nested block of `type`, if any.
   void mark_block(std::string_view type, NodeFlag flag) noexcept {
     const std::size_t at = find_block(type);
     if (at == npos) return;
@@ -393,7 +405,7 @@ class BodyStore : public ExpressionOperators {
     return at != npos && (read_node(tape_.at(at)).flags & flag) != 0;
   }
 
-  // Reading; defined in access.hpp, where the functions of `BlockView` are described.
+  // Read access. These functions require <tfpp/access.hpp> and are documented on `BlockView`.
 
   [[nodiscard]] BlockView view() const noexcept;
   [[nodiscard]] ValueReader get(std::string_view name) const;
@@ -401,8 +413,8 @@ class BodyStore : public ExpressionOperators {
   [[nodiscard]] std::vector<BlockView> blocks() const;
   [[nodiscard]] std::vector<BlockView> blocks(std::string_view type) const;
 
-  /// Whether the blocks or bodies mean the same to Terraform: see `equal` in compare.hpp, which
-  /// defines it.
+  /// Returns whether two blocks or bodies are equivalent to Terraform. Requires <tfpp/compare.hpp>;
+  /// see `equal` there.
   template <std::derived_from<BodyStore> A, std::derived_from<BodyStore> B>
   friend bool operator==(const A& a, const B& b) {
     return RequiredEquality<A>::type::of_bodies(a, b);
@@ -431,17 +443,18 @@ class BodyStore : public ExpressionOperators {
     }
   }
 
-  /// As `set`, for a value that may be part of this body, which moves while it grows.
+  /// Like `set`, but copies `value` first, because it may point into this tape and the tape may
+  /// move.
   [[gnu::noinline]] void set_copy(const Name& name, const ValueView& value) {
     if (value.is_absent()) return set_value(name, value);
     Value copy(nullptr);
     guard(name.view(), [&] { copy = Value(value); });
     set_value(name, copy);
   }
-  /// Notes that views of this body are about. Atomic, since several threads may read.
+  /// Records that views of this body may exist. The store is atomic to allow concurrent readers.
   void note_read() const noexcept { __atomic_store_n(&is_read_, true, __ATOMIC_RELAXED); }
 
-  /// Runs `f`; when it throws, puts the body back as it was and says where it happened.
+  /// Calls `f`. If it throws, rolls back the body and adds the location to the error.
   template <class F>
   void guard(std::string_view item, const F& f) {
     const std::size_t size = tape_.size();
@@ -452,8 +465,8 @@ class BodyStore : public ExpressionOperators {
     }
   }
 
-  /// In a handler: takes back what was appended, and throws the exception again with the place in
-  /// its message.
+  /// Truncates the tape to `size` and rethrows the current exception, prefixing the message of an
+  /// `Error` with its location. Must be called from a catch block.
   [[noreturn]] void undo(std::size_t size, std::string_view item) {
     if (size < tape_.size()) tape_.truncate(size);
     try {
@@ -491,7 +504,8 @@ class BodyStore : public ExpressionOperators {
           type, "\", ...) too, or unset(\"", type, "\") before"});
   }
 
-  /// Where the first nested block of a type is, or `npos`. Linear in the number of blocks.
+  /// Returns the offset of the first nested block of `type`, or `npos`. Linear in the number of
+  /// blocks.
   [[nodiscard]] std::size_t find_block(std::string_view type) const {
     if (last_block_ == npos) return npos;
     for (std::size_t at = first_block_;; at += next_of_block(tape_.at(at))) {
@@ -500,15 +514,16 @@ class BodyStore : public ExpressionOperators {
     }
   }
 
-  /// The arguments in a body of their own.
+  /// Returns a standalone body containing `arguments`.
   [[gnu::noinline]] static BodyStore body_of(std::initializer_list<MemberView> arguments) {
     BodyStore body;
     for (const MemberView& argument : arguments) body.set_once(argument);
     return body;
   }
-  /// Adds a nested block to the argument of its name, if there is one: both have one key in JSON.
-  /// @param is_list whether a single block becomes a list, too
-  /// @throws Error when the argument cannot stand for blocks.
+  /// Appends a nested block to the argument of the same name, since they share one JSON key.
+  /// Returns false if there is no such argument.
+  /// @param is_list Whether to store a list even for a single block.
+  /// @throws Error if the argument's value cannot represent blocks.
   bool extend_argument(const Name& type, Labels labels, const BodyStore& body,
                        bool is_list = false) {
     const std::size_t existing = find_argument(type);
@@ -516,7 +531,7 @@ class BodyStore : public ExpressionOperators {
     const char* value = value_of_argument(tape_.at(existing));
     if (read_node(value).tag != Tag::null && !may_be_blocks(value))
       fail_block_beside_argument(type.view());
-    // A copy, since the tape moves while it grows.
+    // Copy the value, because growing the tape may move it.
     const Value before(Stored{value});
     replace_argument(existing, type,
                      ExtendedBlocks{before.node(), is_list, labels, body.as_object()});
@@ -542,7 +557,7 @@ class BodyStore : public ExpressionOperators {
     return arguments_.find(tape_, items_, name.key());
   }
 
-  // Changing what is there; linear in the size of the body.
+  // In-place changes. These are linear in the size of the body.
 
   void move_last_to(std::size_t existing, std::size_t last) {
     Tape added;
@@ -565,7 +580,7 @@ class BodyStore : public ExpressionOperators {
     arguments_.rebuild(tape_, items_);
   }
 
-  /// Sets the distances between the blocks of this body anew.
+  /// Recomputes the links between the nested blocks.
   void relink() {
     last_block_ = npos;
     for_each_item([this](char* item) {
@@ -586,7 +601,7 @@ class BodyStore : public ExpressionOperators {
     }
   }
 
-  /// Lets the block before know the one at `at`.
+  /// Links the block at offset `at` to its predecessor.
   void link(std::size_t at) {
     if (last_block_ == npos) {
       first_block_ = at;
@@ -608,10 +623,10 @@ class BodyStore : public ExpressionOperators {
 
   // Nested blocks.
 
-  /// The row of a nested block of this type and labels. @throws Error where it cannot stand.
+  /// Returns the grammar row for a nested block. Throws `Error` if the block is not allowed here.
   [[gnu::always_inline]] const grammar::BlockType& place_nested(const Name& type,
                                                                 Labels labels) const {
-    // Most nested blocks are those of a provider, which may have any labels.
+    // Most nested blocks are defined by a provider and may have any labels.
     if (!type.is_listed() && type.key().is_identifier() && labels.size() <= max_labels &&
         row_->content == grammar::Content::provider_schema) [[likely]] {
       return grammar::provider_nested_block;
@@ -621,8 +636,8 @@ class BodyStore : public ExpressionOperators {
     return row;
   }
 
-  /// The block from `at` to the end of the tape is complete; `settled` if its items were read as
-  /// the row says.
+  /// Completes the block that extends from `at` to the end of the tape.
+  /// @param validated Whether its items have already been validated against `row`.
   void finish_nested(std::size_t at, const grammar::BlockType& row, const Name& type,
                      std::uint16_t depth, bool settled = true) {
     if (depth + 1 > max_depth)
@@ -640,20 +655,20 @@ class BodyStore : public ExpressionOperators {
     link(at);
   }
 
-  /// Takes over the items of the block at `block` of another body.
+  /// Copies the items of the nested block at offset `block` in `from`.
   void adopt_items(const BodyStore& from, std::size_t block) {
     const char* head = from.tape_.at(block);
     take_items(head + read_head(head).items, after_item(head));
     depth_ = from.depth_;
   }
 
-  /// Takes over items of another tape; this body has none yet.
+  /// Copies items from another tape. This body must be empty.
   void take_items(const char* first, const char* end) {
     append_items(first, static_cast<std::size_t>(end - first));
     relink();
   }
 
-  /// How deep values and blocks among these items are nested.
+  /// Returns the greatest nesting depth of the values and blocks in [item, end).
   static std::uint16_t items_depth(const char* item, const char* end) noexcept {
     std::uint16_t depth = 0;
     for (; item != end; item = after_item(item)) {
@@ -671,14 +686,14 @@ class BodyStore : public ExpressionOperators {
   Tape tape_{};
   const grammar::BlockType* row_ = &grammar::unplaced_body;
   std::size_t items_ = 0;
-  /// Good if `last_block_` is.
+  /// Valid only if `last_block_` is not `npos`.
   std::size_t first_block_ = 0;
   std::size_t last_block_ = npos;
   std::uint16_t depth_ = 0;
   bool generates_ = false;
-  /// A free body has arguments that mean something else in some blocks.
+  /// Whether some arguments may be read differently depending on the block that receives this body.
   bool unsettled_ = false;
-  /// Whether somebody may hold a view of this body.
+  /// Whether views of this body may exist.
   mutable bool is_read_ = false;
   ArgumentIndex arguments_{};
 };

@@ -11,11 +11,11 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// The comments of a body, line by line: several comments, one of several lines and an array of
-/// lines say the same.
+/// Splits the comments of a body into lines. Separate comments, a multiline comment and an array of
+/// lines all produce the same result.
 class CommentLines {
  public:
-  /// One line: text, or a value of another kind.
+  /// A line of text, or a non-string value if `value` is not null.
   struct Line {
     std::string_view text{};
     const char* value = nullptr;
@@ -30,7 +30,7 @@ class CommentLines {
     }
   }
 
-  /// Adds the value of a `"//"`.
+  /// Adds the value of a `"//"` property.
   void add_value(const char* value) {
     const Node node = read_node(value);
     if (node.tag != Tag::list) return add_line(value, node);

@@ -14,35 +14,35 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// A block that cannot stand beside an earlier one.
+/// A conflict between a declaration and an earlier one.
 struct Collision {
-  /// What is declared twice, or what must not stand there: `provider "aws" with alias "west"`.
+  /// The duplicate or conflicting declaration, such as `provider "aws" with alias "west"`.
   std::string_view what;
-  /// What it must not stand beside; empty when it is declared twice.
+  /// The block type that excludes it. Empty for a duplicate.
   std::string_view beside{};
-  /// The entry of the earlier block; that of the block itself if it declares the same thing twice.
+  /// The entry of the earlier block, or of the same block if it contains both declarations.
   std::uint32_t earlier = 0;
-  /// The item of the later block that declares it; null for the block itself.
+  /// The offending item in the later block, or null for the block as a whole.
   const char* item = nullptr;
-  /// It must differ among the blocks of one block only.
+  /// Whether the declaration only has to be unique within its parent block.
   bool is_within_block = false;
 };
 
-/// Where what collides may be declared once.
+/// Describes the scope in which the declaration must be unique, such as "a module".
 inline std::string_view scope_of(const Collision& collision, FileKind kind) noexcept {
   if (collision.is_within_block) return "a block";
   return kind == FileKind::configuration ? "a module" : file_row(kind).name;
 }
 
-/// What Terraform accepts once in a module, wherever it stands: which block declared it.
+/// Tracks the names that must be unique in a module, and the block that declares each.
 ///
-/// Type and labels tell most blocks apart, and for these the `BlockTree` does; the rest (aliases,
-/// local values, backends, ...) is kept here.
+/// Most blocks are identified by type and labels, which `BlockTree` handles. This class covers the
+/// rest, such as provider aliases, local values and backends.
 class Declarations {
  public:
-  /// Finds what the block at `block` collides with and calls `report(Collision)` for each; then
-  /// enters the block in the tree and in this, unless `report` throws. Constant time on average,
-  /// plus the size of a block without labels.
+  /// Calls `report(Collision)` for each conflict, then records `block` here and in `tree` unless
+  /// `report` throws. Takes constant time on average, plus time linear in the size of an unlabeled
+  /// block.
   template <class Report>
   void enter(BlockTree& tree, const char* base, const char* block, std::uint32_t origin,
              const Report& report) {
@@ -60,8 +60,8 @@ class Declarations {
     enter_names(declares, entry);
   }
 
-  /// Calls `report(Collision)` for each thing that a block, which may stand elsewhere, collides
-  /// with.
+  /// Calls `report(Collision)` for each conflict without recording `block`, which may be on another
+  /// tape.
   template <class Report>
   void check(const BlockTree& tree, const char* base, const char* block,
              const Report& report) const {
@@ -73,9 +73,9 @@ class Declarations {
       report(Collision{describe_block(block), {}, equal});
   }
 
-  /// As `enter`, for a block that takes the place of another with the same type and labels, which
-  /// was entered as `entry`. Nothing has changed if `report` throws. Constant time on average, plus
-  /// the size of the blocks unless their labels say all that they declare.
+  /// Like `enter`, but replaces the block `before` at `entry` with `after`, which has the same type
+  /// and labels. Nothing changes if `report` throws. Takes constant time if the labels are the only
+  /// declaration, and time linear in the size of the blocks otherwise.
   template <class Report>
   void replace(const BlockTree& tree, const char* base, const char* before, const char* after,
                std::uint32_t entry, const Report& report) {
@@ -99,8 +99,8 @@ class Declarations {
     enter_names(new_names, entry);
   }
 
-  /// The entry of the block that declares a name, as messages say it (`locals value "x"`,
-  /// `provider with alias "west"`), or `BlockTree::none`.
+  /// Returns the entry of the block that declares `name`, or `BlockTree::none`. Names are spelled
+  /// as in messages, such as `locals value "x"`.
   [[nodiscard]] std::uint32_t find(std::string_view name) const {
     const std::uint32_t at = place_of(name);
     if (at == OffsetIndex::none) return BlockTree::none;
@@ -110,14 +110,14 @@ class Declarations {
   }
 
  private:
-  /// Marks what nested blocks declare by their labels; top-level blocks must differ from those.
+  /// Marks a name declared by a nested block's labels. Top-level blocks must not reuse it.
   static constexpr std::uint16_t by_labels = 1;
-  /// Marks what arguments declare.
+  /// Marks a name declared by an argument.
   static constexpr std::uint16_t by_argument = 2;
-  /// Marks what must differ within one block.
+  /// Marks a name that must be unique within one block.
   static constexpr std::uint16_t within_block = 3;
 
-  /// The names that one block declares.
+  /// Collects the names that one block declares and reports their conflicts.
   template <class Report>
   struct Collector {
     const Declarations& before;
@@ -125,10 +125,10 @@ class Declarations {
     const char* base;
     Tape& declares;
     const Report& report;
-    /// Where the names stand in `declares` that are not those of arguments.
+    /// The offsets of the names in `declares`, except those declared by arguments.
     mutable OffsetIndex own_names{};
 
-    /// The entry of the block that declared the name before; the next one if this block did.
+    /// Returns the entry that already declares `name`. The current block counts as the next entry.
     [[nodiscard]] std::uint32_t find(std::string_view name) const {
       if (const std::uint32_t earlier = before.find(name); earlier != BlockTree::none)
         return earlier;
@@ -143,7 +143,7 @@ class Declarations {
     }
     void declare(std::string_view name, const char* item = nullptr, std::uint16_t how = 0) const {
       check(name, item, how);
-      // A body finds arguments by itself that it has twice.
+      // Bodies detect duplicate arguments themselves.
       if (how != by_argument) own_names.insert(text::hash(name), node_size(declares.size()));
       declares.append(Node{Tag::text, 0, how, node_size(name.size())}, name);
     }
@@ -164,12 +164,12 @@ class Declarations {
     });
   }
 
-  /// Where a name stands among `names_`.
+  /// Returns the offset of `name` in `names_`, or `OffsetIndex::none`.
   [[nodiscard]] std::uint32_t place_of(std::string_view name) const {
     return index_.find(text::hash(name),
                        [&](std::uint32_t place) { return text_of(names_.at(place)) == name; });
   }
-  /// Removes a name if that entry declares it; its text stays behind.
+  /// Removes `name` from the index if `entry` declares it. Its bytes remain in `names_`.
   void remove(std::string_view name, std::uint32_t entry) {
     if (find(name) == entry) index_.erase(text::hash(name), place_of(name));
   }
@@ -219,7 +219,7 @@ class Declarations {
     const grammar::BlockType& row = *read_head(block).row;
     const char* item = argument_item_of(block, row.identity);
     const char* value = item == nullptr ? nullptr : value_of_argument(item);
-    // Terraform points at what tells imports apart, but at the whole of other blocks.
+    // Terraform reports a duplicate import at its `to` argument, and other duplicates at the block.
     const bool is_alone = &row == &grammar::import_block;
     collector.declare(value == nullptr ? joined({name, " without ", row.identity})
                                        : with_identity(name, row, value),
@@ -230,7 +230,7 @@ class Declarations {
     return joined({name, " with ", row.identity, " \"", text_of(value), "\""});
   }
 
-  /// What must differ among the blocks of one block only.
+  /// Declares a nested block that only has to be unique within `block`.
   template <class C>
   static void declare_within(const C& collector, const char* block, const char* nested) {
     const grammar::BlockType& row = *read_head(nested).row;
@@ -281,7 +281,7 @@ class Declarations {
       f(item);
   }
 
-  /// Text nodes, each followed by the number of an entry.
+  /// Text nodes, each followed by the index of the declaring entry.
   Tape names_{};
   OffsetIndex index_{};
   bool nested_labels_ = false;

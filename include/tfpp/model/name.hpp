@@ -15,11 +15,10 @@ inline namespace v1 {
 
 namespace detail {
 
-// Not constexpr: calling this while a literal is checked makes the compiler name it.
+// Deliberately not constexpr: calling it at compile time puts its name in the compiler error.
 void this_name_is_not_an_identifier();
 
-/// Which names some row that takes other names too lists or reserves, as a set that may hold a few
-/// more: one bit a hash.
+/// A bit filter over the names that open grammar rows list or reserve. It may give false positives.
 struct ListedNames {
   std::uint64_t bits[64] = {};
 
@@ -31,7 +30,7 @@ struct ListedNames {
     return (bits[hash % 64] >> (hash / 64 % 64) & 1U) != 0;
   }
   constexpr void add_row(const grammar::BlockType& row, int levels) noexcept {
-    // Closed rows are looked up anyway.
+    // Names in closed rows are always looked up, so they need no filter.
     if (row.content != grammar::Content::closed) add_names_of(row);
     if (levels == 0) return;
     for (const grammar::NestedBlock& nested : row.blocks) add_row(*nested.type, levels - 1);
@@ -63,10 +62,10 @@ inline constexpr ListedNames listed_names = [] {
 
 }  // namespace detail
 
-/// The name of an argument or nested block, as a parameter.
+/// A parameter type for the name of an argument or nested block.
 ///
-/// A string literal is checked by the compiler and kept by reference: it is never copied or
-/// compared letter by letter. Other text is checked when it is used.
+/// A string literal is validated and hashed at compile time and is never copied. Other strings are
+/// validated when they are used.
 class Name {
  public:
   template <std::size_t N>
@@ -87,9 +86,9 @@ class Name {
   [[nodiscard]] constexpr std::string_view view() const noexcept { return key_.view(); }
   [[nodiscard]] constexpr std::uint32_t hash() const noexcept { return key_.hash(); }
   [[nodiscard]] constexpr const text::KeyText& key() const noexcept { return key_; }
-  /// A row of the grammar that takes other names too may list it; false means that none does.
+  /// Returns false if no open grammar row lists this name. May give false positives.
   [[nodiscard]] constexpr bool is_listed() const noexcept { return is_listed_; }
-  /// The same for the name with this hash.
+  /// Like `is_listed()`, for the name with the given hash.
   [[nodiscard]] static constexpr bool is_listed(std::uint32_t hash) noexcept {
     return detail::listed_names.may_hold(hash);
   }

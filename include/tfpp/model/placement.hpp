@@ -9,8 +9,8 @@
 #include <string>
 #include <string_view>
 
-/// What the grammar says of items at their place: which row a nested block follows, how an argument
-/// is read.
+/// Checks items against the grammar row of their parent, and assigns rows to nested blocks and
+/// readings to arguments.
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
@@ -19,7 +19,7 @@ inline bool is_block_of(const char* item, std::string_view type) noexcept {
   return read_node(item).tag == Tag::block && text_of(type_of_block(item)) == type;
 }
 
-/// The row that a nested block follows. @throws Error where the parent takes no such block.
+/// Returns the grammar row for a nested block. Throws `Error` if `parent` does not allow the block.
 inline const grammar::BlockType& nested_row(const grammar::BlockType& parent, const Name& type,
                                             Labels labels) {
   const bool unlisted = !type.is_listed() && parent.content != grammar::Content::closed;
@@ -39,14 +39,13 @@ inline const grammar::BlockType& nested_row(const grammar::BlockType& parent, co
   return *row;
 }
 
-/// Whether one block of the type may stand there at most.
+/// Returns whether the nested block may appear at most once.
 inline bool is_single(const grammar::NestedBlock& place) noexcept {
   return place.occurrence == grammar::Occurrence::optional_once ||
          place.occurrence == grammar::Occurrence::exactly_once;
 }
 
-/// Refuses a second block of a type that may stand there once; looks at the items from the body's
-/// first block to `block`.
+/// Throws if a block in [first_block, block) has the same type as `block`.
 inline void check_occurrence(const char* first_block, const char* block) {
   const std::string_view type = text_of(type_of_block(block));
   for (const char* item = first_block; item != block; item = after_item(item)) {
@@ -56,8 +55,7 @@ inline void check_occurrence(const char* first_block, const char* block) {
   }
 }
 
-/// Refuses a name beside one of those that it excludes, separated by blanks, among the items from
-/// `first` to `end`.
+/// Throws if an item in [first, end) has one of the space-separated names in `excludes`.
 inline void check_excludes(std::string_view excludes, const char* first, const char* end) {
   while (!excludes.empty()) {
     const std::string_view word = grammar::take_word(excludes);
@@ -73,8 +71,8 @@ inline void check_excludes(std::string_view excludes, const char* first, const c
   }
 }
 
-/// Refuses a nested block beside what its place excludes, and a second one where one may stand.
-/// `first` is the body's first item, `first_block` its first block.
+/// Throws if `block` conflicts with an earlier item or repeats a block that may appear only once.
+/// `first` is the body's first item, and `first_block` is its first block.
 inline void check_neighbours(const grammar::BlockType& parent, const char* first,
                              const char* first_block, const char* block) {
   const grammar::NestedBlock* place =
@@ -84,7 +82,7 @@ inline void check_neighbours(const grammar::BlockType& parent, const char* first
   check_excludes(place->excludes, first, block);
 }
 
-/// Whether one of the items is an argument with one of these names, separated by blanks.
+/// Returns whether an argument in [first, end) has one of the space-separated `names`.
 inline bool has_argument_of(std::string_view names, const char* first, const char* end) noexcept {
   while (!names.empty()) {
     const std::string_view name = grammar::take_word(names);
@@ -95,7 +93,7 @@ inline bool has_argument_of(std::string_view names, const char* first, const cha
   return false;
 }
 
-/// Whether an escape block among the items has the argument, or one that excludes it.
+/// Returns whether an escape block (`_`) in [first, end) sets `argument` or an alternative to it.
 inline bool escape_has_argument_of(const grammar::Argument& argument, const char* first,
                                    const char* end) noexcept {
   for (const char* item = first; item != end; item = after_item(item)) {
@@ -108,8 +106,9 @@ inline bool escape_has_argument_of(const grammar::Argument& argument, const char
   return false;
 }
 
-/// Reports what the row demands and the items from `first` to `end` lack:
-/// `report_argument(const Argument&)`, then `report_block(const NestedBlock&)` for each.
+/// Finds the required items that are missing from [first, end). Calls
+/// `report_argument(const Argument&)` for each argument, then `report_block(const NestedBlock&)`
+/// for each block.
 template <class ReportArgument, class ReportBlock>
 void for_each_missing(const grammar::BlockType& row, const char* first, const char* end,
                       const ReportArgument& report_argument, const ReportBlock& report_block) {
@@ -129,7 +128,7 @@ void for_each_missing(const grammar::BlockType& row, const char* first, const ch
 
 inline void adopt_row(char* block, const grammar::BlockType& row);
 
-/// Reads an argument again, now that its row is known.
+/// Updates the reading of an argument and validates it, now that its row is known.
 inline void adopt_argument(const char* first, char* item, const grammar::BlockType& row) {
   Node node = read_node(item);
   const std::string_view name = text_of(item, node);
@@ -146,7 +145,7 @@ inline void adopt_argument(const char* first, char* item, const grammar::BlockTy
   }
 }
 
-/// Reads items again, now that the row of their body is known.
+/// Validates the items of a body, now that its row is known.
 inline void adopt_items(char* first, const char* end, const grammar::BlockType& row) {
   const char* first_block = nullptr;
   for (char* item = first; item != end; item += after_item(item) - item) {
@@ -169,7 +168,7 @@ inline void adopt_items(char* first, const char* end, const grammar::BlockType& 
   }
 }
 
-/// Gives a block its row, and reads its items again.
+/// Assigns `row` to a block and validates its items against it.
 inline void adopt_row(char* block, const grammar::BlockType& row) {
   BlockHead head = read_head(block);
   head.row = &row;

@@ -6,12 +6,12 @@
 #include <initializer_list>
 #include <string_view>
 
-/// Values that exist for the time of one call: they convert to `ValueView`.
+/// Non-owning adapters that convert to `ValueView`. Each is valid for the duration of one call.
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// A value that stands on a tape already.
+/// A value that is already stored on a tape.
 struct Stored {
   const char* node;
   friend void emit_value(ValueSink& sink, const Stored& value) {
@@ -19,7 +19,7 @@ struct Stored {
   }
 };
 
-/// A list in braces.
+/// A list given as a braced initializer.
 struct Elements {
   std::initializer_list<ValueView> elements;
   friend void emit_value(ValueSink& sink, const Elements& list) {
@@ -29,7 +29,7 @@ struct Elements {
   }
 };
 
-/// Passes the elements of lists on, without the lists.
+/// Flattens lists: forwards their elements to another sink and drops the brackets.
 class FlatSink final : public IgnoringSink {
  public:
   FlatSink(ValueSink& target, void (*check)(std::string_view)) : target_(target), check_(check) {}
@@ -51,12 +51,12 @@ class FlatSink final : public IgnoringSink {
   void (*check_)(std::string_view);
 };
 
-/// A list with more elements; one that is a list itself adds its elements.
+/// A stored list followed by additional elements. Lists among the additions are flattened.
 struct ExtendedList {
-  /// A list node, or null for none.
+  /// The existing list node, or null.
   const char* before;
   std::initializer_list<ValueView> more;
-  /// May throw for the text of a reference among the elements; or null.
+  /// If not null, validates the text of each added reference and throws to reject it.
   void (*check)(std::string_view);
 
   friend void emit_value(ValueSink& sink, const ExtendedList& list) {

@@ -10,7 +10,8 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// A hash table from names to places; the names stay where they are, the caller compares them.
+/// A hash table from names to offsets. It stores only hashes; the caller owns and compares the
+/// names.
 class OffsetIndex {
  public:
   static constexpr std::uint32_t none = UINT32_MAX;
@@ -22,8 +23,8 @@ class OffsetIndex {
     count_ = 0;
   }
 
-  /// The value stored under `hash` for which `matches(value)` holds, or `none`. Constant time on
-  /// average.
+  /// Returns the value stored under `hash` that satisfies `matches`, or `none`. Takes constant time
+  /// on average.
   template <class Matches>
   [[nodiscard]] std::uint32_t find(std::uint32_t hash, const Matches& matches) const {
     if (slots_.empty()) return none;
@@ -33,14 +34,15 @@ class OffsetIndex {
     return none;
   }
 
-  /// Adds a value that `find` did not find. Amortised constant time.
+  /// Inserts a value that is not yet in the table. Takes amortized constant time.
   void insert(std::uint32_t hash, std::uint32_t value) {
     make_room();
     put({hash, value});
     ++count_;
   }
 
-  /// What `find` finds; else adds `value` and returns `none`. Amortised constant time.
+  /// Returns the matching value if there is one. Otherwise inserts `value` and returns `none`.
+  /// Takes amortized constant time.
   template <class Matches>
   std::uint32_t find_or_insert(std::uint32_t hash, std::uint32_t value, const Matches& matches) {
     make_room();
@@ -53,7 +55,7 @@ class OffsetIndex {
     return none;
   }
 
-  /// Removes a value that was inserted under `hash`, if it is there. Constant time on average.
+  /// Removes a value inserted under `hash`, if present. Takes constant time on average.
   void erase(std::uint32_t hash, std::uint32_t value) noexcept {
     if (slots_.empty()) return;
     const std::size_t mask = slots_.size() - 1;
@@ -62,7 +64,7 @@ class OffsetIndex {
       if (slots_[gap].value == none) return;
       gap = (gap + 1) & mask;
     }
-    // What was put behind its place because of this one moves up.
+    // Shift displaced entries back so that the gap does not break their probe sequences.
     for (std::size_t i = (gap + 1) & mask; slots_[i].value != none; i = (i + 1) & mask) {
       const std::size_t displaced = (i - start(slots_[i].hash)) & mask;
       if (displaced < ((i - gap) & mask)) continue;
@@ -82,7 +84,7 @@ class OffsetIndex {
   [[nodiscard]] std::size_t start(std::uint32_t hash) const noexcept {
     return (hash * std::size_t{0x9E3779B1U} >> 7) & (slots_.size() - 1);
   }
-  /// Half of the slots stay free.
+  /// Grows the table so that at least half of the slots stay free.
   void make_room() {
     if ((count_ + 1) * 2 <= slots_.size()) return;
     PlainArray<Slot> old(slots_.empty() ? 64 : slots_.size() * 2, Slot{});

@@ -10,12 +10,12 @@
 #include <string>
 #include <string_view>
 
-/// The pieces that values consist of, on their way onto a tape.
+/// Encodes the pieces of a value (scalars, expressions and object keys) as tape nodes.
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Whether two keys or texts are the same; an expression never equals a plain text.
+/// Returns whether two key or string nodes are equal. An expression never equals a plain string.
 inline bool same_text(const char* a, const char* b) noexcept {
   const Node x = read_node(a);
   const Node y = read_node(b);
@@ -27,17 +27,17 @@ inline bool same_text(const char* a, const char* b) noexcept {
   fail({"values are nested more than ", std::to_string(max_depth), " deep"});
 }
 
-/// What becomes of the pieces of a value.
+/// How strings and expressions are encoded.
 enum class EncodeMode : std::uint8_t {
-  /// Expressions are stored as such.
+  /// Both strings and expressions are allowed.
   any,
-  /// Expressions are refused: the position is literal.
+  /// Expressions are rejected, because Terraform reads the position literally.
   literal,
-  /// Every text is stored as `verbatim`.
+  /// Every string is stored as `verbatim`.
   raw,
 };
 
-/// Appends single pieces to a tape.
+/// Appends individual scalars, expressions and keys to a tape.
 class PieceEncoder {
  public:
   PieceEncoder(Tape& tape, EncodeMode mode) noexcept : tape_(tape), mode_(mode) {}
@@ -67,7 +67,7 @@ class PieceEncoder {
         Node{Tag::expression, flags, precedence, node_size(value.text.size())}, value.text);
   }
 
-  /// Keys of objects; these return the `text::hash` of what was appended.
+  /// Appends an object key and returns its `text::hash`.
   [[gnu::always_inline]] std::uint32_t key(const text::KeyText& name) {
     if (!name.is_static() || mode_ == EncodeMode::raw) {
       text(name.view(), false);
@@ -78,8 +78,9 @@ class PieceEncoder {
                         name.view().data());
     return name.hash();
   }
-  /// A template is the text of a raw key, and without interpolations that of any. One that is a
-  /// single interpolation is what it interpolates, so that the same key is stored the same way.
+  /// Appends an expression as a key, normalized so that equal keys are stored identically. A
+  /// template becomes a string if it has no interpolations or the mode is `raw`. A template that
+  /// consists of one interpolation becomes the interpolated expression.
   [[gnu::noinline]] std::uint32_t key(ExprView name) {
     if (mode_ == EncodeMode::raw && name.is_template) {
       text(name.text, true);
@@ -118,14 +119,15 @@ class PieceEncoder {
   EncodeMode mode_;
 };
 
-/// Refuses keys that an object has already.
+/// Detects duplicate keys while an object is being encoded.
 class KeyCheck {
  public:
   KeyCheck() = default;
-  /// @param first_key where the object's first key stands on the tape
+  /// @param first_key The tape offset of the object's first key.
   explicit KeyCheck(std::size_t first_key) noexcept : first_key_(first_key), seen_(0), count_(0) {}
 
-  /// A key was appended at `at`. Objects with few keys, as most are, are checked at once.
+  /// Records the key at offset `at`. The first few keys are checked immediately, which covers most
+  /// objects.
   void add(const Tape& tape, std::size_t at, std::uint32_t hash) {
     const std::uint64_t bit = std::uint64_t{1} << (hash & 63U);
     if (++count_ <= few && (seen_ & bit) != 0) [[unlikely]]
@@ -133,7 +135,7 @@ class KeyCheck {
     seen_ |= bit;
   }
 
-  /// All keys were appended.
+  /// Checks the keys of a large object. Call this after the last member has been appended.
   void finish(const Tape& tape) const {
     if (count_ > few) [[unlikely]]
       sort(tape);

@@ -14,23 +14,27 @@
 #include <string_view>
 #include <utility>
 
-/// The storage of values, bodies and documents: one contiguous, relocatable buffer of nodes
-/// ("tape").
+/// The tape layer: the storage for values, bodies and documents.
 ///
-/// A node is an 8-byte header and its payload; there are no pointers between nodes, so copying is
-/// one allocation and one memcpy, and a body becomes part of another by being appended. Layout, by
-/// tag:
+/// A tape is a contiguous, relocatable buffer of nodes. The encoders turn a `ValueView` into nodes,
+/// and higher layers read the nodes in place. This layer must not know which blocks and arguments
+/// Terraform defines.
 ///
-///     null, boolean                header
-///     number, text, expression     header, characters (or, when `static_text`, a pointer to them)
-///     list                         header, element nodes
-///     object                       header, pairs of key node (text or expression) and value node
-///     comment                      header, characters (or, when `verbatim`, a value node)
-///     argument                     header, characters of the name (or a pointer), value node
-///     block                        header, BlockHead, text node of the type, text nodes of the
-///                                  labels, items
+/// A node is an 8-byte header followed by a payload. Nodes never point to each other, so copying a
+/// tape takes one allocation and one memcpy, and nesting a body is a plain append. The tag
+/// determines the layout:
 ///
-/// A body is a sequence of items: comments, arguments, blocks.
+///     null, boolean              header
+///     number, text, expression   header, characters (a pointer to them if `static_text`)
+///     list                       header, element nodes
+///     object                     header, pairs of key node (text or expression) and value node
+///     comment                    header, characters (a value node if `verbatim`)
+///     argument                   header, characters of the name (or a pointer), value node
+///     block                      header, BlockHead, text nodes for the type and labels, items
+///
+/// A body is a sequence of items. An item is a comment, an argument or a block.
+///
+/// @see docs/architecture/tape.md
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
@@ -48,45 +52,51 @@ enum class Tag : std::uint8_t {
   block
 };
 
-/// Flags of a node; the low bits are `text::TextNeeds`.
+/// Node flags. The low bits hold `text::TextNeeds`.
 enum NodeFlag : std::uint8_t {
-  /// Template markers are live, whatever the position: `raw`. Of a comment: it is any value.
+  /// The value came from `raw`, so its template markers are never escaped. On a comment, the flag
+  /// means that the payload is a value node.
   verbatim = 4,
-  /// The payload is a pointer to characters that live as long as the program: names and keys only.
+  /// The payload is a pointer to a string with static storage duration. Used for names and keys
+  /// only.
   static_text = 8,
-  /// An expression in the form of template text.
+  /// The expression is stored as template text.
   is_template = 16,
   /// The boolean is true.
   is_true = 32,
-  /// The block is the content of a `dynamic` block, and has the name of its iterator in it.
+  /// The block is the content of a `dynamic` block and refers to its iterator by name.
   names_iterator = 32,
   /// The block has nested blocks of type `dynamic`.
   generates_blocks = 64,
 };
 
+/// The header of a node.
 struct Node {
   Tag tag = Tag::null;
   std::uint8_t flags = 0;
-  /// list, object: nesting depth. expression: precedence. argument: reading, and 8 bits of the
-  /// name's hash above. block: number of labels.
+  /// Depends on the tag:
+  /// - list, object: the nesting depth
+  /// - expression: the precedence
+  /// - argument: the reading in the low byte, 8 bits of the name's hash in the high byte
+  /// - block: the number of labels
   std::uint16_t aux = 0;
-  /// Characters of the text or name; bytes of the payload of lists, objects and blocks.
+  /// The length of the text or name, or the payload size of a list, object or block, in bytes.
   std::uint32_t size = 0;
 };
 static_assert(sizeof(Node) == 8);
 
-/// Nesting allowed in values and bodies; the writer recurses this deep.
+/// The maximum nesting depth of values and bodies. It bounds the recursion in the writer.
 inline constexpr std::uint16_t max_depth = 1000;
 
-/// Buffers of blocks and lists that are gone, kept for the next ones: they are mostly built, copied
-/// into a document and dropped. A few for each thread, of moderate size.
+/// A small per-thread cache of released buffers. Most blocks and lists are built, copied into a
+/// document and destroyed, so the next one can reuse the memory.
 class SpareBuffers {
  public:
   struct Buffer {
     char* data = nullptr;
     std::size_t capacity = 0;
   };
-  /// A few of about one size.
+  /// A bounded stack of similarly sized buffers.
   class Stack {
    public:
     Stack() = default;
@@ -95,12 +105,12 @@ class SpareBuffers {
     ~Stack() {
       while (count_ != 0) std::free(buffers_[--count_].data);
     }
-    /// Keeps a buffer, or frees it.
+    /// Caches `buffer`, or frees it if the stack is full.
     void put(Buffer buffer) noexcept {
       if (count_ == most) return std::free(buffer.data);
       buffers_[count_++] = buffer;
     }
-    /// A buffer, or none.
+    /// Returns a cached buffer, or a null buffer if the stack is empty.
     Buffer take() noexcept { return count_ == 0 ? Buffer{} : buffers_[--count_]; }
 
    private:
@@ -122,8 +132,8 @@ class SpareBuffers {
   }
 };
 
-/// The growing buffer. Unlike `std::vector<char>` it never clears what will be overwritten, and it
-/// grows by realloc, which moves large buffers without copying them.
+/// A growable byte buffer. Unlike `std::vector<char>`, it leaves new memory uninitialized and grows
+/// with `realloc`, which can move large buffers without copying them.
 class Tape {
  public:
   Tape() = default;
@@ -153,7 +163,7 @@ class Tape {
     std::swap(capacity_, other.capacity_);
   }
 
-  /// Gets an empty tape a buffer that does for most blocks.
+  /// Gives an empty tape a buffer that is large enough for most blocks.
   void start_block() {
     use(SpareBuffers::of_thread().blocks.take());
     if (data_ == nullptr) allocate(2 * SpareBuffers::smallest_block);
@@ -165,15 +175,15 @@ class Tape {
   [[nodiscard]] char* at(std::size_t offset) noexcept { return data_ + offset; }
   [[nodiscard]] const char* at(std::size_t offset) const noexcept { return data_ + offset; }
 
-  /// Room for `bytes` more at the end, and some padding; the pointer is good until the next call.
+  /// Returns space for `bytes` more bytes plus padding. The pointer is valid until the tape grows.
   [[gnu::always_inline]] char* reserve(std::size_t bytes) {
     if (capacity_ - size_ < bytes + text::scan_padding) [[unlikely]]
       grow(bytes + text::scan_padding);
     return data_ + size_;
   }
-  /// Counts in what was written behind `reserve`.
+  /// Commits bytes written to the space returned by `reserve`.
   void advance(std::size_t bytes) noexcept { size_ += bytes; }
-  /// Leaves out bytes that are written later.
+  /// Appends uninitialized bytes for the caller to fill in later.
   void advance_over(std::size_t bytes) {
     reserve(bytes);
     size_ += bytes;
@@ -193,15 +203,15 @@ class Tape {
     std::memcpy(reserve(sizeof node), &node, sizeof node);
     size_ += sizeof node;
   }
-  /// A node followed by characters.
+  /// Appends a node header followed by `characters`.
   [[gnu::always_inline]] void append(Node node, std::string_view characters) {
     char* out = reserve_for(sizeof node + characters.size(), characters);
     std::memcpy(out, &node, sizeof node);
     text::copy_text(out + sizeof node, characters.data(), characters.size());
     size_ += sizeof node + characters.size();
   }
-  /// A node followed by characters; finds what they need of `Sought` and adds it to the flags.
-  /// @throws Error unless they are UTF-8; nothing is appended then.
+  /// Appends a node header and `characters`, and flags which of the `Sought` escapes they need.
+  /// @throws Error if `characters` is not valid UTF-8. The tape is then unchanged.
   template <std::uint8_t Sought = text::json_escape | text::template_escape>
   [[gnu::always_inline]] void append_scanned(Node node, std::string_view characters) {
     char* out = reserve_for(sizeof node + characters.size(), characters);
@@ -210,9 +220,9 @@ class Tape {
     std::memcpy(out, &node, sizeof node);
     size_ += sizeof node + characters.size();
   }
-  /// As `append_scanned`, for characters as they stand between quotes in JSON, without a backslash,
-  /// that are followed by `text::wide_padding` readable bytes and are not part of this tape.
-  /// Returns what they need.
+  /// Like `append_scanned`, but for the contents of a JSON string without backslashes. `characters`
+  /// must be outside this tape and followed by `text::wide_padding` readable bytes. Returns the
+  /// escapes needed.
   template <std::uint8_t Sought = text::json_escape | text::template_escape>
   [[gnu::always_inline]] std::uint8_t append_json_text(Node node, std::string_view characters) {
     char* out = reserve(sizeof node + characters.size() + text::wide_padding);
@@ -222,7 +232,7 @@ class Tape {
     size_ += sizeof node + characters.size();
     return needs;
   }
-  /// A node followed by a pointer to characters that live as long as the program.
+  /// Appends a node header and a pointer to `characters`, which must have static storage duration.
   [[gnu::always_inline]] void append_static(Node node, const char* characters) {
     char* out = reserve(sizeof node + sizeof characters);
     std::memcpy(out, &node, sizeof node);
@@ -230,7 +240,7 @@ class Tape {
     size_ += sizeof node + sizeof characters;
   }
 
-  /// Puts `count` bytes in the place of the `removed` bytes at `offset`.
+  /// Replaces the `removed` bytes at `offset` with `count` new bytes.
   void replace(std::size_t offset, std::size_t removed, const char* bytes, std::size_t count) {
     if (count > removed) reserve(count - removed);
     std::memmove(data_ + offset + count, data_ + offset + removed, size_ - offset - removed);
@@ -239,7 +249,7 @@ class Tape {
   }
 
  private:
-  /// As `reserve`; `characters` may be part of this tape and move with it.
+  /// Like `reserve`, but updates `characters` if it points into this tape and the tape moves.
   [[gnu::always_inline]] char* reserve_for(std::size_t bytes, std::string_view& characters) {
     if (capacity_ - size_ < bytes + text::scan_padding) [[unlikely]]
       grow_for(bytes, characters);
@@ -286,7 +296,7 @@ class Tape {
   throw Error("a value or block of more than 4 GiB is not supported");
 }
 
-/// A size that fits a node's header.
+/// Narrows `bytes` to the size field of a node. Throws `Error` if it does not fit.
 inline std::uint32_t node_size(std::size_t bytes) {
   if (bytes > UINT32_MAX) [[unlikely]]
     fail_too_large();
@@ -301,7 +311,8 @@ inline Node read_node(const char* at) noexcept {
 
 inline void write_node(char* at, Node node) noexcept { std::memcpy(at, &node, sizeof node); }
 
-/// Characters of a text, number, expression or comment node, or of an argument's name.
+/// Returns the characters of a text, number, expression or comment node, or the name of an
+/// argument.
 inline std::string_view text_of(const char* at, Node node) noexcept {
   const char* characters = at + sizeof node;
   if ((node.flags & static_text) != 0)
@@ -310,12 +321,12 @@ inline std::string_view text_of(const char* at, Node node) noexcept {
 }
 inline std::string_view text_of(const char* at) noexcept { return text_of(at, read_node(at)); }
 
-/// Whether the comment at `item` is a value, not text.
+/// Returns whether the comment at `item` holds a value node instead of characters.
 inline bool is_value_comment(const char* item) noexcept {
   return (read_node(item).flags & verbatim) != 0;
 }
 
-/// Sorts nodes by their text, and those of the same text by their kind.
+/// Sorts nodes by text, breaking ties by tag.
 inline void sort_by_text(PlainArray<const char*>& nodes) {
   sort(nodes, [](const char* a, const char* b) {
     const int order = text_of(a).compare(text_of(b));
@@ -323,24 +334,24 @@ inline void sort_by_text(PlainArray<const char*>& nodes) {
   });
 }
 
-/// Bytes of the characters or pointer behind the header of a node with text.
+/// Returns the size of the characters or pointer that follow the header of `node`.
 inline std::size_t text_bytes(Node node) noexcept {
   return (node.flags & static_text) != 0 ? sizeof(const char*) : node.size;
 }
 
-/// The position behind the value, key or label node at `at`.
+/// Returns the position just past the value, key or label node at `at`.
 inline const char* after_value(const char* at, Node node) noexcept {
   if (node.tag == Tag::null || node.tag == Tag::boolean) return at + sizeof node;
   return at + sizeof node + text_bytes(node);
 }
 inline const char* after_value(const char* at) noexcept { return after_value(at, read_node(at)); }
 
-/// The value node of an argument item.
+/// Returns the value node of the argument at `item`.
 inline const char* value_of_argument(const char* item) noexcept {
   return item + sizeof(Node) + text_bytes(read_node(item));
 }
 
-/// The position behind an item of a body.
+/// Returns the position just past the comment, argument or block at `item`.
 inline const char* after_item(const char* item) noexcept {
   const Node node = read_node(item);
   if (node.tag == Tag::block) return item + sizeof node + node.size;

@@ -9,11 +9,12 @@
 #include <string>
 #include <string_view>
 
+/// Encodes complete values as tape nodes, and replays stored values to a `ValueSink`.
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Tells `sink` the value stored at `node`.
+/// Emits the value stored at `at` to `sink`.
 inline void emit_node(ValueSink& sink, const char* at) {
   const Node node = read_node(at);
   const bool is_verbatim = (node.flags & verbatim) != 0;
@@ -63,20 +64,20 @@ inline void emit_node(ValueSink& sink, const char* at) {
   }
 }
 
-/// The node of a value that was moved from.
+/// The sentinel node of a moved-from value.
 inline constexpr char moved_from_node[sizeof(Node)] = {};
 inline void check_not_moved_from(const char* node) {
   if (node == moved_from_node) [[unlikely]]
     throw Error("cannot use a moved-from value");
 }
 
-/// How deep the value at `at` is nested.
+/// Returns the nesting depth of the value at `at`.
 inline std::uint16_t depth_of(const char* at) noexcept {
   const Node node = read_node(at);
   return node.tag == Tag::list || node.tag == Tag::object ? node.aux : std::uint16_t{0};
 }
 
-/// Sets the size and depth of the list or object that starts at `header` and ends with the tape.
+/// Sets the size and depth of the list or object that extends from `header` to the end of the tape.
 inline void finish_compound(Tape& tape, std::size_t header, std::uint16_t depth) {
   Node node = read_node(tape.at(header));
   node.size = node_size(tape.size() - header - sizeof node);
@@ -84,17 +85,17 @@ inline void finish_compound(Tape& tape, std::size_t header, std::uint16_t depth)
   write_node(tape.at(header), node);
 }
 
-/// Whether a value at `node` can be copied as it is. Raw values suit every position; others must be
-/// looked at piece by piece where not all will do.
+/// Returns whether the value at `node` can be copied byte for byte. Raw values are valid in every
+/// mode. Other values must be encoded again unless the mode is `any`.
 inline bool suits(EncodeMode mode, const char* node) noexcept {
   return mode == EncodeMode::any || (read_node(node).flags & verbatim) != 0;
 }
 
-/// Appends what emits itself to a tape. Checks what is cheap to check once: UTF-8, duplicate keys,
-/// nesting depth.
+/// A sink that appends one value to a tape. It rejects invalid UTF-8, duplicate keys and excessive
+/// nesting, so readers of the tape need not check for them.
 class TapeEncoder final : public ValueSink {
  public:
-  /// @param outer how many lists and objects are open around the value
+  /// @param outer The number of lists and objects that enclose the value.
   explicit TapeEncoder(Tape& tape, EncodeMode mode = EncodeMode::any,
                        std::size_t outer = 0) noexcept
       : tape_(tape), pieces_(tape, mode), outer_(outer) {}
@@ -104,7 +105,7 @@ class TapeEncoder final : public ValueSink {
     if (frames_ != few_frames_) delete[] frames_;
   }
 
-  /// Appends `value`, which must emit exactly one value; returns how deep that is nested.
+  /// Appends `value`, which must emit exactly one value, and returns its nesting depth.
   template <class View>
   std::uint16_t encode(const View& value) {
     const std::size_t at = tape_.size();
@@ -198,7 +199,7 @@ class TapeEncoder final : public ValueSink {
     top().key_came = true;
   }
 
-  /// Deeper values take their frames from the heap.
+  /// Values nested deeper than this allocate their frames on the heap.
   static constexpr std::size_t few_depth = 8;
 
   void use_many_frames() {
@@ -245,8 +246,8 @@ template <bool Expressions>
 std::uint16_t append_compound(Tape& tape, EncodeMode mode, const BasicView<Expressions>& value,
                               std::size_t outer);
 
-/// Appends a value with `outer` lists and objects open around it; returns how deep it is nested
-/// itself.
+/// Appends a value that is enclosed by `outer` lists and objects. Returns the nesting depth of the
+/// value itself.
 template <bool Expressions>
 [[gnu::always_inline]] inline std::uint16_t append_value(Tape& tape, EncodeMode mode,
                                                          const BasicView<Expressions>& value,
@@ -256,7 +257,7 @@ template <bool Expressions>
   return append_compound(tape, mode, value, outer);
 }
 
-/// Appends a list in braces.
+/// Appends a braced list and returns its nesting depth.
 template <bool Expressions>
 std::uint16_t append_list(Tape& tape, EncodeMode mode,
                           std::initializer_list<BasicView<Expressions>> elements,
@@ -273,7 +274,7 @@ std::uint16_t append_list(Tape& tape, EncodeMode mode,
   return depth;
 }
 
-/// Appends an object in braces.
+/// Appends a braced object, skipping absent members, and returns its nesting depth.
 template <bool Expressions>
 std::uint16_t append_object(Tape& tape, EncodeMode mode,
                             std::initializer_list<BasicMember<Expressions>> members,

@@ -19,22 +19,21 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// What becomes of text and expressions at a position, once the target is known. The bits say what
-/// keeps a piece from being written as it stands: those of `TextNeeds` in a text, and
-/// `no_expressions`.
+/// How strings and expressions are written at a position, given the target. Each value is a mask of
+/// the conditions that rule out a plain copy: the `TextNeeds` bits and `no_expressions`.
 enum class Form : std::uint8_t {
-  /// A template: literal text is escaped, expressions stand in `${ }`.
+  /// A template: markers in strings are escaped, and expressions are wrapped in `${ }`.
   live = text::json_escape | text::template_escape,
-  /// Text as it stands, expressions without `${ }`.
+  /// Strings are written unchanged, and expressions without `${ }`.
   bare = text::json_escape,
-  /// Literal for the target: text as it stands, no expressions.
+  /// The target reads a literal: strings are written unchanged, and expressions are rejected.
   literal = bare | 4,
-  /// Read differently by different targets, and no target is set: text without markers only.
+  /// The reading depends on the target, which is not set: markers and expressions are rejected.
   undecided = live | 4,
 };
 inline constexpr unsigned no_expressions = 4;
 
-/// Writes arguments and values as JSON, and what separates them.
+/// Writes arguments and values as JSON, including punctuation and indentation.
 class JsonValueWriter {
  public:
   JsonValueWriter(Output& out, const WriteOptions& options)
@@ -48,13 +47,13 @@ class JsonValueWriter {
     for (Form& form : forms_) form = form_of(static_cast<grammar::Reading>(reading++));
   }
 
-  // Structure. The writer keeps track of depth; whoever calls it, of commas.
+  // Structure. The writer tracks the indentation; the caller tracks where commas are needed.
 
   [[gnu::always_inline]] void open(char bracket) {
     out_.append(bracket);
     indent();
   }
-  /// Closes a bracket on a line of its own, unless nothing stands inside.
+  /// Writes a closing bracket, on a new line if the brackets enclose anything.
   [[gnu::always_inline]] void close(char bracket, bool has_content) {
     line_ -= pretty_ ? 2 : 0;
     char* out = out_.reserve(frame_room());
@@ -65,7 +64,7 @@ class JsonValueWriter {
   [[gnu::always_inline]] void next(bool first) {
     out_.advance(put_separator(out_.reserve(frame_room()), first));
   }
-  /// `"key": ` for the text node at `key`, whatever characters it has.
+  /// Writes `"key": ` for the text node at `key`, escaping it if necessary.
   [[gnu::always_inline]] void key(const char* key) {
     const Node node = read_node(key);
     const std::string_view text = text_of(key, node);
@@ -77,16 +76,16 @@ class JsonValueWriter {
   }
 
  protected:
-  // Writing to memory that has been reserved; each function returns the end.
+  // The `put_` functions write to reserved memory and return the new end.
 
-  /// Room for a comma, a line break, indentation, quotes and the like.
+  /// Returns an upper bound on the bytes of punctuation and indentation around one value.
   [[nodiscard]] std::size_t frame_room() const noexcept { return line_ + 64; }
 
   void indent() noexcept { line_ += pretty_ ? 2 : 0; }
 
-  /// A line break and indentation.
+  /// Writes a line break and the current indentation.
   [[gnu::always_inline]] char* put_line(char* out) const noexcept {
-    // One wide store does for almost every line.
+    // One wide store is enough for almost every line.
     static constexpr char line[33] = "\n                               ";
     std::memcpy(out, line, 32);
     for (std::size_t filled = 32; filled < line_; filled += 16)
@@ -107,7 +106,7 @@ class JsonValueWriter {
     return out + (pretty_ ? 3 : 2);
   }
 
-  /// The characters of a value. Sixteen bytes at a time: a tape is padded.
+  /// Copies the characters of a value 16 bytes at a time, which is safe because tapes are padded.
   [[gnu::always_inline]] static char* put_characters(char* out, const char* value,
                                                      Node node) noexcept {
     const char* characters = value + sizeof node;
@@ -129,13 +128,13 @@ class JsonValueWriter {
     return out + N - 1;
   }
 
-  /// Room for a single piece, beside `frame_room`.
+  /// Returns the space that `put_piece` needs in addition to `frame_room`.
   static std::size_t piece_room(Node node) noexcept {
     return node.size < direct ? node.size : direct;
   }
 
-  /// A value that needs neither brackets nor escapes, into `frame_room() + piece_room(node)` bytes,
-  /// and moves `value` behind it; null for any other.
+  /// Writes a value that needs neither brackets nor escapes, and advances `value` past it. Returns
+  /// null for any other value. `out` must have `frame_room() + piece_room(node)` bytes available.
   [[gnu::always_inline]] static char* put_piece(char* out, const char*& value, Node node,
                                                 Form form) {
     const char* const at = value;
@@ -172,12 +171,12 @@ class JsonValueWriter {
 
   // Arguments and values.
 
-  /// What becomes of text in the argument at `item`.
+  /// Returns the form in which the argument at `item` is written.
   [[nodiscard]] Form form_at(const char* item) const noexcept {
     return forms_[read_node(item).aux & 0xFFU];
   }
 
-  /// Writes an argument with what separates it from the one before; returns the position behind it.
+  /// Writes a separator and the argument at `item`. Returns the position of the next item.
   [[gnu::always_inline]] const char* write_argument(const char* item, bool first) {
     const Node node = read_node(item);
     const std::string_view name = text_of(item, node);
@@ -202,8 +201,8 @@ class JsonValueWriter {
     return after_value(value, value_node);
   }
 
-  /// Writes the arguments from `item` up to `end` or the next block, whose place it returns; none
-  /// of what follows is the first then.
+  /// Writes consecutive arguments and returns the position of the first other item, or `end`.
+  /// Clears `first` if it writes anything.
   const char* write_arguments(const char* item, const char* end, bool& first) {
     bool is_first = first;
     for (; item != end && read_node(item).tag == Tag::argument; is_first = false)
@@ -212,14 +211,13 @@ class JsonValueWriter {
     return item;
   }
 
-  /// Writes any value.
   void write_value(const char* value, Node node, Form form) {
     if (node.tag == Tag::list) return write_list(value, form);
     if (node.tag == Tag::object) return write_object(value, form);
     write_single(value, node, form);
   }
 
-  /// Writes any value that has no brackets.
+  /// Writes a value that is neither a list nor an object.
   [[gnu::noinline]] void write_single(const char* value, Node node, Form form) {
     switch (node.tag) {
       case Tag::text:
@@ -233,7 +231,7 @@ class JsonValueWriter {
     }
   }
 
-  /// Writes a value with what separates it from the one before; returns the position behind it.
+  /// Writes a separator and a list element. Returns the position of the next element.
   const char* write_element(const char* value, bool first, Form form) {
     const Node node = read_node(value);
     char* const out = put_separator(out_.reserve(frame_room() + piece_room(node)), first);
@@ -273,7 +271,7 @@ class JsonValueWriter {
     close('}', !keys.empty());
   }
 
-  /// Writes a member of an object; returns the position behind it.
+  /// Writes a separator and an object member. Returns the position of the next member.
   const char* write_object_member(const char* key, bool first, Form form) {
     const Node node = read_node(key);
     const bool plain = node.tag == Tag::text && (node.flags & needs) == 0;
@@ -325,7 +323,8 @@ class JsonValueWriter {
     out_.append(wrap ? "}\"" : "\"");
   }
 
-  /// Literal text where Terraform reads a template: the first character of each marker is doubled.
+  /// Writes a literal string where Terraform reads a template: `${` becomes `$${`, `%{` becomes
+  /// `%%{`.
   void write_template_text(std::string_view text) {
     if (text.starts_with(text::byte_order_mark) || text.find('\r') != std::string_view::npos) {
       std::string escaped;
@@ -353,7 +352,7 @@ class JsonValueWriter {
   void append_escaped(std::string_view text) {
     while (!text.empty()) {
       std::size_t length = text.size() < direct ? text.size() : direct;
-      // Not in the middle of a code point.
+      // Do not split a code point.
       while (length < text.size() && (static_cast<unsigned char>(text[length]) & 0xC0U) == 0x80U)
         --length;
       const std::string_view piece = text.substr(0, length == 0 ? direct : length);
@@ -378,16 +377,16 @@ class JsonValueWriter {
                   ": ", what, text, remedy});
   }
 
-  /// The block that is being written, for messages; returns the one before.
+  /// Sets the current block, which error messages name. Returns the previous block.
   const char* enter_block(const char* block) noexcept { return std::exchange(block_, block); }
   [[nodiscard]] const grammar::BlockType& row() const noexcept { return *read_head(block_).row; }
 
-  /// Writes where no target is set as if positions were read so that targets read differently.
+  /// Uses `decision` for all positions whose form is undecided because no target is set.
   void read_undecided_as(Form decision) noexcept {
     for (Form& form : forms_) form = form == Form::undecided ? decision : form;
   }
 
-  /// Whether blocks must have all that Terraform demands.
+  /// Returns whether blocks must contain everything that Terraform requires.
   [[nodiscard]] bool demands() const noexcept { return demands_; }
   [[nodiscard]] bool is_pretty() const noexcept { return pretty_; }
   [[nodiscard]] Order order() const noexcept { return order_; }
@@ -406,13 +405,13 @@ class JsonValueWriter {
                                                                           : Form::literal;
   }
 
-  /// Longer text is written in pieces, so that no more room is needed at once.
+  /// Longer strings are written in chunks of this size, which bounds each reservation.
   static constexpr std::size_t direct = 4096;
   static constexpr unsigned needs = text::json_escape | text::template_escape;
 
   Output& out_;
   bool pretty_;
-  /// Bytes of a line break and indentation; none in the compact layout.
+  /// The length of a line break plus the current indentation; 0 in the compact layout.
   std::size_t line_;
   Order order_;
   std::optional<Target> target_;

@@ -13,22 +13,33 @@
 #include <string_view>
 #include <utility>
 
+/// The write layer: turns a document into Terraform's JSON syntax.
+///
+/// It takes a tape, its `BlockTree` and `WriteOptions`, and sends text to an `Output` in a single
+/// pass. The reading stored with each argument determines how strings and expressions are escaped.
+/// Checks that need a finished block or a target, such as for required arguments, happen here.
+///
+/// This layer must not know the typed block classes, the loader, or where the text ends up.
+///
+/// @see docs/architecture/write.md
+/// @see https://developer.hashicorp.com/terraform/language/syntax/json
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// The projection of a body onto JSON: blocks grouped by type and label, comments as `"//"`.
+/// Writes documents and blocks as JSON. Blocks are grouped by type and label, and comments become
+/// `"//"` properties.
 class JsonWriter : public JsonValueWriter {
  public:
   using JsonValueWriter::JsonValueWriter;
 
-  /// Leaves comments where they are, each under a key of its own, for text that is compared only.
+  /// Writes each comment in place under its own key. Such output is only meant for comparison.
   JsonWriter& keep_comments_apart() noexcept {
     comments_apart_ = true;
     return *this;
   }
 
-  /// The items of a file's body: its comments, then its blocks.
+  /// Writes a whole file: the comments and values in `header`, then the blocks.
   void write_document(const Tape& header, const Tape& tape, const BlockTree& tree) {
     PlainArray<const char*> comments;
     add_comments(comments, header.data(), header.at(header.size()));
@@ -45,8 +56,8 @@ class JsonWriter : public JsonValueWriter {
     finish();
   }
 
-  /// Writes all comments of the body or file under one key, unless they were written before;
-  /// returns the place of the first item from `item` up to `end` that is not a comment.
+  /// If `item` is a comment, writes all comments of the current body or file under one key, unless
+  /// they were already written. Returns the first item that is not a comment, or `end`.
   const char* write_comments(const char* item, const char* end, bool& first) {
     if (item == end || read_node(item).tag != Tag::comment) [[likely]]
       return item;
@@ -67,7 +78,7 @@ class JsonWriter : public JsonValueWriter {
     return item;
   }
 
-  /// The body of the block at `block`, in braces.
+  /// Writes the body of `block` as a JSON object.
   void write_block(const char* block) {
     const BlockHead head = read_head(block);
     const char* const outer = enter_block(block);
@@ -81,7 +92,7 @@ class JsonWriter : public JsonValueWriter {
     enter_block(outer);
   }
 
-  /// A block that stands alone under its type and labels.
+  /// Writes a block that is the only one with its type and labels.
   void write_one(const char* block) {
     if (!is_split(block)) return write_block(block);
     open('[');
@@ -90,7 +101,7 @@ class JsonWriter : public JsonValueWriter {
     close(']', true);
   }
 
-  /// A block as an element of an array.
+  /// Writes a block as an array element.
   void write_element(const char* block) {
     if (is_split(block)) {
       write_parts(block);
@@ -99,7 +110,7 @@ class JsonWriter : public JsonValueWriter {
     }
   }
 
-  /// A block in an array of its type: an object for each label.
+  /// Writes a block wrapped in one object per label, for use in an array of its type.
   void write_labelled(const char* block) {
     write_labelled(block, type_of_block(block), read_node(block).aux);
   }
@@ -115,14 +126,14 @@ class JsonWriter : public JsonValueWriter {
     close('}', true);
   }
 
-  /// Refuses a block that lacks what Terraform demands. What was loaded is as it is: `load`
-  /// reported it.
-  /// @param outer the block around it, or null
-  /// @param around the block around that, or null
+  /// Throws if a required argument or nested block is missing. Loaded blocks are skipped, because
+  /// `load` has already reported their errors.
+  /// @param outer The parent of `block`, or null.
+  /// @param around The parent of `outer`, or null.
   static void check_complete(const char* block, const BlockHead& head, const char* outer,
                              const char* around) {
     if (head.where.line() == 0) return;
-    // Terraform puts the connection of a provisioner over that of its resource.
+    // Terraform merges a provisioner's connection block into that of its resource.
     if (head.row == &grammar::connection_block && around != nullptr &&
         text_of(type_of_block(outer)) == grammar::provisioner_block.name && has_connection(around))
       return;
@@ -145,7 +156,7 @@ class JsonWriter : public JsonValueWriter {
           fail_missing("nested block", place.type->name, {});
         });
   }
-  /// Refuses a variable whose default cannot become what its type says.
+  /// Throws if the default of a variable cannot be converted to the variable's type.
   static void check_default(const char* block, const BlockHead& head) {
     if (head.where.line() == 0) return;
     const char* const items = block + head.items;
@@ -169,9 +180,9 @@ class JsonWriter : public JsonValueWriter {
 
   // Bodies.
 
-  /// The comments of what is being written, which stand under one key.
+  /// The comments of the current body or file, which share one key.
   struct Comments {
-    /// All of them; null when they are among the items up to `end`.
+    /// The comments, or null if they must be collected from the items before `end`.
     const PlainArray<const char*>* all = nullptr;
     const char* end = nullptr;
     bool written = false;
@@ -183,7 +194,7 @@ class JsonWriter : public JsonValueWriter {
     }
   }
 
-  /// Lines that come together are one comment.
+  /// Writes one `"//"` property per comment, treating consecutive lines as one comment.
   const char* write_comments_apart(const char* item, const char* end, bool& first) {
     while (item != end && read_node(item).tag == Tag::comment) {
       PlainArray<const char*> comments;
@@ -200,7 +211,7 @@ class JsonWriter : public JsonValueWriter {
     return item;
   }
 
-  /// The value of `"//"`: several comments, and one of several lines, are an array.
+  /// Writes the value of `"//"`. Multiple comments or lines become an array.
   void write_comment_values(const PlainArray<const char*>& comments) {
     const char* const only = comments.size() == 1 ? *comments.begin() : nullptr;
     if (only != nullptr && is_value_comment(only)) {
@@ -227,7 +238,7 @@ class JsonWriter : public JsonValueWriter {
     close(']', !first);
   }
 
-  /// Writes comments and arguments up to `end` or the next block, whose place it returns.
+  /// Writes comments and arguments, and returns the position of the next block, or `end`.
   const char* write_plain_items(const char* item, const char* end, bool& first) {
     while (true) {
       item = write_arguments(item, end, first);
@@ -237,7 +248,7 @@ class JsonWriter : public JsonValueWriter {
     }
   }
 
-  /// The comments and values of a file itself.
+  /// Writes the file-level comments and variable values.
   void write_header(const char* item, const char* end, bool& first) {
     if (order() != Order::sorted) {
       write_plain_items(item, end, first);
@@ -276,10 +287,11 @@ class JsonWriter : public JsonValueWriter {
                                 : write_items_in_groups(item, end, first);
   }
 
-  /// The usual case: nested blocks without labels, those of a type one after the other.
+  /// The fast path for nested blocks: they have no labels, and the blocks of each type form one
+  /// consecutive run.
   class Runs {
    public:
-    /// Returns whether the blocks from `block` to `end` are such a case.
+    /// Returns whether the blocks in [block, end) qualify for the fast path.
     bool plan(const char* block, const char* end) {
       const char* type = nullptr;
       while (block < end) {
@@ -299,7 +311,7 @@ class JsonWriter : public JsonValueWriter {
       }
       return true;
     }
-    /// The next block behind `block` in its run, or null.
+    /// Returns the block that follows `block` in its run, or null.
     static const char* next(const char* block, const char* end) noexcept {
       const std::uint32_t distance = read_head(block).next;
       if (distance == 0 || block + distance >= end) return nullptr;
@@ -321,7 +333,7 @@ class JsonWriter : public JsonValueWriter {
   };
 
   bool write_items_in_runs(const char* item, const char* end, bool first) {
-    // Blocks that were written with the first of their run, up to and with this one.
+    // The last block of the most recent run. All blocks up to it have been written.
     const char* written = nullptr;
     while ((item = write_plain_items(item, end, first)) != end) {
       if (written == nullptr || item > written) {
@@ -334,7 +346,7 @@ class JsonWriter : public JsonValueWriter {
     return first;
   }
 
-  /// Writes a run of blocks without labels; returns the last of them.
+  /// Writes a run of unlabeled blocks and returns its last block.
   const char* write_run(const char* block, const char* end) {
     key(type_of_block(block));
     const char* second = Runs::next(block, end);
@@ -359,7 +371,7 @@ class JsonWriter : public JsonValueWriter {
     group_blocks(groups, item, end);
     std::uint32_t group = groups.root().first_child;
     while ((item = write_plain_items(item, end, first)) != end) {
-      // A group stands where its first block stood.
+      // Each group is written at the position of its first block.
       if (group != BlockTree::none && item == base + first_block(groups, group)) {
         next(first);
         first = false;
@@ -371,12 +383,12 @@ class JsonWriter : public JsonValueWriter {
     return first;
   }
 
-  /// Properties in another order than that of the items. The order of generated and plain blocks
-  /// of one type means something: where there are some, blocks stay as they were set, behind the
-  /// arguments; so does an argument that may be such blocks.
-  /// @param generated the types that `dynamic` blocks of the whole body generate
-  /// @param arguments_end up to where other arguments are taken
-  /// @param keeps_blocks whether blocks stay as they were set in any case
+  /// Writes items in sorted or canonical order. The relative order of static and generated blocks
+  /// is significant. In a body with `dynamic` blocks, the blocks therefore follow the arguments in
+  /// their original order, as do arguments that may represent such blocks.
+  /// @param generated The block types generated by `dynamic` blocks anywhere in the body.
+  /// @param arguments_end The end of the range from which ordinary arguments are taken.
+  /// @param keeps_blocks Whether blocks keep their order even without a `dynamic` block.
   bool write_ordered(const char* item, const char* end, const PlainArray<const char*>& generated,
                      const char* arguments_end, bool first, bool keeps_blocks) {
     const auto may_be_generated = [&](const char* argument) {
@@ -430,7 +442,7 @@ class JsonWriter : public JsonValueWriter {
     }
   }
 
-  /// Arguments, sorted by name, and groups of blocks together in the order of their names.
+  /// Merges `arguments`, which must be sorted, with the block groups and writes them in name order.
   bool write_sorted(const PlainArray<const char*>& arguments, const char* base,
                     const BlockTree& groups, bool first) {
     auto argument = arguments.begin();
@@ -454,7 +466,7 @@ class JsonWriter : public JsonValueWriter {
 
   // Blocks.
 
-  /// Groups the blocks from `first` up to `end` by type and label.
+  /// Groups the blocks in [first, end) by type and label.
   static void group_blocks(BlockTree& tree, const char* first, const char* end) {
     for (const char* block = first; block < end;) {
       tree.add(first, block);
@@ -469,7 +481,7 @@ class JsonWriter : public JsonValueWriter {
     return tree.entry(tree.node(id).first_entry).block;
   }
 
-  /// The types or labels below a node, sorted by text.
+  /// Returns the sorted types or labels of the children of `parent`.
   static PlainArray<const char*> keys_of(const char* base, const BlockTree& tree,
                                          const BlockTree::Node& parent) {
     PlainArray<const char*> keys;
@@ -486,8 +498,7 @@ class JsonWriter : public JsonValueWriter {
     return tree.find_child(base, parent, text::hash(text_of(key)), text_of(key));
   }
 
-  /// Writes the groups below a node in the order of the options; returns whether the next property
-  /// is the first.
+  /// Writes the groups under `parent`, sorted if `sorts` is set. Returns the new value of `first`.
   bool write_children(const char* base, const BlockTree& tree, std::uint32_t parent, bool first,
                       bool sorts) {
     if (!sorts) return write_members(base, tree, tree.node(parent), first, false);
@@ -503,7 +514,7 @@ class JsonWriter : public JsonValueWriter {
     return first;
   }
 
-  /// Writes the groups below a node as they were set; what is below these, sorted if `sorts`.
+  /// Writes the groups under `parent` in insertion order. `sorts` applies only to deeper levels.
   bool write_members(const char* base, const BlockTree& tree, const BlockTree::Node& parent,
                      bool first, bool sorts) {
     for (std::uint32_t id = parent.first_child; id != BlockTree::none;
@@ -524,7 +535,7 @@ class JsonWriter : public JsonValueWriter {
     write_comments(comment, after_item(comment), first);
   }
 
-  /// `"type or label": ` and what belongs under it.
+  /// Writes one group as a property whose key is the block type or label.
   void write_member(const char* base, const BlockTree& tree, std::uint32_t id, bool sorts) {
     const BlockTree::Node& node = tree.node(id);
     key(base + node.key);
@@ -539,7 +550,7 @@ class JsonWriter : public JsonValueWriter {
       detail::fail({describe_with_place(first), ": blocks of one type stand in JSON by their ",
                     "labels, so all in a body must have as many"});
     }
-    // Blocks whose order counts across labels: an array of objects with one label each.
+    // If order matters across labels, write an array with one labeled object per block.
     const bool by_label = read_head(first).row->ordered && read_node(first).aux != 0;
     if (node.first_entry == node.last_entry && !by_label) return write_one(first);
     open('[');
@@ -556,8 +567,8 @@ class JsonWriter : public JsonValueWriter {
     close(']', true);
   }
 
-  // Plain and generated blocks of one type in an order that a single object cannot express: the
-  // body is then an array of objects, whose properties Terraform reads one after the other.
+  // A single object cannot express every interleaving of static and generated blocks. Such a body
+  // is written in parts: an array of objects that Terraform reads in sequence.
 
   void write_parts(const char* block) {
     const char* outer = enter_block(block);
@@ -571,8 +582,8 @@ class JsonWriter : public JsonValueWriter {
       if (order() == Order::as_set) {
         write_body(part, part_end);
       } else {
-        // In another order all arguments come first: a part begins with the block that must not
-        // stand in the one before.
+        // When reordering, all arguments go into the first part. Each later part starts with the
+        // block that forced the split.
         const Comments around = std::exchange(comments_, {nullptr, part_end, false});
         open('{');
         bool first = true;
@@ -589,7 +600,7 @@ class JsonWriter : public JsonValueWriter {
 
   Comments comments_{};
   bool comments_apart_ = false;
-  /// The block around the one that is being written.
+  /// The parent of the current block.
   const char* around_ = nullptr;
 };
 

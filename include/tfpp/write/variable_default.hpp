@@ -5,13 +5,13 @@
 
 #include <string_view>
 
-/// Whether the default of a variable can become what its type says. Only what Terraform surely
-/// refuses is found; `check` converts as Terraform does.
+/// A quick check that a variable's default fits its type. It finds only mismatches that Terraform
+/// is certain to reject; `check` performs the full conversion.
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// The type within `list(...)` when `type` is a `list`, else empty.
+/// Returns `T` if `type` has the form `collection(T)`, and an empty string otherwise.
 constexpr std::string_view element_type(std::string_view type, std::string_view collection) {
   const std::size_t open = collection.size();
   if (!type.starts_with(collection) || type.size() < open + 2 || type[open] != '(') return {};
@@ -23,8 +23,8 @@ inline bool looks_numeric(std::string_view text) noexcept {
          text.find_first_not_of("0123456789+-.eEpP_") == std::string_view::npos;
 }
 
-/// What a literal value must be instead to become a value of `type`, which is as `Type` prints it;
-/// empty if it may become one.
+/// Describes the expected value ("a number") if the literal `value` cannot be converted to `type`.
+/// Returns an empty string if it might be. `type` must be in the form that `Type` prints.
 inline std::string_view expected_instead(std::string_view type, const char* value) {
   const Node node = read_node(value);
   if (node.tag == Tag::null || node.tag == Tag::expression) return {};
