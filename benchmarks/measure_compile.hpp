@@ -93,6 +93,7 @@ inline constexpr std::string_view empty_test =
 inline constexpr std::string_view test_of_a_document = R"(#include <tfpp/testing.hpp>
 #include <tfpp/tfpp.hpp>
 using namespace tfpp;
+using namespace tfpp::testing;
 Document network();
 BOOST_AUTO_TEST_CASE(network_is_as_designed) {
   const Document doc = network();

@@ -88,11 +88,11 @@ class TfppWorkload {
                                  : tfpp::types::string);
       variable.description(text_("Input variable ", k));
       if (k % 4 == 2) {
-        variable.default_value(k);
+        variable.default_(k);
       } else if (k % 4 == 3) {
-        variable.default_value(tfpp::List{concat("a-", k), concat("b-", k)});
+        variable.default_(tfpp::List{concat("a-", k), concat("b-", k)});
       } else {
-        variable.default_value(text_("value-", k));
+        variable.default_(text_("value-", k));
       }
       sink(variable);
     }

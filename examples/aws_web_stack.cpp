@@ -117,12 +117,12 @@ Document stack() {
   doc.add(Terraform().required_version(">= 1.5").required_provider(
               "aws", {.source = "hashicorp/aws", .version = "~> 6.0"}),
           Provider("aws").set("region", var("region")), audit);
-  doc.add(Variable("region").type(types::string).default_value("eu-central-1"),
-          Variable("env").type(types::string).default_value("dev"),
+  doc.add(Variable("region").type(types::string).default_("eu-central-1"),
+          Variable("env").type(types::string).default_("dev"),
           Variable("disks")
               .description("Size in GiB of each further disk, by device name.")
               .type(types::map(types::number))
-              .default_value({{"/dev/sdf", 100}}));
+              .default_({{"/dev/sdf", 100}}));
 
   const Network network = add_network(doc);
   const Resource profile = add_rights(doc);

@@ -28,7 +28,7 @@ Variable example() {
       .type(types::object({{"name", types::string},
                            {"ports", types::list(types::number)},
                            {"note", types::optional(types::string, "none")}}))
-      .default_value({{"name", "costs ${5}"}, {"ports", List{80, 443}}})
+      .default_({{"name", "costs ${5}"}, {"ports", List{80, 443}}})
       .description("Literal, ${too}.")
       .sensitive(false);
 }

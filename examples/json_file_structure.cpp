@@ -16,12 +16,12 @@ int main(int argc, char** argv) {
 
   // No label, one label, two labels.
   doc.add(Locals({{"greeting", "hello"}}));
-  doc.add(Variable("example").default_value("hello"));
+  doc.add(Variable("example").default_("hello"));
   doc.add(Resource("terraform_data", "example").set("input", var("example")));
 
   // Added later, and yet inside of the groups that are there.
   doc.add(Resource("terraform_data", "another").set("input", local("greeting")));
-  doc.add(Variable("other").default_value("world"));
+  doc.add(Variable("other").default_("world"));
 
   // Any block can also be given by the name of its type: one that tfpp knows is checked as its
   // class would check it, one that it does not know yet is written as it stands.

@@ -39,7 +39,7 @@ int main(int argc, char** argv) {
   doc.add(
       Variable("port")
           .type(types::number)
-          .default_value(80)
+          .default_(80)
           .block("validation", {{"condition", var("port") > 0}, {"error_message", "Too small."}})
           .block("validation", [](Body& body) {
             body.set("condition", var("port") < 65536).set("error_message", "Too large.");

@@ -23,7 +23,7 @@ Variable services() {
                          {"port", types::number},
                          {"public", types::optional(types::bool_, false)},
                          {"zones", types::optional(types::list(types::string), List{"a"})}})))
-      .default_value(
+      .default_(
           {{"billing", {{"team", "money"}, {"port", 8080}}},
            {"shop", {{"team", "web"}, {"port", 8000}, {"public", true}, {"zones", List{"a", "b"}}}},
            {"wiki", {{"team", "web"}, {"port", 8081}, {"public", true}}}});

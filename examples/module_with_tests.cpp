@@ -18,7 +18,7 @@ namespace {
 const Variable env =
     Variable("env")
         .type(types::string)
-        .default_value("dev")
+        .default_("dev")
         .validation(fn::contains(List{"dev", "prod"}, var("env")), "env is dev or prod");
 const Resource server = Resource("terraform_data", "server")
                             .set("input", {{"name", tmpl("web-{}", env)},

@@ -16,13 +16,13 @@ Document configuration() {
   const auto env = Variable("env")
                        .description("Which environment to build.")
                        .type(types::string)
-                       .default_value("dev")
+                       .default_("dev")
                        .validation(fn::contains(List{"dev", "prod"}, var("env")),
                                    "The environment is dev or prod.");
   const auto services = Variable("services")
                             .description("Port of each service.")
                             .type(types::map(types::number))
-                            .default_value({{"api", 8080}, {"web", 8000}})
+                            .default_({{"api", 8080}, {"web", 8000}})
                             .nullable(false);
 
   // A C++ string is text: Terraform yields exactly these characters. What is to be evaluated is an

@@ -13,7 +13,7 @@ using namespace tfpp;
 
 namespace {
 
-const Variable env = Variable("env").type(types::string).default_value("dev");
+const Variable env = Variable("env").type(types::string).default_("dev");
 const Resource server = Resource("terraform_data", "server").set("input", tmpl("web-{}", env));
 const Output name = Output("name").value(server.attr("output"));
 

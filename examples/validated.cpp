@@ -17,7 +17,7 @@ using namespace tfpp;
 namespace {
 
 Document greeting() {
-  const auto name = Variable("name").type(types::string).default_value("world");
+  const auto name = Variable("name").type(types::string).default_("world");
   const auto hello = Resource("terraform_data", "hello").set("input", tmpl("Hello, {}!", name));
   Document doc;
   doc.add(name, hello, Output("greeting").value(hello.attr("output")));

@@ -40,7 +40,7 @@ class Bucket : public Resource {
 const Document& sample() {
   static const Document document = [] {
     Document doc;
-    const Variable env = Variable("env").default_value("dev");
+    const Variable env = Variable("env").default_("dev");
     doc.comment("Generated.");
     doc.add(Terraform().required_version(">= 1.5"), Provider("aws").set("region", "eu-1"),
             Provider("aws").alias("west").set("region", "us-2"), env,
@@ -333,7 +333,7 @@ BOOST_AUTO_TEST_CASE(copies_keep_what_they_were) {
 
 BOOST_AUTO_TEST_CASE(every_class_takes_blocks_of_its_type_only) {
   const auto at = [](std::string_view address) { return sample().at(address); };
-  BOOST_TEST((at("var.env").copy<Variable>() == Variable("env").default_value("dev")));
+  BOOST_TEST((at("var.env").copy<Variable>() == Variable("env").default_("dev")));
   static_cast<void>(at("terraform").copy<Terraform>());
   static_cast<void>(at("provider.aws").copy<Provider>());
   static_cast<void>(at("local.size").copy<Locals>());

@@ -21,7 +21,7 @@ BOOST_AUTO_TEST_SUITE(backend_config)
 
 BOOST_AUTO_TEST_CASE(is_written_as_it_is) {
   BackendConfig config({{"bucket", "states"}, {"key", "${env}"}});
-  config.comment("Generated.").set("assume_role", {{"role_arn", "r"}}).unset("key");
+  config.comment("Generated.").set("assume_role", {{"role_arn", "r"}}).erase("key");
   config.set("key", "a${b}").set("retries", number("3.50"));
   BOOST_TEST(to_json(config, {.layout = Layout::compact}) ==
              R"({"//":"Generated.","bucket":"states","assume_role":{"role_arn":"r"},)"

@@ -249,7 +249,7 @@ BOOST_AUTO_TEST_CASE(that_join_an_argument_keep_all_that_they_hold) {
 BOOST_AUTO_TEST_CASE(and_arguments_of_one_name_are_refused_where_they_cannot_be_one) {
   BOOST_TEST(
       refuses([] { return Resource("t", "a").set("tags", "x").block("tags", {}); },
-              {"resource \"t\" \"a\"", this_file(), "tags", "the argument", "unset(\"tags\")"}));
+              {"resource \"t\" \"a\"", this_file(), "tags", "the argument", "erase(\"tags\")"}));
   BOOST_TEST(refuses([] { return Resource("t", "a").set("tags", var("x")).block("tags", Body()); },
                      {"tags", "the argument"}));
   BOOST_TEST(
@@ -516,7 +516,7 @@ BOOST_AUTO_TEST_CASE(keeps_its_place_in_any_sequence, *tfpp_test::random_test())
   for (std::size_t round = 0; round < 500 * tfpp_test::test_rounds(); ++round) {
     std::vector<Given> given;
     for (int i = 0; i < number(9); ++i) given.push_back({"st"[number(2)], number(2) == 0, i});
-    for (const Order order : {Order::as_set, Order::sorted, Order::canonical}) {
+    for (const Order order : {Order::insertion, Order::sorted, Order::canonical}) {
       Document document;
       document.add(Block("x", {}, body_of(given)));
       const auto root = boost::json::parse(to_json(document, {.order = order}));

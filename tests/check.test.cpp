@@ -33,9 +33,9 @@ BOOST_AUTO_TEST_CASE(of_blocks_that_were_built_the_cpp_line_is_named) {
   BOOST_TEST(found[0].rule == "undeclared-variable");
   BOOST_TEST(found[0].address == "t.web");
   BOOST_TEST(found[0].path == "ami");
-  BOOST_REQUIRE(found[0].made_at.has_value());
-  BOOST_TEST(found[0].made_at->start.line == web.where().line());
-  BOOST_TEST(found[0].made_at->file == web.where().file_name());
+  BOOST_REQUIRE(found[0].built_at.has_value());
+  BOOST_TEST(found[0].built_at->start.line == web.where().line());
+  BOOST_TEST(found[0].built_at->file == web.where().file_name());
   // The text that is shown is the one that would be written.
   BOOST_TEST(found[0].snippet.find("\"ami\": \"${var.imagee}\"") != std::string::npos);
 }
@@ -58,8 +58,8 @@ BOOST_AUTO_TEST_CASE(documents_are_checked_as_files_of_one_module) {
   BOOST_TEST(found[0].rule == "undeclared-variable");
   BOOST_TEST(found[0].range.file == "services.tf.json");
   BOOST_TEST(found[0].detail.find("Did you mean \"cidr\"?") != std::string::npos);
-  BOOST_REQUIRE(found[0].made_at.has_value());
-  BOOST_TEST(found[0].made_at->start.line == wrong.where().line());
+  BOOST_REQUIRE(found[0].built_at.has_value());
+  BOOST_TEST(found[0].built_at->start.line == wrong.where().line());
 
   const std::map<std::string, Document> files{{"b.tf.json", network}, {"a.tf.json", services}};
   const Diagnostics same = tfpp::check(files);
@@ -114,7 +114,7 @@ BOOST_AUTO_TEST_CASE(blocks_alike_are_told_apart_by_their_order) {
   bool is_named = false;
   for (const tfpp::Diagnostic& one : found) {
     if (one.rule == "undeclared-variable")
-      is_named = one.made_at.has_value() && one.made_at->start.line == second.where().line();
+      is_named = one.built_at.has_value() && one.built_at->start.line == second.where().line();
   }
   BOOST_TEST(is_named);
 }
@@ -126,7 +126,7 @@ BOOST_AUTO_TEST_CASE(of_blocks_that_were_loaded_the_place_is_named) {
   BOOST_REQUIRE(found.size() == 1U);
   BOOST_TEST(found[0].range.file == "main.tf.json");
   BOOST_TEST(found[0].range.start.line == 2U);
-  BOOST_TEST(!found[0].made_at.has_value());
+  BOOST_TEST(!found[0].built_at.has_value());
 }
 
 BOOST_AUTO_TEST_CASE(an_edited_document_is_checked_as_it_would_be_written) {
@@ -140,8 +140,8 @@ BOOST_AUTO_TEST_CASE(an_edited_document_is_checked_as_it_would_be_written) {
   loaded->add(Output("p").value(var("y")));
   const Diagnostics more = tfpp::check(*loaded);
   BOOST_REQUIRE(more.size() == 2U);
-  BOOST_TEST(!more[0].made_at.has_value());
-  BOOST_TEST(more[1].made_at.has_value());
+  BOOST_TEST(!more[0].built_at.has_value());
+  BOOST_TEST(more[1].built_at.has_value());
 }
 
 BOOST_AUTO_TEST_CASE(a_block_with_an_error_of_loading_is_not_checked_further) {

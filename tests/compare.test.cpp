@@ -176,8 +176,8 @@ BOOST_AUTO_TEST_CASE(readings_are_those_of_the_grammar) {
   BOOST_TEST(
       same(document(Variable("v").set("type", raw("list( string )")).set("sensitive", "true")),
            document(Variable("v").type(types::list(types::string)).sensitive(true))));
-  BOOST_TEST(!same(document(Variable("v").default_value("${a}")),
-                   document(Variable("v").default_value("$${a}"))));
+  BOOST_TEST(
+      !same(document(Variable("v").default_("${a}")), document(Variable("v").default_("$${a}"))));
   BOOST_TEST(same(
       document(Module("m").source("./m").set("providers", {{"p.x", "p.y"}})),
       document(Module("m").source(raw("./m")).set("providers", {{expr("p.x"), expr("p.y")}}))));

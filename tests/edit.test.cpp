@@ -33,7 +33,7 @@ boost::test_tools::assertion_result same_document(const Document& a, const Docum
     result.message() << x << " differs from " << y;
     return result;
   };
-  for (const Order order : {Order::as_set, Order::sorted}) {
+  for (const Order order : {Order::insertion, Order::sorted}) {
     const WriteOptions options{.order = order};
     if (to_json(a, options) != to_json(b, options))
       return differ(to_json(a, options), to_json(b, options));
@@ -81,7 +81,7 @@ Document loaded_with_origins() {
   };
   const auto comment = [&](std::string_view text) {
     const std::size_t at = tape.size();
-    tape.append_scanned<text::json_escape>(
+    tape.append_scanned<detail::text::json_escape>(
         detail::Node{detail::Tag::comment, 0, 0, detail::node_size(text.size())}, text);
     tree.add_comment(tape.data(), tape.at(at));
   };
@@ -143,7 +143,7 @@ BOOST_AUTO_TEST_CASE(nested_blocks_are_edited_the_same_built_and_loaded) {
     doc.edit<Resource>("t.a", [](Resource& r) {
       r.edit_blocks("disk", [](Body& disk) { disk.set("new", disk.get("size").as_int() + 1); });
       r.edit_blocks("other", [](Body& other) {
-        other.block("in", {{"z", 1}}).block("in", {{"z", 2}}).unset("y");
+        other.block("in", {{"z", 1}}).block("in", {{"z", 2}}).erase("y");
       });
       r.edit_blocks("lifecycle", [](Body& body) { body.set("prevent_destroy", false); });
       r.edit_blocks("none", [](Body& body) { body.set("x", 1); });
@@ -166,7 +166,7 @@ BOOST_AUTO_TEST_CASE(nested_blocks_are_edited_the_same_built_and_loaded) {
   Body body = Body().block("disk", {{"size", 1}}).set("x", 1);
   body.edit_blocks("disk", [](Body& disk) { disk.set("size", 2); }).set("y", 2);
   BOOST_TEST((body == Body().block("disk", {{"size", 2}}).set("x", 1).set("y", 2)));
-  BOOST_TEST((body.erase_blocks("disk").unset("x").unset("none") == Body{{"y", 2}}));
+  BOOST_TEST((body.erase_blocks("disk").erase("x").erase("none") == Body{{"y", 2}}));
 }
 
 BOOST_AUTO_TEST_CASE(comments_in_loaded_bodies_stay_where_they_are) {
@@ -202,7 +202,7 @@ BOOST_AUTO_TEST_CASE(what_a_module_declares_once_stays_so) {
   const Document before = doc;
   BOOST_TEST(refuses(
       [&] {
-        return doc.edit<Provider>("provider.aws.a", [](Provider& p) { p.unset("alias"); }).size();
+        return doc.edit<Provider>("provider.aws.a", [](Provider& p) { p.erase("alias"); }).size();
       },
       {"provider \"aws\"", "is declared twice"}));
   BOOST_TEST(
@@ -212,7 +212,7 @@ BOOST_AUTO_TEST_CASE(what_a_module_declares_once_stays_so) {
   BOOST_TEST(doc.find("provider.aws.a").exists());
   // Names that are given up can be taken.
   doc.edit<Locals>("local.x", [](Locals& l) {
-    l.unset("x");
+    l.erase("x");
     l.set("z", 1);
   });
   doc.edit<Locals>("local.y", [](Locals& l) { l.set("x", 2); });

@@ -28,8 +28,8 @@ BOOST_AUTO_TEST_CASE(the_documented_example_works) {
   const ParsedSyntax parsed = parse_expression(text);
   EvaluationScope nothing;
   const Evaluated result = evaluate(parsed.tree(), text, nothing);
-  BOOST_REQUIRE(result.faults.size() == 1U);
-  BOOST_TEST(result.faults.front().summary == "Invalid index");
+  BOOST_REQUIRE(result.problems.size() == 1U);
+  BOOST_TEST(result.problems.front().summary == "Invalid index");
 }
 
 BOOST_AUTO_TEST_CASE(deep_trees_are_unknown) {
@@ -66,7 +66,7 @@ BOOST_AUTO_TEST_CASE(values_that_double_are_bounded) {
     faulty = "[for x in [1, 2, 3, 4, 5, 6, 7, 8, 9, 10] : " + faulty + "]";
   const Evaluated result = evaluated("${" + faulty + "}");
   BOOST_TEST(!result.ok());
-  BOOST_TEST(result.faults.size() < 200'000U);
+  BOOST_TEST(result.problems.size() < 200'000U);
 }
 
 BOOST_AUTO_TEST_CASE(types_that_double_are_bounded) {
@@ -84,7 +84,7 @@ BOOST_AUTO_TEST_CASE(an_exhausted_budget_causes_no_errors) {
   for (std::size_t steps = 0; steps < 400; ++steps) {
     EvaluationBudget budget(steps);
     const Evaluated result = evaluate(parsed.tree(), text, nothing, budget);
-    BOOST_TEST(result.ok(), steps << " steps: " << (result.ok() ? "" : result.faults[0].detail));
+    BOOST_TEST(result.ok(), steps << " steps: " << (result.ok() ? "" : result.problems[0].detail));
   }
 }
 

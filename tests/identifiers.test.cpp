@@ -22,7 +22,7 @@ BOOST_AUTO_TEST_CASE(are_made_of_any_text) {
   BOOST_TEST(identifier("...") == "___");
   BOOST_TEST(identifier("\xC3\xA4\xE2\x82\xAC") == "\xC3\xA4_");
   for (const char* text : {"a", "1", "", " ", "a.b", "\xC3\xA4", "\xE2\x82\xAC", "-", "${x}", "\n"})
-    BOOST_TEST(text::is_identifier(identifier(text)));
+    BOOST_TEST(detail::text::is_identifier(identifier(text)));
   BOOST_CHECK_THROW(static_cast<void>(identifier("\xFF")), Error);
 }
 

@@ -46,7 +46,7 @@ BOOST_AUTO_TEST_CASE(values_are_arguments) {
   BOOST_TEST(compact(List{tags.at("a"), 1}) == R"({"locals":{"x":[{"b":1.5,"c":1e+30},1]}})");
   BOOST_TEST(compact(Object{{"k", tags.at("a").at("b")}}) == R"({"locals":{"x":{"k":1.5}}})");
   BOOST_TEST(compact(std::vector<boost::json::value>{1, "a"}) == R"({"locals":{"x":[1,"a"]}})");
-  BOOST_TEST(Variable("v").default_value(json("[1]")) == Variable("v").default_value(List{1}));
+  BOOST_TEST(Variable("v").default_(json("[1]")) == Variable("v").default_(List{1}));
 }
 
 BOOST_AUTO_TEST_CASE(integers_keep_all_digits) {

@@ -56,7 +56,7 @@ BOOST_AUTO_TEST_CASE(what_was_written_comes_back_byte_for_byte) {
               .required_provider("aws", {.source = "hashicorp/aws", .version = "~> 5.0"})
               .backend("s3", {{"bucket", "b"}, {"key", "k"}}),
           Provider("aws").alias("west").set("region", "us-west-2"),
-          Variable("env").type(types::string).default_value("${dev}"),
+          Variable("env").type(types::string).default_("${dev}"),
           Resource("aws_instance", "web")
               .comment("The ${server}.")
               .set("ami", "ami-1")

@@ -37,8 +37,7 @@ BOOST_AUTO_TEST_CASE(prints_expressions_and_values_in_native_syntax) {
 
 BOOST_AUTO_TEST_CASE(prints_documents_and_blocks_as_json) {
   BOOST_TEST(printed(Document()) == "{}\n");
-  BOOST_TEST(printed(Variable("x").default_value(1)) ==
-             "{\n  \"x\": {\n    \"default\": 1\n  }\n}");
+  BOOST_TEST(printed(Variable("x").default_(1)) == "{\n  \"x\": {\n    \"default\": 1\n  }\n}");
   BOOST_TEST(printed(Resource("a", "b").set("k", var("x"))) ==
              "{\n  \"a\": {\n    \"b\": {\n      \"k\": \"${var.x}\"\n    }\n  }\n}");
   BOOST_TEST(printed(Body{{"k", 1}}) == "{\n  \"k\": 1\n}");

@@ -50,7 +50,7 @@ BOOST_AUTO_TEST_CASE(all_ways_of_writing_keep_the_text) {
   write(stream, *loaded, as_loaded);
   BOOST_TEST(stream.str() == text);
   std::string pieces;
-  write_pieces(
+  write_chunks(
       *loaded, [&](const char* data, std::size_t size) { pieces.append(data, size); }, as_loaded);
   BOOST_TEST(pieces == text);
   const TemporaryDirectory directory;

@@ -98,7 +98,7 @@ BOOST_AUTO_TEST_CASE(writes_what_to_json_gives) {
   BOOST_TEST(sample().save(path.string()));
   BOOST_TEST(read_file(path) == to_json(sample()));
   const SaveOptions compact{.write = {.layout = Layout::compact}};
-  BOOST_TEST(tfpp::save(sample(), path.string(), compact));
+  BOOST_TEST(sample().save(path.string(), compact));
   BOOST_TEST(read_file(path) == to_json(sample(), {.layout = Layout::compact}));
   BOOST_TEST(files_in(folder.path()) == 1);
 }
@@ -207,7 +207,7 @@ BOOST_AUTO_TEST_CASE(must_be_those_under_which_terraform_finds_the_file) {
         "terraform.tfstate", "x.tf.json~", ".hidden.tf.json", ".x.tofu.json", "x.tf.json#",
         "#x.tf.json#", "x.tf.json.bak", "tf.json", "x.tf.json/"}) {
     BOOST_TEST(refuses([&] { return sample().save(path(name)); }, {name, "any_name"}), name);
-    BOOST_TEST(refuses([&] { return tfpp::save(sample(), path(name)); }, {name}), name);
+    BOOST_TEST(refuses([&] { return sample().save(path(name)); }, {name}), name);
   }
   for (const char* name : {".tftest.json", ".x.tftest.json", "x.json", "x"})
     BOOST_TEST(refuses([&] { return TestFile().save(path(name)); }, {name, "any_name"}), name);

@@ -33,7 +33,7 @@ void check_same(const Blocks&... blocks) {
   Document document;
   document.add(blocks...);
   for (const Layout layout : {Layout::pretty, Layout::compact}) {
-    for (const Order order : {Order::as_set, Order::canonical}) {
+    for (const Order order : {Order::insertion, Order::canonical}) {
       const WriteOptions options{.layout = layout, .order = order};
       BOOST_TEST(streamed(options, blocks...) == to_json(document, options));
     }

@@ -66,7 +66,7 @@ BOOST_AUTO_TEST_CASE(are_set_again_and_removed) {
   VariableValues values({{"a", 1}, {"b", 2}});
   values.set("a", "x").set("b", std::optional<int>());
   BOOST_TEST(to_json(values, compact) == R"({"a":"x"})");
-  values.set("c", nullptr).unset("a").unset("a");
+  values.set("c", nullptr).erase("a").erase("a");
   BOOST_TEST(to_json(values, compact) == R"({"c":null})");
 }
 

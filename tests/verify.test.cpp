@@ -16,7 +16,7 @@ BOOST_AUTO_TEST_SUITE(verification)
 BOOST_AUTO_TEST_CASE(of_what_is_written_for_good_finds_nothing) {
   Document doc;
   doc.comment("Two\nlines")
-      .add(Variable("v").default_value("${literal}"),
+      .add(Variable("v").default_("${literal}"),
            Resource("t", "a")
                .comment("x")
                .set("n", 10)

@@ -113,7 +113,7 @@ BOOST_AUTO_TEST_CASE(canonical_has_meta_arguments_first_and_blocks_last) {
 BOOST_AUTO_TEST_CASE(layouts_and_orders_say_the_same) {
   const auto expected = boost::json::parse(to_json(sample()));
   for (const Layout layout : {Layout::pretty, Layout::compact}) {
-    for (const Order order : {Order::as_set, Order::sorted, Order::canonical})
+    for (const Order order : {Order::insertion, Order::sorted, Order::canonical})
       BOOST_TEST(
           (boost::json::parse(to_json(sample(), {.layout = layout, .order = order})) == expected));
   }
@@ -232,7 +232,7 @@ BOOST_AUTO_TEST_CASE(goes_to_streams_and_functions_in_pieces) {
   BOOST_TEST((stream.str() == expected));
   std::string text;
   std::size_t pieces = 0;
-  write_pieces(document, [&](const char* data, std::size_t size) {
+  write_chunks(document, [&](const char* data, std::size_t size) {
     text.append(data, size);
     ++pieces;
     BOOST_TEST(size <= std::size_t{1} << 20);
@@ -244,7 +244,7 @@ BOOST_AUTO_TEST_CASE(goes_to_streams_and_functions_in_pieces) {
 BOOST_AUTO_TEST_CASE(passes_on_what_the_function_throws) {
   const Document document = sample();
   BOOST_CHECK_THROW(
-      write_pieces(document, [](const char*, std::size_t) { throw std::runtime_error("full"); }),
+      write_chunks(document, [](const char*, std::size_t) { throw std::runtime_error("full"); }),
       std::runtime_error);
 }
 

@@ -45,7 +45,7 @@ print <<"END";
 /// the first. The tables are string literals because those are cheap to compile.
 namespace tfpp {
 inline namespace v1 {
-namespace text::detail {
+namespace detail::text {
 
 // clang-format off
 /// A composed code point and its two parts.
@@ -55,4 +55,4 @@ print "\n/// A code point that is excluded from composition, and its two parts (
 table('lone_decompositions', @other);
 print "\n/// The first and last code point of a range, and its canonical combining class.\n";
 table('combining_classes', @classes);
-print "// clang-format on\n\n}  // namespace text::detail\n}  // namespace v1\n}  // namespace tfpp\n";
+print "// clang-format on\n\n}  // namespace detail::text\n}  // namespace v1\n}  // namespace tfpp\n";

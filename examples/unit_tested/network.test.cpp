@@ -14,6 +14,7 @@
 namespace {
 
 using namespace tfpp;
+using namespace tfpp::testing;
 
 const Document everything = network(
     {.name = "${lab}", .zones = {"a", "b", "c"}, .open_to_internet = true, .logs_traffic = true});

@@ -34,6 +34,8 @@ inline namespace v1 {
 
 namespace detail {
 
+struct AccessHeader {};  // See base/included.hpp.
+
 /// Finds blocks of a document.
 class BlockFinder {
  public:
@@ -145,48 +147,54 @@ inline std::vector<BlockView> blocks_of(const Document& document, const grammar:
 }  // namespace detail
 
 /// All blocks in order. Linear, as are all functions that return several blocks.
-inline std::vector<BlockView> Document::blocks() const {
+template <detail::Included>
+std::vector<BlockView> Document::blocks() const {
   return detail::blocks_where(*this, [](const char*) { return true; });
 }
 
 /// The blocks of a type in order: `doc.blocks("moved")`.
-inline std::vector<BlockView> Document::blocks(std::string_view type) const {
+template <detail::Included>
+std::vector<BlockView> Document::blocks(std::string_view type) const {
   return detail::blocks_where(*this,
                               [&](const char* block) { return detail::is_block_of(block, type); });
 }
 
 /// Managed resources whose type and name match patterns with `*` (any text) and `?` (one byte):
 /// `doc.resources("aws_*", "web?")`.
-inline std::vector<BlockView> Document::resources(std::string_view type,
-                                                  std::string_view name) const {
+template <detail::Included>
+std::vector<BlockView> Document::resources(std::string_view type, std::string_view name) const {
   return detail::blocks_of(*this, grammar::resource_block, type, name);
 }
 
 /// As `resources`. Data sources inside `check` blocks are nested blocks of these.
-inline std::vector<BlockView> Document::data_sources(std::string_view type,
-                                                     std::string_view name) const {
+template <detail::Included>
+std::vector<BlockView> Document::data_sources(std::string_view type, std::string_view name) const {
   return detail::blocks_of(*this, grammar::data_block, type, name);
 }
 
-inline std::vector<BlockView> Document::ephemerals(std::string_view type,
-                                                   std::string_view name) const {
+template <detail::Included>
+std::vector<BlockView> Document::ephemerals(std::string_view type, std::string_view name) const {
   return detail::blocks_of(*this, grammar::ephemeral_block, type, name);
 }
 
-inline std::vector<BlockView> Document::variables(std::string_view name) const {
+template <detail::Included>
+std::vector<BlockView> Document::variables(std::string_view name) const {
   return detail::blocks_of(*this, grammar::variable_block, name);
 }
 
-inline std::vector<BlockView> Document::outputs(std::string_view name) const {
+template <detail::Included>
+std::vector<BlockView> Document::outputs(std::string_view name) const {
   return detail::blocks_of(*this, grammar::output_block, name);
 }
 
-inline std::vector<BlockView> Document::modules(std::string_view name) const {
+template <detail::Included>
+std::vector<BlockView> Document::modules(std::string_view name) const {
   return detail::blocks_of(*this, grammar::module_block, name);
 }
 
 /// Provider configurations by local name, whatever their aliases.
-inline std::vector<BlockView> Document::providers(std::string_view name) const {
+template <detail::Included>
+std::vector<BlockView> Document::providers(std::string_view name) const {
   return detail::blocks_where(*this, [&](const char* block) {
     const grammar::BlockType& row = *detail::read_head(block).row;
     return row.name == grammar::provider_block.name &&
@@ -196,7 +204,8 @@ inline std::vector<BlockView> Document::providers(std::string_view name) const {
 }
 
 /// The local values of all `locals` blocks, in order.
-inline std::vector<ArgumentView> Document::locals() const {
+template <detail::Included>
+std::vector<ArgumentView> Document::locals() const {
   std::vector<ArgumentView> out;
   for (const BlockView& block : blocks(grammar::locals_block.name))
     for (const ArgumentView& local : block.arguments()) out.push_back(local);
@@ -205,7 +214,8 @@ inline std::vector<ArgumentView> Document::locals() const {
 
 /// The value of a local; one that does not exist if there is none of that name. Constant time on
 /// average, plus the size of its block.
-inline ValueReader Document::local(std::string_view name) const {
+template <detail::Included>
+ValueReader Document::local(std::string_view name) const {
   detail::BlockAddress address;
   address.local = name;
   const detail::BlockFinder finder(*this);
@@ -216,19 +226,22 @@ inline ValueReader Document::local(std::string_view name) const {
 
 /// The block at an address; one that does not exist if there is none. Constant time on average.
 /// @throws Error when the text cannot be an address.
-inline BlockView Document::find(std::string_view address) const {
+template <detail::Included>
+BlockView Document::find(std::string_view address) const {
   const detail::BlockFinder finder(*this);
   const std::uint32_t entry = finder.find(detail::parse_address(address));
   return entry == detail::BlockTree::none ? BlockView() : BlockView(finder.block(entry));
 }
 
-inline BlockView Document::find_resource(std::string_view type, std::string_view name) const {
+template <detail::Included>
+BlockView Document::find_resource(std::string_view type, std::string_view name) const {
   const detail::BlockFinder finder(*this);
   const std::uint32_t entry = finder.find({"resource", {type, name}, {}, {}});
   return entry == detail::BlockTree::none ? BlockView() : BlockView(finder.block(entry));
 }
 
-inline BlockView Document::find_data_source(std::string_view type, std::string_view name) const {
+template <detail::Included>
+BlockView Document::find_data_source(std::string_view type, std::string_view name) const {
   const detail::BlockFinder finder(*this);
   const std::uint32_t entry = finder.find({"data", {type, name}, {}, {}});
   return entry == detail::BlockTree::none ? BlockView() : BlockView(finder.block(entry));
@@ -236,14 +249,16 @@ inline BlockView Document::find_data_source(std::string_view type, std::string_v
 
 /// The block at an address.
 /// @throws Error when there is none, naming the address that may be meant.
-inline BlockView Document::at(std::string_view address) const {
+template <detail::Included>
+BlockView Document::at(std::string_view address) const {
   const BlockView block = find(address);
   if (!block) detail::BlockFinder(*this).fail_missing(address);
   return block;
 }
 
 /// The comments on the file that stand before all blocks.
-inline std::vector<std::string> Document::comments() const {
+template <detail::Included>
+std::vector<std::string> Document::comments() const {
   return detail::DocumentAccess::header(*this).view().comments();
 }
 
@@ -254,7 +269,7 @@ inline std::vector<std::string> Document::comments() const {
 ///       std::cout << at.block.address() << " " << at.path << '\n';    // aws_instance.web
 ///       tags.Name
 ///     });
-template <class Visitor>
+template <class Visitor, detail::Included>
 void Document::for_each_value(Visitor&& visitor) const {
   for (const BlockView& block : blocks())
     detail::walk_block(block.node(), [&](const ValuePosition& position) {
@@ -265,7 +280,7 @@ void Document::for_each_value(Visitor&& visitor) const {
 /// Calls `visitor(const ExpressionPosition&)` with every expression, also those in keys of objects,
 /// in raw text, and references such as those in `depends_on`. Text that does not parse is left out.
 /// Linear.
-template <class Visitor>
+template <class Visitor, detail::Included>
 void Document::for_each_expression(Visitor&& visitor) const {
   for (const BlockView& block : blocks()) {
     detail::walk_block(block.node(), [&](const ValuePosition& position) {
@@ -276,7 +291,8 @@ void Document::for_each_expression(Visitor&& visitor) const {
 }
 
 /// Every reference from a block to another object of the module, in order. Linear.
-inline std::vector<BlockReference> Document::references() const {
+template <detail::Included>
+std::vector<BlockReference> Document::references() const {
   std::vector<BlockReference> out;
   for (const BlockView& block : blocks()) detail::append_references(out, block);
   return out;
@@ -284,7 +300,8 @@ inline std::vector<BlockReference> Document::references() const {
 
 /// The references to the object at an address, which need not be in the document:
 /// `doc.references_to("var.env")`. Linear.
-inline std::vector<BlockReference> Document::references_to(std::string_view address) const {
+template <detail::Included>
+std::vector<BlockReference> Document::references_to(std::string_view address) const {
   std::vector<BlockReference> out;
   for (BlockReference& reference : references())
     if (reference.to == address) out.push_back(std::move(reference));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/included.hpp>
 #include <tfpp/expr/reference.hpp>
 #include <tfpp/file_kind.hpp>
 #include <tfpp/fwd.hpp>
@@ -177,17 +178,19 @@ class FluentBody : public detail::BodyStore {
   Derived& dynamic(const Dynamic& blocks) TFPP_LIFETIMEBOUND;
 
   /// Removes an argument, if it is set.
-  Derived& unset(const Name& name) TFPP_LIFETIMEBOUND {
-    BodyStore::unset(name);
+  Derived& erase(const Name& name) TFPP_LIFETIMEBOUND {
+    BodyStore::erase(name);
     return self();
   }
 
   /// Sets one member of an argument that is an object: `.set_in("tags.Name", "web")`. Defined in
   /// edit.hpp.
+  template <detail::Included = detail::EditHeader>
   Derived& set_in(std::string_view path, const ValueView& value) TFPP_LIFETIMEBOUND;
   /// Removes or changes the nested blocks of a type. Defined in edit.hpp.
+  template <detail::Included = detail::EditHeader>
   Derived& erase_blocks(std::string_view type) TFPP_LIFETIMEBOUND;
-  template <detail::BodyFunction F>
+  template <detail::BodyFunction F, detail::Included = detail::EditHeader>
   Derived& edit_blocks(std::string_view type, const F& edit) TFPP_LIFETIMEBOUND;
 
   /// Adds a comment to this body. It is written first, as `"//"`; several lines become an array of

@@ -98,7 +98,7 @@ class BuiltLines {
   /// @param diagnostic about this document
   void add_to(Diagnostic& diagnostic) const {
     const std::uint32_t entry = places_.entry_at(diagnostic.range.start.offset);
-    if (entry != BlockTree::none) diagnostic.made_at = range_of(lines_[entry]);
+    if (entry != BlockTree::none) diagnostic.built_at = range_of(lines_[entry]);
   }
 
  private:
@@ -144,7 +144,7 @@ class DocumentCheck {
     if (!errors.are_fatal()) {
       const bool is_whole =
           document_.kind() == FileKind::configuration && !errors.may_lack_blocks();
-      const CheckedModule module(*loaded, {{&*loaded}}, target_, options_.folder, is_whole);
+      const CheckedModule module(*loaded, {{&*loaded}}, target_, options_.directory, is_whole);
       found = without_errors_of_unused_providers(found, module);
       const CheckOptions options = errors.adapted(options_);
       found.add(
@@ -217,7 +217,7 @@ class ModuleFilesCheck {
     if (!unwritable.empty()) return unwritable;
     LoadOptions load;
     load.target = options_.target;
-    const LoadedDirectory module = load_module(options_.folder, std::move(texts), load);
+    const LoadedDirectory module = load_module(options_.directory, std::move(texts), load);
     return with_lines(check(module, options_), module);
   }
 

@@ -56,7 +56,7 @@ struct Diagnostic {
   std::string path{};
   SourceRange range{};
   /// The C++ line that made the block, if it was built by this program; its column is 0.
-  std::optional<SourceRange> made_at{};
+  std::optional<SourceRange> built_at{};
   /// The other place, such as that of the first of two declarations.
   std::optional<SourceRange> related{};
   /// What to call the other place.
@@ -136,7 +136,7 @@ class Diagnostics {
   [[nodiscard]] std::string text() const;
 
   /// For programs: what `terraform validate -json` prints, in format 1.0, with more members of each
-  /// diagnostic: `rule`, `path`, and `made_at`, the C++ line. Linear.
+  /// diagnostic: `rule`, `path`, and `built_at`, the C++ line. Linear.
   [[nodiscard]] std::string json() const;
 
   friend bool operator==(const Diagnostics&, const Diagnostics&) = default;
@@ -287,11 +287,11 @@ inline void append_json(JsonReport& report, const Diagnostic& one) {
   report.member("detail", one.detail);
   if (!one.address.empty()) report.member("address", one.address);
   if (!one.rule.empty()) report.member("rule", one.rule);
-  if (one.made_at) {
-    report.key("made_at");
+  if (one.built_at) {
+    report.key("built_at");
     report.begin_object();
-    report.member("filename", one.made_at->file);
-    report.member("line", one.made_at->start.line);
+    report.member("filename", one.built_at->file);
+    report.member("line", one.built_at->start.line);
     report.end_object();
   }
   if (has_place(one)) append_json_range(report, one);
@@ -303,9 +303,9 @@ inline void append_json(JsonReport& report, const Diagnostic& one) {
 
 inline std::string Diagnostic::text() const {
   std::string out;
-  const bool is_nameless = made_at && range.file.empty();
+  const bool is_nameless = built_at && range.file.empty();
   if (is_nameless) {
-    detail::append_place(out, *made_at);
+    detail::append_place(out, *built_at);
   } else if (detail::has_place(*this)) {
     detail::append_place(out, range);
   }
@@ -323,8 +323,8 @@ inline std::string Diagnostic::text() const {
     detail::append_place(out += "  ", *related);
     (out += related_note) += '\n';
   }
-  if (made_at && !is_nameless) {
-    detail::append_place(out += "  ", *made_at);
+  if (built_at && !is_nameless) {
+    detail::append_place(out += "  ", *built_at);
     out += "the block was made here\n";
   }
   return out;

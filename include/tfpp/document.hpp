@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/included.hpp>
 #include <tfpp/body.hpp>
 #include <tfpp/file_kind.hpp>
 #include <tfpp/model/declarations.hpp>
@@ -90,51 +91,73 @@ class Document : public detail::Printable {
   [[nodiscard]] std::size_t size() const noexcept { return tree_.entries().size(); }
   [[nodiscard]] bool empty() const noexcept { return size() == 0; }
 
-  /// Writes the document to a file, as `tfpp::save` does. Defined in save.hpp.
+  /// Writes the document to a file. Defined in save.hpp.
   /// @return whether the file has changed
+  template <detail::Included = detail::SaveHeader>
   bool save(const std::string& path, const SaveOptions& options = {}) const;
 
   /// @name Reading. Views of the blocks, good until the document changes. Defined in access.hpp,
   /// where the functions are described.
   /// @{
+  template <detail::Included = detail::AccessHeader>
   [[nodiscard]] std::vector<BlockView> blocks() const;
+  template <detail::Included = detail::AccessHeader>
   [[nodiscard]] std::vector<BlockView> blocks(std::string_view type) const;
+  template <detail::Included = detail::AccessHeader>
   [[nodiscard]] std::vector<BlockView> resources(std::string_view type = "*",
                                                  std::string_view name = "*") const;
+  template <detail::Included = detail::AccessHeader>
   [[nodiscard]] std::vector<BlockView> data_sources(std::string_view type = "*",
                                                     std::string_view name = "*") const;
+  template <detail::Included = detail::AccessHeader>
   [[nodiscard]] std::vector<BlockView> ephemerals(std::string_view type = "*",
                                                   std::string_view name = "*") const;
+  template <detail::Included = detail::AccessHeader>
   [[nodiscard]] std::vector<BlockView> variables(std::string_view name = "*") const;
+  template <detail::Included = detail::AccessHeader>
   [[nodiscard]] std::vector<BlockView> outputs(std::string_view name = "*") const;
+  template <detail::Included = detail::AccessHeader>
   [[nodiscard]] std::vector<BlockView> modules(std::string_view name = "*") const;
+  template <detail::Included = detail::AccessHeader>
   [[nodiscard]] std::vector<BlockView> providers(std::string_view name = "*") const;
+  template <detail::Included = detail::AccessHeader>
   [[nodiscard]] std::vector<ArgumentView> locals() const;
+  template <detail::Included = detail::AccessHeader>
   [[nodiscard]] ValueReader local(std::string_view name) const;
+  template <detail::Included = detail::AccessHeader>
   [[nodiscard]] BlockView find(std::string_view address) const;
+  template <detail::Included = detail::AccessHeader>
   [[nodiscard]] BlockView find_resource(std::string_view type, std::string_view name) const;
+  template <detail::Included = detail::AccessHeader>
   [[nodiscard]] BlockView find_data_source(std::string_view type, std::string_view name) const;
+  template <detail::Included = detail::AccessHeader>
   [[nodiscard]] BlockView at(std::string_view address) const;
+  template <detail::Included = detail::AccessHeader>
   [[nodiscard]] std::vector<std::string> comments() const;
-  template <class Visitor>
+  template <class Visitor, detail::Included = detail::AccessHeader>
   void for_each_value(Visitor&& visitor) const;
-  template <class Visitor>
+  template <class Visitor, detail::Included = detail::AccessHeader>
   void for_each_expression(Visitor&& visitor) const;
+  template <detail::Included = detail::AccessHeader>
   [[nodiscard]] std::vector<BlockReference> references() const;
+  template <detail::Included = detail::AccessHeader>
   [[nodiscard]] std::vector<BlockReference> references_to(std::string_view address) const;
   /// @}
 
   /// @name Editing. Defined in edit.hpp, where the functions are described.
   /// @{
-  template <class B, class F>
+  template <class B, class F, detail::Included = detail::EditHeader>
   Document& edit(std::string_view address, F&& edit) TFPP_LIFETIMEBOUND;
+  template <detail::Included = detail::EditHeader>
   Document& erase(std::string_view address) TFPP_LIFETIMEBOUND;
-  template <class Condition>
+  template <class Condition, detail::Included = detail::EditHeader>
   std::size_t erase_if(Condition&& condition);
+  template <detail::Included = detail::EditHeader>
   Document& rename(std::string_view from, std::string_view to,
                    const RenameOptions& options) TFPP_LIFETIMEBOUND;
+  template <detail::Included = detail::EditHeader>
   Document& rename(std::string_view from, std::string_view to) TFPP_LIFETIMEBOUND;
-  template <detail::AnyBlock B>
+  template <detail::AnyBlock B, detail::Included = detail::EditHeader>
   Document& add_or_replace(const B& block) TFPP_LIFETIMEBOUND;
   /// @}
 

@@ -29,6 +29,10 @@
 namespace tfpp {
 inline namespace v1 {
 
+namespace detail {
+struct EditHeader {};  // See base/included.hpp.
+}  // namespace detail
+
 /// Lets `edit` change the block at an address, as an object of class `B`: `Resource`, `Variable`,
 /// ..., a class derived from one of these, or `Block` for any. Its place in the file, the line that
 /// made it and where it was loaded from stay. Its type and labels must stay too.
@@ -39,7 +43,7 @@ inline namespace v1 {
 /// @param edit must not touch the document
 /// @throws Error when nothing is at the address, when it is a block of another type, and when
 ///   Terraform would refuse the changed block beside the others; and whatever `edit` throws.
-template <class B, class F>
+template <class B, class F, detail::Included>
 Document& Document::edit(std::string_view address, F&& edit) {
   static_assert(std::invocable<F, B&>, "edit takes a function of the block: [](Resource& r) {...}");
   static_assert(!detail::takes_copy<std::remove_reference_t<F>, B>(),
@@ -64,13 +68,14 @@ Document& Document::edit(std::string_view address, F&& edit) {
 /// Removes the block at an address; of `local.x` the one value, and its block with the last one.
 /// Linear in the size of the document: `erase_if` removes many at once.
 /// @throws Error when nothing is there. What refers to it stays: see `references_to`.
-inline Document& Document::erase(std::string_view address) {
+template <detail::Included>
+Document& Document::erase(std::string_view address) {
   using namespace detail;
   DocumentEditor editor(*this);
   const std::uint32_t entry = editor.entry_at(address);
   if (const std::string_view local = parse_address(address).local; !local.empty()) {
     BodyStore locals = BlockView(editor.block(entry)).store();
-    locals.unset(local);
+    locals.erase(local);
     if (locals.tape().size() != locals.items()) {
       editor.replace(entry, locals);
       return *this;
@@ -85,7 +90,7 @@ inline Document& Document::erase(std::string_view address) {
 /// Removes all blocks for which `condition(BlockView)` holds; returns how many. Linear.
 ///
 ///     doc.erase_if([](const BlockView& block) { return block.type() == "output"; });
-template <class Condition>
+template <class Condition, detail::Included>
 std::size_t Document::erase_if(Condition&& condition) {
   using namespace detail;
   const std::size_t before = size();
@@ -109,19 +114,21 @@ std::size_t Document::erase_if(Condition&& condition) {
 /// Linear.
 /// @throws Error when `from` is not there, when `to` is or cannot be its name, when they are of
 ///   different types, and for the default configuration of a provider, which nobody names.
-inline Document& Document::rename(std::string_view from, std::string_view to,
-                                  const RenameOptions& options) {
+template <detail::Included>
+Document& Document::rename(std::string_view from, std::string_view to,
+                           const RenameOptions& options) {
   detail::Renaming(*this, from, to, options).run();
   return *this;
 }
-inline Document& Document::rename(std::string_view from, std::string_view to) {
+template <detail::Included>
+Document& Document::rename(std::string_view from, std::string_view to) {
   return rename(from, to, {});
 }
 
 /// Puts a block in the place of the one with its address, or adds it if there is none. Blocks that
 /// Terraform accepts several times (`moved`, `locals`, `terraform`) are always added.
 /// @throws Error as `add` does; nothing has changed then.
-template <detail::AnyBlock B>
+template <detail::AnyBlock B, detail::Included>
 Document& Document::add_or_replace(const B& block) {
   using grammar::Uniqueness;
   const Uniqueness uniqueness = detail::top_level_row(kind(), block).uniqueness;

@@ -17,7 +17,7 @@ inline namespace v1 {
 ///     const ParsedSyntax parsed = parse_expression(text);
 ///     EvaluationScope nothing;
 ///     const Evaluated result = evaluate(parsed.tree(), text, nothing);
-///     result.faults.front().summary                     "Invalid index"
+///     result.problems.front().summary                     "Invalid index"
 ///
 /// A result is unknown if it depends on an unknown value or exceeds the budget. That is not an
 /// error. Errors are returned, not thrown.

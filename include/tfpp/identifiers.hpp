@@ -22,10 +22,10 @@ inline namespace v1 {
 [[nodiscard]] inline std::string identifier(std::string_view text) {
   std::string out;
   for (std::size_t at = 0; at < text.size();) {
-    const text::CodePoint code = text::decode_utf8(text, at);
+    const detail::text::CodePoint code = detail::text::decode_utf8(text, at);
     if (code.length == 0) throw Error("text that becomes an identifier must be UTF-8");
-    if (out.empty() && !text::starts_identifier(code.value)) out += '_';
-    if (text::continues_identifier(code.value)) {
+    if (out.empty() && !detail::text::starts_identifier(code.value)) out += '_';
+    if (detail::text::continues_identifier(code.value)) {
       out += text.substr(at, code.length);
     } else if (at != 0) {
       out += '_';

@@ -183,7 +183,7 @@ class Merging {
   };
   for (const BlockTree::Entry& entry : tree.entries()) {
     const std::string_view type = text_of(type_of_block(base + entry.block));
-    add_comments_before(tree.find_child(base, 0, text::hash(type), type));
+    add_comments_before(tree.find_child(base, 0, detail::text::hash(type), type));
     merging.add(base + entry.block);
   }
   add_comments_before(BlockTree::none);

@@ -25,6 +25,8 @@ inline namespace v1 {
 
 namespace detail {
 
+struct SaveHeader {};  // See base/included.hpp.
+
 [[noreturn]] inline void fail_file(std::string_view what, const std::string& path, int error) {
   fail({"cannot ", what, " ", path, ": ", std::strerror(error)});
 }
@@ -251,19 +253,15 @@ inline void check_file_name(const std::string& path, FileKind kind, const SaveOp
 /// @throws Error when the name is not one under which Terraform finds such a file, or that of an
 ///   override file (unless the options accept it), when the document cannot be written (see
 ///   `to_json`), and when the system refuses; the file is then as it was.
-inline bool save(const Document& document, const std::string& path,
-                 const SaveOptions& options = {}) {
-  detail::check_file_name(path, document.kind(), options);
+template <detail::Included>
+bool Document::save(const std::string& path, const SaveOptions& options) const {
+  detail::check_file_name(path, kind(), options);
   WriteOptions write = options.write;
   write.override_file = write.override_file || options.override_file;
   detail::ReplacementFile file(path);
-  write_pieces(
-      document, [&file](const char* data, std::size_t size) { file.write(data, size); }, write);
+  write_chunks(
+      *this, [&file](const char* data, std::size_t size) { file.write(data, size); }, write);
   return file.commit();
-}
-
-inline bool Document::save(const std::string& path, const SaveOptions& options) const {
-  return tfpp::save(*this, path, options);
 }
 
 }  // namespace v1

@@ -81,7 +81,7 @@ class Type : public detail::Printable {
     return text().find('{') != std::string_view::npos;
   }
 
-  text::ShortText text_{};
+  detail::text::ShortText text_{};
 };
 
 /// What came of parsing a type: the type, or what is wrong with the text.
@@ -251,9 +251,9 @@ struct NamedAttribute {
   return Attribute(detail::joined({"optional(", type.text(), ")"}));
 }
 
-/// `optional(number, 8080)`: the attribute may be left out and is then `default_value`.
+/// `optional(number, 8080)`: the attribute may be left out and is then `default_`.
 [[nodiscard]] inline Attribute optional(const Type& type, const LiteralView& default_value) {
-  text::ShortText value;
+  detail::text::ShortText value;
   detail::NativePrinter printer(value, Precedence::conditional);
   printer.print(default_value);
   return Attribute(detail::joined({"optional(", type.text(), ", ", value.view(), ")"}));
@@ -266,7 +266,7 @@ template <class Tree = SyntaxTree>
 [[nodiscard]] Type object(std::initializer_list<NamedAttribute> attributes) {
   std::string out = "object({";
   for (auto at = attributes.begin(); at != attributes.end(); ++at) {
-    if (!text::is_identifier(at->name)) {
+    if (!detail::text::is_identifier(at->name)) {
       detail::fail(
           {"\"", at->name, "\" cannot be an attribute of an object type: it is no identifier"});
     }

@@ -42,7 +42,7 @@ inline void write_document(Output& out, const Document& document, const WriteOpt
 /// Writes the document in pieces to `write(const char*, std::size_t)`, which may throw. The text is
 /// not held as a whole.
 template <std::invocable<const char*, std::size_t> Write>
-void write_pieces(const Document& document, Write&& write, const WriteOptions& options = {}) {
+void write_chunks(const Document& document, Write&& write, const WriteOptions& options = {}) {
   detail::PieceOutput out(write);
   detail::write_document(out, document, options);
   out.flush();
@@ -52,7 +52,7 @@ void write_pieces(const Document& document, Write&& write, const WriteOptions& o
 /// to report.
 template <detail::TextStream Stream>
 void write(Stream& stream, const Document& document, const WriteOptions& options = {}) {
-  write_pieces(
+  write_chunks(
       document,
       [&stream](const char* data, std::size_t size) {
         stream.write(data, static_cast<std::ptrdiff_t>(size));

@@ -74,7 +74,7 @@ enum class Layout : std::uint8_t {
 /// blocks of one type, elements of lists) keeps it in every case.
 enum class Order : std::uint8_t {
   /// As they were set; blocks of one type where the first of them stood.
-  as_set,
+  insertion,
   /// By name, at every level.
   sorted,
   /// Meta-arguments first, then other arguments as they were set, nested blocks last.
@@ -83,7 +83,7 @@ enum class Order : std::uint8_t {
 
 struct WriteOptions {
   Layout layout = Layout::pretty;
-  Order order = Order::as_set;
+  Order order = Order::insertion;
   /// The product and version that will read the text. Without it, text and expressions whose
   /// reading differs between products and versions are refused.
   std::optional<Target> target{};

@@ -34,8 +34,8 @@ BOOST_AUTO_TEST_CASE(makes_up_what_it_is_told) {
       R"("mock_data":{"aws_ami":{"defaults":{"ids":["a"]}}},)"
       R"("override_resource":{"target":"aws_vpc.main"},)"
       R"("override_data":{"target":"data.aws_ami.base"}}}})");
-  BOOST_TEST(fake.reference().text() == "aws.fake");
-  BOOST_TEST(MockProvider("aws").reference().text() == "aws");
+  BOOST_TEST(fake.ref().text() == "aws.fake");
+  BOOST_TEST(MockProvider("aws").ref().text() == "aws");
 }
 
 BOOST_AUTO_TEST_CASE(makes_up_ephemeral_resources) {

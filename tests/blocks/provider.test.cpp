@@ -43,8 +43,8 @@ BOOST_AUTO_TEST_CASE(differ_by_alias) {
 }
 
 BOOST_AUTO_TEST_CASE(names_itself) {
-  BOOST_TEST(Provider("aws").reference().text() == "aws");
-  BOOST_TEST(Provider("aws").alias("west").reference().text() == "aws.west");
+  BOOST_TEST(Provider("aws").ref().text() == "aws");
+  BOOST_TEST(Provider("aws").alias("west").ref().text() == "aws.west");
 }
 
 BOOST_AUTO_TEST_CASE(has_a_local_name) {

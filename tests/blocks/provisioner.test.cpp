@@ -38,7 +38,7 @@ BOOST_AUTO_TEST_CASE(keeps_its_place_in_every_order_of_properties) {
   document.add(a().provisioner(Provisioner("remote-exec").set("inline", List{"one"}))
                    .provisioner(Provisioner("file").set("source", "s").set("destination", "d"))
                    .provisioner(Provisioner("local-exec").set("command", "three")));
-  for (const Order order : {Order::as_set, Order::sorted, Order::canonical}) {
+  for (const Order order : {Order::insertion, Order::sorted, Order::canonical}) {
     BOOST_TEST(says(to_json(document, {.layout = Layout::compact, .order = order}),
                     {"remote-exec", "\"file\"", "local-exec"}));
   }

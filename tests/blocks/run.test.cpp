@@ -80,7 +80,7 @@ BOOST_AUTO_TEST_CASE(overrides_objects) {
   BOOST_TEST(body(Run("r")
                       .override_resource(OverrideResource(resource("a", "b")))
                       .override_data(OverrideData(data("a", "b")))
-                      .override_module(OverrideModule(module_call("m")))) ==
+                      .override_module(OverrideModule(module("m")))) ==
              R"({"override_resource":{"target":"a.b"},"override_data":{"target":"data.a.b"},)"
              R"("override_module":{"target":"module.m"}})");
   const OverrideResource b(resource("a", "b"));

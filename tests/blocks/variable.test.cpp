@@ -29,7 +29,7 @@ BOOST_AUTO_TEST_CASE(holds_what_was_set_in_order) {
   BOOST_TEST(
       body_text(v().comment("why")
                     .type(types::string)
-                    .default_value("dev")
+                    .default_("dev")
                     .description("d")
                     .sensitive()
                     .nullable(false)
@@ -42,14 +42,14 @@ BOOST_AUTO_TEST_CASE(holds_what_was_set_in_order) {
 }
 
 BOOST_AUTO_TEST_CASE(has_a_literal_default) {
-  BOOST_TEST(body_text(v().default_value("${a} %{b} $${c}")) == R"({"default":"${a} %{b} $${c}"})");
-  BOOST_TEST(body_text(v().default_value({{"${k}", List{"%{x}", 1, nullptr}}})) ==
+  BOOST_TEST(body_text(v().default_("${a} %{b} $${c}")) == R"({"default":"${a} %{b} $${c}"})");
+  BOOST_TEST(body_text(v().default_({{"${k}", List{"%{x}", 1, nullptr}}})) ==
              R"({"default":{"${k}":["%{x}",1,null]}})");
-  BOOST_TEST(body_text(v().default_value(nullptr)) == R"({"default":null})");
-  BOOST_TEST(body_text(v().default_value({{"BusinessOwner", "x"}, {"a.b/c", "y"}})) ==
+  BOOST_TEST(body_text(v().default_(nullptr)) == R"({"default":null})");
+  BOOST_TEST(body_text(v().default_({{"BusinessOwner", "x"}, {"a.b/c", "y"}})) ==
              R"({"default":{"BusinessOwner":"x","a.b/c":"y"}})");
   static_assert(!detail::Viewable<Expr, false>);
-  BOOST_TEST(refuses([] { return v().default_value(Value(List{var("x")})); },
+  BOOST_TEST(refuses([] { return v().default_(Value(List{var("x")})); },
                      {"expression", "literally", "var.x"}));
   BOOST_TEST(
       refuses([] { return v().set("default", var("x")); }, {"variable \"v\"", "default", "var.x"}));
@@ -114,7 +114,7 @@ BOOST_AUTO_TEST_CASE(has_a_name_that_modules_have_no_use_for) {
 
 BOOST_AUTO_TEST_CASE(is_declared_once) {
   const Variable one("v");
-  const Variable two = Variable("v").default_value(1);
+  const Variable two = Variable("v").default_(1);
   BOOST_TEST(refuses([&] { return written(one, Variable("w"), two); },
                      {"variable \"v\"", line_of(one), line_of(two)}));
 }

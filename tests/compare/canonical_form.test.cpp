@@ -20,7 +20,7 @@ using grammar::Reading;
 const auto x = var("x");
 
 /// As a loader keeps it: the text of a template as it stood in the file.
-Expr loaded(std::string_view text) { return Expr::from_template(text::ShortText(text)); }
+Expr loaded(std::string_view text) { return Expr::from_template(detail::text::ShortText(text)); }
 
 std::string meaning(const Value& value, Reading reading) {
   std::string out;

@@ -152,7 +152,7 @@ class RandomDocuments {
     const std::string text = hostile_text(random_, 4);
     if (mutates()) return {text, text + "!"};
     std::string escaped;
-    text::append_template_escaped(escaped, text);
+    detail::text::append_template_escaped(escaped, text);
     return {text, random_.flip() ? Value(text) : raw(escaped)};
   }
   TwoValues reference() {

@@ -21,7 +21,7 @@ using Outputs = std::map<std::string, boost::json::value>;
 
 /// Refers to each of its objects in every way that there is.
 Document sample() {
-  const auto env = Variable("env").default_value("dev").validation(var("env") != "", "no");
+  const auto env = Variable("env").default_("dev").validation(var("env") != "", "no");
   const auto a = Resource("terraform_data", "a").set("input", env.ref());
   const auto many = Resource("terraform_data", "many")
                         .for_each(expr("toset([\"x\", var.env])"))

@@ -107,9 +107,9 @@ BOOST_AUTO_TEST_CASE(plain_values_keep_their_text, *tfpp_test::random_test()) {
           object(text, object(text, js(text))));
     q.document.add(Locals({{name, {{text, text}}}}));
     q.ask("local " + visible(text), local(name), object(text, js(text)));
-    q.document.add(Variable(name).default_value(text).description(text).comment(text));
+    q.document.add(Variable(name).default_(text).description(text).comment(text));
     q.ask("default " + visible(text), var(name), js(text));
-    q.document.add(Variable(name + "_map").default_value({{text, List{{{text, text}}}}}));
+    q.document.add(Variable(name + "_map").default_({{text, List{{{text, text}}}}}));
     q.ask("key in a default " + visible(text), var(name + "_map"),
           object(text, json::array{object(text, js(text))}));
     q.document.add(
@@ -146,7 +146,7 @@ BOOST_AUTO_TEST_CASE(texts_inside_expressions_keep_their_text, *tfpp_test::rando
           fn::merge(Object{{local(name), 1}}), object(text, 1));
     q.document.add(Variable(name)
                        .type(types::object({{"a", types::optional(types::string, text)}}))
-                       .default_value(Object{}));
+                       .default_(Object{}));
     q.ask("optional default " + visible(text), var(name).attr("a"), js(text));
   }
   q.check();

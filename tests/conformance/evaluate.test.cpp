@@ -136,7 +136,7 @@ BOOST_AUTO_TEST_CASE(values_of_random_expressions_are_those_of_terraform,
                  "TFPP_TEST_SEED=" << test_seed() << ' ' << texts[i] << " is "
                                    << json::serialize(answer) << ", not "
                                    << native_text(ours.value).value_or("?") << ' '
-                                   << (ours.ok() ? "" : ours.faults.front().summary));
+                                   << (ours.ok() ? "" : ours.problems.front().summary));
     }
   }
   BOOST_TEST_MESSAGE(known << " of " << count << " are known, " << missed << " faults were missed");
@@ -180,7 +180,7 @@ BOOST_AUTO_TEST_CASE(faults_of_random_expressions_are_those_of_terraform,
     for (std::size_t i = 0; i < texts.size(); ++i) {
       const Evaluated result = evaluated(texts[i], module.scope());
       std::vector<Complaint> ours;
-      for (const EvaluationFault& fault : result.faults)
+      for (const EvaluationProblem& fault : result.problems)
         ours.push_back({"error", fault.summary, fault.detail, {}, 0, 0, fault.begin});
       faulty += result.ok() ? 0 : 1;
       const auto ours_said = said(ours);

@@ -264,7 +264,7 @@ BOOST_AUTO_TEST_CASE(of_variables_follows_their_type) {
   int variables = 0;
   const auto ask = [&](const Type& type, const LiteralView& value, boost::json::value expected) {
     const std::string name = "v" + std::to_string(variables++);
-    q.document.add(Variable(name).type(type).default_value(value));
+    q.document.add(Variable(name).type(type).default_(value));
     q.ask(std::string(type.text()), var(name), std::move(expected));
   };
   ask(types::string, 1, "1");

@@ -137,54 +137,53 @@ Files full_module() {
                                        .postcondition(self.attr("outputs") != nullptr, "m"));
   const Variable v = Variable("v")
                          .type(types::object({{"n", types::optional(types::number, 1)}}))
-                         .default_value(Object())
+                         .default_(Object())
                          .description("d")
                          .sensitive(true)
                          .nullable(false)
                          .validation(var("v").attr("n") > 0, "m");
-  return {
-      {"main.tf.json",
-       text_of(
-           Terraform()
-               .required_version(">= 1.11")
-               .set("language", "TF2021")
-               .required_provider("t", {.source = builtin})
-               .backend("local", {{"path", "state"}})
-               .provider_meta("t", {{"x", 1}}),
-           Provider("t"), alias, v, Variable("temporary").ephemeral().default_value("x"),
-           Locals({{"l", 1}}),
-           Output("o").value(v).description("d").sensitive(true).depends_on(a).precondition(
-               anything, "m"),
-           Module("counted")
-               .source("./child")
-               .count(1)
-               .depends_on(a)
-               .providers({{"t", Provider("t")}, {"t.a", alias}})
-               .escape(Body().set("x", 1)),
-           Module("repeated")
-               .source("./child")
-               .for_each(List{"k"})
-               .providers({{"t", Provider("t")}, {"t.a", alias}}),
-           a, b, full, data,
-           Data("terraform_remote_state", "b").for_each(List{"k"}).set("backend", "local"),
-           Moved("terraform_data.old", a), Moved("module.old", Module("counted")[0]),
-           Removed("terraform_data.gone").destroy(false),
-           Removed("terraform_data.away")
-               .provisioner(Provisioner("local-exec").set("command", "true").when(When::destroy))
-               .connection(full_connection()),
-           Import(b[each::key]).for_each({{"k", "i"}}).id(each::value),
-           Check("c")
-               .data(Data("terraform_remote_state", "scoped")
-                         .provider(alias)
-                         .depends_on(a)
-                         .escape(state))
-               .assert_(anything, "m"))},
-      {"child/main.tf.json",
-       text_of(Terraform().required_provider("t",
-                                             {.source = builtin, .configuration_aliases = {"t.a"}}),
-               Variable("x").default_value(0), Variable("temporary").ephemeral().default_value("x"),
-               Output("temporary").value(var("temporary")).ephemeral(),
-               Output("x").value(var("x")))}};
+  return {{"main.tf.json",
+           text_of(Terraform()
+                       .required_version(">= 1.11")
+                       .set("language", "TF2021")
+                       .required_provider("t", {.source = builtin})
+                       .backend("local", {{"path", "state"}})
+                       .provider_meta("t", {{"x", 1}}),
+                   Provider("t"), alias, v, Variable("temporary").ephemeral().default_("x"),
+                   Locals({{"l", 1}}),
+                   Output("o").value(v).description("d").sensitive(true).depends_on(a).precondition(
+                       anything, "m"),
+                   Module("counted")
+                       .source("./child")
+                       .count(1)
+                       .depends_on(a)
+                       .providers({{"t", Provider("t")}, {"t.a", alias}})
+                       .escape(Body().set("x", 1)),
+                   Module("repeated")
+                       .source("./child")
+                       .for_each(List{"k"})
+                       .providers({{"t", Provider("t")}, {"t.a", alias}}),
+                   a, b, full, data,
+                   Data("terraform_remote_state", "b").for_each(List{"k"}).set("backend", "local"),
+                   Moved("terraform_data.old", a), Moved("module.old", Module("counted")[0]),
+                   Removed("terraform_data.gone").destroy(false),
+                   Removed("terraform_data.away")
+                       .provisioner(
+                           Provisioner("local-exec").set("command", "true").when(When::destroy))
+                       .connection(full_connection()),
+                   Import(b[each::key]).for_each({{"k", "i"}}).id(each::value),
+                   Check("c")
+                       .data(Data("terraform_remote_state", "scoped")
+                                 .provider(alias)
+                                 .depends_on(a)
+                                 .escape(state))
+                       .assert_(anything, "m"))},
+          {"child/main.tf.json",
+           text_of(Terraform().required_provider(
+                       "t", {.source = builtin, .configuration_aliases = {"t.a"}}),
+                   Variable("x").default_(0), Variable("temporary").ephemeral().default_("x"),
+                   Output("temporary").value(var("temporary")).ephemeral(),
+                   Output("x").value(var("x")))}};
 }
 
 Body mocks(bool with_overrides) {
@@ -254,11 +253,11 @@ Files full_tests() {
                       .set("override_during", "plan")));
   return {
       {"main.tf.json", text_of(Terraform().required_provider("t", {.source = builtin}),
-                               Variable("v").default_value(1), Resource("terraform_data", "a"),
+                               Variable("v").default_(1), Resource("terraform_data", "a"),
                                Data("terraform_remote_state", "d").set("backend", "local"),
                                Module("m").source("./child"), Output("o").value(1))},
       {"child/main.tf.json", text_of(Terraform().required_provider("t", {.source = builtin}),
-                                     Variable("v").default_value(1), Output("x").value(1))},
+                                     Variable("v").default_(1), Output("x").value(1))},
       {"t.tftest.json", to_json(tests, {.target = terraform_1_11})},
       {"mocks/m.tfmock.json",
        text_in<MockFile>(

@@ -35,8 +35,8 @@ std::set<std::uint32_t> interesting_code_points() {
     if (!separates && code < 0x110000 && (code < 0xD800 || code > 0xDFFF)) codes.insert(code);
   };
   for (std::uint32_t code = 0x22; code < 0x110000; ++code) {
-    if (text::starts_identifier(code) == text::starts_identifier(code - 1) &&
-        text::continues_identifier(code) == text::continues_identifier(code - 1))
+    if (detail::text::starts_identifier(code) == detail::text::starts_identifier(code - 1) &&
+        detail::text::continues_identifier(code) == detail::text::continues_identifier(code - 1))
       continue;
     for (const std::uint32_t near : {code - 1, code, code + 1}) add(near);
   }
@@ -64,7 +64,7 @@ BOOST_AUTO_TEST_CASE(terraform_identifiers_begin_and_end_where_ours_do,
   BOOST_TEST_REQUIRE(accepted.size() == names.size());
   BOOST_TEST(names.size() > 4000U);
   for (std::size_t i = 0; i < names.size(); ++i) {
-    if (text::is_identifier(names[i]) != accepted[i].as_bool())
+    if (detail::text::is_identifier(names[i]) != accepted[i].as_bool())
       BOOST_ERROR("TFPP_TEST_SEED=" << tfpp_test::test_seed() << ": terraform "
                                     << (accepted[i].as_bool() ? "accepts " : "refuses ") << names[i]
                                     << ' ' << tfpp_test::visible(names[i]));

@@ -105,7 +105,7 @@ bool counts_otherwise(std::string_view text, const Fault& fault) {
   // Inside a string Terraform counts bytes to the mistake, not letters.
   if (fault.summary == "Invalid JSON string") return true;
   // A letter that is not UTF-8 hides a line break.
-  return tfpp::text::find_invalid_utf8(text) != std::string_view::npos &&
+  return tfpp::detail::text::find_invalid_utf8(text) != std::string_view::npos &&
          text.find('\n') != std::string_view::npos;
 }
 

@@ -31,7 +31,7 @@ BOOST_AUTO_TEST_CASE(keep_every_digit, *tfpp_test::random_test()) {
   const auto ask = [&](const std::string& text, const std::string& decimal) {
     const std::string name = "n" + std::to_string(q.size());
     q.document.add(Locals({{name, number(text)}}));
-    q.document.add(Variable(name).default_value(number(text)));
+    q.document.add(Variable(name).default_(number(text)));
     q.ask(text, digits(local(name)), boost::json::string(decimal));
     q.ask(text + " in an expression", digits(number(text)), boost::json::string(decimal));
     q.ask(text + " as a default", digits(var(name)), boost::json::string(decimal));
@@ -74,7 +74,7 @@ BOOST_AUTO_TEST_CASE(of_cpp_types_are_read_as_the_same_number, *tfpp_test::rando
     const auto real = std::bit_cast<double>(random.between<std::uint64_t>(0, UINT64_MAX));
     if (!std::isfinite(real)) continue;
     // Terraform says all digits of it; what C++ makes of them must be the number that it was.
-    const std::string text(text::NumberText(real).view());
+    const std::string text(detail::text::NumberText(real).view());
     q.ask(text, digits(real) == digits(number(text)), true);
     q.ask(text + " in an expression", number(text) == to_expr(real), true);
   }

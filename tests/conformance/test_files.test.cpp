@@ -20,7 +20,7 @@ using Runs = std::map<std::string, std::string>;
 
 const Variable size = Variable("size")
                           .type(types::number)
-                          .default_value(1)
+                          .default_(1)
                           .validation(var("size") < 10, "small sizes only");
 const Resource server = Resource("terraform_data", "server").set("input", size);
 const Output input = Output("input").value(server.attr("output"));

@@ -169,15 +169,15 @@ BOOST_AUTO_TEST_CASE(arguments_of_functions) {
 BOOST_AUTO_TEST_CASE(typed_expressions_evaluate) {
   tfpp_test::Questions questions;
   questions.document.add(
-      Variable("names").type(types::list(types::string)).default_value(List{"a", "2"}),
-      Variable("sizes").type(types::map(types::number)).default_value({{"x", 3}, {"1", 4}}),
-      Variable("flag").type(types::bool_).default_value("true"),
+      Variable("names").type(types::list(types::string)).default_(List{"a", "2"}),
+      Variable("sizes").type(types::map(types::number)).default_({{"x", 3}, {"1", 4}}),
+      Variable("flag").type(types::bool_).default_("true"),
       Variable("rows")
           .type(types::list(types::map(types::number)))
-          .default_value(List{Object{{"x", 5}}, Object{{"x", 6}}}),
+          .default_(List{Object{{"x", 5}}, Object{{"x", 6}}}),
       Variable("thing")
           .type(type("object({a=number,b=list(string)})"))
-          .default_value({{"a", 7}, {"b", List{"c"}}}));
+          .default_({{"a", 7}, {"b", List{"c"}}}));
   const auto names = var<types::list(types::string)>("names");
   const auto sizes = var<types::map(types::number)>("sizes");
   const auto flag = var<types::bool_>("flag");

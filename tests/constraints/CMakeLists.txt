@@ -21,6 +21,7 @@ tfpp_add_constraints(
   compare.fail.cpp
   expressions.fail.cpp
   files.fail.cpp
+  includes.fail.cpp
   iteration.fail.cpp
   literals.fail.cpp
   ostream.fail.cpp

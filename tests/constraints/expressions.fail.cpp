@@ -17,22 +17,22 @@ const Variable variable = Variable("x");
 
 #ifdef CASE_default
 // expect-first-error: Terraform reads this literally
-void f() { Variable("y").default_value(x); }
+void f() { Variable("y").default_(x); }
 #elif defined(CASE_default_in_braces)
 // expect-first-error: Terraform reads this literally
-void f() { Variable("y").default_value({{"key", x}}); }
+void f() { Variable("y").default_({{"key", x}}); }
 #elif defined(CASE_default_deep_in_braces)
 // expect-first-error: Terraform reads this literally
-void f() { Variable("y").default_value({{"a", 1}, {"b", {{"c", x}}}}); }
+void f() { Variable("y").default_({{"a", 1}, {"b", {{"c", x}}}}); }
 #elif defined(CASE_default_as_a_key)
 // expect-first-error: Terraform reads this literally
-void f() { Variable("y").default_value({{x, 1}}); }
+void f() { Variable("y").default_({{x, 1}}); }
 #elif defined(CASE_default_template)
 // expect-first-error: Terraform reads this literally
-void f() { Variable("y").default_value(tmpl("a-{}", x)); }
+void f() { Variable("y").default_(tmpl("a-{}", x)); }
 #elif defined(CASE_default_block)
 // expect-first-error: Terraform reads this literally
-void f() { Variable("y").default_value(variable); }
+void f() { Variable("y").default_(variable); }
 #elif defined(CASE_literal)
 // expect-first-error: Terraform reads this literally
 Literal literal = x;

@@ -46,7 +46,7 @@ void f() { values.set("v", {{"k", var("x")}}); }
 VariableValues other({{"v", var("x")}});
 #elif defined(CASE_override_of_a_module_in_a_mock)
 // expect-error: no member named .override_module.
-void f() { MockProvider("a").override_module(OverrideModule(module_call("m"))); }
+void f() { MockProvider("a").override_module(OverrideModule(module("m"))); }
 #elif defined(CASE_text_as_a_command)
 // expect-error: no matching|cannot (initialize|convert)|no known conversion|could not
 // convert|cannot convert

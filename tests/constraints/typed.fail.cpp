@@ -241,5 +241,5 @@ Ref<types::number> other = var("x");
 std::string other = label;
 #elif defined(CASE_typed_default)
 // expect-first-error: Terraform reads this literally
-void f() { Variable("y").default_value(label); }
+void f() { Variable("y").default_(label); }
 #endif

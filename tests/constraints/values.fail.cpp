@@ -145,16 +145,16 @@ void f() { static_cast<void>(Value(Plain())); }
 void f() { static_cast<void>(tmpl("{}", Colour::red)); }
 #elif defined(CASE_expression_as_a_literal)
 // expect-first-error: Terraform reads this literally: an expression
-void f() { Variable("x").default_value(var("y")); }
+void f() { Variable("x").default_(var("y")); }
 #elif defined(CASE_expression_within_a_literal)
 // expect-first-error: Terraform reads this literally: an expression
-void f() { Variable("x").default_value({{"a", List{1}}, {"b", {{"c", var("y")}}}}); }
+void f() { Variable("x").default_({{"a", List{1}}, {"b", {{"c", var("y")}}}}); }
 #elif defined(CASE_expression_as_a_key_of_a_literal)
 // expect-first-error: Terraform reads this literally: an expression
-void f() { Variable("x").default_value({{var("y"), 1}}); }
+void f() { Variable("x").default_({{var("y"), 1}}); }
 #elif defined(CASE_block_as_a_literal)
 // expect-first-error: Terraform reads this literally: an expression, or a block
-void f() { Variable("x").default_value(Variable("y")); }
+void f() { Variable("x").default_(Variable("y")); }
 #elif defined(CASE_expressions_as_an_owned_literal)
 // expect-first-error: Terraform reads this literally: an expression
 void f() { static_cast<void>(Literal(std::vector<Expr>())); }
@@ -229,13 +229,13 @@ void f() { set({{"a", 1}, "b"}); }
 void f() { set({{1, 2}}); }
 #elif defined(CASE_braces_with_a_default)
 // expect-first-error: braces hold the members of an object.*a list is written List[{]"a", "b"[}]
-void f() { Variable("x").default_value({"a"}); }
+void f() { Variable("x").default_({"a"}); }
 #elif defined(CASE_braces_with_two_defaults)
 // expect-first-error: braces hold the members of an object.*a list is written List[{]"a", "b"[}]
-void f() { Variable("x").default_value({"a", "b"}); }
+void f() { Variable("x").default_({"a", "b"}); }
 #elif defined(CASE_braces_with_a_text_in_a_default)
 // expect-first-error: braces hold the members of an object.*a list is written List[{]"a", "b"[}]
-void f() { Variable("x").default_value({{"k", {"v"}}}); }
+void f() { Variable("x").default_({{"k", {"v"}}}); }
 #elif defined(CASE_braces_with_an_owned_value)
 // expect-first-error: braces hold the members of an object.*a list is written List[{]"a", "b"[}]
 void f() { static_cast<void>(Value{"a"}); }
@@ -304,7 +304,7 @@ void f() { set({{"a"}}); }
 void f() { set({{"a", 1}, {"b"}}); }
 #elif defined(CASE_braces_with_a_member_of_a_literal_without_a_value)
 // expect-first-error: a member in braces is a key and a value.*a list is written List[{]"a", "b"[}]
-void f() { Variable("x").default_value({{"a"}}); }
+void f() { Variable("x").default_({{"a"}}); }
 #elif defined(CASE_braces_with_a_argument_without_a_value)
 // expect-first-error: a member in braces is a key and a value.*a list is written List[{]"a", "b"[}]
 void f() { Resource("a", "b").block("c", {{"a"}}); }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #include <tfpp/edit.hpp>
-#include <tfpp/edit/member.hpp>
+#include <tfpp/edit.hpp>
 #include <tfpp/tfpp.hpp>
 
 #include <boost/test/unit_test.hpp>

@@ -14,7 +14,7 @@ using namespace tfpp;
 
 /// As the compiler of a program would see them, without `expr`'s canonical form.
 Expr as_written(std::string_view text) {
-  return Expr::from_native(text::ShortText(text), Precedence::conditional);
+  return Expr::from_native(detail::text::ShortText(text), Precedence::conditional);
 }
 
 bool alike(std::string_view a, std::string_view b) {

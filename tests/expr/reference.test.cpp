@@ -17,7 +17,7 @@ BOOST_AUTO_TEST_CASE(names_are_joined_by_dots) {
   BOOST_TEST(to_native(resource("aws_instance", "web")) == "aws_instance.web");
   BOOST_TEST(to_native(data("aws_ami", "base")) == "data.aws_ami.base");
   BOOST_TEST(to_native(ephemeral("random_password", "p")) == "ephemeral.random_password.p");
-  BOOST_TEST(to_native(module_call("net").attr("vpc_id")) == "module.net.vpc_id");
+  BOOST_TEST(to_native(module("net").attr("vpc_id")) == "module.net.vpc_id");
   BOOST_TEST(to_native(var("über")) == "var.über");
 }
 
@@ -50,7 +50,7 @@ BOOST_AUTO_TEST_CASE(names_that_are_no_identifiers_are_refused) {
     BOOST_CHECK_EXCEPTION(static_cast<void>(resource("x", name)), Error, names_it);
     BOOST_CHECK_EXCEPTION(static_cast<void>(data("x", name)), Error, names_it);
     BOOST_CHECK_EXCEPTION(static_cast<void>(ephemeral(name, "x")), Error, names_it);
-    BOOST_CHECK_EXCEPTION(static_cast<void>(module_call(name)), Error, names_it);
+    BOOST_CHECK_EXCEPTION(static_cast<void>(module(name)), Error, names_it);
     BOOST_CHECK_EXCEPTION(Iterator{name}, Error, names_it);
   }
 }

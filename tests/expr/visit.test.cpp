@@ -66,7 +66,7 @@ BOOST_AUTO_TEST_CASE(deep_trees_do_not_exhaust_the_stack) {
 }
 
 BOOST_AUTO_TEST_CASE(text_that_is_no_expression_has_no_tree) {
-  const Expr broken = Expr::from_native(text::ShortText("a +"), Precedence::primary);
+  const Expr broken = Expr::from_native(detail::text::ShortText("a +"), Precedence::primary);
   BOOST_CHECK_THROW(static_cast<void>(syntax(broken)), Error);
 }
 

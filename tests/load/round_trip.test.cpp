@@ -53,14 +53,14 @@ Fault find_fault(const RandomDocument& random) {
   }
   if (random.has_unknown_blocks) return {};
   for (const auto layout : {tfpp::Layout::compact, tfpp::Layout::pretty}) {
-    for (const auto order : {tfpp::Order::as_set, tfpp::Order::sorted, tfpp::Order::canonical}) {
+    for (const auto order : {tfpp::Order::insertion, tfpp::Order::sorted, tfpp::Order::canonical}) {
       tfpp::WriteOptions options = random.write;
       options.layout = layout;
       options.order = order;
       const std::string of_built = tfpp::to_json(random.document, options);
       const tfpp::Loaded in_order = tfpp::load(of_built, random.load);
       if (!is_expected(random, in_order)) return {"diagnostics of an ordered text", of_built};
-      options.order = tfpp::Order::as_set;
+      options.order = tfpp::Order::insertion;
       if (const std::string again = tfpp::to_json(*in_order, options); again != of_built)
         return {"other bytes of an ordered text", of_built + "\n-- and --\n" + again};
     }

@@ -16,7 +16,7 @@ using namespace tfpp;
 using namespace tfpp_test;
 
 /// Written again after it was loaded, on one line; or what is wrong with it.
-std::string rewritten(const std::string& text, Order order = Order::as_set,
+std::string rewritten(const std::string& text, Order order = Order::insertion,
                       std::optional<Target> target = {}) {
   const Loaded loaded = load(text, {.target = target});
   if (!loaded.diagnostics().empty()) return loaded.diagnostics().begin()->summary;
@@ -88,7 +88,7 @@ BOOST_AUTO_TEST_CASE(no_order_of_properties_changes_that_of_plain_and_generated_
   const std::string generated = R"("dynamic":{"rule":{"content":{},"for_each":[]}})";
   const std::string after = R"({"resource":{"t":{"n":{"a":1,)" + generated + R"(,"rule":{}}}}})";
   const std::string before = R"({"resource":{"t":{"n":{"a":1,"rule":{},)" + generated + "}}}}";
-  for (const Order order : {Order::as_set, Order::canonical, Order::sorted}) {
+  for (const Order order : {Order::insertion, Order::canonical, Order::sorted}) {
     BOOST_TEST(rewritten(after, order).find(R"("rule":{}}}})") != std::string::npos);
     BOOST_TEST(rewritten(before, order).find(R"("rule":{},)") != std::string::npos);
   }

@@ -10,12 +10,12 @@
 namespace detail_argument_index_tests {
 
 using namespace tfpp::detail;
-using tfpp::text::KeyText;
+using tfpp::detail::text::KeyText;
 
 /// Appends `name = null`; returns where it stands.
 std::size_t append(Tape& tape, std::string_view name) {
   const std::size_t at = tape.size();
-  const auto aux = static_cast<std::uint16_t>((tfpp::text::hash(name) & 0xFFU) << 8);
+  const auto aux = static_cast<std::uint16_t>((tfpp::detail::text::hash(name) & 0xFFU) << 8);
   tape.append(Node{Tag::argument, 0, aux, node_size(name.size())}, name);
   tape.append(Node{});
   return at;

@@ -22,7 +22,7 @@ BOOST_AUTO_TEST_SUITE(rewriting_edits)
 BOOST_AUTO_TEST_CASE(edits_change_their_own_lines) {
   Loaded loaded = load(instance);
   loaded->edit<Resource>("aws_instance.web", [](Resource& web) {
-    web.set("ami", "ami-2").set("monitoring", true).unset("count");
+    web.set("ami", "ami-2").set("monitoring", true).erase("count");
     web.block("ebs_block_device", {{"device_name", "/dev/sdx"}});
   });
   const std::string changed =
@@ -41,7 +41,7 @@ BOOST_AUTO_TEST_CASE(edits_change_their_own_lines) {
 )");
   BOOST_TEST(to_json(*loaded, as_loaded) == changed);
   loaded->edit<Resource>("aws_instance.web", [](Resource& web) {
-    web.set("ami", "ami-1").set("count", number("1.50")).unset("monitoring");
+    web.set("ami", "ami-1").set("count", number("1.50")).erase("monitoring");
   });
   loaded->add(Output("ip").value(expr("aws_instance.web.ip")));
   const std::string_view end = "\n    }\n}";
@@ -159,7 +159,7 @@ BOOST_AUTO_TEST_CASE(a_built_document_takes_the_layout_of_a_text) {
 }
 )";
   const auto document = [](std::string_view ami) {
-    const auto env = Variable("env").type(types::string).default_value("dev");
+    const auto env = Variable("env").type(types::string).default_("dev");
     Document out;
     out.add(env, Resource("aws_instance", "web")
                      .set("ami", ami)

@@ -19,7 +19,7 @@ std::string yields(std::string_view native, tfpp::EvaluationScope& scope) {
   const tfpp::Evaluated result = tfpp::evaluate(parsed.tree(), native, scope);
   if (result.ok()) return native_text(result.value).value_or("?");
   std::string out;
-  for (const tfpp::EvaluationFault& fault : result.faults) {
+  for (const tfpp::EvaluationProblem& fault : result.problems) {
     if (!out.empty()) out += "; ";
     out += fault.summary + " `" + std::string(native.substr(fault.begin, fault.end - fault.begin)) +
            "`";
@@ -34,7 +34,7 @@ std::string yields(std::string_view native) {
 std::string detail_of(std::string_view native, tfpp::EvaluationScope& scope) {
   const tfpp::ParsedSyntax parsed = tfpp::parse_expression(native);
   const tfpp::Evaluated result = tfpp::evaluate(parsed.tree(), native, scope);
-  return result.ok() ? "" : result.faults.front().detail;
+  return result.ok() ? "" : result.problems.front().detail;
 }
 std::string detail_of(std::string_view native) {
   tfpp::EvaluationScope nothing;
@@ -52,7 +52,7 @@ std::optional<std::string> native_text(const tfpp::EvaluatedValue& value) {
   }
   switch (value.kind()) {
     case boolean:
-      return std::string(value.as_boolean() ? "true" : "false");
+      return std::string(value.as_bool() ? "true" : "false");
     case number:
       return value.as_number().text();
     case string: {

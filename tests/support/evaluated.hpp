@@ -14,7 +14,7 @@
 namespace tfpp {
 
 /// Shows faults in messages of tests.
-inline std::ostream& operator<<(std::ostream& out, const EvaluationFault& fault) {
+inline std::ostream& operator<<(std::ostream& out, const EvaluationProblem& fault) {
   return out << fault.summary << ": " << fault.detail << " @" << fault.begin << '-' << fault.end;
 }
 

@@ -60,7 +60,7 @@ class RandomBlocks {
       case 1:
         return add(bodies_.filled(tfpp::MockProvider(values_.provider_name()), depth));
       case 2:
-        return add(bodies_.filled(tfpp::OverrideModule(tfpp::module_call("m")), depth));
+        return add(bodies_.filled(tfpp::OverrideModule(tfpp::module("m")), depth));
       case 3: {
         tfpp::Provider provider(values_.provider_name());
         bodies_.fill(provider, grammar::test_provider_block, depth);

@@ -150,17 +150,17 @@ void RandomModule::declare_variable(Kind kind) {
   tfpp::Variable variable(name("v"));
   switch (kind) {
     case Kind::number:
-      variable.type(tfpp::types::number).default_value(random_.between(0, 9));
+      variable.type(tfpp::types::number).default_(random_.between(0, 9));
       break;
     case Kind::text:
-      variable.type(tfpp::types::string).default_value(text());
+      variable.type(tfpp::types::string).default_(text());
       break;
     case Kind::truth:
-      variable.type(tfpp::types::bool_).default_value(random_.flip());
+      variable.type(tfpp::types::bool_).default_(random_.flip());
       break;
     case Kind::list:
       variable.type(tfpp::types::list(tfpp::types::string));
-      variable.default_value(std::vector<std::string>{text(), text()});
+      variable.default_(std::vector<std::string>{text(), text()});
       break;
   }
   if (random_.flip()) variable.description(text());

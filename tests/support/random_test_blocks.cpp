@@ -67,7 +67,7 @@ bool RandomBody::set_typed(tfpp::RunPlanOptions& block, std::string_view name, i
   if (name == "refresh") return done(block.refresh(flip));
   const tfpp::Resource y("aws_x", "y");
   if (name == "replace") return done(block.replace(y).replace(y[0], y["a"]));
-  if (name == "target") return done(block.target(y, tfpp::module_call("m")));
+  if (name == "target") return done(block.target(y, tfpp::module("m")));
   return false;
 }
 

@@ -62,10 +62,10 @@ bool RandomBody::set_typed(tfpp::Variable& block, std::string_view name, int dep
   if (name == "type") return done(block.type(values_.type(depth)));
   if (name == "default") {
     if (values_.random().flip()) {
-      block.default_value({{"a", 1}, {"b", {{"c", values_.text()}}}, {"d", nullptr}});
+      block.default_({{"a", 1}, {"b", {{"c", values_.text()}}}, {"d", nullptr}});
     } else {
       const tfpp::Literal literal(values_.literal(depth));
-      block.default_value(literal);
+      block.default_(literal);
     }
     return true;
   }

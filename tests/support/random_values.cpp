@@ -33,7 +33,7 @@ std::string RandomValues::text() {
 
 std::string RandomValues::markerless_text() {
   std::string text = this->text();
-  if ((tfpp::text::scan(text) & tfpp::text::template_escape) != 0) return "none";
+  if ((tfpp::detail::text::scan(text) & tfpp::detail::text::template_escape) != 0) return "none";
   return text;
 }
 
@@ -214,7 +214,7 @@ Value RandomValues::scalar(bool markers) {
 std::string RandomValues::raw_text(int depth) {
   std::string text;
   if (random_.flip()) {
-    tfpp::text::append_template_escaped(text, this->text());
+    tfpp::detail::text::append_template_escaped(text, this->text());
     return text;
   }
   return RandomSyntax(random_, RandomSyntax::Names::any).template_text(depth).wild;

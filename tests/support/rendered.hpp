@@ -26,7 +26,7 @@ inline std::string json_of(const tfpp::ValueView& value) {
 
 /// Returns the compact JSON of a value in a literal position.
 inline std::string literal_json_of(const tfpp::LiteralView& value) {
-  const auto text = to_json(tfpp::Document().add(tfpp::Variable("v").default_value(value)),
+  const auto text = to_json(tfpp::Document().add(tfpp::Variable("v").default_(value)),
                             {.layout = tfpp::Layout::compact});
   return detail::inside(text, std::string(R"({"variable":{"v":{"default":)").size(), 3);
 }

@@ -12,7 +12,7 @@ namespace detail_piece_encoder_tests {
 using namespace tfpp::detail;
 using tfpp::Error;
 using tfpp::ExprView;
-using tfpp::text::KeyText;
+using tfpp::detail::text::KeyText;
 
 BOOST_AUTO_TEST_SUITE(detail_piece_encoder)
 
@@ -40,10 +40,10 @@ BOOST_AUTO_TEST_CASE(markers_matter_in_plain_text_only) {
   const auto expression = [](PieceEncoder& pieces) {
     pieces.expression(ExprView{.text = "${a}", .is_template = true});
   };
-  BOOST_TEST(flags_of(EncodeMode::any, text) == tfpp::text::template_escape);
+  BOOST_TEST(flags_of(EncodeMode::any, text) == tfpp::detail::text::template_escape);
   BOOST_TEST(flags_of(EncodeMode::raw, text) == verbatim);
   BOOST_TEST(flags_of(EncodeMode::any, live_text) ==
-             (int{verbatim} | int{tfpp::text::json_escape}));
+             (int{verbatim} | int{tfpp::detail::text::json_escape}));
   BOOST_TEST(flags_of(EncodeMode::any, expression) == is_template);
   BOOST_CHECK_THROW(flags_of(EncodeMode::literal, expression), Error);
 }
@@ -56,7 +56,7 @@ bool refuses(int count, std::string_view last) {
   const auto add = [&](std::string_view key) {
     const std::size_t at = tape.size();
     pieces.text(key, false);
-    check.add(tape, at, tfpp::text::hash(key));
+    check.add(tape, at, tfpp::detail::text::hash(key));
     pieces.null();
   };
   try {

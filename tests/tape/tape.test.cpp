@@ -111,11 +111,11 @@ BOOST_AUTO_TEST_CASE(finds_what_a_text_needs_when_it_comes) {
     return static_cast<int>(read_node(tape.at(at)).flags);
   };
   BOOST_TEST(flags_of("plain") == 0);
-  BOOST_TEST(flags_of("\"") == tfpp::text::json_escape);
-  BOOST_TEST(flags_of("${") == tfpp::text::template_escape);
+  BOOST_TEST(flags_of("\"") == tfpp::detail::text::json_escape);
+  BOOST_TEST(flags_of("${") == tfpp::detail::text::template_escape);
   const std::size_t at = tape.size();
-  tape.append_scanned<tfpp::text::json_escape>(text_node("${\n"), "${\n");
-  BOOST_TEST(static_cast<int>(read_node(tape.at(at)).flags) == tfpp::text::json_escape);
+  tape.append_scanned<tfpp::detail::text::json_escape>(text_node("${\n"), "${\n");
+  BOOST_TEST(static_cast<int>(read_node(tape.at(at)).flags) == tfpp::detail::text::json_escape);
   const std::size_t size = tape.size();
   BOOST_CHECK_THROW(flags_of("\xFF"), Error);
   BOOST_TEST(tape.size() == size);

@@ -24,7 +24,7 @@ void encode(Tape& tape, const ValueView& value, EncodeMode mode = EncodeMode::an
 
 /// What the node at the start of the tape holds, in native syntax.
 std::string printed(const char* node) {
-  text::ShortText out;
+  detail::text::ShortText out;
   detail::NativePrinter printer(out, Precedence::conditional);
   detail::emit_node(printer, node);
   return std::string(out.view());

@@ -13,6 +13,7 @@
 namespace terraform_predicates_tests {
 
 using namespace tfpp;
+using namespace tfpp::testing;
 using tfpp_test::needs_terraform;
 
 AcceptOptions clean() { return {.run = tfpp_test::without_settings()}; }

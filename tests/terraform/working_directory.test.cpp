@@ -61,8 +61,8 @@ auto fails_with(TerraformFailure failure, std::string_view what = "") {
 
 Document small_module() {
   Document doc;
-  const auto env = Variable("env").type(types::string).default_value("dev");
-  const auto zones = Variable("zones").type(types::any).default_value(nullptr);
+  const auto env = Variable("env").type(types::string).default_("dev");
+  const auto zones = Variable("zones").type(types::any).default_(nullptr);
   const auto web = Resource("terraform_data", "web").set("input", tmpl("{}-web", env));
   doc.add(env, zones, web, Output("web").value(web.attr("output")),
           Output("zones").value(zones).sensitive(true));
@@ -107,17 +107,17 @@ BOOST_AUTO_TEST_CASE(diagnostics_name_block_path_and_the_line_that_made_it, *nee
   BOOST_TEST(input.summary == "Reference to undeclared resource");
   BOOST_TEST(input.address == "terraform_data.web");
   BOOST_TEST(input.range.file == "main.tf.json");
-  BOOST_TEST_REQUIRE(input.made_at.has_value());
-  BOOST_TEST(input.made_at->file == __FILE__);
-  BOOST_TEST(input.made_at->start.line == made);
+  BOOST_TEST_REQUIRE(input.built_at.has_value());
+  BOOST_TEST(input.built_at->file == __FILE__);
+  BOOST_TEST(input.built_at->start.line == made);
   BOOST_TEST(input.text().find("the block was made here") != std::string::npos);
 
   const Diagnostic condition = with_path("lifecycle.precondition[0].condition");
   BOOST_TEST(condition.address == "terraform_data.web");
   const Diagnostic local = with_path("two");
   BOOST_TEST(local.address == "locals");
-  BOOST_TEST_REQUIRE(local.made_at.has_value());
-  BOOST_TEST(local.made_at->start.line == made + 4);
+  BOOST_TEST_REQUIRE(local.built_at.has_value());
+  BOOST_TEST(local.built_at->start.line == made + 4);
 }
 
 BOOST_AUTO_TEST_CASE(diagnostics_about_other_files_stay_as_they_are, *needs_terraform()) {
@@ -128,7 +128,7 @@ BOOST_AUTO_TEST_CASE(diagnostics_about_other_files_stay_as_they_are, *needs_terr
   BOOST_TEST_REQUIRE(said.diagnostics.size() == 1U);
   BOOST_TEST(said.diagnostics[0].range.file == "other.tf.json");
   BOOST_TEST(said.diagnostics[0].range.start.offset == 30U);
-  BOOST_TEST(!said.diagnostics[0].made_at.has_value());
+  BOOST_TEST(!said.diagnostics[0].built_at.has_value());
 }
 
 BOOST_AUTO_TEST_CASE(a_whole_life, *needs_terraform()) {
@@ -213,7 +213,7 @@ BOOST_AUTO_TEST_CASE(what_does_not_plan_is_a_result, *needs_terraform()) {
   BOOST_TEST_REQUIRE(plan.diagnostics.size() == 1U);
   BOOST_TEST(plan.diagnostics[0].address == "terraform_data.a");
   BOOST_TEST(plan.diagnostics[0].path == "input");
-  BOOST_TEST(plan.diagnostics[0].made_at.has_value());
+  BOOST_TEST(plan.diagnostics[0].built_at.has_value());
   const ApplyResult apply = directory->apply({.run = directory.run()});
   BOOST_TEST(!apply);
   BOOST_TEST(apply.diagnostics.has_errors());

@@ -11,6 +11,7 @@
 namespace testing_blocks_tests {
 
 using namespace tfpp;
+using namespace tfpp::testing;
 
 Document network() {
   // Loaded, so that messages name no lines of this file.
@@ -47,9 +48,9 @@ BOOST_AUTO_TEST_CASE(find_blocks_by_name_address_and_pattern) {
   BOOST_TEST(has_resource(doc, "resource.aws_instance.web"));
   BOOST_TEST(has_resource(doc, "aws_*"));
   BOOST_TEST(has_resource(doc, "*.we?"));
-  BOOST_TEST(has_data(doc, "aws_ami"));
-  BOOST_TEST(has_data(doc, "aws_ami.x"));
-  BOOST_TEST(has_data(doc, "data.aws_ami.x"));
+  BOOST_TEST(has_data_source(doc, "aws_ami"));
+  BOOST_TEST(has_data_source(doc, "aws_ami.x"));
+  BOOST_TEST(has_data_source(doc, "data.aws_ami.x"));
   BOOST_TEST(has_output(doc, "ip"));
   BOOST_TEST(has_output(doc, "output.ip"));
   BOOST_TEST(has_variable(doc, "env"));
@@ -65,7 +66,7 @@ BOOST_AUTO_TEST_CASE(find_blocks_by_name_address_and_pattern) {
   BOOST_TEST(!has_resource(doc, "aws_instance.we"));
   BOOST_TEST(!has_resource(doc, "aws_inst"));
   BOOST_TEST(!has_resource(doc, "aws_instance.web.x"));
-  BOOST_TEST(!has_data(doc, "aws_instance"));
+  BOOST_TEST(!has_data_source(doc, "aws_instance"));
   BOOST_TEST(!has_provider(doc, "aws.west", with("region", "eu")));
   BOOST_TEST(!has_provider(doc, "aws.east"));
   BOOST_TEST(!has_output(doc, "value"));
@@ -215,7 +216,7 @@ BOOST_AUTO_TEST_CASE(name_what_is_there_if_there_is_no_such_block) {
              "there is no resource \"aws_instnace.web\"; did you mean aws_instance.web?");
   BOOST_TEST(has_resource(doc, "aws_vcp").message() ==
              "there is no resource \"aws_vcp\"; did you mean aws_vpc.main?");
-  BOOST_TEST(has_data(doc, "aws_amy.x").message() ==
+  BOOST_TEST(has_data_source(doc, "aws_amy.x").message() ==
              "there is no data source \"aws_amy.x\"; did you mean data.aws_ami.x?");
   BOOST_TEST(has_variable(doc, "evn").message() ==
              "there is no variable \"evn\"; there is var.env");

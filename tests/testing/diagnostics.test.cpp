@@ -11,6 +11,7 @@
 namespace testing_diagnostics_tests {
 
 using namespace tfpp;
+using namespace tfpp::testing;
 using namespace tfpp_test;
 
 constexpr const char* clean = R"({"variable":{"v":{}},"output":{"o":{"value":"${var.v}"}}})";

@@ -13,6 +13,7 @@
 namespace testing_golden_tests {
 
 using namespace tfpp;
+using namespace tfpp::testing;
 using namespace tfpp_test;
 
 /// Sets a variable of the environment, or unsets it, until the end of a test.

@@ -16,6 +16,7 @@
 namespace testing_matchers_tests {
 
 using namespace tfpp;
+using namespace tfpp::testing;
 
 /// What differs from the expectation at `v`, a line each; nothing if nothing does.
 std::string differs(const Document& doc, const Matcher& matcher) {

@@ -7,6 +7,7 @@
 namespace testing_references_tests {
 
 using namespace tfpp;
+using namespace tfpp::testing;
 
 Document network() {
   const auto env = Variable("env");

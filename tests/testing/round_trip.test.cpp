@@ -10,6 +10,7 @@
 namespace testing_round_trip_tests {
 
 using namespace tfpp;
+using namespace tfpp::testing;
 
 /// What Boost.Test prints behind `check ... has failed`.
 std::string printed(const Difference& difference) {
@@ -20,7 +21,7 @@ std::string printed(const Difference& difference) {
 BOOST_AUTO_TEST_SUITE(round_trips_predicate)
 
 BOOST_AUTO_TEST_CASE(holds_for_what_is_written_for_good) {
-  const Document doc = Document().add(Variable("v").default_value("${x}"), Output("o").value(1));
+  const Document doc = Document().add(Variable("v").default_("${x}"), Output("o").value(1));
   BOOST_TEST(round_trips(doc));
   BOOST_TEST(round_trips(doc, {.layout = Layout::compact}));
   BOOST_TEST(round_trips(load(to_json(doc))));

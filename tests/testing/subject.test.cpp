@@ -13,6 +13,7 @@
 namespace testing_subject_tests {
 
 using namespace tfpp;
+using namespace tfpp::testing;
 using namespace tfpp_test;
 
 constexpr std::string_view good = R"({"output":{"o":{"value":1}}})";

@@ -10,6 +10,7 @@
 namespace testing_verdict_tests {
 
 using namespace tfpp;
+using namespace tfpp::testing;
 
 /// What Boost.Test prints behind `check ... has failed`.
 template <class T>

@@ -9,7 +9,7 @@
 
 namespace text_bytes16_tests {
 
-using namespace tfpp::text::detail;
+using namespace tfpp::detail::text;
 
 BOOST_AUTO_TEST_SUITE(text_bytes16)
 

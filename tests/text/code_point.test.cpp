@@ -10,7 +10,7 @@ namespace text_code_point_tests {
 
 std::string encoded(std::uint32_t code) {
   std::string out;
-  tfpp::text::encode_utf8(code, [&](char c) { out += c; });
+  tfpp::detail::text::encode_utf8(code, [&](char c) { out += c; });
   return out;
 }
 

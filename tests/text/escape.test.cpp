@@ -12,7 +12,7 @@
 
 namespace text_escape_tests {
 
-using namespace tfpp::text;
+using namespace tfpp::detail::text;
 using tfpp::Error;
 using tfpp_test::visible;
 

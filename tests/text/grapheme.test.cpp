@@ -9,7 +9,7 @@
 
 namespace text_grapheme_tests {
 
-using namespace tfpp::text;
+using namespace tfpp::detail::text;
 
 /// Unicode's grapheme break class Prepend, of all versions so far.
 const std::set<std::uint32_t> prepend = {

@@ -16,7 +16,7 @@ using namespace std::string_view_literals;
 std::string cut(std::string_view text) {
   std::string out;
   for (std::size_t at = 0; at < text.size();) {
-    const std::size_t size = tfpp::text::cluster_size(text, at);
+    const std::size_t size = tfpp::detail::text::cluster_size(text, at);
     BOOST_REQUIRE(size > 0);
     BOOST_REQUIRE(size <= text.size() - at);
     if (at != 0) out += '|';

@@ -12,7 +12,7 @@
 
 namespace text_identifier_tests {
 
-using namespace tfpp::text;
+using namespace tfpp::detail::text;
 
 void check_all(bool (*holds)(std::string_view), bool expected,
                std::initializer_list<std::string_view> texts) {

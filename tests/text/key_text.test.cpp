@@ -9,16 +9,16 @@
 
 namespace text_key_text_tests {
 
-using namespace tfpp::text;
+using namespace tfpp::detail::text;
 
 BOOST_AUTO_TEST_SUITE(text_key_text)
 
 BOOST_AUTO_TEST_CASE(hashes_are_the_same_when_compiling_and_when_running){
-#define TFPP_TEST_SAME_HASH(literal)                         \
-  {                                                          \
-    constexpr auto compiled = tfpp::text::hash(literal);     \
-    const std::string text = literal;                        \
-    BOOST_TEST(tfpp::text::hash(text) == compiled, literal); \
+#define TFPP_TEST_SAME_HASH(literal)                                 \
+  {                                                                  \
+    constexpr auto compiled = tfpp::detail::text::hash(literal);     \
+    const std::string text = literal;                                \
+    BOOST_TEST(tfpp::detail::text::hash(text) == compiled, literal); \
   }
     TFPP_TEST_SAME_HASH("") TFPP_TEST_SAME_HASH("a") TFPP_TEST_SAME_HASH("instance")
         TFPP_TEST_SAME_HASH("instance_") TFPP_TEST_SAME_HASH("instance_type")
@@ -28,7 +28,8 @@ BOOST_AUTO_TEST_CASE(hashes_are_the_same_when_compiling_and_when_running){
 
 BOOST_AUTO_TEST_CASE(hashes_of_similar_names_differ) {
   std::set<std::uint32_t> hashes;
-  for (int i = 0; i < 10000; ++i) hashes.insert(tfpp::text::hash("name_" + std::to_string(i)));
+  for (int i = 0; i < 10000; ++i)
+    hashes.insert(tfpp::detail::text::hash("name_" + std::to_string(i)));
   BOOST_TEST(hashes.size() > 9990U);
 }
 

@@ -7,8 +7,8 @@
 
 namespace text_normalization_tests {
 
-using tfpp::text::is_surely_normal;
-using tfpp::text::normalize;
+using tfpp::detail::text::is_surely_normal;
+using tfpp::detail::text::normalize;
 
 BOOST_AUTO_TEST_SUITE(text_normalization)
 

@@ -16,8 +16,8 @@ namespace text_number_tests {
 
 using tfpp::Error;
 using tfpp::number;
-using tfpp::text::is_json_number;
-using tfpp::text::NumberText;
+using tfpp::detail::text::is_json_number;
+using tfpp::detail::text::NumberText;
 
 template <class T>
 std::string text_of(T value) {
@@ -43,8 +43,8 @@ BOOST_AUTO_TEST_CASE(at_the_limits_of_every_type) {
 }
 
 BOOST_AUTO_TEST_CASE(characters_and_truth_values_are_none) {
-  using tfpp::text::Integer;
-  using tfpp::text::Real;
+  using tfpp::detail::text::Integer;
+  using tfpp::detail::text::Real;
   static_assert(Integer<short> && Integer<unsigned long long> && Integer<signed char> &&
                 Integer<unsigned char>);
   static_assert(!Integer<char> && !Integer<bool> && !Integer<wchar_t> && !Integer<char8_t> &&

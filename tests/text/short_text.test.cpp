@@ -11,8 +11,8 @@
 
 namespace text_short_text_tests {
 
-using tfpp::text::copy_text;
-using tfpp::text::ShortText;
+using tfpp::detail::text::copy_text;
+using tfpp::detail::text::ShortText;
 
 constexpr std::size_t lengths[] = {0, 1, 2, 3, 7, 8, 15, 16, 17, 31, 47, 48, 49, 95, 96, 97, 1000};
 

@@ -10,8 +10,8 @@
 
 namespace text_utf8_tests {
 
-using tfpp::text::decode_utf8;
-using tfpp::text::find_invalid_utf8;
+using tfpp::detail::text::decode_utf8;
+using tfpp::detail::text::find_invalid_utf8;
 
 constexpr std::size_t npos = std::string_view::npos;
 

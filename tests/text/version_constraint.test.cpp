@@ -13,7 +13,7 @@
 
 namespace text_version_constraint_tests {
 
-using tfpp::text::is_version_constraint;
+using tfpp::detail::text::is_version_constraint;
 
 constexpr std::string_view good[] = {
     "1",        "1.2",         "1.2.3",        "1.2.3.4",       "v1.2",       "=1.2",
@@ -43,7 +43,8 @@ BOOST_AUTO_TEST_CASE(is_told_from_other_text) {
 
 BOOST_AUTO_TEST_CASE(takes_comparisons_apart) {
   const auto apart = [](std::string_view text) {
-    const tfpp::text::VersionComparison comparison = tfpp::text::version_comparison(text);
+    const tfpp::detail::text::VersionComparison comparison =
+        tfpp::detail::text::version_comparison(text);
     return std::string(comparison.op) + "|" + std::string(comparison.version);
   };
   BOOST_TEST(apart(" >= 1.5 ") == ">=|1.5");

@@ -58,10 +58,10 @@ BOOST_AUTO_TEST_CASE(lets_pass_what_terraform_converts) {
 
 BOOST_AUTO_TEST_CASE(is_asked_when_a_variable_is_written) {
   const auto text = [](const Variable& variable) { return to_json(Document().add(variable)); };
-  const Variable count = Variable("n").type(types::number).default_value("abc");
+  const Variable count = Variable("n").type(types::number).default_("abc");
   BOOST_TEST(refuses([&] { return text(count); },
                      {"variable \"n\"", "default: expected a number, because the type is number"}));
-  BOOST_TEST(!text(Variable("n").type(types::number).default_value("12")).empty());
+  BOOST_TEST(!text(Variable("n").type(types::number).default_("12")).empty());
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -29,7 +29,7 @@ class Block : public FluentBody<Block> {
          {&grammar::module_file, &grammar::test_file, &grammar::mock_file, &grammar::query_file}) {
       if (const grammar::BlockType* row = grammar::find_block(*file, type)) return *row;
     }
-    if (!text::is_identifier(type))
+    if (!detail::text::is_identifier(type))
       detail::fail({"\"", type, "\" is not the type of a block: it is no identifier"});
     return grammar::provider_nested_block;
   }

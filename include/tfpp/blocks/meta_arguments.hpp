@@ -38,7 +38,7 @@ class ProviderReference {
 /// Classes that name a provider configuration: `Provider`, `ProviderReference`.
 template <class T>
 concept NamesProvider = std::same_as<T, ProviderReference> || requires(const T& t) {
-  { t.reference() } -> std::same_as<ProviderReference>;
+  { t.ref() } -> std::same_as<ProviderReference>;
 };
 
 namespace detail {
@@ -48,7 +48,7 @@ ProviderReference provider_reference(const T& provider) {
   if constexpr (std::same_as<T, ProviderReference>) {
     return provider;
   } else {
-    return provider.reference();
+    return provider.ref();
   }
 }
 

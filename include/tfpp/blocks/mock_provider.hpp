@@ -84,15 +84,13 @@ class MockProvider : public FluentBody<MockProvider>,
   }
 
   /// How the `providers` of a run name this configuration: `aws.fake`.
-  [[nodiscard]] ProviderReference reference() const {
+  [[nodiscard]] ProviderReference ref() const {
     const char* alias = find_value("alias");
     return ProviderReference(referred_label(0),
                              alias == nullptr ? std::string_view{} : detail::text_of(alias));
   }
   /// One instance of a configuration with `for_each`: `aws.by_region[each.key]` (OpenTofu).
-  [[nodiscard]] ProviderReference operator[](const ValueView& key) const {
-    return reference()[key];
-  }
+  [[nodiscard]] ProviderReference operator[](const ValueView& key) const { return ref()[key]; }
 };
 
 }  // namespace v1

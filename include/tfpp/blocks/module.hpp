@@ -69,7 +69,7 @@ class Module : public FluentBody<Module>, public Repetition<Module>, public Depe
   }
 
   /// `module.NAME`
-  [[nodiscard]] Expr ref() const { return module_call(referred_label(0)); }
+  [[nodiscard]] Expr ref() const { return module(referred_label(0)); }
   /// The output `name` of the module: `module.net.vpc_id`.
   [[nodiscard]] Expr attr(std::string_view name) const { return ref().attr(name); }
   /// One instance of a module with `count` or `for_each`.

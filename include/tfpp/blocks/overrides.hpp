@@ -44,7 +44,7 @@ class OverrideResource : public FluentBody<OverrideResource>,
                          public OverrideTime<OverrideResource> {
  public:
   /// @param target a resource or one of its instances, also in a module:
-  ///   `module_call("net").attr("aws_vpc").attr("main")`
+  ///   `module("net").attr("aws_vpc").attr("main")`
   /// @throws Error for anything that is no address.
   explicit OverrideResource(const ValueView& target,
                             const std::source_location& where = std::source_location::current())

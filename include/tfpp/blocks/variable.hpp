@@ -12,7 +12,7 @@ inline namespace v1 {
 
 /// An input variable.
 ///
-///     Variable("env").type(types::string).default_value("dev")
+///     Variable("env").type(types::string).default_("dev")
 ///
 ///     "variable": { "env": { "type": "string", "default": "dev" } }
 class Variable : public FluentBody<Variable> {
@@ -29,9 +29,9 @@ class Variable : public FluentBody<Variable> {
   /// meaning, and an expression does not compile. `nullptr` makes the variable optional with the
   /// default null.
   /// An empty optional removes the default.
-  Variable& default_value(const LiteralView& value) TFPP_LIFETIMEBOUND {
+  Variable& default_(const LiteralView& value) TFPP_LIFETIMEBOUND {
     if (!value.is_absent()) return set("default", Literal(value));
-    unset("default");
+    erase("default");
     return *this;
   }
   Variable& description(std::string_view text) TFPP_LIFETIMEBOUND {

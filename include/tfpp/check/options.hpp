@@ -79,7 +79,7 @@ struct CheckOptions {
   std::vector<CheckRule> rules{};
   /// The folder that the document belongs to, where its local modules are found; empty: they are
   /// not looked at. Of what was loaded from a folder, that folder counts.
-  std::string folder{};
+  std::string directory{};
   /// Whether to tell what Terraform takes and what looks like a mistake all the same, as warnings.
   bool lint = false;
   /// Rules that are not told, by their names in diagnostics: those of loading, of `check`, your

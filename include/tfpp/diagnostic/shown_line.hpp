@@ -96,7 +96,7 @@ class ShownLine {
   static Cell cell(std::string_view cluster) {
     if (cluster == "\t") return {"  ", 2};
     const text::CodePoint code = text::decode_utf8(cluster, 0);
-    if (code.length == 0 || text::detail::letter_at(cluster, 0).type == Class::control ||
+    if (code.length == 0 || text::letter_at(cluster, 0).type == Class::control ||
         cluster.front() == '\r' || cluster.front() == '\n')
       return {std::string(replacement_letter), 1};
     // An emoji that this selector makes one is as wide as those that need none.
@@ -138,7 +138,7 @@ class ShownLine {
     marks_.append(std::max<std::size_t>(1, width(start_, std::clamp(stop_, start_, to))), '^');
   }
 
-  using Class = text::detail::LetterClass;
+  using Class = text::LetterClass;
 
   std::vector<Cell> cells_{};
   /// The first cell of the part, and that behind it.

@@ -101,6 +101,7 @@ inline Value with_value_at(const BodyStore& body, std::string_view path,
 /// @throws Error when the path cannot be followed: through an expression, a nested block, or an
 ///   element that the list does not have.
 template <class Derived>
+template <detail::Included>
 Derived& FluentBody<Derived>::set_in(std::string_view path, const ValueView& value) {
   const std::vector<detail::PathStep> steps = detail::PathReader(path).read();
   if (steps.empty() || steps.front().is_index) {

@@ -78,8 +78,9 @@ inline bool stands_for_blocks(const BodyStore& block, std::string_view name) {
 ///
 ///     doc.edit<Resource>("aws_instance.web", [](Resource& r) { r.erase_blocks("timeouts"); });
 template <class Derived>
+template <detail::Included>
 Derived& FluentBody<Derived>::erase_blocks(std::string_view type) {
-  if (detail::stands_for_blocks(*this, type)) BodyStore::unset(Name(type));
+  if (detail::stands_for_blocks(*this, type)) BodyStore::erase(Name(type));
   static_cast<BodyStore&>(*this) = detail::without_blocks(*this, type);
   return self();
 }
@@ -92,7 +93,7 @@ Derived& FluentBody<Derived>::erase_blocks(std::string_view type) {
 /// @throws Error when the grammar refuses what became of a block, and whatever `edit` throws; the
 ///   block is as it was then.
 template <class Derived>
-template <detail::BodyFunction F>
+template <detail::BodyFunction F, detail::Included>
 Derived& FluentBody<Derived>::edit_blocks(std::string_view type, const F& edit) {
   static_assert(!detail::takes_copy<F, Body>(),
                 "take the body by reference: [](Body& body) { ... }");

@@ -120,7 +120,7 @@ class Overriding {
           if (entry == kept) {
             terraform.set("required_version", value);
           } else {
-            terraform.unset("required_version");
+            terraform.erase("required_version");
           }
           editor_.replace(entry, terraform);
         }

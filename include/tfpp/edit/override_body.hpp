@@ -143,7 +143,7 @@ class OverriddenBody {
       if (keeps_old && is_empty) return;
       // Of both, Terraform takes the number.
       if (name == "for_each" && body_.find_value("count") != nullptr) return;
-      if (name == "count") body_.unset("for_each");
+      if (name == "count") body_.erase("for_each");
       return set(body_, name, item);
     }
     if (has_blocks(name)) {

@@ -24,13 +24,13 @@ class ValuesFile : public Document {
   /// @throws Error unless `name` is an identifier, and for text that is not UTF-8, duplicate keys,
   ///   NaN and infinity.
   Derived& set(const Name& name, const LiteralView& value) TFPP_LIFETIMEBOUND {
-    if (value.is_absent()) return unset(name);
+    if (value.is_absent()) return erase(name);
     DocumentAccess::header(*this).set(name, Literal(value));
     return derived();
   }
   /// Removes a value, if it is set.
-  Derived& unset(const Name& name) TFPP_LIFETIMEBOUND {
-    DocumentAccess::header(*this).unset(name);
+  Derived& erase(const Name& name) TFPP_LIFETIMEBOUND {
+    DocumentAccess::header(*this).erase(name);
     return derived();
   }
   /// Adds a comment about the whole file; it is written at the top as `"//"`.

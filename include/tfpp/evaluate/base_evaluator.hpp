@@ -26,7 +26,7 @@ class BaseEvaluator {
 
  protected:
   using Value = EvaluatedValue;
-  using Faults = std::vector<EvaluationFault>;
+  using Faults = std::vector<EvaluationProblem>;
 
   BaseEvaluator(std::string_view source, EvaluationScope& scope, EvaluationBudget& budget) noexcept
       : scope_(scope), budget_(budget), places_(source) {}
@@ -49,14 +49,14 @@ class BaseEvaluator {
   /// A value and the errors found while evaluating it.
   struct Outcome {
     Value value{};
-    Faults faults{};
-    [[nodiscard]] bool failed() const noexcept { return !faults.empty(); }
+    Faults problems{};
+    [[nodiscard]] bool failed() const noexcept { return !problems.empty(); }
   };
   /// Evaluates a node without reporting its errors.
   Outcome attempt(const SyntaxNode& node) {
     Faults before = std::exchange(faults_, {});
     Outcome outcome{value(node), {}};
-    outcome.faults = std::exchange(faults_, std::move(before));
+    outcome.problems = std::exchange(faults_, std::move(before));
     return outcome;
   }
   void report(Faults faults) {

@@ -177,7 +177,7 @@ class BracketEvaluator : public StepEvaluator {
     const Converted truth = converted(condition, EvaluatedType::boolean());
     if (!truth.ok()) return fail(truth.fault->about("The condition"));
     if (!truth.value.is_known()) return loop.is_known = false;
-    return truth.value.as_boolean();
+    return truth.value.as_bool();
   }
 
   std::optional<std::string> member_name(Loop& loop) {

@@ -11,9 +11,9 @@ inline namespace v1 {
 class EvaluationBudget {
  public:
   /// The default: enough for realistic expressions, and exhausted in under a second.
-  static constexpr std::size_t usual = 1U << 20U;
+  static constexpr std::size_t default_steps = 1U << 20U;
 
-  explicit EvaluationBudget(std::size_t steps = usual) noexcept : steps_(steps) {}
+  explicit EvaluationBudget(std::size_t steps = default_steps) noexcept : steps_(steps) {}
 
   /// Deducts `steps`. If too few are left, empties the budget and returns false.
   bool spend(std::size_t steps = 1) noexcept {
@@ -24,7 +24,7 @@ class EvaluationBudget {
     steps_ -= steps;
     return true;
   }
-  [[nodiscard]] bool is_used_up() const noexcept { return steps_ == 0; }
+  [[nodiscard]] bool is_exhausted() const noexcept { return steps_ == 0; }
 
  private:
   std::size_t steps_;

@@ -129,7 +129,7 @@ class CallEvaluator : public TemplateEvaluator {
       if (outcome.failed()) continue;
       return outcome.value.is_wholly_known() ? outcome.value : Value();
     }
-    if (budget_.is_used_up()) return {};
+    if (budget_.is_exhausted()) return {};
     fault(places_.inner(node), "Error in function call",
           node.empty() ? "try needs at least one argument."
                        : "Every argument of try fails. Add a fallback value, such as null.");
@@ -262,7 +262,7 @@ class CallEvaluator : public TemplateEvaluator {
     if (!is_calculated && !result.fault)
       result = FunctionRules(budget_).call(signature.name, values);
     if (result.fault) return fail_call(node, signature, arguments, *result.fault);
-    if (budget_.is_used_up()) return {};
+    if (budget_.is_exhausted()) return {};
     if (is_calculated) return std::move(*result.value);
     if (result.value) return result.value->with_marks(marks);
     EvaluatedType type = type_named(signature.result);

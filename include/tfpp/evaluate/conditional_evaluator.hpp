@@ -52,9 +52,9 @@ class ConditionalEvaluator : public OperatorEvaluator {
       return Value::unknown(common.type);
     }
     if (!converted_choice.value.is_known()) return Value().with_marks(marks);
-    const bool is_yes = converted_choice.value.as_boolean();
+    const bool is_yes = converted_choice.value.as_bool();
     Outcome& chosen = is_yes ? yes : no;
-    report(std::move(chosen.faults));
+    report(std::move(chosen.problems));
     return result(is_yes ? if_so : if_not, is_yes ? "The first result" : "The second result",
                   chosen.value, common)
         .with_marks(marks);

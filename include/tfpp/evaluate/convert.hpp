@@ -57,7 +57,7 @@ class Converter {
     // An unknown part may determine the type of the other parts.
     const bool may_change = value.is_known() && !value.is_wholly_known() &&
                             value.type().has_dynamic() && type.has_dynamic();
-    if (rules_.is_guess() || may_change || budget_.is_used_up())
+    if (rules_.is_guess() || may_change || budget_.is_exhausted())
       return {EvaluatedValue::unknown().with_marks(value.deep_marks()), {}};
     if (!result) return {EvaluatedValue::unknown(), std::move(fault_)};
     return {std::move(*result), {}};
@@ -131,9 +131,8 @@ class Converter {
   std::optional<Value> primitive(const Value& value, const EvaluatedType& type) {
     using enum EvaluatedKind;
     if (type.is(string)) {
-      return Value::string(value.kind() == boolean
-                               ? std::string(value.as_boolean() ? "true" : "false")
-                               : value.as_number().text());
+      return Value::string(value.kind() == boolean ? std::string(value.as_bool() ? "true" : "false")
+                                                   : value.as_number().text());
     }
     const std::string& text = value.as_string();
     if (type.is(number)) {
@@ -262,7 +261,7 @@ class Converter {
     }
     if (!is_certain) return true;
     const std::optional<EvaluatedType> common = rules_.unify(std::move(types));
-    if (rules_.is_guess() || budget_.is_used_up()) return true;
+    if (rules_.is_guess() || budget_.is_exhausted()) return true;
     if (!common) {
       fail("the elements have no type in common");
       return false;

@@ -107,7 +107,7 @@ class FileFunctions {
   }
 
   static CallResult exists(const ReferencedFile& file, const Value& path) {
-    if (file.kind == ReferencedFile::Kind::folder) return fail(shown(path) + " is a directory");
+    if (file.kind == ReferencedFile::Kind::directory) return fail(shown(path) + " is a directory");
     const bool is_there = file.kind == ReferencedFile::Kind::file;
     return {Value::boolean(is_there).with_marks(path.marks()), {}};
   }
@@ -117,7 +117,7 @@ class FileFunctions {
     // Hash functions report the error at the call, not at an argument.
     const bool is_hash = name != "file" && name != "filebase64" && name != "templatefile";
     const std::size_t argument = is_hash ? CallFault::no_argument : 0;
-    if (file.kind == ReferencedFile::Kind::folder)
+    if (file.kind == ReferencedFile::Kind::directory)
       return fail(shown(path) + " is a directory, not a file", argument);
     // `${path.module}` starts with a dot. Paths that start with / or ~ need no hint either.
     const bool is_plain = path.as_string().find_first_of("./~") != 0;
@@ -154,9 +154,9 @@ class FileFunctions {
     }
     // Versions differ in how they propagate marks here.
     const bool is_marked = (arguments[0].marks() | variables.deep_marks()) != EvaluatedMarks::none;
-    if (is_marked || budget_.is_used_up()) return {};
+    if (is_marked || budget_.is_exhausted()) return {};
     if (!result.ok()) {
-      const EvaluationFault& first = result.faults.front();
+      const EvaluationProblem& first = result.problems.front();
       const auto begin = source.begin();
       const auto line = std::count(begin, begin + static_cast<std::ptrdiff_t>(first.begin), '\n');
       return fail_template(arguments[0], static_cast<std::size_t>(line) + 1, first.summary,

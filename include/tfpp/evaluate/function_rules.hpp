@@ -86,7 +86,7 @@ class FunctionRules {
     const TypeRules rules(
         budget_, is_settled ? TypeRules::Dynamic::is_null : TypeRules::Dynamic::may_be_anything);
     Unified out{rules.unify(std::move(types)), false};
-    out.is_open = rules.is_guess() || budget_.is_used_up();
+    out.is_open = rules.is_guess() || budget_.is_exhausted();
     return out;
   }
 
@@ -302,7 +302,7 @@ class FunctionRules {
       is_open = is_open || !one.is_known();
       if (!one.is_known() && of_all) return open;
       if (!one.is_known()) continue;
-      const bool truth = !one.is_null() && one.as_boolean();
+      const bool truth = !one.is_null() && one.as_bool();
       if (truth != of_all) return calculated(Value::boolean(truth), a);
     }
     return is_open ? open : calculated(Value::boolean(of_all), a);

@@ -84,7 +84,7 @@ class OperatorEvaluator : public BaseEvaluator {
   }
 
   static Value negated(SyntaxOperator op, const Value& operand) {
-    if (op == SyntaxOperator::logical_not) return Value::boolean(!operand.as_boolean());
+    if (op == SyntaxOperator::logical_not) return Value::boolean(!operand.as_bool());
     return number(operand.as_number().negated());
   }
 
@@ -102,8 +102,8 @@ class OperatorEvaluator : public BaseEvaluator {
   static Value comparison(SyntaxOperator op, const Value& a, const Value& b) {
     if (!a.is_known() || !b.is_known()) return Value::unknown(EvaluatedType::boolean());
     using enum SyntaxOperator;
-    if (op == logical_or) return Value::boolean(a.as_boolean() || b.as_boolean());
-    if (op == logical_and) return Value::boolean(a.as_boolean() && b.as_boolean());
+    if (op == logical_or) return Value::boolean(a.as_bool() || b.as_bool());
+    if (op == logical_and) return Value::boolean(a.as_bool() && b.as_bool());
     const auto order = a.as_number() <=> b.as_number();
     if (op == less) return Value::boolean(order < 0);
     if (op == less_equal) return Value::boolean(order <= 0);

@@ -15,7 +15,7 @@ namespace tfpp {
 inline namespace v1 {
 
 /// What is wrong with an expression, where Terraform reports it.
-struct EvaluationFault {
+struct EvaluationProblem {
   std::string summary{};  ///< in Terraform's words: `Invalid index`
   std::string detail{};   ///< in ours: what is wrong here, and the remedy
   /// Where in the text of the expression, in bytes. Terraform's place is the line and column of
@@ -23,7 +23,7 @@ struct EvaluationFault {
   std::size_t begin = 0;
   std::size_t end = 0;
 
-  friend bool operator==(const EvaluationFault&, const EvaluationFault&) = default;
+  friend bool operator==(const EvaluationProblem&, const EvaluationProblem&) = default;
 };
 
 /// The value that a reference resolves to.
@@ -36,7 +36,7 @@ struct ReferencedValue {
 
 /// The result of looking up a path for a function such as `file`.
 struct ReferencedFile {
-  enum class Kind : std::uint8_t { unknown, missing, folder, file };
+  enum class Kind : std::uint8_t { unknown, missing, directory, file };
   Kind kind = Kind::unknown;
   /// The file's contents; empty if they are unknown, for example because the file is too large.
   std::optional<std::string> content{};
@@ -88,9 +88,9 @@ struct Evaluated {
   /// Unknown if there are errors.
   EvaluatedValue value{};
   /// In the order in which Terraform reports them.
-  std::vector<EvaluationFault> faults{};
+  std::vector<EvaluationProblem> problems{};
 
-  [[nodiscard]] bool ok() const noexcept { return faults.empty(); }
+  [[nodiscard]] bool ok() const noexcept { return problems.empty(); }
 };
 
 }  // namespace v1

@@ -41,7 +41,7 @@ class StepEvaluator : public ConditionalEvaluator {
     SyntaxNode::Iterator first{};
     SyntaxNode::Iterator end{};
     /// The number of errors before the node was evaluated.
-    std::size_t faults = 0;
+    std::size_t problems = 0;
   };
 
   Value steps(Value at, const Steps& all) {
@@ -61,7 +61,7 @@ class StepEvaluator : public ConditionalEvaluator {
           Steps each{all.node, step, step, faults_.size()};
           while (each.end != all.end && belongs_to(current, *each.end)) ++each.end;
           step = each.end;
-          at = faults_.size() == all.faults ? splat(at, current, each) : Value();
+          at = faults_.size() == all.problems ? splat(at, current, each) : Value();
         }
       }
     }

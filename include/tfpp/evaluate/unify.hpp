@@ -71,7 +71,7 @@ class TypeRules {
     }
     std::optional<EvaluatedType> found = unify_distinct(distinct);
     const bool is_open = has_dynamic && dynamic_ == Dynamic::may_be_anything;
-    if (found || (!is_open && !budget_.is_used_up())) return found;
+    if (found || (!is_open && !budget_.is_exhausted())) return found;
     guess();
     return EvaluatedType();
   }

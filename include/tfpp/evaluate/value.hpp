@@ -82,7 +82,7 @@ class EvaluatedValue {
   [[nodiscard]] bool is_wholly_known() const noexcept;
 
   /// @pre `has_content()`, and the type is a boolean.
-  [[nodiscard]] bool as_boolean() const { return std::get<bool>(data_); }
+  [[nodiscard]] bool as_bool() const { return std::get<bool>(data_); }
   /// @pre `has_content()`, and the type is a number.
   [[nodiscard]] const EvaluatedNumber& as_number() const {
     return std::get<EvaluatedNumber>(data_);
@@ -197,7 +197,7 @@ inline std::size_t EvaluatedValue::own_weight() const noexcept {
 inline EvaluatedValue EvaluatedValue::string(std::string_view value) {
   if (value.size() / 16 > max_weight) return unknown(EvaluatedType::string());
   return {EvaluatedType::string(), State::known,
-          std::make_shared<const std::string>(text::normalize(value))};
+          std::make_shared<const std::string>(detail::text::normalize(value))};
 }
 
 inline EvaluatedValue EvaluatedValue::with_items(EvaluatedType type, Items items) {
@@ -289,7 +289,7 @@ inline bool is_before(const EvaluatedValue& a, const EvaluatedValue& b) {
   if (a.is_null() || b.is_null()) return !a.is_null();
   switch (a.kind()) {
     case EvaluatedKind::boolean:
-      return !a.as_boolean() && b.as_boolean();
+      return !a.as_bool() && b.as_bool();
     case EvaluatedKind::number:
       return a.as_number() < b.as_number();
     case EvaluatedKind::string:
@@ -366,7 +366,7 @@ inline std::optional<bool> equal(const EvaluatedValue& a, const EvaluatedValue& 
   if (a.type() != b.type()) return false;
   switch (a.kind()) {
     case EvaluatedKind::boolean:
-      return a.as_boolean() == b.as_boolean();
+      return a.as_bool() == b.as_bool();
     case EvaluatedKind::number:
       return a.as_number() == b.as_number();
     case EvaluatedKind::string:

@@ -21,7 +21,7 @@ inline namespace v1 {
 /// What is wrong with a part of an argument's value.
 struct ValueFault {
   /// Where in the text of `at`, unless `is_whole`.
-  EvaluationFault fault{};
+  EvaluationProblem fault{};
   /// The value or key that has the error.
   ValueReader at{};
   /// The path from the argument to `at`, such as `[0].name`; empty for the whole value.
@@ -36,9 +36,9 @@ struct ValueFault {
 /// The result of evaluating an argument.
 struct EvaluatedArgument {
   EvaluatedValue value{};
-  std::vector<ValueFault> faults{};
+  std::vector<ValueFault> problems{};
 
-  [[nodiscard]] bool ok() const noexcept { return faults.empty(); }
+  [[nodiscard]] bool ok() const noexcept { return problems.empty(); }
 };
 
 namespace detail {
@@ -54,7 +54,7 @@ class ValueEvaluator {
     EvaluatedArgument out;
     if (!value.exists()) return out;
     out.value = evaluated(value, 0);
-    out.faults = std::move(faults_);
+    out.problems = std::move(faults_);
     return out;
   }
 
@@ -101,7 +101,7 @@ class ValueEvaluator {
                         const ParsedSyntax& parsed) {
     if (!parsed.ok()) return {};
     Evaluated result = tfpp::evaluate(parsed.tree(), source, scope_, budget_);
-    for (EvaluationFault& fault : result.faults)
+    for (EvaluationProblem& fault : result.problems)
       faults_.push_back({std::move(fault), reader, path_, is_key, false, {}});
     return std::move(result.value);
   }

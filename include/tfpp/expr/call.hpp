@@ -87,7 +87,7 @@ template <class... Arguments>
 [[nodiscard]] Expr call(std::string_view name, const Arguments&... arguments) {
   for (std::string_view rest = name;;) {
     const std::size_t end = rest.find("::");
-    if (!text::is_identifier(rest.substr(0, end))) {
+    if (!detail::text::is_identifier(rest.substr(0, end))) {
       detail::fail({"\"", name, "\" is not the name of a function"});
     }
     if (end == std::string_view::npos) break;

@@ -31,7 +31,7 @@ inline Expr template_piece(std::string_view text) {
 /// @throws Error for null, lists and objects as `yes` or `no`. Linear.
 [[nodiscard]] inline Expr template_if(const ValueView& condition, const ValueView& yes,
                                       const ValueView& no = "") {
-  text::ShortText start("%{ if ");
+  detail::text::ShortText start("%{ if ");
   detail::append_operand(start, condition, Precedence::conditional);
   start += " }";
   Template out;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/included.hpp>
 #include <tfpp/expr/known_type.hpp>
 #include <tfpp/fwd.hpp>
 #include <tfpp/syntax/native_text.hpp>
@@ -208,22 +209,22 @@ class ExpressionOperators : public Printable {
 class Expr : public detail::ExpressionOperators {
  public:
   /// Takes native text that is known to be well formed; `expr("...")` is the checked way in.
-  static Expr from_native(text::ShortText&& text, Precedence precedence) {
+  static Expr from_native(detail::text::ShortText&& text, Precedence precedence) {
     return {std::move(text), precedence, false};
   }
 
   /// Takes the text of a template (already escaped) without its quotes; `tmpl` and `Template` build
   /// such text.
-  static Expr from_template(text::ShortText&& text) {
+  static Expr from_template(detail::text::ShortText&& text) {
     return {std::move(text), Precedence::primary, true};
   }
 
   /// A constant of the language, such as `each.key`.
-  constexpr explicit Expr(text::ShortText::Literal reference) noexcept
+  constexpr explicit Expr(detail::text::ShortText::Literal reference) noexcept
       : text_(reference), precedence_(Precedence::primary), is_template_(false) {}
 
   explicit Expr(ExprView view)
-      : Expr(text::ShortText(view.text), view.precedence, view.is_template) {}
+      : Expr(detail::text::ShortText(view.text), view.precedence, view.is_template) {}
 
   [[nodiscard]] ExprView view() const noexcept { return {text_.view(), precedence_, is_template_}; }
 
@@ -242,7 +243,7 @@ class Expr : public detail::ExpressionOperators {
 
   /// The same expression with a type that the C++ compiler knows; nobody checks whether it has it.
   /// `.as<types::any>()` turns the checks off. Defined in typed.hpp.
-  template <KnownType T>
+  template <KnownType T, detail::Included = detail::TypedHeader>
   [[nodiscard]] Ref<T> as() const;
 
   [[nodiscard]] friend Expr operator!(const Expr& operand) { return detail::unary("!", operand); }
@@ -257,10 +258,10 @@ class Expr : public detail::ExpressionOperators {
   friend struct detail::ExprWriter;
 
   explicit Expr(Precedence precedence) noexcept : precedence_(precedence), is_template_(false) {}
-  Expr(text::ShortText&& text, Precedence precedence, bool is_template) noexcept
+  Expr(detail::text::ShortText&& text, Precedence precedence, bool is_template) noexcept
       : text_(std::move(text)), precedence_(precedence), is_template_(is_template) {}
 
-  text::ShortText text_;
+  detail::text::ShortText text_;
   Precedence precedence_;
   bool is_template_;
 };
@@ -279,7 +280,7 @@ struct ExprWriter {
 /// Native syntax of an expression, as it stands between `${` and `}`; for looking at, not for
 /// building.
 inline std::string to_native(const Expr& e) {
-  text::ShortText out;
+  detail::text::ShortText out;
   detail::append_native(out, e.view().text, e.view().precedence, e.view().is_template,
                         Precedence::conditional);
   return std::string(out.view());

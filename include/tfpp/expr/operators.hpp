@@ -52,7 +52,7 @@ inline void append_before_steps(text::ShortText& out, const ExprView& e) {
 [[nodiscard]] inline Expr cond(const ValueView& condition, const ValueView& yes,
                                const ValueView& no) {
   Expr result = detail::ExprWriter::start(Precedence::conditional);
-  text::ShortText& out = detail::ExprWriter::text(result);
+  detail::text::ShortText& out = detail::ExprWriter::text(result);
   detail::append_operand(out, condition, Precedence::logical_or);
   out += " ? ";
   detail::append_operand(out, yes, Precedence::conditional);
@@ -71,7 +71,7 @@ inline void append_before_steps(text::ShortText& out, const ExprView& e) {
 /// the text as it is, without quotes.
 /// @throws Error for text that is not UTF-8, NaN and infinity.
 [[nodiscard]] inline std::string to_native(const ValueView& value) {
-  text::ShortText out;
+  detail::text::ShortText out;
   detail::append_operand(out, value, Precedence::conditional);
   return std::string(out.view());
 }
@@ -79,11 +79,11 @@ inline void append_before_steps(text::ShortText& out, const ExprView& e) {
 /// Any value as an expression: `to_expr(List{1, 2})` is `[1, 2]`.
 [[nodiscard]] inline Expr to_expr(const ValueView& value) {
   if (const Expr* e = value.as_expr()) return *e;
-  text::ShortText out;
+  detail::text::ShortText out;
   if (const std::string_view* text = value.as_text()) {
     // As a template, text can be part of others.
-    text::scan(*text);
-    text::append_template_escaped(out, *text);
+    detail::text::scan(*text);
+    detail::text::append_template_escaped(out, *text);
     return Expr::from_template(std::move(out));
   }
   detail::NativePrinter printer(out, Precedence::conditional);
@@ -92,7 +92,7 @@ inline void append_before_steps(text::ShortText& out, const ExprView& e) {
 }
 
 inline Expr Expr::attr(std::string_view name) const {
-  if (!text::is_identifier(name)) {
+  if (!detail::text::is_identifier(name)) {
     detail::fail(
         {"\"", name, "\" is not an attribute name; use [\"", name, "\"] for a key of a map"});
   }

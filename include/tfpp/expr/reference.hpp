@@ -53,39 +53,39 @@ inline Expr reference(std::string_view root, std::initializer_list<std::string_v
 [[nodiscard]] inline Expr ephemeral(std::string_view type, std::string_view name) {
   return detail::reference("ephemeral", {type, name});
 }
-/// `module.NAME`; its outputs are attributes: `module_call("net").attr("vpc_id")`
-[[nodiscard]] inline Expr module_call(std::string_view name) {
+/// `module.NAME`; its outputs are attributes: `module("net").attr("vpc_id")`
+[[nodiscard]] inline Expr module(std::string_view name) {
   return detail::reference("module", {name});
 }
 /// @}
 
 /// The instance of a block with `for_each` that is being evaluated.
 namespace each {
-inline constexpr Expr key{text::ShortText::Literal{"each.key"}};
-inline constexpr Expr value{text::ShortText::Literal{"each.value"}};
+inline constexpr Expr key{detail::text::ShortText::Literal{"each.key"}};
+inline constexpr Expr value{detail::text::ShortText::Literal{"each.value"}};
 }  // namespace each
 
 /// The instance of a block with `count` that is being evaluated.
 namespace count {
-inline constexpr Expr index{text::ShortText::Literal{"count.index"}};
+inline constexpr Expr index{detail::text::ShortText::Literal{"count.index"}};
 }  // namespace count
 
 /// Folders of the configuration.
 namespace path {
-inline constexpr Expr module{text::ShortText::Literal{"path.module"}};
-inline constexpr Expr root{text::ShortText::Literal{"path.root"}};
-inline constexpr Expr cwd{text::ShortText::Literal{"path.cwd"}};
+inline constexpr Expr module{detail::text::ShortText::Literal{"path.module"}};
+inline constexpr Expr root{detail::text::ShortText::Literal{"path.root"}};
+inline constexpr Expr cwd{detail::text::ShortText::Literal{"path.cwd"}};
 }  // namespace path
 
 /// Facts about the run. A class, since a namespace could not share its name with the product:
 /// `target(terraform, "1.5")`.
 struct terraform {
-  static constexpr Expr workspace{text::ShortText::Literal{"terraform.workspace"}};
-  static constexpr Expr applying{text::ShortText::Literal{"terraform.applying"}};
+  static constexpr Expr workspace{detail::text::ShortText::Literal{"terraform.workspace"}};
+  static constexpr Expr applying{detail::text::ShortText::Literal{"terraform.applying"}};
 };
 
 /// The object itself, in provisioners, connections and postconditions.
-inline constexpr Expr self{text::ShortText::Literal{"self"}};
+inline constexpr Expr self{detail::text::ShortText::Literal{"self"}};
 
 /// What `Dynamic` iterates over, as its content sees it: `iterator("setting").value`.
 class Iterator {

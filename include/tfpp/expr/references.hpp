@@ -201,7 +201,7 @@ Expr replace_references(const Expr& e, Replacement&& replacement) {
   std::vector<std::string> roots;
   for (const Reference& used : references(value)) {
     const std::string_view name = value.view().text.substr(used.begin);
-    roots.emplace_back(name.substr(0, text::identifier_length(name)));
+    roots.emplace_back(name.substr(0, detail::text::identifier_length(name)));
   }
   return detail::replace_references(e, [&](const Reference& reference) -> const std::string* {
     if (reference.address != from) return nullptr;

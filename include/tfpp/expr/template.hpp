@@ -26,9 +26,9 @@ class Template {
   /// Adds text that stands for itself. Linear.
   /// @throws Error unless `text` is UTF-8.
   Template& literal(std::string_view text) TFPP_LIFETIMEBOUND {
-    const std::uint8_t needs = text::scan(text);
-    for (std::size_t at = text::find_bare_return(text); at != std::string_view::npos;
-         at = text::find_bare_return(text)) {
+    const std::uint8_t needs = detail::text::scan(text);
+    for (std::size_t at = detail::text::find_bare_return(text); at != std::string_view::npos;
+         at = detail::text::find_bare_return(text)) {
       add_literal(text.substr(0, at), needs);
       shield('$');
       text_ += R"(${"\r"})";
@@ -60,7 +60,7 @@ class Template {
     return *this;
   }
 
-  [[nodiscard]] Expr expr() const& { return Expr::from_template(text::ShortText(text_)); }
+  [[nodiscard]] Expr expr() const& { return Expr::from_template(detail::text::ShortText(text_)); }
   [[nodiscard]] Expr expr() && { return Expr::from_template(std::move(text_)); }
 
  private:
@@ -101,12 +101,12 @@ class Template {
   void add_literal(std::string_view text, std::uint8_t needs) {
     // A marker must not arise where two pieces meet.
     if (text.starts_with('{') && ends_with_marker_character()) text_ += text_.back();
-    if ((needs & text::template_escape) == 0) {
+    if ((needs & detail::text::template_escape) == 0) {
       text_ += text;
     } else if (text_.empty()) {
-      text::append_template_escaped(text_, text);
+      detail::text::append_template_escaped(text_, text);
     } else {
-      text::append_marker_escaped(text_, text);
+      detail::text::append_marker_escaped(text_, text);
     }
   }
 
@@ -126,16 +126,16 @@ class Template {
   /// Literal text that ends in the first character of the marker which comes next would escape it,
   /// `$${...}`; its whole run goes into an interpolation of its own, `${"$"}${...}`.
   void shield(char marker) {
-    const std::size_t kept = text::size_before_marker(text_.view(), marker);
+    const std::size_t kept = detail::text::size_before_marker(text_.view(), marker);
     if (kept == text_.size()) return;
-    const text::ShortText run(text_.view().substr(kept));
+    const detail::text::ShortText run(text_.view().substr(kept));
     text_.truncate(kept);
     text_ += "${\"";
     text_ += run.view();
     text_ += "\"}";
   }
 
-  text::ShortText text_{};
+  detail::text::ShortText text_{};
 };
 
 namespace detail {

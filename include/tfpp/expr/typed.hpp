@@ -16,6 +16,8 @@ inline namespace v1 {
 
 namespace detail {
 
+struct TypedHeader {};  // See base/included.hpp.
+
 /// What the attributes of a value are; `any` where there are none.
 constexpr KnownType attribute_type(KnownType of) noexcept {
   if (of.is(types::Word::splat)) return attribute_type(of.element()).inside("splat");
@@ -308,7 +310,7 @@ class Ref : public detail::TypedExpr {
   [[nodiscard]] auto splat(std::string_view name) const { return splat().attr(name); }
 };
 
-template <KnownType T>
+template <KnownType T, detail::Included>
 Ref<T> Expr::as() const {
   return Ref<T>(*this);
 }

@@ -35,7 +35,7 @@ class ValueSink {
   virtual void begin_object() = 0;
   virtual void key(std::string_view name, bool verbatim) = 0;
   /// A key of which more is known; a store makes use of it.
-  virtual void key(const text::KeyText& name) { key(name.view(), false); }
+  virtual void key(const detail::text::KeyText& name) { key(name.view(), false); }
   virtual void key(ExprView name) = 0;
   virtual void end_object() = 0;
   /// A short cut between a stored value and a store: copies a finished node when this sink is a

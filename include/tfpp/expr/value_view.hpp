@@ -24,15 +24,16 @@ class BasicKey {
  public:
   // NOLINTBEGIN(google-explicit-constructor): being made implicitly is what this type is for.
   template <std::size_t N>
-  consteval BasicKey(const char (&literal)[N]) : text_(text::KeyText::from_literal(literal)) {}
+  consteval BasicKey(const char (&literal)[N])
+      : text_(detail::text::KeyText::from_literal(literal)) {}
   template <detail::TextLike T>
   requires(!std::same_as<T, Expr> && !std::is_array_v<T>) BasicKey(const T& name)
-      : text_(text::KeyText::from_text(name)) {}
+      : text_(detail::text::KeyText::from_text(name)) {}
   BasicKey(const Expr& name) requires Expressions
-      : text_(text::KeyText::from_text(name.view().text)),
+      : text_(detail::text::KeyText::from_text(name.view().text)),
         expr_(&name) {}
   template <std::derived_from<Expr> T>
-  requires(!Expressions) BasicKey(const T& /*name*/) : text_(text::KeyText::from_text({})) {
+  requires(!Expressions) BasicKey(const T& /*name*/) : text_(detail::text::KeyText::from_text({})) {
     detail::refuse_value<T, Expressions>();
   }
   // NOLINTEND(google-explicit-constructor)
@@ -45,12 +46,12 @@ class BasicKey {
   }
 
   /// The text when the key is plain text, else null.
-  [[nodiscard]] const text::KeyText* as_text() const noexcept {
+  [[nodiscard]] const detail::text::KeyText* as_text() const noexcept {
     return expr_ == nullptr ? &text_ : nullptr;
   }
 
  private:
-  text::KeyText text_;
+  detail::text::KeyText text_;
   const Expr* expr_ = nullptr;
 };
 
@@ -96,10 +97,10 @@ class BasicView {
     if constexpr (std::same_as<T, bool>) {
       kind_ = Kind::boolean;
       boolean_ = value;
-    } else if constexpr (text::Integer<T> && std::signed_integral<T>) {
+    } else if constexpr (detail::text::Integer<T> && std::signed_integral<T>) {
       kind_ = Kind::integer;
       integer_ = value;
-    } else if constexpr (text::Integer<T>) {
+    } else if constexpr (detail::text::Integer<T>) {
       kind_ = Kind::unsigned_integer;
       unsigned_ = value;
     } else if constexpr (std::same_as<T, float>) {
@@ -137,7 +138,7 @@ class BasicView {
                   T::emit_stored(sink, static_cast<const char*>(node));
                 }};
     } else if constexpr (detail::EmitsValue<T> || (Expressions && detail::Referable<T>) ||
-                         text::Real<T> || detail::PathLike<T> || is_range<T>) {
+                         detail::text::Real<T> || detail::PathLike<T> || is_range<T>) {
       kind_ = Kind::other;
       other_ = {&value, &emit_other<T>};
     } else {
@@ -176,10 +177,10 @@ class BasicView {
         sink.expression(expr_->view());
         return true;
       case Kind::integer:
-        sink.number(text::NumberText(integer_).view());
+        sink.number(detail::text::NumberText(integer_).view());
         return true;
       case Kind::unsigned_integer:
-        sink.number(text::NumberText(unsigned_).view());
+        sink.number(detail::text::NumberText(unsigned_).view());
         return true;
       case Kind::boolean:
         sink.boolean(boolean_);
@@ -189,10 +190,10 @@ class BasicView {
         sink.null();
         return true;
       case Kind::real32:
-        sink.number(text::NumberText(real32_).view());
+        sink.number(detail::text::NumberText(real32_).view());
         return true;
       case Kind::real64:
-        sink.number(text::NumberText(real64_).view());
+        sink.number(detail::text::NumberText(real64_).view());
         return true;
       case Kind::number:
         sink.number(text_);
@@ -273,8 +274,8 @@ class BasicView {
       emit_value(sink, value);
     } else if constexpr (detail::Referable<T>) {
       sink.expression(value.ref().view());
-    } else if constexpr (text::Real<T>) {
-      sink.number(text::NumberText(value).view());
+    } else if constexpr (detail::text::Real<T>) {
+      sink.number(detail::text::NumberText(value).view());
     } else if constexpr (detail::PathLike<T>) {
       const auto text = value.generic_u8string();
       sink.text({reinterpret_cast<const char*>(text.data()), text.size()}, false);
@@ -328,8 +329,8 @@ class BasicView {
   static void emit_member(ValueSink& sink, const Pair& pair) {
     const BasicView value(pair.second);
     if (value.is_absent()) return;
-    if constexpr (text::Integer<std::remove_cvref_t<decltype(pair.first)>>) {
-      sink.key(text::NumberText(pair.first).view(), false);
+    if constexpr (detail::text::Integer<std::remove_cvref_t<decltype(pair.first)>>) {
+      sink.key(detail::text::NumberText(pair.first).view(), false);
     } else {
       sink.key(std::string_view(pair.first), false);
     }

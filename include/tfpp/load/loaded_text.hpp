@@ -178,7 +178,7 @@ class LoadedTextEncoder {
     if (!is_of_source(text)) [[unlikely]]
       return false;
     char* out = tape_.reserve(sizeof(Node) + text.size() + text::wide_padding);
-    if (!text::detail::copy_unescaped_padded<true>(out + sizeof(Node), text.data(), text.size()))
+    if (!text::copy_unescaped_padded<true>(out + sizeof(Node), text.data(), text.size()))
       return false;
     write_node(out, text_node(text));
     tape_.advance(sizeof(Node) + text.size());

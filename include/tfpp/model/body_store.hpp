@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/included.hpp>
 #include <tfpp/fwd.hpp>
 #include <tfpp/model/argument_encoder.hpp>
 #include <tfpp/model/argument_index.hpp>
@@ -155,7 +156,7 @@ class BodyStore : public ExpressionOperators {
   }
 
   /// Removes an argument, if it is set.
-  void unset(const Name& name) {
+  void erase(const Name& name) {
     if (const std::size_t at = find_argument(name); at != npos) erase_argument(at);
   }
 
@@ -407,10 +408,15 @@ class BodyStore : public ExpressionOperators {
 
   // Read access. These functions require <tfpp/access.hpp> and are documented on `BlockView`.
 
+  template <Included = ViewHeader>
   [[nodiscard]] BlockView view() const noexcept;
+  template <Included = ViewHeader>
   [[nodiscard]] ValueReader get(std::string_view name) const;
+  template <Included = ViewHeader>
   [[nodiscard]] std::vector<ArgumentView> arguments() const;
+  template <Included = ViewHeader>
   [[nodiscard]] std::vector<BlockView> blocks() const;
+  template <Included = ViewHeader>
   [[nodiscard]] std::vector<BlockView> blocks(std::string_view type) const;
 
   /// Returns whether two blocks or bodies are equivalent to Terraform. Requires <tfpp/compare.hpp>;
@@ -501,7 +507,7 @@ class BodyStore : public ExpressionOperators {
     fail({"the argument \"", type,
           "\" is set already, and JSON has one key for both; a block can be added to it only if it "
           "is an object or a list of objects: add the first one with block(\"",
-          type, "\", ...) too, or unset(\"", type, "\") before"});
+          type, "\", ...) too, or erase(\"", type, "\") before"});
   }
 
   /// Returns the offset of the first nested block of `type`, or `npos`. Linear in the number of

@@ -70,22 +70,22 @@ class Name {
  public:
   template <std::size_t N>
   consteval Name(const char (&literal)[N])  // NOLINT(google-explicit-constructor)
-      : Name(text::KeyText::from_literal(literal)) {
+      : Name(detail::text::KeyText::from_literal(literal)) {
     if (!key_.is_identifier()) detail::this_name_is_not_an_identifier();
   }
   Name(const std::string& name)  // NOLINT(google-explicit-constructor)
       : Name(std::string_view(name)) {}
   Name(std::string_view name)  // NOLINT(google-explicit-constructor)
-      : Name(text::KeyText::from_text(name)) {}
+      : Name(detail::text::KeyText::from_text(name)) {}
   template <class T>
   requires std::same_as<T, const char*> || std::same_as<T, char*> Name(T name)  // NOLINT
       : Name(std::string_view(name)) {}
-  constexpr Name(const text::KeyText& key) noexcept  // NOLINT(google-explicit-constructor)
+  constexpr Name(const detail::text::KeyText& key) noexcept  // NOLINT(google-explicit-constructor)
       : key_(key), is_listed_(is_listed(key.hash())) {}
 
   [[nodiscard]] constexpr std::string_view view() const noexcept { return key_.view(); }
   [[nodiscard]] constexpr std::uint32_t hash() const noexcept { return key_.hash(); }
-  [[nodiscard]] constexpr const text::KeyText& key() const noexcept { return key_; }
+  [[nodiscard]] constexpr const detail::text::KeyText& key() const noexcept { return key_; }
   /// Returns false if no open grammar row lists this name. May give false positives.
   [[nodiscard]] constexpr bool is_listed() const noexcept { return is_listed_; }
   /// Like `is_listed()`, for the name with the given hash.
@@ -94,7 +94,7 @@ class Name {
   }
 
  private:
-  text::KeyText key_;
+  detail::text::KeyText key_;
   bool is_listed_;
 };
 

@@ -65,7 +65,7 @@ class DocumentRewriter {
   [[nodiscard]] WriteOptions options_with(Layout layout) const {
     WriteOptions options = options_;
     options.layout = layout;
-    options.order = Order::as_set;
+    options.order = Order::insertion;
     if (!options.target) options.target = source_.target;
     return options;
   }

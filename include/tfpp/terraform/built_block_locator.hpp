@@ -52,7 +52,7 @@ class BuiltBlockLocator {
     const JsonLayout& layout = places_.layout();
     diagnostic.path =
         PathFinder(layout, block.node(), layout.at_token(found.origin), offset).text();
-    diagnostic.made_at = range_of(lines_[entry]);
+    diagnostic.built_at = range_of(lines_[entry]);
   }
 
  private:

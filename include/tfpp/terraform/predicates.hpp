@@ -18,6 +18,8 @@
 namespace tfpp {
 inline namespace v1 {
 
+namespace testing {
+
 /// What Terraform said of a document, or that there is no Terraform to ask: then it does not hold,
 /// and is `skipped`.
 class [[nodiscard]] TerraformVerdict : public Verdict {
@@ -32,6 +34,8 @@ class [[nodiscard]] TerraformVerdict : public Verdict {
   bool skipped_;
 };
 
+}  // namespace testing
+
 namespace detail {
 
 /// Whether there is a Terraform: a function, and a condition for Boost.Test.
@@ -43,6 +47,8 @@ struct TerraformIsAvailable {
 };
 
 }  // namespace detail
+
+namespace testing {
 
 /// Whether `find_terraform` finds a program.
 ///
@@ -62,12 +68,14 @@ struct AcceptOptions {
   RunOptions run{};
 };
 
+}  // namespace testing
+
 namespace detail {
 
 /// A document in a folder of its own, before Terraform.
 class TerraformTrial {
  public:
-  TerraformTrial(const Document& document, const AcceptOptions& options,
+  TerraformTrial(const Document& document, const testing::AcceptOptions& options,
                  const TerraformProgram& program)
       : run_(options.run), directory_(program, folder_.path()) {
     directory_.save(options.file, document, options.save);
@@ -88,7 +96,7 @@ class TerraformTrial {
 
   /// Asks; and again after `init`, if that is what was missing: modules and providers.
   template <class Ask>
-  TerraformVerdict verdict(const char* command, bool backend, const Ask& ask) {
+  testing::TerraformVerdict verdict(const char* command, bool backend, const Ask& ask) {
     auto said = ask();
     if (!said) {
       const InitResult init = directory_.init({.backend = backend, .run = run_});
@@ -111,8 +119,9 @@ class TerraformTrial {
 };
 
 template <class Try>
-TerraformVerdict try_in_terraform(const Document& document, const AcceptOptions& options,
-                                  const Try& attempt) {
+testing::TerraformVerdict try_in_terraform(const Document& document,
+                                           const testing::AcceptOptions& options,
+                                           const Try& attempt) {
   std::optional<TerraformProgram> program = options.program;
   if (!program) program = find_terraform();
   if (!program) {
@@ -126,6 +135,8 @@ TerraformVerdict try_in_terraform(const Document& document, const AcceptOptions&
 }
 
 }  // namespace detail
+
+namespace testing {
 
 /// Whether `terraform validate` accepts the document as a module of its own. It is written to a
 /// temporary folder; `init -backend=false` gets modules and providers if they are missing.
@@ -155,5 +166,6 @@ inline TerraformVerdict plans_in_terraform(const Document& document,
   });
 }
 
+}  // namespace testing
 }  // namespace v1
 }  // namespace tfpp

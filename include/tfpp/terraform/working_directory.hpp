@@ -46,7 +46,7 @@ class WorkingDirectory {
   /// @param file its name, below the directory
   /// @return whether the file has changed
   bool save(const std::string& file, const Document& document, const SaveOptions& options = {}) {
-    const bool has_changed = tfpp::save(document, (path_ / file).native(), options);
+    const bool has_changed = document.save((path_ / file).native(), options);
     documents_.insert_or_assign(file, document);
     return has_changed;
   }

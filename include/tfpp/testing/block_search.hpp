@@ -21,16 +21,17 @@ namespace detail {
 /// Looks for blocks that fulfil expectations, and words what came of it.
 class BlockSearch {
  public:
-  BlockSearch(const Subject& subject, const Selector& selector, std::vector<Expectation> expected)
+  BlockSearch(const testing::Subject& subject, const testing::Selector& selector,
+              std::vector<testing::Expectation> expected)
       : subject_(subject), selector_(selector), expected_(std::move(expected)) {
     problem_ = subject.problem();
-    for (const Expectation& expectation : expected_) {
+    for (const testing::Expectation& expectation : expected_) {
       if (problem_.empty()) problem_ = expectation.fault();
     }
     if (problem_.empty()) candidates_ = selector.find(subject.document());
   }
 
-  [[nodiscard]] Verdict some() const {
+  [[nodiscard]] testing::Verdict some() const {
     if (!problem_.empty()) return {false, problem_};
     if (candidates_.empty()) return {false, nothing_found()};
     const Candidate* nearest = nullptr;
@@ -55,7 +56,7 @@ class BlockSearch {
     return {false, std::move(message)};
   }
 
-  [[nodiscard]] Verdict all() const {
+  [[nodiscard]] testing::Verdict all() const {
     if (!problem_.empty()) return {false, problem_};
     if (candidates_.empty()) return {false, nothing_found()};
     std::string wrong;
@@ -79,7 +80,7 @@ class BlockSearch {
                            " are not as expected:", wrong})};
   }
 
-  [[nodiscard]] Verdict none() const {
+  [[nodiscard]] testing::Verdict none() const {
     if (!problem_.empty()) return {false, problem_};
     const std::vector<const Candidate*> found = matching();
     if (found.empty()) return {true, joined({"there is no such ", selector_.description()})};
@@ -87,7 +88,7 @@ class BlockSearch {
                            found.size() == 1 ? "is " : "are ", list(found)})};
   }
 
-  [[nodiscard]] Verdict count(std::size_t expected) const {
+  [[nodiscard]] testing::Verdict count(std::size_t expected) const {
     if (!problem_.empty()) return {false, problem_};
     const std::vector<const Candidate*> found = matching();
     std::string message = joined({selector_.description(), ": expected ", std::to_string(expected),
@@ -102,7 +103,8 @@ class BlockSearch {
 
   [[nodiscard]] MatchRecord compare(const Candidate& candidate) const {
     MatchRecord record;
-    for (const Expectation& expectation : expected_) expectation.match(candidate.place, record);
+    for (const testing::Expectation& expectation : expected_)
+      expectation.match(candidate.place, record);
     return record;
   }
 
@@ -162,9 +164,9 @@ class BlockSearch {
     return {address, type, rest, rest.substr(0, rest.rfind('.'))};
   }
 
-  const Subject& subject_;
-  const Selector& selector_;
-  std::vector<Expectation> expected_;
+  const testing::Subject& subject_;
+  const testing::Selector& selector_;
+  std::vector<testing::Expectation> expected_;
   std::string problem_{};
   std::vector<Candidate> candidates_{};
 };

@@ -17,15 +17,18 @@ inline namespace v1 {
 
 namespace detail {
 // All of the work, for expectations of any number.
-Verdict some_block(const Subject& subject, const Selector& selector,
-                   std::vector<Expectation> expected);
-Verdict no_block(const Subject& subject, const Selector& selector,
-                 std::vector<Expectation> expected);
-Verdict all_blocks(const Subject& subject, const Selector& selector,
-                   std::vector<Expectation> expected);
-Verdict count_blocks(const Subject& subject, std::size_t count, const Selector& selector,
-                     std::vector<Expectation> expected);
+testing::Verdict some_block(const testing::Subject& subject, const testing::Selector& selector,
+                            std::vector<testing::Expectation> expected);
+testing::Verdict no_block(const testing::Subject& subject, const testing::Selector& selector,
+                          std::vector<testing::Expectation> expected);
+testing::Verdict all_blocks(const testing::Subject& subject, const testing::Selector& selector,
+                            std::vector<testing::Expectation> expected);
+testing::Verdict count_blocks(const testing::Subject& subject, std::size_t count,
+                              const testing::Selector& selector,
+                              std::vector<testing::Expectation> expected);
 }  // namespace detail
+
+namespace testing {
 
 /// That a block fulfils the expectations. The message of one that fails names the block that comes
 /// closest, and each path where it differs; if there is no such block, names that are near.
@@ -48,7 +51,8 @@ Verdict has_resource(const Subject& subject, std::string_view name,
   return has(subject, resources(name), expected...);
 }
 template <std::same_as<Expectation>... Expectations>
-Verdict has_data(const Subject& subject, std::string_view name, const Expectations&... expected) {
+Verdict has_data_source(const Subject& subject, std::string_view name,
+                        const Expectations&... expected) {
   return has(subject, data_sources(name), expected...);
 }
 template <std::same_as<Expectation>... Expectations>
@@ -97,6 +101,7 @@ Verdict none(const Subject& subject, const Selector& selector, const Expectation
   return detail::no_block(subject, selector, {expected...});
 }
 
+}  // namespace testing
 }  // namespace v1
 }  // namespace tfpp
 

@@ -13,20 +13,24 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-TFPP_INLINE Verdict some_block(const Subject& subject, const Selector& selector,
-                               std::vector<Expectation> expected) {
+TFPP_INLINE testing::Verdict some_block(const testing::Subject& subject,
+                                        const testing::Selector& selector,
+                                        std::vector<testing::Expectation> expected) {
   return BlockSearch(subject, selector, std::move(expected)).some();
 }
-TFPP_INLINE Verdict no_block(const Subject& subject, const Selector& selector,
-                             std::vector<Expectation> expected) {
+TFPP_INLINE testing::Verdict no_block(const testing::Subject& subject,
+                                      const testing::Selector& selector,
+                                      std::vector<testing::Expectation> expected) {
   return BlockSearch(subject, selector, std::move(expected)).none();
 }
-TFPP_INLINE Verdict all_blocks(const Subject& subject, const Selector& selector,
-                               std::vector<Expectation> expected) {
+TFPP_INLINE testing::Verdict all_blocks(const testing::Subject& subject,
+                                        const testing::Selector& selector,
+                                        std::vector<testing::Expectation> expected) {
   return BlockSearch(subject, selector, std::move(expected)).all();
 }
-TFPP_INLINE Verdict count_blocks(const Subject& subject, std::size_t count,
-                                 const Selector& selector, std::vector<Expectation> expected) {
+TFPP_INLINE testing::Verdict count_blocks(const testing::Subject& subject, std::size_t count,
+                                          const testing::Selector& selector,
+                                          std::vector<testing::Expectation> expected) {
   return BlockSearch(subject, selector, std::move(expected)).count(count);
 }
 

@@ -10,6 +10,8 @@
 namespace tfpp {
 inline namespace v1 {
 
+namespace testing {
+
 /// That nothing is wrong with a configuration, and nothing looks wrong: see `check`. The message
 /// has all errors and warnings.
 ///
@@ -33,6 +35,7 @@ Verdict has_diagnostic(const Subject& subject, std::string_view rule,
 Verdict has_diagnostic(const ModuleFiles& files, std::string_view rule,
                        std::string_view address = "*", const CheckOptions& options = {});
 
+}  // namespace testing
 }  // namespace v1
 }  // namespace tfpp
 

@@ -16,24 +16,24 @@ inline namespace v1 {
 
 namespace detail {
 
-inline Diagnostics check_subject(const Subject& subject, const CheckOptions& options) {
+inline Diagnostics check_subject(const testing::Subject& subject, const CheckOptions& options) {
   return subject.visit([&](const auto& what) { return check(what, options); });
 }
 
 /// A message that begins like this, and what was found.
-inline Verdict failed_check(std::string_view message, const Diagnostics& found) {
+inline testing::Verdict failed_check(std::string_view message, const Diagnostics& found) {
   std::string text = joined({message, ":\n", found.text()});
   text.pop_back();
   return {false, std::move(text)};
 }
 
-inline Verdict is_clean(const Diagnostics& found) {
+inline testing::Verdict is_clean(const Diagnostics& found) {
   if (found.empty()) return {true, "nothing is wrong"};
   return failed_check("expected that nothing is wrong, found", found);
 }
 
-inline Verdict has_found(const Diagnostics& found, std::string_view rule,
-                         std::string_view address) {
+inline testing::Verdict has_found(const Diagnostics& found, std::string_view rule,
+                                  std::string_view address) {
   const bool is_found = std::any_of(found.begin(), found.end(), [&](const Diagnostic& one) {
     return matches_glob(rule, one.rule) && matches_glob(address, one.address);
   });
@@ -45,6 +45,8 @@ inline Verdict has_found(const Diagnostics& found, std::string_view rule,
 }
 
 }  // namespace detail
+
+namespace testing {
 
 TFPP_INLINE Verdict checks_clean(const Subject& subject, const CheckOptions& options) {
   return detail::is_clean(detail::check_subject(subject, options));
@@ -62,5 +64,6 @@ TFPP_INLINE Verdict has_diagnostic(const ModuleFiles& files, std::string_view ru
   return detail::has_found(check(files, options), rule, address);
 }
 
+}  // namespace testing
 }  // namespace v1
 }  // namespace tfpp

@@ -11,6 +11,8 @@
 namespace tfpp {
 inline namespace v1 {
 
+namespace testing {
+
 /// What is expected of a block at a path: what `with` and `without` make.
 class Expectation {
  public:
@@ -47,6 +49,7 @@ class Expectation {
 /// That nothing stands at a path.
 [[nodiscard]] inline Expectation without(std::string_view path) { return {path, absent()}; }
 
+}  // namespace testing
 }  // namespace v1
 }  // namespace tfpp
 

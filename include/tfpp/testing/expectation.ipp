@@ -12,6 +12,8 @@
 namespace tfpp {
 inline namespace v1 {
 
+namespace testing {
+
 TFPP_INLINE Expectation::Expectation(std::string_view path, Matcher matcher)
     : path_(path), matcher_(std::move(matcher)), fault_(matcher_.fault()) {
   try {
@@ -42,5 +44,6 @@ TFPP_INLINE void Expectation::match(const detail::Place& block, detail::MatchRec
   record.take(std::move(own));
 }
 
+}  // namespace testing
 }  // namespace v1
 }  // namespace tfpp

@@ -8,6 +8,8 @@
 
 namespace tfpp {
 inline namespace v1 {
+
+namespace testing {
 /// That the text of a document is the content of a file, byte for byte. With `TFPP_UPDATE_GOLDEN=1`
 /// in the environment the file is written instead, folders included, unless `CI` is set, too (`0`
 /// and `false` count as not set). The message shows what differs in meaning, as `diff` does; if
@@ -17,6 +19,7 @@ inline namespace v1 {
 Verdict matches_golden(const Subject& subject, const std::filesystem::path& path,
                        const WriteOptions& options = {});
 
+}  // namespace testing
 }  // namespace v1
 }  // namespace tfpp
 

@@ -36,7 +36,8 @@ class GoldenFile {
     expected_ = read_file(path_, error_);
   }
 
-  [[nodiscard]] Verdict compare(const Document& document, const WriteOptions& options) const {
+  [[nodiscard]] testing::Verdict compare(const Document& document,
+                                         const WriteOptions& options) const {
     const std::string text = to_json(document, options);
     if (error_ == 0 && text == expected_) return {true, joined({path_, " is as expected"})};
     std::string message = error_ != 0 ? joined({"cannot read ", path_, ": ", std::strerror(error_)})
@@ -52,7 +53,7 @@ class GoldenFile {
     std::error_code ignored;  // If there is no folder, writing the file says so.
     const std::filesystem::path folder = std::filesystem::path(path_).parent_path();
     if (!folder.empty()) std::filesystem::create_directories(folder, ignored);
-    save(document, path_, {.write = options, .override_file = true});
+    document.save(path_, {.write = options, .override_file = true});
     return {true, joined({path_, " was written"})};
   }
 
@@ -102,6 +103,8 @@ class GoldenFile {
 
 }  // namespace detail
 
+namespace testing {
+
 TFPP_INLINE Verdict matches_golden(const Subject& subject, const std::filesystem::path& path,
                                    const WriteOptions& options) {
   if (!subject.problem().empty()) return {false, subject.problem()};
@@ -112,5 +115,6 @@ TFPP_INLINE Verdict matches_golden(const Subject& subject, const std::filesystem
   }
 }
 
+}  // namespace testing
 }  // namespace v1
 }  // namespace tfpp

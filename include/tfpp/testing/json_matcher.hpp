@@ -68,7 +68,7 @@ struct SyntaxValue {
 /// Matches JSON within text.
 class JsonRule final : public MatcherRule {
  public:
-  explicit JsonRule(Matcher content) : content_(std::move(content)) {}
+  explicit JsonRule(testing::Matcher content) : content_(std::move(content)) {}
 
   void match(const Place& place, MatchRecord& record) const override {
     if (place.value() == nullptr) return record.fail(description(), place.text());
@@ -120,7 +120,7 @@ class JsonRule final : public MatcherRule {
     return joined({shortened(text), ", which is no JSON: ", first.summary, ": ", first.detail});
   }
 
-  Matcher content_;
+  testing::Matcher content_;
 };
 
 }  // namespace detail

@@ -22,7 +22,7 @@ class ListRule final : public MatcherRule {
     any_order  ///< these elements, wherever they stand
   };
 
-  ListRule(Kind kind, std::vector<Matcher> elements)
+  ListRule(Kind kind, std::vector<testing::Matcher> elements)
       : kind_(kind), expected_(std::move(elements)) {}
 
   void match(const Place& place, MatchRecord& record) const override {
@@ -30,7 +30,7 @@ class ListRule final : public MatcherRule {
     const std::vector<Place> found = place.elements();
     if (kind_ == Kind::exact) return match_exactly(found, record);
     std::size_t start = 0;
-    for (const Matcher& expected : expected_) {
+    for (const testing::Matcher& expected : expected_) {
       const std::size_t at = find(expected, found, start, place, record);
       if (kind_ != Kind::in_order) continue;
       if (at == found.size()) return;
@@ -58,7 +58,7 @@ class ListRule final : public MatcherRule {
   }
 
   /// The first element from `start` on that matches; their number if there is none, which is told.
-  static std::size_t find(const Matcher& expected, const std::vector<Place>& found,
+  static std::size_t find(const testing::Matcher& expected, const std::vector<Place>& found,
                           std::size_t start, const Place& whole, MatchRecord& record) {
     std::size_t nearest = found.size();
     MatchRecord closest;
@@ -86,7 +86,7 @@ class ListRule final : public MatcherRule {
   }
 
   Kind kind_;
-  std::vector<Matcher> expected_;
+  std::vector<testing::Matcher> expected_;
 };
 
 }  // namespace detail

@@ -14,7 +14,11 @@
 namespace tfpp {
 inline namespace v1 {
 
+namespace testing {
+
 struct MemberMatcher;
+
+}  // namespace testing
 
 namespace detail {
 
@@ -35,6 +39,8 @@ class MatcherRule {
 };
 
 }  // namespace detail
+
+namespace testing {
 
 /// What is expected of a value. Anything that converts to a value is a matcher: it matches what
 /// means the same to Terraform, as `==` has it. In braces, the members of an object may be matchers
@@ -109,5 +115,6 @@ struct MemberMatcher {
   Matcher matcher;
 };
 
+}  // namespace testing
 }  // namespace v1
 }  // namespace tfpp

@@ -21,10 +21,10 @@ inline namespace v1 {
 namespace detail {
 
 /// A matcher within which objects may have more members than are expected, or not.
-Matcher scoped(const Matcher& matcher, bool allows_more);
-Matcher exact_elements(const std::vector<Matcher>& elements);
-Matcher contained_elements(const std::vector<Matcher>& elements);
-Matcher contained_elements_in_order(const std::vector<Matcher>& elements);
+testing::Matcher scoped(const testing::Matcher& matcher, bool allows_more);
+testing::Matcher exact_elements(const std::vector<testing::Matcher>& elements);
+testing::Matcher contained_elements(const std::vector<testing::Matcher>& elements);
+testing::Matcher contained_elements_in_order(const std::vector<testing::Matcher>& elements);
 
 /// Matches what can be read as a `T`, and keeps it.
 template <class T>
@@ -46,6 +46,8 @@ class CaptureRule final : public MatcherRule {
 };
 
 }  // namespace detail
+
+namespace testing {
 
 /// Any value, null included: `with("ami", anything())` is `with("ami")`.
 [[nodiscard]] Matcher anything();
@@ -128,6 +130,7 @@ template <class T>
   return Matcher(std::make_shared<const detail::CaptureRule<T>>(into));
 }
 
+}  // namespace testing
 }  // namespace v1
 }  // namespace tfpp
 

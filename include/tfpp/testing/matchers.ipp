@@ -23,28 +23,32 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-TFPP_INLINE Matcher scoped(const Matcher& matcher, bool allows_more) {
-  Matcher out(std::make_shared<const ScopeRule>(matcher, allows_more));
+TFPP_INLINE testing::Matcher scoped(const testing::Matcher& matcher, bool allows_more) {
+  testing::Matcher out(std::make_shared<const ScopeRule>(matcher, allows_more));
   return out.adopt_fault(matcher);
 }
 
-inline Matcher list_matcher(ListRule::Kind kind, const std::vector<Matcher>& elements) {
-  Matcher out(std::make_shared<const ListRule>(kind, elements));
-  for (const Matcher& element : elements) out.adopt_fault(element);
+inline testing::Matcher list_matcher(ListRule::Kind kind,
+                                     const std::vector<testing::Matcher>& elements) {
+  testing::Matcher out(std::make_shared<const ListRule>(kind, elements));
+  for (const testing::Matcher& element : elements) out.adopt_fault(element);
   return out;
 }
 
-TFPP_INLINE Matcher exact_elements(const std::vector<Matcher>& elements) {
+TFPP_INLINE testing::Matcher exact_elements(const std::vector<testing::Matcher>& elements) {
   return list_matcher(ListRule::Kind::exact, elements);
 }
-TFPP_INLINE Matcher contained_elements(const std::vector<Matcher>& elements) {
+TFPP_INLINE testing::Matcher contained_elements(const std::vector<testing::Matcher>& elements) {
   return list_matcher(ListRule::Kind::any_order, elements);
 }
-TFPP_INLINE Matcher contained_elements_in_order(const std::vector<Matcher>& elements) {
+TFPP_INLINE testing::Matcher contained_elements_in_order(
+    const std::vector<testing::Matcher>& elements) {
   return list_matcher(ListRule::Kind::in_order, elements);
 }
 
 }  // namespace detail
+
+namespace testing {
 
 TFPP_INLINE Matcher Matcher::of_value(const ValueView& value) {
   if (value.is_absent()) return Matcher(std::make_shared<const detail::AbsentRule>());
@@ -93,5 +97,6 @@ TFPP_INLINE Matcher json_text(const Matcher& content) {
   return out.adopt_fault(content);
 }
 
+}  // namespace testing
 }  // namespace v1
 }  // namespace tfpp

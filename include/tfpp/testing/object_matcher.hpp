@@ -15,12 +15,12 @@ namespace detail {
 /// Matches an object or nested block member by member.
 class ObjectRule final : public MatcherRule {
  public:
-  explicit ObjectRule(std::vector<MemberMatcher> members) : members_(std::move(members)) {}
+  explicit ObjectRule(std::vector<testing::MemberMatcher> members) : members_(std::move(members)) {}
 
   void match(const Place& place, MatchRecord& record) const override {
     if (!place.has_members()) return record.fail(description(), place.text());
     std::vector<std::string_view> names;
-    for (const MemberMatcher& member : members_) {
+    for (const testing::MemberMatcher& member : members_) {
       names.push_back(member.name);
       record.in(member.name, [&] { member.matcher.match(place.member(member.name), record); });
     }
@@ -29,7 +29,7 @@ class ObjectRule final : public MatcherRule {
 
   [[nodiscard]] std::string description() const override {
     std::string out("{");
-    for (const MemberMatcher& member : members_) {
+    for (const testing::MemberMatcher& member : members_) {
       if (out.size() > 1) out += ", ";
       text::append_quoted(out, member.name);
       out.append(": ").append(member.matcher.description());
@@ -38,13 +38,13 @@ class ObjectRule final : public MatcherRule {
   }
 
  private:
-  std::vector<MemberMatcher> members_;
+  std::vector<testing::MemberMatcher> members_;
 };
 
 /// Says whether objects may have more members than are expected, at any depth.
 class ScopeRule final : public MatcherRule {
  public:
-  ScopeRule(Matcher matcher, bool allows_more)
+  ScopeRule(testing::Matcher matcher, bool allows_more)
       : matcher_(std::move(matcher)), allows_more_(allows_more) {}
 
   void match(const Place& place, MatchRecord& record) const override {
@@ -60,7 +60,7 @@ class ScopeRule final : public MatcherRule {
   }
 
  private:
-  Matcher matcher_;
+  testing::Matcher matcher_;
   bool allows_more_;
 };
 

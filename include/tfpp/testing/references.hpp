@@ -8,6 +8,8 @@
 namespace tfpp {
 inline namespace v1 {
 
+namespace testing {
+
 /// That a block refers to an object anywhere: in an expression, in `depends_on`, by `provider`.
 /// Both are addresses, in which `*` stands for any text and `?` for one byte. The object need not
 /// be in the document.
@@ -18,6 +20,7 @@ inline namespace v1 {
 /// Linear in the size of the document.
 Verdict references(const Subject& subject, std::string_view from, std::string_view to);
 
+}  // namespace testing
 }  // namespace v1
 }  // namespace tfpp
 

@@ -14,6 +14,8 @@
 namespace tfpp {
 inline namespace v1 {
 
+namespace testing {
+
 TFPP_INLINE Verdict references(const Subject& subject, std::string_view from, std::string_view to) {
   using detail::joined;
   if (!subject.problem().empty()) return {false, subject.problem()};
@@ -41,5 +43,6 @@ TFPP_INLINE Verdict references(const Subject& subject, std::string_view from, st
   return {false, std::move(message)};
 }
 
+}  // namespace testing
 }  // namespace v1
 }  // namespace tfpp

@@ -7,12 +7,15 @@
 namespace tfpp {
 inline namespace v1 {
 
+namespace testing {
+
 /// That a document, written and loaded again, is still the same, and that the loader finds nothing
 /// wrong with the text: see `verify`. The message shows what is wrong, and what differs.
 ///
 ///     BOOST_TEST(round_trips(doc));
 Verdict round_trips(const Subject& subject, const WriteOptions& options = {});
 
+}  // namespace testing
 }  // namespace v1
 }  // namespace tfpp
 

@@ -11,6 +11,8 @@
 namespace tfpp {
 inline namespace v1 {
 
+namespace testing {
+
 TFPP_INLINE Verdict round_trips(const Subject& subject, const WriteOptions& options) {
   if (!subject.problem().empty()) return {false, subject.problem()};
   try {
@@ -25,5 +27,6 @@ TFPP_INLINE Verdict round_trips(const Subject& subject, const WriteOptions& opti
   }
 }
 
+}  // namespace testing
 }  // namespace v1
 }  // namespace tfpp

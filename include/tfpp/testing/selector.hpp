@@ -25,6 +25,8 @@ struct Candidate {
 
 }  // namespace detail
 
+namespace testing {
+
 /// The blocks that a predicate is about, by type and name.
 ///
 ///     count_is(doc, resources("aws_subnet"), 3)
@@ -152,5 +154,6 @@ class Selector {
 }
 /// @}
 
+}  // namespace testing
 }  // namespace v1
 }  // namespace tfpp

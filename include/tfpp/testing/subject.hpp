@@ -14,6 +14,8 @@
 namespace tfpp {
 inline namespace v1 {
 
+namespace testing {
+
 /// What a test predicate looks into, for the time of a call:
 ///
 ///     has_resource(doc, ...)                                      a document
@@ -85,5 +87,6 @@ class Subject {
   std::string problem_{};
 };
 
+}  // namespace testing
 }  // namespace v1
 }  // namespace tfpp

@@ -22,6 +22,8 @@ concept AssertionResult = std::constructible_from<T, bool> &&
 
 }  // namespace detail
 
+namespace testing {
+
 /// What a test predicate found out: whether it holds, and why or why not.
 ///
 ///     BOOST_TEST(has_resource(doc, "aws_vpc"));       Boost.Test
@@ -57,5 +59,6 @@ class [[nodiscard]] Verdict {
   std::string message_;
 };
 
+}  // namespace testing
 }  // namespace v1
 }  // namespace tfpp

@@ -9,7 +9,7 @@
 /// <emmintrin.h>, which wraps the same instructions, takes 16 ms to compile.
 namespace tfpp {
 inline namespace v1 {
-namespace text::detail {
+namespace detail::text {
 
 /// A vector of sixteen bytes. In the result of a comparison, 0xFF means true and 0 means false.
 using Bytes16 [[gnu::vector_size(16)]] = unsigned char;
@@ -57,7 +57,7 @@ using Bytes16 [[gnu::vector_size(16)]] = unsigned char;
   return static_cast<unsigned>(__builtin_ia32_pmovmskb128(reinterpret_cast<Chars16>(bytes)));
 }
 
-}  // namespace text::detail
+}  // namespace detail::text
 }  // namespace v1
 }  // namespace tfpp
 

@@ -28,7 +28,7 @@
 
 namespace tfpp {
 inline namespace v1 {
-namespace text {
+namespace detail::text {
 
 /// The escaping that a string needs when it is written. Computed once, when the string is stored.
 enum TextNeeds : std::uint8_t {
@@ -44,8 +44,6 @@ enum TextNeeds : std::uint8_t {
 [[nodiscard]] constexpr bool has_template_markers(std::string_view text) noexcept {
   return text.find("${") != std::string_view::npos || text.find("%{") != std::string_view::npos;
 }
-
-namespace detail {
 
 /// The kinds of special bytes that occur in a string.
 struct SpecialBytes {
@@ -192,25 +190,17 @@ inline SpecialBytes classify(const char* data, std::size_t size) noexcept {
 
 #endif
 
-}  // namespace detail
-
-namespace detail {
-
 inline void check_utf8(std::string_view text) {
   if (const std::size_t bad = find_invalid_utf8(text); bad != std::string_view::npos) {
-    tfpp::detail::fail({"the string is not valid UTF-8 at byte ", std::to_string(bad),
-                        "; convert it to UTF-8, or encode binary data as base64"});
+    fail({"the string is not valid UTF-8 at byte ", std::to_string(bad),
+          "; convert it to UTF-8, or encode binary data as base64"});
   }
 }
-
-}  // namespace detail
 
 /// The number of bytes past the end of a string that `scan_padded` may read.
 inline constexpr std::size_t scan_padding = 16;
 /// The number of bytes past the end of a string that `copy_unescaped_scanned` may read and write.
 inline constexpr std::size_t wide_padding = 32;
-
-namespace detail {
 
 [[gnu::noinline]] inline std::uint8_t scan_slow_path(std::string_view text) {
   const SpecialBytes found = classify(text.data(), text.size());
@@ -224,13 +214,10 @@ namespace detail {
   return needs;
 }
 
-}  // namespace detail
-
 /// Returns the `TextNeeds` of `text`, which must be followed by `scan_padding` readable bytes.
 /// @throws Error with the byte offset if `text` is not valid UTF-8.
 [[gnu::always_inline]] inline std::uint8_t scan_padded(std::string_view text) {
-  return detail::is_plain<true>(text.data(), text.size()) ? std::uint8_t{nothing}
-                                                          : detail::scan_slow_path(text);
+  return is_plain<true>(text.data(), text.size()) ? std::uint8_t{nothing} : scan_slow_path(text);
 }
 
 /// Copies `text` and returns its `TextNeeds`, masked by `Mask`. The destination must be followed by
@@ -239,9 +226,9 @@ namespace detail {
 template <std::uint8_t Mask = json_escape | template_escape>
 [[gnu::always_inline]] inline std::uint8_t copy_scanned(char* to, std::string_view text) {
   constexpr bool markers = (Mask & template_escape) != 0;
-  if (detail::copy_plain<markers>(to, text.data(), text.size())) [[likely]]
+  if (copy_plain<markers>(to, text.data(), text.size())) [[likely]]
     return nothing;
-  return detail::scan_slow_path({to, text.size()}) & Mask;
+  return scan_slow_path({to, text.size()}) & Mask;
 }
 
 /// Like `copy_scanned`, for the contents of a JSON string that has no backslash. Source and
@@ -249,9 +236,9 @@ template <std::uint8_t Mask = json_escape | template_escape>
 template <std::uint8_t Mask = json_escape | template_escape>
 [[gnu::always_inline]] inline std::uint8_t copy_unescaped_scanned(char* to, std::string_view text) {
   constexpr bool markers = (Mask & template_escape) != 0;
-  if (detail::copy_unescaped_padded<markers>(to, text.data(), text.size())) [[likely]]
+  if (copy_unescaped_padded<markers>(to, text.data(), text.size())) [[likely]]
     return nothing;
-  return detail::scan_slow_path({to, text.size()}) & Mask;
+  return scan_slow_path({to, text.size()}) & Mask;
 }
 
 /// Like `scan_padded`, but requires no padding.
@@ -263,8 +250,6 @@ inline std::uint8_t scan(std::string_view text) {
   padded.append(text).append(scan_padding, ' ');
   return scan_padded(std::string_view(padded).substr(0, text.size()));
 }
-
-namespace detail {
 
 /// Maps each byte to its JSON escape: 0 for no escape, 'u' for `\u00XX`, and otherwise the
 /// character after the backslash.
@@ -280,12 +265,8 @@ inline constexpr auto json_escapes = [] {
   return table;
 }();
 
-}  // namespace detail
-
 /// The maximum number of bytes that one byte expands to in JSON (`\u001f`).
 inline constexpr std::size_t json_growth = 6;
-
-namespace detail {
 
 /// Writes `\uXXXX` and returns the end of the output.
 inline char* write_json_unit(char* out, std::uint32_t unit) noexcept {
@@ -321,8 +302,6 @@ inline char* write_json_code_point(char* out, std::string_view text, std::size_t
   return out;
 }
 
-}  // namespace detail
-
 /// Writes `text` as a JSON string without the quotes and returns the end of the output. `out` must
 /// have room for `json_growth * text.size()` bytes.
 inline char* write_json_escaped(char* out, std::string_view text) noexcept {
@@ -330,16 +309,16 @@ inline char* write_json_escaped(char* out, std::string_view text) noexcept {
 #ifdef __SSE2__
   // Copy sixteen bytes at once, but advance only as far as the first special byte.
   while (text.size() - at >= 16) {
-    const detail::Bytes16 bytes = detail::load16(text.data() + at);
-    detail::store16(out, bytes);
-    const unsigned mask = detail::mask16(detail::special_bytes<false>(bytes));
+    const Bytes16 bytes = load16(text.data() + at);
+    store16(out, bytes);
+    const unsigned mask = mask16(special_bytes<false>(bytes));
     const auto plain = static_cast<std::size_t>(std::countr_zero(mask | 0x10000U));
     out += plain;
     at += plain;
-    if (plain != 16) out = detail::write_json_code_point(out, text, at);
+    if (plain != 16) out = write_json_code_point(out, text, at);
   }
 #endif
-  while (at < text.size()) out = detail::write_json_code_point(out, text, at);
+  while (at < text.size()) out = write_json_code_point(out, text, at);
   return out;
 }
 
@@ -389,8 +368,6 @@ void append_template_escaped(Text& out, std::string_view text) {
   append_marker_escaped(out, text);
 }
 
-namespace detail {
-
 /// Maps each byte to its escape in a native quoted string: 0 for no escape, 'u' for `\u00XX`, '{'
 /// for the possible end of a template marker, and otherwise the character after the backslash.
 inline constexpr auto native_escapes = [] {
@@ -406,8 +383,6 @@ inline constexpr auto native_escapes = [] {
   return table;
 }();
 
-}  // namespace detail
-
 enum class Markers : bool { kept, escaped };
 
 /// Appends `text` with the escapes of a native quoted string: `\n \r \t \" \\` and `\uXXXX`. Also
@@ -418,7 +393,7 @@ void append_backslash_escaped(Text& out, std::string_view text, Markers markers 
   std::size_t start = 0;
   for (std::size_t i = 0; i < text.size(); ++i) {
     const auto byte = static_cast<unsigned char>(text[i]);
-    const char letter = detail::native_escapes.letter[byte];
+    const char letter = native_escapes.letter[byte];
     if (letter == 0) continue;
     const bool ends_marker = letter == '{' && i != 0 && (text[i - 1] == '$' || text[i - 1] == '%');
     if (letter == '{' && (!ends_marker || markers != Markers::escaped)) continue;
@@ -467,6 +442,6 @@ void append_quoted(Text& out, std::string_view text) {
   out += '"';
 }
 
-}  // namespace text
+}  // namespace detail::text
 }  // namespace v1
 }  // namespace tfpp

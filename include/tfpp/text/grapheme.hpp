@@ -11,7 +11,7 @@
 
 namespace tfpp {
 inline namespace v1 {
-namespace text {
+namespace detail::text {
 
 /// Returns whether `code` forms one grapheme cluster with the next character (grapheme break class
 /// Prepend). Terraform's JSON scanner advances by clusters and would miss a quote after such a
@@ -44,6 +44,6 @@ constexpr bool holds_joining_letter(std::string_view text) noexcept {
   return false;
 }
 
-}  // namespace text
+}  // namespace detail::text
 }  // namespace v1
 }  // namespace tfpp

@@ -13,9 +13,7 @@
 
 namespace tfpp {
 inline namespace v1 {
-namespace text {
-
-namespace detail {
+namespace detail::text {
 
 /// The grapheme break class of a character. `hangul_lv` is a syllable without a final consonant.
 enum class LetterClass : std::uint8_t {
@@ -224,8 +222,6 @@ class ClusterReader {
   Letter letter_;
 };
 
-}  // namespace detail
-
 /// Returns the length in bytes of the grapheme cluster at offset `at`, which must be less than
 /// `text.size()`.
 ///
@@ -237,9 +233,9 @@ constexpr std::size_t cluster_size(std::string_view text, std::size_t at) noexce
   if (static_cast<signed char>(text[at]) >= 0 && text[at] != '\r' &&
       (at + 1 == text.size() || static_cast<signed char>(text[at + 1]) >= 0))
     return 1;
-  return detail::ClusterReader(text, at).size();
+  return ClusterReader(text, at).size();
 }
 
-}  // namespace text
+}  // namespace detail::text
 }  // namespace v1
 }  // namespace tfpp

@@ -17,9 +17,7 @@
 
 namespace tfpp {
 inline namespace v1 {
-namespace text {
-
-namespace detail {
+namespace detail::text {
 
 /// Returns whether `code` falls in one of `ranges`, a sorted list of (first, last) code points.
 template <std::size_t N>
@@ -44,24 +42,19 @@ constexpr bool is_ascii_letter(std::uint32_t code) noexcept {
 
 constexpr bool is_ascii_digit(std::uint32_t code) noexcept { return code >= '0' && code <= '9'; }
 
-}  // namespace detail
-
 /// Returns whether `code` can start an identifier: Unicode ID_Start or `_`.
 constexpr bool starts_identifier(std::uint32_t code) noexcept {
-  if (code < 0x80) return detail::is_ascii_letter(code) || code == '_';
-  return detail::contains(detail::identifier_start_ranges, code);
+  if (code < 0x80) return is_ascii_letter(code) || code == '_';
+  return contains(identifier_start_ranges, code);
 }
 
 /// Returns whether `code` can continue an identifier: Unicode ID_Continue or `-`.
 constexpr bool continues_identifier(std::uint32_t code) noexcept {
   if (code < 0x80) {
-    return detail::is_ascii_letter(code) || detail::is_ascii_digit(code) || code == '_' ||
-           code == '-';
+    return is_ascii_letter(code) || is_ascii_digit(code) || code == '_' || code == '-';
   }
-  return detail::contains(detail::identifier_continue_ranges, code);
+  return contains(identifier_continue_ranges, code);
 }
-
-namespace detail {
 
 /// Maps each byte to a bit set: 1 if it can start an identifier, 2 if it can continue one.
 inline constexpr auto identifier_bytes = [] {
@@ -75,11 +68,7 @@ inline constexpr auto identifier_bytes = [] {
   return table;
 }();
 
-}  // namespace detail
-
 #ifdef __SSE2__
-
-namespace detail {
 
 /// Bit masks of the ASCII bytes in a vector that can start or continue an identifier.
 struct IdentifierMasks {
@@ -110,15 +99,13 @@ inline bool is_short_ascii_identifier(std::string_view text) noexcept {
   return (head.starts & 1U) != 0 && (head.continues & tail.continues) == 0xFFFFU;
 }
 
-}  // namespace detail
-
 #endif
 
 /// Returns whether the byte `c` might start an identifier. Always true for non-ASCII bytes, which
 /// the caller must decode to be sure.
 constexpr bool may_start_identifier(char c) noexcept {
   const auto byte = static_cast<unsigned char>(c);
-  return byte >= 0x80 || (detail::identifier_bytes.use[byte] & 1U) != 0;
+  return byte >= 0x80 || (identifier_bytes.use[byte] & 1U) != 0;
 }
 
 /// Returns the end of the identifier that starts at `begin`, or `begin` if no identifier starts
@@ -131,8 +118,7 @@ constexpr std::size_t identifier_end(std::string_view text, std::size_t begin) n
     // Near the end of the string, start the load before `begin` to stay in bounds.
     const std::size_t last = text.size() - 16;
     const std::size_t from = begin < last ? begin : last;
-    const detail::IdentifierMasks masks =
-        detail::identifier_masks(detail::load16(text.data() + from));
+    const IdentifierMasks masks = identifier_masks(load16(text.data() + from));
     if ((masks.starts >> (begin - from) & 1U) != 0) {
       at += static_cast<std::size_t>(std::countr_one(masks.continues >> (begin - from)));
       use = 2;
@@ -141,7 +127,7 @@ constexpr std::size_t identifier_end(std::string_view text, std::size_t begin) n
 #endif
   while (true) {
     while (at != text.size() &&
-           (detail::identifier_bytes.use[static_cast<unsigned char>(text[at])] & use) != 0) {
+           (identifier_bytes.use[static_cast<unsigned char>(text[at])] & use) != 0) {
       ++at;
       use = 2;
     }
@@ -164,7 +150,7 @@ constexpr std::size_t identifier_length(std::string_view text) noexcept {
 constexpr bool is_identifier(std::string_view text) noexcept {
 #ifdef __SSE2__
   if (!std::is_constant_evaluated() && text.size() >= 8 && text.size() <= 32 &&
-      detail::is_short_ascii_identifier(text)) {
+      is_short_ascii_identifier(text)) {
     return true;
   }
 #endif
@@ -183,11 +169,11 @@ inline bool is_short_dotted_name(std::string_view text) noexcept {
   std::uint64_t continues = 0;
   std::uint64_t dots = 0;
   const auto classify = [&](std::size_t from) {
-    const detail::Bytes16 bytes = detail::load16(at + from);
-    const detail::IdentifierMasks masks = detail::identifier_masks(bytes);
+    const Bytes16 bytes = load16(at + from);
+    const IdentifierMasks masks = identifier_masks(bytes);
     starts |= std::uint64_t{masks.starts} << from;
     continues |= std::uint64_t{masks.continues} << from;
-    dots |= std::uint64_t{detail::mask16(detail::equal16(bytes, '.'))} << from;
+    dots |= std::uint64_t{mask16(equal16(bytes, '.'))} << from;
   };
   classify(0);
   if (size > 16) classify(size - 16);
@@ -215,8 +201,7 @@ constexpr bool is_provider_local_name(std::string_view text) noexcept {
   for (std::size_t at = 0; at < text.size();) {
     const CodePoint code = decode_utf8(text, at);
     if (code.length == 0) return false;
-    const bool ascii_ok = (code.value >= 'a' && code.value <= 'z') ||
-                          detail::is_ascii_digit(code.value) ||
+    const bool ascii_ok = (code.value >= 'a' && code.value <= 'z') || is_ascii_digit(code.value) ||
                           (code.value == '-' && text[at + 1] != '-');
     if (code.value < 0x80 ? !ascii_ok : !continues_identifier(code.value)) return false;
     at += code.length;
@@ -224,6 +209,6 @@ constexpr bool is_provider_local_name(std::string_view text) noexcept {
   return true;
 }
 
-}  // namespace text
+}  // namespace detail::text
 }  // namespace v1
 }  // namespace tfpp

@@ -12,16 +12,10 @@
 
 namespace tfpp {
 inline namespace v1 {
-namespace text {
-
-namespace detail {
+namespace detail::text {
 
 // Deliberately not constexpr: calling it at compile time puts its name in the compiler's error.
 void this_literal_is_not_valid_utf8();
-
-}  // namespace detail
-
-namespace detail {
 
 /// Loads `Size` bytes as a little-endian integer.
 template <std::size_t Size>
@@ -41,13 +35,9 @@ constexpr std::uint64_t mix_hash(std::uint64_t value, std::uint64_t word) noexce
   return value ^ value >> 32;
 }
 
-}  // namespace detail
-
 /// Hashes a name. The result is the same at compile time and at run time, and never appears in any
 /// output.
 [[gnu::always_inline]] constexpr std::uint32_t hash(std::string_view text) noexcept {
-  using detail::load_bytes;
-  using detail::mix_hash;
   const std::size_t size = text.size();
   const char* at = text.data();
   std::uint64_t value = size * 0x9E3779B97F4A7C15U;
@@ -114,8 +104,7 @@ class KeyText {
     is_identifier_ = text::is_identifier(text_);
     if (text_.starts_with(byte_order_mark)) needs_ |= template_escape;
     if (holds_joining_letter(text_)) needs_ |= json_escape;
-    if (find_invalid_utf8(text_) != std::string_view::npos)
-      detail::this_literal_is_not_valid_utf8();
+    if (find_invalid_utf8(text_) != std::string_view::npos) this_literal_is_not_valid_utf8();
   }
 
   std::string_view text_;
@@ -125,6 +114,6 @@ class KeyText {
   bool is_identifier_ = false;
 };
 
-}  // namespace text
+}  // namespace detail::text
 }  // namespace v1
 }  // namespace tfpp

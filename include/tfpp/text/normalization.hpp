@@ -19,9 +19,7 @@
 
 namespace tfpp {
 inline namespace v1 {
-namespace text {
-
-namespace detail {
+namespace detail::text {
 
 /// Constants for Hangul syllables, which are composed arithmetically instead of by table.
 struct Hangul {
@@ -145,8 +143,6 @@ inline std::size_t compose(std::vector<Decomposed>& codes) {
   return size;
 }
 
-}  // namespace detail
-
 /// Returns true if the UTF-8 string `text` has no character that could combine, and is therefore
 /// already in NFC. False is inconclusive.
 constexpr bool is_surely_normal(std::string_view text) noexcept {
@@ -163,7 +159,7 @@ constexpr bool is_surely_normal(std::string_view text) noexcept {
 ///     normalize("e\u0301")   // "\u00e9"
 inline std::string normalize(std::string_view text) {
   if (is_surely_normal(text)) return std::string(text);
-  std::vector<detail::Decomposed> codes;
+  std::vector<Decomposed> codes;
   codes.reserve(text.size());
   for (std::size_t at = 0; at < text.size();) {
     const CodePoint code = decode_utf8(text, at);
@@ -171,7 +167,7 @@ inline std::string normalize(std::string_view text) {
       codes.push_back({0xFFFD, 0});
       ++at;
     } else {
-      detail::decompose(codes, code.value);
+      decompose(codes, code.value);
       at += code.length;
     }
   }
@@ -180,20 +176,20 @@ inline std::string normalize(std::string_view text) {
       ++begin;
       continue;
     }
-    const auto end = std::find_if(
-        begin, codes.end(), [](const detail::Decomposed& c) { return c.combining_class == 0; });
-    std::stable_sort(begin, end, [](const detail::Decomposed& a, const detail::Decomposed& b) {
+    const auto end = std::find_if(begin, codes.end(),
+                                  [](const Decomposed& c) { return c.combining_class == 0; });
+    std::stable_sort(begin, end, [](const Decomposed& a, const Decomposed& b) {
       return a.combining_class < b.combining_class;
     });
     begin = end;
   }
-  codes.resize(detail::compose(codes));
+  codes.resize(compose(codes));
   std::string out;
   out.reserve(text.size());
-  for (const detail::Decomposed& code : codes) encode_utf8(code.code, [&](char c) { out += c; });
+  for (const Decomposed& code : codes) encode_utf8(code.code, [&](char c) { out += c; });
   return out;
 }
 
-}  // namespace text
+}  // namespace detail::text
 }  // namespace v1
 }  // namespace tfpp

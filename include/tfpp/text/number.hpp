@@ -16,7 +16,7 @@
 namespace tfpp {
 inline namespace v1 {
 
-namespace text {
+namespace detail::text {
 
 template <class T>
 concept Character = std::same_as<T, char> || std::same_as<T, wchar_t> || std::same_as<T, char8_t> ||
@@ -30,8 +30,6 @@ concept Integer = std::integral<T> && !std::same_as<T, bool> && !Character<T>;
 template <class T>
 concept Real = std::same_as<T, float> || std::same_as<T, double> || std::same_as<T, long double>;
 
-namespace detail {
-
 /// `00`, `01` and so on up to `99`.
 inline constexpr auto digit_pairs = [] {
   struct Table {
@@ -44,8 +42,6 @@ inline constexpr auto digit_pairs = [] {
   return table;
 }();
 
-}  // namespace detail
-
 /// The decimal representation of a number, formatted into an inline buffer.
 class NumberText {
  public:
@@ -57,8 +53,7 @@ class NumberText {
     if (negative) rest = 0 - rest;
     // Most integers in a configuration are short. Write two digits at a time, from the end.
     std::size_t at = sizeof text_;
-    for (; rest >= 10; rest /= 100)
-      std::memcpy(text_ + (at -= 2), detail::digit_pairs.pair[rest % 100], 2);
+    for (; rest >= 10; rest /= 100) std::memcpy(text_ + (at -= 2), digit_pairs.pair[rest % 100], 2);
     if (rest != 0 || at == sizeof text_) text_[--at] = static_cast<char>('0' + rest);
     if (negative) text_[--at] = '-';
     first_ = at;
@@ -108,7 +103,7 @@ constexpr bool is_json_number(std::string_view text) noexcept {
   return at == text.size();
 }
 
-}  // namespace text
+}  // namespace detail::text
 
 /// A decimal number of any length, stored exactly as written. Created by `number`.
 class Number {
@@ -129,7 +124,7 @@ class Number {
 /// @throws Error if `text` is not a JSON number.
 /// @see https://developer.hashicorp.com/terraform/language/expressions/types
 inline Number number(std::string_view text) {
-  if (!text::is_json_number(text)) {
+  if (!detail::text::is_json_number(text)) {
     detail::fail(
         {"\"", text,
          "\" is not a JSON number; expected digits with an optional fraction and exponent, "

@@ -12,7 +12,7 @@
 
 namespace tfpp {
 inline namespace v1 {
-namespace text {
+namespace detail::text {
 
 /// Copies fewer than sixteen bytes, using loads and stores that may overlap.
 [[gnu::always_inline]] inline void copy_short_text(char* to, const char* from,
@@ -173,6 +173,6 @@ class ShortText {
   char inline_[inline_capacity];
 };
 
-}  // namespace text
+}  // namespace detail::text
 }  // namespace v1
 }  // namespace tfpp

@@ -9,7 +9,7 @@
 
 namespace tfpp {
 inline namespace v1 {
-namespace text {
+namespace detail::text {
 
 /// One decoded code point; `length == 0` when the bytes are not well-formed UTF-8.
 struct CodePoint {
@@ -67,6 +67,6 @@ constexpr std::size_t find_invalid_utf8(std::string_view text) noexcept {
   return std::string_view::npos;
 }
 
-}  // namespace text
+}  // namespace detail::text
 }  // namespace v1
 }  // namespace tfpp

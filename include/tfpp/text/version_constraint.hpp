@@ -9,9 +9,7 @@
 
 namespace tfpp {
 inline namespace v1 {
-namespace text {
-
-namespace detail {
+namespace detail::text {
 
 constexpr std::string_view trim_whitespace(std::string_view text) noexcept {
   constexpr std::string_view whitespace = " \t\n\f\r";
@@ -60,8 +58,6 @@ constexpr bool is_version(std::string_view text) noexcept {
   return text.front() == '+' && text.size() > 1 && words_length(text.substr(1)) == text.size() - 1;
 }
 
-}  // namespace detail
-
 /// One comparison of a version constraint.
 struct VersionComparison {
   std::string_view op{};
@@ -70,9 +66,9 @@ struct VersionComparison {
 
 /// Splits a comparison such as `>= 1.5` into operator and version. The operator defaults to `=`.
 constexpr VersionComparison version_comparison(std::string_view text) noexcept {
-  text = detail::trim_whitespace(text);
+  text = trim_whitespace(text);
   for (const std::string_view op : {"!=", ">=", "<=", "~>", "=", ">", "<"}) {
-    if (text.starts_with(op)) return {op, detail::trim_whitespace(text.substr(op.size()))};
+    if (text.starts_with(op)) return {op, trim_whitespace(text.substr(op.size()))};
   }
   return {"=", text};
 }
@@ -82,12 +78,12 @@ constexpr VersionComparison version_comparison(std::string_view text) noexcept {
 constexpr bool is_version_constraint(std::string_view text) noexcept {
   while (true) {
     const std::size_t comma = text.find(',');
-    if (!detail::is_version(version_comparison(text.substr(0, comma)).version)) return false;
+    if (!is_version(version_comparison(text.substr(0, comma)).version)) return false;
     if (comma == std::string_view::npos) return true;
     text.remove_prefix(comma + 1);
   }
 }
 
-}  // namespace text
+}  // namespace detail::text
 }  // namespace v1
 }  // namespace tfpp

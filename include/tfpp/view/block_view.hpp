@@ -18,6 +18,10 @@
 namespace tfpp {
 inline namespace v1 {
 
+namespace detail {
+struct ViewHeader {};  // See base/included.hpp.
+}  // namespace detail
+
 /// An argument of a body: its name and its value.
 struct ArgumentView {
   std::string_view name{};
@@ -310,8 +314,8 @@ inline detail::BodyStore BlockView::store() const {
     const std::string_view name = text_of(key);
     const Node node = read_node(value);
     if (name == "//" && node.tag == Tag::text) {
-      items.append_scanned<text::json_escape>(Node{Tag::comment, 0, 0, node.size},
-                                              text_of(value, node));
+      items.append_scanned<detail::text::json_escape>(Node{Tag::comment, 0, 0, node.size},
+                                                      text_of(value, node));
     } else if (name == "//") {
       const auto size = static_cast<std::size_t>(after_value(value) - value);
       items.append(Node{Tag::comment, verbatim, 0, node_size(size)});
@@ -327,12 +331,14 @@ inline detail::BodyStore BlockView::store() const {
 
 namespace detail {
 
-inline BlockView BodyStore::view() const noexcept {
+template <Included>
+BlockView BodyStore::view() const noexcept {
   note_read();
   return {*this};
 }
 
-inline ValueReader BodyStore::get(std::string_view name) const {
+template <Included>
+ValueReader BodyStore::get(std::string_view name) const {
   note_read();
   const std::size_t at = find_argument(Name(name));
   if (at == npos) return {};
@@ -343,9 +349,16 @@ inline ValueReader BodyStore::get(std::string_view name) const {
            static_cast<grammar::Reading>(node.aux & 0xFFU)}};
 }
 
-inline std::vector<ArgumentView> BodyStore::arguments() const { return view().arguments(); }
-inline std::vector<BlockView> BodyStore::blocks() const { return view().blocks(); }
-inline std::vector<BlockView> BodyStore::blocks(std::string_view type) const {
+template <Included>
+std::vector<ArgumentView> BodyStore::arguments() const {
+  return view().arguments();
+}
+template <Included>
+std::vector<BlockView> BodyStore::blocks() const {
+  return view().blocks();
+}
+template <Included>
+std::vector<BlockView> BodyStore::blocks(std::string_view type) const {
   return view().blocks(type);
 }
 

@@ -172,7 +172,7 @@ class ValueReader {
           place_.reading == grammar::Reading::keyword_list)
         return expr(text_of(node_, node));
     }
-    text::ShortText out;
+    detail::text::ShortText out;
     append_operand(out, ValueView(Stored{node_}), Precedence::conditional);
     return Expr::from_native(std::move(out), Precedence::primary);
   }
@@ -416,7 +416,7 @@ template <class T>
 T ValueReader::as() const {
   if constexpr (std::same_as<T, bool>) {
     return as_bool();
-  } else if constexpr (text::Integer<T>) {
+  } else if constexpr (detail::text::Integer<T>) {
     return as_integer<T>();
   } else if constexpr (std::floating_point<T>) {
     return static_cast<T>(as_double());

@@ -272,7 +272,7 @@ class JsonWriter : public JsonValueWriter {
     open('{');
     bool first = true;
     item = write_comments(item, end, first);
-    first = order() == Order::as_set
+    first = order() == Order::insertion
                 ? write_items(item, end, first)
                 : write_ordered(item, end, generated_types(item, end), end, first, false);
     close('}', !first);
@@ -579,7 +579,7 @@ class JsonWriter : public JsonValueWriter {
     for (const char* part = start; part != end;) {
       const char* part_end = after_part(block, part);
       next(part == start);
-      if (order() == Order::as_set) {
+      if (order() == Order::insertion) {
         write_body(part, part_end);
       } else {
         // When reordering, all arguments go into the first part. Each later part starts with the

@@ -74,7 +74,7 @@ BOOST_AUTO_TEST_CASE(local_values_are_evaluated_once_with_their_faults) {
   Scope scope(R"({"locals": {"a": "${[1][1]}", "v": ["${local.a}", "${local.a}", "${local.b}"],
                              "b": {"c": 7}, "e": "${local.b.c + 1}"}})");
   BOOST_TEST((*scope).local("v")->ok());
-  BOOST_TEST((*scope).local("a")->faults.size() == 1U);
+  BOOST_TEST((*scope).local("a")->problems.size() == 1U);
   BOOST_TEST((*scope).local("a") == (*scope).local("a"));
   BOOST_TEST(((*scope).local("e")->value.as_number() == EvaluatedNumber(8)));
   BOOST_TEST((*scope).local("absent") == nullptr);

@@ -13,8 +13,9 @@ int main() {
   doc.add(tfpp::Output("o").value("x"));
   const std::string text = rewritten(doc);
   const tfpp::Loaded loaded = tfpp::load(text);
-  if (!tfpp::checks_clean(doc) || !tfpp::round_trips(doc) || !(*loaded == doc) ||
-      !tfpp::has_output(loaded, "o", tfpp::with("value", tfpp::regex("^x$"))))
+  if (!tfpp::testing::checks_clean(doc) || !tfpp::testing::round_trips(doc) || !(*loaded == doc) ||
+      !tfpp::testing::has_output(loaded, "o",
+                                 tfpp::testing::with("value", tfpp::testing::regex("^x$"))))
     return 1;
   std::fputs(text.c_str(), stdout);
 }

@@ -9,6 +9,7 @@
 namespace {
 
 using namespace tfpp;
+using namespace tfpp::testing;
 
 const Document& doc() {
   static const Document document = Document().add(Output("ip").value(1));

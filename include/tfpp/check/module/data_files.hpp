@@ -74,7 +74,7 @@ class ModuleDataFiles {
     // Not `not_a_directory`: for that, functions have messages of their own.
     if (error == std::errc::no_such_file_or_directory) return {missing, {}};
     if (error) return {};
-    if (std::filesystem::is_directory(status)) return {folder, {}};
+    if (std::filesystem::is_directory(status)) return {directory, {}};
     if (!std::filesystem::is_regular_file(status)) return {};
     return {file, read(wanted)};
   }

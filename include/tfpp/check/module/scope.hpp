@@ -145,7 +145,7 @@ class ModuleScope : public EvaluationScope {
   static EvaluationBudget budget_for(const CheckedModule& module) {
     std::size_t size = 0;
     for (const CheckedFile& file : module.files()) size += file.document->tape().size();
-    return EvaluationBudget(EvaluationBudget::usual + 128 * size);
+    return EvaluationBudget(EvaluationBudget::default_steps + 128 * size);
   }
 
   Local* find_local(std::string_view name) {

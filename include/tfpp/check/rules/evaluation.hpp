@@ -63,7 +63,7 @@ class EvaluationCheck {
   void check_locals(const BlockView& block) {
     for (const ArgumentView& local : block.arguments()) {
       if (overrides_.replace(block, local.name)) continue;
-      if (const EvaluatedArgument* result = scope_.local(local.name)) report(result->faults);
+      if (const EvaluatedArgument* result = scope_.local(local.name)) report(result->problems);
     }
   }
 
@@ -114,7 +114,7 @@ class EvaluationCheck {
       } else if (body.row().content == grammar::Content::provider_schema) {
         check_open(argument.value);
       } else {
-        report(scope_.evaluate(argument.value).faults);
+        report(scope_.evaluate(argument.value).problems);
       }
     }
     for (const BlockView& nested : body.blocks()) {
@@ -133,7 +133,7 @@ class EvaluationCheck {
     // Conditions that refer to nothing are told as such alone.
     if (argument.name == "condition" && !refers_to_anything(argument.value)) return;
     const EvaluatedArgument result = scope_.evaluate(argument.value);
-    report(result.faults);
+    report(result.problems);
     if (!result.ok()) return;
     report(argument.value, fault_of(body.row(), argument.name, result.value));
     if (argument.name == "error_message" && is_message_evaluated(top, body))
@@ -167,7 +167,7 @@ class EvaluationCheck {
   /// both.
   void check_open(const ValueReader& value) {
     const Tag tag = read_node(value.node()).tag;
-    if (tag == Tag::text || tag == Tag::expression) return report(scope_.evaluate(value).faults);
+    if (tag == Tag::text || tag == Tag::expression) return report(scope_.evaluate(value).problems);
     for (const ValueReader element : value) check_open(element);
     for (const ObjectMember& member : value.members()) {
       // A comment, if it is a block.
@@ -184,7 +184,7 @@ class EvaluationCheck {
       const EvaluatedValue value = scope_.evaluate(condition).value;
       report(condition, check_condition(value));
       const Converted holds = convert(value, EvaluatedType::boolean(), scope_.budget());
-      if (!holds.ok() || !holds.value.has_content() || holds.value.as_boolean()) continue;
+      if (!holds.ok() || !holds.value.has_content() || holds.value.as_bool()) continue;
       problems_.add("failed-precondition", "Module output value precondition failed",
                     joined({"The condition is false whatever the variables are, so ",
                             output.address(), " can never be calculated."}),

@@ -145,7 +145,7 @@ class GivenValues {
                         CheckProblems& problems) {
     if (!result.ok()) {
       // If it fails without the value as well, that is reported with the module.
-      if (scope_.evaluate(condition).ok()) report_fault(problems, result.faults.front());
+      if (scope_.evaluate(condition).ok()) report_fault(problems, result.problems.front());
       return false;
     }
     if (const auto fault = check_validation_condition(result.value)) {
@@ -154,7 +154,7 @@ class GivenValues {
       return false;
     }
     const Converted holds = convert(result.value, EvaluatedType::boolean(), scope_.budget());
-    return holds.ok() && holds.value.has_content() && !holds.value.as_boolean();
+    return holds.ok() && holds.value.has_content() && !holds.value.as_bool();
   }
 
   std::string message_of(const BlockView& validation, ScopeWithVariable& scope,

@@ -145,7 +145,7 @@ class ImportCheck {
   bool check_id(const ValueReader& id, EvaluationScope& scope) {
     if (!id.exists()) return true;
     const EvaluatedArgument result = tfpp::evaluate(id, scope, scope_.budget());
-    for (const ValueFault& fault : result.faults) report_fault(problems_, fault);
+    for (const ValueFault& fault : result.problems) report_fault(problems_, fault);
     if (!result.ok()) return false;
     const auto fault = check_import_id(result.value);
     if (fault) report_fault(problems_, id, *fault);
@@ -197,7 +197,7 @@ class ImportCheck {
     const ParsedSyntax parsed = parse_expression(source);
     if (!parsed.ok()) return true;
     const Evaluated key = tfpp::evaluate(parsed.tree(), source, scope, scope_.budget());
-    for (const EvaluationFault& fault : key.faults) {
+    for (const EvaluationProblem& fault : key.problems) {
       problems_.add(rule_of_summary(fault.summary), fault.summary, fault.detail,
                     {to.node(), begin + fault.begin, fault.end - fault.begin});
     }

@@ -6,7 +6,7 @@
 /// much cheaper to compile than initializer lists.
 namespace tfpp {
 inline namespace v1 {
-namespace text::detail {
+namespace detail::text {
 
 // clang-format off
 /// Characters that form one cluster with the next character.
@@ -121,6 +121,6 @@ inline constexpr char32_t pictograph_ranges[] =
     U"\x1F9C0\x1F9FF\x1FA00\x1FA7F\x1FA80\x1FABF\x1FAC0\x1FAFF\x1FC00\x1FFFD";
 // clang-format on
 
-}  // namespace text::detail
+}  // namespace detail::text
 }  // namespace v1
 }  // namespace tfpp

@@ -6,7 +6,7 @@
 /// cheaper to compile than initializer lists.
 namespace tfpp {
 inline namespace v1 {
-namespace text::detail {
+namespace detail::text {
 
 // clang-format off
 /// The non-ASCII part of ID_Start.
@@ -192,6 +192,6 @@ inline constexpr char32_t identifier_continue_ranges[] =
     U"\x20000\x2A6D6\x2A700\x2B734\x2B740\x2B81D\x2B820\x2CEA1\x2F800\x2FA1D\xE0100\xE01EF";
 // clang-format on
 
-}  // namespace text::detail
+}  // namespace detail::text
 }  // namespace v1
 }  // namespace tfpp

@@ -6,7 +6,7 @@
 /// the first. The tables are string literals because those are cheap to compile.
 namespace tfpp {
 inline namespace v1 {
-namespace text::detail {
+namespace detail::text {
 
 // clang-format off
 /// A composed code point and its two parts.
@@ -468,6 +468,6 @@ inline constexpr char32_t combining_classes[] =
     U"\x1E2EC\x1E2EF\xE6\x1E8D0\x1E8D6\xDC\x1E944\x1E949\xE6\x1E94A\x1E94A\x7";
 // clang-format on
 
-}  // namespace text::detail
+}  // namespace detail::text
 }  // namespace v1
 }  // namespace tfpp

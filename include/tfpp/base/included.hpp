@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <type_traits>
+
+/// Turns a missing `#include` into a compiler error that names the header.
+///
+/// Some member functions are defined in a different header than their class, so that programs that
+/// never call them do not compile them. Such a member is declared as
+///
+///     template <detail::Included = detail::EditHeader>
+///     Document& erase(std::string_view address);
+///
+/// and the header that defines it also completes the tag type.
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+struct AccessHeader;  ///< Completed by access.hpp.
+struct ViewHeader;    ///< Completed by view/block_view.hpp, which access.hpp includes.
+struct EditHeader;    ///< Completed by edit.hpp.
+struct SaveHeader;    ///< Completed by save.hpp.
+struct TypedHeader;   ///< Completed by expr/typed.hpp, which expr.hpp includes.
+
+/// A class is instantiated during overload resolution, so its message comes before any error about
+/// an incomplete return type.
+template <class Header>
+struct IncludeCheck : std::true_type {
+  static constexpr bool is_complete = requires { sizeof(Header); };
+  template <class Tag>
+  static constexpr bool lacks = !is_complete && std::is_same_v<Header, Tag>;
+
+  static_assert(!lacks<AccessHeader> && !lacks<ViewHeader>,
+                "include <tfpp/access.hpp> to read documents and blocks");
+  static_assert(!lacks<EditHeader>, "include <tfpp/edit.hpp> to edit documents and blocks");
+  static_assert(!lacks<SaveHeader>, "include <tfpp/save.hpp> to save a document");
+  static_assert(!lacks<TypedHeader>, "include <tfpp/expr.hpp> to give an expression a type");
+};
+
+/// Satisfied if the header has been included; a compile error otherwise.
+template <class Header>
+concept Included = IncludeCheck<Header>::value;
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
