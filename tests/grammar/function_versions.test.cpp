@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
+#include <tfpp/grammar/feature_versions.hpp>
 #include <tfpp/grammar/function_versions.hpp>
 
 #include <boost/test/unit_test.hpp>

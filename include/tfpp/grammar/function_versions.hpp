@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/grammar.hpp>
+#include <tfpp/grammar/feature_versions.hpp>
 
 #include <string_view>
 
@@ -52,9 +53,6 @@ inline constexpr FunctionVersion function_versions[] = {
     {"timecmp"sv, {{1, 3}}},
     {"urldecode"sv, {never, {1, 7}}},
 };
-
-/// Names in a namespace: `core::upper`, `provider::aws::arn_parse`.
-inline constexpr Since scoped_functions_since{{1, 8}, {1, 7}};
 
 /// Which versions have the function of that name, if any has it.
 [[nodiscard]] constexpr Since function_since(std::string_view name) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/grammar/feature_versions.hpp>
 #include <tfpp/grammar/version_text.hpp>
 #include <tfpp/model/reading_check.hpp>
 #include <tfpp/type.hpp>

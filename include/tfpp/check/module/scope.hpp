@@ -9,6 +9,7 @@
 #include <tfpp/check/module/value_references.hpp>
 #include <tfpp/evaluate/type_constraint.hpp>
 #include <tfpp/evaluate/value_evaluator.hpp>
+#include <tfpp/grammar/feature_versions.hpp>
 #include <tfpp/grammar/function_versions.hpp>
 
 #include <cstddef>

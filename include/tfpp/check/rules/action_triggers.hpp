@@ -5,6 +5,7 @@
 #include <tfpp/check/module/reference_steps.hpp>
 #include <tfpp/check/module/value_references.hpp>
 #include <tfpp/expr/references.hpp>
+#include <tfpp/grammar/feature_versions.hpp>
 
 #include <cstddef>
 #include <string>

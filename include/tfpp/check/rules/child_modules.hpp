@@ -8,6 +8,7 @@
 #include <tfpp/check/module/reference_steps.hpp>
 #include <tfpp/check/rules/passed_providers.hpp>
 #include <tfpp/evaluate/certain_references.hpp>
+#include <tfpp/grammar/feature_versions.hpp>
 #include <tfpp/load/summaries.hpp>
 
 #include <cstddef>
@@ -72,7 +73,7 @@ class ChildModuleCheck {
     for (const CheckedFile& file : module_.files()) {
       if (file.document->kind() != FileKind::configuration) continue;
       for (const BlockView& block : file.document->blocks()) {
-        if (&block.row() == &grammar::import_block && !module_.has(nested_imports_since)) {
+        if (&block.row() == &grammar::import_block && !module_.has(grammar::nested_imports_since)) {
           problems_.add(
               "import-in-child-module", "Invalid import configuration",
               "This module is called by another, and only the root module can import before "
@@ -113,9 +114,6 @@ class ChildModuleCheck {
   }
 
  private:
-  /// From then on modules that are called can import, too.
-  static constexpr grammar::Since nested_imports_since{{1, 16}, grammar::never};
-
   struct Call {
     BlockView block;
     std::string path;

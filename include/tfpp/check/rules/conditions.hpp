@@ -4,6 +4,7 @@
 #include <tfpp/check/module/module.hpp>
 #include <tfpp/check/module/reference_steps.hpp>
 #include <tfpp/check/module/value_references.hpp>
+#include <tfpp/grammar/feature_versions.hpp>
 
 #include <cstddef>
 #include <string>
@@ -24,9 +25,6 @@ class ConditionCheck {
   void check(const BlockView& block) { check_within(block, block); }
 
  private:
-  /// From then on a variable's condition may refer to other objects beside the variable.
-  static constexpr grammar::Since other_objects_since{{1, 9}, {1, 9}};
-
   void check_within(const BlockView& top, const BlockView& block) {
     for (const BlockView& nested : block.blocks()) {
       const grammar::BlockType& row = nested.row();
@@ -62,7 +60,7 @@ class ConditionCheck {
         const ReferenceSteps steps(reference);
         const bool is_itself = steps[0] == "var" && steps.is_name(1) && steps[1] == variable;
         refers = refers || (is_itself && argument == "condition");
-        if (!is_itself && !module_.has(other_objects_since))
+        if (!is_itself && !module_.has(grammar::cross_object_validation_since))
           report_other(variable, argument, steps, text);
       });
     }

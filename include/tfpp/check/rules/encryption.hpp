@@ -4,6 +4,7 @@
 #include <tfpp/check/module/module.hpp>
 #include <tfpp/check/module/reference_steps.hpp>
 #include <tfpp/expr/references.hpp>
+#include <tfpp/grammar/feature_versions.hpp>
 
 #include <cstddef>
 #include <set>
@@ -48,9 +49,6 @@ class EncryptionCheck {
   }
 
  private:
-  /// From when on `chain` takes the address of a key provider without `${ }`.
-  static constexpr grammar::Since bare_chain_since{grammar::never, {1, 12}};
-
   static std::vector<BlockView> blocks_of(const Document& document) {
     std::vector<BlockView> out;
     for (const BlockView& terraform : document.blocks(grammar::terraform_block.name))
@@ -91,7 +89,7 @@ class EncryptionCheck {
       }
       const bool is_bare = tag == Tag::text && text.starts_with("key_provider.");
       if (!is_bare || (is_key_provider && position.value.place().name != "chain")) return;
-      if (is_key_provider && !module_.has(bare_chain_since)) {
+      if (is_key_provider && !module_.has(grammar::bare_chain_since)) {
         return problems_.add(
             "unsuitable-value-type", "Unsuitable value type",
             joined({"OpenTofu takes the address of a key provider without ${ } from 1.12 on. Write "

@@ -3,6 +3,7 @@
 
 #include <tfpp/check/module/module.hpp>
 #include <tfpp/expr/references.hpp>
+#include <tfpp/grammar/feature_versions.hpp>
 #include <tfpp/grammar/function_versions.hpp>
 #include <tfpp/grammar/version_text.hpp>
 
@@ -19,9 +20,6 @@ namespace detail {
 /// expressions or values. Without a target there is nothing to find.
 class FeatureCheck {
  public:
-  /// From then on the `id` of an import is evaluated.
-  static constexpr grammar::Since import_id_since{{1, 6}};
-
   FeatureCheck(const CheckedModule& module, CheckProblems& problems)
       : module_(module), problems_(problems) {}
 
@@ -41,7 +39,7 @@ class FeatureCheck {
     const bool is_import_id = is_row_named(position.block.row(), grammar::import_block) &&
                               position.nested.empty() && position.value.place().name == "id";
     const grammar::Since since =
-        is_import_id ? import_id_since : grammar::expression_since(reading);
+        is_import_id ? grammar::import_id_expression_since : grammar::expression_since(reading);
     if (since == grammar::Since() || module_.has(since) || position.is_key) return;
     if (!is_expression(position.value.node())) return;
     report({position.value.node()}, "Expression is taken for text", "expressions here", since,
@@ -60,10 +58,6 @@ class FeatureCheck {
   }
 
  private:
-  static constexpr grammar::Since optional_since{{1, 3}};
-  static constexpr grammar::Since terraform_data_since{{1, 4}};
-  static constexpr grammar::Since applying_since{{1, 10}, {1, 11}};
-
   void report(const DocumentPart& part, std::string_view summary, std::string_view what,
               grammar::Since since, Severity severity = Severity::error) {
     problems_.add("newer-feature", summary,
@@ -81,7 +75,7 @@ class FeatureCheck {
   }
 
   void check_type(const BlockView& variable) {
-    if (module_.has(optional_since)) return;
+    if (module_.has(grammar::optional_attributes_since)) return;
     const ValueReader type = variable.get("type");
     if (!type.exists() || read_node(type.node()).tag != Tag::text) return;
     const ParsedSyntax parsed = parse_expression(text_of(type.node()));
@@ -89,15 +83,16 @@ class FeatureCheck {
     visit(parsed.tree().root(), [&](const SyntaxNode& node) {
       if (node.kind() != SyntaxKind::call || node.text() != "optional") return Visit::inside;
       report({type.node(), node.begin_offset(), node.end_offset() - node.begin_offset()},
-             "Invalid type specification", "optional attributes in types", optional_since);
+             "Invalid type specification", "optional attributes in types",
+             grammar::optional_attributes_since);
       return Visit::stop;
     });
   }
 
   void check_builtin_resource(const BlockView& resource) {
-    if (resource.label(0) != "terraform_data" || module_.has(terraform_data_since)) return;
+    if (resource.label(0) != "terraform_data" || module_.has(grammar::terraform_data_since)) return;
     report({resource.node()}, "Invalid resource type", "the resource type terraform_data",
-           terraform_data_since);
+           grammar::terraform_data_since);
   }
 
   void check_call(const CheckedExpression& expression, const SyntaxNode& call) {
@@ -112,9 +107,9 @@ class FeatureCheck {
   void check_reference(const CheckedExpression& expression, const SyntaxNode& node) {
     const Address address = read_address(node).address;
     if (address.kind == AddressKind::terraform && address.name == "applying" &&
-        !module_.has(applying_since)) {
+        !module_.has(grammar::applying_since)) {
       report(expression.part(node), "Invalid \"terraform\" attribute", "terraform.applying",
-             applying_since);
+             grammar::applying_since);
     }
   }
 

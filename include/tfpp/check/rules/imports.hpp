@@ -4,7 +4,7 @@
 #include <tfpp/check/module/fault_report.hpp>
 #include <tfpp/check/module/instances.hpp>
 #include <tfpp/check/module/scope.hpp>
-#include <tfpp/check/rules/features.hpp>
+#include <tfpp/grammar/feature_versions.hpp>
 
 #include <cstddef>
 #include <optional>
@@ -124,7 +124,7 @@ class ImportCheck {
 
   /// Reports an `id` that refers to what is imported, even where that is not evaluated.
   bool report_own_id(const ValueReader& id, const Target& target) {
-    const bool is_text = !module_.has(FeatureCheck::import_id_since);
+    const bool is_text = !module_.has(grammar::import_id_expression_since);
     if (!id.exists() || !target.resource || is_text) return false;
     bool found = false;
     for_each_reference_in(id, [&](const SyntaxNode& reference, const ValueReader& text) {

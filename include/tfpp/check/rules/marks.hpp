@@ -7,6 +7,7 @@
 #include <tfpp/check/module/scope.hpp>
 #include <tfpp/check/module/value_references.hpp>
 #include <tfpp/check/rules/child_modules.hpp>
+#include <tfpp/grammar/feature_versions.hpp>
 
 #include <initializer_list>
 #include <string>
@@ -109,8 +110,7 @@ class MarkCheck {
   }
   /// Whether the target wants the values of ephemeral outputs to be ephemeral.
   [[nodiscard]] bool wants_ephemeral_values() const noexcept {
-    constexpr grammar::Version takes_all{1, 12};
-    return module_.target() && is_terraform() && module_.target()->version < takes_all;
+    return !module_.has(grammar::any_ephemeral_output_value_since);
   }
 
   /// Whether anything ephemeral may be in a value, as far as can be told.

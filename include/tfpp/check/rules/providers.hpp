@@ -3,6 +3,7 @@
 
 #include <tfpp/check/module/module.hpp>
 #include <tfpp/check/module/provider_source.hpp>
+#include <tfpp/grammar/feature_versions.hpp>
 
 #include <string>
 #include <string_view>

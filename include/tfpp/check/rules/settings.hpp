@@ -4,6 +4,7 @@
 #include <tfpp/check/module/module.hpp>
 #include <tfpp/check/module/required_version.hpp>
 #include <tfpp/compare/canonical_version.hpp>
+#include <tfpp/grammar/feature_versions.hpp>
 
 #include <string>
 #include <string_view>
@@ -41,11 +42,9 @@ class SettingsCheck {
     return false;
   }
 
-  /// OpenTofu does not read them from 1.13 on.
   void check_experiments(const BlockView& block) {
     const char* item = argument_item_of(block.node(), "experiments");
-    const bool is_unread =
-        module_.is_for_opentofu() && module_.target()->version >= grammar::Version{1, 13};
+    const bool is_unread = module_.target() && module_.has(grammar::experiments_ignored_since);
     if (item == nullptr || is_unread) return;
     problems_.add("experiments", "Module uses experimental features",
                   "Released versions have no experiments. Remove the argument.", {item});

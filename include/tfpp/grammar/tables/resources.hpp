@@ -297,10 +297,6 @@ inline constexpr BlockType list_block{
     .since = {{1, 14}, never},
 };
 
-/// From when on the resource that triggers an action is `caller` in the action's `config`. Before,
-/// the word is the type of a resource like any other.
-inline constexpr Since caller_since{{1, 16}, never};
-
 inline constexpr Argument action_arguments[] = {
     {.name = "count"sv, .excludes = "for_each"sv},
     {.name = "for_each"sv, .excludes = "count"sv, .names_instances = true},

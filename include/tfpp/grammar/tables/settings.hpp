@@ -11,10 +11,6 @@ namespace grammar {
 
 // terraform.required_providers
 
-/// From when on a source and a version that stand in an object may be templates. As with the source
-/// of a module, they can refer to constants only. A version that stands alone is literal.
-inline constexpr Since provider_requirement_expressions_since{{1, 17}, never};
-
 /// What an entry of `required_providers` may hold that is an object.
 inline constexpr Argument provider_requirement_arguments[] = {
     // Must be a string: numbers are not converted here, neither is a version.

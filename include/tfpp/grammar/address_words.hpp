@@ -1,0 +1,134 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/grammar.hpp>
+
+#include <cstddef>
+#include <cstdint>
+#include <string_view>
+
+/// The words that references and addresses start with, and what may follow each of them.
+///
+/// @see https://developer.hashicorp.com/terraform/language/expressions/references
+/// @see https://github.com/hashicorp/terraform/blob/main/internal/addrs/parse_ref.go
+namespace tfpp {
+inline namespace v1 {
+
+// g++ wrongly warns that an enumerator shadows `tfpp::terraform`, the product.
+#pragma GCC diagnostic push
+#pragma GCC diagnostic ignored "-Wshadow"
+/// The kind of object that an address names.
+enum class AddressKind : std::uint8_t {
+  resource,   ///< `aws_instance.web`, a managed resource
+  data,       ///< `data.aws_ami.ubuntu`
+  ephemeral,  ///< `ephemeral.random_password.db`
+  action,     ///< `action.aws_lambda_invoke.f`
+  variable,   ///< `var.env`
+  local,      ///< `local.zones`
+  module,     ///< `module.net`
+  each,       ///< `each.key`, `each.value`
+  count,      ///< `count.index`
+  path,       ///< `path.module`
+  terraform,  ///< `terraform.workspace`
+  self_,      ///< `self`
+  unknown,    ///< a bare name, such as a variable that is not in scope
+};
+#pragma GCC diagnostic pop
+
+namespace detail {
+
+/// A word that starts a reference and is not the type of a managed resource.
+struct AddressRoot {
+  std::string_view word;
+  AddressKind kind;
+  /// The number of names that complete the address: 2 (type and name), 1 (name) or 0.
+  std::size_t names = 1;
+  /// The block type that declares such objects, or null if they are built in.
+  const grammar::BlockType* block = nullptr;
+  /// The attributes of a built-in object, separated by spaces.
+  std::string_view attributes{};
+  /// The attribute that holds the key of the current instance, if any.
+  std::string_view instance_key{};
+};
+
+inline constexpr AddressRoot address_roots[] = {
+    {"data", AddressKind::data, 2, &grammar::data_block},
+    {"ephemeral", AddressKind::ephemeral, 2, &grammar::ephemeral_block},
+    {"action", AddressKind::action, 2, &grammar::action_block},
+    {"resource", AddressKind::resource, 2, &grammar::resource_block},
+    {"var", AddressKind::variable, 1, &grammar::variable_block},
+    {"local", AddressKind::local, 1, &grammar::locals_block},
+    {"module", AddressKind::module, 1, &grammar::module_block},
+    {.word = "each", .kind = AddressKind::each, .attributes = "key value", .instance_key = "key"},
+    {.word = "count", .kind = AddressKind::count, .attributes = "index", .instance_key = "index"},
+    {.word = "path", .kind = AddressKind::path, .attributes = "module root cwd"},
+    {.word = "terraform", .kind = AddressKind::terraform, .attributes = "workspace applying"},
+    {.word = "self", .kind = AddressKind::self_, .names = 0},
+};
+
+/// The root that names the triggering resource inside an action; see `grammar::caller_since`.
+inline constexpr std::string_view caller_root = "caller";
+
+/// Returns the entry for `word`, or null if `word` is the type of a managed resource.
+constexpr const AddressRoot* find_address_root(std::string_view word) noexcept {
+  for (const AddressRoot& root : address_roots) {
+    if (root.word == word) return &root;
+  }
+  return nullptr;
+}
+
+/// Returns the entry for the objects that `block` declares, or null if it has no root.
+constexpr const AddressRoot* find_address_root(const grammar::BlockType& block) noexcept {
+  for (const AddressRoot& root : address_roots) {
+    if (root.block == &block) return &root;
+  }
+  return nullptr;
+}
+
+/// Returns the word that starts addresses of this kind: "var" for `AddressKind::variable`.
+constexpr std::string_view root_word(AddressKind kind) noexcept {
+  for (const AddressRoot& root : address_roots) {
+    if (root.kind == kind) return root.word;
+  }
+  return {};
+}
+
+/// Returns the kind of address that `word` introduces, or `unknown` if it is not a root.
+constexpr AddressKind root_kind(std::string_view word) noexcept {
+  for (const AddressRoot& root : address_roots) {
+    if (root.word == word) return root.kind;
+  }
+  return AddressKind::unknown;
+}
+
+/// Returns whether `kind` is a resource mode: managed, data or ephemeral.
+constexpr bool is_resource_mode(AddressKind kind) noexcept {
+  return kind == AddressKind::resource || kind == AddressKind::data ||
+         kind == AddressKind::ephemeral;
+}
+
+/// Returns whether `kind` describes the current instance of a repeated block.
+constexpr bool is_repetition(AddressKind kind) noexcept {
+  return kind == AddressKind::count || kind == AddressKind::each;
+}
+
+/// Returns whether the built-in object `word` has the attribute `name`, as `path` has `cwd`.
+constexpr bool has_built_in_attribute(std::string_view word, std::string_view name) noexcept {
+  const AddressRoot* root = find_address_root(word);
+  return root != nullptr && grammar::has_word(root->attributes, name);
+}
+
+/// Returns whether `word.name` is `count.index` or `each.key`.
+constexpr bool is_instance_key(std::string_view word, std::string_view name) noexcept {
+  const AddressRoot* root = find_address_root(word);
+  return root != nullptr && !name.empty() && root->instance_key == name;
+}
+
+/// Returns whether Terraform reserves `word` as a root for future use.
+constexpr bool is_reserved_root(std::string_view word) noexcept {
+  return grammar::has_word("template lazy arg", word);
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/grammar/types.hpp>
+
+/// The versions that introduced language features other than blocks, arguments and functions.
+/// Blocks and arguments carry their version in `tables/`, functions in `function_versions.hpp`.
+/// Each constant is `{Terraform, OpenTofu}`.
+///
+/// @see https://github.com/hashicorp/terraform/blob/main/CHANGELOG.md
+/// @see https://github.com/opentofu/opentofu/blob/main/CHANGELOG.md
+namespace tfpp {
+inline namespace v1 {
+namespace grammar {
+
+/// Object types may have `optional(...)` attributes.
+inline constexpr Since optional_attributes_since{{1, 3}};
+
+/// The built-in provider has the resource type `terraform_data`.
+inline constexpr Since terraform_data_since{{1, 4}};
+
+/// The `id` of an import is an expression rather than a literal string.
+inline constexpr Since import_id_expression_since{{1, 6}};
+
+/// Function names may have a namespace: `core::upper`, `provider::aws::arn_parse`.
+inline constexpr Since scoped_functions_since{{1, 8}, {1, 7}};
+
+/// The validation of a variable may refer to objects other than that variable.
+inline constexpr Since cross_object_validation_since{{1, 9}, {1, 9}};
+
+/// Expressions may refer to `terraform.applying`.
+inline constexpr Since applying_since{{1, 10}, {1, 11}};
+
+/// An ephemeral output may have a value that is not ephemeral.
+inline constexpr Since any_ephemeral_output_value_since{{1, 12}};
+
+/// Child modules may contain `import` blocks.
+inline constexpr Since nested_imports_since{{1, 16}, never};
+
+/// `caller`, in the `config` of an action, is the resource that triggers the action. Earlier
+/// versions read the word as an ordinary resource type.
+inline constexpr Since caller_since{{1, 16}, never};
+
+/// `source` and `version` in a `required_providers` object may be templates that refer to
+/// constants. An entry that is only a version string stays literal.
+inline constexpr Since provider_requirement_expressions_since{{1, 17}, never};
+
+/// The `chain` of a key provider may name another key provider without `${ }`.
+inline constexpr Since bare_chain_since{never, {1, 12}};
+
+/// The `experiments` argument is ignored rather than rejected.
+inline constexpr Since experiments_ignored_since{never, {1, 13}};
+
+}  // namespace grammar
+}  // namespace v1
+}  // namespace tfpp
