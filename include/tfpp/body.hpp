@@ -222,7 +222,7 @@ class Body : public FluentBody<Body> {
   /// Does not compile: braces that are not arguments.
   template <class T = detail::NotAMember>
   Body(std::initializer_list<detail::NotAMemberOf<Body>> /*parts*/) {
-    detail::refuse_braces<T>();
+    detail::reject_braces<T>();
   }
 };
 

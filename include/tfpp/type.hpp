@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+// Type constraints for input variables, built from `types::...` or parsed from a string.
+
 #include <tfpp/expr/known_type.hpp>
 #include <tfpp/expr/native.hpp>
 #include <tfpp/expr/native_printer.hpp>
@@ -29,41 +31,47 @@ Type nested_type(std::string_view head, std::string_view inner, std::string_view
 
 }  // namespace detail
 
-/// A type constraint: what a variable accepts, in canonical form.
+/// A type constraint in canonical form. Created by the functions in `types` or by `type("...")`.
 ///
-/// Made by `types::...` and by `type("...")`. Two are equal when Terraform sees no difference: the
-/// order of an object's attributes does not matter.
+///     const Type ports = types::list(types::number);
+///     ports.text()   // list(number)
+///
+/// @see https://developer.hashicorp.com/terraform/language/expressions/type-constraints
 class Type : public detail::Printable {
  public:
-  /// A type that the C++ compiler knows, such as `types::string`.
-  /// @throws Error for `types::any_object`, which is no constraint.
+  /// Converts a compile-time type, such as `types::string`.
+  /// @throws Error if `known` is not valid as a constraint, such as `types::any_object`.
   Type(const KnownType& known)  // NOLINT(google-explicit-constructor)
       : text_(known.text()) {
     KnownType inner = known;
     while (inner.text().ends_with(')')) inner = inner.element();
     if (inner.word() > types::Word::any)
-      detail::fail({"`", known.text(), "` is for Ref; use types::object or types::tuple"});
+      detail::fail(
+          {"`", known.text(),
+           "` is valid only for Ref, not as a type constraint; use types::object or types::tuple"});
   }
 
-  /// Does not compile: text is no type.
+  /// Rejects a string at compile time. Use `type("...")` to parse a string.
   template <detail::TextLike T>
   Type(const T& /*text*/) {  // NOLINT(google-explicit-constructor)
     static_assert(detail::is_value<T>,
-                  "a type is not text: write types::list(types::string), or "
-                  "type(\"list(string)\"), which is checked when the program runs");
+                  "a string is not a type: write types::list(types::string), or "
+                  "type(\"list(string)\") to parse it at run time");
   }
 
-  /// Terraform's spelling: `list(string)`.
+  /// Returns the type in Terraform's syntax.
   [[nodiscard]] std::string_view text() const noexcept { return text_.view(); }
 
-  /// Constant in most cases, else linear but for the sorting of attributes.
+  /// Returns whether two types are equal, ignoring the order of object attributes.
+  ///
+  ///     type("object({a=bool, b=any})") == type("object({b=any, a=bool})")   // true
   template <std::same_as<Type> T>
   friend bool operator==(const T& a, const Type& b) {
     if (a.text() == b.text()) return true;
     return a.text().size() == b.text().size() && a.has_attributes() &&
            detail::sorted_type<>(a.text()).view() == detail::sorted_type<>(b.text()).view();
   }
-  /// Equal for equal types. Linear but for the sorting of attributes.
+  /// Returns a hash that is consistent with `==`. `std::hash<Type>` calls this function.
   template <class Tree = SyntaxTree>
   [[nodiscard]] std::size_t hash() const {
     const std::hash<std::string_view> hash;
@@ -84,17 +92,17 @@ class Type : public detail::Printable {
   detail::text::ShortText text_{};
 };
 
-/// What came of parsing a type: the type, or what is wrong with the text.
+/// The result of `parse_type`: a type, or the errors in its source.
 class ParsedType {
  public:
   ParsedType(Type type, std::vector<SyntaxProblem> problems)
       : type_(std::move(type)), problems_(std::move(problems)) {}
 
-  /// Whether nothing is wrong.
+  /// Returns whether the source is a valid type constraint.
   [[nodiscard]] bool ok() const noexcept { return problems_.empty(); }
-  /// What is wrong, in the order of the text; at most 20 faults.
+  /// Returns up to 20 errors, in source order.
   [[nodiscard]] const std::vector<SyntaxProblem>& problems() const noexcept { return problems_; }
-  /// The type; `any` for a faulty text.
+  /// Returns the type, or `any` if there are errors.
   [[nodiscard]] const Type& type() const noexcept { return type_; }
 
  private:
@@ -102,14 +110,17 @@ class ParsedType {
   std::vector<SyntaxProblem> problems_;
 };
 
-// How types are parsed is templates: only who parses them makes the compiler read on.
+// The functions that parse types are templates, so that they are compiled only where they are used.
 
-/// Parses a type constraint as Terraform does. Linear, but for the sorting of attributes; nothing
-/// is thrown for faults in the text. Brackets may be nested 255 deep.
+/// Parses a type constraint as Terraform does. Errors in the source are returned, not thrown.
+/// Brackets may be nested up to 255 levels deep.
 ///
-/// Of the default of an optional attribute what is written out is held to the attribute's type;
-/// what has to be calculated (`1 + "a"`), Terraform alone judges.
-/// @throws Error for a text of 1 GiB or more.
+///     parse_type("list( string )").type()   // list(string)
+///     parse_type("list(text)").ok()         // false
+///
+/// The literal parts of an optional attribute's default are checked against the attribute's type.
+/// Parts that need evaluation, such as `1 + "a"`, are left for Terraform to check.
+/// @throws Error if `native` is 1 GiB or longer.
 template <class Tree = SyntaxTree>
 [[nodiscard]] ParsedType parse_type(std::string_view native) {
   const ParsedSyntax parsed = parse_expression(native);
@@ -120,13 +131,12 @@ template <class Tree = SyntaxTree>
   return {detail::to_type(tree), {}};
 }
 
-/// A type constraint in Terraform's syntax. It is kept in canonical form, on one line and without
-/// comments.
+/// Creates a type constraint from Terraform's syntax. The result is in canonical form: on one line
+/// and without comments.
 ///
-///     Variable("v").type(type("map(object({n=number}))"))    "type": "map(object({ n = number }))"
+///     type("map(object({n=number}))")   // map(object({ n = number }))
 ///
-/// https://developer.hashicorp.com/terraform/language/expressions/type-constraints
-/// @throws Error naming line, column and reason of each fault in the text.
+/// @throws Error with the line, column and reason of each error in `native`.
 template <class Tree = SyntaxTree>
 [[nodiscard]] Type type(std::string_view native) {
   const ParsedType parsed = parse_type<Tree>(native);
@@ -136,7 +146,7 @@ template <class Tree = SyntaxTree>
 
 namespace detail {
 
-/// @pre The tree is a type without faults.
+/// Converts a tree that `TypeChecker` has accepted.
 template <class Tree>
 Type to_type(const Tree& tree) {
   Type out;
@@ -144,7 +154,7 @@ Type to_type(const Tree& tree) {
   return out;
 }
 
-/// The text of a type with the attributes of objects sorted.
+/// Returns the type `text` with all object attributes sorted by name.
 template <class Tree>
 text::ShortText sorted_type(std::string_view text) {
   text::ShortText out;
@@ -154,21 +164,21 @@ text::ShortText sorted_type(std::string_view text) {
   return out;
 }
 
-/// Brackets and quotes that are open at once.
+/// Returns the maximum nesting depth of brackets and quotes in `native`.
 inline std::size_t nesting(std::string_view native) {
   Lexer lexer(native, Lexer::Start::expression);
   std::size_t open = 0;
-  std::size_t most = 0;
+  std::size_t deepest = 0;
   while (true) {
     switch (lexer.next().type) {
       case TokenType::end:
-        return most;
+        return deepest;
       case TokenType::open_parenthesis:
       case TokenType::open_bracket:
       case TokenType::open_brace:
       case TokenType::open_quote:
       case TokenType::interpolation:
-        if (++open > most) most = open;
+        if (++open > deepest) deepest = open;
         break;
       case TokenType::close_parenthesis:
       case TokenType::close_bracket:
@@ -183,25 +193,28 @@ inline std::size_t nesting(std::string_view native) {
   }
 }
 
-/// A type around others, in canonical form all of them.
+/// Concatenates three canonical fragments into a type. Throws if it is nested too deeply.
 inline Type nested_type(std::string_view head, std::string_view inner, std::string_view tail) {
   Type out;
   out.text_ += head;
   out.text_ += inner;
   out.text_ += tail;
   if (nesting(out.text()) >= Parser::max_depth)
-    throw Error("brackets of types may be nested 255 deep");
+    throw Error("brackets in a type cannot be nested more than 255 levels deep");
   return out;
 }
 
 }  // namespace detail
 
-/// Type constraints under Terraform's names: `types::list(types::object({{"port",
-/// types::number}}))`. `string`, `number`, `bool_` and `any` are known to the C++ compiler, and so
-/// are lists, sets and maps of what it knows; each converts to `Type`. All throw Error for what
-/// Terraform refuses, and for brackets nested more than 255 deep.
+/// Type constraints, named as in Terraform. `string`, `number`, `bool_`, `any` and collections of
+/// them are `KnownType`s, which convert to `Type`.
 namespace types {
 
+/// Returns the type of a list, set or map of `element`.
+///
+///     types::list(types::object({{"port", types::number}}))   // list(object({ port = number }))
+///
+/// @throws Error if brackets would be nested more than 255 levels deep.
 [[nodiscard]] inline Type list(const Type& element) {
   return detail::nested_type("list(", element.text(), ")");
 }
@@ -212,7 +225,11 @@ namespace types {
   return detail::nested_type("map(", element.text(), ")");
 }
 
-/// `tuple([string, number])`
+/// Returns a tuple type with the given element types.
+///
+///     types::tuple({types::string, types::number})   // tuple([string, number])
+///
+/// @throws Error if brackets would be nested more than 255 levels deep.
 [[nodiscard]] inline Type tuple(std::initializer_list<Type> elements) {
   std::string out = "tuple([";
   for (const Type& element : elements) {
@@ -222,7 +239,7 @@ namespace types {
   return detail::nested_type(out, "])", "");
 }
 
-/// The type of an object's attribute that may be left out; made by `types::optional`.
+/// The type of an object attribute: a plain type, or the result of `types::optional`.
 class Attribute {
  public:
   // NOLINTBEGIN(google-explicit-constructor)
@@ -246,12 +263,19 @@ struct NamedAttribute {
   Attribute attribute;
 };
 
-/// `optional(number)`: the attribute may be left out and is then null. Only inside `object`.
+/// Marks an attribute as optional. It is null if omitted. Compiles only as an attribute type.
+///
+///     types::object({{"port", types::optional(types::number)}})
+///     // object({ port = optional(number) })
 [[nodiscard]] inline Attribute optional(const Type& type) {
   return Attribute(detail::joined({"optional(", type.text(), ")"}));
 }
 
-/// `optional(number, 8080)`: the attribute may be left out and is then `default_`.
+/// Marks an attribute as optional, with a default. `object` checks the default against `type`. An
+/// expression as the default does not compile.
+///
+///     types::object({{"port", types::optional(types::number, 8080)}})
+///     // object({ port = optional(number, 8080) })
 [[nodiscard]] inline Attribute optional(const Type& type, const LiteralView& default_value) {
   detail::text::ShortText value;
   detail::NativePrinter printer(value, Precedence::conditional);
@@ -259,20 +283,24 @@ struct NamedAttribute {
   return Attribute(detail::joined({"optional(", type.text(), ", ", value.view(), ")"}));
 }
 
-/// `object({ name = string, port = optional(number, 80) })`
-/// @throws Error for an attribute name that is no identifier, or given twice, and for a default
-/// that does not convert to the type of its attribute.
+/// Returns an object type with the given attributes.
+///
+///     types::object({{"name", types::string}, {"port", types::number}})
+///     // object({ name = string, port = number })
+///
+/// @throws Error if a name is repeated or is not an identifier, if a default does not convert to
+/// its attribute's type, or if brackets would be nested more than 255 levels deep.
 template <class Tree = SyntaxTree>
 [[nodiscard]] Type object(std::initializer_list<NamedAttribute> attributes) {
   std::string out = "object({";
   for (auto at = attributes.begin(); at != attributes.end(); ++at) {
     if (!detail::text::is_identifier(at->name)) {
       detail::fail(
-          {"\"", at->name, "\" cannot be an attribute of an object type: it is no identifier"});
+          {"\"", at->name, "\" cannot be an attribute of an object type: it is not an identifier"});
     }
     for (auto before = attributes.begin(); before != at; ++before) {
       if (before->name == at->name)
-        detail::fail({"the object type has two attributes \"", at->name, "\""});
+        detail::fail({"the object type has two attributes named \"", at->name, "\""});
     }
     out += at == attributes.begin() ? " " : ", ";
     out += at->name;

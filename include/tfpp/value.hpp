@@ -128,7 +128,7 @@ class Value : public detail::StoredValue {
   /// Does not compile: braces that are not an object.
   template <class T = detail::NotAMember>
   Value(std::initializer_list<detail::NotAMember> /*parts*/) {
-    detail::refuse_braces<T>();
+    detail::reject_braces<T>();
   }
 
  private:
@@ -161,7 +161,7 @@ class Literal : public detail::StoredValue {
   /// Does not compile: braces that are not an object.
   template <class T = detail::NotAMember>
   Literal(std::initializer_list<detail::NotAMember> /*parts*/) {
-    detail::refuse_braces<T>();
+    detail::reject_braces<T>();
   }
 
  private:
@@ -198,7 +198,7 @@ class Object : public detail::StoredValue {
   /// Does not compile: braces that are not members.
   template <class T = detail::NotAMember>
   Object(std::initializer_list<detail::NotAMemberOf<Object>> /*parts*/) {
-    detail::refuse_braces<T>();
+    detail::reject_braces<T>();
   }
 
   /// The members of a map, of a range of pairs, or of a value that is an object:

@@ -60,7 +60,7 @@ void f() { Resource("a", "b").provider(web); }
 // expect-error: no matching (member )?function
 void f() { Resource("a", "b").provider("aws.west"); }
 #elif defined(CASE_provider_in_depends_on)
-// expect-first-error: a body, or a block that nothing refers to, is not a value
+// expect-first-error: a body or a block without a reference is not a value
 void f() { Resource("a", "b").depends_on(Provider("aws")); }
 #elif defined(CASE_provisioner_on_data)
 // expect-error: no member named .provisioner.
@@ -81,7 +81,7 @@ void f() { Variable("v").lifecycle(Lifecycle()); }
 // expect-error: no member named .value.
 void f() { Variable("v").value(1); }
 #elif defined(CASE_text_as_a_type)
-// expect-first-error: a type is not text
+// expect-first-error: a string is not a type
 void f() { Variable("v").type("list(string)"); }
 #elif defined(CASE_number_in_a_document)
 // expect-first-error: expected a block, such as a Resource, or a range of blocks

@@ -33,16 +33,16 @@ Document document(FileKind::test);
 // expect-error: deleted
 void f() { values.add(web); }
 #elif defined(CASE_expression_among_values)
-// expect-error: Terraform reads this literally: an expression
+// expect-error: Terraform reads this literally: expressions
 void f() { values.set("v", var("x")); }
 #elif defined(CASE_block_as_a_value)
-// expect-error: Terraform reads this literally: an expression
+// expect-error: Terraform reads this literally: expressions
 void f() { values.set("v", web); }
 #elif defined(CASE_expression_within_values)
-// expect-error: Terraform reads this literally: an expression
+// expect-error: Terraform reads this literally: expressions
 void f() { values.set("v", {{"k", var("x")}}); }
 #elif defined(CASE_expression_in_braces)
-// expect-error: Terraform reads this literally: an expression
+// expect-error: Terraform reads this literally: expressions
 VariableValues other({{"v", var("x")}});
 #elif defined(CASE_override_of_a_module_in_a_mock)
 // expect-error: no member named .override_module.
@@ -52,9 +52,9 @@ void f() { MockProvider("a").override_module(OverrideModule(module("m"))); }
 // convert|cannot convert
 void f() { Run("r").command("plan"); }
 #elif defined(CASE_provider_in_expect_failures)
-// expect-error: a body, or a block that nothing refers to, is not a value
+// expect-error: a body or a block without a reference is not a value
 void f() { Run("r").expect_failures(Provider("a")); }
 #elif defined(CASE_output_as_a_value)
-// expect-error: a body, or a block that nothing refers to, is not a value
+// expect-error: a body or a block without a reference is not a value
 void f() { Output("o").value(Output("p")); }
 #endif

@@ -8,22 +8,22 @@ const Expr xs = var("xs");
 struct NoValue {};
 
 #ifdef CASE_list_without_a_parameter
-// expect-error: the lambda of for_list takes \(Expr value\) or \(Expr key, Expr value\)
+// expect-error: the lambda passed to for_list must take \(Expr value\) or \(Expr key, Expr value\)
 Expr e = for_list(xs, [] { return 1; });
 #elif defined(CASE_list_with_three_parameters)
-// expect-error: the lambda of for_list takes \(Expr value\) or \(Expr key, Expr value\)
+// expect-error: the lambda passed to for_list must take \(Expr value\) or \(Expr key, Expr value\)
 Expr e = for_list(xs, [](Expr, Expr, Expr) { return 1; });
 #elif defined(CASE_list_with_another_parameter)
-// expect-error: the lambda of for_list takes \(Expr value\) or \(Expr key, Expr value\)
+// expect-error: the lambda passed to for_list must take \(Expr value\) or \(Expr key, Expr value\)
 Expr e = for_list(xs, [](int) { return 1; });
 #elif defined(CASE_list_of_nothing)
-// expect-error: the lambda of for_list returns a value
+// expect-error: the lambda passed to for_list must return a value
 Expr e = for_list(xs, [](Expr) {});
 #elif defined(CASE_list_of_no_values)
-// expect-error: the lambda of for_list returns a value
+// expect-error: the lambda passed to for_list must return a value
 Expr e = for_list(xs, [](Expr) { return NoValue(); });
 #elif defined(CASE_list_of_entries)
-// expect-error: the lambda of for_list returns a value
+// expect-error: the lambda passed to for_list must return a value
 Expr e = for_list(xs, [](Expr v) { return entry(v, v); });
 #elif defined(CASE_list_grouped)
 // expect-error: the only option of for_list is where
@@ -39,10 +39,10 @@ Expr e = for_list(
     xs, [](Expr v) { return v; }, where([](Expr v) { return v > 1; }),
     where([](Expr v) { return v < 9; }));
 #elif defined(CASE_map_of_values)
-// expect-error: the lambda of for_map returns entry\(key, value\)
+// expect-error: the lambda passed to for_map must return entry\(key, value\)
 Expr e = for_map(xs, [](Expr v) { return v; });
 #elif defined(CASE_map_with_three_parameters)
-// expect-error: the lambda of for_map takes \(Expr value\) or \(Expr key, Expr value\)
+// expect-error: the lambda passed to for_map must take \(Expr value\) or \(Expr key, Expr value\)
 Expr e = for_map(xs, [](Expr v, Expr, Expr) { return entry(v, v); });
 #elif defined(CASE_map_grouped_twice)
 // expect-error: grouped can be given only once
@@ -58,18 +58,19 @@ Expr e = for_map(
 Expr e = for_map(
     xs, [](Expr v) { return entry(v, v); }, true);
 #elif defined(CASE_filter_without_a_parameter)
-// expect-error: the lambda of where takes \(Expr value\) or \(Expr key, Expr value\)
+// expect-error: the lambda passed to where must take \(Expr value\) or \(Expr key, Expr value\)
 Expr e = for_list(
     xs, [](Expr v) { return v; }, where([] { return true; }));
 #elif defined(CASE_filter_without_a_condition)
-// expect-error: the lambda of where returns a condition
+// expect-error: the lambda passed to where must return a condition
 Expr e = for_list(
     xs, [](Expr v) { return v; }, where([](Expr) {}));
 #elif defined(CASE_template_without_a_parameter)
-// expect-error: the lambda of template_for takes \(Expr value\) or \(Expr key, Expr value\)
+// expect-error: the lambda passed to template_for must take \(Expr value\) or \(Expr key, Expr
+// value\)
 Expr e = template_for(xs, [] { return "a"; });
 #elif defined(CASE_template_of_nothing)
-// expect-error: the lambda of template_for returns text, an Expr or a template
+// expect-error: the lambda passed to template_for must return a string, an Expr or a template
 Expr e = template_for(xs, [](Expr) {});
 #elif defined(CASE_expansion_before_others)
 // expect-error: expand\(...\) can only be the last argument of a call

@@ -9,7 +9,7 @@
 using namespace tfpp;
 
 #ifdef CASE_into_text
-// expect-first-error: an expression does not become text: tmpl
+// expect-first-error: an expression cannot be streamed into a string: use tmpl
 void f() { std::ostringstream() << var("x"); }
 #elif defined(CASE_as_text)
 // expect-error: deleted function|conversion function from .* invokes a deleted|deleted

@@ -27,16 +27,16 @@ const Provider aws("aws");
 
 // clang-format off
 #ifdef CASE_char
-// expect-first-error: a character is neither text nor a number: write
+// expect-first-error: a character is neither a string nor a number: write
 void f() { set('c'); }
 #elif defined(CASE_wide_char)
-// expect-first-error: a character is neither text nor a number
+// expect-first-error: a character is neither a string nor a number
 void f() { set(U'c'); }
 #elif defined(CASE_wide_text)
-// expect-first-error: text is UTF-8 in char: convert wchar_t
+// expect-first-error: strings must be UTF-8 char strings: convert wchar_t
 void f() { set(L"text"); }
 #elif defined(CASE_utf8_text)
-// expect-first-error: text is UTF-8 in char: convert wchar_t, char8_t
+// expect-first-error: strings must be UTF-8 char strings: convert wchar_t, char8_t
 void f() { set(u8"text"); }
 #elif defined(CASE_pointer)
 // expect-first-error: a pointer is not a value: write [*]pointer
@@ -51,22 +51,22 @@ void f() { set(std::make_unique<int>(1)); }
 // expect-first-error: a pointer is not a value: write [*]pointer
 void f() { set(std::make_shared<int>(1)); }
 #elif defined(CASE_scoped_enumeration)
-// expect-first-error: an enumeration has no text: write the text, or static_cast<int>
+// expect-first-error: an enum is not a value: pass a string or static_cast<int>
 void f() { set(Colour::red); }
 #elif defined(CASE_enumeration)
-// expect-first-error: an enumeration has no text
+// expect-first-error: an enum is not a value
 void f() { set(old_red); }
 #elif defined(CASE_duration)
-// expect-first-error: a std::chrono duration has no one text: write the number, d.count
+// expect-first-error: a std::chrono duration has no standard format in Terraform: pass d.count
 void f() { set(std::chrono::seconds(3)); }
 #elif defined(CASE_time_point)
-// expect-first-error: a std::chrono time point has no one text
+// expect-first-error: a std::chrono time point has no standard format in Terraform
 void f() { set(std::chrono::system_clock::now()); }
 #elif defined(CASE_pair)
-// expect-first-error: a pair or tuple is not a value: a list is written List
+// expect-first-error: a pair or tuple is not a value: for a list, write List
 void f() { set(std::pair(1, "a")); }
 #elif defined(CASE_tuple)
-// expect-first-error: a pair or tuple is not a value: a list is written List
+// expect-first-error: a pair or tuple is not a value: for a list, write List
 void f() { set(std::tuple(1, "a", 2)); }
 #elif defined(CASE_pairs_with_integers)
 // expect-first-error: a pair or tuple is not a value
@@ -102,13 +102,13 @@ void f() { set(&set); }
 // expect-first-error: a function is not a value: call it
 void f() { set([] { return 1; }); }
 #elif defined(CASE_body)
-// expect-first-error: a body, or a block that nothing refers to, is not a value: add it with .block
+// expect-first-error: a body or a block without a reference is not a value: add it with .block
 void f() { set(Body()); }
 #elif defined(CASE_provider)
-// expect-first-error: a body, or a block that nothing refers to, is not a value
+// expect-first-error: a body or a block without a reference is not a value
 void f() { set(aws); }
 #elif defined(CASE_lifecycle)
-// expect-first-error: a body, or a block that nothing refers to, is not a value
+// expect-first-error: a body or a block without a reference is not a value
 void f() { set(Lifecycle()); }
 #elif defined(CASE_type)
 // expect-first-error: a type constraint is not a value: pass it to .type
@@ -117,16 +117,16 @@ void f() { set(types::string); }
 // expect-first-error: a type constraint is not a value: pass it to .type
 void f() { set(Type(types::string)); }
 #elif defined(CASE_type_from_text)
-// expect-first-error: a type is not text: write types::list[(]types::string[)], or type
+// expect-first-error: a string is not a type: write types::list[(]types::string[)], or type
 void f() { Variable("x").type("list(string)"); }
 #elif defined(CASE_element_type_from_text)
-// expect-first-error: a type is not text: write types::list
+// expect-first-error: a string is not a type: write types::list
 void f() { static_cast<void>(types::list(std::string("string"))); }
 #elif defined(CASE_attribute_type_from_text)
-// expect-first-error: a type is not text: write types::list
+// expect-first-error: a string is not a type: write types::list
 void f() { static_cast<void>(types::object({{"a", "string"}})); }
 #elif defined(CASE_characters)
-// expect-first-error: a character is neither text nor a number
+// expect-first-error: a character is neither a string nor a number
 void f() { set(std::vector<char>{'a'}); }
 #elif defined(CASE_pointers_in_a_range)
 // expect-first-error: a pointer is not a value
@@ -135,28 +135,28 @@ void f() { set(std::vector<int*>{nullptr}); }
 // expect-first-error: a pointer is not a value
 void f() { set(std::map<std::string, int*>{{"a", nullptr}}); }
 #elif defined(CASE_view_that_cannot_be_copied)
-// expect-first-error: this view changes while it is read, and cannot be copied
+// expect-first-error: this view can be neither iterated as const nor copied
 void f() { set(std::vector<int>{1} | std::views::filter(even)); }
 #elif defined(CASE_structure_in_an_owned_value)
 // expect-first-error: this type is not a value: define emit_value
 void f() { static_cast<void>(Value(Plain())); }
 #elif defined(CASE_enumeration_in_a_template)
-// expect-first-error: an enumeration has no text
+// expect-first-error: an enum is not a value
 void f() { static_cast<void>(tmpl("{}", Colour::red)); }
 #elif defined(CASE_expression_as_a_literal)
-// expect-first-error: Terraform reads this literally: an expression
+// expect-first-error: Terraform reads this literally: expressions
 void f() { Variable("x").default_(var("y")); }
 #elif defined(CASE_expression_within_a_literal)
-// expect-first-error: Terraform reads this literally: an expression
+// expect-first-error: Terraform reads this literally: expressions
 void f() { Variable("x").default_({{"a", List{1}}, {"b", {{"c", var("y")}}}}); }
 #elif defined(CASE_expression_as_a_key_of_a_literal)
-// expect-first-error: Terraform reads this literally: an expression
+// expect-first-error: Terraform reads this literally: expressions
 void f() { Variable("x").default_({{var("y"), 1}}); }
 #elif defined(CASE_block_as_a_literal)
-// expect-first-error: Terraform reads this literally: an expression, or a block
+// expect-first-error: Terraform reads this literally: expressions and block references
 void f() { Variable("x").default_(Variable("y")); }
 #elif defined(CASE_expressions_as_an_owned_literal)
-// expect-first-error: Terraform reads this literally: an expression
+// expect-first-error: Terraform reads this literally: expressions
 void f() { static_cast<void>(Literal(std::vector<Expr>())); }
 #elif defined(CASE_printed_expression)
 // expect-first-error: include <tfpp/ostream.hpp> to print
@@ -171,151 +171,151 @@ void f() { std::cout << Value(1); }
 // expect-first-error: include <tfpp/ostream.hpp> to print
 void f() { std::cout << Document(); }
 #elif defined(CASE_braces_with_one_text)
-// expect-first-error: braces hold the members of an object.*a list is written List[{]"a", "b"[}]
+// expect-first-error: braces always create an object.*for a list, write List[{]"a", "b"[}]
 void f() { set({"sg-1"}); }
 #elif defined(CASE_braces_with_one_number)
-// expect-first-error: braces hold the members of an object.*a list is written List[{]"a", "b"[}]
+// expect-first-error: braces always create an object.*for a list, write List[{]"a", "b"[}]
 void f() { set({80}); }
 #elif defined(CASE_braces_with_one_truth_value)
-// expect-first-error: braces hold the members of an object.*a list is written List[{]"a", "b"[}]
+// expect-first-error: braces always create an object.*for a list, write List[{]"a", "b"[}]
 void f() { set({true}); }
 #elif defined(CASE_braces_with_null)
-// expect-first-error: braces hold the members of an object.*a list is written List[{]"a", "b"[}]
+// expect-first-error: braces always create an object.*for a list, write List[{]"a", "b"[}]
 void f() { set({nullptr}); }
 #elif defined(CASE_braces_with_one_string)
-// expect-first-error: braces hold the members of an object.*a list is written List[{]"a", "b"[}]
+// expect-first-error: braces always create an object.*for a list, write List[{]"a", "b"[}]
 void f() { set({std::string("a")}); }
 #elif defined(CASE_braces_with_one_expression)
-// expect-first-error: braces hold the members of an object.*a list is written List[{]"a", "b"[}]
+// expect-first-error: braces always create an object.*for a list, write List[{]"a", "b"[}]
 void f() { set({var("x")}); }
 #elif defined(CASE_braces_with_one_list)
-// expect-first-error: braces hold the members of an object.*a list is written List[{]"a", "b"[}]
+// expect-first-error: braces always create an object.*for a list, write List[{]"a", "b"[}]
 void f() { set({List{1}}); }
 #elif defined(CASE_braces_with_one_value)
-// expect-first-error: braces hold the members of an object.*a list is written List[{]"a", "b"[}]
+// expect-first-error: braces always create an object.*for a list, write List[{]"a", "b"[}]
 void f() { set({Value(1)}); }
 #elif defined(CASE_braces_with_one_range)
-// expect-first-error: braces hold the members of an object.*a list is written List[{]"a", "b"[}]
+// expect-first-error: braces always create an object.*for a list, write List[{]"a", "b"[}]
 void f() { set({std::vector<int>{1}}); }
 #elif defined(CASE_braces_with_texts)
-// expect-first-error: braces hold the members of an object.*a list is written List[{]"a", "b"[}]
+// expect-first-error: braces always create an object.*for a list, write List[{]"a", "b"[}]
 void f() { set({"a", "b"}); }
 #elif defined(CASE_braces_with_numbers)
-// expect-first-error: braces hold the members of an object.*a list is written List[{]"a", "b"[}]
+// expect-first-error: braces always create an object.*for a list, write List[{]"a", "b"[}]
 void f() { set({1, 2, 3}); }
 #elif defined(CASE_braces_with_a_mixture)
-// expect-first-error: braces hold the members of an object.*a list is written List[{]"a", "b"[}]
+// expect-first-error: braces always create an object.*for a list, write List[{]"a", "b"[}]
 void f() { set({1, "a", {"b", 2}}); }
 #elif defined(CASE_braces_with_one_text_in_a_member)
-// expect-first-error: braces hold the members of an object.*a list is written List[{]"a", "b"[}]
+// expect-first-error: braces always create an object.*for a list, write List[{]"a", "b"[}]
 void f() { set({{"k", {"v"}}}); }
 #elif defined(CASE_braces_with_numbers_in_a_member)
-// expect-first-error: braces hold the members of an object.*a list is written List[{]"a", "b"[}]
+// expect-first-error: braces always create an object.*for a list, write List[{]"a", "b"[}]
 void f() { set({{"k", {1, 2}}}); }
 #elif defined(CASE_braces_with_one_text_deep_within)
-// expect-first-error: braces hold the members of an object.*a list is written List[{]"a", "b"[}]
+// expect-first-error: braces always create an object.*for a list, write List[{]"a", "b"[}]
 void f() { set({{"a", {{"b", {{"c", {"v"}}}}}}}); }
 #elif defined(CASE_braces_with_an_object_in_braces)
-// expect-first-error: braces hold the members of an object.*a list is written List[{]"a", "b"[}]
+// expect-first-error: braces always create an object.*for a list, write List[{]"a", "b"[}]
 void f() { set({{{"a", 1}}}); }
 #elif defined(CASE_braces_with_nothing_in_braces)
-// expect-first-error: braces hold the members of an object.*a list is written List[{]"a", "b"[}]
+// expect-first-error: braces always create an object.*for a list, write List[{]"a", "b"[}]
 void f() { set({{}}); }
 #elif defined(CASE_braces_with_a_text_after_a_member)
-// expect-first-error: braces hold the members of an object.*a list is written List[{]"a", "b"[}]
+// expect-first-error: braces always create an object.*for a list, write List[{]"a", "b"[}]
 void f() { set({{"a", 1}, "b"}); }
 #elif defined(CASE_braces_with_keys_that_are_numbers)
-// expect-first-error: braces hold the members of an object.*a list is written List[{]"a", "b"[}]
+// expect-first-error: braces always create an object.*for a list, write List[{]"a", "b"[}]
 void f() { set({{1, 2}}); }
 #elif defined(CASE_braces_with_a_default)
-// expect-first-error: braces hold the members of an object.*a list is written List[{]"a", "b"[}]
+// expect-first-error: braces always create an object.*for a list, write List[{]"a", "b"[}]
 void f() { Variable("x").default_({"a"}); }
 #elif defined(CASE_braces_with_two_defaults)
-// expect-first-error: braces hold the members of an object.*a list is written List[{]"a", "b"[}]
+// expect-first-error: braces always create an object.*for a list, write List[{]"a", "b"[}]
 void f() { Variable("x").default_({"a", "b"}); }
 #elif defined(CASE_braces_with_a_text_in_a_default)
-// expect-first-error: braces hold the members of an object.*a list is written List[{]"a", "b"[}]
+// expect-first-error: braces always create an object.*for a list, write List[{]"a", "b"[}]
 void f() { Variable("x").default_({{"k", {"v"}}}); }
 #elif defined(CASE_braces_with_an_owned_value)
-// expect-first-error: braces hold the members of an object.*a list is written List[{]"a", "b"[}]
+// expect-first-error: braces always create an object.*for a list, write List[{]"a", "b"[}]
 void f() { static_cast<void>(Value{"a"}); }
 #elif defined(CASE_braces_with_an_owned_literal)
-// expect-first-error: braces hold the members of an object.*a list is written List[{]"a", "b"[}]
+// expect-first-error: braces always create an object.*for a list, write List[{]"a", "b"[}]
 void f() { static_cast<void>(Literal{"a"}); }
 #elif defined(CASE_braces_with_an_owned_object)
-// expect-first-error: braces hold the members of an object.*a list is written List[{]"a", "b"[}]
+// expect-first-error: braces always create an object.*for a list, write List[{]"a", "b"[}]
 void f() { static_cast<void>(Object{"a"}); }
 #elif defined(CASE_braces_with_an_owned_objects_member)
-// expect-first-error: braces hold the members of an object.*a list is written List[{]"a", "b"[}]
+// expect-first-error: braces always create an object.*for a list, write List[{]"a", "b"[}]
 void f() { static_cast<void>(Object{{"k", {"v"}}}); }
 #elif defined(CASE_braces_with_an_objects_setter)
-// expect-first-error: braces hold the members of an object.*a list is written List[{]"a", "b"[}]
+// expect-first-error: braces always create an object.*for a list, write List[{]"a", "b"[}]
 void f() { Object().set("k", {"v"}); }
 #elif defined(CASE_braces_with_texts_in_a_list)
-// expect-first-error: braces hold the members of an object.*a list is written List[{]"a", "b"[}]
+// expect-first-error: braces always create an object.*for a list, write List[{]"a", "b"[}]
 void f() { static_cast<void>(List{{"a", "b"}}); }
 #elif defined(CASE_braces_with_pairs_in_a_list)
-// expect-first-error: braces hold the members of an object.*a list is written List[{]"a", "b"[}]
+// expect-first-error: braces always create an object.*for a list, write List[{]"a", "b"[}]
 void f() { static_cast<void>(List{{"a", "b"}, {"c", "d"}}); }
 #elif defined(CASE_braces_with_a_text_and_an_expression_in_a_list)
-// expect-first-error: braces hold the members of an object.*a list is written List[{]"a", "b"[}]
+// expect-first-error: braces always create an object.*for a list, write List[{]"a", "b"[}]
 void f() { static_cast<void>(List{{"k", var("x")}}); }
 #elif defined(CASE_braces_with_one_text_in_a_list)
-// expect-first-error: braces hold the members of an object.*a list is written List[{]"a", "b"[}]
+// expect-first-error: braces always create an object.*for a list, write List[{]"a", "b"[}]
 void f() { static_cast<void>(List{{"a"}}); }
 #elif defined(CASE_braces_with_an_added_element)
-// expect-first-error: braces hold the members of an object.*a list is written List[{]"a", "b"[}]
+// expect-first-error: braces always create an object.*for a list, write List[{]"a", "b"[}]
 void f() { List().add({"a"}); }
 #elif defined(CASE_braces_with_for_each)
-// expect-first-error: braces hold the members of an object.*a list is written List[{]"a", "b"[}]
+// expect-first-error: braces always create an object.*for a list, write List[{]"a", "b"[}]
 void f() { Resource("a", "b").for_each({"a"}); }
 #elif defined(CASE_braces_with_count)
-// expect-first-error: braces hold the members of an object.*a list is written List[{]"a", "b"[}]
+// expect-first-error: braces always create an object.*for a list, write List[{]"a", "b"[}]
 void f() { Resource("a", "b").count({1}); }
 #elif defined(CASE_braces_with_an_output)
-// expect-first-error: braces hold the members of an object.*a list is written List[{]"a", "b"[}]
+// expect-first-error: braces always create an object.*for a list, write List[{]"a", "b"[}]
 void f() { Output("x").value({"a"}); }
 #elif defined(CASE_braces_with_an_argument_of_a_function)
-// expect-first-error: braces hold the members of an object.*a list is written List[{]"a", "b"[}]
+// expect-first-error: braces always create an object.*for a list, write List[{]"a", "b"[}]
 void f() { static_cast<void>(fn::length({"a"})); }
 #elif defined(CASE_braces_with_a_typed_argument_of_a_function)
-// expect-first-error: braces hold the members of an object.*a list is written List[{]"a", "b"[}]
+// expect-first-error: braces always create an object.*for a list, write List[{]"a", "b"[}]
 void f() { static_cast<void>(fn::upper({"a"})); }
 #elif defined(CASE_braces_with_a_result)
-// expect-first-error: braces hold the members of an object.*a list is written List[{]"a", "b"[}]
+// expect-first-error: braces always create an object.*for a list, write List[{]"a", "b"[}]
 void f() { static_cast<void>(cond(true, {"a"}, {"b"})); }
 #elif defined(CASE_braces_with_raw)
-// expect-first-error: braces hold the members of an object.*a list is written List[{]"a", "b"[}]
+// expect-first-error: braces always create an object.*for a list, write List[{]"a", "b"[}]
 void f() { static_cast<void>(raw({"a"})); }
 #elif defined(CASE_braces_with_an_argument_of_a_block)
-// expect-first-error: braces hold the members of an object.*a list is written List[{]"a", "b"[}]
+// expect-first-error: braces always create an object.*for a list, write List[{]"a", "b"[}]
 void f() { Resource("a", "b").block("c", {{"k", {"v"}}}); }
 #elif defined(CASE_braces_with_an_argument_of_a_body)
-// expect-first-error: braces hold the members of an object.*a list is written List[{]"a", "b"[}]
+// expect-first-error: braces always create an object.*for a list, write List[{]"a", "b"[}]
 void f() { Body{{"k", {"v"}}}; }
 #elif defined(CASE_braces_with_a_local_value)
-// expect-first-error: braces hold the members of an object.*a list is written List[{]"a", "b"[}]
+// expect-first-error: braces always create an object.*for a list, write List[{]"a", "b"[}]
 void f() { Locals{{"k", {"v"}}}; }
 #elif defined(CASE_braces_with_a_member_without_a_value)
-// expect-first-error: a member in braces is a key and a value.*a list is written List[{]"a", "b"[}]
+// expect-first-error: an object member needs a key and a value.*for a list, write List[{]"a", "b"[}]
 void f() { set({{"a"}}); }
 #elif defined(CASE_braces_with_a_second_member_without_a_value)
-// expect-first-error: a member in braces is a key and a value.*a list is written List[{]"a", "b"[}]
+// expect-first-error: an object member needs a key and a value.*for a list, write List[{]"a", "b"[}]
 void f() { set({{"a", 1}, {"b"}}); }
 #elif defined(CASE_braces_with_a_member_of_a_literal_without_a_value)
-// expect-first-error: a member in braces is a key and a value.*a list is written List[{]"a", "b"[}]
+// expect-first-error: an object member needs a key and a value.*for a list, write List[{]"a", "b"[}]
 void f() { Variable("x").default_({{"a"}}); }
 #elif defined(CASE_braces_with_a_argument_without_a_value)
-// expect-first-error: a member in braces is a key and a value.*a list is written List[{]"a", "b"[}]
+// expect-first-error: an object member needs a key and a value.*for a list, write List[{]"a", "b"[}]
 void f() { Resource("a", "b").block("c", {{"a"}}); }
 #elif defined(CASE_braces_with_a_text_as_a_body)
-// expect-first-error: braces hold the members of an object.*a list is written List[{]"a", "b"[}]
+// expect-first-error: braces always create an object.*for a list, write List[{]"a", "b"[}]
 void f() { Body{"a"}; }
 #elif defined(CASE_braces_with_a_text_as_a_block)
-// expect-first-error: braces hold the members of an object.*a list is written List[{]"a", "b"[}]
+// expect-first-error: braces always create an object.*for a list, write List[{]"a", "b"[}]
 void f() { Resource("a", "b").block("c", {"a"}); }
 #elif defined(CASE_braces_with_texts_as_a_block)
-// expect-first-error: braces hold the members of an object.*a list is written List[{]"a", "b"[}]
+// expect-first-error: braces always create an object.*for a list, write List[{]"a", "b"[}]
 void f() { Resource("a", "b").block("c", {"a", "b"}); }
 #elif defined(CASE_comment_in_an_object)
 // expect-error: has no member named .comment.|no member named .comment.

@@ -34,7 +34,7 @@ BOOST_AUTO_TEST_CASE(to_attributes_need_identifiers) {
   for (const std::string_view name : {"", "0", "a b", "a.b", "*", "-a", "\"a\"", "a\xFF"}) {
     BOOST_CHECK_EXCEPTION(
         static_cast<void>(expr("var.x").attr(name)), Error, [&](const Error& error) {
-          return says(error, '"' + std::string(name) + '"') && says(error, "key of a map");
+          return says(error, '"' + std::string(name) + '"') && says(error, "to look up a map key");
         });
   }
 }

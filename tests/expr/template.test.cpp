@@ -197,7 +197,7 @@ BOOST_AUTO_TEST_CASE(an_empty_optional_is_refused_with_its_placeholder) {
   const std::optional<int> none;
   BOOST_CHECK_EXCEPTION(static_cast<void>(tmpl("x-{}-{}", 1, none)), Error, [](const Error& e) {
     return std::string_view(e.what()) ==
-           "placeholder 2 of \"x-{}-{}\" is an empty optional, which has no text; write "
+           "placeholder 2 of \"x-{}-{}\" is an empty optional; provide a fallback with "
            "optional.value_or(\"...\")";
   });
   BOOST_TEST(text_of(tmpl("x-{}", std::optional(1))) == "x-1");

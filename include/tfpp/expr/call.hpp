@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+// Function calls by name, and argument expansion. The built-in functions are in functions.hpp.
+
 #include <tfpp/expr/operators.hpp>
 
 #include <concepts>
@@ -13,18 +15,18 @@
 namespace tfpp {
 inline namespace v1 {
 
-/// The elements of a list as the last arguments of a call; see `expand`.
+/// A list to be expanded into the final arguments of a call. Created by `expand`.
 struct Expansion {
   Expr list;
 };
 
-/// Gives each element of a list, tuple or set as an argument of its own. It can only be the last
-/// argument, of `call` or of a function in `fn` that takes any number of them:
+/// Passes each element of a list, tuple or set as a separate argument.
 ///
-///     fn::max(expand(var("sizes")))           max(var.sizes...)
-///     call("f", 1, expand(List{2, 3}))        f(1, [2, 3]...)
+///     fn::max(expand(var("sizes")))      // max(var.sizes...)
+///     call("f", 1, expand(List{2, 3}))   // f(1, [2, 3]...)
 ///
-/// Elsewhere it does not compile. Linear in the length of the text.
+/// Compiles only as the last argument of `call` or of a variadic function in `fn`.
+/// @see https://developer.hashicorp.com/terraform/language/expressions/function-calls
 [[nodiscard]] inline Expansion expand(const ValueView& list) { return {to_expr(list)}; }
 
 namespace detail {
@@ -78,17 +80,21 @@ Expr call_variadic(std::string_view name, std::initializer_list<const ValueView*
 
 }  // namespace detail
 
-/// A call of a function by name, for provider functions and those that `fn` does not have yet:
+/// Builds a call to the function `name`. Use it for provider functions and for functions that are
+/// not in `fn` yet. The last argument may be `expand(list)`.
 ///
-///     call("provider::aws::arn_parse", var("arn"))       provider::aws::arn_parse(var.arn)
-/// The last argument may be `expand(list)`.
-/// @throws Error unless `name` is one identifier or several joined by `::`.
+///     call("provider::aws::arn_parse", var("arn"))   // provider::aws::arn_parse(var.arn)
+///
+/// @throws Error if `name` is not an identifier or several identifiers joined by `::`.
+/// @see https://developer.hashicorp.com/terraform/language/expressions/function-calls
 template <class... Arguments>
 [[nodiscard]] Expr call(std::string_view name, const Arguments&... arguments) {
   for (std::string_view rest = name;;) {
     const std::size_t end = rest.find("::");
     if (!detail::text::is_identifier(rest.substr(0, end))) {
-      detail::fail({"\"", name, "\" is not the name of a function"});
+      detail::fail(
+          {"\"", name,
+           "\" is not a valid function name; expected an identifier, or identifiers joined by ::"});
     }
     if (end == std::string_view::npos) break;
     rest.remove_prefix(end + 2);

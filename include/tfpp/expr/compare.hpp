@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+// Structural equality and hashing of expressions.
+// See https://developer.hashicorp.com/terraform/language/expressions
+
 #include <tfpp/base/plain_array.hpp>
 #include <tfpp/expr/visit.hpp>
 
@@ -13,8 +16,9 @@ inline namespace v1 {
 
 namespace detail {
 
-/// The digits of a number that count, without zeros at either end, its sign, and where its point
-/// is: `100`, `1e2` and `100.0` are the digit 1 with the point 3 behind its start; `-0` is `0`.
+/// A decimal number in canonical form: its sign, its digits without leading or trailing zeros, and
+/// the position of its decimal point. `100`, `1e2` and `100.0` all have the digits "1" and the
+/// point at position 3. `-0` equals `0`.
 class SignificantDigits {
  public:
   explicit SignificantDigits(std::string_view number) : is_negative_(number.starts_with('-')) {
@@ -23,16 +27,16 @@ class SignificantDigits {
     const std::string_view mantissa = number.substr(0, mantissa_size);
     if (mantissa_size != std::string_view::npos)
       point_ = exponent(number.substr(mantissa_size + 1));
-    bool behind_point = false;
+    bool after_point = false;
     for (const char c : mantissa) {
       if (c == '.') {
-        behind_point = true;
+        after_point = true;
         continue;
       }
-      const bool leads = digits_.empty() && c == '0';
-      if (!leads) digits_.push_back(c);
-      if (!leads && !behind_point) ++point_;
-      if (leads && behind_point) --point_;
+      const bool is_leading_zero = digits_.empty() && c == '0';
+      if (!is_leading_zero) digits_.push_back(c);
+      if (!is_leading_zero && !after_point) ++point_;
+      if (is_leading_zero && after_point) --point_;
     }
     while (!digits_.empty() && digits_.back() == '0') digits_.pop_back();
     if (!digits_.empty()) return;
@@ -50,7 +54,7 @@ class SignificantDigits {
   }
 
  private:
-  /// Exponents that no number can have are cut; they are still told apart from all others.
+  /// Parses an exponent. Saturates far beyond the range of any valid number.
   static std::int64_t exponent(std::string_view text) noexcept {
     const bool is_negative = text.starts_with('-');
     std::int64_t value = 0;
@@ -65,7 +69,7 @@ class SignificantDigits {
   bool is_negative_;
 };
 
-/// Whether two nodes are alike, children aside.
+/// Returns whether two nodes are equal, ignoring their children.
 inline bool same_node(const SyntaxNode& a, const SyntaxNode& b) {
   if (a.kind() != b.kind() || a.op() != b.op() || a.flags() != b.flags()) return false;
   if (a.text() == b.text()) return true;
@@ -75,8 +79,10 @@ inline bool same_node(const SyntaxNode& a, const SyntaxNode& b) {
 
 }  // namespace detail
 
-/// Whether two trees mean the same by the same operations: spacing, comments, parentheses, spelling
-/// of numbers and strings aside. Linear; does not recurse.
+/// Returns whether two trees have the same structure, ignoring spacing, comments, redundant
+/// parentheses and the spelling of numbers and strings. Takes linear time and does not recurse.
+///
+///     same(parse_expression("1e2").tree(), parse_expression("100").tree())   // true
 [[nodiscard]] inline bool same(const SyntaxTree& a, const SyntaxTree& b) {
   struct Pair {
     SyntaxNode::Iterator a;
@@ -104,11 +110,13 @@ inline bool same_node(const SyntaxNode& a, const SyntaxNode& b) {
   return true;
 }
 
-/// Whether two expressions mean the same by the same operations; formatting aside.
+/// Returns whether two expressions have the same structure, ignoring formatting. Use this instead
+/// of `==`, which builds a Terraform comparison. Nothing is evaluated.
 ///
-///     same(expr("a+b*c"), expr("a + (b*c)"))        true
+///     same(expr("a+b*c"), expr("a + (b*c)"))   // true
+///     same(expr("a + b"), expr("b + a"))       // false
 ///
-/// `==` on expressions builds one. Linear.
+/// @throws Error if an expression cannot be parsed; see `syntax`.
 [[nodiscard]] inline bool same(const Expr& a, const Expr& b) {
   const ExprView view_a = a.view();
   const ExprView view_b = b.view();
@@ -116,7 +124,11 @@ inline bool same_node(const SyntaxNode& a, const SyntaxNode& b) {
   return same(syntax(a), syntax(b));
 }
 
-/// A hash of what `same` compares. Linear.
+/// Returns a hash that is consistent with `same`.
+///
+///     hash(expr("1e2")) == hash(expr("100"))   // true
+///
+/// @throws Error if the expression cannot be parsed; see `syntax`.
 [[nodiscard]] inline std::size_t hash(const Expr& e) {
   std::uint64_t hash = 0xCBF29CE484222325U;
   const auto mix = [&](std::uint64_t value) {
@@ -143,7 +155,9 @@ inline bool same_node(const SyntaxNode& a, const SyntaxNode& b) {
   return static_cast<std::size_t>(hash);
 }
 
-/// For containers: `std::unordered_set<Expr, ExprHash, ExprEqual>`.
+/// Function objects that wrap `hash` and `same` for unordered containers.
+///
+///     std::unordered_set<Expr, ExprHash, ExprEqual>{var("a"), expr("var.a")}.size()   // 1
 struct ExprHash {
   std::size_t operator()(const Expr& e) const { return hash(e); }
 };

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+// The template directives `%{ if }` and `%{ for }`.
+// See https://developer.hashicorp.com/terraform/language/expressions/strings#directives
+
 #include <tfpp/expr/loop.hpp>
 #include <tfpp/expr/template.hpp>
 
@@ -13,22 +16,23 @@ inline namespace v1 {
 
 namespace detail {
 
-/// A piece of a template that is to stand as it is; what comes before it must not escape it.
+/// Wraps template source in an `Expr`, so that `Template` inserts it verbatim and keeps the
+/// preceding text from escaping it.
 inline Expr template_piece(std::string_view text) {
   return Expr::from_template(text::ShortText(text));
 }
 
 }  // namespace detail
 
-/// Text under a condition, as a template: `yes`, or else `no`. Both are text, expressions or
-/// templates, as the arguments of `tmpl`; the whole is a string, and may be part of a template.
+/// Builds a template that renders `yes` if `condition` is true and `no` otherwise. Both branches
+/// accept the same values as the arguments of `tmpl`. The result can be nested in another template.
 ///
-///     tmpl("web{}", template_if(var("blue"), "-blue"))        "web%{ if var.blue }-blue%{ endif }"
+///     tmpl("web{}", template_if(var("blue"), "-blue"))
+///     // "web%{ if var.blue }-blue%{ endif }"
 ///     template_if(var("on"), "yes", var("other"))
-///     "%{ if var.on }yes%{ else }${var.other}%{ endif }"
+///     // "%{ if var.on }yes%{ else }${var.other}%{ endif }"
 ///
-/// https://developer.hashicorp.com/terraform/language/expressions/strings#directives
-/// @throws Error for null, lists and objects as `yes` or `no`. Linear.
+/// @throws Error if `yes` or `no` is null, a list or an object.
 [[nodiscard]] inline Expr template_if(const ValueView& condition, const ValueView& yes,
                                       const ValueView& no = "") {
   detail::text::ShortText start("%{ if ");
@@ -42,30 +46,32 @@ inline Expr template_piece(std::string_view text) {
   return std::move(out.interpolate(detail::template_piece("%{ endif }"))).expr();
 }
 
-/// Text for each element of a collection, as a template: what a lambda makes of `(Expr value)` or
-/// `(Expr key, Expr value)`, as in `for_list`. It returns text, an expression or a template.
+/// Builds a template that renders a body once for each element of `collection`. As in `for_list`,
+/// `lambda` takes `(Expr value)` or `(Expr key, Expr value)`. It returns the body: a string, an
+/// expression or a template.
 ///
 ///     template_for(var("hosts"), [](Expr host) { return tmpl("{}\n", host); })
-///     "%{ for v in var.hosts }${v}\n%{ endfor }"
+///     // "%{ for v in var.hosts }${v}\n%{ endfor }"
 ///
-/// @throws Error if the lambda returns null, a list or an object; and what it throws. Linear.
+/// @throws Error if `lambda` returns null, a list or an object. Exceptions from `lambda` propagate.
 template <class Lambda>
 [[nodiscard]] Expr template_for(const ValueView& collection, Lambda&& lambda) {
   using Callable = std::remove_reference_t<Lambda>;
-  static_assert(detail::LoopLambda<Callable>,
-                "the lambda of template_for takes (Expr value) or (Expr key, Expr value)");
+  static_assert(
+      detail::LoopLambda<Callable>,
+      "the lambda passed to template_for must take (Expr value) or (Expr key, Expr value)");
   detail::Loop loop;
   Template content;
   if constexpr (detail::LoopLambda<Callable>) {
-    static_assert(detail::YieldsValue<Callable>,
-                  "the lambda of template_for returns text, an Expr or a template");
-    if constexpr (detail::YieldsValue<Callable>) {
+    static_assert(detail::ReturnsValue<Callable>,
+                  "the lambda passed to template_for must return a string, an Expr or a template");
+    if constexpr (detail::ReturnsValue<Callable>) {
       loop.set_collection(collection);
       const auto& result = detail::call_lambda(loop, lambda);
       content.interpolate(result);
     }
   }
-  // Behind the last piece comes a directive.
+  // Append the closing directive temporarily, so that a trailing `%` in the body is escaped.
   constexpr std::string_view end = "%{ endfor }";
   content.interpolate(detail::template_piece(end));
   const Expr text = std::move(content).expr();

@@ -1,6 +1,16 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+// The expr layer: the API for building Terraform expressions in C++. It takes C++ values, names,
+// lambdas and native syntax, and produces `Expr` objects.
+//
+// An `Expr` stores canonical source text and a precedence, not a tree. Code that inspects an
+// expression parses it; code that only builds an expression never pays for parsing.
+//
+// This layer knows nothing about documents or JSON, and it never evaluates anything.
+//
+// See https://developer.hashicorp.com/terraform/language/expressions
+
 #include <tfpp/base/included.hpp>
 #include <tfpp/expr/known_type.hpp>
 #include <tfpp/fwd.hpp>
@@ -16,9 +26,9 @@
 namespace tfpp {
 inline namespace v1 {
 
-/// A non-owning look at an expression.
+/// A non-owning view of an expression.
 struct ExprView {
-  /// Native syntax; for a template the text between its quotes, as it stands in a JSON string.
+  /// Native syntax or, for a template, its source without the enclosing quotes.
   std::string_view text;
   Precedence precedence = Precedence::primary;
   bool is_template = false;
@@ -29,16 +39,16 @@ class Ref;
 
 namespace detail {
 
-/// Whether a type converts to a view. Defined in value_shape.hpp.
+/// Returns whether `T` converts to a `BasicView`. Defined in value_shape.hpp.
 template <class T, bool Expressions>
 consteval bool is_viewable();
 
-/// Types that convert to a view, down to the elements of ranges; expressions and what stands for
-/// one only when `Expressions`.
+/// A type that converts to a `BasicView`, including any nested elements. Expressions and referable
+/// blocks qualify only if `Expressions` is true.
 template <class T, bool Expressions>
 concept Viewable = is_viewable<T, Expressions>();
 
-/// Blocks that stand for an object of the configuration: `ref()` gives the reference to it.
+/// A block that expressions can refer to. `ref()` returns the reference.
 template <class T>
 concept Referable = requires(const T& t) {
   { t.ref() } -> std::convertible_to<const Expr&>;
@@ -46,28 +56,28 @@ concept Referable = requires(const T& t) {
 
 class ExpressionOperators;
 
-/// A block, which operators take for its reference.
+/// A block used as an operand. Operators substitute its reference.
 template <class T>
 concept BlockOperand =
     std::derived_from<T, ExpressionOperators> && !std::derived_from<T, Expr> && Referable<T>;
 
-/// One side is an expression, or a block that stands for one; the other anything that converts to
-/// a value.
+/// Operands of a binary operator: both convert to values, and at least one is an expression or a
+/// referable block.
 template <class L, class R>
 concept AnyOperands = (std::derived_from<L, Expr> || std::derived_from<R, Expr> ||
                        BlockOperand<L> || BlockOperand<R>)&&Viewable<L, true>&& Viewable<R, true>;
 
-/// The same for `==` and `!=`, which compare two blocks as such; see compare.hpp.
+/// Operands of `==` and `!=`. Excludes two blocks, which <tfpp/compare.hpp> compares by content.
 template <class L, class R>
 concept Operands = AnyOperands<L, R> && !(BlockOperand<L> && BlockOperand<R>);
 
-/// Text as an operand of arithmetic was nearly surely meant to be joined.
+/// Rejects C++ strings in arithmetic, where the user almost certainly meant concatenation.
 template <class L, class R>
 consteval void check_arithmetic() {
   static_assert(!std::convertible_to<const L&, std::string_view> &&
                     !std::convertible_to<const R&, std::string_view>,
-                "text is not joined with + and does not calculate: write tmpl(\"web-{}\", x) for "
-                "text with expressions in it, number(\"1.5\") for a number");
+                "strings cannot be joined with + or used in arithmetic: write tmpl(\"web-{}\", x) "
+                "to build a string, or number(\"1.5\") for a number");
 }
 
 Expr binary(const ValueView& left, std::string_view op, const ValueView& right,
@@ -80,7 +90,7 @@ struct ExprWriter;
 template <class T>
 struct Printing;
 
-/// What can be printed for people, once ostream.hpp is included.
+/// A base class for types that support `operator<<` once <tfpp/ostream.hpp> is included.
 class Printable {
  public:
   template <class Stream, std::derived_from<Printable> T>
@@ -90,27 +100,28 @@ class Printable {
         requires { sizeof(Printing<T>); }, "include <tfpp/ostream.hpp> to print it with <<");
     static_assert(
         !std::derived_from<T, Expr> || !requires { stream.str(); },
-        "an expression does not become text: tmpl(\"web-{}\", e) puts it into text, to_native(e) "
-        "is its native syntax");
+        "an expression cannot be streamed into a string: use tmpl(\"web-{}\", e) to interpolate "
+        "it, or to_native(e) to get its native syntax");
     Printing<T>::print(stream, printed);
     return stream;
   }
 };
 
-/// The operators of expressions, for expressions and for blocks; each yields an `Expr`.
+/// A base class that gives expressions and blocks their operators. Each operator returns an `Expr`.
 class ExpressionOperators : public Printable {
  public:
-  /// @name Operators build expressions with the parentheses that Terraform's precedence demands,
-  /// and no others. One side is an `Expr`, the other anything that converts to a value. Defined in
-  /// operators.hpp.
+  /// @name Operators
+  /// Each operator builds an expression, with only the parentheses that Terraform's precedence
+  /// rules require. One operand must be an `Expr` or a block, which is replaced by its reference.
+  /// The other can be anything that converts to a value.
   ///
-  ///     (var("a") + 1) * 2     ->  (var.a + 1) * 2
-  ///     env.ref() == "prod"    ->  var.env == "prod"
+  ///     (var("a") + 1) * 2          // (var.a + 1) * 2
+  ///     Variable("env") == "prod"   // var.env == "prod"
   ///
-  /// Text is no operand of arithmetic; `tmpl` joins it.
-  ///
-  /// They are friends, so that no other comparison in the world has to consider them. A block takes
-  /// part as its reference: `env == "prod"` is `var.env == "prod"`.
+  /// Arithmetic on a C++ string does not compile; use `tmpl` to concatenate. The operators are
+  /// hidden friends, so unrelated overload resolution never considers them.
+  /// @throws Error if an operand is NaN or infinite.
+  /// @see https://developer.hashicorp.com/terraform/language/expressions/operators
   /// @{
   template <class L, class R>
   requires AnyOperands<L, R>
@@ -195,61 +206,87 @@ class ExpressionOperators : public Printable {
 
 }  // namespace detail
 
-/// An expression of Terraform's language: a reference, a function call, arithmetic, a template.
+/// A Terraform expression, such as a reference, a function call, an operation or a template.
 ///
-/// Made by references (`var("x")`, `web.attr("id")`), operators, `cond`, `tmpl`, `fn::...` and
-/// `expr("...")`. A C++ string never becomes an expression by accident, and an expression never
-/// becomes a string: there is no conversion to `std::string` and none to `bool`. Where Terraform
-/// reads a template it is written as
+/// Create expressions with references (`var("x")`, `web.attr("id")`), operators, `cond`, `tmpl`,
+/// the functions in `fn`, or `expr("...")`. In an ordinary argument they are written as templates:
 ///
-///     .set("value", var("a") + 1)            "value": "${var.a + 1}"
-///     .set("name", tmpl("web-{}", var("e"))) "name": "web-${var.e}"
+///     .set("value", var("a") + 1)              // "value": "${var.a + 1}"
+///     .set("name", tmpl("web-{}", var("e")))   // "name": "web-${var.e}"
 ///
-/// `==` and the other operators build expressions; `same(a, b)` compares them.
+/// A C++ string never converts to an `Expr` implicitly, and an `Expr` never converts to a string or
+/// to `bool`. Like the other operators, `==` builds an expression; compare with `same(a, b)`.
+/// @see https://developer.hashicorp.com/terraform/language/expressions
 class Expr : public detail::ExpressionOperators {
  public:
-  /// Takes native text that is known to be well formed; `expr("...")` is the checked way in.
+  /// Adopts native syntax without checking it. Prefer `expr("...")`, which validates its input.
   static Expr from_native(detail::text::ShortText&& text, Precedence precedence) {
     return {std::move(text), precedence, false};
   }
 
-  /// Takes the text of a template (already escaped) without its quotes; `tmpl` and `Template` build
-  /// such text.
+  /// Adopts escaped template source, without its quotes and without checking it. Prefer `tmpl`,
+  /// `Template` or `template_expr`.
   static Expr from_template(detail::text::ShortText&& text) {
     return {std::move(text), Precedence::primary, true};
   }
 
-  /// A constant of the language, such as `each.key`.
+  /// Creates a compile-time constant, such as `each.key`.
   constexpr explicit Expr(detail::text::ShortText::Literal reference) noexcept
       : text_(reference), precedence_(Precedence::primary), is_template_(false) {}
 
+  /// Copies the expression that `view` refers to.
   explicit Expr(ExprView view)
       : Expr(detail::text::ShortText(view.text), view.precedence, view.is_template) {}
 
+  /// Returns a view of the source text. Assigning to or destroying the expression invalidates it.
+  ///
+  ///     tmpl("web-{}", var("env")).view().text   // web-${var.env}
   [[nodiscard]] ExprView view() const noexcept { return {text_.view(), precedence_, is_template_}; }
 
-  /// The attribute `name` of this value: `aws_instance.web.id`. Linear in the length of the text.
-  /// @throws Error unless `name` is an identifier.
+  /// Accesses the attribute `name`.
+  ///
+  ///     resource("aws_instance", "web").attr("id")   // aws_instance.web.id
+  ///
+  /// @throws Error if `name` is not an identifier. Use `operator[]` for arbitrary keys.
   [[nodiscard]] Expr attr(std::string_view name) const;
 
-  /// The element at a number, key or expression: `x[0]`, `x["blue"]`, `x[each.key]`.
+  /// Accesses an element by index or key.
+  ///
+  ///     var("zones")[0]           // var.zones[0]
+  ///     var("sizes")["blue"]      // var.sizes["blue"]
+  ///     var("sizes")[each::key]   // var.sizes[each.key]
+  ///
+  /// @throws Error if `key` is NaN or infinite.
   [[nodiscard]] Expr operator[](const ValueView& key) const;
 
-  /// Every element of a list: `x[*]`; steps that follow apply to each element.
+  /// Applies the splat operator. Subsequent attribute and index steps apply to each element.
+  ///
+  ///     var("hosts").splat().attr("ips")[0]   // var.hosts[*].ips[0]
+  ///
+  /// @see https://developer.hashicorp.com/terraform/language/expressions/splat
   [[nodiscard]] Expr splat() const;
 
-  /// The attribute `name` of every element of a list: `x[*].id`.
+  /// Accesses the attribute `name` of every element.
+  ///
+  ///     var("hosts").splat("id")   // var.hosts[*].id
+  ///
+  /// @throws Error if `name` is not an identifier.
   [[nodiscard]] Expr splat(std::string_view name) const { return splat().attr(name); }
 
-  /// The same expression with a type that the C++ compiler knows; nobody checks whether it has it.
-  /// `.as<types::any>()` turns the checks off. Defined in typed.hpp.
+  /// Declares the Terraform type of this expression, so that the C++ compiler can check how it is
+  /// used. The declared type is trusted; `types::any` disables the checks. Defined in typed.hpp.
+  ///
+  ///     local("size").as<types::number>() + 1   // local.size + 1
   template <KnownType T, detail::Included = detail::TypedHeader>
   [[nodiscard]] Ref<T> as() const;
 
+  /// Builds a logical or arithmetic negation.
+  ///
+  ///     !(var("a") && var("b"))   // !(var.a && var.b)
   [[nodiscard]] friend Expr operator!(const Expr& operand) { return detail::unary("!", operand); }
   [[nodiscard]] friend Expr operator-(const Expr& operand) { return detail::unary("-", operand); }
 
-  // An expression must not vanish into text.
+  // Deleted: the value of an expression is not known until Terraform evaluates it.
   operator std::string() const = delete;       // NOLINT(google-explicit-constructor)
   operator std::string_view() const = delete;  // NOLINT(google-explicit-constructor)
   explicit operator bool() const = delete;
@@ -268,8 +305,8 @@ class Expr : public detail::ExpressionOperators {
 
 namespace detail {
 
-/// Writes the text of an expression where it stays: moving what was just put together piece by
-/// piece makes processors wait.
+/// Builds the text of an `Expr` in place, because moving a freshly written string stalls on store
+/// forwarding.
 struct ExprWriter {
   static Expr start(Precedence precedence) noexcept { return Expr(precedence); }
   static text::ShortText& text(Expr& e) noexcept { return e.text_; }
@@ -277,8 +314,10 @@ struct ExprWriter {
 
 }  // namespace detail
 
-/// Native syntax of an expression, as it stands between `${` and `}`; for looking at, not for
-/// building.
+/// Returns the native syntax of an expression, as it would appear between `${` and `}`. The result
+/// is meant for display: if you pass it back as a value, it is a literal string.
+///
+///     to_native(var("a") + 1)   // var.a + 1
 inline std::string to_native(const Expr& e) {
   detail::text::ShortText out;
   detail::append_native(out, e.view().text, e.view().precedence, e.view().is_template,

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+// `for` expressions, built from C++ lambdas.
+// See https://developer.hashicorp.com/terraform/language/expressions/for
+
 #include <tfpp/expr/loop.hpp>
 #include <tfpp/expr/operators.hpp>
 
@@ -12,29 +15,34 @@
 namespace tfpp {
 inline namespace v1 {
 
-/// What the lambda of `for_map` returns: see `entry`.
+/// The result of a `for_map` lambda. Created by `entry`.
 struct MapEntry {
   Expr key;
   Expr value;
 };
 
-/// The key and the value that one round of `for_map` yields. Linear in the length of both.
+/// Pairs the key and the value that one iteration of `for_map` produces.
+///
+///     for_map(var("xs"), [](Expr v) { return entry(v, true); })
+///     // { for v in var.xs : v => true }
+///
+/// @throws Error if `to_expr` rejects `key` or `value`.
 [[nodiscard]] inline MapEntry entry(const ValueView& key, const ValueView& value) {
   return {to_expr(key), to_expr(value)};
 }
 
-/// An option of `for_list` and `for_map`; see `where`.
+/// A filter for `for_list` and `for_map`. Created by `where`.
 template <class Predicate>
 struct Where {
   Predicate predicate;
 };
 
-/// Only the elements that meet a condition, as an option of `for_list` and `for_map`. The lambda
-/// takes `(Expr value)` or `(Expr key, Expr value)` and returns the condition.
+/// Adds an `if` clause to `for_list` or `for_map`. `predicate` must take `(Expr value)` or
+/// `(Expr key, Expr value)` and return the condition; otherwise the loop does not compile.
 ///
 ///     for_list(var("xs"), [](Expr v) { return v.attr("id"); },
 ///              where([](Expr v) { return v != nullptr; }))
-///     "${[for v in var.xs : v.id if v != null]}"
+///     // [for v in var.xs : v.id if v != null]
 template <class Predicate>
 [[nodiscard]] Where<std::decay_t<Predicate>> where(Predicate&& predicate) {
   return {std::forward<Predicate>(predicate)};
@@ -44,8 +52,11 @@ namespace detail {
 struct Grouped {};
 }  // namespace detail
 
-/// An option of `for_map`: entries of the same key become a list, where they are an error
-/// otherwise.
+/// An option for `for_map` that groups values with the same key into a list. Without it, Terraform
+/// rejects duplicate keys.
+///
+///     for_map(var("users"), [](Expr k, Expr v) { return entry(v.attr("role"), k); }, grouped)
+///     // { for k, v in var.users : v.role => k... }
 inline constexpr detail::Grouped grouped{};
 
 namespace detail {
@@ -58,14 +69,15 @@ template <class Option>
 inline constexpr bool is_grouped = std::same_as<Option, Grouped>;
 
 template <class Option>
-void take_option(Loop& loop, Option& option) {
+void apply_option(Loop& loop, Option& option) {
   if constexpr (is_where<Option>) {
     using Lambda = decltype(option.predicate);
     static_assert(LoopLambda<Lambda>,
-                  "the lambda of where takes (Expr value) or (Expr key, Expr value)");
+                  "the lambda passed to where must take (Expr value) or (Expr key, Expr value)");
     if constexpr (LoopLambda<Lambda>) {
-      static_assert(YieldsValue<Lambda>, "the lambda of where returns a condition: an Expr");
-      if constexpr (YieldsValue<Lambda>) {
+      static_assert(ReturnsValue<Lambda>,
+                    "the lambda passed to where must return a condition: an Expr");
+      if constexpr (ReturnsValue<Lambda>) {
         const auto& condition = call_lambda(loop, option.predicate);
         loop.set_condition(condition);
       }
@@ -96,42 +108,46 @@ consteval bool check_map_options() {
 
 template <class Lambda>
 consteval bool check_list_lambda() {
-  constexpr bool takes = LoopLambda<Lambda>;
-  static_assert(takes, "the lambda of for_list takes (Expr value) or (Expr key, Expr value)");
-  if constexpr (takes) {
-    static_assert(YieldsValue<Lambda>,
-                  "the lambda of for_list returns a value: an Expr, text, a number, an Object, a "
-                  "List, a block, ...");
-    return YieldsValue<Lambda>;
+  constexpr bool is_callable = LoopLambda<Lambda>;
+  static_assert(is_callable,
+                "the lambda passed to for_list must take (Expr value) or (Expr key, Expr value)");
+  if constexpr (is_callable) {
+    static_assert(ReturnsValue<Lambda>,
+                  "the lambda passed to for_list must return a value, such as an Expr, a string, a "
+                  "number, an Object, a List or a block");
+    return ReturnsValue<Lambda>;
   }
   return false;
 }
 
 template <class Lambda>
 consteval bool check_map_lambda() {
-  constexpr bool takes = LoopLambda<Lambda>;
-  static_assert(takes, "the lambda of for_map takes (Expr value) or (Expr key, Expr value)");
-  if constexpr (takes) {
-    constexpr bool yields = std::same_as<LambdaResult<Lambda>, MapEntry>;
-    static_assert(yields, "the lambda of for_map returns entry(key, value)");
-    return yields;
+  constexpr bool is_callable = LoopLambda<Lambda>;
+  static_assert(is_callable,
+                "the lambda passed to for_map must take (Expr value) or (Expr key, Expr value)");
+  if constexpr (is_callable) {
+    constexpr bool returns_entry = std::same_as<LambdaResult<Lambda>, MapEntry>;
+    static_assert(returns_entry, "the lambda passed to for_map must return entry(key, value)");
+    return returns_entry;
   }
   return false;
 }
 
 }  // namespace detail
 
-/// A list with one element for each of a collection: what a lambda makes of `(Expr value)` or
-/// `(Expr key, Expr value)`, where the key of a list's element is its index. The lambda is called
-/// once, when this is; it returns anything that converts to a value.
+/// Builds a `for` expression that transforms `collection` into a list.
 ///
 ///     for_list(var("xs"), [](Expr value) { return value.attr("id"); })
-///     "${[for v in var.xs : v.id]}"
+///     // [for v in var.xs : v.id]
 ///
-/// The variables get names that nothing else in the loop has: `v`, `k`, in loops within others
-/// `v2`, `k2`, and so on. They mean nothing outside of their lambda. Option: `where(...)`.
-/// https://developer.hashicorp.com/terraform/language/expressions/for
-/// @throws what the lambdas throw. Linear in the length of the text.
+/// `lambda` takes `(Expr value)` or `(Expr key, Expr value)`, where the key of a list element is
+/// its index, and returns anything that converts to a value. It is called exactly once, before
+/// `for_list` returns. The only option is `where(...)`.
+///
+/// The loop variables get names that do not clash with anything in the loop: `k` and `v`, then `k2`
+/// and `v2` in a nested loop, and so on. Do not use them outside the lambda.
+///
+/// An unsuitable lambda or option does not compile. Exceptions from the lambdas propagate.
 template <class Lambda, class... Options>
 [[nodiscard]] Expr for_list(const ValueView& collection, Lambda&& lambda, Options... options) {
   constexpr bool fits = detail::check_list_lambda<std::remove_reference_t<Lambda>>();
@@ -141,19 +157,19 @@ template <class Lambda, class... Options>
     loop.set_collection(collection);
     const auto& result = detail::call_lambda(loop, lambda);
     loop.set_result(result);
-    (detail::take_option(loop, options), ...);
+    (detail::apply_option(loop, options), ...);
   }
   return loop.tuple();
 }
 
-/// An object with one member for each element of a collection: what a lambda makes of `(Expr
-/// value)` or `(Expr key, Expr value)`, as `entry(key, value)`. As `for_list` else.
+/// Builds a `for` expression that transforms `collection` into an object. Works like `for_list`,
+/// except that `lambda` returns `entry(key, value)`. The options are `where(...)` and `grouped`, in
+/// any order.
 ///
 ///     for_map(var("xs"), [](Expr k, Expr v) { return entry(k, v.attr("id")); })
-///     "${{ for k, v in var.xs : k => v.id }}"
+///     // { for k, v in var.xs : k => v.id }
 ///
-/// Options: `where(...)` and `grouped`, in any order.
-/// @throws what the lambdas throw. Linear in the length of the text.
+/// An unsuitable lambda or option does not compile. Exceptions from the lambdas propagate.
 template <class Lambda, class... Options>
 [[nodiscard]] Expr for_map(const ValueView& collection, Lambda&& lambda, Options... options) {
   constexpr bool fits = detail::check_map_lambda<std::remove_reference_t<Lambda>>();
@@ -164,7 +180,7 @@ template <class Lambda, class... Options>
     const MapEntry& member = detail::call_lambda(loop, lambda);
     loop.set_result_key(member.key);
     loop.set_result(member.value);
-    (detail::take_option(loop, options), ...);
+    (detail::apply_option(loop, options), ...);
   }
   return loop.object();
 }

@@ -11,7 +11,7 @@ namespace tfpp {
 inline namespace v1 {
 namespace types {
 
-/// What a known type is, outermost.
+/// The outermost keyword of a `KnownType`.
 enum class Word : std::uint8_t {
   string,
   number,
@@ -20,9 +20,9 @@ enum class Word : std::uint8_t {
   list,
   set,
   map,
-  object,  ///< with whatever attributes
-  tuple,   ///< with whatever elements
-  splat,   ///< a list whose steps apply to each element
+  object,  ///< An object with unspecified attributes.
+  tuple,   ///< A tuple with unspecified elements.
+  splat,   ///< The result of `[*]`: a list whose traversal steps apply to each element.
   null,
 };
 
@@ -33,11 +33,18 @@ enum class Word : std::uint8_t {
 namespace tfpp {
 inline namespace v1 {
 
-/// A type that the C++ compiler knows, and that can be a template argument: `types::string`,
-/// `types::list(types::number)`, `types::map(types::any)`. It converts to `Type`.
+/// A Terraform type that is known at compile time and can be a template argument. Converts to
+/// `Type`.
+///
+///     constexpr KnownType ports = types::list(types::number);
+///     ports.text()                  // list(number)
+///     ports.is(types::Word::list)   // true
+///     ports.element().is_scalar()   // true
+///
+/// @see https://developer.hashicorp.com/terraform/language/expressions/types
 struct KnownType {
   static constexpr std::size_t capacity = 48;
-  /// As text, so that compilers show it: `list(number)`.
+  /// Stored as a string, such as `list(number)`, so that it is readable in compiler errors.
   char spelling[capacity]{};
 
   friend constexpr bool operator==(const KnownType&, const KnownType&) = default;
@@ -68,7 +75,7 @@ struct KnownType {
   [[nodiscard]] constexpr bool is(types::Word which) const noexcept { return word() == which; }
   [[nodiscard]] constexpr bool is_scalar() const noexcept { return word() <= types::Word::bool_; }
 
-  /// What a collection holds.
+  /// Returns the element type. This type must be a collection.
   [[nodiscard]] constexpr KnownType element() const noexcept {
     KnownType out;
     const std::string_view all = text();
@@ -76,12 +83,12 @@ struct KnownType {
     for (std::size_t i = open + 1; i + 1 < all.size(); ++i) out.spelling[i - open - 1] = all[i];
     return out;
   }
-  /// A collection of this: `name(...)`.
-  /// @throws Error for what gets too long; `Type` has no such bound.
+  /// Returns the collection type `name(...)` whose elements have this type.
+  /// @throws Error if the spelling does not fit in `capacity`. `Type` has no such limit.
   [[nodiscard]] constexpr KnownType inside(std::string_view name) const {
     const std::string_view inner = text();
     if (name.size() + inner.size() + 3 > capacity)
-      throw Error("too long for a type that the compiler knows; make it a Type first");
+      throw Error("this type is too long for a KnownType; convert the element type to Type first");
     KnownType out;
     std::size_t at = 0;
     for (const char c : name) out.spelling[at++] = c;
@@ -92,21 +99,26 @@ struct KnownType {
   }
 };
 
-/// Type constraints under Terraform's names; see type.hpp.
+/// Type constraints, named as in Terraform. type.hpp adds objects and tuples.
 namespace types {
 
 inline constexpr KnownType string{"string"};
 inline constexpr KnownType number{"number"};
 inline constexpr KnownType bool_{"bool"};
 inline constexpr KnownType any{"any"};
-/// An object with whatever attributes, for `Ref` only: a type constraint names them
-/// (`types::object`).
+/// An object with unspecified attributes. Valid only for `Ref`; use `types::object` to write a type
+/// constraint.
 inline constexpr KnownType any_object{"object"};
-/// What C++ ranges and `List` are written as; no type constraint either.
+/// The type of a C++ range or a `List`. Not valid as a type constraint.
 inline constexpr KnownType any_tuple{"tuple"};
-/// What `nullptr` is written as; no type constraint either.
+/// The type of `nullptr`. Not valid as a type constraint.
 inline constexpr KnownType null{"null"};
 
+/// Returns the type of a list, set or map of `element`.
+///
+///     types::map(types::set(types::string))   // map(set(string))
+///
+/// @throws Error if the spelling exceeds 47 characters. Convert `element` to `Type` in that case.
 [[nodiscard]] constexpr KnownType list(const KnownType& element) { return element.inside("list"); }
 [[nodiscard]] constexpr KnownType set(const KnownType& element) { return element.inside("set"); }
 [[nodiscard]] constexpr KnownType map(const KnownType& element) { return element.inside("map"); }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+// The `_tf` literal: native syntax that is checked at compile time.
+
 #include <tfpp/expr/native.hpp>
 
 #include <cstddef>
@@ -11,7 +13,7 @@ inline namespace v1 {
 
 namespace detail {
 
-/// Text as a template argument, so that compilers show it in their messages.
+/// A string that can be a template argument, so that compilers print it in their errors.
 template <std::size_t Size>
 struct FixedText {
   char characters[Size]{};
@@ -25,7 +27,7 @@ struct FixedText {
   [[nodiscard]] constexpr std::string_view view() const noexcept { return {characters, Size - 1}; }
 };
 
-/// The first fault in `native`; without a summary if there is none.
+/// Returns the first syntax error in `native`, or an empty problem if `native` is valid.
 constexpr SyntaxProblem first_problem(std::string_view native) {
   SyntaxTree tree;
   Parser parser(tree);
@@ -33,7 +35,7 @@ constexpr SyntaxProblem first_problem(std::string_view native) {
   return parser.problems().empty() ? SyntaxProblem{} : parser.problems().front();
 }
 
-/// Never defined: naming it makes the compiler say what is wrong, and where.
+/// Deliberately undefined: using it makes the compiler print the error and its position.
 template <FixedText Summary, FixedText Reason, std::size_t Line, std::size_t Column>
 struct SyntaxErrorInExpression;
 
@@ -41,16 +43,15 @@ struct SyntaxErrorInExpression;
 
 inline namespace literals {
 
-/// An expression in native syntax that the C++ compiler checks, with the parser that `expr` uses.
+/// Creates an expression from native syntax like `expr`, but checks the syntax at compile time.
 ///
-///     .set("total", "length(var.zones) * 2"_tf)         "total": "${length(var.zones) * 2}"
+///     "length(var.zones)*2"_tf   // length(var.zones) * 2
 ///
-/// A fault in the text does not compile; the message holds its reason, line and column:
+/// Invalid syntax does not compile. The compiler's error contains the reason, line and column. For
+/// `"var.a + "_tf`, it names `SyntaxErrorInExpression<{"Missing expression"}, {"..."}, 1, 9>`.
 ///
-///     "var.a + "_tf    ... SyntaxErrorInExpression<{"Missing expression"}, {"..."}, 1, 9> ...
-///
-/// Terraform's nesting is bounded by the compiler here (g++: `-fconstexpr-depth`), to some 60
-/// levels.
+/// The compiler limits nesting to about 60 levels (see `-fconstexpr-depth`).
+/// @see https://developer.hashicorp.com/terraform/language/expressions
 template <detail::FixedText Native>
 [[nodiscard]] Expr operator""_tf() {
   constexpr SyntaxProblem problem = detail::first_problem(Native.view());

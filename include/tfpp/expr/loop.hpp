@@ -9,17 +9,17 @@
 #include <type_traits>
 #include <utility>
 
-/// What the loops of Terraform's language have in common: variables that a C++ lambda sees as
-/// expressions, and names for them that mean nothing else where they stand.
+/// Shared implementation of `for` expressions and `for` directives: passes the loop variables to a
+/// C++ lambda and chooses names for them that do not capture other names.
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Loops of this thread whose lambda is running.
+/// The number of loops that this thread is currently building.
 inline constinit thread_local std::size_t open_loops = 0;
 
-/// Whether `name` is a variable in the text, free or bound: an identifier that is no attribute, key
-/// of an object, or function. Linear.
+/// Returns whether `text` uses `name` as a free or bound variable, as opposed to an attribute name,
+/// an object key or a function name.
 inline bool names_variable(std::string_view text, Lexer::Start start, std::string_view name) {
   if (text.find(name) == std::string_view::npos) return false;
   Lexer lexer(text, start);
@@ -38,10 +38,11 @@ inline bool names_variable(std::string_view text, Lexer::Start start, std::strin
   return false;
 }
 
-/// One loop while it is put together. The lambdas get stand-ins for its variables, which are
-/// replaced when all that the loop holds is known: only then can a name be chosen that nothing in
-/// it has. Inner loops get higher numbers than those around them; they are found by the thread, so
-/// a loop and all that is in it must be built by one.
+/// A loop under construction. The lambdas receive placeholders for the loop variables, because
+/// unused names can be chosen only after the whole body is known.
+///
+/// Inner loops get higher numbers than outer loops. Nesting is tracked per thread, so a loop and
+/// everything in it must be built on the same thread.
 class Loop {
  public:
   Loop() : number_(++open_loops) {
@@ -69,7 +70,7 @@ class Loop {
   void set_condition(const ValueView& condition) { print(condition_, condition); }
   void set_groups() { groups_ = true; }
 
-  /// `[for v in xs : v.id if v != null]`
+  /// Returns the loop as `[for v in xs : v.id if v != null]`.
   [[nodiscard]] Expr tuple() {
     text::ShortText out("[for ");
     append_head(out, Lexer::Start::expression);
@@ -80,7 +81,7 @@ class Loop {
     return Expr::from_native(std::move(out), Precedence::primary);
   }
 
-  /// `{ for k, v in xs : k => v... if v != null }`
+  /// Returns the loop as `{ for k, v in xs : k => v... if v != null }`.
   [[nodiscard]] Expr object() {
     text::ShortText out("{ for ");
     append_head(out, Lexer::Start::expression);
@@ -94,8 +95,8 @@ class Loop {
     return Expr::from_native(std::move(out), Precedence::primary);
   }
 
-  /// `%{ for v in xs }${v}%{ endfor }`, where `content` is the text of a template that can stand
-  /// before a directive.
+  /// Returns the loop as `%{ for v in xs }${v}%{ endfor }`. `content` is template source that must
+  /// not end in a way that escapes the closing directive.
   [[nodiscard]] Expr directive(std::string_view content) {
     result_ += content;
     text::ShortText out("%{ for ");
@@ -129,7 +130,7 @@ class Loop {
     append_renamed(out, condition_.view());
   }
 
-  /// `v`, `v2`, `v3`, ...
+  /// Returns a name that the loop body does not use: `v`, `v2`, `v3` and so on.
   [[nodiscard]] text::ShortText free_name(char letter, Lexer::Start start) const {
     for (std::size_t number = number_;; ++number) {
       text::ShortText name;
@@ -142,7 +143,7 @@ class Loop {
     }
   }
 
-  /// Appends `text` with names in place of the stand-ins.
+  /// Appends `text`, replacing the placeholders with the chosen names.
   void append_renamed(text::ShortText& out, std::string_view text) const {
     for (std::size_t at = text.find("tfpp__"); at != std::string_view::npos;
          at = text.find("tfpp__")) {
@@ -163,7 +164,7 @@ class Loop {
   std::size_t number_;
   bool has_key_ = false;
   bool groups_ = false;
-  /// Stand-ins.
+  /// `key_` and `value_` are the placeholders; `key_name_` and `value_name_` replace them.
   text::ShortText key_{};
   text::ShortText value_{};
   text::ShortText key_name_{};
@@ -199,7 +200,8 @@ using LambdaResult =
     std::remove_cvref_t<decltype(call_lambda(std::declval<Loop&>(), std::declval<Lambda&>()))>;
 
 template <class Lambda>
-concept YieldsValue = !std::is_void_v<LambdaResult<Lambda>> && Viewable<LambdaResult<Lambda>, true>;
+concept ReturnsValue =
+    !std::is_void_v<LambdaResult<Lambda>> && Viewable<LambdaResult<Lambda>, true>;
 
 }  // namespace detail
 }  // namespace v1

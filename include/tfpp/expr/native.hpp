@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+// Parses expressions and templates from strings at run time.
+// See https://github.com/hashicorp/hcl/blob/main/hclsyntax/spec.md
+
 #include <tfpp/expr/expr.hpp>
 #include <tfpp/syntax/parser.hpp>
 #include <tfpp/syntax/printer.hpp>
@@ -14,17 +17,17 @@
 namespace tfpp {
 inline namespace v1 {
 
-/// What came of parsing: a tree, or what is wrong with the text.
+/// The result of `parse_expression` or `parse_template`: a syntax tree and any syntax errors.
 class ParsedSyntax {
  public:
   ParsedSyntax(SyntaxTree tree, std::vector<SyntaxProblem> problems)
       : tree_(std::move(tree)), problems_(std::move(problems)) {}
 
-  /// Whether nothing is wrong.
+  /// Returns whether the source has no syntax errors.
   [[nodiscard]] bool ok() const noexcept { return problems_.empty(); }
-  /// What is wrong, in the order of the text; at most 20 faults.
+  /// Returns up to 20 syntax errors, in source order.
   [[nodiscard]] const std::vector<SyntaxProblem>& problems() const noexcept { return problems_; }
-  /// The tree; of a faulty text as much as could be read.
+  /// Returns the tree. If there are errors, it contains as much as could be parsed.
   [[nodiscard]] const SyntaxTree& tree() const& noexcept { return tree_; }
   [[nodiscard]] SyntaxTree tree() && noexcept { return std::move(tree_); }
 
@@ -35,7 +38,7 @@ class ParsedSyntax {
 
 namespace detail {
 
-/// Offsets in a tree have 32 bits.
+/// Rejects source that is too long for the 32-bit offsets in a `SyntaxTree`.
 inline void check_syntax_size(std::string_view text) {
   if (text.size() >= 0x40000000U) throw Error("an expression must be shorter than 1 GiB");
 }
@@ -52,14 +55,14 @@ inline ParsedSyntax parse(std::string_view text, Lexer::Start start) {
   return {std::move(tree), std::move(parser.problems())};
 }
 
-/// The surroundings of a place in a text, so that long texts do not fill the screen.
+/// Quotes the part of `text` around offset `at`, so that a long source does not flood a message.
 inline std::string excerpt(std::string_view text, std::size_t at) {
-  constexpr std::size_t reach = 60;
+  constexpr std::size_t context_size = 60;
   const auto inside_character = [&](std::size_t i) {
     return (static_cast<unsigned char>(text[i]) & 0xC0U) == 0x80U;
   };
-  std::size_t begin = at > reach ? at - reach : 0;
-  std::size_t end = text.size() - at > reach ? at + reach : text.size();
+  std::size_t begin = at > context_size ? at - context_size : 0;
+  std::size_t end = text.size() - at > context_size ? at + context_size : text.size();
   while (begin > 0 && inside_character(begin)) --begin;
   while (end < text.size() && inside_character(end)) ++end;
   std::string out(begin == 0 ? "`" : "`...");
@@ -80,7 +83,7 @@ inline std::string excerpt(std::string_view text, std::size_t at) {
   throw Error(message);
 }
 
-/// The text of a tree without problems, and how tightly it binds.
+/// Converts an error-free tree to an `Expr` in canonical form.
 inline Expr to_expr(const SyntaxTree& tree, bool is_template) {
   text::ShortText out;
   SyntaxPrinter<text::ShortText> printer(out, tree);
@@ -94,37 +97,46 @@ inline Expr to_expr(const SyntaxTree& tree, bool is_template) {
 
 }  // namespace detail
 
-/// Parses native syntax, as it stands between `${` and `}`. Linear; nothing is thrown for faults in
-/// the text.
-/// @throws Error for a text of 1 GiB or more.
+/// Parses native syntax, as it appears between `${` and `}`, in linear time. Syntax errors are
+/// returned, not thrown.
+///
+///     parse_expression("var.a + 1").ok()                 // true
+///     parse_expression("var.a +").problems()[0].column   // 8
+///
+/// @throws Error if `native` is 1 GiB or longer.
 [[nodiscard]] inline ParsedSyntax parse_expression(std::string_view native) {
   return detail::parse(native, detail::Lexer::Start::expression);
 }
 
-/// Parses the text of a template, as it stands in a JSON string: `web-${var.env}`. Linear; nothing
-/// is thrown for faults in the text.
-/// @throws Error for a text of 1 GiB or more.
+/// Parses a template, as it appears in a JSON string, in linear time. Syntax errors are returned,
+/// not thrown.
+///
+///     parse_template("web-${var.env}").ok()   // true
+///     parse_template("web-${var.env").ok()    // false
+///
+/// @throws Error if `text` is 1 GiB or longer.
 [[nodiscard]] inline ParsedSyntax parse_template(std::string_view text) {
   return detail::parse(text, detail::Lexer::Start::template_text);
 }
 
-/// An expression in Terraform's native syntax, without `${ }`. It is written in canonical form, on
-/// one line and without comments.
+/// Creates an expression from native syntax, without the enclosing `${ }`. The result is in
+/// canonical form: on one line and without comments.
 ///
-///     .set("total", expr("length(var.zones)*2"))        "total": "${length(var.zones) * 2}"
+///     .set("total", expr("length(var.zones)*2"))   // "total": "${length(var.zones) * 2}"
 ///
-/// @throws Error naming line, column and reason of each fault in the text. Linear.
+/// @throws Error with the line, column and reason of each syntax error.
 [[nodiscard]] inline Expr expr(std::string_view native) {
   const ParsedSyntax parsed = parse_expression(native);
   if (!parsed.ok()) detail::fail_syntax("expression", native, parsed.problems());
   return detail::to_expr(parsed.tree(), false);
 }
 
-/// A template as Terraform reads it in a JSON string, with its interpolations and directives.
+/// Creates an expression from a template, interpreting interpolations and directives as Terraform
+/// does in a JSON string.
 ///
-///     .set("name", template_expr("web-${ var.env }"))    "name": "web-${var.env}"
+///     .set("name", template_expr("web-${ var.env }"))   // "name": "web-${var.env}"
 ///
-/// @throws Error naming line, column and reason of each fault in the text. Linear.
+/// @throws Error with the line, column and reason of each syntax error.
 [[nodiscard]] inline Expr template_expr(std::string_view text) {
   const ParsedSyntax parsed = parse_template(text);
   if (!parsed.ok()) detail::fail_syntax("template", text, parsed.problems());

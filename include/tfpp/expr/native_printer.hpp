@@ -14,11 +14,11 @@ namespace detail {
 /// Prints a value in native syntax: `["a", { b = 1 }]`.
 class NativePrinter final : public ValueSink {
  public:
-  /// Appends to `out`; an outermost expression is parenthesised when it binds looser than `least`.
-  NativePrinter(text::ShortText& out, Precedence least) : out_(out), least_(least) {}
+  /// Appends to `out`. A top-level expression is parenthesized if its precedence is below
+  /// `minimum`.
+  NativePrinter(text::ShortText& out, Precedence minimum) : out_(out), minimum_(minimum) {}
 
-  /// How tightly what was printed binds: that of the expression if it is just one, that of a single
-  /// value else.
+  /// Returns the precedence of the printed value.
   [[nodiscard]] Precedence precedence() const noexcept { return precedence_; }
 
   /// Prints `value`, which must emit exactly one value.
@@ -44,7 +44,7 @@ class NativePrinter final : public ValueSink {
   void expression(ExprView value) override {
     begin_element();
     const Precedence printed = append_native(out_, value.text, value.precedence, value.is_template,
-                                             depth_ == 0 ? least_ : Precedence::conditional);
+                                             depth_ == 0 ? minimum_ : Precedence::conditional);
     if (depth_ == 0) precedence_ = printed;
   }
   void begin_list() override { open("["); }
@@ -79,7 +79,9 @@ class NativePrinter final : public ValueSink {
 
  private:
   [[noreturn]] static void fail_emission() {
-    throw Error("emit_value must emit exactly one value: brackets closed, a value after each key");
+    throw Error(
+        "emit_value must emit exactly one value, close every list and object, and follow each key "
+        "with a value");
   }
 
   void scalar(std::string_view word) {
@@ -113,7 +115,7 @@ class NativePrinter final : public ValueSink {
   }
 
   text::ShortText& out_;
-  Precedence least_;
+  Precedence minimum_;
   std::size_t depth_ = 0;
   Precedence precedence_ = Precedence::primary;
   bool has_value_ = false;
@@ -121,28 +123,30 @@ class NativePrinter final : public ValueSink {
   bool after_key_ = false;
 };
 
-/// Prints what is a single piece, which most operands are, without the state of `NativePrinter`.
+/// A fast path for scalars and expressions, the most common operands, which do not need the state
+/// of `NativePrinter`.
 struct NativePiecePrinter {
   text::ShortText& out;
-  Precedence least;
+  Precedence minimum;
 
   void null() const { out += "null"; }
   void boolean(bool value) const { out += std::string_view(value ? "true" : "false"); }
   void number(std::string_view digits) const {
     const bool is_negative = digits.starts_with('-');
-    append_native(out, digits, is_negative ? Precedence::unary : Precedence::primary, false, least);
+    append_native(out, digits, is_negative ? Precedence::unary : Precedence::primary, false,
+                  minimum);
   }
   void text(std::string_view value, bool /*verbatim*/) const { text::append_quoted(out, value); }
   void expression(ExprView e) const {
-    append_native(out, e.text, e.precedence, e.is_template, least);
+    append_native(out, e.text, e.precedence, e.is_template, minimum);
   }
 };
 
-/// Appends `value` as an operand of an operator that needs at least precedence `least`.
-inline void append_operand(text::ShortText& out, const ValueView& value, Precedence least) {
-  const NativePiecePrinter piece{out, least};
+/// Appends `value` as an operand, in parentheses if its precedence is below `minimum`.
+inline void append_operand(text::ShortText& out, const ValueView& value, Precedence minimum) {
+  const NativePiecePrinter piece{out, minimum};
   if (value.emit_single(piece)) return;
-  NativePrinter printer(out, least);
+  NativePrinter printer(out, minimum);
   printer.print(value);
 }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+// Implements operators, conditionals and traversal steps, and converts values to expressions.
+
 #include <tfpp/expr/native_printer.hpp>
 
 #include <string>
@@ -12,8 +14,8 @@ inline namespace v1 {
 
 namespace detail {
 
-/// Terraform's binary operators are left-associative, so only a right operand of the same
-/// precedence needs parentheses.
+/// Builds a binary operation. Terraform's binary operators are left-associative, so an operand of
+/// equal precedence needs parentheses only on the right.
 inline Expr binary(const ValueView& left, std::string_view op, const ValueView& right,
                    Precedence precedence) {
   Expr result = ExprWriter::start(precedence);
@@ -32,7 +34,7 @@ inline Expr unary(std::string_view op, const Expr& operand) {
   return result;
 }
 
-/// Whether steps (`.name`, `[key]`) may follow as it is; a number needs parentheses.
+/// Returns whether `.name` or `[key]` can follow `e` directly. A number needs parentheses.
 inline bool takes_steps(const ExprView& e) noexcept {
   const bool is_number = !e.text.empty() && e.text.front() >= '0' && e.text.front() <= '9';
   return e.precedence == Precedence::primary && !e.is_template && !is_number;
@@ -48,7 +50,12 @@ inline void append_before_steps(text::ShortText& out, const ExprView& e) {
 
 }  // namespace detail
 
-/// `condition ? yes : no`. Terraform converts both results to one type.
+/// Builds the conditional `condition ? yes : no`. Terraform converts both results to a common type.
+///
+///     cond(var("env") == "prod", 3, 1)   // var.env == "prod" ? 3 : 1
+///
+/// @throws Error if an operand is NaN or infinite.
+/// @see https://developer.hashicorp.com/terraform/language/expressions/conditionals
 [[nodiscard]] inline Expr cond(const ValueView& condition, const ValueView& yes,
                                const ValueView& no) {
   Expr result = detail::ExprWriter::start(Precedence::conditional);
@@ -61,27 +68,33 @@ inline void append_before_steps(text::ShortText& out, const ExprView& e) {
   return result;
 }
 
-/// A value in native syntax, on one line; for what takes native syntax as text, such as values of
-/// variables in the environment and on the command line.
+/// Returns `value` in native syntax, on one line. Use it to pass variable values in the environment
+/// or on the command line.
 ///
-///     to_native(List{"a", {{"b", 1}}})        ["a", { b = 1 }]
+///     to_native(List{"a", {{"b", 1}}})   // ["a", { b = 1 }]
 ///
-/// Terraform reads `TF_VAR_x` and `-var x=...` so when the type of the variable is a list, map,
-/// set, object, tuple or `any`; for `string`, `number` and `bool`, and without a type, it takes
-/// the text as it is, without quotes.
-/// @throws Error for text that is not UTF-8, NaN and infinity.
+/// Terraform parses `TF_VAR_x` and `-var x=...` as native syntax if the variable's type is a list,
+/// map, set, object, tuple or `any`. If the type is `string`, `number`, `bool` or unspecified, it
+/// takes the string literally, so pass it without quotes.
+/// @throws Error if `value` contains NaN or infinity.
+/// @see https://developer.hashicorp.com/terraform/language/values/variables
 [[nodiscard]] inline std::string to_native(const ValueView& value) {
   detail::text::ShortText out;
   detail::append_operand(out, value, Precedence::conditional);
   return std::string(out.view());
 }
 
-/// Any value as an expression: `to_expr(List{1, 2})` is `[1, 2]`.
+/// Converts any value to an expression, so that it supports operators and traversal steps.
+///
+///     to_expr(List{"a", "b"})[count::index]   // ["a", "b"][count.index]
+///
+/// @throws Error if `value` is a string that is not valid UTF-8, or contains NaN or infinity.
+/// @see https://developer.hashicorp.com/terraform/language/expressions/types
 [[nodiscard]] inline Expr to_expr(const ValueView& value) {
   if (const Expr* e = value.as_expr()) return *e;
   detail::text::ShortText out;
   if (const std::string_view* text = value.as_text()) {
-    // As a template, text can be part of others.
+    // Store the string as a template, so that it can be spliced into other templates.
     detail::text::scan(*text);
     detail::text::append_template_escaped(out, *text);
     return Expr::from_template(std::move(out));
@@ -94,7 +107,7 @@ inline void append_before_steps(text::ShortText& out, const ExprView& e) {
 inline Expr Expr::attr(std::string_view name) const {
   if (!detail::text::is_identifier(name)) {
     detail::fail(
-        {"\"", name, "\" is not an attribute name; use [\"", name, "\"] for a key of a map"});
+        {"\"", name, "\" is not an attribute name; use [\"", name, "\"] to look up a map key"});
   }
   Expr result(Precedence::primary);
   detail::append_before_steps(result.text_, view());

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+// Builds references to named values. To find the references in an expression, see references.hpp.
+// See https://developer.hashicorp.com/terraform/language/expressions/references
+
 #include <tfpp/expr/operators.hpp>
 
 #include <initializer_list>
@@ -12,7 +15,7 @@ inline namespace v1 {
 
 namespace detail {
 
-/// `a.b.c`; every step must be an identifier.
+/// Builds the traversal `root.a.b`. Throws unless every step is an identifier.
 inline Expr reference(std::string_view root, std::initializer_list<std::string_view> steps) {
   Expr result = ExprWriter::start(Precedence::primary);
   text::ShortText& out = ExprWriter::text(result);
@@ -20,8 +23,8 @@ inline Expr reference(std::string_view root, std::initializer_list<std::string_v
   for (const std::string_view step : steps) {
     if (!text::is_identifier(step)) {
       fail({"\"", step,
-            "\" cannot be referred to: names start with a letter or _ and go on with "
-            "letters, digits, _ and -"});
+            "\" is not a valid name in a reference: a name must start with a letter or _ and "
+            "contain only letters, digits, _ and -"});
     }
     if (!out.empty()) out += '.';
     out += step;
@@ -31,66 +34,95 @@ inline Expr reference(std::string_view root, std::initializer_list<std::string_v
 
 }  // namespace detail
 
-/// @name References by name, for what has no C++ object at hand. All throw Error for a name that is
-/// no identifier.
+/// @name References by name
+/// Use these functions when you have no C++ object for the block; otherwise call its `ref()`.
+/// @throws Error if a type or name is not an identifier.
 /// @{
 
-/// `var.NAME`
+/// Refers to an input variable.
+///
+///     var("region")   // var.region
 [[nodiscard]] inline Expr var(std::string_view name) { return detail::reference("var", {name}); }
-/// `local.NAME`
+/// Refers to a local value.
+///
+///     local("tags")   // local.tags
 [[nodiscard]] inline Expr local(std::string_view name) {
   return detail::reference("local", {name});
 }
-/// `TYPE.NAME`, a managed resource
+/// Refers to a managed resource.
+///
+///     resource("aws_vpc", "main").attr("id")   // aws_vpc.main.id
 [[nodiscard]] inline Expr resource(std::string_view type, std::string_view name) {
   return detail::reference("", {type, name});
 }
-/// `data.TYPE.NAME`
+/// Refers to a data source.
+///
+///     data("aws_ami", "ubuntu").attr("id")   // data.aws_ami.ubuntu.id
 [[nodiscard]] inline Expr data(std::string_view type, std::string_view name) {
   return detail::reference("data", {type, name});
 }
-/// `ephemeral.TYPE.NAME`
+/// Refers to an ephemeral resource.
+///
+///     ephemeral("random_password", "db")   // ephemeral.random_password.db
 [[nodiscard]] inline Expr ephemeral(std::string_view type, std::string_view name) {
   return detail::reference("ephemeral", {type, name});
 }
-/// `module.NAME`; its outputs are attributes: `module("net").attr("vpc_id")`
+/// Refers to a module call. Its outputs are attributes.
+///
+///     module("net").attr("vpc_id")   // module.net.vpc_id
 [[nodiscard]] inline Expr module(std::string_view name) {
   return detail::reference("module", {name});
 }
 /// @}
 
-/// The instance of a block with `for_each` that is being evaluated.
+/// The key and value of the current instance, in a block that has `for_each`.
+///
+///     each::value.attr("cidr")   // each.value.cidr
 namespace each {
 inline constexpr Expr key{detail::text::ShortText::Literal{"each.key"}};
 inline constexpr Expr value{detail::text::ShortText::Literal{"each.value"}};
 }  // namespace each
 
-/// The instance of a block with `count` that is being evaluated.
+/// The index of the current instance, in a block that has `count`.
+///
+///     tmpl("web-{}", count::index)   // "web-${count.index}"
 namespace count {
 inline constexpr Expr index{detail::text::ShortText::Literal{"count.index"}};
 }  // namespace count
 
-/// Folders of the configuration.
+/// The directories of the current module and the root module, and the original working directory.
+///
+///     tmpl("{}/init.sh", path::module)   // "${path.module}/init.sh"
 namespace path {
 inline constexpr Expr module{detail::text::ShortText::Literal{"path.module"}};
 inline constexpr Expr root{detail::text::ShortText::Literal{"path.root"}};
 inline constexpr Expr cwd{detail::text::ShortText::Literal{"path.cwd"}};
 }  // namespace path
 
-/// Facts about the run. A class, since a namespace could not share its name with the product:
+/// Information about the current run.
+///
+///     terraform::workspace == "prod"   // terraform.workspace == "prod"
+///
+/// This is a class because a namespace could not share its name with the product constant in
 /// `target(terraform, "1.5")`.
 struct terraform {
   static constexpr Expr workspace{detail::text::ShortText::Literal{"terraform.workspace"}};
   static constexpr Expr applying{detail::text::ShortText::Literal{"terraform.applying"}};
 };
 
-/// The object itself, in provisioners, connections and postconditions.
+/// The enclosing resource instance, in provisioners, connections and postconditions.
+///
+///     self.attr("public_ip")   // self.public_ip
 inline constexpr Expr self{detail::text::ShortText::Literal{"self"}};
 
-/// What `Dynamic` iterates over, as its content sees it: `iterator("setting").value`.
+/// The current element of a `Dynamic` block, for use in its content.
+///
+///     Iterator("setting").value   // setting.value
+///
+/// @see https://developer.hashicorp.com/terraform/language/expressions/dynamic-blocks
 class Iterator {
  public:
-  /// @throws Error unless `name` is an identifier.
+  /// @throws Error if `name` is not an identifier.
   explicit Iterator(std::string_view name)
       : key(detail::reference("", {name, "key"})), value(detail::reference("", {name, "value"})) {}
   Expr key;    // NOLINT(misc-non-private-member-variables-in-classes)

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+// Finds and replaces the references in an expression.
+// See https://developer.hashicorp.com/terraform/language/expressions/references
+
 #include <tfpp/expr/visit.hpp>
 #include <tfpp/syntax/address.hpp>
 
@@ -14,20 +17,20 @@
 namespace tfpp {
 inline namespace v1 {
 
-/// One place where an expression refers to an object.
+/// One occurrence of a reference in an expression.
 struct Reference {
   Address address{};
-  /// Where the address stands in the text of the expression, in bytes; steps that go on from the
-  /// object lie behind it.
+  /// The byte range of the address in the expression's text. It excludes any traversal steps that
+  /// follow the address.
   std::size_t begin = 0;
   std::size_t end = 0;
-  /// The variables of `for` that can be seen there.
+  /// The `for` variables and local names that are in scope at the reference.
   std::vector<std::string> variables{};
 };
 
 namespace detail {
 
-/// The address that a reference starts with, and where it ends.
+/// Returns the address at the start of a reference node, with its byte range.
 inline Reference read_address(const SyntaxNode& node) {
   Reference out;
   std::string_view names[3] = {node.text()};
@@ -55,9 +58,8 @@ inline Reference read_address(const SyntaxNode& node) {
   return out;
 }
 
-/// Walks over a tree and knows which names are variables of `for` at each place. Calls
-/// `found(const SyntaxNode& reference, const std::vector<std::string_view>& variables)` for each
-/// reference that is none of them, in the order of the text.
+/// Walks a tree in source order, tracking the `for` variables in scope. Calls
+/// `found(reference, variables)` for each reference that does not name such a variable.
 template <class Found>
 class ReferenceWalk {
  public:
@@ -72,20 +74,20 @@ class ReferenceWalk {
       tasks_.pop_back();
       scope_.resize(scope_.size() - task.leaves);
       if (task.enters != no_node) scope_.push_back(SyntaxNode(tree_, task.enters).text());
-      if (task.node != no_node) look_at(SyntaxNode(tree_, task.node));
+      if (task.node != no_node) visit_node(SyntaxNode(tree_, task.node));
     }
   }
 
  private:
-  /// The last that is pushed is done first.
+  /// An entry on the work stack: visit a node, bring a variable into scope, or drop variables.
   struct Task {
     SyntaxIndex node = no_node;
     SyntaxIndex enters = no_node;
     std::size_t leaves = 0;
   };
 
-  void look_at(const SyntaxNode& node) {
-    if (node.kind() == SyntaxKind::reference) look_at_reference(node);
+  void visit_node(const SyntaxNode& node) {
+    if (node.kind() == SyntaxKind::reference) visit_reference(node);
     const std::size_t first = tasks_.size();
     const bool binds = node.kind() == SyntaxKind::for_tuple ||
                        node.kind() == SyntaxKind::for_object ||
@@ -94,7 +96,7 @@ class ReferenceWalk {
     if (binds) {
       const SyntaxNode::Iterator names = child;
       while ((*child).kind() == SyntaxKind::name) ++child;
-      tasks_.push_back({(*child).index()});  // the collection is outside of the scope
+      tasks_.push_back({(*child).index()});  // the variables are not in scope in the collection
       std::size_t count = 0;
       for (SyntaxNode::Iterator name = names; !(name == child); ++name, ++count)
         tasks_.push_back({no_node, (*name).index()});
@@ -107,7 +109,7 @@ class ReferenceWalk {
       std::swap(tasks_[low], tasks_[--high]);
   }
 
-  void look_at_reference(const SyntaxNode& node) {
+  void visit_reference(const SyntaxNode& node) {
     for (const std::string_view name : scope_)
       if (name == node.text()) return;
     found_(node, scope_);
@@ -139,13 +141,15 @@ inline std::vector<Reference> references_of(const SyntaxTree& tree,
 
 }  // namespace detail
 
-/// Every reference in an expression, in the order of its text. Variables of `for` are none;
-/// `local_names` are more names that are none, such as the iterators of the `dynamic` blocks around
-/// it.
+/// Returns every reference in `e`, in source order. Skips `for` variables and `local_names`, which
+/// typically lists the iterators of the enclosing `dynamic` blocks.
 ///
-///     references(expr("[for s in aws_subnet.a : s.id + var.x]"))     aws_subnet.a, var.x
+///     const auto found = references(expr("[for s in aws_subnet.a : s.id + var.x]"));
+///     found[0].address.text()   // aws_subnet.a
+///     found[1].address.text()   // var.x
 ///
-/// Linear, but for the depth of nested `for`s.
+/// Takes time proportional to the length of `e` times the nesting depth of its loops.
+/// @throws Error if the expression cannot be parsed; see `syntax`.
 [[nodiscard]] inline std::vector<Reference> references(
     const Expr& e, std::span<const std::string_view> local_names = {}) {
   const SyntaxTree tree = syntax(e);
@@ -173,26 +177,27 @@ Expr replace_references(const Expr& e, Replacement&& replacement) {
 
 }  // namespace detail
 
-/// The expression with every reference to `from` replaced by one to `to`; what follows the address
-/// (indexes, attributes) stays.
+/// Returns a copy of `e` in which every reference to `from` refers to `to` instead. Indexes and
+/// attributes after the address are preserved.
 ///
 ///     rename(expr("aws_vpc.a.id"), {AddressKind::resource, "aws_vpc", "a"},
-///            {AddressKind::resource, "aws_vpc", "b"})                       aws_vpc.b.id
+///            {AddressKind::resource, "aws_vpc", "b"})
+///     // aws_vpc.b.id
 ///
-/// @throws Error when `to` is no address. Linear.
+/// @throws Error if inserting `to` produces invalid syntax.
 [[nodiscard]] inline Expr rename(const Expr& e, const Address& from, const Address& to) {
   const std::string text = to.text();
   return detail::replace_references(
       e, [&](const Reference& reference) { return reference.address == from ? &text : nullptr; });
 }
 
-/// The expression with every reference to `from` replaced by `value`, in parentheses where its
-/// operators demand them.
+/// Returns a copy of `e` in which every reference to `from` is replaced by `value`, parenthesized
+/// where precedence requires it.
 ///
-///     substitute(expr("var.a * 2"), {AddressKind::variable, "", "a"}, expr("1 + 2"))   (1 + 2) * 2
+///     substitute(expr("var.a * 2"), {AddressKind::variable, "", "a"}, expr("1 + 2"))
+///     // (1 + 2) * 2
 ///
-/// @throws Error when a variable of `for` in the expression would capture a name in `value`.
-/// Linear.
+/// @throws Error if a `for` variable in `e` would capture a name in `value`.
 [[nodiscard]] inline Expr substitute(const Expr& e, const Address& from, const Expr& value) {
   std::string text;
   detail::append_native(text, value.view().text, value.view().precedence, value.view().is_template,
@@ -208,8 +213,8 @@ Expr replace_references(const Expr& e, Replacement&& replacement) {
     for (const std::string& variable : reference.variables) {
       for (const std::string& root : roots) {
         if (root != variable) continue;
-        throw Error("cannot put `" + to_native(value) + "` in the place of " + from.text() +
-                    ": a variable of `for` is named " + variable + " there, too");
+        throw Error("cannot substitute `" + to_native(value) + "` for " + from.text() +
+                    ": the `for` variable " + variable + " would capture a name in it");
       }
     }
     return &text;

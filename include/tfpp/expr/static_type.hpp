@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+// Deduces the Terraform type of a C++ type at compile time.
+// See https://developer.hashicorp.com/terraform/language/expressions/types#type-conversion
+
 #include <tfpp/expr/known_type.hpp>
 #include <tfpp/expr/value_view.hpp>
 
@@ -13,13 +16,13 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Classes that say which type their values have for Terraform.
+/// A class that declares the Terraform type of its values.
 template <class T>
 concept HasKnownType = requires {
   { T::known_type } -> std::convertible_to<KnownType>;
 };
 
-/// What the C++ compiler knows about the Terraform type of a C++ value; `any` for most.
+/// Returns the Terraform type of values of the C++ type `T`, or `any` if it is unknown.
 template <class T>
 consteval KnownType static_type() {
   if constexpr (HasKnownType<T>) {
@@ -44,7 +47,7 @@ consteval KnownType static_type() {
   }
 }
 
-/// Whether Terraform converts a value of one type to another, as far as the types tell.
+/// Returns false if the types alone show that Terraform cannot convert `from` to `to`.
 constexpr bool converts(KnownType from, KnownType to) noexcept {
   using types::Word;
   while (true) {
@@ -74,7 +77,7 @@ constexpr bool converts(KnownType from, KnownType to) noexcept {
   }
 }
 
-/// Whether a template can hold such a value.
+/// Returns whether a value of type `T` can be interpolated into a template.
 template <class T>
 consteval bool has_text() {
   constexpr KnownType type = static_type<T>();
@@ -84,9 +87,9 @@ consteval bool has_text() {
 template <class T>
 consteval void check_template_operand() {
   static_assert(has_text<T>(),
-                "operand_is_no_text: a template holds text, numbers and truth values; turn a list, "
-                "set, map or object into text first, with fn::join or fn::jsonencode; "
-                ".as<types::any>() turns this check off");
+                "operand_is_not_a_string: a template can interpolate only strings, numbers and "
+                "bools; convert a collection or object with fn::join or fn::jsonencode, or use "
+                ".as<types::any>() to skip this check");
 }
 
 }  // namespace detail

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+// String templates: `tmpl` for a fixed format, `Template` for parts chosen at run time.
+// See https://developer.hashicorp.com/terraform/language/expressions/strings#string-templates
+
 #include <tfpp/expr/native_printer.hpp>
 #include <tfpp/expr/static_type.hpp>
 #include <tfpp/fwd.hpp>
@@ -14,23 +17,26 @@
 namespace tfpp {
 inline namespace v1 {
 
-/// Builds a template piece by piece, for text that is put together at run time.
+/// Builds a template incrementally. Prefer `tmpl` if the format is known at compile time.
 ///
-///     Template().literal("web-").interpolate(var("env")).expr()       "web-${var.env}"
+///     Template().literal("web-").interpolate(var("env")).expr()   // "web-${var.env}"
 ///
-/// Literal text stays literal: `${`, `%{` and a `$` right before an interpolation are escaped as
-/// Terraform demands. A template that is one interpolation and nothing else is, for Terraform, that
-/// value itself with its type.
+/// Literal text stays literal: `${`, `%{` and a `$` just before an interpolation are escaped. Note
+/// that Terraform evaluates a template that consists of a single interpolation to the interpolated
+/// value itself, without converting it to a string.
 class Template {
  public:
-  /// Adds text that stands for itself. Linear.
-  /// @throws Error unless `text` is UTF-8.
+  /// Appends literal text, escaping it as needed.
+  ///
+  ///     Template().literal("echo ${HOME}").expr()   // "echo $${HOME}"
+  ///
+  /// @throws Error if `text` is not valid UTF-8.
   Template& literal(std::string_view text) TFPP_LIFETIMEBOUND {
     const std::uint8_t needs = detail::text::scan(text);
     for (std::size_t at = detail::text::find_bare_return(text); at != std::string_view::npos;
          at = detail::text::find_bare_return(text)) {
       add_literal(text.substr(0, at), needs);
-      shield('$');
+      prepare_for_marker('$');
       text_ += R"(${"\r"})";
       text.remove_prefix(at + 1);
     }
@@ -38,28 +44,33 @@ class Template {
     return *this;
   }
 
-  /// Adds text that is known to be ASCII without anything to escape.
+  /// Like `literal`, but unchecked: `text` must be ASCII that needs no escaping.
   Template& plain(std::string_view text) TFPP_LIFETIMEBOUND {
     text_ += text;
     return *this;
   }
 
-  /// Adds a value: text, numbers and truth values as literal text, expressions as `${...}`,
-  /// templates piece by piece.
-  /// @throws Error for null, lists and objects, which Terraform cannot turn into text.
+  /// Appends a value. Strings, numbers and bools become literal text, expressions become `${...}`,
+  /// and templates are spliced in.
+  ///
+  ///     Template().interpolate(var("size")).interpolate("x").interpolate(2).expr()
+  ///     // "${var.size}x2"
+  ///
+  /// @throws Error if `value` is null, a list or an object, which do not convert to a string.
   Template& interpolate(const ValueView& value) TFPP_LIFETIMEBOUND {
     Inserter inserter(*this);
     value.emit(inserter);
     return *this;
   }
 
-  /// Does not compile: what is known to have no text.
+  /// Rejects at compile time a type that is known not to convert to a string.
   template <class T>
   requires(!detail::has_text<T>()) Template& interpolate(const T& /*value*/) TFPP_LIFETIMEBOUND {
     detail::check_template_operand<T>();
     return *this;
   }
 
+  /// Returns the template built so far.
   [[nodiscard]] Expr expr() const& { return Expr::from_template(detail::text::ShortText(text_)); }
   [[nodiscard]] Expr expr() && { return Expr::from_template(std::move(text_)); }
 
@@ -67,7 +78,7 @@ class Template {
   class Inserter final : public detail::IgnoringSink {
    public:
     explicit Inserter(Template& target) : target_(target) {}
-    void null() override { refuse("null"); }
+    void null() override { reject("null"); }
     void boolean(bool value) override { target_.literal(value ? "true" : "false"); }
     void number(std::string_view digits) override { target_.text_ += digits; }
     void text(std::string_view value, bool verbatim) override {
@@ -81,25 +92,25 @@ class Template {
       if (value.is_template) {
         target_.insert_template(value.text);
       } else {
-        target_.shield('$');
+        target_.prepare_for_marker('$');
         target_.text_ += "${";
         target_.text_ += value.text;
         target_.text_ += '}';
       }
     }
-    void begin_list() override { refuse("a list"); }
-    void begin_object() override { refuse("an object"); }
+    void begin_list() override { reject("a list"); }
+    void begin_object() override { reject("an object"); }
 
    private:
-    [[noreturn]] static void refuse(std::string_view what) {
-      detail::fail({"a template cannot hold ", what,
-                    "; turn it into text first, with fn::join or fn::jsonencode"});
+    [[noreturn]] static void reject(std::string_view what) {
+      detail::fail({"a template cannot interpolate ", what,
+                    "; convert it to a string first, with fn::join or fn::jsonencode"});
     }
     Template& target_;
   };
 
   void add_literal(std::string_view text, std::uint8_t needs) {
-    // A marker must not arise where two pieces meet.
+    // Joining two parts must not create a template marker.
     if (text.starts_with('{') && ends_with_marker_character()) text_ += text_.back();
     if ((needs & detail::text::template_escape) == 0) {
       text_ += text;
@@ -116,16 +127,16 @@ class Template {
 
   void insert_template(std::string_view text) {
     if (text.starts_with("${") || text.starts_with("%{")) {
-      shield(text.front());
+      prepare_for_marker(text.front());
     } else if (text.starts_with('{') && ends_with_marker_character()) {
       text_ += text_.back();
     }
     text_ += text;
   }
 
-  /// Literal text that ends in the first character of the marker which comes next would escape it,
-  /// `$${...}`; its whole run goes into an interpolation of its own, `${"$"}${...}`.
-  void shield(char marker) {
+  /// Prepares for a marker that starts with `marker`. Trailing copies of that character would
+  /// escape it (`$${...}`), so they move into an interpolation of their own: `${"$"}${...}`.
+  void prepare_for_marker(char marker) {
     const std::size_t kept = detail::text::size_before_marker(text_.view(), marker);
     if (kept == text_.size()) return;
     const detail::text::ShortText run(text_.view().substr(kept));
@@ -140,11 +151,11 @@ class Template {
 
 namespace detail {
 
-// Not constexpr: calling one of these while a format is checked makes the compiler name it.
-void template_has_another_number_of_placeholders_than_arguments();
-void template_has_a_single_brace_where_two_are_due();
+// Deliberately not constexpr: calling one at compile time puts its name in the compiler's error.
+void placeholder_count_does_not_match_argument_count();
+void literal_brace_in_template_must_be_doubled();
 
-/// A format text whose placeholders `{}` the compiler has counted.
+/// A format string whose `{}` placeholders are counted at compile time.
 template <std::size_t Arguments>
 class TemplateFormat {
  public:
@@ -161,14 +172,14 @@ class TemplateFormat {
       } else if (text[i + 1] == text[i]) {
         is_plain_ = false;
       } else {
-        template_has_a_single_brace_where_two_are_due();
+        literal_brace_in_template_must_be_doubled();
       }
       ++i;
     }
-    if (found != Arguments) template_has_another_number_of_placeholders_than_arguments();
+    if (found != Arguments) placeholder_count_does_not_match_argument_count();
   }
   [[nodiscard]] std::string_view view() const noexcept { return text_; }
-  /// ASCII without escapes of any kind.
+  /// Returns whether the format is ASCII that needs no escaping.
   [[nodiscard]] bool is_plain() const noexcept { return is_plain_; }
 
  private:
@@ -179,7 +190,7 @@ class TemplateFormat {
 [[noreturn, gnu::noinline]] inline void fail_empty_placeholder(std::string_view format,
                                                                std::size_t number) {
   fail({"placeholder ", text::NumberText(number).view(), " of \"", format,
-        "\" is an empty optional, which has no text; write optional.value_or(\"...\")"});
+        "\" is an empty optional; provide a fallback with optional.value_or(\"...\")"});
 }
 
 inline Expr fill_template(std::string_view format, bool is_plain, const ValueView* values) {
@@ -189,7 +200,7 @@ inline Expr fill_template(std::string_view format, bool is_plain, const ValueVie
     std::size_t at = start;
     while (at < format.size() && format[at] != '{' && format[at] != '}') ++at;
     const bool placeholder = at < format.size() && format[at] == '{' && format[at + 1] == '}';
-    // Of a doubled brace one belongs to the text.
+    // A doubled brace contributes one brace to the output.
     const std::size_t end = at < format.size() && !placeholder ? at + 1 : at;
     const std::string_view literal = format.substr(start, end - start);
     if (is_plain) {
@@ -209,15 +220,16 @@ inline Expr fill_template(std::string_view format, bool is_plain, const ValueVie
 
 }  // namespace detail
 
-/// A template: each `{}` takes the next argument, `{{` and `}}` are braces. The compiler counts the
-/// placeholders.
+/// Builds a template from a format string. Each `{}` is replaced by the next argument; write `{{`
+/// and `}}` for literal braces. Expressions and blocks are interpolated. The format and any string
+/// arguments are literal text.
 ///
-///     tmpl("web-{}-{}", env, 7)        "web-${var.env}-7"
+///     tmpl("web-{}-{}", var("env"), 7)   // "web-${var.env}-7"
 ///
-/// Text around the placeholders and text given as an argument is literal; expressions and blocks
-/// are interpolated.
-/// Arguments that are known to have no text (null, lists, objects) do not compile.
-/// @throws Error for those that turn out to have none.
+/// Does not compile if the number of arguments is wrong, or if an argument's type shows that it is
+/// null, a list or an object.
+/// @throws Error if an argument turns out at run time to be such a value, an empty optional or
+/// invalid UTF-8.
 template <class... Arguments>
 [[nodiscard]] Expr tmpl(detail::TemplateFormat<sizeof...(Arguments)> format,
                         const Arguments&... arguments) {

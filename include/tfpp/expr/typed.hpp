@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+// `Ref<TYPE>`: expressions whose Terraform type is checked by the C++ compiler.
+
 #include <tfpp/expr/operators.hpp>
 #include <tfpp/expr/reference.hpp>
 #include <tfpp/expr/static_type.hpp>
@@ -18,7 +20,7 @@ namespace detail {
 
 struct TypedHeader {};  // See base/included.hpp.
 
-/// What the attributes of a value are; `any` where there are none.
+/// Returns the type of `value.name`, or `any` if it is unknown or the step is invalid.
 constexpr KnownType attribute_type(KnownType of) noexcept {
   if (of.is(types::Word::splat)) return attribute_type(of.element()).inside("splat");
   return of.is(types::Word::map) ? of.element() : types::any;
@@ -29,7 +31,7 @@ constexpr bool has_attributes(KnownType of) noexcept {
   return of.is(Word::any) || of.is(Word::map) || of.is(Word::object);
 }
 
-/// What `[key]` yields; `any` where it yields nothing.
+/// Returns the type of `value[key]`, or `any` if it is unknown or the step is invalid.
 constexpr KnownType indexed_type(KnownType of) noexcept {
   using types::Word;
   if (of.is(Word::splat)) return indexed_type(of.element()).inside("splat");
@@ -48,7 +50,7 @@ constexpr bool takes_key(KnownType of, KnownType key) noexcept {
   return of.is(Word::any) || converts(key, types::string);
 }
 
-/// What `[*]` yields. Steps that follow apply to each element.
+/// Returns the type of `value[*]`.
 constexpr KnownType splat_type(KnownType of) noexcept {
   using types::Word;
   const bool has_known_elements = of.is(Word::list) || of.is(Word::set) || of.is(Word::splat);
@@ -58,7 +60,7 @@ constexpr bool has_splat(KnownType of) noexcept {
   return !of.is_scalar() && !of.is(types::Word::map);
 }
 
-/// Whether Terraform finds a type that both results of a conditional convert to.
+/// Returns whether Terraform can convert both results of a conditional to a common type.
 constexpr bool have_common_type(KnownType a, KnownType b) noexcept {
   using types::Word;
   const auto is_sequence = [](KnownType of) {
@@ -76,7 +78,7 @@ constexpr bool have_common_type(KnownType a, KnownType b) noexcept {
     b = b.element();
   }
 }
-/// That type as far as it is known.
+/// Returns the common type of `a` and `b`, or `any` if it is unknown.
 constexpr KnownType common_type(KnownType a, KnownType b) noexcept {
   using types::Word;
   if (a == b || b.is(Word::null)) return a.is(Word::null) ? types::any : a;
@@ -91,50 +93,51 @@ constexpr KnownType common_type(KnownType a, KnownType b) noexcept {
                                   : "map");
 }
 
-// ---- what a compiler says when an operand does not suit
+// Compile-time errors for operands of the wrong type.
 
 template <class T>
 consteval void check_number_operand() {
-  static_assert(!static_type<T>().is(types::Word::null), "operand_is_null");
-  static_assert(
-      HasKnownType<T> || !TextLike<T>,
-      "operand_is_text: text is not joined with +, and does not calculate; write "
-      "tmpl(\"web-{}\", x) for text with expressions in it, number(\"1.5\") for a number");
+  static_assert(!static_type<T>().is(types::Word::null),
+                "operand_is_null: null can be an operand only of == and !=");
+  static_assert(HasKnownType<T> || !TextLike<T>,
+                "operand_is_a_string: strings cannot be joined with + or used as numbers; write "
+                "tmpl(\"web-{}\", x) to build a string, or number(\"1.5\") for a number");
   static_assert(converts(static_type<T>(), types::number),
-                "operand_is_no_number: Terraform calculates with and compares numbers, and strings "
-                "that hold one; .as<types::any>() turns this check off");
+                "operand_is_not_a_number: arithmetic and ordering operators require numbers or "
+                "numeric strings; use .as<types::any>() to skip this check");
 }
 template <class T>
 consteval void check_bool_operand() {
-  static_assert(!static_type<T>().is(types::Word::null), "operand_is_null");
+  static_assert(!static_type<T>().is(types::Word::null),
+                "operand_is_null: null can be an operand only of == and !=");
   static_assert(converts(static_type<T>(), types::bool_),
-                "operand_is_no_bool: &&, ||, ! and conditions want truth values, or strings that "
-                "hold one; .as<types::any>() turns this check off");
+                "operand_is_not_a_bool: &&, ||, ! and conditions require bools or strings that "
+                "convert to bool; use .as<types::any>() to skip this check");
 }
-/// Stands for `{{"key", value}}`.
+/// Represents a braced object, `{{"key", value}}`, in type checks.
 struct Braces {
   static constexpr KnownType known_type = types::any_object;
 };
-/// An argument of a function.
-template <class T, KnownType Wanted>
+/// Checks that a function argument of type `T` converts to the parameter type `Expected`.
+template <class T, KnownType Expected>
 consteval void check_argument() {
-  static_assert(converts(static_type<T>(), Wanted),
-                "argument_has_another_type: Terraform does not convert this argument to the type "
-                "that the parameter has; .as<types::any>() turns this check off");
+  static_assert(converts(static_type<T>(), Expected),
+                "argument_type_mismatch: Terraform cannot convert this argument to the parameter's "
+                "type; use .as<types::any>() to skip this check");
 }
 
-/// What all typed expressions have in common: the operators.
+/// The base class of every `Ref`. Provides the type-checked operators.
 class TypedExpr;
 
 template <class T>
 concept Typed = std::derived_from<T, TypedExpr>;
 
-/// Chosen before those of `Expr`, being the narrower.
+/// Subsumes `Operands`, so overload resolution prefers the typed operators to those of `Expr`.
 template <class L, class R>
 concept TypedOperands = Operands<L, R> &&
     (std::derived_from<L, TypedExpr> || std::derived_from<R, TypedExpr>);
 
-// They depend on the operands only so that `Ref` may be defined later.
+// These are templates only to delay the instantiation of `Ref` until it is defined.
 template <class...>
 inline constexpr KnownType number_result = types::number;
 template <class...>
@@ -158,8 +161,8 @@ Ref<bool_result<L, R>> equate(const L& left, std::string_view op, const R& right
   return Ref<bool_result<L, R>>(binary(left, op, right, Precedence::equality));
 }
 template <class L, class R>
-Ref<bool_result<L, R>> join_truths(const L& left, std::string_view op, const R& right,
-                                   Precedence precedence) {
+Ref<bool_result<L, R>> combine_bools(const L& left, std::string_view op, const R& right,
+                                     Precedence precedence) {
   check_bool_operand<L>();
   check_bool_operand<R>();
   return Ref<bool_result<L, R>>(binary(left, op, right, precedence));
@@ -225,12 +228,12 @@ class TypedExpr : public Expr {
   template <class L, class R>
   requires TypedOperands<L, R>
   [[nodiscard]] friend auto operator&&(const L& left, const R& right) {
-    return join_truths(left, " && ", right, Precedence::logical_and);
+    return combine_bools(left, " && ", right, Precedence::logical_and);
   }
   template <class L, class R>
   requires TypedOperands<L, R>
   [[nodiscard]] friend auto operator||(const L& left, const R& right) {
-    return join_truths(left, " || ", right, Precedence::logical_or);
+    return combine_bools(left, " || ", right, Precedence::logical_or);
   }
   template <Typed T>
   [[nodiscard]] friend auto operator!(const T& operand) {
@@ -249,64 +252,71 @@ class TypedExpr : public Expr {
 
 }  // namespace detail
 
-/// An expression whose Terraform type the C++ compiler knows: what Terraform could not do with it
-/// does not compile.
+/// An `Expr` whose Terraform type is known to the C++ compiler. Operations that Terraform would
+/// reject for that type do not compile. A `Ref` adds no data to `Expr`.
 ///
 ///     const auto zones = var<types::list(types::string)>("zones");
-///     .set("zone", zones[0])                            "zone": "${var.zones[0]}"
-///     .set("size", zones + 1)                           does not compile: operand_is_no_number
+///     zones[0]    // var.zones[0]
+///     zones + 1   // does not compile: operand_is_not_a_number
 ///
-/// Made by `.as<TYPE>()` on any expression, by `var<TYPE>("x")` and `local<TYPE>("x")`, by
-/// functions and by operators on typed operands. `types::any_object` stands for objects, whose
-/// attributes are `types::any`; with `types::any` everything compiles, as with `Expr`. Conversions
-/// are those that Terraform does by itself: strings become numbers and truth values, and the other
-/// way round.
-///
-/// It is an `Expr` and holds nothing besides.
-/// https://developer.hashicorp.com/terraform/language/expressions/types#type-conversion
+/// A `Ref` comes from `.as<TYPE>()`, `var<TYPE>("x")`, `local<TYPE>("x")`, most functions in `fn`,
+/// and operators on typed operands. Use `types::any_object` for objects; their attributes have
+/// `types::any`, which permits every operation. Terraform's automatic conversions are allowed:
+/// strings convert to and from numbers and bools.
+/// @see https://developer.hashicorp.com/terraform/language/expressions/types#type-conversion
 template <KnownType T>
 class Ref : public detail::TypedExpr {
  public:
   static constexpr KnownType known_type = T;
 
-  /// Says what type an expression has; nobody checks that.
+  /// Declares that `expression` has type `T`. The declaration is not verified.
   explicit Ref(Expr expression) : TypedExpr(std::move(expression)) {}
-  /// What Terraform converts to this type.
+  /// Converts from any type that Terraform converts to `T` automatically.
   template <KnownType From>
   requires(From != T && detail::converts(From, T))
       Ref(const Ref<From>& other)  // NOLINT(google-explicit-constructor)
       : TypedExpr(static_cast<const Expr&>(other)) {}
 
-  /// As `Expr::attr`; a map's attributes are its elements.
-  /// @throws Error unless `name` is an identifier.
+  /// Accesses an attribute of an object or an element of a map. Does not compile for other types.
+  ///
+  ///     var<types::map(types::number)>("ports").attr("http") + 1   // var.ports.http + 1
+  ///
+  /// @throws Error if `name` is not an identifier.
   [[nodiscard]] auto attr(std::string_view name) const {
     static_assert(detail::has_attributes(T),
-                  "value_has_no_attributes: objects and maps have; .as<types::any>() turns this "
-                  "check off");
+                  "value_has_no_attributes: only objects and maps have attributes; use "
+                  ".as<types::any>() to skip this check");
     return Ref<detail::attribute_type(T)>(Expr::attr(name));
   }
 
-  /// As `Expr::operator[]`: lists by number, maps and objects by text.
+  /// Indexes a list by number, or a map or object by string. Does not compile for sets and
+  /// primitive types, or for a key of the wrong type.
+  ///
+  ///     var<types::list(types::number)>("ports")[0] + 1   // var.ports[0] + 1
   template <class Key>
   [[nodiscard]] auto operator[](const Key& key) const {
     static_assert(detail::has_elements(T),
-                  "value_has_no_index: lists, maps and objects have; for a set write "
-                  "fn::tolist(x)[0]; .as<types::any>() turns this check off");
+                  "value_is_not_indexable: only lists, tuples, maps and objects can be indexed; "
+                  "write fn::tolist(x)[0] for a set, or use .as<types::any>() to skip this check");
     static_assert(!detail::has_elements(T) || detail::takes_key(T, detail::static_type<Key>()),
-                  "index_has_another_type: a list takes a number, a map or object text; "
-                  ".as<types::any>() turns this check off");
+                  "index_type_mismatch: a list index must be a number, and a map or object key "
+                  "must be a string; use .as<types::any>() to skip this check");
     return Ref<detail::indexed_type(T)>(Expr::operator[](key));
   }
 
-  /// As `Expr::splat`. What it yields counts as a list; steps apply to each element.
+  /// Like `Expr::splat`. The result counts as a list. Does not compile for maps and primitive
+  /// types.
   [[nodiscard]] auto splat() const {
-    static_assert(
-        detail::has_splat(T),
-        "value_has_no_elements_to_splat: lists and sets have; fn::values(x) is what a map "
-        "holds; .as<types::any>() turns this check off");
+    static_assert(detail::has_splat(T),
+                  "value_has_no_elements_to_splat: expected a list or set; write fn::values(x) for "
+                  "a map, or use .as<types::any>() to skip this check");
     return Ref<detail::splat_type(T)>(Expr::splat());
   }
-  /// As `Expr::splat`.
+  /// Accesses the attribute `name` of every element.
+  ///
+  ///     var<types::list(types::any_object)>("hosts").splat("id")   // var.hosts[*].id
+  ///
+  /// @throws Error if `name` is not an identifier.
   [[nodiscard]] auto splat(std::string_view name) const { return splat().attr(name); }
 };
 
@@ -315,12 +325,15 @@ Ref<T> Expr::as() const {
   return Ref<T>(*this);
 }
 
-/// A parameter that wants a type: anything that converts to a value, unless the C++ compiler knows
-/// that Terraform does not convert it.
+/// A function parameter of Terraform type `T`. Accepts any value, unless its C++ type shows that
+/// Terraform cannot convert it to `T`.
+///
+///     fn::abs(var("n"))     // abs(var.n)
+///     fn::abs(List{1, 2})   // does not compile: argument_type_mismatch
 template <KnownType T>
 class Argument : public ValueView {
  public:
-  // NOLINTBEGIN(google-explicit-constructor): being made implicitly is what this type is for.
+  // NOLINTBEGIN(google-explicit-constructor): implicit conversion is the purpose of this type.
   template <class V>
   Argument(const V& value TFPP_LIFETIMEBOUND) : ValueView(value) {
     detail::check_argument<V, T>();
@@ -331,26 +344,37 @@ class Argument : public ValueView {
   }
   template <class V = detail::NotAMember>
   Argument(std::initializer_list<detail::NotAMember> /*parts*/) noexcept : ValueView(nullptr) {
-    detail::refuse_braces<V>();
+    detail::reject_braces<V>();
   }
   // NOLINTEND(google-explicit-constructor)
 };
 
-/// `var.NAME`, of a type that the C++ compiler knows: `var<types::number>("size")`.
-/// @throws Error for a name that is no identifier.
+/// Refers to an input variable of type `T`.
+///
+///     var<types::number>("size") * 2   // var.size * 2
+///
+/// @throws Error if `name` is not an identifier.
 template <KnownType T>
 [[nodiscard]] Ref<T> var(std::string_view name) {
   return Ref<T>(var(name));
 }
-/// `local.NAME`, of a type that the C++ compiler knows.
-/// @throws Error for a name that is no identifier.
+/// Refers to a local value of type `T`.
+///
+///     !local<types::bool_>("public")   // !local.public
+///
+/// @throws Error if `name` is not an identifier.
 template <KnownType T>
 [[nodiscard]] Ref<T> local(std::string_view name) {
   return Ref<T>(local(name));
 }
 
-/// `condition ? yes : no` with something typed in it: the condition must convert to a truth value,
-/// and the results to one type.
+/// Builds a type-checked conditional if any operand is a `Ref`. Compiles only if the condition
+/// converts to bool and the results have a common type.
+///
+///     cond(var<types::bool_>("big"), 8, 2)      // var.big ? 8 : 2
+///     cond(var<types::bool_>("big"), 8, true)   // does not compile: results_have_no_common_type
+///
+/// @see https://developer.hashicorp.com/terraform/language/expressions/conditionals
 template <class Condition, class Yes = ValueView, class No = ValueView>
 requires((detail::Typed<Condition> || detail::Typed<Yes> ||
           detail::Typed<No>)&&detail::Viewable<Condition, true>&& detail::Viewable<Yes, true>&&
@@ -360,8 +384,8 @@ requires((detail::Typed<Condition> || detail::Typed<Yes> ||
   constexpr KnownType no_type = detail::static_type<No>();
   detail::check_bool_operand<Condition>();
   static_assert(detail::have_common_type(yes_type, no_type),
-                "results_have_no_common_type: Terraform converts both results of a conditional to "
-                "one type; .as<types::any>() turns this check off");
+                "results_have_no_common_type: both results of a conditional must convert to the "
+                "same type; use .as<types::any>() to skip this check");
   return Ref<detail::common_type(yes_type, no_type)>(
       cond(ValueView(condition), ValueView(yes), ValueView(no)));
 }

@@ -10,8 +10,8 @@
 #include <type_traits>
 #include <utility>
 
-/// Which kind of value a C++ type is. Types of the standard library that not every program uses
-/// are known by what they can do, so that their headers need not be included.
+/// Concepts that classify C++ types by the kind of value they convert to. Less common standard
+/// types are detected by their members, which avoids including their headers.
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
@@ -24,7 +24,8 @@ concept EmitsValue = requires(ValueSink& sink, const T& t) {
   emit_value(sink, t);
 };
 
-/// Values that a store can copy as a whole: `T::emit_stored` emits what stands at their node.
+/// A value that is already a tape node and can be copied in one piece. `T::emit_stored` emits that
+/// node to other sinks.
 template <class T>
 concept StoresNode = requires(ValueSink& sink, const T& t) {
   T::emit_stored(sink, t.node());
@@ -36,15 +37,14 @@ concept OptionalLike = requires(const T& t) {
   *t;
 };
 
-/// `std::variant` and its kin: `visit`, found by argument-dependent lookup, calls a function with
-/// the alternative.
+/// A type like `std::variant`. Its `visit` is found by argument-dependent lookup.
 template <class T>
 concept VariantLike = requires(const T& t) {
   { t.valueless_by_exception() } -> std::same_as<bool>;
   t.index();
 };
 
-/// `std::filesystem::path` and its kin, which are text.
+/// A type like `std::filesystem::path`, which converts to a string.
 template <class T>
 concept PathLike = requires(const T& t) {
   t.generic_u8string();
@@ -60,7 +60,7 @@ concept ConstRange = requires(const T& t) {
   t.end();
 };
 
-/// Views such as `std::views::filter`, which change while they are read: a copy of them is read.
+/// A view that cannot be iterated when const, such as `std::views::filter`. A copy is iterated.
 template <class T>
 concept ChangingRange = !ConstRange<T> && requires(T & t) {
   t.begin();
@@ -81,14 +81,14 @@ decltype(auto) first_of(T& range) {
   }
 }
 
-/// What a range is read through.
+/// The type through which a range is iterated.
 template <class T>
 using ReadAs = std::conditional_t<ChangingRange<T>, T, const T>;
 
 template <class T>
 using ElementOf = std::remove_cvref_t<decltype(first_of(std::declval<ReadAs<T>&>()))>;
 
-/// Maps whose keys are integers: the keys of the object are their digits.
+/// A map with integer keys, which are written as decimal strings.
 template <class T>
 concept IntegerKeyed = requires {
   typename T::key_type;
@@ -110,7 +110,7 @@ concept KeyedRange = Range<T> && PairLike<ElementOf<T>> &&
 template <class T>
 using MappedOf = std::remove_cvref_t<decltype(std::declval<ElementOf<T>>().second)>;
 
-/// Containers whose iteration order is no property of their content.
+/// A container whose iteration order is unspecified.
 template <class T>
 concept Hashed = Range<T> && requires {
   typename T::hasher;
@@ -124,7 +124,7 @@ struct AlternativesAreViewable<Variant<Alternatives...>, Expressions>
 
 template <class T, bool Expressions>
 consteval bool is_viewable() {
-  // NOLINTNEXTLINE(bugprone-branch-clone): the order of the questions matters.
+  // NOLINTNEXTLINE(bugprone-branch-clone): the order of the conditions matters.
   if constexpr (std::derived_from<T, Expr>) {
     return Expressions;
   } else if constexpr (std::same_as<T, bool> || text::Integer<T> || text::Real<T> || TextLike<T> ||

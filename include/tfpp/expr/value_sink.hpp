@@ -9,8 +9,8 @@
 namespace tfpp {
 inline namespace v1 {
 
-/// Receives a value piece by piece. A user-defined type becomes a value through a function found by
-/// argument-dependent lookup:
+/// Receives a value as a sequence of events. To use your own type as a value, define `emit_value`
+/// in its namespace:
 ///
 ///     void emit_value(tfpp::ValueSink& sink, const Rule& rule) {
 ///       sink.begin_object();
@@ -18,6 +18,12 @@ inline namespace v1 {
 ///       sink.value(rule.port);
 ///       sink.end_object();
 ///     }
+///
+///     .set("rule", Rule{443})   // "rule": {"port": 443}
+///
+/// `emit_value` must emit exactly one value, close every list and object, and follow each key with
+/// a value. Otherwise the function that receives the value throws `Error`.
+/// @see https://developer.hashicorp.com/terraform/language/expressions/types
 class ValueSink {
  public:
   ValueSink(const ValueSink&) = delete;
@@ -25,21 +31,20 @@ class ValueSink {
 
   virtual void null() = 0;
   virtual void boolean(bool value) = 0;
-  /// `digits` is a number as JSON writes it.
+  /// Emits a number. `digits` must be a valid JSON number.
   virtual void number(std::string_view digits) = 0;
-  /// Text; when `verbatim`, template markers in it are live wherever they stand (see `raw`).
+  /// Emits a string. If `verbatim` is true, its template markers are not escaped (see `raw`).
   virtual void text(std::string_view value, bool verbatim) = 0;
   virtual void expression(ExprView value) = 0;
   virtual void begin_list() = 0;
   virtual void end_list() = 0;
   virtual void begin_object() = 0;
   virtual void key(std::string_view name, bool verbatim) = 0;
-  /// A key of which more is known; a store makes use of it.
+  /// Emits a key whose hash and escaping are precomputed, which saves work for a tape.
   virtual void key(const detail::text::KeyText& name) { key(name.view(), false); }
   virtual void key(ExprView name) = 0;
   virtual void end_object() = 0;
-  /// A short cut between a stored value and a store: copies a finished node when this sink is a
-  /// store.
+  /// Copies a complete tape node and returns true, if this sink writes to a tape.
   virtual bool stored_node(const char* /*node*/) { return false; }
 
   void key(std::string_view name) { key(name, false); }

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+// `ValueView` and `LiteralView`: the parameter types that accept any C++ value.
+
 #include <tfpp/base/plain_array.hpp>
-#include <tfpp/expr/refused_value.hpp>
+#include <tfpp/expr/rejected_value.hpp>
 
 #include <concepts>
 #include <cstddef>
@@ -17,12 +19,12 @@
 namespace tfpp {
 inline namespace v1 {
 
-/// The key of an object's member: text, or an expression that yields it. A string literal is kept
-/// by reference, and the compiler checks that it is UTF-8.
+/// The key of an object member: a string, or an expression that evaluates to a string. A string
+/// literal is not copied, and is checked for valid UTF-8 at compile time.
 template <bool Expressions>
 class BasicKey {
  public:
-  // NOLINTBEGIN(google-explicit-constructor): being made implicitly is what this type is for.
+  // NOLINTBEGIN(google-explicit-constructor): implicit conversion is the purpose of this type.
   template <std::size_t N>
   consteval BasicKey(const char (&literal)[N])
       : text_(detail::text::KeyText::from_literal(literal)) {}
@@ -34,7 +36,7 @@ class BasicKey {
         expr_(&name) {}
   template <std::derived_from<Expr> T>
   requires(!Expressions) BasicKey(const T& /*name*/) : text_(detail::text::KeyText::from_text({})) {
-    detail::refuse_value<T, Expressions>();
+    detail::reject_value<T, Expressions>();
   }
   // NOLINTEND(google-explicit-constructor)
 
@@ -45,7 +47,7 @@ class BasicKey {
     return sink.key(text_);
   }
 
-  /// The text when the key is plain text, else null.
+  /// Returns the key if it is a plain string, or null if it is an expression.
   [[nodiscard]] const detail::text::KeyText* as_text() const noexcept {
     return expr_ == nullptr ? &text_ : nullptr;
   }
@@ -58,20 +60,28 @@ class BasicKey {
 template <bool Expressions>
 struct BasicMember;
 
-/// A non-owning parameter type: anything that converts to a value, for the time of one call.
+/// A non-owning parameter type that accepts anything that converts to a Terraform value.
 ///
-/// It is made from `nullptr` (null), `bool`, integers, `float`, `double`, `long double`,
-/// `number("...")`, text, paths (as generic text), expressions, blocks (their reference), braces
-/// (always an object, in order), `List{...}`, `Value`, `Object`, ranges and C arrays (a list), maps
-/// and ranges of pairs (an object; integers as keys of a map are written as text), optionals
-/// (absent when empty), variants (their alternative), and types with an `emit_value` function.
-/// `LiteralView` refuses expressions and blocks at compile time, at any depth of braces.
+///     .set("ports", std::vector{80, 443})   // "ports": [80, 443]
+///     .set("tags", {{"env", var("env")}})   // "tags": {"env": "${var.env}"}
 ///
-/// Braces are objects, everywhere: `{"a"}` and `{"a", "b"}` do not compile, lists are written
-/// `List{"a", "b"}`. What is not a value does not compile either; the message says what to write.
+/// - Null: `nullptr`.
+/// - Bool: `bool`.
+/// - Number: integers, floating-point numbers and `number("...")`.
+/// - String: strings, and paths in generic format.
+/// - Expression: `Expr`, and blocks, which are replaced by their reference.
+/// - List: `List`, ranges and C arrays.
+/// - Object: braces (in order), `Object`, maps and ranges of pairs. Integer keys become strings.
+/// - The contained value: `Value`, variants and optionals. An empty optional is absent.
+/// - Anything else: types with an `emit_value` function; see `ValueSink`.
 ///
-/// Refers to what it was made from: clang warns where a view outlives it. To keep a value, keep a
-/// `Value`.
+/// Other types do not compile, and the error says what to write instead. Braces always mean an
+/// object, so write `List{"a", "b"}` instead of `{"a", "b"}`. `LiteralView` also rejects
+/// expressions and blocks at compile time, however deeply they are nested in braces.
+///
+/// A view must not outlive its source; clang warns if it does. Use `Value` to store a value.
+/// @throws Error if constructed from a null `const char*` or a valueless variant.
+/// @see https://developer.hashicorp.com/terraform/language/expressions/types
 template <bool Expressions>
 class BasicView {
  public:
@@ -79,19 +89,20 @@ class BasicView {
   BasicView& operator=(const BasicView&) = delete;
   ~BasicView() = default;
 
-  // NOLINTBEGIN(google-explicit-constructor): being made implicitly is what this type is for.
+  // NOLINTBEGIN(google-explicit-constructor): implicit conversion is the purpose of this type.
   BasicView(std::nullptr_t) noexcept : kind_(Kind::null) {}
   BasicView(std::nullopt_t) noexcept : kind_(Kind::absent) {}
   BasicView(const char* text TFPP_LIFETIMEBOUND) : kind_(Kind::text), text_(not_null(text)) {}
   BasicView(std::initializer_list<BasicMember<Expressions>> members TFPP_LIFETIMEBOUND) noexcept
       : kind_(Kind::members), members_(members) {}
-  /// Does not compile: braces that are not an object. A template, so that `{}` is an object.
+  /// Rejects braces that are not an object. This is a template so that `{}` selects the overload
+  /// above.
   template <class T = detail::NotAMember>
   BasicView(std::initializer_list<detail::NotAMember> /*parts*/) noexcept : kind_(Kind::null) {
-    detail::refuse_braces<T>();
+    detail::reject_braces<T>();
   }
-  // One template for all other types: overload resolution is most of what a call costs the
-  // compiler.
+  // A single template handles all other types, because overload resolution dominates the compile
+  // time of a call.
   template <class T>
   requires(!std::derived_from<T, BasicView>) BasicView(const T& value TFPP_LIFETIMEBOUND) {
     if constexpr (std::same_as<T, bool>) {
@@ -112,9 +123,9 @@ class BasicView {
     } else if constexpr (Expressions && std::derived_from<T, Expr>) {
       kind_ = Kind::expression;
       expr_ = &value;
-      // NOLINTNEXTLINE(bugprone-branch-clone): before text, which an expression must not become.
+      // NOLINTNEXTLINE(bugprone-branch-clone): an Expr must not reach the string branch.
     } else if constexpr (std::derived_from<T, Expr>) {
-      detail::refuse_value<T, Expressions>();
+      detail::reject_value<T, Expressions>();
     } else if constexpr (detail::TextLike<T>) {
       kind_ = Kind::text;
       ::new (&text_) std::string_view(value);
@@ -142,16 +153,15 @@ class BasicView {
       kind_ = Kind::other;
       other_ = {&value, &emit_other<T>};
     } else {
-      detail::refuse_value<T, Expressions>();
+      detail::reject_value<T, Expressions>();
     }
   }
   // NOLINTEND(google-explicit-constructor)
 
-  /// An empty optional: there is no value, not even null.
+  /// Returns whether the source is an empty optional. An absent value is different from null.
   [[nodiscard]] bool is_absent() const noexcept { return kind_ == Kind::absent; }
 
-  /// Tells `sink` the value. `Sink` may be a `final` class derived from `ValueSink`, whose calls
-  /// are then direct.
+  /// Emits the value to `sink`. If `Sink` is a `final` class, the calls are devirtualized.
   template <class Sink>
   void emit(Sink& sink) const {
     if (emit_single(sink)) return;
@@ -165,8 +175,8 @@ class BasicView {
     sink.end_object();
   }
 
-  /// Tells `sink` the value if it is a single piece: neither an object nor something that emits
-  /// itself. Returns whether it was. `Sink` needs only the functions for single pieces.
+  /// Emits the value and returns true if the view directly holds a scalar or an expression.
+  /// Otherwise returns false. `Sink` does not need the functions for lists and objects.
   template <class Sink>
   [[gnu::always_inline]] bool emit_single(Sink& sink) const {
     switch (kind_) {
@@ -206,19 +216,19 @@ class BasicView {
     return false;
   }
 
-  /// The members when this is an object in braces, else null.
+  /// Returns the members of a braced object, or null for any other value.
   [[nodiscard]] const std::initializer_list<BasicMember<Expressions>>* as_members() const noexcept {
     return kind_ == Kind::members ? &members_ : nullptr;
   }
-  /// The node when this is a value that a store can copy as a whole, else null.
+  /// Returns the tape node of a stored value, or null for any other value.
   [[nodiscard]] const char* as_stored() const noexcept {
     return kind_ == Kind::stored ? static_cast<const char*>(other_.object) : nullptr;
   }
-  /// The text when this is plain text, else null.
+  /// Returns the contents of a plain string, or null for any other value.
   [[nodiscard]] const std::string_view* as_text() const noexcept {
     return kind_ == Kind::text ? &text_ : nullptr;
   }
-  /// The expression when this is one (a block counts when emitted, not here), else null.
+  /// Returns the `Expr`, or null for any other value, including a block.
   [[nodiscard]] const Expr* as_expr() const noexcept {
     return kind_ == Kind::expression ? expr_ : nullptr;
   }
@@ -247,7 +257,7 @@ class BasicView {
 
   static std::string_view not_null(const char* text) {
     if (text == nullptr) {
-      throw Error("a null `const char*` is not text; pass nullptr itself to write null");
+      throw Error("a null `const char*` is not a string; pass nullptr itself to write null");
     }
     return text;
   }
@@ -255,10 +265,10 @@ class BasicView {
   template <class T>
   static void check_alternative(const T& variant) {
     if (variant.valueless_by_exception())
-      throw Error("this variant lost its value when an assignment failed");
+      throw Error("this variant has no value because an assignment to it threw an exception");
   }
 
-  /// Blocks and the like have elements too, but are no lists.
+  /// Blocks are iterable too, but must not become lists.
   template <class T>
   static constexpr bool is_range = detail::Range<T> &&
                                    (Expressions || !detail::Referable<T>)&&!detail::BlockLike<T>;

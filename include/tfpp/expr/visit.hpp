@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+// Access to the syntax tree of an expression.
+// See https://github.com/hashicorp/hcl/blob/main/hclsyntax/spec.md
+
 #include <tfpp/base/plain_array.hpp>
 #include <tfpp/expr/native.hpp>
 
@@ -12,8 +15,12 @@
 namespace tfpp {
 inline namespace v1 {
 
-/// The tree of an expression or template. Linear.
-/// @throws Error when its text is no native syntax, as only `Expr::from_native` can make it.
+/// Parses an expression or template into a syntax tree, in linear time.
+///
+///     syntax(fn::upper(var("name"))).root().text()   // upper
+///
+/// @throws Error if `e` is nested too deeply for the parser, or was created from invalid syntax by
+/// an unchecked function such as `Expr::from_native`.
 [[nodiscard]] inline SyntaxTree syntax(const Expr& e) {
   const ExprView view = e.view();
   ParsedSyntax parsed = view.is_template ? parse_template(view.text) : parse_expression(view.text);
@@ -21,17 +28,21 @@ inline namespace v1 {
   return std::move(parsed).tree();
 }
 
-/// What a visitor wants next.
+/// A visitor's choice of how the traversal continues.
 enum class Visit : std::uint8_t {
-  inside,  ///< the children of this node, then what follows
-  past,    ///< what follows, without the children
-  stop,    ///< nothing more
+  inside,  ///< Visit the children of this node.
+  past,    ///< Skip the children of this node.
+  stop,    ///< End the traversal.
 };
 
-/// Calls `visitor` with each node below `root` and itself, parents before children, in the order of
-/// the text. The visitor returns nothing or a `Visit`. Linear; does not recurse.
+/// Calls `visitor` for `root` and its descendants in source order, parents before children. The
+/// visitor returns `void` or a `Visit`. Takes linear time and does not recurse. Exceptions from the
+/// visitor propagate.
 ///
+///     const SyntaxTree tree = syntax(expr("max(abs(var.a), 1)"));
+///     int calls = 0;
 ///     visit(tree.root(), [&](SyntaxNode node) { calls += node.kind() == SyntaxKind::call; });
+///     calls   // 2
 template <std::invocable<SyntaxNode> Visitor>
 void visit(const SyntaxNode& root, Visitor&& visitor) {
   const auto call = [&](const SyntaxNode& node) {

@@ -67,7 +67,7 @@ class Matcher {
   /// Does not compile: braces that are not an object.
   template <class T = detail::NotAMember>
   Matcher(std::initializer_list<detail::NotAMember> /*parts*/) {
-    detail::refuse_braces<T>();
+    detail::reject_braces<T>();
   }
   // NOLINTEND(google-explicit-constructor)
 

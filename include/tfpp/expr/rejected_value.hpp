@@ -9,24 +9,25 @@
 #include <tuple>
 #include <type_traits>
 
-/// What compilers say about that which is not a value. Each message is their first error line.
+/// Compile-time errors for C++ types that do not convert to a value. Each message is designed to be
+/// the first error that the compiler prints.
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// False, and depends on a type that compilers name.
+/// Always false. It depends on `T`, so the compiler names the offending type.
 template <class... T>
 inline constexpr bool is_value = false;
 
-/// What stands in braces and is not a member of an object. Anything converts to it, so that
-/// braces which are not an object have a constructor to choose, which explains them.
+/// An element in braces that is not an object member. Everything converts to it, so malformed
+/// braces select a constructor that can explain the mistake.
 struct NotAMember {
   template <class T>
   NotAMember(const T& /*part*/) noexcept {}  // NOLINT(google-explicit-constructor)
   NotAMember(std::initializer_list<NotAMember> /*parts*/) noexcept {}
 };
 
-/// The same for a class whose copies may be made with braces: `Object tags{others}`.
+/// Like `NotAMember`, for a class that must remain copyable with braces: `Object tags{others}`.
 template <class Copied>
 struct NotAMemberOf {
   template <class T>
@@ -36,13 +37,13 @@ struct NotAMemberOf {
 };
 
 template <class T>
-void refuse_braces() {
+void reject_braces() {
   static_assert(is_value<T>,
-                "braces hold the members of an object, {{\"key\", value}}; a list is written "
-                "List{\"a\", \"b\"}, and a single value without braces");
+                "braces always create an object, as in {{\"key\", value}}; for a list, write "
+                "List{\"a\", \"b\"}; for a single value, omit the braces");
 }
 
-/// What a member in braces that has a key only is initialised with.
+/// The default value of a braced member, which detects a key without a value.
 struct MemberWithoutValue {};
 inline constexpr MemberWithoutValue member_without_value{};
 
@@ -65,15 +66,15 @@ template <class T>
 concept TupleLike = requires {
   std::tuple_size<T>::value;
 };
-/// A block or a body; what is not a reference cannot be a value.
+/// A block or a body. It is a value only if it is also `Referable`.
 template <class T>
 concept BlockLike = requires(const T& t) {
   t.is_block();
   t.tape();
 };
-/// A view that changes while it is read, and cannot be copied.
+/// A non-copyable range, such as a view that iteration consumes.
 template <class T>
-concept UncopiedRange = requires(T& t) {
+concept NoncopyableRange = requires(T& t) {
   t.begin();
   t.end();
 }
@@ -87,45 +88,45 @@ template <class T>
 using CharacterOf = std::remove_cv_t<std::remove_pointer_t<std::decay_t<T>>>;
 
 template <class T, bool Expressions>
-void refuse_value() {
+void reject_value() {
   if constexpr (!Expressions && (std::derived_from<T, Expr> || Referable<T>)) {
     static_assert(is_value<T>,
-                  "Terraform reads this literally: an expression, or a block for its reference, "
-                  "is not allowed here; write a value without expressions");
+                  "Terraform reads this literally: expressions and block references are not "
+                  "allowed here; pass a literal value");
   } else if constexpr (!Expressions && std::same_as<T, ValueView>) {
     static_assert(is_value<T>,
                   "a ValueView may hold an expression, which is not allowed here; take a "
                   "LiteralView as the parameter");
   } else if constexpr (std::same_as<T, MemberWithoutValue>) {
     static_assert(is_value<T>,
-                  "a member in braces is a key and a value, {\"key\", value}; a list is written "
-                  "List{\"a\", \"b\"}");
+                  "an object member needs a key and a value, as in {\"key\", value}; for a list, "
+                  "write List{\"a\", \"b\"}");
   } else if constexpr (text::Character<T>) {
     static_assert(is_value<T>,
-                  "a character is neither text nor a number: write \"c\" for text, "
+                  "a character is neither a string nor a number: write \"c\" for a string, or "
                   "static_cast<int>(c) for its code");
   } else if constexpr (text::Character<CharacterOf<T>>) {
     static_assert(is_value<T>,
-                  "text is UTF-8 in char: convert wchar_t, char8_t, char16_t and char32_t to "
-                  "std::string first");
+                  "strings must be UTF-8 char strings: convert wchar_t, char8_t, char16_t and "
+                  "char32_t strings to std::string first");
   } else if constexpr (std::is_enum_v<T>) {
     static_assert(is_value<T>,
-                  "an enumeration has no text: write the text, or static_cast<int>(e) for the "
-                  "number, or define emit_value(tfpp::ValueSink&, E) in its namespace");
+                  "an enum is not a value: pass a string or static_cast<int>(e), or define "
+                  "emit_value(tfpp::ValueSink&, E) in the enum's namespace");
   } else if constexpr (DurationLike<T>) {
     static_assert(is_value<T>,
-                  "a std::chrono duration has no one text: write the number, d.count(), or text "
-                  "such as \"30s\", as the argument wants it");
+                  "a std::chrono duration has no standard format in Terraform: pass d.count() or a "
+                  "string such as \"30s\", whichever the argument expects");
   } else if constexpr (TimePointLike<T>) {
     static_assert(is_value<T>,
-                  "a std::chrono time point has no one text: write text such as "
-                  "\"2026-01-31T00:00:00Z\"");
+                  "a std::chrono time point has no standard format in Terraform: pass a string "
+                  "such as \"2026-01-31T00:00:00Z\"");
   } else if constexpr (Function<T>) {
     static_assert(is_value<T>, "a function is not a value: call it");
   } else if constexpr (PointerLike<T>) {
     static_assert(is_value<T>,
-                  "a pointer is not a value: write *pointer; null is nullptr, and what may be "
-                  "left out is a std::optional");
+                  "a pointer is not a value: write *pointer; use nullptr for null, or "
+                  "std::optional for a value that may be omitted");
   } else if constexpr (std::same_as<T, Type> || std::same_as<T, KnownType>) {
     static_assert(is_value<T>, "a type constraint is not a value: pass it to .type(...)");
   } else if constexpr (std::same_as<T, Expansion>) {
@@ -133,16 +134,16 @@ void refuse_value() {
                   "expand(...) is not a value: it can only be the last argument of a call");
   } else if constexpr (BlockLike<T>) {
     static_assert(is_value<T>,
-                  "a body, or a block that nothing refers to, is not a value: add it with "
-                  ".block(...); an object is written {{\"key\", value}}");
-  } else if constexpr (UncopiedRange<T>) {
+                  "a body or a block without a reference is not a value: add it with .block(...); "
+                  "for an object, write {{\"key\", value}}");
+  } else if constexpr (NoncopyableRange<T>) {
     static_assert(is_value<T>,
-                  "this view changes while it is read, and cannot be copied: copy its elements "
-                  "into a std::vector");
+                  "this view can be neither iterated as const nor copied: copy its elements into a "
+                  "std::vector");
   } else if constexpr (TupleLike<T>) {
     static_assert(is_value<T>,
-                  "a pair or tuple is not a value: a list is written List{a, b}, an object "
-                  "{{\"key\", value}}");
+                  "a pair or tuple is not a value: for a list, write List{a, b}; for an object, "
+                  "write {{\"key\", value}}");
   } else {
     static_assert(is_value<T>,
                   "this type is not a value: define emit_value(tfpp::ValueSink& sink, const T& t) "
