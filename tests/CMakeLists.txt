@@ -77,7 +77,9 @@ endfunction()
 
 # Few binaries with several files each: linking costs more than compiling a small test.
 tfpp_add_test(base
+  base/glob.test.cpp
   base/similar_names.test.cpp
+  base/string_arena.test.cpp
   file_kind.test.cpp
   grammar.test.cpp
   grammar/function_versions.test.cpp
@@ -127,7 +129,8 @@ tfpp_add_test(document
 tfpp_add_test(compare RANDOM
   compare.test.cpp
   compare/random.test.cpp
-  model/block_address.test.cpp
+  view/block_address.test.cpp
+  view/block_finder.test.cpp
   compare/body_comparison.test.cpp
   compare/canonical_form.test.cpp
   diff.test.cpp)

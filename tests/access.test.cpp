@@ -91,17 +91,6 @@ BOOST_AUTO_TEST_CASE(blocks_are_found_by_type_in_order) {
   BOOST_TEST(doc.comments() == Texts{"Generated."}, boost::test_tools::per_element());
 }
 
-BOOST_AUTO_TEST_CASE(patterns_match_any_text_and_single_bytes) {
-  using detail::matches_glob;
-  for (const std::string_view pattern :
-       {"*", "aws_*", "*_web", "a*_w*b", "aws?web", "***", "*a*w*"})
-    BOOST_TEST(matches_glob(pattern, "aws_web"), pattern);
-  for (const std::string_view pattern : {"", "aws", "aws_web?", "*x*", "?", "aws_web*b"})
-    BOOST_TEST(!matches_glob(pattern, "aws_web"), pattern);
-  BOOST_TEST(matches_glob("*", ""));
-  BOOST_TEST(!matches_glob("?", ""));
-}
-
 BOOST_AUTO_TEST_CASE(every_block_is_found_at_its_address) {
   for (const BlockView& block : sample().blocks()) {
     if (block.row().uniqueness == grammar::Uniqueness::arguments) continue;
@@ -130,9 +119,9 @@ BOOST_AUTO_TEST_CASE(an_address_that_is_not_there_is_refused_with_what_may_be_me
   BOOST_TEST(says(at("local.sise"), {"did you mean local.size?"}));
   BOOST_TEST(at("module.something") == "there is no module.something in the document");
   BOOST_TEST(says(at("aws_instance.web[0]"), {"names an instance", "aws_instance.web"}));
-  BOOST_TEST(says(at("aws_instance."), {"is no address"}));
+  BOOST_TEST(says(at("aws_instance."), {"is not a block address"}));
   BOOST_TEST(says(at("data.aws_ami"), {"data blocks have 2 labels"}));
-  BOOST_TEST(says(at(""), {"is no address"}));
+  BOOST_TEST(says(at(""), {"is not a block address"}));
 }
 
 BOOST_AUTO_TEST_CASE(a_view_tells_what_a_block_is) {
@@ -406,7 +395,7 @@ BOOST_AUTO_TEST_CASE(references_name_both_ends_and_the_place) {
       refs(doc) ==
           (Texts{"a.b x -> a.list", "a.b x -> local.on", "a.b provider -> provider.aws.west",
                  "a.b dynamic[\"setting\"][0].for_each -> var.settings", "module.m in -> data.d.e",
-                 "moved from -> module.m", "moved to -> module.n"}),
+                 "moved.module.m from -> module.m", "moved.module.m to -> module.n"}),
       boost::test_tools::per_element());
   BOOST_TEST(doc.references_to("var.settings").size() == 1U);
   BOOST_TEST(doc.references_to("var.settings")[0].where.line() != 0U);

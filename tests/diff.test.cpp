@@ -239,7 +239,8 @@ BOOST_AUTO_TEST_CASE(shows_another_order_of_runs) {
   };
   BOOST_TEST(diff(runs({"a", "b"}), runs({"b", "a", "c"})).text() ==
              "+ run.c\n"
-             "~ run: [\"run.a\",\"run.b\"] -> [\"run.b\",\"run.a\"]\n");
+             "~ file\n"
+             "    ~ run: [\"run.a\",\"run.b\"] -> [\"run.b\",\"run.a\"]\n");
 }
 
 BOOST_AUTO_TEST_CASE(prints_kinds_and_single_changes) {

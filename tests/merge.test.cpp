@@ -247,18 +247,18 @@ BOOST_AUTO_TEST_CASE(what_terraform_refuses_is_reported_and_the_rest_applied) {
                          R"("variable":{"v":{}},"terraform":{"backend":{"s3":{}}},)"
                          R"("provider":{"p":{"x":1}}})");
   BOOST_TEST(
-      out.problems ==
-          (Texts{"t.a: Unsupported override", "t.a: Can't override precondition blocks",
-                 "t.c: Missing resource to override",
-                 "output.p: Missing base output definition to override",
-                 "var.v: Can't override validation blocks",
-                 "var.w: Missing base variable declaration to override",
-                 "provider.p.q: Missing base provider configuration for override",
-                 "locals: Missing base local value definition to override",
-                 "module.m: Missing module call to override",
-                 "moved: Cannot override 'moved' blocks", "check.k: Can't override check blocks",
-                 "import: Cannot override 'import' blocks",
-                 "backend.gcs: Duplicate backend configuration"}),
+      out.problems == (Texts{"t.a: Unsupported override", "t.a: Can't override precondition blocks",
+                             "t.c: Missing resource to override",
+                             "output.p: Missing base output definition to override",
+                             "var.v: Can't override validation blocks",
+                             "var.w: Missing base variable declaration to override",
+                             "provider.p.q: Missing base provider configuration for override",
+                             "locals: Missing base local value definition to override",
+                             "module.m: Missing module call to override",
+                             "moved.t.a: Cannot override 'moved' blocks",
+                             "check.k: Can't override check blocks",
+                             "import.t.a: Cannot override 'import' blocks",
+                             "backend.gcs: Duplicate backend configuration"}),
       boost::test_tools::per_element());
 }
 

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/base/similar_names.hpp>
+#include <tfpp/base/glob.hpp>
 #include <tfpp/document.hpp>
+#include <tfpp/view/block_finder.hpp>
 #include <tfpp/view/block_view.hpp>
 #include <tfpp/view/references.hpp>
 #include <tfpp/view/walk.hpp>
@@ -35,92 +36,6 @@ inline namespace v1 {
 namespace detail {
 
 struct AccessHeader {};  // See base/included.hpp.
-
-/// Finds blocks of a document.
-class BlockFinder {
- public:
-  explicit BlockFinder(const Document& document) noexcept
-      : document_(document), base_(document.tape().data()), tree_(document.tree()) {}
-
-  /// The entry of the first block at the address, or `BlockTree::none`. Constant time on average,
-  /// but for the aliases of one provider and blocks whose order matters.
-  [[nodiscard]] std::uint32_t find(const BlockAddress& address) const {
-    if (!address.local.empty()) {
-      return DocumentAccess::declarations(document_).find(
-          joined({"locals value \"", address.local, "\""}));
-    }
-    const std::uint32_t found = find_labelled(address);
-    if (found != BlockTree::none || address.type != "resource") return found;
-    // A type of blocks that the grammar does not know.
-    BlockAddress other;
-    other.type = address.labels[0];
-    other.labels = {address.labels[1]};
-    return find_top_level(other.type) == nullptr ? find_labelled(other) : BlockTree::none;
-  }
-
-  [[nodiscard]] const char* block(std::uint32_t entry) const {
-    return base_ + tree_.entry(entry).block;
-  }
-
-  /// Throws the error that nothing is there. Linear.
-  [[noreturn]] void fail_missing(std::string_view address) const {
-    std::string nearest;
-    SimilarNames similar(address);
-    const auto consider = [&](const std::string& candidate) {
-      if (similar.consider(candidate)) nearest = candidate;
-    };
-    for (const BlockTree::Entry& entry : tree_.entries()) {
-      const char* block = base_ + entry.block;
-      if (read_head(block).row != &grammar::locals_block) {
-        consider(address_of(block));
-        continue;
-      }
-      for (const ArgumentView& local : BlockView(block).arguments())
-        consider(joined({"local.", local.name}));
-    }
-    if (!nearest.empty())
-      fail({"there is no ", address, " in the document; did you mean ", nearest, "?"});
-    fail({"there is no ", address, " in the document"});
-  }
-
-  /// Whether a block has these labels.
-  static bool has_labels(const char* block, const std::vector<std::string_view>& labels) {
-    if (read_node(block).aux != labels.size()) return false;
-    const char* text = type_of_block(block);
-    for (const std::string_view label : labels) {
-      text = after_value(text);
-      if (text_of(text) != label) return false;
-    }
-    return true;
-  }
-
- private:
-  [[nodiscard]] std::uint32_t find_labelled(const BlockAddress& address) const {
-    std::uint32_t at = child(0, address.type);
-    for (const std::string_view label : address.labels) {
-      // Blocks whose order matters all end at their type.
-      if (at == BlockTree::none || tree_.node(at).first_entry != BlockTree::none) break;
-      at = child(at, label);
-    }
-    if (at == BlockTree::none) return at;
-    for (std::uint32_t entry = tree_.node(at).first_entry; entry != BlockTree::none;
-         entry = tree_.entry(entry).next) {
-      if (has_labels(block(entry), address.labels) &&
-          (!has_alias_in_address(*read_head(block(entry)).row) ||
-           alias_of(block(entry)) == address.alias))
-        return entry;
-    }
-    return BlockTree::none;
-  }
-
-  [[nodiscard]] std::uint32_t child(std::uint32_t parent, std::string_view text) const {
-    return tree_.find_child(base_, parent, text::hash(text), text);
-  }
-
-  const Document& document_;
-  const char* base_;
-  const BlockTree& tree_;
-};
 
 /// The blocks for which `matches(block)` holds, in order.
 template <class Matches>
@@ -216,12 +131,8 @@ std::vector<ArgumentView> Document::locals() const {
 /// average, plus the size of its block.
 template <detail::Included>
 ValueReader Document::local(std::string_view name) const {
-  detail::BlockAddress address;
-  address.local = name;
   const detail::BlockFinder finder(*this);
-  const std::uint32_t entry = finder.find(address);
-  return entry == detail::BlockTree::none ? ValueReader()
-                                          : BlockView(finder.block(entry)).get(name);
+  return finder.view(finder.find_local(name)).get(name);
 }
 
 /// The block at an address; one that does not exist if there is none. Constant time on average.
@@ -229,22 +140,19 @@ ValueReader Document::local(std::string_view name) const {
 template <detail::Included>
 BlockView Document::find(std::string_view address) const {
   const detail::BlockFinder finder(*this);
-  const std::uint32_t entry = finder.find(detail::parse_address(address));
-  return entry == detail::BlockTree::none ? BlockView() : BlockView(finder.block(entry));
+  return finder.view(finder.find(detail::BlockAddress::parse(address)));
 }
 
 template <detail::Included>
 BlockView Document::find_resource(std::string_view type, std::string_view name) const {
   const detail::BlockFinder finder(*this);
-  const std::uint32_t entry = finder.find({"resource", {type, name}, {}, {}});
-  return entry == detail::BlockTree::none ? BlockView() : BlockView(finder.block(entry));
+  return finder.view(finder.find("resource", {type, name}));
 }
 
 template <detail::Included>
 BlockView Document::find_data_source(std::string_view type, std::string_view name) const {
   const detail::BlockFinder finder(*this);
-  const std::uint32_t entry = finder.find({"data", {type, name}, {}, {}});
-  return entry == detail::BlockTree::none ? BlockView() : BlockView(finder.block(entry));
+  return finder.view(finder.find("data", {type, name}));
 }
 
 /// The block at an address.

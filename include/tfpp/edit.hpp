@@ -73,9 +73,9 @@ Document& Document::erase(std::string_view address) {
   using namespace detail;
   DocumentEditor editor(*this);
   const std::uint32_t entry = editor.entry_at(address);
-  if (const std::string_view local = parse_address(address).local; !local.empty()) {
+  if (const auto local = BlockAddress::parse(address).local) {
     BodyStore locals = BlockView(editor.block(entry)).store();
-    locals.erase(local);
+    locals.erase(*local);
     if (locals.tape().size() != locals.items()) {
       editor.replace(entry, locals);
       return *this;
@@ -133,8 +133,8 @@ Document& Document::add_or_replace(const B& block) {
   using grammar::Uniqueness;
   const Uniqueness uniqueness = detail::top_level_row(kind(), block).uniqueness;
   if (uniqueness == Uniqueness::labels || uniqueness == Uniqueness::labels_and_identity) {
-    const std::string address = block.view().address();
-    const std::uint32_t entry = detail::BlockFinder(*this).find(detail::parse_address(address));
+    const auto address = detail::BlockAddress::of(block.view().node());
+    const std::uint32_t entry = detail::BlockFinder(*this).find(address);
     if (entry != detail::BlockTree::none) {
       detail::DocumentEditor(*this).replace(entry, block);
       return *this;
@@ -149,8 +149,8 @@ Document& Document::add_or_replace(const B& block) {
 inline void move_block(Document& from, std::string_view address, Document& to) {
   const BlockView block = from.at(address);
   if (&from == &to) return;
-  if (!detail::parse_address(address).local.empty()) {
-    const std::string_view name = address.substr(address.find('.') + 1);
+  if (const auto local = detail::BlockAddress::parse(address).local) {
+    const std::string_view name = *local;
     Locals single(block.where());
     single.set(name, detail::Stored{block.get(name).node()});
     to.add(single);

@@ -104,8 +104,8 @@ class Merging {
           const BlockView earlier(is_own ? block
                                          : base + into_.tree().entry(collision.earlier).block);
           out.push_back({std::string(collision.what), std::string(collision.beside),
-                         address_of(original), earlier.where(), BlockView(original).where(),
-                         same(earlier, BlockView(block))});
+                         BlockAddress::of(original).text(), earlier.where(),
+                         BlockView(original).where(), same(earlier, BlockView(block))});
         });
     return out;
   }

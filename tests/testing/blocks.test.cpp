@@ -345,7 +345,7 @@ BOOST_AUTO_TEST_CASE(fail_for_expectations_that_cannot_hold_whatever_they_ask) {
   }
   BOOST_TEST(has_output(doc, "ip", with("a..b"))
                  .message()
-                 .starts_with("\"a..b\" is no path: a name is missing"));
+                 .starts_with("\"a..b\" is not a valid path: a name is missing"));
 }
 
 BOOST_AUTO_TEST_CASE(take_names_of_any_kind) {

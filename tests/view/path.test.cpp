@@ -41,21 +41,24 @@ BOOST_AUTO_TEST_CASE(leads_through_names_numbers_and_keys) {
 }
 
 BOOST_AUTO_TEST_CASE(is_refused_with_the_reason) {
-  BOOST_TEST(refused(".a") == "\".a\" is no path: a name is missing");
-  BOOST_TEST(refused("a.") == "\"a.\" is no path: a name is missing");
-  BOOST_TEST(refused("a..b") == "\"a..b\" is no path: a name is missing");
-  BOOST_TEST(refused("a[0]b") == "\"a[0]b\" is no path: a dot is due between names");
-  BOOST_TEST(refused("a[0") == "\"a[0\" is no path: a bracket is not closed");
-  BOOST_TEST(refused("a[") == "\"a[\" is no path: a number or a key in quotes is due in brackets");
+  BOOST_TEST(refused(".a") == "\".a\" is not a valid path: a name is missing");
+  BOOST_TEST(refused("a.") == "\"a.\" is not a valid path: a name is missing");
+  BOOST_TEST(refused("a..b") == "\"a..b\" is not a valid path: a name is missing");
+  BOOST_TEST(refused("a[0]b") == "\"a[0]b\" is not a valid path: expected a dot between names");
+  BOOST_TEST(refused("a[0") == "\"a[0\" is not a valid path: a bracket is not closed");
+  BOOST_TEST(refused("a[") ==
+             "\"a[\" is not a valid path: expected an index or a quoted key in the brackets");
   BOOST_TEST(refused("a[-1]") ==
-             "\"a[-1]\" is no path: a number or a key in quotes is due in brackets");
-  BOOST_TEST(refused("a[99999999999999999999]") ==
-             "\"a[99999999999999999999]\" is no path: a number or a key in quotes is due in "
-             "brackets");
-  BOOST_TEST(refused("a[\"b]") == "\"a[\"b]\" is no path: a key in quotes is due in brackets");
+             "\"a[-1]\" is not a valid path: expected an index or a quoted key in the brackets");
+  BOOST_TEST(
+      refused("a[99999999999999999999]") ==
+      "\"a[99999999999999999999]\" is not a valid path: expected an index or a quoted key in the "
+      "brackets");
+  BOOST_TEST(refused("a[\"b]") ==
+             "\"a[\"b]\" is not a valid path: expected a quoted key in the brackets");
   BOOST_TEST(refused("a[\"${b}\"]") ==
-             "\"a[\"${b}\"]\" is no path: a key in quotes is due in brackets");
-  BOOST_TEST(refused("a]") == "\"a]\" is no path: a dot is due between names");
+             "\"a[\"${b}\"]\" is not a valid path: expected a quoted key in the brackets");
+  BOOST_TEST(refused("a]") == "\"a]\" is not a valid path: expected a dot between names");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

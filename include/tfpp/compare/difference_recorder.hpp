@@ -2,7 +2,7 @@
 #pragma once
 
 #include <tfpp/compare/value_comparison.hpp>
-#include <tfpp/model/block_address.hpp>
+#include <tfpp/view/block_address.hpp>
 #include <tfpp/write/json_writer.hpp>
 
 #include <cstddef>
@@ -42,7 +42,8 @@ inline std::string change_line(const Change& change, std::string_view what) {
   std::string out(signs[static_cast<std::size_t>(change.kind)]);
   out += what;
   // Whole blocks would fill the screen; a local value is no block.
-  const bool is_block = change.path.empty() && !change.address.starts_with("local.");
+  const bool is_block = change.path.empty() && !change.address.starts_with("local.") &&
+                        !change.address.starts_with("local[");
   if (!is_block || change.kind == ChangeKind::changed) {
     (out += ": ") += change.before;
     if (change.kind == ChangeKind::changed) out += " -> ";
@@ -159,7 +160,10 @@ class DifferenceRecorder {
     } else {
       append_step(path_, name);
     }
-    if (place == 0) first_step_ = path_.size();
+    if (place == 0) {
+      first_name_ = name;
+      first_step_ = path_.size();
+    }
     return place;
   }
   std::size_t enter_key(const char* key) {
@@ -201,7 +205,7 @@ class DifferenceRecorder {
   void record(ChangeKind kind, std::string before, std::string after) {
     Change change{kind, address_, path_, std::move(before), std::move(after)};
     if (address_ == grammar::locals_block.name && !path_.starts_with("//")) {
-      change.address = joined({"local.", std::string_view(path_).substr(0, first_step_)});
+      change.address = BlockAddress::of_local(first_name_).text();
       const bool has_rest = first_step_ != path_.size();
       const std::size_t rest = first_step_ + (has_rest && path_[first_step_] == '.' ? 1 : 0);
       change.path = path_.substr(rest);
@@ -212,6 +216,8 @@ class DifferenceRecorder {
   std::vector<Change> changes_{};
   std::string address_{};
   std::string path_{};
+  /// The first name in `path_`, and the length of its spelling there.
+  std::string first_name_{};
   std::size_t first_step_ = 0;
 };
 

@@ -4,7 +4,7 @@
 #include <tfpp/compare/body_comparison.hpp>
 #include <tfpp/compare/canonical_body.hpp>
 #include <tfpp/document.hpp>
-#include <tfpp/model/block_address.hpp>
+#include <tfpp/view/block_address.hpp>
 
 #include <cstddef>
 #include <cstdint>
@@ -99,14 +99,12 @@ class DocumentComparison {
 
   PlainArray<TopBlock> sorted_blocks(const Document& document) {
     PlainArray<TopBlock> blocks;
-    std::string key;
     for (const BlockTree::Entry& entry : document.tree().entries()) {
       const char* block = document.tape().at(entry.block);
-      key.clear();
-      append_address(key, block);
+      std::string key = BlockAddress::of(block).text();
       const std::size_t address_size = key.size();
       // Blocks of different types may have one address.
-      key.append(1, '\0').append(describe_block(block));
+      key.append(1, '\0').append(text_of(type_of_block(block)));
       const std::string_view kept = texts_.keep(key);
       blocks.push_back({kept, kept.substr(0, address_size), block, blocks.size()});
     }
@@ -231,7 +229,8 @@ class DocumentComparison {
       in_order = in_order && ordered_[i - 1].after < ordered_[i].after;
     if constexpr (Listener::listens) {
       if (in_order) return true;
-      begin(ordered_[0].type);
+      begin("");
+      listener_.enter(ordered_[0].type);
       PlainArray<std::string_view> before;
       for (const Ordered& block : ordered_) before.push_back(block.address);
       sort(ordered_, [](const Ordered& a, const Ordered& b) { return a.after < b.after; });

@@ -22,7 +22,7 @@ class DocumentEditor {
   /// The entry of the block at an address. @throws Error when there is none.
   [[nodiscard]] std::uint32_t entry_at(std::string_view address) const {
     const BlockFinder finder(document_);
-    const std::uint32_t entry = finder.find(parse_address(address));
+    const std::uint32_t entry = finder.find(BlockAddress::parse(address));
     if (entry == BlockTree::none) finder.fail_missing(address);
     return entry;
   }

@@ -59,14 +59,14 @@ class Overriding {
   }
 
   void override_block(const BlockView& block, std::string_view missing) {
-    const std::uint32_t entry = find(block.address());
+    const std::uint32_t entry = find(BlockAddress::of(block.node()));
     if (entry == BlockTree::none)
       return problem(block, missing, "an override file changes what other files declare");
     replace(block, entry);
   }
 
   void override_provider(const BlockView& block) {
-    const std::uint32_t entry = find(block.address());
+    const std::uint32_t entry = find(BlockAddress::of(block.node()));
     if (entry != BlockTree::none) return replace(block, entry);
     if (alias_of(block.node()).empty()) return add(block.store());
     problem(block, "Missing base provider configuration for override",
@@ -75,7 +75,7 @@ class Overriding {
 
   void override_locals(const BlockView& block) {
     for (const ArgumentView& local : block.arguments()) {
-      const std::uint32_t entry = find(joined({"local.", local.name}));
+      const std::uint32_t entry = find(BlockAddress::of_local(local.name));
       if (entry == BlockTree::none) {
         problem(block, "Missing base local value definition to override",
                 joined({"no other file has a local value ", local.name}), local.name);
@@ -183,8 +183,8 @@ class Overriding {
     return {grammar::terraform_block, "terraform", {}, where};
   }
 
-  [[nodiscard]] std::uint32_t find(std::string_view address) const {
-    return BlockFinder(base_).find(parse_address(address));
+  [[nodiscard]] std::uint32_t find(const BlockAddress& address) const {
+    return BlockFinder(base_).find(address);
   }
 
   void add(const BodyStore& block) {

@@ -38,15 +38,16 @@ class Renaming {
       : document_(document),
         from_text_(from),
         to_text_(to),
-        from_(parse_address(from)),
-        to_(parse_address(to)),
+        from_(BlockAddress::parse(from)),
+        to_(BlockAddress::parse(to)),
+        new_labels_(to_.labels.begin(), to_.labels.end()),
         options_(options) {}
 
   void run() {
     DocumentEditor editor(document_);
     entry_ = editor.entry_at(from_text_);
     check();
-    reference_ = reference_of(from_);
+    reference_ = from_.reference();
     const auto replace = [this](std::string_view text, TextRole role,
                                 std::span<const std::string_view> names) {
       return replacement(text, role, names);
@@ -56,12 +57,14 @@ class Renaming {
       const std::size_t at = tape.size();
       NewNames names;
       if (entry == entry_) {
-        names.labels = &to_.labels;
-        names.argument = from_.local;
-        names.new_argument = to_.local;
+        names.labels = &new_labels_;
+        if (from_.local) {
+          names.argument = last_name(from_);
+          names.new_argument = last_name(to_);
+        }
       }
       BlockRewriter(tape, replace).write(block, names);
-      if (entry == entry_ && !from_.alias.empty()) set_alias(tape, at);
+      if (entry == entry_ && !from_.identity.empty()) set_alias(tape, at);
       return DocumentEditor::Fate::was_rewritten;
     });
     if (options_.moved) document_.add(Moved(from_text_, to_text_, options_.where));
@@ -74,14 +77,14 @@ class Renaming {
       fail({"cannot rename ", from_text_, " to ", to_text_, ": ", joined(reason)});
     };
     const bool same_kind = from_.type == to_.type && from_.labels.size() == to_.labels.size() &&
-                           from_.local.empty() == to_.local.empty() &&
-                           from_.alias.empty() == to_.alias.empty();
+                           from_.local.has_value() == to_.local.has_value() &&
+                           from_.identity.empty() == to_.identity.empty();
     const bool is_provider = from_.type == "provider";
     // All but the last name stay.
-    const std::size_t fixed = !from_.local.empty() ? 0
-                              : is_provider        ? from_.labels.size()
-                                                   : from_.labels.size() - 1;
-    if (from_.labels.empty() && from_.local.empty()) refuse({"such blocks have no name"});
+    const std::size_t fixed = from_.local   ? 0
+                              : is_provider ? from_.labels.size()
+                                            : from_.labels.size() - 1;
+    if (from_.labels.empty() && !from_.local) refuse({"such blocks have no name"});
     if (!same_kind) refuse({"they are of different kinds"});
     for (std::size_t i = 0; i < fixed; ++i) {
       if (from_.labels[i] == to_.labels[i]) continue;
@@ -89,13 +92,13 @@ class Renaming {
                             "configuration can be renamed"
                           : "a block of another type is another object"});
     }
-    if (is_provider && from_.alias.empty())
+    if (is_provider && from_.identity.empty())
       refuse({"what uses the default configuration does not name it; only aliases can be renamed"});
     const std::string_view name = last_name(to_);
     if (!text::is_identifier(name)) refuse({"\"", name, "\" is no identifier"});
     const char* block = finder.block(entry_);
-    if (from_.local.empty() && from_.alias.empty())
-      check_labels(*read_head(block).row, from_.type, {to_.labels.data(), to_.labels.size()});
+    if (!from_.local && from_.identity.empty())
+      check_labels(*read_head(block).row, from_.type, {new_labels_.data(), new_labels_.size()});
     std::uint32_t there = finder.find(to_);
     // Data sources of checks are declared in them.
     if (there == BlockTree::none && from_.type == "data")
@@ -110,8 +113,8 @@ class Renaming {
   }
 
   static std::string_view last_name(const BlockAddress& address) noexcept {
-    if (!address.local.empty()) return address.local;
-    return address.alias.empty() ? address.labels.back() : address.alias;
+    if (address.local) return *address.local;
+    return address.identity.empty() ? address.labels.back() : address.identity;
   }
 
   /// Whether the old name stands anywhere in a block; most blocks need no closer look.
@@ -124,11 +127,11 @@ class Renaming {
 
   [[nodiscard]] std::optional<std::string> replacement(
       std::string_view text, TextRole role, std::span<const std::string_view> names) const {
-    if (role == TextRole::provider && !from_.alias.empty()) {
+    if (role == TextRole::provider && !from_.identity.empty()) {
       const ProviderName provider = provider_name(text);
-      if (provider.name != from_.labels[0] || provider.alias != from_.alias) return std::nullopt;
+      if (provider.name != from_.labels[0] || provider.alias != from_.identity) return std::nullopt;
       std::string out(text);
-      return out.replace(provider.name.size() + 1, provider.alias.size(), to_.alias);
+      return out.replace(provider.name.size() + 1, provider.alias.size(), to_.identity);
     }
     if (!reference_) return std::nullopt;
     const std::string_view old_name = last_name(from_);
@@ -147,7 +150,7 @@ class Renaming {
   /// Gives the provider configuration at the end of the tape its new alias.
   void set_alias(Tape& tape, std::size_t at) const {
     BodyStore provider = BodyStore::copy_of(tape.at(at), tape.at(tape.size()));
-    provider.set("alias", to_.alias);
+    provider.set("alias", to_.identity);
     tape.truncate(at);
     DocumentEditor::append_block(tape, provider);
   }
@@ -157,6 +160,7 @@ class Renaming {
   std::string to_text_;
   BlockAddress from_;
   BlockAddress to_;
+  std::vector<std::string_view> new_labels_;
   const RenameOptions& options_;
   std::uint32_t entry_ = 0;
   std::optional<Address> reference_{};

@@ -97,7 +97,7 @@ class DocumentLoader : public ValueLoader {
     }
     for (LoadProblem& problem : problems()) {
       if (problem.block != LoadProblem::no_offset)
-        problem.address = address_of(tape().at(problem.block));
+        problem.address = BlockAddress::of(tape().at(problem.block)).text();
     }
   }
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/glob.hpp>
 #include <tfpp/base/inline.hpp>
 #include <tfpp/check.hpp>
 #include <tfpp/testing/diagnostics.hpp>
-#include <tfpp/view/block_address.hpp>
 
 #include <algorithm>
 #include <string>

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/access.hpp>
+#include <tfpp/base/glob.hpp>
 #include <tfpp/base/inline.hpp>
 #include <tfpp/testing/references.hpp>
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/access.hpp>
+#include <tfpp/base/glob.hpp>
 #include <tfpp/testing/place.hpp>
 
 #include <cstddef>
@@ -91,7 +92,7 @@ class Selector {
     std::vector<detail::Candidate> out;
     for (const ArgumentView& local : document.locals()) {
       if (!matches({local.name}, parts)) continue;
-      out.push_back({detail::joined({"local.", local.name}),
+      out.push_back({detail::BlockAddress::of_local(local.name).text(),
                      {},
                      detail::Place(local.value.node(), local.value.place().reading)});
     }

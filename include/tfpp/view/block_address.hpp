@@ -1,35 +1,64 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/expr/native.hpp>
 #include <tfpp/grammar.hpp>
-#include <tfpp/model/block_address.hpp>
 #include <tfpp/model/block_node.hpp>
 #include <tfpp/syntax/address.hpp>
 #include <tfpp/text/identifier.hpp>
+#include <tfpp/view/path.hpp>
 
 #include <cstddef>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
-/// Addresses of the blocks of a document.
+/// Spells and parses the addresses of top-level blocks.
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// An address taken apart. Views of its text.
+/// Identifies a top-level block or a local value. Views, diagnostics, diffs and errors all spell
+/// addresses through this type, so `Document::at` accepts every address that they report.
+///
+///     aws_instance.web    a managed resource; `resource.run.x` if its type is a reserved word
+///     var.env, local.x    a variable and a local value
+///     data.aws_ami.x      any other block: its type, then its labels
+///     output["a b"]       a label that is not an identifier
+///     provider.aws.west   a provider configuration with an alias
+///     moved.t.old[0]      an unlabeled block, then the object that it is about
+///     terraform           an unlabeled block; several such blocks share the address
+///
+/// Unlike `Address`, which names the target of a reference, it also covers blocks that expressions
+/// cannot refer to.
 struct BlockAddress {
-  /// The type of the block: `resource` of `aws_instance.web`.
-  std::string_view type{};
-  std::vector<std::string_view> labels{};
-  /// The alias of a provider configuration; empty for the default one.
-  std::string_view alias{};
-  /// The name of a local value; empty for a block.
-  std::string_view local{};
+  /// The block type, such as `resource` for `aws_instance.web`.
+  std::string type{};
+  std::vector<std::string> labels{};
+  /// The value of the argument named by `BlockType::identity`, such as `alias` or `from`, if any.
+  std::string identity{};
+  /// The name of the local value, unless the address is that of a whole block.
+  std::optional<std::string> local{};
+
+  [[nodiscard]] static BlockAddress of(const char* block);
+  [[nodiscard]] static BlockAddress of_local(std::string_view name) {
+    return {.type = "locals", .local = std::string(name)};
+  }
+  [[nodiscard]] static BlockAddress of_provider(std::string_view name, std::string_view alias) {
+    return {.type = "provider", .labels = {std::string(name)}, .identity = std::string(alias)};
+  }
+  /// Parses the result of `text()`.
+  /// @throws Error if `address` is malformed or names an instance.
+  [[nodiscard]] static BlockAddress parse(std::string_view address);
+
+  [[nodiscard]] std::string text() const;
+  /// Returns the address by which expressions refer to the declared object, if they can.
+  [[nodiscard]] std::optional<Address> reference() const;
 };
 
-/// The row of a type of blocks at the top of some kind of file, or null.
+/// Returns the grammar row of a top-level block type of any file kind, or null.
 inline const grammar::BlockType* find_top_level(std::string_view type) noexcept {
   for (const grammar::BlockType* file :
        {&grammar::module_file, &grammar::test_file, &grammar::mock_file, &grammar::query_file}) {
@@ -38,132 +67,152 @@ inline const grammar::BlockType* find_top_level(std::string_view type) noexcept 
   return nullptr;
 }
 
-/// Whether the address of a block ends with its alias.
-constexpr bool has_alias_in_address(const grammar::BlockType& row) noexcept {
-  return row.uniqueness == grammar::Uniqueness::labels_and_identity;
+/// Returns the value of a block's argument, or null. Takes linear time.
+inline const char* argument_of(const char* block, std::string_view name) {
+  const char* item = argument_item_of(block, name);
+  return item == nullptr ? nullptr : value_of_argument(item);
 }
 
-/// Takes an address apart. @throws Error if it cannot be one.
-inline BlockAddress parse_address(std::string_view address) {
-  if (address.find('[') != std::string_view::npos) {
-    fail({address,
-          " names an instance; address the whole block: ", address.substr(0, address.find('['))});
-  }
-  std::vector<std::string_view> parts;
-  for (std::string_view rest = address;;) {
-    const std::size_t length = rest.find('.');
-    parts.push_back(rest.substr(0, length));
-    if (parts.back().empty())
-      fail({"\"", address, "\" is no address; blocks are addressed as aws_instance.web, var.env"});
-    if (length == std::string_view::npos) break;
-    rest.remove_prefix(length + 1);
-  }
-  BlockAddress out;
-  const std::vector<std::string_view> names(parts.begin() + 1, parts.end());
-  const std::string_view first = parts.front();
-  const bool is_variable = first == "var";
-  const grammar::BlockType* row = find_top_level(is_variable ? "variable" : first);
-  if (first == "local" && names.size() == 1) {
-    out.type = "locals";
-    out.local = names[0];
-  } else if (row != nullptr && has_alias_in_address(*row) &&
-             (names.size() == 1 || names.size() == 2)) {
-    out.type = first;
-    out.labels = {names[0]};
-    if (names.size() == 2) out.alias = names[1];
-  } else if (row != nullptr && row->labels.size() == names.size()) {
-    out.type = row->name;
-    out.labels = names;
-  } else if (row == nullptr && names.size() == 1) {
-    out.type = "resource";
-    out.labels = parts;
-  } else if (row == nullptr) {
-    out.type = first;
-    out.labels = names;
-  } else {
-    fail({"\"", address, "\" is no address: ", row->name, " blocks have ",
-          std::to_string(row->labels.size()), " labels"});
-  }
-  return out;
+/// Returns the text of a block's argument, or an empty view if it is absent or a collection.
+inline std::string_view argument_text_of(const char* block, std::string_view name) noexcept {
+  const char* value = argument_of(block, name);
+  if (value == nullptr) return {};
+  const Tag tag = read_node(value).tag;
+  return tag == Tag::list || tag == Tag::object ? std::string_view() : text_of(value);
 }
 
-/// The alias of a provider configuration; empty for the default one.
+/// Returns the alias of a provider configuration, which is empty for the default configuration.
 inline std::string_view alias_of(const char* block) noexcept {
-  const char* alias = argument_of(block, grammar::provider_block.identity);
-  return alias == nullptr ? std::string_view() : text_of(alias);
+  return argument_text_of(block, grammar::provider_block.identity);
 }
 
-/// The address of a block; of one without labels its type alone.
-inline std::string address_of(const char* block) {
-  const std::string_view type = text_of(type_of_block(block));
-  const char* label = type_of_block(block);
-  const int labels = read_node(block).aux;
-  std::string out;
-  const auto append = [&](std::string_view part) {
-    if (!out.empty()) out += '.';
-    out += part;
-  };
-  const bool is_resource = type == "resource" && labels == 2;
-  if (type == "variable") {
-    append("var");
-  } else if (is_resource) {
-    const std::string_view first = text_of(after_value(label));
-    if (find_address_root(first) != nullptr || find_top_level(first) != nullptr) append(type);
-  } else {
-    append(type);
-  }
-  for (int i = 0; i < labels; ++i) {
-    label = after_value(label);
-    append(text_of(label));
-  }
-  if (has_alias_in_address(*read_head(block).row) && !alias_of(block).empty())
-    append(alias_of(block));
-  return out;
+/// Returns a reference in canonical form, or an empty string if it does not parse.
+inline std::string canonical_reference(std::string_view reference) {
+  // Most references consist only of names and dots, and need no parsing.
+  constexpr std::string_view plain = "abcdefghijklmnopqrstuvwxyz_.0123456789";
+  constexpr std::size_t too_long_to_parse = std::size_t{1} << 30U;
+  if (reference.find_first_not_of(plain) == std::string_view::npos ||
+      reference.size() >= too_long_to_parse)
+    return std::string(reference);
+  const ParsedSyntax parsed = parse_expression(reference);
+  if (!parsed.ok()) return {};
+  // Printing to ShortText reuses the only instantiation of the printer.
+  text::ShortText canonical;
+  SyntaxPrinter<text::ShortText>(canonical, parsed.tree()).print();
+  return std::string(canonical.view());
 }
 
-/// How expressions refer to what the block declares, if they can.
-inline std::optional<Address> reference_of(const BlockAddress& address) {
-  const auto labelled = [&](AddressKind kind) {
-    return Address{kind, std::string(address.labels[0]), std::string(address.labels[1])};
-  };
-  const auto named = [&](AddressKind kind) {
-    return Address{kind, "", std::string(address.labels[0])};
-  };
-  if (!address.local.empty()) return Address{AddressKind::local, "", std::string(address.local)};
-  if (address.type == "resource") return labelled(AddressKind::resource);
-  if (address.type == "data") return labelled(AddressKind::data);
-  if (address.type == "ephemeral") return labelled(AddressKind::ephemeral);
-  if (address.type == "action") return labelled(AddressKind::action);
-  if (address.type == "variable") return named(AddressKind::variable);
-  if (address.type == "module") return named(AddressKind::module);
-  // To expressions a `run` looks like a resource of that type.
-  if (address.type == "run")
-    return Address{AddressKind::resource, "run", std::string(address.labels[0])};
-  return std::nullopt;
+/// Returns the `BlockAddress::identity` of a block.
+inline std::string identity_of(const char* block) {
+  const grammar::BlockType& row = *read_head(block).row;
+  if (row.identity.empty()) return {};
+  const std::string_view value = argument_text_of(block, row.identity);
+  return row.labels.empty() ? canonical_reference(value) : std::string(value);
 }
 
-/// Whether text matches a pattern in which `*` stands for any characters and `?` for one byte.
-constexpr bool matches_glob(std::string_view pattern, std::string_view text) noexcept {
-  std::size_t p = 0;
-  std::size_t t = 0;
-  std::size_t star = std::string_view::npos;
-  std::size_t resume = 0;
-  while (t < text.size()) {
-    if (p < pattern.size() && pattern[p] == '*') {
-      star = p++;
-      resume = t;
-    } else if (p < pattern.size() && (pattern[p] == '?' || pattern[p] == text[t])) {
-      ++p;
-      ++t;
-    } else if (star != std::string_view::npos) {
-      p = star + 1;
-      t = ++resume;
+[[noreturn]] inline void fail_malformed_address(std::string_view address) {
+  fail({"\"", address,
+        "\" is not a block address; expected a form such as aws_instance.web or var.env"});
+}
+
+/// Splits an address into its names, of which there is at least one.
+inline std::vector<std::string> split_address(std::string_view address) {
+  std::vector<std::string> names;
+  std::string_view rest = address;
+  while (names.empty() || !rest.empty()) {
+    if (take_char(rest, '[')) {
+      const std::string_view block = address.substr(0, address.size() - rest.size() - 1);
+      std::optional<std::string> label = take_quoted(rest);
+      // A label is bracketed only if it cannot follow a dot. Anything else is an instance key.
+      if (!label || text::is_identifier(*label))
+        fail({address, " names an instance; use the address of the whole block, ", block});
+      if (!take_char(rest, ']')) fail_malformed_address(address);
+      names.push_back(std::move(*label));
     } else {
-      return false;
+      const bool is_separated = names.empty() || take_char(rest, '.');
+      names.emplace_back(take_name(rest));
+      if (!is_separated || names.back().empty()) fail_malformed_address(address);
     }
   }
-  while (p < pattern.size() && pattern[p] == '*') ++p;
-  return p == pattern.size();
+  return names;
+}
+
+inline BlockAddress BlockAddress::of(const char* block) {
+  const char* name = type_of_block(block);
+  BlockAddress address{.type = std::string(text_of(name)), .identity = identity_of(block)};
+  address.labels.resize(read_node(block).aux);
+  for (std::string& label : address.labels) {
+    name = after_value(name);
+    label = text_of(name);
+  }
+  return address;
+}
+
+inline BlockAddress BlockAddress::parse(std::string_view address) {
+  std::string_view rest = address;
+  const std::string_view word = take_name(rest);
+  const grammar::BlockType* row =
+      word == "var" && !rest.empty() ? &grammar::variable_block : find_top_level(word);
+  if (row != nullptr && row->labels.empty() && !row->identity.empty() && take_char(rest, '.')) {
+    std::string subject = canonical_reference(rest);
+    if (subject.empty()) fail_malformed_address(address);
+    return {.type = std::string(word), .identity = std::move(subject)};
+  }
+
+  std::vector<std::string> names = split_address(address);
+  if (row == nullptr && names.size() == 2) {
+    if (word == "local") return of_local(names[1]);
+    return {.type = "resource", .labels = std::move(names)};
+  }
+  BlockAddress parsed{.type = names.front(), .labels = {names.begin() + 1, names.end()}};
+  if (row == nullptr) return parsed;
+
+  parsed.type = row->name;
+  const std::size_t expected = row->labels.size();
+  if (!row->identity.empty() && parsed.labels.size() == expected + 1) {
+    parsed.identity = std::move(parsed.labels.back());
+    parsed.labels.pop_back();
+  }
+  if (parsed.labels.size() != expected) {
+    fail({"\"", address, "\" is not a block address: ", row->name, " blocks have ",
+          std::to_string(expected), expected == 1 ? " label" : " labels"});
+  }
+  return parsed;
+}
+
+inline std::string BlockAddress::text() const {
+  std::string out;
+  if (local) {
+    out = "local";
+    append_step(out, *local);
+    return out;
+  }
+  const bool is_type_implied = type == grammar::resource_block.name && labels.size() == 2 &&
+                               find_address_root(labels[0]) == nullptr &&
+                               find_top_level(labels[0]) == nullptr;
+  if (type == grammar::variable_block.name) {
+    out = "var";
+  } else if (!is_type_implied) {
+    append_step(out, type);
+  }
+  for (const std::string& label : labels) append_step(out, label);
+  if (identity.empty()) return out;
+  if (labels.empty()) return joined({out, ".", identity});
+  append_step(out, identity);
+  return out;
+}
+
+inline std::optional<Address> BlockAddress::reference() const {
+  if (local) return Address{AddressKind::local, "", *local};
+  if (type == "resource") return Address{AddressKind::resource, labels[0], labels[1]};
+  if (type == "data") return Address{AddressKind::data, labels[0], labels[1]};
+  if (type == "ephemeral") return Address{AddressKind::ephemeral, labels[0], labels[1]};
+  if (type == "action") return Address{AddressKind::action, labels[0], labels[1]};
+  if (type == "variable") return Address{AddressKind::variable, "", labels[0]};
+  if (type == "module") return Address{AddressKind::module, "", labels[0]};
+  // In an expression, `run.x` parses as a resource of type `run`.
+  if (type == "run") return Address{AddressKind::resource, type, labels[0]};
+  return std::nullopt;
 }
 
 }  // namespace detail

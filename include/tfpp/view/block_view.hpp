@@ -81,7 +81,8 @@ class BlockView {
   /// How `Document::at` finds it: `aws_instance.web`, `var.env`, `provider.aws.west`. Of a nested
   /// block type and labels, separated by dots; it is no address in the document.
   [[nodiscard]] std::string address() const {
-    return form_ == Form::block && exists() ? detail::address_of(node_) : std::string(type());
+    return form_ == Form::block && exists() ? detail::BlockAddress::of(node_).text()
+                                            : std::string(type());
   }
 
   /// What the grammar says of blocks like this one.

@@ -4,41 +4,80 @@
 #include <tfpp/error.hpp>
 #include <tfpp/expr/native.hpp>
 
-#include <algorithm>
 #include <charconv>
 #include <cstddef>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <system_error>
 #include <utility>
 #include <vector>
 
-/// Paths within a block: `tags.Name`, `ebs_block_device[0].volume_size`, `tags["a.b"]`.
+/// Spells and parses paths such as `tags.Name`, `ebs_block_device[0].size` and `tags["a.b"]`.
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// One step of a path: to what has a name, or to an element.
+/// Appends `.name` to a path, or `["name"]` if the name is not an identifier.
+inline void append_step(std::string& path, std::string_view name) {
+  if (text::is_identifier(name)) {
+    if (!path.empty()) path += '.';
+    path += name;
+    return;
+  }
+  text::ShortText quoted;
+  text::append_quoted(quoted, name);
+  path.append("[").append(quoted.view()).append("]");
+}
+
+/// Removes `c` from the front of `rest` and returns whether it was there.
+inline bool take_char(std::string_view& rest, char c) noexcept {
+  if (!rest.starts_with(c)) return false;
+  rest.remove_prefix(1);
+  return true;
+}
+
+/// Removes an unquoted name from the front of `rest` and returns it. The name may be empty.
+inline std::string_view take_name(std::string_view& rest) {
+  const std::string_view name = rest.substr(0, rest.find_first_of(".[]\""));
+  rest.remove_prefix(name.size());
+  return name;
+}
+
+/// Removes a quoted string from the front of `rest` and returns its value, if there is one.
+inline std::optional<std::string> take_quoted(std::string_view& rest) {
+  if (!rest.starts_with('"')) return std::nullopt;
+  std::size_t end = 1;
+  while (end < rest.size() && rest[end] != '"') end += rest[end] == '\\' ? 2 : 1;
+  const std::string_view quoted = rest.substr(0, end + 1);
+  const ParsedSyntax parsed = parse_expression(quoted);
+  if (!parsed.ok() || parsed.tree().root().kind() != SyntaxKind::text) return std::nullopt;
+  rest.remove_prefix(quoted.size());
+  return std::string(parsed.tree().root().text());
+}
+
+/// One step of a path: a name or an index.
 struct PathStep {
   std::string name{};
   std::size_t index = 0;
   bool is_index = false;
 };
 
-/// Takes paths apart.
+/// Splits a path into steps.
 class PathReader {
  public:
   explicit PathReader(std::string_view path) : path_(path), rest_(path) {}
 
-  /// The steps; none for an empty path. Linear.
-  /// @throws Error if it is no path.
+  /// Returns the steps. An empty path has no steps.
+  /// @throws Error if the path is malformed.
   [[nodiscard]] std::vector<PathStep> read() {
     std::vector<PathStep> steps;
     while (!rest_.empty()) {
-      if (rest_.front() == '[') {
-        steps.push_back(read_bracket());
+      if (take_char(rest_, '[')) {
+        steps.push_back(rest_.starts_with('"') ? read_key() : read_index());
+        if (!take_char(rest_, ']')) fail_path("a bracket is not closed");
       } else {
-        if (!steps.empty() && !take('.')) fail_path("a dot is due between names");
+        if (!steps.empty() && !take_char(rest_, '.')) fail_path("expected a dot between names");
         steps.push_back(read_name());
       }
     }
@@ -46,50 +85,29 @@ class PathReader {
   }
 
  private:
-  bool take(char c) {
-    if (rest_.empty() || rest_.front() != c) return false;
-    rest_.remove_prefix(1);
-    return true;
-  }
-
   PathStep read_name() {
-    const std::size_t end = std::min(rest_.find_first_of(".[]\""), rest_.size());
-    if (end == 0) fail_path("a name is missing");
-    PathStep step{.name = std::string(rest_.substr(0, end))};
-    rest_.remove_prefix(end);
+    const std::string_view name = take_name(rest_);
+    if (name.empty()) fail_path("a name is missing");
+    return {.name = std::string(name)};
+  }
+
+  PathStep read_key() {
+    std::optional<std::string> key = take_quoted(rest_);
+    if (!key) fail_path("expected a quoted key in the brackets");
+    return {.name = std::move(*key)};
+  }
+
+  PathStep read_index() {
+    PathStep step{.is_index = true};
+    const auto [end, error] =
+        std::from_chars(rest_.data(), rest_.data() + rest_.size(), step.index);
+    if (error != std::errc()) fail_path("expected an index or a quoted key in the brackets");
+    rest_.remove_prefix(static_cast<std::size_t>(end - rest_.data()));
     return step;
   }
 
-  PathStep read_bracket() {
-    rest_.remove_prefix(1);
-    PathStep step;
-    if (rest_.starts_with('"')) {
-      const std::string_view quoted = rest_.substr(0, quoted_size());
-      const ParsedSyntax parsed = parse_expression(quoted);
-      if (!parsed.ok() || parsed.tree().root().kind() != SyntaxKind::text)
-        fail_path("a key in quotes is due in brackets");
-      step.name = parsed.tree().root().text();
-      rest_.remove_prefix(quoted.size());
-    } else {
-      step.is_index = true;
-      const char* end = rest_.data() + rest_.size();
-      const auto [behind, error] = std::from_chars(rest_.data(), end, step.index);
-      if (error != std::errc()) fail_path("a number or a key in quotes is due in brackets");
-      rest_.remove_prefix(static_cast<std::size_t>(behind - rest_.data()));
-    }
-    if (!take(']')) fail_path("a bracket is not closed");
-    return step;
-  }
-
-  /// The size of the quoted text that comes next.
-  [[nodiscard]] std::size_t quoted_size() const noexcept {
-    std::size_t at = 1;
-    while (at < rest_.size() && rest_[at] != '"') at += rest_[at] == '\\' ? 2 : 1;
-    return std::min(at + 1, rest_.size());
-  }
-
-  [[noreturn]] void fail_path(std::string_view why) const {
-    fail({"\"", path_, "\" is no path: ", why, "; paths are written as tags.Name, ",
+  [[noreturn]] void fail_path(std::string_view reason) const {
+    fail({"\"", path_, "\" is not a valid path: ", reason, "; paths are written as tags.Name, ",
           "ebs_block_device[0].volume_size or tags[\"a.b\"]"});
   }
 

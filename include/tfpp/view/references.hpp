@@ -41,7 +41,7 @@ void find_references(const ValuePosition& position, const Found& found) {
   const std::string_view text = text_of(position.value.node());
   if (role == TextRole::provider) {
     const ProviderName provider = provider_name(text);
-    found(joined({"provider.", provider.name, provider.alias.empty() ? "" : ".", provider.alias}));
+    found(BlockAddress::of_provider(provider.name, provider.alias).text());
   }
   for (const Reference& reference : references_in(text, role, position.local_names)) {
     if (is_declared(reference.address.kind)) found(reference.address.text());

@@ -73,23 +73,14 @@ class CheckedModule {
   /// The first block of that type with these labels. Constant time on average.
   [[nodiscard]] BlockView find(std::string_view type,
                                std::initializer_list<std::string_view> labels) const {
-    BlockAddress address;
-    address.type = type;
-    address.labels = labels;
-    return find(address);
+    return finder_.view(finder_.find(type, labels));
   }
   [[nodiscard]] bool has_local(std::string_view name) const {
-    BlockAddress address;
-    address.local = name;
-    return finder_.find(address) != BlockTree::none;
+    return finder_.find_local(name) != BlockTree::none;
   }
   /// The configuration of a provider; with an empty alias the default one.
   [[nodiscard]] BlockView find_provider(std::string_view name, std::string_view alias) const {
-    BlockAddress address;
-    address.type = grammar::provider_block.name;
-    address.labels = {name};
-    address.alias = alias;
-    return find(address);
+    return finder_.view(finder_.find(grammar::provider_block.name, {name}, alias));
   }
 
   /// A data source that only one `check` may refer to.
@@ -105,11 +96,8 @@ class CheckedModule {
 
   /// The block as the module has it, with overrides applied.
   [[nodiscard]] BlockView merged_block(const BlockView& block) const {
-    BlockAddress address;
-    address.type = block.type();
-    for (std::size_t i = 0; i < block.label_count(); ++i) address.labels.push_back(block.label(i));
-    if (address.labels.empty()) return block;
-    const BlockView found = find(address);
+    if (block.label_count() == 0) return block;
+    const BlockView found = finder_.view(finder_.find(block.type(), block.labels()));
     return found ? found : block;
   }
 
@@ -126,11 +114,6 @@ class CheckedModule {
   }
 
  private:
-  [[nodiscard]] BlockView find(const BlockAddress& address) const {
-    const std::uint32_t entry = finder_.find(address);
-    return entry == BlockTree::none ? BlockView() : BlockView(finder_.block(entry));
-  }
-
   const Document& merged_;
   BlockFinder finder_;
   std::vector<CheckedFile> files_;

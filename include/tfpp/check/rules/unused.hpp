@@ -67,14 +67,14 @@ class UnusedCheck {
   void check(const BlockView& block) {
     const grammar::BlockType& row = block.row();
     if (is_row_named(row, grammar::variable_block)) {
-      report(block.node(), "unused-variable", "Unused variable", joined({"var.", block.label(0)}));
+      report(block.node(), "unused-variable", "Unused variable", block.address());
     } else if (is_row_named(row, grammar::data_block) && !has_conditions(block)) {
-      report(block.node(), "unused-data", "Unused data source",
-             joined({"data.", block.label(0), ".", block.label(1)}));
+      report(block.node(), "unused-data", "Unused data source", block.address());
     } else if (is_row_named(row, grammar::locals_block)) {
       block.for_each_item([&](const char* item) {
         if (read_node(item).tag == Tag::argument)
-          report(item, "unused-local", "Unused local value", joined({"local.", text_of(item)}));
+          report(item, "unused-local", "Unused local value",
+                 BlockAddress::of_local(text_of(item)).text());
       });
     }
   }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/base/string_arena.hpp>
-#include <tfpp/model/block_address.hpp>
+#include <tfpp/access.hpp>
 #include <tfpp/tfpp.hpp>
+#include <tfpp/view/block_address.hpp>
 
 #include <boost/test/unit_test.hpp>
 
@@ -12,18 +12,20 @@
 namespace detail_block_address_tests {
 
 using namespace tfpp;
+using detail::BlockAddress;
 
 std::string address(const detail::BodyStore& block) {
   Document document;
   document.add(block);
-  std::string out;
-  detail::append_address(out, document.tape().data());
-  return out;
+  std::string text = BlockAddress::of(document.tape().data()).text();
+  BOOST_TEST(BlockAddress::parse(text).text() == text);
+  BOOST_TEST(document.find(text).exists(), text);
+  return text;
 }
 
 BOOST_AUTO_TEST_SUITE(block_address)
 
-BOOST_AUTO_TEST_CASE(is_that_of_terraform) {
+BOOST_AUTO_TEST_CASE(follows_the_spelling_of_terraform) {
   BOOST_TEST(address(Resource("aws_instance", "web")) == "aws_instance.web");
   BOOST_TEST(address(Data("aws_ami", "x")) == "data.aws_ami.x");
   BOOST_TEST(address(Ephemeral("t", "x")) == "ephemeral.t.x");
@@ -37,7 +39,7 @@ BOOST_AUTO_TEST_CASE(is_that_of_terraform) {
   BOOST_TEST(address(Locals()) == "locals");
 }
 
-BOOST_AUTO_TEST_CASE(of_what_has_none_is_what_tells_it_apart) {
+BOOST_AUTO_TEST_CASE(identifies_blocks_that_terraform_has_no_address_for) {
   BOOST_TEST(address(Moved("t.a", "t.b")) == "moved.t.a");
   BOOST_TEST(address(Removed("t.a")) == "removed.t.a");
   BOOST_TEST(address(Import(expr("t.a[each.key]"))) == "import.t.a[each.key]");
@@ -46,13 +48,24 @@ BOOST_AUTO_TEST_CASE(of_what_has_none_is_what_tells_it_apart) {
   BOOST_TEST(address(Block("gizmo", {"a b", "c"})) == "gizmo[\"a b\"].c");
 }
 
-BOOST_AUTO_TEST_CASE(texts_are_kept_where_they_are) {
-  detail::StringArena texts;
-  std::vector<std::string_view> kept;
-  for (std::size_t i = 0; i < 300; ++i) kept.push_back(texts.keep(std::string(i * 3, 'x')));
-  kept.push_back(texts.keep(std::string(100'000, 'x')));
-  for (std::size_t i = 0; i < 300; ++i) BOOST_TEST(kept[i] == std::string(i * 3, 'x'));
-  BOOST_TEST(kept.back() == std::string(100'000, 'x'));
+BOOST_AUTO_TEST_CASE(prefixes_a_resource_whose_type_is_a_reserved_word) {
+  BOOST_TEST(address(Resource("run", "x")) == "resource.run.x");
+  BOOST_TEST(address(Resource("local", "x")) == "resource.local.x");
+  BOOST_TEST(address(Resource("moved", "x")) == "resource.moved.x");
+}
+
+BOOST_AUTO_TEST_CASE(parses_other_spellings_to_the_canonical_address) {
+  BOOST_TEST(BlockAddress::parse("resource.t.x").text() == "t.x");
+  BOOST_TEST(BlockAddress::parse("variable.x").text() == "var.x");
+  BOOST_TEST(BlockAddress::parse("moved.t.x[ 0 ]").text() == "moved.t.x[0]");
+  BOOST_TEST(BlockAddress::parse("local.a b").text() == "local[\"a b\"]");
+}
+
+BOOST_AUTO_TEST_CASE(rejects_malformed_addresses_and_instances) {
+  for (const std::string_view text :
+       {"", ".", "t.", "t..x", "t.x[0]", "t.x[\"a\"]", "t[\"a b\"", "t[\"a b\"]x", "var.a.b",
+        "output", "provider.a.b.c", "terraform.x", "moved.", "moved.t.x["})
+    BOOST_CHECK_THROW(static_cast<void>(BlockAddress::parse(text)), Error);
 }
 
 BOOST_AUTO_TEST_SUITE_END()
