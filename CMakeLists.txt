@@ -17,7 +17,8 @@ set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS include/tfpp/vers
 option(TFPP_CORE_ONLY "Provide only tfpp::core (authoring and writing), which needs no Boost" OFF)
 option(TFPP_INSTALL "Generate install rules for tfpp" ${PROJECT_IS_TOP_LEVEL})
 
-file(GLOB_RECURSE tfpp_headers CONFIGURE_DEPENDS include/tfpp/*.hpp include/tfpp/*.ipp)
+file(GLOB_RECURSE tfpp_headers CONFIGURE_DEPENDS include/tfpp/*.hpp include/tfpp/*.ipp
+  include/tfpp/*.def)
 
 # The build tree provides the same as an installation: the headers and C++20, but no flags.
 add_library(tfpp_core INTERFACE)

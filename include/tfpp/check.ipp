@@ -31,7 +31,7 @@ class LoadErrors {
     for (const Diagnostic& one : loaded) {
       if (one.severity != Severity::error) continue;
       has_any_ = true;
-      if (is_fatal(one.rule)) is_fatal_ = true;
+      if (is_fatal(one)) is_fatal_ = true;
       if (one.address.empty()) may_lack_blocks_ = true;
       blocks_.insert(joined({one.range.file, "\n", one.address}));
     }
@@ -45,8 +45,8 @@ class LoadErrors {
   /// What to check for when there are errors: what is unused may be used in what was not read.
   [[nodiscard]] CheckOptions adapted(CheckOptions options) const {
     if (has_any_) {
-      for (const std::string_view rule : {"unused-data", "unused-local", "unused-variable"})
-        options.disabled.emplace_back(rule);
+      for (const Rule& rule : {rules::unused_data, rules::unused_local, rules::unused_variable})
+        options.disabled.emplace_back(rule.id);
     }
     return options;
   }
@@ -62,13 +62,10 @@ class LoadErrors {
   }
 
  private:
-  static bool is_fatal(std::string_view rule) noexcept {
-    constexpr std::string_view fatal[] = {
-        "json-limit", "json-syntax",       "not-a-configuration", "root-not-object",
-        "too-deep",   "too-many-problems", "unreadable-file",     "unreadable-folder"};
-    for (const std::string_view one : fatal)
-      if (one == rule) return true;
-    return false;
+  static bool is_fatal(const Diagnostic& error) noexcept {
+    return error.violates(rules::json_limit, rules::json_syntax, rules::not_a_configuration,
+                          rules::root_not_object, rules::too_deep, rules::too_many_problems,
+                          rules::unreadable_file, rules::unreadable_folder);
   }
 
   bool has_any_ = false;
@@ -80,10 +77,7 @@ class LoadErrors {
 
 /// That a document cannot be written.
 inline Diagnostic not_writable(const Error& error, const std::string& file) {
-  Diagnostic diagnostic;
-  diagnostic.rule = "not-writable";
-  diagnostic.summary = "Configuration cannot be written";
-  diagnostic.detail = error.what();
+  Diagnostic diagnostic = to_diagnostic({rules::not_writable, error.what()});
   diagnostic.range.file = file;
   return diagnostic;
 }

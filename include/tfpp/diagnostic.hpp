@@ -67,6 +67,14 @@ struct Diagnostic {
   /// Bytes of the text before the snippet.
   std::size_t snippet_offset = 0;
 
+  /// Returns whether this reports a violation of any of the given rules.
+  ///
+  ///     diagnostic.violates(rules::unused_local, rules::unused_variable)
+  template <class... Rules>
+  [[nodiscard]] bool violates(const Rules&... candidates) const noexcept {
+    return ((rule == candidates.id) || ...);
+  }
+
   /// The diagnostic for people, as compilers print theirs; several lines, the last of which ends
   /// too. Linear.
   ///

@@ -165,10 +165,7 @@ class DirectoryLoading {
 
   void apply(const LoadedFile& file) {
     for (OverrideProblem& problem : apply_override(module_, file.document)) {
-      Diagnostic diagnostic;
-      diagnostic.rule = "override";
-      diagnostic.summary = std::move(problem.summary);
-      diagnostic.detail = std::move(problem.detail);
+      Diagnostic diagnostic = to_diagnostic(problem);
       diagnostic.range.file = file.path;
       for (const BlockTree::Entry& entry : file.document.tree().entries()) {
         if (BlockView(file.document.tape().at(entry.block)).address() != problem.address) continue;

@@ -56,13 +56,13 @@ class MinimumVersionSearch {
   Faults faults(std::optional<grammar::Version> version) {
     CheckOptions options;
     // What the configuration asks for itself is not what it needs.
-    options.disabled = {"required-version"};
+    options.disabled = {std::string(rules::required_version.id)};
     if (version) options.target = Target{product_, *version};
     Faults out;
     is_writable_ = true;
     for (const Diagnostic& one : check_(options)) {
-      if (one.rule == "not-writable") is_writable_ = false;
-      if (one.severity == Severity::error || one.rule == "newer-feature")
+      if (one.violates(rules::not_writable)) is_writable_ = false;
+      if (one.severity == Severity::error || one.violates(rules::newer_feature))
         out.emplace(joined({one.address, "\n", one.rule, "\n", one.summary}), one.detail);
     }
     return out;

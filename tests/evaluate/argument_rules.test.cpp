@@ -16,7 +16,7 @@ using namespace tfpp_test;
 EvaluatedValue value_of(std::string_view native) {
   return evaluated("${" + std::string(native) + "}").value;
 }
-std::string said(const std::optional<ArgumentFault>& fault) {
+std::string said(const std::optional<Finding>& fault) {
   return fault ? fault->summary + ": " + fault->detail : "";
 }
 std::string count(std::string_view native) { return said(check_count(value_of(native))); }

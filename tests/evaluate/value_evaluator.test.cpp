@@ -30,8 +30,8 @@ std::string yields_json(std::string_view json, std::string_view block = "output"
   std::string out;
   for (const ValueFault& fault : result.problems) {
     if (!out.empty()) out += "; ";
-    out += fault.fault.summary + " at " + fault.path + (fault.is_key ? " key" : "");
-    if (!fault.is_whole) out += " " + std::to_string(fault.fault.begin);
+    out += fault.summary + " at " + fault.path + (fault.is_key ? " key" : "");
+    if (!fault.is_whole) out += " " + std::to_string(fault.begin);
   }
   return out;
 }
@@ -77,7 +77,7 @@ BOOST_AUTO_TEST_CASE(a_duplicate_points_to_the_earlier_key) {
   const ValueFault& fault = result.problems.front();
   BOOST_TEST(fault.is_key);
   BOOST_TEST(fault.is_whole);
-  BOOST_TEST(fault.fault.detail == "The object already has the key \"a\". Remove one of the two.");
+  BOOST_TEST(fault.detail == "The object already has the key \"a\". Remove one of the two.");
   BOOST_TEST(fault.earlier.as_string() == "a");
 }
 

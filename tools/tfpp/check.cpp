@@ -108,6 +108,7 @@ std::string_view level_name(tfpp::RuleLevel level) {
     case tfpp::RuleLevel::language:
       return "language";
     case tfpp::RuleLevel::own:
+    case tfpp::RuleLevel::custom:
       return "own";
     case tfpp::RuleLevel::lint:
       return "lint";

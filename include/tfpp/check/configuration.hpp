@@ -19,7 +19,7 @@ namespace detail {
 class ConfigurationCheck {
  public:
   ConfigurationCheck(const CheckOptions& options, std::optional<Target> target)
-      : options_(options), folders_(target) {}
+      : options_(options), custom_rules_(options.rules), folders_(target) {}
 
   /// @param documents what the module was loaded from
   [[nodiscard]] Diagnostics run(const CheckedModule& root, std::vector<const Document*> documents) {
@@ -52,15 +52,17 @@ class ConfigurationCheck {
     for (CheckProblem& problem : found.list()) problems_.push_back(std::move(problem));
   }
   void check(const CheckedModule& module, const CheckedModule& root) {
-    ModuleCheck rules(module, options_, folders_, root);
-    CheckProblems found = rules.run();
+    ModuleCheck module_check(module, options_, custom_rules_, folders_, root);
+    CheckProblems found = module_check.run();
     add(found);
-    rules.child_modules().for_each_local_call([&](const std::string& path, const BlockView& call) {
-      cycles_.add(module.folder(), path, call);
-    });
+    module_check.child_modules().for_each_local_call(
+        [&](const std::string& path, const BlockView& call) {
+          cycles_.add(module.folder(), path, call);
+        });
   }
 
   const CheckOptions& options_;
+  CustomRules custom_rules_;
   ModuleFolders folders_;
   ModuleCycleCheck cycles_{};
   std::vector<const Document*> documents_{};

@@ -35,21 +35,18 @@ enum class CheckPhase : std::uint8_t {
   evaluation,
 };
 
-inline CheckPhase phase_of(std::string_view rule) noexcept {
-  constexpr std::string_view objects[] = {"missing-instance-key", "scoped-resource",
-                                          "self-out-of-place",    "undeclared-module",
-                                          "undeclared-resource",  "unexpected-instance-key"};
-  constexpr std::string_view references[] = {
-      "count-out-of-place",   "each-out-of-place", "invalid-count",      "invalid-each",
-      "invalid-instance-key", "invalid-path",      "invalid-reference",  "invalid-terraform",
-      "reserved-symbol",      "undeclared-local",  "undeclared-variable"};
-  for (const std::string_view one : objects)
-    if (one == rule) return CheckPhase::objects;
-  for (const std::string_view one : references)
-    if (one == rule) return CheckPhase::references;
-  if (rule == "unknown-output") return CheckPhase::evaluation;
-  for (const Rule& one : all_rules)
-    if (one.stage == RuleStage::evaluation && one.id == rule) return CheckPhase::evaluation;
+inline CheckPhase phase_of(const Finding& finding) noexcept {
+  if (finding.violates(rules::missing_instance_key, rules::scoped_resource,
+                       rules::self_out_of_place, rules::undeclared_module,
+                       rules::undeclared_resource, rules::unexpected_instance_key))
+    return CheckPhase::objects;
+  if (finding.violates(rules::count_out_of_place, rules::each_out_of_place, rules::invalid_count,
+                       rules::invalid_each, rules::invalid_instance_key, rules::invalid_path,
+                       rules::invalid_reference, rules::invalid_terraform, rules::reserved_symbol,
+                       rules::undeclared_local, rules::undeclared_variable))
+    return CheckPhase::references;
+  if (finding.rule->stage == RuleStage::evaluation || finding.violates(rules::unknown_output))
+    return CheckPhase::evaluation;
   return CheckPhase::any;
 }
 
@@ -67,7 +64,7 @@ class CheckDiagnostics {
     found.reserve(problems.size());
     for (CheckProblem& problem : problems) {
       const Found one = found_at(problem);
-      if (one.block == nullptr || !is_silenced(one.block, problem.rule)) found.push_back(one);
+      if (one.block == nullptr || !is_silenced(one.block, problem.rule->id)) found.push_back(one);
     }
     const bool is_too_long = found.size() > most;
     std::stable_sort(found.begin(), found.end(),
@@ -118,7 +115,7 @@ class CheckDiagnostics {
       if (entry == BlockTree::none) break;
       out.entry = entry + 1;
       out.block = document->tape().at(document->tree().entry(entry).block);
-      if (problem.part.node != out.block) out.phase = phase_of(problem.rule);
+      if (problem.part.node != out.block) out.phase = phase_of(problem);
       break;
     }
     return out;
@@ -197,19 +194,12 @@ class CheckDiagnostics {
   }
 
   static Diagnostic too_many() {
-    Diagnostic out;
-    out.rule = "too-many-problems";
-    out.summary = "Too many problems";
-    out.detail = "There are more problems, which are not reported.";
-    return out;
+    return to_diagnostic({rules::too_many_problems,
+                          "Further problems are not shown. Fix the ones above and check again."});
   }
 
   [[nodiscard]] Diagnostic report(CheckProblem& problem) {
-    Diagnostic diagnostic;
-    diagnostic.severity = problem.severity;
-    diagnostic.rule = std::move(problem.rule);
-    diagnostic.summary = std::move(problem.summary);
-    diagnostic.detail = std::move(problem.detail);
+    Diagnostic diagnostic = to_diagnostic(problem);
     locate(diagnostic, problem.part);
     if (problem.related.node != nullptr) {
       Diagnostic there;

@@ -44,10 +44,11 @@ class ModuleCheck {
  public:
   /// @param folders where the modules that it calls are loaded to
   /// @param root the module in whose folder Terraform runs
-  ModuleCheck(const CheckedModule& module, const CheckOptions& options, ModuleFolders& folders,
-              const CheckedModule& root)
+  ModuleCheck(const CheckedModule& module, const CheckOptions& options,
+              const CustomRules& custom_rules, ModuleFolders& folders, const CheckedModule& root)
       : module_(module),
         options_(options),
+        custom_rules_(custom_rules),
         folders_(folders),
         is_root_(&module == &root),
         problems_(options.disabled),
@@ -77,9 +78,7 @@ class ModuleCheck {
       PlanCheck(module_, overrides_, scope_, child_modules_, options_.disabled, problems_).check();
     }
     if (options_.lint) unused_.check();
-    UnevaluatedParts(module_, child_modules_).soften(problems_.list(), [&](std::string_view rule) {
-      return find_rule(rule) == nullptr;
-    });
+    UnevaluatedParts(module_, child_modules_).soften(problems_.list());
     return std::move(problems_);
   }
 
@@ -91,10 +90,7 @@ class ModuleCheck {
     if (file.kind() != FileKind::configuration) return;
     providers_.check_requirements(file);
     for (const BlockView& block : file.blocks()) check_block(block);
-    for (const CheckRule& rule : options_.rules) {
-      RuleReport report(module_.merged(), rule.id, problems_);
-      rule.check(file, report);
-    }
+    custom_rules_.check(file, module_.merged(), problems_);
   }
 
   void check_block(const BlockView& block) {
@@ -152,6 +148,7 @@ class ModuleCheck {
 
   const CheckedModule& module_;
   const CheckOptions& options_;
+  const CustomRules& custom_rules_;
   ModuleFolders& folders_;
   bool is_root_;
   CheckProblems problems_;

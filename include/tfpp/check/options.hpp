@@ -6,6 +6,7 @@
 #include <tfpp/rules.hpp>
 
 #include <algorithm>
+#include <cstddef>
 #include <functional>
 #include <optional>
 #include <string>
@@ -20,7 +21,7 @@ inline namespace v1 {
 class RuleReport {
  public:
   /// For the library.
-  RuleReport(const Document& module, std::string_view rule, detail::CheckProblems& problems)
+  RuleReport(const Document& module, const Rule& rule, detail::CheckProblems& problems)
       : module_(module), rule_(rule), problems_(problems) {}
 
   /// The module as Terraform sees it: all files together, with overrides applied.
@@ -50,11 +51,11 @@ class RuleReport {
   }
 
   void add(Severity severity, const char* node, std::string_view summary, std::string_view detail) {
-    problems_.add(rule_, summary, std::string(detail), {node}, severity);
+    problems_.add({rule_, summary, std::string(detail)}, {node}, severity);
   }
 
   const Document& module_;
-  std::string_view rule_;
+  const Rule& rule_;
   detail::CheckProblems& problems_;
 };
 
@@ -91,6 +92,25 @@ struct CheckOptions {
 };
 
 namespace detail {
+
+/// Runs the caller's rules. It owns their `Rule` objects, so it must outlive their findings.
+class CustomRules {
+ public:
+  explicit CustomRules(const std::vector<CheckRule>& checks) : checks_(checks) {
+    for (const CheckRule& custom : checks) rules_.push_back({custom.id, "...", RuleLevel::custom});
+  }
+
+  void check(const Document& file, const Document& module, CheckProblems& problems) const {
+    for (std::size_t i = 0; i < checks_.size(); ++i) {
+      RuleReport report(module, rules_[i], problems);
+      checks_[i].check(file, report);
+    }
+  }
+
+ private:
+  const std::vector<CheckRule>& checks_;
+  std::vector<Rule> rules_{};
+};
 
 /// @throws Error if the options name an unknown rule.
 inline void check_names(const CheckOptions& options) {

@@ -195,7 +195,9 @@ class Overriding {
 
   void problem(const BlockView& block, std::string_view summary, std::string_view detail,
                std::string_view item = {}) {
-    problems_.push_back({std::string(summary), std::string(detail), block.address(), block.where(),
+    problems_.push_back({{rules::override, summary, std::string(detail)},
+                         block.address(),
+                         block.where(),
                          std::string(item)});
   }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/diagnostic/finding.hpp>
 #include <tfpp/edit/filter.hpp>
 #include <tfpp/view/block_view.hpp>
 
@@ -14,11 +15,7 @@ namespace tfpp {
 inline namespace v1 {
 
 /// Why Terraform refuses a part of an override file.
-struct OverrideProblem {
-  /// Terraform's own words: `Missing resource to override`.
-  std::string summary{};
-  /// What is meant, and which part.
-  std::string detail{};
+struct OverrideProblem : Finding {
   /// The address of the block in the override file.
   std::string address{};
   /// The C++ line that made it.
@@ -203,9 +200,11 @@ class OverriddenBody {
             "conditions cannot be overridden, nor added by an override file", type);
   }
 
-  void problem(std::string summary, std::string detail, std::string_view item) {
-    problems_.push_back(
-        {std::move(summary), std::move(detail), over_.address(), over_.where(), std::string(item)});
+  void problem(std::string_view summary, std::string detail, std::string_view item) {
+    problems_.push_back({{rules::override, summary, std::move(detail)},
+                         over_.address(),
+                         over_.where(),
+                         std::string(item)});
   }
 
   BodyStore body_;

@@ -37,13 +37,13 @@ class BaseEvaluator {
 
   // ---- Errors
 
-  void fault(SyntaxPlace place, std::string summary, std::string detail) {
+  void fault(SyntaxPlace place, const Rule& rule, std::string detail) {
     // Errors use memory, so they count against the budget.
     budget_.spend(16);
-    faults_.push_back({std::move(summary), std::move(detail), place.begin, place.end});
+    faults_.push_back({{rule, std::move(detail)}, place.begin, place.end});
   }
-  void fault(const SyntaxNode& node, std::string summary, std::string detail) {
-    fault(places_.whole(node), std::move(summary), std::move(detail));
+  void fault(const SyntaxNode& node, const Rule& rule, std::string detail) {
+    fault(places_.whole(node), rule, std::move(detail));
   }
 
   /// A value and the errors found while evaluating it.

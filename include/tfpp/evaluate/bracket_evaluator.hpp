@@ -38,7 +38,7 @@ class BracketEvaluator : public StepEvaluator {
       Value member = value(value_node);
       if (!has_no_key && key.is_null()) {
         // Terraform reports this at the value, not at the key.
-        fault(value_node, "Null value as key", "The key is null; it must be a string.");
+        fault(value_node, rules::null_key, "The key is null; it must be a string.");
         has_no_key = true;
       }
       if (has_no_key) {
@@ -47,7 +47,7 @@ class BracketEvaluator : public StepEvaluator {
       }
       marks = marks | key.marks();
       const Converted name = converted(key.unmarked(), EvaluatedType::string());
-      if (!name.ok()) fault(key_node, "Incorrect key type", name.fault->about("The key"));
+      if (!name.ok()) fault(key_node, rules::key_type, name.fault->about("The key"));
       if (name.ok() && name.value.is_known()) {
         members.push_back({name.value.as_string(), std::move(member)});
       } else {
@@ -64,14 +64,14 @@ class BracketEvaluator : public StepEvaluator {
     const Value all = value(*loop.collection);
     if (all.is_null()) {
       fault(
-          *loop.collection, "Iteration over null value",
+          *loop.collection, rules::null_iteration,
           "A for expression cannot iterate over null; expected a list, set, map, tuple or object.");
       return {};
     }
     if (all.type().is_dynamic()) return {};
     loop.marks = all.marks();
     if (all.type().is_primitive()) {
-      fault(*loop.collection, "Iteration over non-iterable value",
+      fault(*loop.collection, rules::not_iterable,
             "A for expression cannot iterate over " + with_article(all.type().name()) +
                 "; expected a list, set, map, tuple or object.");
       return {};
@@ -139,13 +139,13 @@ class BracketEvaluator : public StepEvaluator {
     bool failed = false;
     const Value condition = value(*loop.condition, failed);
     if (condition.is_null()) {
-      fault(*loop.condition, "Condition is null", std::string(null_condition));
+      fault(*loop.condition, rules::null_for_condition, std::string(null_condition));
       return false;
     }
     loop.marks = loop.marks | condition.marks();
     const Converted truth = converted(condition, EvaluatedType::boolean());
     if (!truth.ok()) {
-      fault(*loop.condition, "Invalid 'for' condition", truth.fault->about("The condition"));
+      fault(*loop.condition, rules::invalid_for_condition, truth.fault->about("The condition"));
     }
     return truth.ok() && !failed;
   }
@@ -167,7 +167,7 @@ class BracketEvaluator : public StepEvaluator {
     const auto fail = [&](std::string_view detail) {
       // Only the first such error is reported.
       if (loop.is_known) {
-        fault(*loop.condition, "Invalid 'for' condition", std::string(detail));
+        fault(*loop.condition, rules::invalid_for_condition, std::string(detail));
       }
       return loop.is_known = false;
     };
@@ -183,7 +183,7 @@ class BracketEvaluator : public StepEvaluator {
   std::optional<std::string> member_name(Loop& loop) {
     const Value key = value(*loop.key);
     const auto fail = [&](std::string_view detail) {
-      if (loop.is_known) fault(*loop.key, "Invalid object key", std::string(detail));
+      if (loop.is_known) fault(*loop.key, rules::invalid_object_key, std::string(detail));
       loop.is_known = false;
       return std::nullopt;
     };
@@ -204,7 +204,7 @@ class BracketEvaluator : public StepEvaluator {
       group.push_back(std::move(member));
       return;
     }
-    fault(*loop.key, "Duplicate object key",
+    fault(*loop.key, rules::duplicate_object_key,
           "The key " + quoted_text(name) +
               " appears more than once. Make the keys unique, or write ... after the value to "
               "group the values by key.");

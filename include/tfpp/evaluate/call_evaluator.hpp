@@ -71,7 +71,7 @@ class CallEvaluator : public TemplateEvaluator {
       std::string detail = "There is no function " + quoted_text(name) + ".";
       const std::string_view similar = similar_function(name);
       if (!similar.empty()) detail += " Did you mean " + quoted_text(similar) + "?";
-      fault(name_place(node), "Call to unknown function", std::move(detail));
+      fault(name_place(node), rules::unknown_function, std::move(detail));
       return {};
     }
     const std::string form = "provider::NAME::FUNCTION";
@@ -112,7 +112,7 @@ class CallEvaluator : public TemplateEvaluator {
   }
 
   Value fail_provider(const SyntaxNode& node, std::string detail) {
-    fault(name_place(node), "Unknown provider function", std::move(detail));
+    fault(name_place(node), rules::unknown_provider_function, std::move(detail));
     return {};
   }
 
@@ -130,7 +130,7 @@ class CallEvaluator : public TemplateEvaluator {
       return outcome.value.is_wholly_known() ? outcome.value : Value();
     }
     if (budget_.is_exhausted()) return {};
-    fault(places_.inner(node), "Error in function call",
+    fault(places_.inner(node), rules::function_error,
           node.empty() ? "try needs at least one argument."
                        : "Every argument of try fails. Add a fallback value, such as null.");
     return {};
@@ -171,7 +171,7 @@ class CallEvaluator : public TemplateEvaluator {
     if (failed) return std::nullopt;
     const bool suits = all.type().is_dynamic() || all.type().is_sequence();
     if (!suits || all.is_null()) {
-      fault(last, "Invalid expanding argument value",
+      fault(last, rules::invalid_expansion,
             "Expected a list, set or tuple before ..., but found " +
                 (suits ? "null" : with_article(all.type().name())) + ".");
       return std::nullopt;
@@ -190,7 +190,7 @@ class CallEvaluator : public TemplateEvaluator {
         std::to_string(signature.count) + (signature.count == 1 ? " argument" : " arguments") +
         ", but the call has " + std::to_string(count);
     if (count < signature.count) {
-      fault({node.end_offset() - 1, node.end_offset()}, "Not enough function arguments",
+      fault({node.end_offset() - 1, node.end_offset()}, rules::too_few_arguments,
             difference + ": " + quoted_text(parameter(signature, count).name) + " is missing.");
       return false;
     }
@@ -202,7 +202,7 @@ class CallEvaluator : public TemplateEvaluator {
       if (++next == node.end()) break;
       argument = next;
     }
-    fault(places_.start(*argument), "Too many function arguments",
+    fault(places_.start(*argument), rules::too_many_arguments,
           difference + ". Remove the extra arguments.");
     return false;
   }
@@ -228,7 +228,7 @@ class CallEvaluator : public TemplateEvaluator {
   void fail_argument(const Argument& argument, const FunctionParameter& wanted,
                      const std::string& reason) {
     fault(argument.value ? places_.whole(argument.node) : places_.start(argument.node),
-          "Invalid function argument",
+          rules::invalid_function_argument,
           "The argument " + quoted_text(wanted.name) + " is invalid: " + reason + ".");
   }
 
@@ -303,7 +303,7 @@ class CallEvaluator : public TemplateEvaluator {
       fail_argument(arguments[why.argument], parameter(signature, why.argument), why.message);
       return {};
     }
-    fault(places_.inner(node), "Error in function call",
+    fault(places_.inner(node), rules::function_error,
           "The arguments are invalid: " + why.message + ".");
     return {};
   }

@@ -28,7 +28,7 @@ class ConditionalEvaluator : public OperatorEvaluator {
     const Common common = common_type(yes, no);
     if (!common.exists) {
       fault({places_.whole(if_so).begin, places_.whole(if_not).end},
-            "Inconsistent conditional result types",
+            rules::inconsistent_conditional,
             "The two results have no type in common: " +
                 conditional_mismatch(yes.value.type(), no.value.type()) + ". Convert one of them.");
       return {};
@@ -38,7 +38,7 @@ class ConditionalEvaluator : public OperatorEvaluator {
     if (common.is_open) return Value().with_marks(branch_marks | attempt(condition).value.marks());
     const Value choice = value(condition);
     if (choice.is_null()) {
-      fault(condition, "Null condition", "The condition is null; it must be true or false.");
+      fault(condition, rules::null_condition, "The condition is null; it must be true or false.");
       return Value::unknown(common.type);
     }
     const EvaluatedMarks marks = choice.marks() | branch_marks;
@@ -48,7 +48,7 @@ class ConditionalEvaluator : public OperatorEvaluator {
     }
     Converted converted_choice = converted(choice, EvaluatedType::boolean());
     if (!converted_choice.ok()) {
-      fault(condition, "Incorrect condition type", converted_choice.fault->about("The condition"));
+      fault(condition, rules::condition_type, converted_choice.fault->about("The condition"));
       return Value::unknown(common.type);
     }
     if (!converted_choice.value.is_known()) return Value().with_marks(marks);
@@ -101,7 +101,7 @@ class ConditionalEvaluator : public OperatorEvaluator {
     Converted out = converted(chosen, common.type);
     if (common.may_change) return {};
     if (out.ok()) return std::move(out.value);
-    fault(node, "Inconsistent conditional result types", out.fault->about(which));
+    fault(node, rules::inconsistent_conditional, out.fault->about(which));
     return Value::unknown(common.type);
   }
 };

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/diagnostic/finding.hpp>
 #include <tfpp/evaluate/value.hpp>
 #include <tfpp/syntax/tree.hpp>
 
@@ -15,9 +16,7 @@ namespace tfpp {
 inline namespace v1 {
 
 /// What is wrong with an expression, where Terraform reports it.
-struct EvaluationProblem {
-  std::string summary{};  ///< in Terraform's words: `Invalid index`
-  std::string detail{};   ///< in ours: what is wrong here, and the remedy
+struct EvaluationProblem : Finding {
   /// Where in the text of the expression, in bytes. Terraform's place is the line and column of
   /// `begin`.
   std::size_t begin = 0;

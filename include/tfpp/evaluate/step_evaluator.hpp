@@ -75,9 +75,8 @@ class StepEvaluator : public ConditionalEvaluator {
            (step.kind() == SyntaxKind::index && step.has(dotted));
   }
 
-  Value fail_step(const SyntaxNode& step, std::string_view summary, std::string detail) {
-    fault(SyntaxPlace{step.begin_offset(), step.end_offset()}, std::string(summary),
-          std::move(detail));
+  Value fail_step(const SyntaxNode& step, const Rule& rule, std::string detail) {
+    fault(SyntaxPlace{step.begin_offset(), step.end_offset()}, rule, std::move(detail));
     return {};
   }
 
@@ -87,7 +86,7 @@ class StepEvaluator : public ConditionalEvaluator {
     using enum EvaluatedKind;
     const std::string_view name = step.text();
     if (from.is_null()) {
-      return fail_step(step, "Attempt to get attribute from null value",
+      return fail_step(step, rules::null_attribute,
                        "This is null, which has no attribute " + quoted_text(name) +
                            ". Use try() to provide a fallback.");
     }
@@ -105,7 +104,7 @@ class StepEvaluator : public ConditionalEvaluator {
       if (!from.is_known()) return Value::unknown(from.type().element()).with_marks(from.marks());
       const std::size_t i = from.find(name);
       if (i != from.size()) return from.elements()[i].with_marks(from.marks());
-      return fail_step(step, "Missing map element",
+      return fail_step(step, rules::missing_map_element,
                        "There is no key " + quoted_text(name) +
                            " in the map. Use lookup() to provide a default.");
     }
@@ -113,7 +112,7 @@ class StepEvaluator : public ConditionalEvaluator {
   }
 
   Value fail_attribute(const SyntaxNode& step, std::string detail) {
-    return fail_step(step, "Unsupported attribute", std::move(detail));
+    return fail_step(step, rules::unsupported_attribute, std::move(detail));
   }
 
   static std::string no_attributes(const EvaluatedType& type) {
@@ -132,7 +131,7 @@ class StepEvaluator : public ConditionalEvaluator {
   Value index(const SyntaxNode& step, const Value& from, const Value& key) {
     using enum EvaluatedKind;
     if (from.is_null()) {
-      return fail_step(step, "Attempt to index null value",
+      return fail_step(step, rules::null_index,
                        "This is null, which has no elements. Use try() to provide a fallback.");
     }
     if (key.is_null())
@@ -157,7 +156,7 @@ class StepEvaluator : public ConditionalEvaluator {
   }
 
   Value fail_index(const SyntaxNode& step, std::string detail) {
-    return fail_step(step, "Invalid index", std::move(detail));
+    return fail_step(step, rules::invalid_index, std::move(detail));
   }
   /// @param marks the marks of the value and the index; if there are any, the detail is hidden
   Value fail_missing(const SyntaxNode& step, EvaluatedMarks marks, std::string detail) {
@@ -217,8 +216,7 @@ class StepEvaluator : public ConditionalEvaluator {
     const bool is_sequence = from.type().is_sequence();
     if (from.is_null()) {
       if (!is_sequence) return Value::tuple({}).with_marks(from.marks());
-      fault(SyntaxPlace{places_.inner(each.node).begin, marker.begin_offset()},
-            "Splat of null value",
+      fault(SyntaxPlace{places_.inner(each.node).begin, marker.begin_offset()}, rules::null_splat,
             "A splat cannot be applied to null. Use coalesce() to provide a fallback.");
       return {};
     }

@@ -60,7 +60,7 @@ class TemplateEvaluator : public BracketEvaluator {
 
  private:
   void fail_piece(const SyntaxNode& part, std::string detail) {
-    fault(part, "Invalid template interpolation value", std::move(detail));
+    fault(part, rules::invalid_interpolation, std::move(detail));
   }
 
   static Value finish(bool is_known, const std::string& text) {

@@ -18,10 +18,8 @@
 namespace tfpp {
 inline namespace v1 {
 
-/// What is wrong with a part of an argument's value.
-struct ValueFault {
-  /// Where in the text of `at`, unless `is_whole`.
-  EvaluationProblem fault{};
+/// An error in part of an argument's value. `begin` and `end` refer to the text of `at`.
+struct ValueFault : EvaluationProblem {
   /// The value or key that has the error.
   ValueReader at{};
   /// The path from the argument to `at`, such as `[0].name`; empty for the whole value.
@@ -129,14 +127,15 @@ class ValueEvaluator {
       EvaluatedValue value = evaluated(member.value, depth + 1);
       const Converted name = convert(key, EvaluatedType::string(), budget_);
       if (!name.ok()) {
-        fail_key(member, "Invalid object key expression", name.fault->about("The key"));
+        fail_key(member, rules::invalid_object_key_expression, name.fault->about("The key"));
       } else if (name.value.is_null()) {
-        fail_key(member, "Invalid object key expression", "The key is null; it must be a string.");
+        fail_key(member, rules::invalid_object_key_expression,
+                 "The key is null; it must be a string.");
       } else if (!name.value.is_known() || name.value.marks() != EvaluatedMarks::none) {
         is_known = false;
       } else if (const auto [place, is_new] = keys.emplace(name.value.as_string(), member.key);
                  !is_new) {
-        fail_key(member, "Duplicate object attribute",
+        fail_key(member, rules::duplicate_object_attribute,
                  "The object already has the key " + quoted_text(place->first) +
                      ". Remove one of the two.");
         faults_.back().earlier = place->second;
@@ -148,9 +147,8 @@ class ValueEvaluator {
     return is_known ? EvaluatedValue::object(std::move(members)) : EvaluatedValue();
   }
 
-  void fail_key(const ObjectMember& member, std::string summary, std::string detail) {
-    faults_.push_back(
-        {{std::move(summary), std::move(detail), 0, 0}, member.key, path_, true, true, {}});
+  void fail_key(const ObjectMember& member, const Rule& rule, std::string detail) {
+    faults_.push_back({{{rule, std::move(detail)}, 0, 0}, member.key, path_, true, true, {}});
   }
 
   void append_name(std::string_view name) {

@@ -24,7 +24,7 @@ std::string read(std::string_view text, bool takes_instances,
   const std::optional<TargetAddress> address =
       takes_instances ? reader.read_instance() : reader.read_whole();
   if (!address) {
-    return joined({reader.fault().rule, " ", text.substr(0, steps.end(reader.fault().step))});
+    return joined({reader.fault().rule->id, " ", text.substr(0, steps.end(reader.fault().step))});
   }
   return joined({std::to_string(static_cast<int>(address->kind)), " ", address->call, " ",
                  address->type, " ", address->name, " ",

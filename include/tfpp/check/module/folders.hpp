@@ -29,8 +29,9 @@ inline CheckedModule checked_module(const LoadedDirectory& directory, std::optio
   for (const LoadedFile& file : directory.files())
     files.push_back({&file.document, file.is_override});
   const Diagnostics& told = directory.diagnostics();
-  const bool has_native_files = std::any_of(
-      told.begin(), told.end(), [](const Diagnostic& one) { return one.rule == "native-file"; });
+  const bool has_native_files = std::any_of(told.begin(), told.end(), [](const Diagnostic& one) {
+    return one.violates(rules::native_file);
+  });
   // Test files alone belong to a module that stands elsewhere.
   const bool has_configuration = std::any_of(
       files.begin(), files.end(),

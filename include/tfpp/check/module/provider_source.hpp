@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/diagnostic/finding.hpp>
 #include <tfpp/tape/tape.hpp>
 #include <tfpp/text/identifier.hpp>
 
 #include <cstddef>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -62,9 +64,8 @@ struct ProviderSource {
   std::string host{};
   std::string name_space{};
   std::string type{};
-  /// What Terraform says of a source that is none; else empty.
-  std::string_view fault{};
-  std::string_view detail{};
+  /// Set if the text is not a valid source address.
+  std::optional<Finding> error{};
 
   /// The same text for the same provider.
   [[nodiscard]] std::string text() const { return joined({host, "/", name_space, "/", type}); }
@@ -111,8 +112,7 @@ struct ProviderSource {
 
  private:
   ProviderSource& failed(std::string_view summary, std::string_view why) {
-    fault = summary;
-    detail = why;
+    error = Finding(rules::provider_source, summary, std::string(why));
     return *this;
   }
 

@@ -18,16 +18,9 @@ inline namespace v1 {
 namespace detail {
 
 /// A fault that a rule has found. Where its part stands is found later.
-struct CheckProblem {
-  /// The name under which the rule is documented: `undeclared-variable`.
-  std::string rule;
-  /// What Terraform says, if it finds the same.
-  std::string summary;
-  /// What is wrong here, and the remedy.
-  std::string detail;
+struct CheckProblem : Finding {
   /// A part of one of the documents that are checked.
   DocumentPart part{};
-  Severity severity = Severity::error;
   /// Another part that matters, and what to call it.
   DocumentPart related{};
   std::string related_note{};
@@ -44,18 +37,12 @@ class CheckProblems {
   explicit CheckProblems(std::vector<std::string> disabled = {}) : disabled_(std::move(disabled)) {}
 
   void add(CheckProblem problem) {
-    if (is_full() || is_one_of(disabled_, problem.rule)) return;
+    if (is_full() || is_one_of(disabled_, problem.rule->id)) return;
     list_.push_back(std::move(problem));
   }
-  void add(std::string_view rule, std::string_view summary, std::string detail,
-           const DocumentPart& part, Severity severity = Severity::error) {
-    CheckProblem problem;
-    problem.rule = rule;
-    problem.summary = summary;
-    problem.detail = std::move(detail);
-    problem.part = part;
-    problem.severity = severity;
-    add(std::move(problem));
+  void add(Finding finding, const DocumentPart& part, Severity severity = Severity::error) {
+    finding.severity = severity;
+    add({std::move(finding), part});
   }
   /// There are so many that no one reads them; no more are taken. More are taken than are reported,
   /// since the rules look at a module one after the other, and the first in the text count.

@@ -3,6 +3,7 @@
 
 #include <tfpp/check/module/module.hpp>
 #include <tfpp/check/module/reference_steps.hpp>
+#include <tfpp/diagnostic/finding.hpp>
 
 #include <cstddef>
 #include <optional>
@@ -28,10 +29,7 @@ struct TargetAddress {
 };
 
 /// Why something is no such address.
-struct TargetFault {
-  std::string_view rule;
-  std::string summary;
-  std::string detail;
+struct TargetProblem : Finding {
   /// The last step that matters.
   std::size_t step = 0;
 };
@@ -55,22 +53,22 @@ class TargetReader {
   }
 
   /// Why there is no address.
-  [[nodiscard]] TargetFault& fault() noexcept { return *fault_; }
+  [[nodiscard]] TargetProblem& fault() noexcept { return *fault_; }
 
  private:
   [[nodiscard]] std::optional<TargetAddress> result() const {
     return fault_ ? std::nullopt : std::optional(address_);
   }
 
-  bool fail(std::string_view rule, std::string_view summary, std::string detail, std::size_t step) {
-    fault_ = TargetFault{rule, std::string(summary), std::move(detail), step};
+  bool fail(Finding finding, std::size_t step) {
+    fault_ = TargetProblem{std::move(finding), step};
     return false;
   }
   bool fail_operator(std::string_view detail) {
-    return fail("invalid-address-operator", "Invalid address operator", std::string(detail), at_);
+    return fail({rules::invalid_address_operator, std::string(detail)}, at_);
   }
   bool fail_address(std::string detail, std::size_t step) {
-    return fail("invalid-address", "Invalid address", std::move(detail), step);
+    return fail({rules::invalid_address, std::move(detail)}, step);
   }
   [[nodiscard]] std::string_view said(std::string_view terraform,
                                       std::string_view opentofu) const noexcept {
@@ -87,10 +85,10 @@ class TargetReader {
       ++at_;
       if (!steps_.is_key(at_)) continue;
       if (!takes_keys) {
-        return fail("removed-module-instance",
-                    said("Module instance keys not allowed",
-                         "Module instance address with keys is not allowed"),
-                    "A removed block names a module with all its instances. Remove the index.",
+        return fail({rules::removed_module_instance,
+                     said("Module instance keys not allowed",
+                          "Module instance address with keys is not allowed"),
+                     "A removed block names a module with all its instances. Remove the index."},
                     at_);
       }
       ++at_;
@@ -136,17 +134,17 @@ class TargetReader {
     }
     if (!read_type_and_name()) return false;
     if (at_ != steps_.size()) {
-      return fail("removed-instance",
-                  said("Resource instance keys not allowed",
-                       "Resource instance address with keys is not allowed"),
-                  "A removed block names a resource with all its instances, by type and name. "
-                  "Remove what stands before or behind these.",
+      return fail({rules::removed_instance,
+                   said("Resource instance keys not allowed",
+                        "Resource instance address with keys is not allowed"),
+                   "A removed block names a resource with all its instances, by type and name. "
+                   "Remove what stands before or behind these."},
                   at_);
     }
     return address_.kind != AddressKind::data ||
-           fail("removed-data",
-                said("Data source address not allowed", "Data source address is not allowed"),
-                "Data sources are not destroyed, only read. To be rid of one, remove its block.",
+           fail({rules::removed_data,
+                 said("Data source address not allowed", "Data source address is not allowed"),
+                 "Data sources are not destroyed, only read. To be rid of one, remove its block."},
                 at_ - 1);
   }
 
@@ -170,7 +168,7 @@ class TargetReader {
   const ReferenceSteps& steps_;
   std::size_t at_ = 0;
   TargetAddress address_{};
-  std::optional<TargetFault> fault_{};
+  std::optional<TargetProblem> fault_{};
 };
 
 }  // namespace detail

@@ -51,8 +51,6 @@ class ActionTriggerCheck {
   }
 
  private:
-  static constexpr std::string_view rule = "action-trigger";
-
   void check_trigger(const BlockView& trigger) {
     std::vector<std::string> seen;
     bool has_before_create = false;
@@ -61,8 +59,9 @@ class ActionTriggerCheck {
     for (const ValueReader event : events) {
       const std::string name = event.try_as<std::string>().value_or("");
       if (is_one_of(seen, name)) {
-        problems_.add(rule, joined({"Duplicate \"", name, "\" event"}),
-                      "Each event can be listed once. Remove the second.", {event.node()});
+        problems_.add({rules::action_trigger, joined({"Duplicate \"", name, "\" event"}),
+                       "Each event can be listed once. Remove the second."},
+                      {event.node()});
       }
       has_before_create = has_before_create || name == "before_create";
       has_destroy = has_destroy || name.ends_with("_destroy");
@@ -71,22 +70,22 @@ class ActionTriggerCheck {
     const ValueReader actions = trigger.get("actions");
     if (actions.is_list() && actions.empty()) report_none({trigger.node()});
     if (events.is_list() && seen.empty()) {
-      problems_.add(rule, "No events specified",
-                    "An action_trigger needs an event, such as \"after_create\".",
+      problems_.add({rules::action_trigger, "No events specified",
+                     "An action_trigger needs an event, such as \"after_create\"."},
                     {trigger.node()});
     }
     const ValueReader condition = trigger.get("condition");
     if (!condition || !module_.has(grammar::caller_since)) return;
     if (has_destroy) {
-      problems_.add(rule, "Condition on destroy action",
-                    "An action that runs when its resource is destroyed cannot have a condition. "
-                    "Remove the condition, or put the event into an action_trigger of its own.",
+      problems_.add({rules::action_trigger, "Condition on destroy action",
+                     "An action that runs when its resource is destroyed cannot have a condition. "
+                     "Remove the condition, or put the event into an action_trigger of its own."},
                     {condition.node()});
     }
     if (has_before_create && refers_to_self(condition)) {
-      problems_.add(rule, "Reference to self in before_create condition",
-                    "Before the resource is created, the attributes of self may be unknown. Put "
-                    "before_create into an action_trigger of its own.",
+      problems_.add({rules::action_trigger, "Reference to self in before_create condition",
+                     "Before the resource is created, the attributes of self may be unknown. Put "
+                     "before_create into an action_trigger of its own."},
                     {condition.node()});
     }
   }
@@ -99,12 +98,12 @@ class ActionTriggerCheck {
   }
 
   void report_none(const DocumentPart& part) {
-    problems_.add(rule, "No actions specified",
-                  "An action_trigger needs an action, as in action.aws_lambda_invoke.notify.",
+    problems_.add({rules::action_trigger, "No actions specified",
+                   "An action_trigger needs an action, as in action.aws_lambda_invoke.notify."},
                   part);
   }
   void report(const CheckedExpression& expression, std::string_view summary, std::string detail) {
-    problems_.add(rule, summary, std::move(detail), expression.part());
+    problems_.add({rules::action_trigger, summary, std::move(detail)}, expression.part());
   }
 
   /// Whether the element may hold that reference.
@@ -133,8 +132,9 @@ class ActionTriggerCheck {
       for (const BlockView& action : module_.merged().blocks(grammar::action_block.name))
         consider(joined({action.label(0), ".", action.label(1)}));
     });
-    problems_.add("undeclared-action", "action_trigger actions references non-existent action",
-                  joined({"The module has no action.", name, ".", near}), expression.part());
+    problems_.add(
+        {rules::undeclared_action, joined({"The module has no action.", name, ".", near})},
+        expression.part());
   }
 
   const CheckedModule& module_;

@@ -48,10 +48,9 @@ class AddressCheck {
     std::optional<ParsedSyntax> parsed{};
   };
 
-  void report_fault(const Text& text, const ReferenceSteps& steps, TargetFault& fault) {
+  void report_fault(const Text& text, const ReferenceSteps& steps, const TargetProblem& fault) {
     const std::size_t begin = steps.node().begin_offset();
-    problems_.add(fault.rule, std::move(fault.summary), std::move(fault.detail),
-                  {text.node, begin, steps.end(fault.step) - begin});
+    problems_.add(fault, {text.node, begin, steps.end(fault.step) - begin});
   }
 
   // moved
@@ -64,13 +63,11 @@ class AddressCheck {
     if (!source || !target) return;
     const bool is_module = source->kind == AddressKind::module;
     if (is_module == (target->kind == AddressKind::module)) return;
-    problems_.add(
-        "moved-kinds", "Invalid \"moved\" addresses",
-        joined(
-            {"A module can only become a module, and a resource a resource; here \"from\" names a ",
-             is_module ? "module" : "resource", " and \"to\" a ",
-             is_module ? "resource." : "module."}),
-        {block.node()});
+    problems_.add({rules::moved_kinds, joined({"A module can only become a module, and a resource "
+                                               "a resource; here \"from\" names a ",
+                                               is_module ? "module" : "resource", " and \"to\" a ",
+                                               is_module ? "resource." : "module."})},
+                  {block.node()});
   }
 
   std::optional<TargetAddress> read_instance(const Text& text) {
@@ -94,9 +91,9 @@ class AddressCheck {
     const bool is_resource = address && address->kind == AddressKind::resource;
     for (const BlockView& nested : block.blocks()) {
       if (&nested.row() == &grammar::connection_block && !is_resource) {
-        problems_.add("removed-connection", "Invalid connection block",
-                      "Only a managed resource has connections. Remove the block, or name a "
-                      "resource in \"from\".",
+        problems_.add({rules::removed_connection,
+                       "Only a managed resource has connections. Remove the block, or name a "
+                       "resource in \"from\"."},
                       {nested.node()});
       }
       if (nested.type() == grammar::provisioner_block.name)
@@ -108,17 +105,17 @@ class AddressCheck {
                                  bool is_resource) {
     const bool is_late = provisioner.get("when").try_as<std::string>() == "destroy";
     if (!is_late) {
-      problems_.add("removed-provisioner",
-                    module_.is_for_opentofu() ? "Invalid \"removed.provisioner\" block"
-                                              : "Invalid provisioner block",
-                    "What is removed can only be destroyed. Set \"when\" to \"destroy\".",
+      problems_.add({rules::removed_provisioner,
+                     module_.is_for_opentofu() ? "Invalid \"removed.provisioner\" block"
+                                               : "Invalid provisioner block",
+                     "What is removed can only be destroyed. Set \"when\" to \"destroy\"."},
                     {provisioner.node()});
     } else if (!is_resource) {
       const bool is_for_opentofu = module_.is_for_opentofu();
-      problems_.add("removed-provisioner",
-                    is_for_opentofu ? "Invalid \"removed\" block" : "Invalid provisioner block",
-                    "Only a managed resource has provisioners. Remove the provisioner, or name a "
-                    "resource in \"from\".",
+      problems_.add({rules::removed_provisioner,
+                     is_for_opentofu ? "Invalid \"removed\" block" : "Invalid provisioner block",
+                     "Only a managed resource has provisioners. Remove the provisioner, or name a "
+                     "resource in \"from\"."},
                     {is_for_opentofu ? block.node() : provisioner.node()});
     }
   }
@@ -145,10 +142,11 @@ class AddressCheck {
       check_import_provider(block, resource);
       check_import_instance(block, *address, steps, resource);
     } else if (module_.is_whole() && (address->key != 0 || block.get("for_each"))) {
-      report_import(block, "import-target", "Configuration for import target does not exist",
-                    joined({"There is no resource \"", address->type, "\" \"", address->name,
-                            "\". One can be generated, but neither several nor an instance of ",
-                            "several. Declare the resource."}));
+      report_import(block,
+                    {rules::import_target,
+                     joined({"There is no resource \"", address->type, "\" \"", address->name,
+                             "\". One can be generated, but neither several nor an instance of ",
+                             "several. Declare the resource."})});
     }
   }
 
@@ -156,23 +154,23 @@ class AddressCheck {
   void check_calculated_import(const BlockView& block, const SyntaxNode& step) {
     const bool is_terraform = module_.target() && !module_.is_for_opentofu();
     if (!is_terraform || block.get("for_each") || step.kind() != SyntaxKind::index) return;
-    report_import(block, "invalid-expression", "Invalid expression",
-                  "Without for_each, the index of the instance must be a number or a string.");
+    report_import(block,
+                  {rules::invalid_expression,
+                   "Without for_each, the index of the instance must be a number or a string."});
   }
 
-  void report_import(const BlockView& block, std::string_view rule, std::string_view summary,
-                     std::string detail) {
-    problems_.add(rule, std::string(summary), std::move(detail), {block.get("to").node()});
+  void report_import(const BlockView& block, Finding finding) {
+    problems_.add(std::move(finding), {block.get("to").node()});
   }
   void report_import_address(const BlockView& block) {
-    problems_.add("import-address", "Invalid import address",
-                  "What is imported becomes a managed resource: name one by type and name, with "
-                  "the index of an instance if it has several.",
+    problems_.add({rules::import_address,
+                   "What is imported becomes a managed resource: name one by type and name, with "
+                   "the index of an instance if it has several."},
                   {argument_item_of(block.node(), "to")});
   }
 
   void report_import_provider(const BlockView& block, std::string detail) {
-    problems_.add("import-provider", "Invalid import provider argument", std::move(detail),
+    problems_.add({rules::import_provider, std::move(detail)},
                   {argument_item_of(block.node(), "provider")});
   }
 
@@ -187,8 +185,8 @@ class AddressCheck {
       for (const BlockView& call : module_.merged().blocks(grammar::module_block.name))
         consider(call.label(0));
     });
-    report_import(block, "import-target", "Configuration for import target does not exist",
-                  joined({"There is no module \"", address.call, "\".", near}));
+    report_import(block, {rules::import_target,
+                          joined({"There is no module \"", address.call, "\".", near})});
   }
 
   void check_import_provider(const BlockView& block, const BlockView& resource) {
@@ -225,8 +223,8 @@ class AddressCheck {
       detail = joined({"has no ", is_text ? "for_each" : "count", ", so there is no instance [",
                        is_text ? "\"" : "", steps[address.key], is_text ? "\"" : "", "]."});
     }
-    report_import(block, "import-instance", "Invalid import 'to' expression",
-                  joined({"The resource ", resource.address(), " ", detail}));
+    report_import(block, {rules::import_instance,
+                          joined({"The resource ", resource.address(), " ", detail})});
   }
 
   const CheckedModule& module_;

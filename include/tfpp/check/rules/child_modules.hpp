@@ -75,18 +75,18 @@ class ChildModuleCheck {
       for (const BlockView& block : file.document->blocks()) {
         if (&block.row() == &grammar::import_block && !module_.has(grammar::nested_imports_since)) {
           problems_.add(
-              "import-in-child-module", "Invalid import configuration",
-              "This module is called by another, and only the root module can import before "
-              "Terraform 1.16. Move the block there, with the address of the resource seen from "
-              "there.",
+              {rules::import_in_child_module,
+               "This module is called by another, and only the root module can import before "
+               "Terraform 1.16. Move the block there, with the address of the resource seen from "
+               "there."},
               {block.node()});
         }
         for (const BlockView& backend : block.blocks(grammar::backend_block.name)) {
           if (&backend.row() != &grammar::backend_block) continue;
           problems_.add(
-              "backend-in-child-module", "Backend configuration ignored",
-              "The state of a module that is called is kept with that of the root module, "
-              "whose backend counts alone. Remove this one.",
+              {rules::backend_in_child_module,
+               "The state of a module that is called is kept with that of the root module, "
+               "whose backend counts alone. Remove this one."},
               {backend.node()}, Severity::warning);
         }
       }
@@ -135,10 +135,10 @@ class ChildModuleCheck {
     const ModuleFolder* folder = folders_.find(path);
     if (folder == nullptr) {
       problems_.add(
-          "unreadable-module", "Unreadable module directory",
-          joined({"There is no folder ", path, ", where the module \"", block.label(0),
-                  "\" should be. The source of a local module is the path of its folder, seen "
-                  "from the folder of this file."}),
+          {rules::unreadable_module,
+           joined({"There is no folder ", path, ", where the module \"", block.label(0),
+                   "\" should be. The source of a local module is the path of its folder, seen "
+                   "from the folder of this file."})},
           {source.node()});
     }
     numbers_.emplace(block.label(0), calls_.size());
@@ -159,9 +159,9 @@ class ChildModuleCheck {
       DocumentPart part{call.block.node()};
       part.offset = DocumentPart::closing;
       problems_.add(
-          "missing-module-argument", "Missing required argument",
-          joined({"The module \"", call.block.label(0), "\" needs a value for its variable \"",
-                  variable.label(0), "\", which has no default. Set the argument of that name."}),
+          {rules::missing_module_argument,
+           joined({"The module \"", call.block.label(0), "\" needs a value for its variable \"",
+                   variable.label(0), "\", which has no default. Set the argument of that name."})},
           part);
     }
   }
@@ -176,10 +176,10 @@ class ChildModuleCheck {
       // Null is no block, and not a value for a variable.
       if (!is_escape && is_reserved_block(grammar::module_block, name)) return;
       if (!given.insert(name).second) {
-        return problems_.add(
-            "duplicate-module-argument", "Duplicate argument",
-            joined({"The argument \"", name, "\" is set outside of \"_\", too. Keep one of them."}),
-            {item});
+        return problems_.add({rules::duplicate_module_argument,
+                              joined({"The argument \"", name,
+                                      "\" is set outside of \"_\", too. Keep one of them."})},
+                             {item});
       }
       const bool is_unknown =
           call.child->is_whole() && !call.child->find(grammar::variable_block.name, {name});
@@ -193,8 +193,8 @@ class ChildModuleCheck {
         consider(one.label(0));
     });
     problems_.add(
-        "unknown-module-argument", "Extraneous JSON object property",
-        joined({"The module \"", call.block.label(0), "\" has no variable \"", name, "\".", near}),
+        {rules::unknown_module_argument, joined({"The module \"", call.block.label(0),
+                                                 "\" has no variable \"", name, "\".", near})},
         {item});
   }
 
@@ -252,8 +252,7 @@ class ChildModuleCheck {
 
   void report_output(const CheckedExpression& expression, const SyntaxNode& step,
                      std::string detail) {
-    problems_.add("unknown-output", "Unsupported attribute", std::move(detail),
-                  expression.part(step));
+    problems_.add({rules::unknown_output, std::move(detail)}, expression.part(step));
   }
 
   const CheckedModule& module_;
@@ -293,10 +292,10 @@ class ModuleCycleCheck {
   }
 
   static void report(const BlockView& call, CheckProblems& problems) {
-    problems.add("module-cycle", "Module calls itself",
-                 joined({"The module \"", call.label(0),
-                         "\" leads back to the module that calls it, so there would be no end "
-                         "of modules. Remove the call, or mend its source."}),
+    problems.add({rules::module_cycle,
+                  joined({"The module \"", call.label(0),
+                          "\" leads back to the module that calls it, so there would be no end "
+                          "of modules. Remove the call, or mend its source."})},
                  {call.node()});
   }
 

@@ -101,11 +101,11 @@ class ComputedKeyCheck {
 
   void report(const ValueReader& text, const SyntaxNode& node, const ReferenceSteps& resource) {
     const std::string address = joined({resource[0], ".", resource[1]});
-    problems_.add("computed-for-each-key", "Invalid for_each argument",
-                  joined({"Terraform knows the id of ", address,
-                          " only after it has created it, but needs the keys of for_each to plan. "
-                          "Use keys from the configuration, and the id as a value: { main = ",
-                          address, ".id }."}),
+    problems_.add({rules::computed_for_each_key,
+                   joined({"Terraform knows the id of ", address,
+                           " only after it has created it, but needs the keys of for_each to plan. "
+                           "Use keys from the configuration, and the id as a value: { main = ",
+                           address, ".id }."})},
                   {text.node(), node.begin_offset(), node.end_offset() - node.begin_offset()},
                   Severity::warning);
   }

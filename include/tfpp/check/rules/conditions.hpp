@@ -43,10 +43,11 @@ class ConditionCheck {
   void check_something(const BlockView& block) {
     const ValueReader condition = block.get("condition");
     if (!condition || refers_to_anything(condition)) return;
-    problems_.add("constant-condition", joined({"Invalid ", block.type(), " expression"}),
-                  "The condition refers to nothing, so it always comes out the same. Refer to what "
-                  "must hold, in ${ }.",
-                  {condition.node()});
+    problems_.add(
+        {rules::constant_condition, joined({"Invalid ", block.type(), " expression"}),
+         "The condition refers to nothing, so it always comes out the same. Refer to what "
+         "must hold, in ${ }."},
+        {condition.node()});
   }
 
   void check_validation(std::string_view variable, const BlockView& block) {
@@ -65,20 +66,20 @@ class ConditionCheck {
       });
     }
     if (refers) return;
-    problems_.add("validation-without-variable", "Invalid variable validation condition",
-                  joined({"The condition does not look at the value that it is to judge. Refer to "
-                          "var.",
-                          variable, " in it."}),
+    problems_.add({rules::validation_without_variable,
+                   joined({"The condition does not look at the value that it is to judge. Refer to "
+                           "var.",
+                           variable, " in it."})},
                   {condition.node()});
   }
 
   void report_other(std::string_view variable, std::string_view argument,
                     const ReferenceSteps& steps, const ValueReader& text) {
     const std::size_t begin = steps.node().begin_offset();
-    problems_.add("validation-reference", "Invalid reference in variable validation",
-                  joined({"Before version 1.9, ", argument,
-                          " of a validation can refer to its own variable only, var.", variable,
-                          ". Refer to nothing else, or ask for a newer version."}),
+    problems_.add({rules::validation_reference,
+                   joined({"Before version 1.9, ", argument,
+                           " of a validation can refer to its own variable only, var.", variable,
+                           ". Refer to nothing else, or ask for a newer version."})},
                   {text.node(), begin, steps.end(steps.size() - 1) - begin});
   }
 

@@ -166,9 +166,11 @@ class CycleCheck {
     if (!to) return;
     if (*to != from) return add(from, *to, part_of(expression, steps));
     if (is_of(expression.block(), grammar::locals_block)) {
-      report_self(expression, steps, "self-referencing-local", "Self-referencing local value",
-                  joined({"The local value \"", expression.argument(),
-                          "\" is calculated from itself. Give what it starts from another name."}));
+      report_self(
+          expression, steps,
+          {rules::self_referencing_local,
+           joined({"The local value \"", expression.argument(),
+                   "\" is calculated from itself. Give what it starts from another name."})});
     } else if (is_resource(expression.block())) {
       check_self(expression, steps);
     }
@@ -220,11 +222,12 @@ class CycleCheck {
     if (is_own_part(expression) || (!is_repetition && !has_instances(block))) return;
     const std::size_t name = find_address_root(steps[0]) == nullptr ? 1 : 2;
     if (steps.is_key(name + 1)) return;
-    report_self(expression, steps, "self-referential-block", "Self-referential block",
-                joined({block.address(),
-                        " is made from its own attributes, which nobody knows before it is there. "
-                        "Only its provisioners, connections and postconditions can refer to it, "
-                        "as self."}));
+    report_self(expression, steps,
+                {rules::self_referential_block,
+                 joined({block.address(),
+                         " is made from its own attributes, which nobody knows before it is there. "
+                         "Only its provisioners, connections and postconditions can refer to it, "
+                         "as self."})});
   }
   /// Whether it is no part of what the provider gets.
   static bool is_own_part(const CheckedExpression& expression) {
@@ -256,8 +259,8 @@ class CycleCheck {
   }
 
   void report_self(const CheckedExpression& expression, const ReferenceSteps& steps,
-                   std::string_view rule, std::string_view summary, std::string detail) {
-    problems_.add(rule, summary, std::move(detail), part_of(expression, steps));
+                   Finding finding) {
+    problems_.add(std::move(finding), part_of(expression, steps));
   }
 
   void report(std::vector<Edge> cycle) {
@@ -273,11 +276,11 @@ class CycleCheck {
     }
     if (cycle.size() > most_told) summary += ", ...";
     problems_.add(
-        "cycle", summary,
-        joined({"Each of these ", std::to_string(cycle.size()),
-                " needs the next one, and the last the first, so that none can be "
-                "calculated. Remove one of the references: here ",
-                graph_.name(cycle[0].from), " refers to ", graph_.name(cycle[0].to), "."}),
+        {rules::cycle, summary,
+         joined({"Each of these ", std::to_string(cycle.size()),
+                 " needs the next one, and the last the first, so that none can be "
+                 "calculated. Remove one of the references: here ",
+                 graph_.name(cycle[0].from), " refers to ", graph_.name(cycle[0].to), "."})},
         cycle[0].part);
   }
 

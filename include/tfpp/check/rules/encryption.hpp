@@ -91,10 +91,11 @@ class EncryptionCheck {
       if (!is_bare || (is_key_provider && position.value.place().name != "chain")) return;
       if (is_key_provider && !module_.has(grammar::bare_chain_since)) {
         return problems_.add(
-            "unsuitable-value-type", "Unsuitable value type",
-            joined({"OpenTofu takes the address of a key provider without ${ } from 1.12 on. Write "
-                    "${",
-                    text, "}."}),
+            {rules::unsuitable_value_type,
+             joined(
+                 {"OpenTofu takes the address of a key provider without ${ } from 1.12 on. Write "
+                  "${",
+                  text, "}."})},
             {node});
       }
       const ParsedSyntax parsed = parse_expression(text);
@@ -108,9 +109,9 @@ class EncryptionCheck {
     const DocumentPart part{node, steps.node().begin_offset(),
                             steps.end(2) - steps.node().begin_offset()};
     if (!steps.is_name(1) || !steps.is_name(2)) {
-      return problems_.add("encryption-reference", "Invalid Key Provider expression format",
-                           "A key provider is named by its type and its name, as in "
-                           "key_provider.pbkdf2.main.",
+      return problems_.add({rules::encryption_reference, "Invalid Key Provider expression format",
+                            "A key provider is named by its type and its name, as in "
+                            "key_provider.pbkdf2.main."},
                            part);
     }
     check_declared(key_providers_, joined({steps[1], ".", steps[2]}), "key provider",
@@ -123,8 +124,9 @@ class EncryptionCheck {
     const std::string near = CheckedModule::suggestion(name, [&](const auto& consider) {
       for (const std::string& other : declared) consider(other);
     });
-    problems_.add("undeclared-encryption", joined({"Reference to undeclared ", what}),
-                  joined({"The encryption block has no ", type, ".", name, ".", near}), part);
+    problems_.add({rules::undeclared_encryption, joined({"Reference to undeclared ", what}),
+                   joined({"The encryption block has no ", type, ".", name, ".", near})},
+                  part);
   }
 
   // Methods.
@@ -143,16 +145,16 @@ class EncryptionCheck {
     const ReferenceSteps steps(parsed.tree().root());
     if (steps.size() != 3 || steps[0] != grammar::encryption_method_block.name ||
         !steps.is_name(1) || !steps.is_name(2)) {
-      return problems_.add("encryption-reference", "Invalid encryption method identifier",
-                           "A method is named by its type and its name, as in "
-                           "method.aes_gcm.main.",
+      return problems_.add({rules::encryption_reference, "Invalid encryption method identifier",
+                            "A method is named by its type and its name, as in "
+                            "method.aes_gcm.main."},
                            {method.node()});
     }
     const bool is_enforced = block.get("enforced").try_as<bool>().value_or(false);
     if (is_enforced && steps[1] == "unencrypted") {
-      problems_.add("enforced-encryption", "Unencrypted method is forbidden",
-                    "\"enforced\" demands encryption, and this method does not encrypt. Choose "
-                    "another method, or set \"enforced\" to false.",
+      problems_.add({rules::enforced_encryption,
+                     "\"enforced\" demands encryption, and this method does not encrypt. Choose "
+                     "another method, or set \"enforced\" to false."},
                     {method.node()});
     }
     check_declared(methods_, joined({steps[1], ".", steps[2]}), "encryption method",

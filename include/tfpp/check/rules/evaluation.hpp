@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/check/module/fault_report.hpp>
 #include <tfpp/check/module/scope.hpp>
+#include <tfpp/check/module/value_problem.hpp>
 #include <tfpp/check/rules/imports.hpp>
 #include <tfpp/evaluate/argument_rules.hpp>
 
@@ -92,11 +92,10 @@ class EvaluationCheck {
     const bool is_told = faulty_defaults_.contains(variable.address()) && !result.value.is_null();
     const auto fault = is_told ? std::nullopt : fault_of_default(variable, result.value);
     if (!fault) return;
-    problems_.add(rule_of_summary(fault->summary), fault->summary, fault->detail,
-                  {override_block.node()});
+    problems_.add(*fault, {override_block.node()});
   }
-  static std::optional<ArgumentFault> fault_of_default(const BlockView& variable,
-                                                       const EvaluatedValue& value) {
+  static std::optional<Finding> fault_of_default(const BlockView& variable,
+                                                 const EvaluatedValue& value) {
     const bool nullable = variable.get("nullable").try_as<bool>().value_or(true);
     return tfpp::check_default(value, constraint_of(variable.get("type")), nullable);
   }
@@ -150,8 +149,8 @@ class EvaluationCheck {
   }
 
   /// What is wrong with the value of an argument for which the language itself has a rule.
-  static std::optional<ArgumentFault> fault_of(const grammar::BlockType& row, std::string_view name,
-                                               const EvaluatedValue& value) {
+  static std::optional<Finding> fault_of(const grammar::BlockType& row, std::string_view name,
+                                         const EvaluatedValue& value) {
     if (&row == &grammar::dynamic_block)
       return name == "for_each" ? check_dynamic_for_each(value) : std::nullopt;
     if (name == "count") return check_count(value);
@@ -185,9 +184,9 @@ class EvaluationCheck {
       report(condition, check_condition(value));
       const Converted holds = convert(value, EvaluatedType::boolean(), scope_.budget());
       if (!holds.ok() || !holds.value.has_content() || holds.value.as_bool()) continue;
-      problems_.add("failed-precondition", "Module output value precondition failed",
-                    joined({"The condition is false whatever the variables are, so ",
-                            output.address(), " can never be calculated."}),
+      problems_.add({rules::failed_precondition,
+                     joined({"The condition is false whatever the variables are, so ",
+                             output.address(), " can never be calculated."})},
                     {condition.node()});
     }
   }
@@ -196,10 +195,10 @@ class EvaluationCheck {
 
   template <class Faults>
   void report(const Faults& faults) {
-    for (const ValueFault& one : faults) report_fault(problems_, one);
+    for (const ValueFault& one : faults) problems_.add(to_check_problem(one));
   }
-  void report(const ValueReader& value, const std::optional<ArgumentFault>& fault) {
-    if (fault) report_fault(problems_, value, *fault);
+  void report(const ValueReader& value, const std::optional<Finding>& fault) {
+    if (fault) problems_.add(*fault, {value.node()});
   }
   const CheckedModule& module_;
   CheckProblems& problems_;

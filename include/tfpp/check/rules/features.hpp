@@ -60,8 +60,9 @@ class FeatureCheck {
  private:
   void report(const DocumentPart& part, std::string_view summary, std::string_view what,
               grammar::Since since, Severity severity = Severity::error) {
-    problems_.add("newer-feature", summary,
-                  grammar::unavailable_text(what, since, *module_.target()), part, severity);
+    problems_.add(
+        {rules::newer_feature, summary, grammar::unavailable_text(what, since, *module_.target())},
+        part, severity);
   }
 
   /// Whether the value is an expression, or a template with something to calculate.

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/check/module/fault_report.hpp>
 #include <tfpp/check/module/scope.hpp>
+#include <tfpp/check/module/value_problem.hpp>
 #include <tfpp/check/rules/conditions.hpp>
 #include <tfpp/evaluate/argument_rules.hpp>
 
@@ -75,9 +75,9 @@ class GivenValues {
     const Variable& variable = found->second;
     const Converted taken = constraint_of(overrides_.get(variable.block, "type")).convert(value);
     if (!taken.ok()) {
-      return problems.add("invalid-variable-value", "Invalid value for input variable",
-                          joined({"The value does not fit the type of ", variable.block.address(),
-                                  ": ", taken.fault->text(), "."}),
+      return problems.add({rules::invalid_variable_value,
+                           joined({"The value does not fit the type of ", variable.block.address(),
+                                   ": ", taken.fault->text(), "."})},
                           part);
     }
     const bool takes_null =
@@ -85,9 +85,9 @@ class GivenValues {
     if (taken.value.is_null() && !takes_null) {
       // A default takes its place.
       if (overrides_.get(variable.block, "default").exists()) return;
-      return problems.add("null-module-argument", "Required variable not set",
-                          joined({"The variable \"", name,
-                                  "\" of the module does not take null. Give it a value."}),
+      return problems.add({rules::null_module_argument,
+                           joined({"The variable \"", name,
+                                   "\" of the module does not take null. Give it a value."})},
                           part);
     }
     check_validations(variable, name, taken.value, part, problems);
@@ -133,9 +133,9 @@ class GivenValues {
       ScopeWithVariable scope(scope_, name, value);
       const EvaluatedArgument result = tfpp::evaluate(condition, scope, scope_.budget());
       if (const bool is_false = report_condition(condition, result, problems); !is_false) continue;
-      problems.add("failed-validation", "Invalid value for variable",
-                   joined({"The value does not pass a validation of ", variable.block.address(),
-                           message_of(validation, scope, value)}),
+      problems.add({rules::failed_validation,
+                    joined({"The value does not pass a validation of ", variable.block.address(),
+                            message_of(validation, scope, value)})},
                    part);
     }
   }
@@ -145,12 +145,12 @@ class GivenValues {
                         CheckProblems& problems) {
     if (!result.ok()) {
       // If it fails without the value as well, that is reported with the module.
-      if (scope_.evaluate(condition).ok()) report_fault(problems, result.problems.front());
+      if (scope_.evaluate(condition).ok()) problems.add(to_check_problem(result.problems.front()));
       return false;
     }
     if (const auto fault = check_validation_condition(result.value)) {
       if (!check_validation_condition(scope_.evaluate(condition).value))
-        report_fault(problems, condition, *fault);
+        problems.add(*fault, {condition.node()});
       return false;
     }
     const Converted holds = convert(result.value, EvaluatedType::boolean(), scope_.budget());

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/check/module/fault_report.hpp>
 #include <tfpp/check/module/instances.hpp>
 #include <tfpp/check/module/scope.hpp>
 #include <tfpp/grammar/feature_versions.hpp>
+#include <tfpp/check/module/value_problem.hpp>
+#include <tfpp/evaluate/argument_rules.hpp>
 
 #include <cstddef>
 #include <optional>
@@ -133,9 +134,9 @@ class ImportCheck {
       if (found || steps[first] != target.type || steps[first + 1] != target.name) return;
       found = true;
       const std::size_t begin = reference.begin_offset();
-      problems_.add("invalid-import-id", "Invalid import id argument",
-                    joined({"The ID must be known before ", target.resource.address(),
-                            " is imported, so it cannot refer to it."}),
+      problems_.add({rules::invalid_import_id,
+                     joined({"The ID must be known before ", target.resource.address(),
+                             " is imported, so it cannot refer to it."})},
                     {text.node(), begin, steps.end(first + 1) - begin});
     });
     return found;
@@ -145,10 +146,10 @@ class ImportCheck {
   bool check_id(const ValueReader& id, EvaluationScope& scope) {
     if (!id.exists()) return true;
     const EvaluatedArgument result = tfpp::evaluate(id, scope, scope_.budget());
-    for (const ValueFault& fault : result.problems) report_fault(problems_, fault);
+    for (const ValueFault& fault : result.problems) problems_.add(to_check_problem(fault));
     if (!result.ok()) return false;
     const auto fault = check_import_id(result.value);
-    if (fault) report_fault(problems_, id, *fault);
+    if (fault) problems_.add(*fault, {id.node()});
     return !fault;
   }
 
@@ -198,8 +199,7 @@ class ImportCheck {
     if (!parsed.ok()) return true;
     const Evaluated key = tfpp::evaluate(parsed.tree(), source, scope, scope_.budget());
     for (const EvaluationProblem& fault : key.problems) {
-      problems_.add(rule_of_summary(fault.summary), fault.summary, fault.detail,
-                    {to.node(), begin + fault.begin, fault.end - fault.begin});
+      problems_.add(fault, {to.node(), begin + fault.begin, fault.end - fault.begin});
     }
     if (!key.ok()) return false;
     if (!key.value.is_known()) return true;
@@ -212,8 +212,9 @@ class ImportCheck {
     const bool is_number = key.kind() == EvaluatedKind::number;
     const bool is_key = !key.is_null() && (is_text || is_number);
     if (!is_key || (is_number && !key.as_number().is_integer())) {
-      problems_.add("invalid-address", "Invalid address",
-                    "The index of an instance must be a whole number or a string.", {to.node()});
+      problems_.add(
+          {rules::invalid_address, "The index of an instance must be a whole number or a string."},
+          {to.node()});
       return false;
     }
     if (is_text ? has_for_each : has_count) return true;
@@ -223,8 +224,7 @@ class ImportCheck {
   }
 
   bool fail_instance(const ValueReader& to, std::string detail) {
-    problems_.add("import-instance", "Invalid import 'to' expression", std::move(detail),
-                  {to.node()});
+    problems_.add({rules::import_instance, std::move(detail)}, {to.node()});
     return false;
   }
   static std::string address_of(const Target& target) {

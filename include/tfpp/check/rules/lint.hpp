@@ -48,17 +48,16 @@ class LintCheck {
     visit(expression.tree.root(), [&](const SyntaxNode& node) {
       if (!node.has(enclosed) || !is_quoted(text, node)) return;
       problems_.add(
-          "interpolation-only", "Template with nothing but an expression",
-          "Within an expression, quotes and ${ } around a single expression make no difference. "
-          "Leave them out.",
+          {rules::interpolation_only,
+           "Within an expression, quotes and ${ } around a single expression make no difference. "
+           "Leave them out."},
           expression.part(node), Severity::warning);
     });
   }
 
  private:
   void report_sensitive(const DocumentPart& part, std::string detail) {
-    problems_.add("sensitive-literal", "Secret in plain text", std::move(detail), part,
-                  Severity::warning);
+    problems_.add({rules::sensitive_literal, std::move(detail)}, part, Severity::warning);
   }
 
   /// What can be no secret is nothing, and what is empty.

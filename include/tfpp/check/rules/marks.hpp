@@ -73,38 +73,39 @@ class MarkCheck {
     const bool is_declared_ephemeral = is_set(block, "ephemeral");
     if (is_root_ && is_declared_ephemeral) {
       if (!is_terraform()) return;
-      return problems_.add("ephemeral-root-output", "Ephemeral output not allowed",
-                           joined({block.address(),
-                                   " is ephemeral, but outputs of the root module are stored. Only "
-                                   "modules that others call can have such outputs."}),
-                           {block.node()});
+      return problems_.add(
+          {rules::ephemeral_root_output,
+           joined({block.address(),
+                   " is ephemeral, but outputs of the root module are stored. Only "
+                   "modules that others call can have such outputs."})},
+          {block.node()});
     }
     const ValueReader value = overrides_.get(block, "value");
     if (!value) return;
     const EvaluatedMarks marks = marks_of(value);
     if (is_root_ && has_mark(marks, EvaluatedMarks::sensitive) && !is_set(block, "sensitive")) {
       return problems_.add(
-          "sensitive-output", "Output refers to sensitive values",
-          joined({block.address(),
-                  " would show sensitive values. If it is to, set sensitive to true; "
-                  "what is not sensitive after all can be passed through "
-                  "nonsensitive."}),
+          {rules::sensitive_output,
+           joined({block.address(),
+                   " would show sensitive values. If it is to, set sensitive to true; "
+                   "what is not sensitive after all can be passed through "
+                   "nonsensitive."})},
           {block.node()});
     }
     if (!is_declared_ephemeral && is_ephemeral(marks)) {
       return problems_.add(
-          "ephemeral-value", "Ephemeral value not allowed",
-          joined({block.address(), " is stored, but ephemeral values must not be. ",
-                  is_root_ ? "Pass it through ephemeralasnull, or remove it."
-                           : "Set ephemeral to true."}),
+          {rules::ephemeral_value,
+           joined({block.address(), " is stored, but ephemeral values must not be. ",
+                   is_root_ ? "Pass it through ephemeralasnull, or remove it."
+                            : "Set ephemeral to true."})},
           {value.node()});
     }
     if (is_declared_ephemeral && wants_ephemeral_values() && !may_be_ephemeral(value)) {
       problems_.add(
-          "ephemeral-output-without-ephemeral-value", "Value not allowed in ephemeral output",
-          joined({block.address(),
-                  " is ephemeral, but its value is not. Set ephemeral to false, or upgrade to "
-                  "Terraform 1.12, which takes it."}),
+          {rules::ephemeral_output_without_ephemeral_value,
+           joined({block.address(),
+                   " is ephemeral, but its value is not. Set ephemeral to false, or upgrade to "
+                   "Terraform 1.12, which takes it."})},
           {value.node()});
     }
   }
@@ -138,10 +139,10 @@ class MarkCheck {
       const ValueReader value = overrides_.get(block, name);
       if (!value || !is_ephemeral(marks_of(value))) continue;
       problems_.add(
-          "stored-ephemeral-value", "Invalid use of ephemeral value",
-          joined({"The argument \"", name,
-                  "\" is stored, but ephemeral values must not be. Use them in arguments that "
-                  "are only written, in providers, provisioners and connections."}),
+          {rules::stored_ephemeral_value,
+           joined({"The argument \"", name,
+                   "\" is stored, but ephemeral values must not be. Use them in arguments that "
+                   "are only written, in providers, provisioners and connections."})},
           {value.node()});
     }
   }
@@ -156,9 +157,9 @@ class MarkCheck {
       if (!variable || variable.get("ephemeral").try_as<bool>().value_or(false)) continue;
       const ValueReader value = overrides_.get(call, argument.name);
       if (!is_ephemeral(marks_of(value))) continue;
-      problems_.add("ephemeral-value", "Ephemeral value not allowed",
-                    joined({"The variable \"", argument.name, "\" of the module \"", call.label(0),
-                            "\" does not take ephemeral values. Set ephemeral to true there."}),
+      problems_.add({rules::ephemeral_value,
+                     joined({"The variable \"", argument.name, "\" of the module \"", call.label(0),
+                             "\" does not take ephemeral values. Set ephemeral to true there."})},
                     {value.node()});
     }
   }

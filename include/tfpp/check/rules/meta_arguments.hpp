@@ -31,11 +31,11 @@ class MetaArgumentCheck {
     const std::string_view other = has_count ? "count" : "for_each";
     const char* first = argument_item_of(block.node(), other);
     const char* second = argument_item_of(block.block(lifecycle).node(), "enabled");
-    problems_.add("excluded-argument",
-                  has_count ? "Invalid combination of \"count\" and \"enabled\""
-                            : "Invalid combination of \"enabled\" and \"for_each\"",
-                  joined({"Both say how many instances ", block.address(), " has. Remove ", other,
-                          " or enabled."}),
+    problems_.add({rules::excluded_argument,
+                   has_count ? "Invalid combination of \"count\" and \"enabled\""
+                             : "Invalid combination of \"enabled\" and \"for_each\"",
+                   joined({"Both say how many instances ", block.address(), " has. Remove ", other,
+                           " or enabled."})},
                   {first < second ? first : second});
   }
 
@@ -51,9 +51,8 @@ class MetaArgumentCheck {
   }
 
  private:
-  void report(const CheckedExpression& expression, const SyntaxNode& node, std::string_view rule,
-              std::string_view summary, std::string detail) {
-    problems_.add(rule, summary, std::move(detail), expression.part(node));
+  void report(const CheckedExpression& expression, const SyntaxNode& node, Finding finding) {
+    problems_.add(std::move(finding), expression.part(node));
   }
 
   // depends_on
@@ -63,17 +62,18 @@ class MetaArgumentCheck {
     if (reference.kind() != SyntaxKind::reference) return;
     const ReferenceSteps steps(reference);
     if (steps[0] == "action" && module_.has(grammar::action_block.since)) {
-      return report(expression, reference, "depends-on-action",
-                    "Invalid depends_on Action Reference",
-                    "Nothing can depend on an action. Name the resource that triggers it.");
+      return report(expression, reference,
+                    {rules::depends_on_action,
+                     "Nothing can depend on an action. Name the resource that triggers it."});
     }
     const std::size_t size = size_of_object(steps);
     if (size == 0 || steps.size() <= size) return;
     const std::string_view text = text_of(expression.position.value.node());
     const std::size_t begin = reference.begin_offset();
-    report(expression, reference, "depends-on-attribute", "Invalid depends_on reference",
-           joined({"This is a part of ", text.substr(begin, steps.end(size - 1) - begin),
-                   ", and only on the whole can something depend. Leave off what follows it."}));
+    report(expression, reference,
+           {rules::depends_on_attribute,
+            joined({"This is a part of ", text.substr(begin, steps.end(size - 1) - begin),
+                    ", and only on the whole can something depend. Leave off what follows it."})});
   }
 
   /// How many steps name the object that a reference begins with; 0 if that cannot be told.
@@ -114,31 +114,33 @@ class MetaArgumentCheck {
           }
         });
     if (!is_sound || resources == 1) return;
-    report(expression, expression.tree.root(), "replace-triggered-by-target",
-           "Invalid replace_triggered_by expression",
-           resources == 0 ? "An element names the resource whose change asks for the replacement, "
-                            "or one of its attributes; this names none."
-                          : "An element names one resource; this names several. Make an element of "
-                            "each.");
+    report(
+        expression, expression.tree.root(),
+        {rules::replace_triggered_by_target,
+         resources == 0 ? "An element names the resource whose change asks for the replacement, "
+                          "or one of its attributes; this names none."
+                        : "An element names one resource; this names several. Make an element of "
+                          "each."});
   }
 
   /// Whether the reference names an object. If not, that is told.
   bool is_complete(const CheckedExpression& expression, const ReferenceSteps& steps) {
     if (is_kept(steps[0])) {
       report(
-          expression, steps.node(), "reserved-symbol", "Reserved symbol name",
-          joined({"The name ", steps[0],
-                  " is kept for a later version of the language. If a provider has resources of ",
-                  "that type, write resource.", steps[0], "."}));
+          expression, steps.node(),
+          {rules::reserved_symbol,
+           joined({"The name ", steps[0],
+                   " is kept for a later version of the language. If a provider has resources of ",
+                   "that type, write resource.", steps[0], "."})});
       return false;
     }
     const AddressRoot* root = find_address_root(steps[0]);
     const std::size_t names = root == nullptr ? 1 : root->names;
     for (std::size_t i = 1; i <= names; ++i) {
       if (steps.is_name(i)) continue;
-      report(expression, steps.node(), "invalid-reference", "Invalid reference",
-             joined({"\"", steps[0], "\" must be followed by ",
-                     names == 2 ? "type and name" : "a name", "."}));
+      report(expression, steps.node(),
+             {rules::invalid_reference, joined({"\"", steps[0], "\" must be followed by ",
+                                                names == 2 ? "type and name" : "a name", "."})});
       return false;
     }
     return true;
@@ -150,8 +152,9 @@ class MetaArgumentCheck {
     const AddressRoot* root = find_address_root(steps[0]);
     const std::size_t key = root == nullptr ? 2 : root->names + 1;
     if (!is_resource(steps) || !steps.is_impossible_key(key)) return true;
-    report(expression, steps.node(), "invalid-instance-key", "Invalid index key",
-           "The key of an instance must be a whole number or a string.");
+    report(expression, steps.node(),
+           {rules::invalid_instance_key,
+            "The key of an instance must be a whole number or a string."});
     return false;
   }
 
@@ -166,14 +169,15 @@ class MetaArgumentCheck {
     if (root == "each" ? steps[1] == "key" : root == "count" && steps[1] == "index") return;
     const bool is_repetition = root == "each" || root == "count";
     report(
-        expression, steps.node(), "replace-triggered-by-reference",
-        joined({"Invalid ", is_repetition ? root : "", is_repetition ? " " : "",
-                "reference in replace_triggered_by expression"}),
-        joined(
-            {"Beside the resource, an element can refer to count.index and each.key only, not to ",
-             root, is_repetition ? "." : "", is_repetition ? steps[1] : "",
-             ". To replace a resource when another value changes, let a terraform_data hold ",
-             "the value and name that."}));
+        expression, steps.node(),
+        {rules::replace_triggered_by_reference,
+         joined({"Invalid ", is_repetition ? root : "", is_repetition ? " " : "",
+                 "reference in replace_triggered_by expression"}),
+         joined(
+             {"Beside the resource, an element can refer to count.index and each.key only, not to ",
+              root, is_repetition ? "." : "", is_repetition ? steps[1] : "",
+              ". To replace a resource when another value changes, let a terraform_data hold ",
+              "the value and name that."})});
   }
 
   const CheckedModule& module_;

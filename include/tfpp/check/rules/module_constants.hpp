@@ -55,10 +55,10 @@ class ModuleConstantCheck {
     if (!parsed.ok() || report_references(argument, value, parsed.tree())) return;
     if (!is_unknown(parsed.tree().root())) return;
     problems_.add(
-        "unknown-module-source", joined({"Unknown module ", argument}),
-        joined({"Terraform installs modules before it knows the values of most variables. "
-                "Set \"const\": true on each variable that the ",
-                argument, " needs."}),
+        {rules::unknown_module_source, joined({"Unknown module ", argument}),
+         joined({"Terraform installs modules before it knows the values of most variables. "
+                 "Set \"const\": true on each variable that the ",
+                 argument, " needs."})},
         {value.node()});
   }
 
@@ -72,10 +72,11 @@ class ModuleConstantCheck {
       if (kind == AddressKind::path && argument == "source") return;
       found = true;
       problems_.add(
-          "module-source-reference", joined({"Invalid module ", argument}),
-          joined({"Terraform installs modules before it evaluates anything else, so the ", argument,
-                  " can only refer to variables with \"const\": true and to "
-                  "local values made of these."}),
+          {rules::module_source_reference, joined({"Invalid module ", argument}),
+           joined({"Terraform installs modules before it evaluates anything else, so the ",
+                   argument,
+                   " can only refer to variables with \"const\": true and to "
+                   "local values made of these."})},
           {value.node(), node.begin_offset(), node.end_offset() - node.begin_offset()});
     });
     return found;

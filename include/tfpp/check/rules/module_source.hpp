@@ -101,11 +101,11 @@ class ModuleSourceCheck {
     } else if (!is_local_source(text) && !RegistrySource::matches(text) &&
                !may_be_remote_source(text)) {
       problems_.add(
-          "module-source", "Invalid module source address",
-          joined({"\"", text,
-                  "\" is neither a folder, which begins with ./ or ../, nor a module in a "
-                  "registry, as in NAMESPACE/NAME/SYSTEM, nor the address of a "
-                  "repository or archive."}),
+          {rules::module_source,
+           joined({"\"", text,
+                   "\" is neither a folder, which begins with ./ or ../, nor a module in a "
+                   "registry, as in NAMESPACE/NAME/SYSTEM, nor the address of a "
+                   "repository or archive."})},
           {source.node()});
     }
   }
@@ -137,11 +137,11 @@ class ModuleSourceCheck {
 
   void check_registry(const ValueReader& source, std::string_view text) {
     if (RegistrySource::matches(text)) return;
-    problems_.add("registry-source", "Invalid registry module source address",
-                  joined({"Only modules in a registry have versions, and \"", text,
-                          "\" is no address there: [HOST/]NAMESPACE/NAME/SYSTEM. Remove "
-                          "\"version\"",
-                          is_local_source(text) ? "." : ", or mend the source."}),
+    problems_.add({rules::registry_source,
+                   joined({"Only modules in a registry have versions, and \"", text,
+                           "\" is no address there: [HOST/]NAMESPACE/NAME/SYSTEM. Remove "
+                           "\"version\"",
+                           is_local_source(text) ? "." : ", or mend the source."})},
                   {source.node()});
   }
 

@@ -117,10 +117,10 @@ class ModulesUnderTest {
     const std::optional<std::string> path = call ? path_of(call) : std::nullopt;
     if (!path || folders_.find(*path) != nullptr) return;
     problems_.add(
-        "unreadable-module", "Unreadable module directory",
-        joined({"There is no folder ", *path, ", where the module of the run \"", run.label(0),
-                "\" should be. The path starts at the folder of the module that the test "
-                "file belongs to, even if the file is in its folder tests."}),
+        {rules::unreadable_module,
+         joined({"There is no folder ", *path, ", where the module of the run \"", run.label(0),
+                 "\" should be. The path starts at the folder of the module that the test "
+                 "file belongs to, even if the file is in its folder tests."})},
         {call.get("source").node()});
   }
 

@@ -92,14 +92,14 @@ class MoveCheck {
     Move move{block, read(block.get("from")), read(block.get("to"))};
     if (!move.from.is_valid || !move.to.is_valid) return;
     if (move.from.text == move.to.text) {
-      return problems_.add("redundant-move", "Redundant move statement",
-                           joined({"Both addresses are ", move.from.text, ". Remove the block."}),
+      return problems_.add({rules::redundant_move,
+                            joined({"Both addresses are ", move.from.text, ". Remove the block."})},
                            {block.node()});
     }
     if (is_declared(move.from, move.to)) {
-      problems_.add("moved-object-exists", "Moved object still exists",
-                    joined({move.from.text, " is still declared, so it cannot have become ",
-                            move.to.text, ". Remove its declaration, or the moved block."}),
+      problems_.add({rules::moved_object_exists,
+                     joined({move.from.text, " is still declared, so it cannot have become ",
+                             move.to.text, ". Remove its declaration, or the moved block."})},
                     {block.node()});
     }
     moves.push_back(std::move(move));
@@ -131,11 +131,11 @@ class MoveCheck {
     const bool is_module = &from.block.row() == &grammar::module_block;
     const std::string_view what = is_module ? "module" : "resource";
     problems_.add(
-        "removed-object-exists",
-        joined({"Removed ", what, module_.is_for_opentofu() ? " block" : "", " still exists"}),
-        joined({from.text,
-                " is declared here, and a removed block says that it is gone. "
-                "Remove one of the two."}),
+        {rules::removed_object_exists,
+         joined({"Removed ", what, module_.is_for_opentofu() ? " block" : "", " still exists"}),
+         joined({from.text,
+                 " is declared here, and a removed block says that it is gone. "
+                 "Remove one of the two."})},
         {declaration_of(from.block).node()});
   }
 
@@ -169,14 +169,10 @@ class MoveCheck {
     }
   }
   void report_ambiguous(const Move& move, const Move& earlier, std::string detail) {
-    CheckProblem problem;
-    problem.rule = "ambiguous-move";
-    problem.summary = "Ambiguous move statements";
-    problem.detail = std::move(detail);
-    problem.part = {move.block.node()};
-    problem.related = {earlier.block.node()};
-    problem.related_note = "the other moved block";
-    problems_.add(std::move(problem));
+    problems_.add({Finding(rules::ambiguous_move, std::move(detail)),
+                   {move.block.node()},
+                   {earlier.block.node()},
+                   "the other moved block"});
   }
 
   void check_circles(const std::vector<Move>& moves) {
@@ -191,9 +187,8 @@ class MoveCheck {
         const auto [found, is_new] = seen.emplace(at, walk);
         if (!is_new) {
           if (found->second != walk) break;
-          problems_.add("move-cycle", "Cyclic dependency in move statements",
-                        joined({"The moves lead back to where they began: ", chain,
-                                ". Remove one of the moved blocks."}),
+          problems_.add({rules::move_cycle, joined({"The moves lead back to where they began: ",
+                                                    chain, ". Remove one of the moved blocks."})},
                         {at->block.node()});
           break;
         }

@@ -38,10 +38,10 @@ class PassedProviderCheck {
       const bool is_there = passed.contains(name) || providers_.configured().contains(name);
       if (is_there || !is_whole_) continue;
       problems_.add(
-          "missing-provider-configuration", "Missing required provider configuration",
-          joined({"The module \"", call.label(0), "\" expects a configuration of the provider ",
-                  name, ". Add an entry for it to the argument providers, as in {\"", name,
-                  "\": \"", name.substr(0, name.find('.')), "\"}."}),
+          {rules::missing_provider_configuration,
+           joined({"The module \"", call.label(0), "\" expects a configuration of the provider ",
+                   name, ". Add an entry for it to the argument providers, as in {\"", name,
+                   "\": \"", name.substr(0, name.find('.')), "\"}."})},
           {call.node()});
     }
     check_repetition(call);
@@ -52,10 +52,10 @@ class PassedProviderCheck {
     const std::string full = ModuleProviders::joined_name(name.name, name.alias);
     if (providers_.configured().contains(full)) {
       problems_.add(
-          "overridden-provider-configuration", "Cannot override provider configuration",
-          joined({"The module \"", call.label(0), "\" configures the provider ", full,
-                  " itself, and cannot be passed another configuration. Remove the entry, or "
-                  "the provider block in the module."}),
+          {rules::overridden_provider_configuration,
+           joined({"The module \"", call.label(0), "\" configures the provider ", full,
+                   " itself, and cannot be passed another configuration. Remove the entry, or "
+                   "the provider block in the module."})},
           {member.key.node()});
     }
     const bool is_declared = providers_.requires_name(full) ||
@@ -70,12 +70,12 @@ class PassedProviderCheck {
     const bool is_default =
         source.empty() || source == joined({"registry.terraform.io/hashicorp/", name.name});
     problems_.add(
-        "undeclared-provider", "Reference to undefined provider",
-        joined({"The module \"", call.label(0), "\" does not declare the provider ", full,
-                name.alias.empty()
-                    ? ". Add it to its required_providers, or remove the entry."
-                    : ". Add it to the configuration_aliases of its required_providers, or "
-                      "remove the entry."}),
+        {rules::undeclared_provider,
+         joined({"The module \"", call.label(0), "\" does not declare the provider ", full,
+                 name.alias.empty()
+                     ? ". Add it to its required_providers, or remove the entry."
+                     : ". Add it to the configuration_aliases of its required_providers, or "
+                       "remove the entry."})},
         {member.key.node()}, is_default ? Severity::warning : Severity::error);
   }
 
@@ -87,10 +87,10 @@ class PassedProviderCheck {
     const std::string due = source_of(providers_, std::string(name.name), is_whole_);
     const std::string source = source_of(parent_providers_, given, is_parent_whole_);
     if (due.empty() || source.empty() || due == source) return;
-    problems_.add("mismatching-provider", "Provider type mismatch",
-                  joined({"The provider ", given, " is ", source, " here, but ", name.name,
-                          " in the module \"", call.label(0), "\" is ", due,
-                          ". Pass a configuration of that provider."}),
+    problems_.add({rules::mismatching_provider,
+                   joined({"The provider ", given, " is ", source, " here, but ", name.name,
+                           " in the module \"", call.label(0), "\" is ", due,
+                           ". Pass a configuration of that provider."})},
                   {member.value.node()});
   }
 
@@ -109,12 +109,11 @@ class PassedProviderCheck {
       const ValueReader value = overrides_.get(call, name);
       if (!value) continue;
       return problems_.add(
-          "repeated-provider-configuration",
-          "Module is incompatible with count, for_each, and depends_on",
-          joined({"The module \"", call.label(0),
-                  "\" configures providers itself, so a call of it cannot have ", name,
-                  ". Configure the providers here, and pass them by the argument "
-                  "providers."}),
+          {rules::repeated_provider_configuration,
+           joined({"The module \"", call.label(0),
+                   "\" configures providers itself, so a call of it cannot have ", name,
+                   ". Configure the providers here, and pass them by the argument "
+                   "providers."})},
           {value.node()});
     }
   }

@@ -121,8 +121,6 @@ class PlanCheck {
   }
 
  private:
-  static constexpr std::string_view trigger_rule = "missing-trigger";
-
   /// Whether there is anything that only a plan knows. If not, nothing is evaluated again.
   [[nodiscard]] bool has_instances() const {
     for (const BlockView& block : module_.merged().blocks()) {
@@ -142,7 +140,7 @@ class PlanCheck {
     EvaluationCheck(module_, overrides_, planned_, found).check_planned();
     for (CheckProblem& problem : found.list()) {
       if (reported_.contains(problem.part.node) || !is_planned(problem.part.node)) continue;
-      problem.rule = "planned-value";
+      problem.rule = &rules::planned_value;
       problem.detail += " Terraform finds this when it plans.";
       problems_.add(std::move(problem));
     }
@@ -277,8 +275,9 @@ class PlanCheck {
                    "instance that exists, or a resource with all its instances."}));
   }
   void report(const ValueReader& element, std::string_view summary, const std::string& detail) {
-    problems_.add(trigger_rule, summary, joined({detail, " Terraform finds this when it plans."}),
-                  {element.node()});
+    problems_.add(
+        {rules::missing_trigger, summary, joined({detail, " Terraform finds this when it plans."})},
+        {element.node()});
   }
 
   const CheckedModule& module_;

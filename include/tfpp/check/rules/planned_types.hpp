@@ -108,7 +108,7 @@ class PlannedTypeCheck {
            "condition between ${ and }.");
   }
 
-  static constexpr std::string_view condition_summary = "Invalid condition result";
+  static constexpr std::string_view condition_summary = rules::invalid_condition_result.summary;
 
   /// Whether a string that contains `text` may convert to a bool.
   static bool may_be_in_bool(std::string_view text) {
@@ -157,7 +157,7 @@ class PlannedTypeCheck {
 
   void report(const ValueReader& value, const SyntaxNode& part, std::string_view summary,
               std::string detail) {
-    problems_.add("plan-type-mismatch", summary, std::move(detail),
+    problems_.add({rules::plan_type_mismatch, summary, std::move(detail)},
                   {value.node(), part.begin_offset(), part.end_offset() - part.begin_offset()});
   }
 

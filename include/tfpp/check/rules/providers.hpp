@@ -117,14 +117,13 @@ class ProviderCheck {
   void check_source(const ValueReader& value) {
     if (!value.is_string() || is_calculated(text_in(value))) return;
     const ProviderSource source = ProviderSource::parse(text_in(value));
-    if (!source.fault.empty()) {
-      return problems_.add("provider-source", std::string(source.fault), std::string(source.detail),
-                           {value.node()});
+    if (source.error) {
+      return problems_.add(*source.error, {value.node()});
     }
     if (!source.is_built_in() || source.type == "terraform") return;
-    problems_.add("built-in-provider", "Missing required provider",
-                  "terraform is the only provider that is built in. Others have a source such as "
-                  "hashicorp/aws.",
+    problems_.add({rules::built_in_provider,
+                   "terraform is the only provider that is built in. Others have a source such as "
+                   "hashicorp/aws."},
                   {value.node()});
   }
 
@@ -151,9 +150,9 @@ class ProviderCheck {
           consider(joined({other.label(0), ".", *alias}));
       }
     });
-    problems_.add("undeclared-provider-configuration", "Provider configuration not present",
-                  joined({"There is no configuration of the provider \"", name.name,
-                          "\" with the alias \"", name.alias, "\".", near}),
+    problems_.add({rules::undeclared_provider_configuration,
+                   joined({"There is no configuration of the provider \"", name.name,
+                           "\" with the alias \"", name.alias, "\".", near})},
                   {own.node()});
   }
 
@@ -170,10 +169,10 @@ class ProviderCheck {
     const std::string_view type = block.label(0);
     const std::string_view name = type.substr(0, type.find('_'));
     if (is_provider_part(name)) return check_implied_name(block, name);
-    problems_.add("implied-provider", "Invalid provider local name",
-                  joined({"The type ", type, " begins with \"", name,
-                          "\", which can be the name of no provider. Mend the type, or name the ",
-                          "provider in \"provider\"."}),
+    problems_.add({rules::implied_provider,
+                   joined({"The type ", type, " begins with \"", name,
+                           "\", which can be the name of no provider. Mend the type, or name the ",
+                           "provider in \"provider\"."})},
                   {block.node()});
   }
 
@@ -183,12 +182,11 @@ class ProviderCheck {
     const char* node = nullptr;
   };
   void report_repeated(std::string_view name, const DocumentPart& part, const Requirement& first) {
-    CheckProblem problem;
-    problem.rule = "duplicate-required-provider";
-    problem.summary = "Duplicate required provider";
-    problem.detail = joined({"The names \"", first.name, "\" and \"", name,
-                             "\" stand for one provider. Use one of them everywhere."});
-    problem.part = part;
+    CheckProblem problem{
+        Finding(rules::duplicate_required_provider,
+                joined({"The names \"", first.name, "\" and \"", name,
+                        "\" stand for one provider. Use one of them everywhere."})),
+        part};
     problem.severity = Severity::warning;
     problem.related.node = first.node;
     problem.related_note = "the other name";

@@ -96,11 +96,12 @@ class ReferenceCheck {
       return;
     }
     if (root == "template" || root == "lazy" || root == "arg") {
-      return report(expression, steps, 0, "reserved-symbol", "Reserved symbol name",
-                    joined({"The name ", root,
-                            " is kept for a later version of the language. If a provider has "
-                            "resources of that type, write resource.",
-                            root, "."}));
+      return report(expression, steps, 0,
+                    {rules::reserved_symbol,
+                     joined({"The name ", root,
+                             " is kept for a later version of the language. If a provider has "
+                             "resources of that type, write resource.",
+                             root, "."})});
     }
     check_resource(expression, steps, AddressKind::resource, 0);
   }
@@ -109,8 +110,8 @@ class ReferenceCheck {
   using Steps = ReferenceSteps;
 
   void report(const CheckedExpression& expression, const Steps& steps, std::size_t last,
-              std::string_view rule, std::string_view summary, std::string detail) {
-    problems_.add(rule, summary, std::move(detail),
+              Finding finding) {
+    problems_.add(std::move(finding),
                   expression.part(steps.node().begin_offset(), steps.end(last)));
   }
 
@@ -131,9 +132,10 @@ class ReferenceCheck {
   }
   void report_destroy(const CheckedExpression& expression, const Steps& steps) {
     report(
-        expression, steps, 0, "destroy-reference", "Invalid reference from destroy provisioner",
-        "When a resource is destroyed, its provisioners and their connections can refer to self, "
-        "count.index and each.key only, since other objects may be gone already.");
+        expression, steps, 0,
+        {rules::destroy_reference,
+         "When a resource is destroyed, its provisioners and their connections can refer to self, "
+         "count.index and each.key only, since other objects may be gone already."});
   }
 
   // References.
@@ -142,18 +144,21 @@ class ReferenceCheck {
   void check_self(const CheckedExpression& expression, const ReferenceScope& scope,
                   const Steps& steps) {
     if (scope.has_self) return;
-    report(expression, steps, 0, "self-out-of-place", "Invalid \"self\" reference",
-           "self is the resource around it; only provisioners, connections, postconditions and "
-           "action triggers can refer to it. Write the address of the resource elsewhere.");
+    report(expression, steps, 0,
+           {rules::self_out_of_place,
+            "self is the resource around it; only provisioners, connections, postconditions and "
+            "action triggers can refer to it. Write the address of the resource elsewhere."});
   }
 
   /// `caller`
   void check_caller(const CheckedExpression& expression, const Steps& steps) {
     if (&expression.block().row() == &grammar::action_block && !expression.position.nested.empty())
       return;
-    report(expression, steps, 0, "caller-out-of-place", "Invalid \"caller\" reference",
-           "caller is the resource that triggers an action; only the config of an action can refer "
-           "to it.");
+    report(
+        expression, steps, 0,
+        {rules::caller_out_of_place,
+         "caller is the resource that triggers an action; only the config of an action can refer "
+         "to it."});
   }
   /// Whether the module has resources of that type, which the word names if there is no target.
   [[nodiscard]] bool is_resource_type(std::string_view word) const {
@@ -168,9 +173,10 @@ class ReferenceCheck {
                     const Steps& steps, const AddressRoot& root) {
     if (!steps.is_name(1)) {
       return report(
-          expression, steps, 1, "invalid-reference", "Invalid reference",
-          joined({"\"", root.word, "\" by itself is no value; name one of its attributes, as in ",
-                  root.word, ".", example_of(root.kind), "."}));
+          expression, steps, 1,
+          {rules::invalid_reference,
+           joined({"\"", root.word, "\" by itself is no value; name one of its attributes, as in ",
+                   root.word, ".", example_of(root.kind), "."})});
     }
     const std::string_view name = steps[1];
     switch (root.kind) {
@@ -206,9 +212,10 @@ class ReferenceCheck {
   void check_variable(const CheckedExpression& expression, const Steps& steps,
                       std::string_view name) {
     if (!module_.is_whole() || module_.find(grammar::variable_block.name, {name})) return;
-    report(expression, steps, 1, "undeclared-variable", "Reference to undeclared input variable",
-           joined({"There is no variable \"", name, "\" in the module.",
-                   suggest_label(grammar::variable_block, name)}));
+    report(
+        expression, steps, 1,
+        {rules::undeclared_variable, joined({"There is no variable \"", name, "\" in the module.",
+                                             suggest_label(grammar::variable_block, name)})});
   }
 
   /// What the first label of a block of that type may be a misspelling of.
@@ -224,55 +231,60 @@ class ReferenceCheck {
     const std::string near = CheckedModule::suggestion(name, [&](const auto& consider) {
       for (const ArgumentView& local : module_.merged().locals()) consider(local.name);
     });
-    report(expression, steps, 1, "undeclared-local", "Reference to undeclared local value",
-           joined({"There is no local value \"", name, "\" in the module.", near}));
+    report(expression, steps, 1,
+           {rules::undeclared_local,
+            joined({"There is no local value \"", name, "\" in the module.", near})});
   }
 
   void check_module(const CheckedExpression& expression, const Steps& steps,
                     std::string_view name) {
     if (module_.is_whole() && !module_.find(grammar::module_block.name, {name})) {
-      return report(expression, steps, 1, "undeclared-module", "Reference to undeclared module",
-                    joined({"There is no module call \"", name, "\" in the module.",
-                            suggest_label(grammar::module_block, name)}));
+      return report(expression, steps, 1,
+                    {rules::undeclared_module,
+                     joined({"There is no module call \"", name, "\" in the module.",
+                             suggest_label(grammar::module_block, name)})});
     }
     if (steps.is_impossible_key(2)) return report_key(expression, steps, 2);
     if (!steps.is_key(2) || !steps.is_key(3)) return;
-    report(expression, steps, 3, "invalid-reference", "Invalid reference",
-           "The index chooses an instance of the module; the name of an output must follow it.");
+    report(expression, steps, 3,
+           {rules::invalid_reference,
+            "The index chooses an instance of the module; the name of an output must follow it."});
   }
 
   /// @param key the step with it
   void report_key(const CheckedExpression& expression, const Steps& steps, std::size_t key) {
     const std::size_t end = key < steps.size() ? steps.end(key) : steps.rest()->end_offset();
-    problems_.add("invalid-instance-key", "Invalid index key",
-                  "The key of an instance must be a whole number or a string.",
-                  expression.part(steps.end(key - 1), end));
+    problems_.add(
+        {rules::invalid_instance_key, "The key of an instance must be a whole number or a string."},
+        expression.part(steps.end(key - 1), end));
   }
 
   void check_each(const CheckedExpression& expression, const ReferenceScope& scope,
                   const Steps& steps, std::string_view name) {
     if (name != "key" && name != "value") {
-      return report(expression, steps, 1, "invalid-each", "Invalid \"each\" attribute",
-                    joined({"There is no each.", name, ", only each.key and each.value."}));
+      return report(expression, steps, 1,
+                    {rules::invalid_each,
+                     joined({"There is no each.", name, ", only each.key and each.value."})});
     }
     if (scope.has_each) return;
-    report(expression, steps, 1, "each-out-of-place",
-           "Reference to \"each\" in context without for_each",
-           joined({"each.", name, " needs a for_each in the block, which ",
-                   expression.block().address(), " does not have here."}));
+    report(
+        expression, steps, 1,
+        {rules::each_out_of_place, joined({"each.", name, " needs a for_each in the block, which ",
+                                           expression.block().address(), " does not have here."})});
   }
 
   void check_count(const CheckedExpression& expression, const ReferenceScope& scope,
                    const Steps& steps, std::string_view name) {
     if (name != "index") {
-      return report(expression, steps, 1, "invalid-count", "Invalid \"count\" attribute",
-                    joined({"There is no count.", name, ", only count.index."}));
+      return report(
+          expression, steps, 1,
+          {rules::invalid_count, joined({"There is no count.", name, ", only count.index."})});
     }
     if (scope.has_count) return;
-    report(expression, steps, 1, "count-out-of-place",
-           "Reference to \"count\" in non-counted context",
-           joined({"count.index needs a count in the block, which ", expression.block().address(),
-                   " does not have here."}));
+    report(expression, steps, 1,
+           {rules::count_out_of_place,
+            joined({"count.index needs a count in the block, which ", expression.block().address(),
+                    " does not have here."})});
   }
 
   /// `path`, `terraform`
@@ -282,11 +294,12 @@ class ReferenceCheck {
     const bool is_known = is_path ? name == "module" || name == "root" || name == "cwd"
                                   : name == "workspace" || name == "applying";
     if (is_known) return;
-    report(expression, steps, 1, is_path ? "invalid-path" : "invalid-terraform",
-           joined({"Invalid \"", root.word, "\" attribute"}),
-           joined({"There is no ", root.word, ".", name, "; there are ",
-                   is_path ? "path.module, path.root and path.cwd."
-                           : "terraform.workspace and terraform.applying."}));
+    report(expression, steps, 1,
+           {is_path ? rules::invalid_path : rules::invalid_terraform,
+            joined({"Invalid \"", root.word, "\" attribute"}),
+            joined({"There is no ", root.word, ".", name, "; there are ",
+                    is_path ? "path.module, path.root and path.cwd."
+                            : "terraform.workspace and terraform.applying."})});
   }
 
   // Resources.
@@ -309,13 +322,14 @@ class ReferenceCheck {
                       std::size_t first) {
     if (steps.size() < first + 2 || !steps.is_name(first) || !steps.is_name(first + 1)) {
       return report(
-          expression, steps, first + 1, "invalid-reference", "Invalid reference",
-          first == 0
-              ? joined({"\"", steps[0],
-                        "\" is taken for the type of a resource, which the name of the resource "
-                        "must follow. Text stands in quotes."})
-              : joined({"After ", steps[0], " stand the type and the name, as in ", steps[0],
-                        ".type.name."}));
+          expression, steps, first + 1,
+          {rules::invalid_reference,
+           first == 0
+               ? joined({"\"", steps[0],
+                         "\" is taken for the type of a resource, which the name of the resource "
+                         "must follow. Text stands in quotes."})
+               : joined({"After ", steps[0], " stand the type and the name, as in ", steps[0],
+                         ".type.name."})});
     }
     const std::string_view type = steps[first];
     const std::string_view name = steps[first + 1];
@@ -339,10 +353,11 @@ class ReferenceCheck {
 
   void report_scoped(const CheckedExpression& expression, const Steps& steps, std::size_t last,
                      const CheckedModule::ScopedData& scoped) {
-    report(expression, steps, last, "scoped-resource", "Reference to scoped resource",
-           joined({"The data source \"", scoped.data.label(0), "\" \"", scoped.data.label(1),
-                   "\" belongs to ", scoped.check.address(),
-                   " and cannot be referred to from elsewhere."}));
+    report(expression, steps, last,
+           {rules::scoped_resource,
+            joined({"The data source \"", scoped.data.label(0), "\" \"", scoped.data.label(1),
+                    "\" belongs to ", scoped.check.address(),
+                    " and cannot be referred to from elsewhere."})});
   }
 
   void report_undeclared(const CheckedExpression& expression, const Steps& steps, AddressKind kind,
@@ -360,9 +375,9 @@ class ReferenceCheck {
           consider(joined({block.label(0), ".", block.label(1)}));
       });
     }
-    report(
-        expression, steps, first + 1, "undeclared-resource", "Reference to undeclared resource",
-        joined({"There is no ", row.name, " \"", type, "\" \"", name, "\" in the module.", near}));
+    report(expression, steps, first + 1,
+           {rules::undeclared_resource, joined({"There is no ", row.name, " \"", type, "\" \"",
+                                                name, "\" in the module.", near})});
   }
 
   /// A condition of a resource refers to it as `self`.
@@ -373,12 +388,12 @@ class ReferenceCheck {
     });
     const bool is_same = resource.address() == expression.block().address();
     if (!condition || !is_same) return;
-    report(expression, steps, last, "condition-self-reference",
-           joined({"Invalid reference in ", condition.type()}),
-           joined({"A ", condition.type(), " of ", resource.address(),
-                   condition.type() == grammar::postcondition_block.name
-                       ? " refers to it as self."
-                       : " is held to before the resource is known, and cannot refer to it."}));
+    report(expression, steps, last,
+           {rules::condition_self_reference, joined({"Invalid reference in ", condition.type()}),
+            joined({"A ", condition.type(), " of ", resource.address(),
+                    condition.type() == grammar::postcondition_block.name
+                        ? " refers to it as self."
+                        : " is held to before the resource is known, and cannot refer to it."})});
   }
 
   /// @param next the step behind type and name
@@ -388,17 +403,19 @@ class ReferenceCheck {
     const bool has_for_each = resource.get("for_each").exists();
     const std::string address = resource.address();
     if (steps.is_key(next) && !has_count && !has_for_each) {
-      report(expression, steps, next, "unexpected-instance-key", "Unexpected resource instance key",
-             joined({address,
-                     " has neither count nor for_each, so it has no instances to choose "
-                     "from. Remove the index."}));
+      report(expression, steps, next,
+             {rules::unexpected_instance_key,
+              joined({address,
+                      " has neither count nor for_each, so it has no instances to choose "
+                      "from. Remove the index."})});
     }
     if (steps.is_name(next) && (has_count || has_for_each)) {
-      report(expression, steps, next - 1, "missing-instance-key", "Missing resource instance key",
-             joined({address, " has ", has_count ? "count" : "for_each",
-                     ", so its attributes belong to its instances. Choose one, as in ", address,
-                     has_count ? "[count.index]" : "[each.key]", ", or all, as in ", address,
-                     has_count ? "[*]." : ", which is a map."}));
+      report(expression, steps, next - 1,
+             {rules::missing_instance_key,
+              joined({address, " has ", has_count ? "count" : "for_each",
+                      ", so its attributes belong to its instances. Choose one, as in ", address,
+                      has_count ? "[count.index]" : "[each.key]", ", or all, as in ", address,
+                      has_count ? "[*]." : ", which is a map."})});
     }
   }
 

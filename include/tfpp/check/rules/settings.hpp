@@ -46,8 +46,9 @@ class SettingsCheck {
     const char* item = argument_item_of(block.node(), "experiments");
     const bool is_unread = module_.target() && module_.has(grammar::experiments_ignored_since);
     if (item == nullptr || is_unread) return;
-    problems_.add("experiments", "Module uses experimental features",
-                  "Released versions have no experiments. Remove the argument.", {item});
+    problems_.add(
+        {rules::experiments, "Released versions have no experiments. Remove the argument."},
+        {item});
   }
 
   void check_required_version(const BlockView& block) {
@@ -59,20 +60,21 @@ class SettingsCheck {
     const VersionVerdict verdict = judge_version(constraint, target.version);
     const DocumentPart part{argument_item_of(block.node(), "required_version")};
     if (verdict == VersionVerdict::names_prerelease) {
-      return problems_.add("required-prerelease", "Invalid required_version constraint",
-                           "A constraint cannot name a prerelease; those count as the release that "
-                           "they precede. Name the release.",
-                           part);
+      return problems_.add(
+          {rules::required_prerelease,
+           "A constraint cannot name a prerelease; those count as the release that "
+           "they precede. Name the release."},
+          part);
     }
     // What OpenTofu requires may stand elsewhere.
     const bool is_known = target.product == Product::terraform && target.version < grammar::latest;
     if (!is_known || verdict != VersionVerdict::refused) return;
     problems_.add(
-        "required-version", "Unsupported Terraform Core version",
-        joined({"The module does not take Terraform ", std::to_string(target.version.major), ".",
-                std::to_string(target.version.minor),
-                ", for which it is checked. Check it for another version, or mend the ",
-                "constraint."}),
+        {rules::required_version,
+         joined({"The module does not take Terraform ", std::to_string(target.version.major), ".",
+                 std::to_string(target.version.minor),
+                 ", for which it is checked. Check it for another version, or mend the ",
+                 "constraint."})},
         part);
   }
 

@@ -81,9 +81,9 @@ class SlipCheck {
       const std::string_view name = is_block ? BlockView(item).type() : text_of(item, node);
       const std::string_view meant = meta_name_near(block.row(), name);
       if (meant.empty()) return;
-      problems_.add("near-meta-argument", "Name like that of a meta-argument",
-                    joined({"\"", name, "\" is an argument of the ", owner_of(block.row()),
-                            " for Terraform. If \"", meant, "\" was meant, write that."}),
+      problems_.add({rules::near_meta_argument,
+                     joined({"\"", name, "\" is an argument of the ", owner_of(block.row()),
+                             " for Terraform. If \"", meant, "\" was meant, write that."})},
                     {item}, Severity::warning);
     });
   }
@@ -139,11 +139,11 @@ class SlipCheck {
     const bool is_alike = provider_part(name) == provider_part(type);
     if (is_alike || is_common(provider_part(type)) || !is_in_use(provider_part(name), false))
       return;
-    problems_.add("swapped-labels", "Type and name in the wrong order",
-                  joined({"\"", type, "\" is the type here and \"", name,
-                          "\" the name, but no provider of the module is called \"",
-                          provider_part(type), "\". The type comes first."}),
-                  {block.node()}, Severity::warning);
+    problems_.add(
+        {rules::swapped_labels, joined({"\"", type, "\" is the type here and \"", name,
+                                        "\" the name, but no provider of the module is called \"",
+                                        provider_part(type), "\". The type comes first."})},
+        {block.node()}, Severity::warning);
   }
   /// Whether the module declares the provider of a type, or has more of its types than this.
   [[nodiscard]] bool is_in_use(std::string_view type, bool has_type) const {
@@ -185,10 +185,10 @@ class SlipCheck {
     if (!is_constant || names != own_names + (has_word ? 1U : 0U)) return;
     const std::string_view part =
         last_name(expression.position.path).find("arn") != std::string_view::npos ? "arn" : "id";
-    problems_.add("whole-object", "Object instead of one of its attributes",
-                  joined({address.text(), " is an object with all attributes. The argument looks ",
-                          "like one that takes a single attribute, such as ", address.text(), ".",
-                          part, "."}),
+    problems_.add({rules::whole_object,
+                   joined({address.text(), " is an object with all attributes. The argument looks ",
+                           "like one that takes a single attribute, such as ", address.text(), ".",
+                           part, "."})},
                   expression.part(node), Severity::warning);
   }
   static bool is_object(AddressKind kind) noexcept {
@@ -263,11 +263,12 @@ class SlipCheck {
     return refers && is_all_declared;
   }
   void report_text(const DocumentPart& part, std::string_view words) {
-    problems_.add("reference-in-text", "Text that looks like a reference",
-                  joined({"\"", words, "\" is text here, and the module declares what it seems to ",
-                          "refer to. A reference stands in ${ }, without another $ before it; in ",
-                          "C++ it is an expression, or a piece of tmpl(...)."}),
-                  part, Severity::warning);
+    problems_.add(
+        {rules::reference_in_text,
+         joined({"\"", words, "\" is text here, and the module declares what it seems to ",
+                 "refer to. A reference stands in ${ }, without another $ before it; in ",
+                 "C++ it is an expression, or a piece of tmpl(...)."})},
+        part, Severity::warning);
   }
   [[nodiscard]] bool is_declared(const Address& address) const {
     switch (address.kind) {

@@ -134,10 +134,11 @@ class TestFileCheck {
       if (read_node(member.value.node()).tag != Tag::text) continue;
       const std::string_view text = text_of(member.value.node());
       if (names.has_provider(provider_name(text))) continue;
-      problems_.add("undeclared-test-provider", joined({"Missing provider definition for ", text}),
-                    joined({"The test file has no provider or mock_provider block for ", text,
-                            ". A run can only be given those of its file."}),
-                    {member.value.node()});
+      problems_.add(
+          {rules::undeclared_test_provider, joined({"Missing provider definition for ", text}),
+           joined({"The test file has no provider or mock_provider block for ", text,
+                   ". A run can only be given those of its file."})},
+          {member.value.node()});
     }
   }
 
@@ -169,11 +170,12 @@ class TestFileCheck {
 
   bool check_reserved(const CheckedExpression& expression, const ReferenceSteps& steps) {
     if (steps[0] != "plan" && steps[0] != "state") return false;
-    report(expression, steps, 0, "reserved-symbol", "Reserved symbol name",
-           joined({"The name ", steps[0],
-                   " is kept for a later version of the language. If a provider has resources of "
-                   "that type, write resource.",
-                   steps[0], "."}));
+    report(expression, steps, 0,
+           {rules::reserved_symbol,
+            joined({"The name ", steps[0],
+                    " is kept for a later version of the language. If a provider has resources of "
+                    "that type, write resource.",
+                    steps[0], "."})});
     return true;
   }
 
@@ -186,9 +188,9 @@ class TestFileCheck {
       return check_run(names, expression, steps, "Reference to undeclared run block",
                        "Reference to unevaluated run block");
     if (root == "check" && steps.is_name(1)) {
-      return report(expression, steps, 1, "check-out-of-place",
-                    "Reference to \"check\" in invalid context",
-                    "A check block is no value; only expect_failures can name it.");
+      return report(expression, steps, 1,
+                    {rules::check_out_of_place,
+                     "A check block is no value; only expect_failures can name it."});
     }
     if (module == nullptr) return;
     if (root == "output" && steps.is_name(1)) return check_output(expression, steps, *module);
@@ -206,14 +208,16 @@ class TestFileCheck {
                  std::string_view unavailable) {
     const TestFileNames::Run* run = names.run(steps[1]);
     if (run == nullptr) {
-      return report(expression, steps, 1, "undeclared-run", std::string(unknown),
-                    joined({"There is no run \"", steps[1], "\" in the file."}));
+      return report(expression, steps, 1,
+                    {rules::undeclared_run, std::string(unknown),
+                     joined({"There is no run \"", steps[1], "\" in the file."})});
     }
     if (run->number >= names.run(expression.block().label(0))->number) {
-      return report(expression, steps, 1, "later-run", std::string(unavailable),
-                    joined({"The run \"", steps[1],
-                            "\" is not over yet. A run can only refer to those before it in the "
-                            "file."}));
+      return report(expression, steps, 1,
+                    {rules::later_run, std::string(unavailable),
+                     joined({"The run \"", steps[1],
+                             "\" is not over yet. A run can only refer to those before it in the "
+                             "file."})});
     }
     if (run->module != nullptr && steps.is_name(2))
       check_output_of_run(expression, steps, *run->module);
@@ -221,17 +225,19 @@ class TestFileCheck {
   void check_output_of_run(const CheckedExpression& expression, const ReferenceSteps& steps,
                            const ModuleUnderTest& module) {
     if (module.has_output(steps[2])) return;
-    report(expression, steps, 2, "unknown-output", "Unsupported attribute",
-           joined({"The run \"", steps[1], "\" has no output \"", steps[2],
-                   "\", since its module has none.", module.suggest_output(steps[2])}));
+    report(expression, steps, 2,
+           {rules::unknown_output,
+            joined({"The run \"", steps[1], "\" has no output \"", steps[2],
+                    "\", since its module has none.", module.suggest_output(steps[2])})});
   }
 
   void check_output(const CheckedExpression& expression, const ReferenceSteps& steps,
                     const ModuleUnderTest& module) {
     if (module.has_output(steps[1])) return;
-    report(expression, steps, 1, "undeclared-output", "Reference to undeclared output value",
-           joined({"There is no output \"", steps[1], "\" in the module under test.",
-                   module.suggest_output(steps[1])}));
+    report(expression, steps, 1,
+           {rules::undeclared_output,
+            joined({"There is no output \"", steps[1], "\" in the module under test.",
+                    module.suggest_output(steps[1])})});
   }
 
   /// In the values for variables of a run.
@@ -241,9 +247,10 @@ class TestFileCheck {
     if (steps[0] == "run" && steps.is_name(1))
       return check_run(names, expression, steps, "Reference to unknown run block",
                        "Reference to unavailable run block");
-    report(expression, steps, steps.size() - 1, "reference-in-test-variables", "Invalid reference",
-           "The values that a run gives to variables can only refer to earlier runs, and to "
-           "variables of the file.");
+    report(expression, steps, steps.size() - 1,
+           {rules::reference_in_test_variables,
+            "The values that a run gives to variables can only refer to earlier runs, and to "
+            "variables of the file."});
   }
 
   void check_expected(const CheckedExpression& expression, const ReferenceSteps& steps,
@@ -257,20 +264,20 @@ class TestFileCheck {
                              kind == AddressKind::ephemeral;
     const bool is_variable = kind == AddressKind::variable;
     if ((!is_output && !is_check && !is_resource && !is_variable) || steps[0] == "run") {
-      return report(expression, steps, steps.size() - 1, "invalid-expected-failure",
-                    "Invalid `expect_failures` reference",
-                    "Only variables, outputs, check blocks and resources have conditions that "
-                    "can fail.");
+      return report(expression, steps, steps.size() - 1,
+                    {rules::invalid_expected_failure,
+                     "Only variables, outputs, check blocks and resources have conditions that "
+                     "can fail."});
     }
     if (module == nullptr) return;
     const ModuleUnderTest::Expected expected = module->expected(steps);
     if (expected == ModuleUnderTest::Expected::can_fail) return;
-    report(expression, steps, steps.size() - 1, "unknown-expected-failure",
-           "Missing expected failure",
-           expected == ModuleUnderTest::Expected::is_missing
-               ? "There is no such object in the module under test, so it cannot fail."
-               : joined({"It has no ", condition_of(kind, is_output),
-                         ", so it cannot fail as expected. Add one, or remove the entry."}));
+    report(expression, steps, steps.size() - 1,
+           {rules::unknown_expected_failure,
+            expected == ModuleUnderTest::Expected::is_missing
+                ? "There is no such object in the module under test, so it cannot fail."
+                : joined({"It has no ", condition_of(kind, is_output),
+                          ", so it cannot fail as expected. Add one, or remove the entry."})});
   }
   static std::string_view condition_of(AddressKind kind, bool is_output) noexcept {
     if (is_output) return "precondition";
@@ -278,8 +285,8 @@ class TestFileCheck {
   }
 
   void report(const CheckedExpression& expression, const ReferenceSteps& steps, std::size_t last,
-              std::string_view rule, std::string_view summary, std::string detail) {
-    problems_.add(rule, summary, std::move(detail),
+              Finding finding) {
+    problems_.add(std::move(finding),
                   expression.part(steps.node().begin_offset(), steps.end(last)));
   }
 

@@ -69,17 +69,17 @@ class TestTargetCheck {
     with_target(value, [&](const TestTarget& target) {
       if (target.kind == TestTarget::Kind::invalid) return report_address(value);
       if (!suits(block, target)) {
-        return problems_.add("invalid-override-target", "Invalid override target",
-                             joined({block.type(), " replaces ", replaced_by(block), " only, but ",
-                                     text_of(value.node()), " is not one of them."}),
+        return problems_.add({rules::invalid_override_target,
+                              joined({block.type(), " replaces ", replaced_by(block), " only, but ",
+                                      text_of(value.node()), " is not one of them."})},
                              {value.node()});
       }
       if (!is_known || !module_.is_whole() || exists(target)) return;
       problems_.add(
-          "unknown-override-target", "Invalid override target",
-          joined({"There is no ", text_of(value.node()),
-                  " in the module under test, so nothing is replaced. Mend the address, or "
-                  "remove the block."}),
+          {rules::unknown_override_target,
+           joined({"There is no ", text_of(value.node()),
+                   " in the module under test, so nothing is replaced. Mend the address, or "
+                   "remove the block."})},
           {value.node()}, Severity::warning);
     });
   }
@@ -136,10 +136,10 @@ class TestTargetCheck {
   }
 
   void report_address(const ValueReader& value) {
-    problems_.add("invalid-target-address", "Invalid address",
-                  joined({text_of(value.node()),
-                          " is not the address of a resource, as in aws_instance.web or "
-                          "module.net.data.aws_vpc.main."}),
+    problems_.add({rules::invalid_target_address,
+                   joined({text_of(value.node()),
+                           " is not the address of a resource, as in aws_instance.web or "
+                           "module.net.data.aws_vpc.main."})},
                   {value.node()});
   }
   const CheckedModule& module_;

@@ -61,10 +61,11 @@ class UsedProviders {
 /// uses: Terraform reads `alias` and `version` of these, and no more. Linear.
 inline Diagnostics without_errors_of_unused_providers(const Diagnostics& loaded,
                                                       const CheckedModule& module) {
-  constexpr std::string_view rules[] = {"duplicate-argument", "duplicate-object-attribute",
-                                        "missing-argument",   "missing-block",
-                                        "missing-label",      "template-syntax",
-                                        "wrong-json-type"};
+  const auto is_about_body = [](const Diagnostic& diagnostic) {
+    return diagnostic.violates(rules::duplicate_argument, rules::duplicate_object_attribute,
+                               rules::missing_argument, rules::missing_block, rules::missing_label,
+                               rules::template_syntax, rules::wrong_json_type);
+  };
   const auto is_text_at = [&](const SourceRange& range, std::string_view text) {
     for (const CheckedFile& file : module.files()) {
       const Source& source = DocumentAccess::source(*file.document);
@@ -79,11 +80,10 @@ inline Diagnostics without_errors_of_unused_providers(const Diagnostics& loaded,
   std::optional<UsedProviders> used;
   Diagnostics out;
   for (Diagnostic one : loaded) {
-    const bool may_be_unread =
-        !may_all_be_used && one.severity == Severity::error &&
-        one.address.starts_with("provider.") &&
-        std::find(std::begin(rules), std::end(rules), one.rule) != std::end(rules) &&
-        !is_text_at(one.range, "\"alias\"") && !is_text_at(one.range, "\"version\"");
+    const bool may_be_unread = !may_all_be_used && one.severity == Severity::error &&
+                               one.address.starts_with("provider.") && is_about_body(one) &&
+                               !is_text_at(one.range, "\"alias\"") &&
+                               !is_text_at(one.range, "\"version\"");
     if (may_be_unread) {
       if (!used) used.emplace(module);
       const BlockView provider = module.merged().find(one.address);
@@ -105,12 +105,11 @@ class UnevaluatedParts {
       : module_(module), child_modules_(child_modules) {}
 
   /// Makes warnings of the errors in such parts. Takes time if there are errors only.
-  /// @param is_own whether a rule is one of the user's, which hold everywhere
-  template <class IsOwn>
-  void soften(std::vector<CheckProblem>& problems, const IsOwn& is_own) {
+  /// Custom rules apply everywhere, so their errors are kept.
+  void soften(std::vector<CheckProblem>& problems) {
     for (CheckProblem& problem : problems) {
-      if (problem.severity != Severity::error || is_own(problem.rule)) continue;
-      if (is_found_without_evaluation(problem.rule)) continue;
+      if (problem.severity != Severity::error || problem.rule->level == RuleLevel::custom) continue;
+      if (is_found_without_evaluation(problem)) continue;
       const std::string_view why = why_unevaluated(problem.part.node);
       if (why.empty()) continue;
       problem.severity = Severity::warning;
@@ -120,9 +119,9 @@ class UnevaluatedParts {
 
  private:
   /// What Terraform says of a `removed` block though it does not evaluate it.
-  static bool is_found_without_evaluation(std::string_view rule) noexcept {
-    return rule == "destroy-reference" || rule == "removed-connection" ||
-           rule == "removed-provisioner";
+  static bool is_found_without_evaluation(const Finding& finding) noexcept {
+    return finding.violates(rules::destroy_reference, rules::removed_connection,
+                            rules::removed_provisioner);
   }
 
   std::string_view why_unevaluated(const char* node) {

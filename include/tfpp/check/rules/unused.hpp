@@ -67,13 +67,13 @@ class UnusedCheck {
   void check(const BlockView& block) {
     const grammar::BlockType& row = block.row();
     if (is_row_named(row, grammar::variable_block)) {
-      report(block.node(), "unused-variable", "Unused variable", block.address());
+      report(block.node(), rules::unused_variable, block.address());
     } else if (is_row_named(row, grammar::data_block) && !has_conditions(block)) {
-      report(block.node(), "unused-data", "Unused data source", block.address());
+      report(block.node(), rules::unused_data, block.address());
     } else if (is_row_named(row, grammar::locals_block)) {
       block.for_each_item([&](const char* item) {
         if (read_node(item).tag == Tag::argument)
-          report(item, "unused-local", "Unused local value",
+          report(item, rules::unused_local,
                  BlockAddress::of_local(text_of(item)).text());
       });
     }
@@ -86,13 +86,11 @@ class UnusedCheck {
            lifecycle.block(grammar::postcondition_block.name).exists();
   }
 
-  void report(const char* node, std::string_view rule, std::string_view summary,
-              const std::string& address) {
+  void report(const char* node, const Rule& rule, const std::string& address) {
     if (used_.contains(address)) return;
-    problems_.add(rule, summary,
-                  joined({"Nothing in the module refers to ", address,
-                          ". Remove it, or refer to it where it "
-                          "was meant to be used."}),
+    problems_.add({rule, joined({"Nothing in the module refers to ", address,
+                                 ". Remove it, or refer to it where it "
+                                 "was meant to be used."})},
                   {node}, Severity::warning);
   }
 

@@ -33,9 +33,9 @@ class VariableValueCheck {
           read_node(item).tag == Tag::argument && text_of(item) == grammar::variable_block.name;
       if (!is_named || !has_declaration(value_of_argument(item))) return;
       problems_.add(
-          "variable-declaration-in-values", "Variable declaration in .tfvars file",
-          "This file has values of variables, as in {\"env\": \"dev\"}. Declare variables "
-          "in a file whose name ends in .tf.json.",
+          {rules::variable_declaration_in_values,
+           "This file has values of variables, as in {\"env\": \"dev\"}. Declare variables "
+           "in a file whose name ends in .tf.json."},
           {item});
     });
   }
@@ -63,15 +63,15 @@ class VariableValueCheck {
       if (name == grammar::variable_block.name && has_declaration(value_of_argument(item))) return;
       if (module_.find(grammar::variable_block.name, {name})) return check_value(values, name);
       problems_.add(
-          "undeclared-variable-value", "Value for undeclared variable",
-          joined({"The root module has no variable \"", name, "\", so the value has no effect.",
-                  CheckedModule::suggestion(name,
-                                            [&](const auto& consider) {
-                                              for (const BlockView& variable :
-                                                   module_.merged().blocks(
-                                                       grammar::variable_block.name))
-                                                consider(variable.label(0));
-                                            })}),
+          {rules::undeclared_variable_value,
+           joined({"The root module has no variable \"", name, "\", so the value has no effect.",
+                   CheckedModule::suggestion(name,
+                                             [&](const auto& consider) {
+                                               for (const BlockView& variable :
+                                                    module_.merged().blocks(
+                                                        grammar::variable_block.name))
+                                                 consider(variable.label(0));
+                                             })})},
           {item}, Severity::warning);
     });
   }

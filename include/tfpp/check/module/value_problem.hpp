@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/check/module/report.hpp>
+#include <tfpp/evaluate/value_evaluator.hpp>
+
+namespace tfpp {
+inline namespace v1 {
+
+namespace detail {
+
+/// Locates an evaluation error in the document that contains the value.
+inline CheckProblem to_check_problem(const ValueFault& error) {
+  CheckProblem problem{error, {error.at.node()}};
+  if (!error.is_whole) {
+    problem.part.offset = error.begin;
+    problem.part.size = error.end - error.begin;
+  }
+  problem.related.node = error.earlier ? error.earlier.node() : nullptr;
+  problem.related_note = "first defined here";
+  return problem;
+}
+
+}  // namespace detail
+
+}  // namespace v1
+}  // namespace tfpp
