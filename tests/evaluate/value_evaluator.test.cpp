@@ -28,7 +28,7 @@ std::string yields_json(std::string_view json, std::string_view block = "output"
       evaluate(document.at(block == "output" ? "output.o" : "var.o").get(argument), nothing);
   if (result.ok()) return native_text(result.value).value_or("?");
   std::string out;
-  for (const ValueFault& fault : result.problems) {
+  for (const ValueProblem& fault : result.problems) {
     if (!out.empty()) out += "; ";
     out += fault.summary + " at " + fault.path + (fault.is_key ? " key" : "");
     if (!fault.is_whole) out += " " + std::to_string(fault.begin);
@@ -74,7 +74,7 @@ BOOST_AUTO_TEST_CASE(a_duplicate_points_to_the_earlier_key) {
   EvaluationScope nothing;
   const EvaluatedArgument result = evaluate(document.at("output.o").get("value"), nothing);
   BOOST_REQUIRE(result.problems.size() == 1U);
-  const ValueFault& fault = result.problems.front();
+  const ValueProblem& fault = result.problems.front();
   BOOST_TEST(fault.is_key);
   BOOST_TEST(fault.is_whole);
   BOOST_TEST(fault.detail == "The object already has the key \"a\". Remove one of the two.");

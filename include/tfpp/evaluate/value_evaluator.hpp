@@ -19,7 +19,7 @@ namespace tfpp {
 inline namespace v1 {
 
 /// An error in part of an argument's value. `begin` and `end` refer to the text of `at`.
-struct ValueFault : EvaluationProblem {
+struct ValueProblem : EvaluationProblem {
   /// The value or key that has the error.
   ValueReader at{};
   /// The path from the argument to `at`, such as `[0].name`; empty for the whole value.
@@ -34,7 +34,7 @@ struct ValueFault : EvaluationProblem {
 /// The result of evaluating an argument.
 struct EvaluatedArgument {
   EvaluatedValue value{};
-  std::vector<ValueFault> problems{};
+  std::vector<ValueProblem> problems{};
 
   [[nodiscard]] bool ok() const noexcept { return problems.empty(); }
 };
@@ -162,7 +162,7 @@ class ValueEvaluator {
   EvaluationScope& scope_;
   EvaluationBudget& budget_;
   std::string path_{};
-  std::vector<ValueFault> faults_{};
+  std::vector<ValueProblem> faults_{};
 };
 
 }  // namespace detail

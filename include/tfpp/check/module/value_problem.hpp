@@ -10,7 +10,7 @@ inline namespace v1 {
 namespace detail {
 
 /// Locates an evaluation error in the document that contains the value.
-inline CheckProblem to_check_problem(const ValueFault& error) {
+inline CheckProblem to_check_problem(const ValueProblem& error) {
   CheckProblem problem{error, {error.at.node()}};
   if (!error.is_whole) {
     problem.part.offset = error.begin;

@@ -195,7 +195,7 @@ class EvaluationCheck {
 
   template <class Faults>
   void report(const Faults& faults) {
-    for (const ValueFault& one : faults) problems_.add(to_check_problem(one));
+    for (const ValueProblem& one : faults) problems_.add(to_check_problem(one));
   }
   void report(const ValueReader& value, const std::optional<Finding>& fault) {
     if (fault) problems_.add(*fault, {value.node()});

@@ -3,9 +3,9 @@
 
 #include <tfpp/check/module/instances.hpp>
 #include <tfpp/check/module/scope.hpp>
-#include <tfpp/grammar/feature_versions.hpp>
 #include <tfpp/check/module/value_problem.hpp>
 #include <tfpp/evaluate/argument_rules.hpp>
+#include <tfpp/grammar/feature_versions.hpp>
 
 #include <cstddef>
 #include <optional>
@@ -146,7 +146,7 @@ class ImportCheck {
   bool check_id(const ValueReader& id, EvaluationScope& scope) {
     if (!id.exists()) return true;
     const EvaluatedArgument result = tfpp::evaluate(id, scope, scope_.budget());
-    for (const ValueFault& fault : result.problems) problems_.add(to_check_problem(fault));
+    for (const ValueProblem& fault : result.problems) problems_.add(to_check_problem(fault));
     if (!result.ok()) return false;
     const auto fault = check_import_id(result.value);
     if (fault) problems_.add(*fault, {id.node()});
