@@ -56,7 +56,9 @@ BOOST_AUTO_TEST_CASE(for_each_takes_maps_objects_and_sets_of_strings) {
   BOOST_TEST(
       for_each("toset([\"a\", null])") ==
       "Invalid for_each set argument: The set contains null, which cannot be a key. Remove it.");
-  BOOST_TEST(for_each("sensitive({})").starts_with("Invalid for_each argument: The keys become"));
+  BOOST_TEST(
+      for_each("sensitive({})")
+          .starts_with("Invalid for_each argument: for_each must not depend on a sensitive"));
 }
 
 BOOST_AUTO_TEST_CASE(dynamic_blocks_take_any_iterable_value) {
@@ -129,8 +131,9 @@ BOOST_AUTO_TEST_CASE(for_each_of_an_import_takes_any_iterable_value) {
              "Invalid for_each argument: for_each is a string; expected a list, set, map, tuple or "
              "object.");
   const EvaluatedValue list = value_of("[1]").with_marks(EvaluatedMarks::ephemeral);
-  BOOST_TEST(said(check_import_for_each(list))
-                 .starts_with("Invalid for_each argument: for_each depends on an ephemeral value"));
+  BOOST_TEST(
+      said(check_import_for_each(list))
+          .starts_with("Invalid for_each argument: for_each must not depend on an ephemeral"));
 }
 
 BOOST_AUTO_TEST_CASE(a_validation_must_be_true_or_false) {

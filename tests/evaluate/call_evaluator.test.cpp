@@ -50,7 +50,7 @@ BOOST_AUTO_TEST_CASE(functions_of_providers_need_the_provider) {
   BOOST_TEST(yields("provider::absent::f(1)", scope) ==
              "Unknown provider function `provider::absent::f`");
   BOOST_TEST(detail_of("provider::absent::f(1)", scope) ==
-             "The module declares no provider \"absent\". Add it to required_providers.");
+             "The module does not declare the provider \"absent\". Add it to required_providers.");
   BOOST_TEST(detail_of("foo::bar()", scope) ==
              "\"foo\" is not a function namespace. Call a provider function as "
              "provider::NAME::FUNCTION.");
