@@ -164,6 +164,14 @@ constexpr bool is_top_level(const BlockType& row) {
   return has_keyword(argument, word);
 }
 
+/// Returns the role of an argument of `block`; `Role::none` if the argument is not listed.
+///
+///     role_of(dynamic_block, "for_each");  // Role::dynamic_for_each
+[[nodiscard]] constexpr Role role_of(const BlockType& block, std::string_view argument) {
+  const Argument* listed = find_argument(block, argument);
+  return listed != nullptr ? listed->role : Role::none;
+}
+
 // Readings.
 
 /// How an argument is read, listed or not.

@@ -5,6 +5,7 @@
 #include <tfpp/compare/canonical_version.hpp>
 #include <tfpp/expr/compare.hpp>
 #include <tfpp/grammar.hpp>
+#include <tfpp/grammar/type_keywords.hpp>
 #include <tfpp/model/block_node.hpp>
 #include <tfpp/text/version_constraint.hpp>
 #include <tfpp/type.hpp>
@@ -242,9 +243,9 @@ class CanonicalForm {
   static void append_read_text(std::string& out, std::string_view text, Reading reading) {
     switch (reading) {
       case Reading::literal_bool:
-        if (text == "true" || text == "1") {
+        if (grammar::converts_to_true(text)) {
           out += "bt";
-        } else if (text == "false" || text == "0") {
+        } else if (grammar::converts_to_false(text)) {
           out += "bf";
         } else {
           append_text(out, text);

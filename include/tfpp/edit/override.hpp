@@ -4,6 +4,7 @@
 #include <tfpp/blocks/block.hpp>
 #include <tfpp/edit/document_editor.hpp>
 #include <tfpp/edit/override_body.hpp>
+#include <tfpp/grammar/override_rules.hpp>
 
 #include <cstddef>
 #include <cstdint>
@@ -25,10 +26,11 @@ class Overriding {
 
   void apply(const Document& override) {
     for (const BlockView& block : override.blocks()) apply(block);
-    for (const BlockView& block : override.blocks("terraform")) override_requirements(block);
+    for (const BlockView& block : override.blocks(grammar::terraform_block.name))
+      override_requirements(block);
     override_versions(override);
-    override_backend(override, "backend");
-    override_backend(override, "cloud");
+    override_backend(override, grammar::backend_block);
+    override_backend(override, grammar::cloud_block);
   }
 
   [[nodiscard]] std::vector<OverrideProblem> problems() && { return std::move(problems_); }
@@ -36,21 +38,13 @@ class Overriding {
  private:
   void apply(const BlockView& block) {
     const grammar::BlockType* row = &block.row();
-    if (row == &grammar::terraform_block || row == &grammar::removed_block ||
-        row == &grammar::ephemeral_block)
-      return;
+    const grammar::BlockOverride rule = grammar::block_override(*row);
+    // `terraform` blocks are merged afterwards, setting by setting.
+    if (rule.effect == grammar::OverrideEffect::ignored || row == &grammar::terraform_block) return;
     if (row == &grammar::locals_block) return override_locals(block);
     if (row == &grammar::provider_block) return override_provider(block);
-    if (row == &grammar::variable_block)
-      return override_block(block, "Missing base variable declaration to override");
-    if (row == &grammar::output_block)
-      return override_block(block, "Missing base output definition to override");
-    if (row == &grammar::module_block)
-      return override_block(block, "Missing module call to override");
-    if (row == &grammar::resource_block)
-      return override_block(block, "Missing resource to override");
-    if (row == &grammar::data_block)
-      return override_block(block, "Missing data resource to override");
+    if (rule.effect == grammar::OverrideEffect::merges)
+      return override_block(block, rule.missing_base);
     if (row == &grammar::check_block)
       return problem(block, "Can't override check blocks",
                      "checks cannot be overridden, nor added by an override file");
@@ -69,7 +63,7 @@ class Overriding {
     const std::uint32_t entry = find(BlockAddress::of(block.node()));
     if (entry != BlockTree::none) return replace(block, entry);
     if (alias_of(block.node()).empty()) return add(block.store());
-    problem(block, "Missing base provider configuration for override",
+    problem(block, grammar::block_override(block.row()).missing_base,
             "only the default configuration of a provider need not be declared elsewhere");
   }
 
@@ -77,7 +71,7 @@ class Overriding {
     for (const ArgumentView& local : block.arguments()) {
       const std::uint32_t entry = find(BlockAddress::of_local(local.name));
       if (entry == BlockTree::none) {
-        problem(block, "Missing base local value definition to override",
+        problem(block, grammar::block_override(block.row()).missing_base,
                 joined({"no other file has a local value ", local.name}), local.name);
         continue;
       }
@@ -109,7 +103,7 @@ class Overriding {
   /// All constraints of an override file stand for all of the others.
   void override_versions(const Document& override) {
     bool first = true;
-    for (const BlockView& block : override.blocks("terraform")) {
+    for (const BlockView& block : override.blocks(grammar::terraform_block.name)) {
       const ValueReader version = block.get("required_version");
       if (!version) continue;
       const Stored value{version.node()};
@@ -133,13 +127,13 @@ class Overriding {
   }
 
   /// A backend takes the place of a backend or a cloud, and the other way round.
-  void override_backend(const Document& override, std::string_view type) {
+  void override_backend(const Document& override, const grammar::BlockType& row) {
     std::vector<BlockView> found;
-    for (const BlockView& block : override.blocks("terraform"))
-      for (const BlockView& nested : block.blocks(type)) found.push_back(nested);
+    for (const BlockView& block : override.blocks(grammar::terraform_block.name))
+      for (const BlockView& nested : block.blocks(row.name)) found.push_back(nested);
     if (found.empty()) return;
     if (found.size() > 1) {
-      const bool is_cloud = type == "cloud";
+      const bool is_cloud = &row == &grammar::cloud_block;
       return problem(
           found[1],
           is_cloud ? "Duplicate HCP Terraform configurations" : "Duplicate backend configuration",
@@ -162,7 +156,7 @@ class Overriding {
   [[nodiscard]] std::vector<std::uint32_t> terraform_blocks() const {
     std::vector<std::uint32_t> out;
     for (std::uint32_t entry = 0; entry < base_.tree().entries().size(); ++entry)
-      if (BlockView(editor_.block(entry)).row().name == "terraform") out.push_back(entry);
+      if (&BlockView(editor_.block(entry)).row() == &grammar::terraform_block) out.push_back(entry);
     return out;
   }
 

@@ -3,8 +3,10 @@
 
 #include <tfpp/diagnostic/finding.hpp>
 #include <tfpp/edit/filter.hpp>
+#include <tfpp/grammar/override_rules.hpp>
 #include <tfpp/view/block_view.hpp>
 
+#include <set>
 #include <source_location>
 #include <string>
 #include <string_view>
@@ -101,14 +103,14 @@ class OverriddenBody {
     if (node.tag != Tag::block) return;
     const std::string_view type = text_of(type_of_block(item));
     if (is_open(item)) return body_.add_block(BlockView(item).store());
-    if (type == "_") return;
-    if (type == "lifecycle") return apply_lifecycle(BlockView(item));
-    if (is_condition(*read_head(item).row)) return refuse_condition(type);
-    if (type == "provisioner" || type == "connection") {
-      if (type == "connection" || !std::exchange(provisioners_replaced_, true))
-        body_ = without_blocks(body_, type);
-      body_.add_block(BlockView(item).store());
-    }
+    const grammar::BlockType& row = *read_head(item).row;
+    // The constructor merges the escape block.
+    if (&row == &grammar::schema_escape_block || &row == &grammar::argument_escape_block) return;
+    const grammar::OverrideEffect effect = grammar::nested_block_override(row);
+    if (effect == grammar::OverrideEffect::merges) return apply_lifecycle(BlockView(item));
+    if (effect == grammar::OverrideEffect::rejected) return refuse_condition(type);
+    if (replaced_types_.insert(type).second) body_ = without_blocks(body_, type);
+    body_.add_block(BlockView(item).store());
   }
 
   void apply_escaped(const char* item) {
@@ -131,16 +133,15 @@ class OverriddenBody {
         ((node.tag == Tag::list || node.tag == Tag::object || node.tag == Tag::text) &&
          node.size == 0);
     if (is_listed(name)) {
-      if (name == "depends_on") {
+      const grammar::ArgumentOverride rule = grammar::argument_override(body_.row(), name);
+      if (rule.effect == grammar::OverrideEffect::rejected) {
         if (!is_empty)
           problem("Unsupported override", "the depends_on argument cannot be overridden", name);
         return;
       }
-      const bool keeps_old = name == "providers" || (name == "description" && is_output());
-      if (keeps_old && is_empty) return;
-      // Of both, Terraform takes the number.
-      if (name == "for_each" && body_.find_value("count") != nullptr) return;
-      if (name == "count") body_.erase("for_each");
+      if (rule.effect == grammar::OverrideEffect::replaces_unless_empty && is_empty) return;
+      if (!rule.loses_to.empty() && body_.find_value(Name(rule.loses_to)) != nullptr) return;
+      if (!rule.wins_over.empty()) body_.erase(Name(rule.wins_over));
       return set(body_, name, item);
     }
     if (has_blocks(name)) {
@@ -157,15 +158,17 @@ class OverriddenBody {
 
   void apply_lifecycle(const BlockView& over) {
     for (const BlockView& nested : over.blocks()) {
-      if (is_condition(nested.row())) refuse_condition(nested.type());
+      if (grammar::nested_block_override(nested.row()) == grammar::OverrideEffect::rejected)
+        refuse_condition(nested.type());
     }
     std::vector<ArgumentView> changes;
     const ValueReader before = body_.view().block("lifecycle").get("ignore_changes");
     const bool ignores_all = before && before.kind() == ValueKind::text;
     for (const ArgumentView& argument : over.arguments()) {
-      // What triggers a replacement cannot be overridden; Terraform says nothing.
-      if (argument.name == "replace_triggered_by") continue;
-      const bool no_change = argument.name == "ignore_changes" &&
+      const grammar::OverrideEffect effect =
+          grammar::argument_override(over.row(), argument.name).effect;
+      if (effect == grammar::OverrideEffect::ignored) continue;
+      const bool no_change = effect == grammar::OverrideEffect::replaces_unless_empty &&
                              (ignores_all || argument.value.begin() == argument.value.end()) &&
                              argument.value.kind() == ValueKind::list;
       if (!no_change) changes.push_back(argument);
@@ -177,7 +180,6 @@ class OverriddenBody {
     });
   }
 
-  [[nodiscard]] bool is_output() const { return &body_.row() == &grammar::output_block; }
   [[nodiscard]] bool is_escaped(std::string_view name) const {
     return escape_.is_block() && escape_.find_value(Name(name)) != nullptr;
   }
@@ -191,10 +193,6 @@ class OverriddenBody {
     return escape_;
   }
 
-  static bool is_condition(const grammar::BlockType& row) noexcept {
-    return &row == &grammar::validation_block || &row == &grammar::precondition_block ||
-           &row == &grammar::postcondition_block;
-  }
   void refuse_condition(std::string_view type) {
     problem(joined({"Can't override ", type, " blocks"}),
             "conditions cannot be overridden, nor added by an override file", type);
@@ -212,7 +210,8 @@ class OverriddenBody {
   BodyStore escape_{};
   const BlockView& over_;
   std::vector<OverrideProblem>& problems_;
-  bool provisioners_replaced_ = false;
+  /// The types of nested blocks that have already been removed from the base.
+  std::set<std::string_view> replaced_types_{};
 };
 
 }  // namespace detail

@@ -88,7 +88,8 @@ class BlockRewriter {
       copy(item, value);
     }
     const bool iterates =
-        read_head(block).row == &grammar::dynamic_block && text_of(item) == "labels";
+        read_head(block).row == &grammar::dynamic_block &&
+        grammar::role_of(grammar::dynamic_block, text_of(item)) == grammar::Role::generated_labels;
     if (iterates) names_.push_back(iterator_of(block));
     write_value(value, reading, false);
     if (iterates) names_.pop_back();

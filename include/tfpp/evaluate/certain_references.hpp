@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/grammar/built_ins.hpp>
 #include <tfpp/syntax/tree.hpp>
 
 #include <algorithm>
@@ -22,7 +23,7 @@ inline void push_evaluated(std::vector<SyntaxNode>& nodes, const SyntaxNode& nod
       node.kind() == conditional || node.kind() == template_if || is_short_circuit;
   const bool is_loop =
       node.kind() == for_tuple || node.kind() == for_object || node.kind() == template_for;
-  if (node.kind() == call && (node.text() == "try" || node.text() == "can")) return;
+  if (node.kind() == call && grammar::catches_errors(node.text())) return;
   for (const SyntaxNode child : node) {
     if (child.kind() == name) continue;
     if (child.kind() == splat) return;

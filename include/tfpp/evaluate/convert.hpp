@@ -3,6 +3,7 @@
 
 #include <tfpp/evaluate/mismatch.hpp>
 #include <tfpp/evaluate/value.hpp>
+#include <tfpp/grammar/type_keywords.hpp>
 
 #include <algorithm>
 #include <cstddef>
@@ -140,8 +141,8 @@ class Converter {
       const auto number = EvaluatedNumber::parse(text);
       return number ? Value::number(*number) : Value::unknown(EvaluatedType::number());
     }
-    if (text == "true" || text == "1") return Value::boolean(true);
-    if (text == "false" || text == "0") return Value::boolean(false);
+    if (grammar::converts_to_true(text)) return Value::boolean(true);
+    if (grammar::converts_to_false(text)) return Value::boolean(false);
     std::string lower;
     for (const char c : text.substr(0, 8))
       lower += c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;

@@ -4,6 +4,8 @@
 #include <tfpp/evaluate/convert.hpp>
 #include <tfpp/evaluate/evaluator.hpp>
 #include <tfpp/evaluate/type_words.hpp>
+#include <tfpp/grammar/type_keywords.hpp>
+#include <tfpp/syntax/type_default.hpp>
 #include <tfpp/type.hpp>
 
 #include <cstddef>
@@ -43,11 +45,11 @@ class DefaultsReader {
     auto out = std::make_shared<TypeDefaults>();
     if (type.kind() != SyntaxKind::call || type.empty()) return nullptr;
     const SyntaxNode inner = *type.begin();
-    const std::string_view word = type.text();
-    if (word == "object") {
+    const grammar::TypeKeyword word = grammar::type_keyword(type.text());
+    if (word == grammar::TypeKeyword::object) {
       out->is_object = true;
       read_attributes(inner, *out);
-    } else if (word == "tuple") {
+    } else if (word == grammar::TypeKeyword::tuple) {
       out->is_tuple = true;
       std::size_t index = 0;
       for (const SyntaxNode element : inner) add(*out, std::to_string(index++), read(element));
@@ -66,7 +68,7 @@ class DefaultsReader {
     for (SyntaxNode::Iterator item = attributes.begin(); item != attributes.end(); ++item) {
       const std::string name((*item).text());
       SyntaxNode type = *++item;
-      if (type.kind() == SyntaxKind::call && type.text() == "optional") {
+      if (is_optional_call(type)) {
         SyntaxNode::Iterator part = type.begin();
         const SyntaxNode end_type = *part;
         if (++part != type.end()) out.values.emplace(name, default_value(*part, end_type));

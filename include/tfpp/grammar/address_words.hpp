@@ -69,6 +69,9 @@ inline constexpr AddressRoot address_roots[] = {
 /// The root that names the triggering resource inside an action; see `grammar::caller_since`.
 inline constexpr std::string_view caller_root = "caller";
 
+/// The attribute of `terraform` that is true during an apply; see `grammar::applying_since`.
+inline constexpr std::string_view applying_attribute = "applying";
+
 /// Returns the entry for `word`, or null if `word` is the type of a managed resource.
 constexpr const AddressRoot* find_address_root(std::string_view word) noexcept {
   for (const AddressRoot& root : address_roots) {
@@ -101,6 +104,15 @@ constexpr AddressKind root_kind(std::string_view word) noexcept {
   return AddressKind::unknown;
 }
 
+/// Returns the block type that declares objects of this kind.
+/// @pre Such objects are declared rather than built in.
+constexpr const grammar::BlockType& declaring_block(AddressKind kind) noexcept {
+  for (const AddressRoot& root : address_roots) {
+    if (root.kind == kind) return *root.block;
+  }
+  return grammar::resource_block;
+}
+
 /// Returns whether `kind` is a resource mode: managed, data or ephemeral.
 constexpr bool is_resource_mode(AddressKind kind) noexcept {
   return kind == AddressKind::resource || kind == AddressKind::data ||
@@ -127,6 +139,17 @@ constexpr bool is_instance_key(std::string_view word, std::string_view name) noe
 /// Returns whether Terraform reserves `word` as a root for future use.
 constexpr bool is_reserved_root(std::string_view word) noexcept {
   return grammar::has_word("template lazy arg", word);
+}
+
+/// Returns whether Terraform also reserves `word` as a root in test files.
+constexpr bool is_reserved_test_root(std::string_view word) noexcept {
+  return grammar::has_word("plan state", word);
+}
+
+/// Returns whether a target address must write a resource of type `word` as `resource.word.name`.
+constexpr bool is_reserved_in_targets(std::string_view word) noexcept {
+  const AddressRoot* root = find_address_root(word);
+  return root != nullptr ? root->names < 2 : is_reserved_root(word);
 }
 
 }  // namespace detail

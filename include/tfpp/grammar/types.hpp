@@ -128,6 +128,25 @@ struct Word {
   Since since{};
 };
 
+/// The special meaning of an argument. Code asks for the role rather than the name, because a name
+/// such as `for_each` means different things in different blocks, and nothing in `locals`.
+enum class Role : std::uint8_t {
+  none,
+  count,              ///< The number of instances.
+  for_each,           ///< The instance keys: a map, an object or a set of strings, but no list.
+  dynamic_for_each,   ///< The collection that a `dynamic` block iterates over.
+  import_for_each,    ///< The collection that an `import` block iterates over.
+  enabled,            ///< Whether the single instance exists.
+  dependencies,       ///< Explicit dependencies.
+  condition,          ///< The test of a custom condition or an action trigger.
+  error_message,      ///< The message for a failed condition.
+  generated_labels,   ///< The labels of generated blocks; the iterator is in scope.
+  import_id,          ///< The provider's ID of the object to import.
+  replace_triggers,   ///< The objects whose changes replace a resource.
+  triggered_actions,  ///< The actions that a resource invokes.
+  expected_failures,  ///< The objects whose conditions a test expects to fail.
+};
+
 struct Argument {
   std::string_view name;
   Reading reading = Reading::expression;
@@ -140,8 +159,7 @@ struct Argument {
   std::string_view excludes{};
   /// Name of the argument that must stand beside this one; empty for none.
   std::string_view needs{};
-  /// It is a map, an object or a set of strings: Terraform refuses a list (`for_each`).
-  bool names_instances = false;
+  Role role = Role::none;
   /// The order of its references or words means something. That of others does not: Terraform takes
   /// such lists for sets.
   bool ordered = false;

@@ -72,7 +72,8 @@ struct InstanceNames {
 /// Returns whether `value` is a list given to an argument that needs a set, such as `for_each`.
 inline bool is_list_of_instances(const grammar::Argument& argument, const char* value) noexcept {
   const Node node = read_node(value);
-  return argument.names_instances && node.tag == Tag::list && (node.flags & verbatim) == 0;
+  return argument.role == grammar::Role::for_each && node.tag == Tag::list &&
+         (node.flags & verbatim) == 0;
 }
 
 /// Wraps the list value of the argument at `at` in `toset(...)`. The argument must be last on the

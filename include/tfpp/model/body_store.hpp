@@ -350,7 +350,8 @@ class BodyStore : public ExpressionOperators {
       if (!body.unsettled_) return;
       // A standalone body did not know which lists to wrap in `toset`, so wrap them now.
       for (const grammar::Argument& argument : row_->arguments) {
-        const char* value = argument.names_instances ? find_value(Name(argument.name)) : nullptr;
+        const char* value =
+            argument.role == grammar::Role::for_each ? find_value(Name(argument.name)) : nullptr;
         if (value == nullptr || !is_list_of_instances(argument, value)) continue;
         const Value list(Stored{value});
         replace_argument(find_argument(Name(argument.name)), Name(argument.name), list);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/base/plain_array.hpp>
+#include <tfpp/grammar/type_keywords.hpp>
 #include <tfpp/syntax/token_reader.hpp>
 #include <tfpp/syntax/tree.hpp>
 #include <tfpp/syntax/type_default.hpp>
@@ -24,7 +25,9 @@ inline bool is_type_word(const SyntaxNode& at) noexcept {
 /// `list` and `map` alone mean `list(any)` and `map(any)`, though only where nothing is around
 /// them.
 inline bool is_legacy_type(const SyntaxNode& root) noexcept {
-  return is_type_word(root) && (root.text() == "list" || root.text() == "map");
+  const grammar::TypeKeyword word = grammar::type_keyword(root.text());
+  return is_type_word(root) &&
+         (word == grammar::TypeKeyword::list || word == grammar::TypeKeyword::map);
 }
 
 /// Holds an expression to the rules of type constraints, with Terraform's summaries of faults.
@@ -57,12 +60,6 @@ class TypeChecker {
   static bool is_call(const SyntaxNode& at) noexcept {
     return at.kind() == SyntaxKind::call && !at.has(enclosed);
   }
-  static bool is_primitive(std::string_view word) noexcept {
-    return word == "string" || word == "number" || word == "bool" || word == "any";
-  }
-  static bool is_collection(std::string_view word) noexcept {
-    return word == "list" || word == "set" || word == "map";
-  }
 
   struct Name {
     std::string_view text{};
@@ -78,13 +75,13 @@ class TypeChecker {
   }
 
   void keyword(const SyntaxNode& at) {
-    const std::string_view word = at.text();
-    if (is_primitive(word)) return;
-    if (is_collection(word)) {
+    const grammar::TypeKeyword word = grammar::type_keyword(at.text());
+    if (grammar::is_complete_type(word)) return;
+    if (grammar::is_collection(word)) {
       fail(at, "a list, set or map says what it holds, as list(string)");
-    } else if (word == "object") {
+    } else if (word == grammar::TypeKeyword::object) {
       fail(at, "an object says what its attributes are, as object({ name = string })");
-    } else if (word == "tuple") {
+    } else if (word == grammar::TypeKeyword::tuple) {
       fail(at, "a tuple says what its elements are, as tuple([string, number])");
     } else {
       fail(at,
@@ -94,28 +91,31 @@ class TypeChecker {
   }
 
   void constructor(const SyntaxNode& at) {
-    const std::string_view word = at.text();
-    if (is_primitive(word)) return fail(at, "this type takes no arguments");
-    if (word == "optional")
+    const grammar::TypeKeyword word = grammar::type_keyword(at.text());
+    if (grammar::is_complete_type(word)) return fail(at, "this type takes no arguments");
+    if (word == grammar::TypeKeyword::optional)
       return fail(at, "optional is for the attributes of an object type only");
-    if (!is_collection(word) && word != "object" && word != "tuple") {
+    if (!grammar::is_collection(word) && word != grammar::TypeKeyword::object &&
+        word != grammar::TypeKeyword::tuple) {
       return fail(at, "there is no such type; list, set, map, tuple and object take arguments");
     }
     if (at.empty()) return fail(at, missing_argument(word));
     SyntaxNode::Iterator argument = at.begin();
     const SyntaxNode inner = *argument;
     if (++argument != at.end()) return fail(*argument, missing_argument(word));
-    if (is_collection(word)) {
+    if (grammar::is_collection(word)) {
       type(inner);
-    } else if (word == "tuple") {
+    } else if (word == grammar::TypeKeyword::tuple) {
       tuple(inner);
     } else {
       object(inner);
     }
   }
-  static std::string_view missing_argument(std::string_view word) noexcept {
-    if (word == "object") return "object takes one argument, its attributes in braces";
-    if (word == "tuple") return "tuple takes one argument, the types of its elements in brackets";
+  static std::string_view missing_argument(grammar::TypeKeyword word) noexcept {
+    if (word == grammar::TypeKeyword::object)
+      return "object takes one argument, its attributes in braces";
+    if (word == grammar::TypeKeyword::tuple)
+      return "tuple takes one argument, the types of its elements in brackets";
     return "list, set and map take one argument, the type of their elements";
   }
 
@@ -153,7 +153,8 @@ class TypeChecker {
   }
 
   void attribute(const SyntaxNode& value) {
-    if (!is_call(value) || value.text() != "optional") return type(value);
+    if (!is_call(value) || grammar::type_keyword(value.text()) != grammar::TypeKeyword::optional)
+      return type(value);
     if (value.empty()) {
       return fail(value, "optional takes the type of the attribute, and a default if there is one");
     }

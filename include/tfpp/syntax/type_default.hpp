@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/base/plain_array.hpp>
+#include <tfpp/grammar/type_keywords.hpp>
 #include <tfpp/syntax/tree.hpp>
 
 #include <cstddef>
@@ -12,6 +13,12 @@
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
+
+/// Returns whether `node` is `optional(...)`.
+inline bool is_optional_call(const SyntaxNode& node) noexcept {
+  return node.kind() == SyntaxKind::call &&
+         grammar::type_keyword(node.text()) == grammar::TypeKeyword::optional;
+}
 
 /// Whether Terraform reads `text` as a number where one is due: decimal digits, not hexadecimal
 /// ones, and `inf`.
@@ -52,18 +59,21 @@ class DefaultFit {
   /// Linear, but for the sorting of attributes.
   [[nodiscard]] bool fits(const SyntaxNode& type, const SyntaxNode& value) const {
     const Shape shape = shape_of(value);
-    const std::string_view word = type.text();
-    if (shape == Shape::unknown || shape == Shape::null || word == "any") return true;
-    if (word == "string") return is_scalar(shape);
-    if (word == "number") {
+    const grammar::TypeKeyword word = grammar::type_keyword(type.text());
+    if (shape == Shape::unknown || shape == Shape::null || word == grammar::TypeKeyword::any)
+      return true;
+    if (word == grammar::TypeKeyword::string) return is_scalar(shape);
+    if (word == grammar::TypeKeyword::number) {
       return shape == Shape::number || shape == Shape::some_text ||
              (shape == Shape::text && is_number_text(value.text()));
     }
-    if (word == "bool") return fits_bool(shape, value.text());
+    if (word == grammar::TypeKeyword::boolean) return fits_bool(shape, value.text());
     const SyntaxNode inner = *type.begin();
-    if (word == "list" || word == "set") return fits_sequence(inner, shape, value);
-    if (word == "map") return fits_map(inner, shape, value);
-    return word == "tuple" ? fits_tuple(inner, shape, value) : fits_object(inner, shape, value);
+    if (word == grammar::TypeKeyword::list || word == grammar::TypeKeyword::set)
+      return fits_sequence(inner, shape, value);
+    if (word == grammar::TypeKeyword::map) return fits_map(inner, shape, value);
+    return word == grammar::TypeKeyword::tuple ? fits_tuple(inner, shape, value)
+                                               : fits_object(inner, shape, value);
   }
 
  private:
@@ -85,8 +95,7 @@ class DefaultFit {
   }
   static bool fits_bool(Shape shape, std::string_view text) noexcept {
     return shape == Shape::boolean || shape == Shape::some_text ||
-           (shape == Shape::text &&
-            (text == "true" || text == "false" || text == "1" || text == "0"));
+           (shape == Shape::text && grammar::converts_to_bool(text));
   }
 
   static Shape shape_of(const SyntaxNode& value) noexcept {
@@ -150,7 +159,8 @@ class DefaultFit {
       if (!fits(element_type, element)) return false;
       common.add(shape_of(element));
     }
-    return element_type.text() != "any" || common.exists();
+    return grammar::type_keyword(element_type.text()) != grammar::TypeKeyword::any ||
+           common.exists();
   }
 
   [[nodiscard]] bool fits_map(const SyntaxNode& element_type, Shape shape,
@@ -161,7 +171,8 @@ class DefaultFit {
       if (!fits(element_type, at(member.value))) return false;
       common.add(shape_of(at(member.value)));
     }
-    return element_type.text() != "any" || common.exists();
+    return grammar::type_keyword(element_type.text()) != grammar::TypeKeyword::any ||
+           common.exists();
   }
 
   [[nodiscard]] bool fits_tuple(const SyntaxNode& element_types, Shape shape,
@@ -182,7 +193,7 @@ class DefaultFit {
     for (SyntaxNode::Iterator item = attributes.begin(); item != attributes.end(); ++item) {
       const std::string_view name = (*item).text();
       const SyntaxNode type = *++item;
-      const bool is_optional = type.kind() == SyntaxKind::call && type.text() == "optional";
+      const bool is_optional = is_optional_call(type);
       const SyntaxIndex found = given.find(name);
       if (found == no_node) {
         if (is_optional || !given.are_all_known) continue;

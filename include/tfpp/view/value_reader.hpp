@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/expr/native_printer.hpp>
+#include <tfpp/grammar/type_keywords.hpp>
 #include <tfpp/tape/list_views.hpp>
 #include <tfpp/type.hpp>
 #include <tfpp/value.hpp>
@@ -34,6 +35,11 @@ struct ValuePlace {
   /// The argument.
   std::string_view name{};
   grammar::Reading reading = grammar::Reading::expression;
+
+  /// Returns the special meaning that the language gives the argument.
+  [[nodiscard]] grammar::Role role() const {
+    return block == nullptr ? grammar::Role::none : grammar::role_of(*read_head(block).row, name);
+  }
 };
 
 /// `std::map` and its kin, with text as keys.
@@ -122,8 +128,8 @@ class ValueReader {
     if (node.tag == Tag::text && (place_.reading == grammar::Reading::literal_bool ||
                                   place_.reading == grammar::Reading::lifecycle_bool)) {
       const std::string_view text = text_of(node_, node);
-      if (text == "true" || text == "1") return true;
-      if (text == "false" || text == "0") return false;
+      if (grammar::converts_to_true(text)) return true;
+      if (grammar::converts_to_false(text)) return false;
     }
     fail_kind("a truth value");
   }

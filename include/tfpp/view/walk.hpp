@@ -72,8 +72,10 @@ class BlockWalk {
         path_.append_name(name);
         const auto reading = static_cast<grammar::Reading>(node.aux & 0xFFU);
         // The labels of generated blocks are made for each of them.
-        const bool iterates = reading == grammar::Reading::expression && name == "labels" &&
-                              read_head(block).row == &grammar::dynamic_block;
+        const bool iterates =
+            reading == grammar::Reading::expression &&
+            read_head(block).row == &grammar::dynamic_block &&
+            grammar::role_of(grammar::dynamic_block, name) == grammar::Role::generated_labels;
         if (iterates) names_.push_back(iterator_of(block));
         walk_value(value_of_argument(item), {block, name, reading});
         if (iterates) names_.pop_back();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/grammar/type_keywords.hpp>
 #include <tfpp/tape/tape.hpp>
 
 #include <string_view>
@@ -30,16 +31,16 @@ inline std::string_view expected_instead(std::string_view type, const char* valu
   if (node.tag == Tag::null || node.tag == Tag::expression) return {};
   const bool is_list = node.tag == Tag::list;
   const bool is_object = node.tag == Tag::object;
-  if (type == "string") return is_list || is_object ? "text" : "";
-  if (type == "number") {
+  const grammar::TypeKeyword word = grammar::type_keyword(type);
+  if (word == grammar::TypeKeyword::string) return is_list || is_object ? "text" : "";
+  if (word == grammar::TypeKeyword::number) {
     const bool fits =
         node.tag == Tag::number || (node.tag == Tag::text && looks_numeric(text_of(value, node)));
     return fits ? "" : "a number";
   }
-  if (type == "bool") {
+  if (word == grammar::TypeKeyword::boolean) {
     const std::string_view text = node.tag == Tag::text ? text_of(value, node) : "";
-    const bool fits =
-        node.tag == Tag::boolean || text == "true" || text == "false" || text == "1" || text == "0";
+    const bool fits = node.tag == Tag::boolean || grammar::converts_to_bool(text);
     return fits ? "" : "true or false";
   }
   std::string_view element = element_type(type, "list");

@@ -24,6 +24,11 @@ inline bool is_row_named(const grammar::BlockType& row, const grammar::BlockType
   return row.name == like.name;
 }
 
+/// Returns whether `provisioner` is a destroy-time provisioner.
+inline bool runs_on_destroy(const BlockView& provisioner) {
+  return provisioner.get(grammar::provisioner_when.name).try_as<std::string>() == "destroy";
+}
+
 /// A file of a module that is checked.
 struct CheckedFile {
   /// As it was loaded.
@@ -132,6 +137,7 @@ struct CheckedExpression {
   [[nodiscard]] const BlockView& block() const noexcept { return position.block; }
   /// The argument in which it stands.
   [[nodiscard]] std::string_view argument() const noexcept { return position.value.place().name; }
+  [[nodiscard]] grammar::Role argument_role() const { return position.value.place().role(); }
   [[nodiscard]] grammar::Reading reading() const noexcept { return position.value.place().reading; }
   /// Whether it stands in that argument of the block at the top of the file itself.
   [[nodiscard]] bool is_argument_of_top(std::string_view name) const noexcept {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/check/module/module.hpp>
+#include <tfpp/grammar/override_rules.hpp>
 
 #include <string>
 #include <string_view>
@@ -43,8 +44,9 @@ class Overrides {
       if (!is_merged(nested.row())) return replace(position.block, name_of(nested));
     }
     const std::string_view name = position.value.place().name;
-    // Terraform keeps those of all files.
-    return name != "depends_on" && replace(position.block, name);
+    return grammar::argument_override(position.block.row(), name).effect !=
+               grammar::OverrideEffect::rejected &&
+           replace(position.block, name);
   }
   /// Whether any override file has items of the block.
   [[nodiscard]] bool touch(const BlockView& block) const {
@@ -61,15 +63,10 @@ class Overrides {
   }
   /// Whether the items of a nested block are merged with those of the other files.
   static bool is_merged(const grammar::BlockType& row) noexcept {
-    return row.name == "_" || row.name == grammar::resource_lifecycle_block.name;
+    return grammar::nested_block_override(row) == grammar::OverrideEffect::merges;
   }
 
  private:
-  /// Terraform does not let files override conditions.
-  static bool is_kept(const grammar::BlockType& row) noexcept {
-    return &row == &grammar::precondition_block || &row == &grammar::postcondition_block ||
-           &row == &grammar::validation_block;
-  }
   static std::string key(const BlockView& block, std::string_view item) {
     return joined({block.address(), " ", item});
   }
@@ -89,7 +86,8 @@ class Overrides {
       const BlockView nested(item);
       if (is_merged(nested.row())) {
         add(block, nested);
-      } else if (!is_kept(nested.row())) {
+      } else if (grammar::nested_block_override(nested.row()) !=
+                 grammar::OverrideEffect::rejected) {
         last_[key(block, name_of(nested))] = block.node();
       }
     });

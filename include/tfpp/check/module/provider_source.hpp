@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/diagnostic/finding.hpp>
+#include <tfpp/grammar/built_ins.hpp>
 #include <tfpp/tape/tape.hpp>
 #include <tfpp/text/identifier.hpp>
 
@@ -70,13 +71,16 @@ struct ProviderSource {
   /// The same text for the same provider.
   [[nodiscard]] std::string text() const { return joined({host, "/", name_space, "/", type}); }
   [[nodiscard]] bool is_built_in() const noexcept {
-    return host == "terraform.io" && name_space == "builtin";
+    return host == grammar::built_in_host && name_space == grammar::built_in_namespace;
   }
 
   /// The provider that a local name stands for without a `source`.
   static ProviderSource implied(std::string_view local_name) {
     // Stands for the host that the product asks first.
-    if (local_name == "terraform") return {"terraform.io", "builtin", "terraform"};
+    if (local_name == grammar::built_in_provider) {
+      return {std::string(grammar::built_in_host), std::string(grammar::built_in_namespace),
+              std::string(local_name)};
+    }
     return {"", "hashicorp", lower_case(local_name)};
   }
 

@@ -71,7 +71,7 @@ class ModuleProviders {
   }
   static bool is_empty(const BlockView& block) {
     for (const ArgumentView& argument : block.arguments())
-      if (argument.name != "alias") return false;
+      if (argument.name != grammar::provider_block.identity) return false;
     return block.blocks().empty();
   }
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/evaluate/number.hpp>
+#include <tfpp/grammar/address_words.hpp>
 #include <tfpp/syntax/tree.hpp>
 
 #include <cstddef>
@@ -38,6 +39,14 @@ class ReferenceSteps {
   }
 
   [[nodiscard]] const SyntaxNode& node() const noexcept { return node_; }
+  /// Returns whether the first step is the root of `kind`, such as `var` for a variable.
+  [[nodiscard]] bool starts_with(AddressKind kind) const noexcept {
+    return steps_.front().text == root_word(kind);
+  }
+  /// Returns whether the first step is the name of `block`, as in `run.setup` in a test file.
+  [[nodiscard]] bool starts_with(const grammar::BlockType& block) const noexcept {
+    return steps_.front().text == block.name;
+  }
   [[nodiscard]] std::size_t size() const noexcept { return steps_.size(); }
   /// Whether nothing of it is calculated.
   [[nodiscard]] bool is_whole() const noexcept { return !rest_; }

@@ -9,6 +9,8 @@
 #include <tfpp/check/module/value_references.hpp>
 #include <tfpp/evaluate/type_constraint.hpp>
 #include <tfpp/evaluate/value_evaluator.hpp>
+#include <tfpp/grammar/address_words.hpp>
+#include <tfpp/grammar/built_ins.hpp>
 #include <tfpp/grammar/feature_versions.hpp>
 #include <tfpp/grammar/function_versions.hpp>
 
@@ -99,7 +101,8 @@ class ModuleScope : public EvaluationScope {
       case AddressKind::path:
         return {path(name), 1};
       case AddressKind::terraform:
-        return {name == "applying" ? applying() : EvaluatedValue::unknown(EvaluatedType::string()),
+        return {name == applying_attribute ? applying()
+                                           : EvaluatedValue::unknown(EvaluatedType::string()),
                 1};
       default:
         return {};
@@ -127,7 +130,7 @@ class ModuleScope : public EvaluationScope {
         const ValueReader source = required.get(local_name)["source"];
         if (!source.exists() || !source.is_string()) continue;
         const ProviderSource provider = ProviderSource::parse(source.as_string());
-        return provider.is_built_in() && provider.type == "terraform";
+        return provider.is_built_in() && provider.type == grammar::built_in_provider;
       }
     }
     return false;
@@ -172,7 +175,7 @@ class ModuleScope : public EvaluationScope {
   }
   void push_locals(std::vector<Local*>& open, const ValueReader& source) {
     for_each_reference_in(source, [&](const SyntaxNode& reference, const ValueReader&) {
-      if (reference.text() != "local") return;
+      if (root_kind(reference.text()) != AddressKind::local) return;
       const ReferenceSteps steps(reference);
       Local* local = steps.is_name(1) ? find_local(steps[1]) : nullptr;
       if (local != nullptr && local->state == Local::State::unseen) open.push_back(local);

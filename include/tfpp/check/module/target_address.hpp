@@ -4,6 +4,7 @@
 #include <tfpp/check/module/module.hpp>
 #include <tfpp/check/module/reference_steps.hpp>
 #include <tfpp/diagnostic/finding.hpp>
+#include <tfpp/grammar/address_words.hpp>
 
 #include <cstddef>
 #include <optional>
@@ -77,7 +78,7 @@ class TargetReader {
 
   /// The modules in front.
   bool read_modules(bool takes_keys) {
-    while (steps_.is_name(at_) && steps_[at_] == "module") {
+    while (steps_.is_name(at_) && root_kind(steps_[at_]) == AddressKind::module) {
       ++at_;
       if (!steps_.is_name(at_))
         return fail_operator("After module stands the name of a module call, as in module.net.");
@@ -100,14 +101,14 @@ class TargetReader {
   bool read_resource_instance() {
     address_.kind = AddressKind::resource;
     const std::string_view word = steps_[at_];
-    if (word == "data" || word == "ephemeral" || word == "resource") {
-      address_.kind = find_address_root(word)->kind;
+    if (is_resource_mode(root_kind(word))) {
+      address_.kind = root_kind(word);
       ++at_;
-    } else if (word == "list" && steps_.size() - at_ > 2 &&
+    } else if (word == grammar::list_block.name && steps_.size() - at_ > 2 &&
                module_.has(grammar::list_block.since)) {
       address_.kind = AddressKind::unknown;
       ++at_;
-    } else if (is_reserved(word)) {
+    } else if (is_reserved_in_targets(word)) {
       return fail_address(joined({"A resource, a module or an instance of one is due here, and ",
                                   word, " begins the name of neither. If ", word,
                                   " is the type of a resource, write resource.", word, "."}),
@@ -128,7 +129,7 @@ class TargetReader {
 
   bool read_resource() {
     address_.kind = AddressKind::resource;
-    if (steps_[at_] == "data") {
+    if (root_kind(steps_[at_]) == AddressKind::data) {
       address_.kind = AddressKind::data;
       ++at_;
     }
@@ -157,11 +158,6 @@ class TargetReader {
     address_.name = steps_[at_ + 1];
     at_ += 2;
     return true;
-  }
-
-  /// Whether no type of a resource can be named so without a prefix.
-  static bool is_reserved(std::string_view word) noexcept {
-    return grammar::has_word("arg count each lazy local path self template terraform var", word);
   }
 
   const CheckedModule& module_;

@@ -5,6 +5,7 @@
 #include <tfpp/check/module/reference_steps.hpp>
 #include <tfpp/check/module/value_references.hpp>
 #include <tfpp/expr/references.hpp>
+#include <tfpp/grammar/address_words.hpp>
 #include <tfpp/grammar/feature_versions.hpp>
 
 #include <cstddef>
@@ -34,9 +35,7 @@ class ActionTriggerCheck {
 
   /// Looks at an element of `actions`.
   void check(const CheckedExpression& expression) {
-    if (expression.argument() != "actions" ||
-        expression.reading() != grammar::Reading::native_expression_list)
-      return;
+    if (expression.argument_role() != grammar::Role::triggered_actions) return;
     std::size_t actions = 0;
     bool is_sound = true;
     for_each_reference(expression.tree, {},
@@ -92,7 +91,7 @@ class ActionTriggerCheck {
   static bool refers_to_self(const ValueReader& condition) {
     bool found = false;
     for_each_reference_in(condition, [&](const SyntaxNode& reference, const ValueReader&) {
-      found = found || reference.text() == "self";
+      found = found || root_kind(reference.text()) == AddressKind::self_;
     });
     return found;
   }
@@ -110,8 +109,8 @@ class ActionTriggerCheck {
   bool check_reference(const CheckedExpression& expression, const ReferenceSteps& steps,
                        std::size_t& actions) {
     const std::string_view root = steps[0];
-    if (root == "count" || root == "each") return true;
-    if (root == "module") {
+    if (is_repetition(root_kind(root))) return true;
+    if (root_kind(root) == AddressKind::module) {
       report(expression, "Invalid reference to action outside this module",
              "A resource can trigger actions of its own module only.");
       return false;

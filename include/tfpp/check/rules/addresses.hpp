@@ -96,14 +96,14 @@ class AddressCheck {
                        "resource in \"from\"."},
                       {nested.node()});
       }
-      if (nested.type() == grammar::provisioner_block.name)
+      if (is_row_named(nested.row(), grammar::provisioner_block))
         check_removed_provisioner(block, nested, is_resource);
     }
   }
 
   void check_removed_provisioner(const BlockView& block, const BlockView& provisioner,
                                  bool is_resource) {
-    const bool is_late = provisioner.get("when").try_as<std::string>() == "destroy";
+    const bool is_late = runs_on_destroy(provisioner);
     if (!is_late) {
       problems_.add({rules::removed_provisioner,
                      module_.is_for_opentofu() ? "Invalid \"removed.provisioner\" block"

@@ -8,6 +8,7 @@
 #include <tfpp/check/module/reference_steps.hpp>
 #include <tfpp/check/rules/passed_providers.hpp>
 #include <tfpp/evaluate/certain_references.hpp>
+#include <tfpp/grammar/address_words.hpp>
 #include <tfpp/grammar/feature_versions.hpp>
 #include <tfpp/load/summaries.hpp>
 
@@ -62,7 +63,7 @@ class ChildModuleCheck {
     if (calls_.empty() || !is_plain || !is_evaluated(expression)) return;
     for_each_evaluated_reference(expression.tree, {}, [&](const SyntaxNode& node) {
       const ReferenceSteps steps(node);
-      if (steps[0] != "module" || !steps.is_name(1)) return;
+      if (!steps.starts_with(AddressKind::module) || !steps.is_name(1)) return;
       const auto found = numbers_.find(std::string(steps[1]));
       if (found != numbers_.end()) check_output(expression, node, calls_[found->second]);
     });

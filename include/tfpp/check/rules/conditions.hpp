@@ -59,8 +59,9 @@ class ConditionCheck {
       if (!value) continue;
       for_each_reference_in(value, [&](const SyntaxNode& reference, const ValueReader& text) {
         const ReferenceSteps steps(reference);
-        const bool is_itself = steps[0] == "var" && steps.is_name(1) && steps[1] == variable;
-        refers = refers || (is_itself && argument == "condition");
+        const bool is_itself =
+            steps.starts_with(AddressKind::variable) && steps.is_name(1) && steps[1] == variable;
+        refers = refers || (is_itself && value.place().role() == grammar::Role::condition);
         if (!is_itself && !module_.has(grammar::cross_object_validation_since))
           report_other(variable, argument, steps, text);
       });

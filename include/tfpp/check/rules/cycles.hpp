@@ -217,9 +217,9 @@ class CycleCheck {
 
   void check_self(const CheckedExpression& expression, const ReferenceSteps& steps) {
     const BlockView& block = expression.block();
-    const bool is_repetition =
+    const bool decides_instances =
         expression.is_argument_of_top("count") || expression.is_argument_of_top("for_each");
-    if (is_own_part(expression) || (!is_repetition && !has_instances(block))) return;
+    if (is_own_part(expression) || (!decides_instances && !has_instances(block))) return;
     const std::size_t name = find_address_root(steps[0]) == nullptr ? 1 : 2;
     if (steps.is_key(name + 1)) return;
     report_self(expression, steps,
@@ -232,7 +232,9 @@ class CycleCheck {
   /// Whether it is no part of what the provider gets.
   static bool is_own_part(const CheckedExpression& expression) {
     const BlockView& block = expression.block();
-    if (expression.argument() == "depends_on" && expression.position.nested.empty()) return true;
+    if (expression.argument_role() == grammar::Role::dependencies &&
+        expression.position.nested.empty())
+      return true;
     if (expression.position.nested.empty()) return false;
     const std::string_view nested = expression.position.nested.front().type();
     if (nested == grammar::schema_escape_block.name || nested == grammar::dynamic_block.name)

@@ -124,18 +124,21 @@ class EvaluationCheck {
   /// Whether an argument is evaluated like all others. `ImportCheck` looks at the `id` of an
   /// import, and Terraform leaves the condition of an assertion alone until it plans.
   [[nodiscard]] bool is_evaluated(const BlockView& body, std::string_view name) const {
-    if (&body.row() == &grammar::import_block) return name != "id";
-    return is_planning_ || &body.row() != &grammar::assert_block || name != "condition";
+    const grammar::Role role = grammar::role_of(body.row(), name);
+    if (role == grammar::Role::import_id) return false;
+    return is_planning_ || &body.row() != &grammar::assert_block ||
+           role != grammar::Role::condition;
   }
 
   void check_argument(const BlockView& top, const BlockView& body, const ArgumentView& argument) {
+    const grammar::Role role = grammar::role_of(body.row(), argument.name);
     // Conditions that refer to nothing are told as such alone.
-    if (argument.name == "condition" && !refers_to_anything(argument.value)) return;
+    if (role == grammar::Role::condition && !refers_to_anything(argument.value)) return;
     const EvaluatedArgument result = scope_.evaluate(argument.value);
     report(result.problems);
     if (!result.ok()) return;
-    report(argument.value, fault_of(body.row(), argument.name, result.value));
-    if (argument.name == "error_message" && is_message_evaluated(top, body))
+    report(argument.value, fault_of(body.row(), role, result.value));
+    if (role == grammar::Role::error_message && is_message_evaluated(top, body))
       report(argument.value, check_error_message(result.value));
   }
 
@@ -149,17 +152,25 @@ class EvaluationCheck {
   }
 
   /// What is wrong with the value of an argument for which the language itself has a rule.
-  static std::optional<Finding> fault_of(const grammar::BlockType& row, std::string_view name,
+  static std::optional<Finding> fault_of(const grammar::BlockType& row, grammar::Role role,
                                          const EvaluatedValue& value) {
-    if (&row == &grammar::dynamic_block)
-      return name == "for_each" ? check_dynamic_for_each(value) : std::nullopt;
-    if (name == "count") return check_count(value);
-    if (name == "enabled") return check_enabled(value);
-    if (name == "for_each")
-      return &row == &grammar::import_block ? check_import_for_each(value) : check_for_each(value);
-    if (&row == &grammar::validation_block && name == "condition")
-      return check_validation_condition(value);
-    return std::nullopt;
+    switch (role) {
+      case grammar::Role::count:
+        return check_count(value);
+      case grammar::Role::for_each:
+        return check_for_each(value);
+      case grammar::Role::dynamic_for_each:
+        return check_dynamic_for_each(value);
+      case grammar::Role::import_for_each:
+        return check_import_for_each(value);
+      case grammar::Role::enabled:
+        return check_enabled(value);
+      case grammar::Role::condition:
+        return &row == &grammar::validation_block ? check_validation_condition(value)
+                                                  : std::nullopt;
+      default:
+        return std::nullopt;
+    }
   }
 
   /// An argument, or nested blocks: only the provider knows. What stands in texts is evaluated in

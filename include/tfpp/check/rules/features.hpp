@@ -3,9 +3,12 @@
 
 #include <tfpp/check/module/module.hpp>
 #include <tfpp/expr/references.hpp>
+#include <tfpp/grammar/address_words.hpp>
+#include <tfpp/grammar/built_ins.hpp>
 #include <tfpp/grammar/feature_versions.hpp>
 #include <tfpp/grammar/function_versions.hpp>
 #include <tfpp/grammar/version_text.hpp>
+#include <tfpp/syntax/type_default.hpp>
 
 #include <string>
 #include <string_view>
@@ -36,8 +39,7 @@ class FeatureCheck {
     using grammar::Reading;
     if (!module_.target()) return;
     const Reading reading = position.value.place().reading;
-    const bool is_import_id = is_row_named(position.block.row(), grammar::import_block) &&
-                              position.nested.empty() && position.value.place().name == "id";
+    const bool is_import_id = position.value.place().role() == grammar::Role::import_id;
     const grammar::Since since =
         is_import_id ? grammar::import_id_expression_since : grammar::expression_since(reading);
     if (since == grammar::Since() || module_.has(since) || position.is_key) return;
@@ -82,7 +84,7 @@ class FeatureCheck {
     const ParsedSyntax parsed = parse_expression(text_of(type.node()));
     if (!parsed.ok()) return;
     visit(parsed.tree().root(), [&](const SyntaxNode& node) {
-      if (node.kind() != SyntaxKind::call || node.text() != "optional") return Visit::inside;
+      if (!is_optional_call(node)) return Visit::inside;
       report({type.node(), node.begin_offset(), node.end_offset() - node.begin_offset()},
              "Invalid type specification", "optional attributes in types",
              grammar::optional_attributes_since);
@@ -91,9 +93,10 @@ class FeatureCheck {
   }
 
   void check_builtin_resource(const BlockView& resource) {
-    if (resource.label(0) != "terraform_data" || module_.has(grammar::terraform_data_since)) return;
-    report({resource.node()}, "Invalid resource type", "the resource type terraform_data",
-           grammar::terraform_data_since);
+    const auto* built_in = grammar::find_built_in_resource(resource.row(), resource.label(0));
+    if (built_in == nullptr || module_.has(built_in->since)) return;
+    report({resource.node()}, "Invalid resource type",
+           joined({"the resource type ", built_in->type}), built_in->since);
   }
 
   void check_call(const CheckedExpression& expression, const SyntaxNode& call) {
@@ -107,7 +110,7 @@ class FeatureCheck {
 
   void check_reference(const CheckedExpression& expression, const SyntaxNode& node) {
     const Address address = read_address(node).address;
-    if (address.kind == AddressKind::terraform && address.name == "applying" &&
+    if (address.kind == AddressKind::terraform && address.name == applying_attribute &&
         !module_.has(grammar::applying_since)) {
       report(expression.part(node), "Invalid \"terraform\" attribute", "terraform.applying",
              grammar::applying_since);

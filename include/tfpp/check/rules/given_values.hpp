@@ -24,7 +24,8 @@ class ScopeWithVariable : public EvaluationScope {
 
   ReferencedValue value_of(const SyntaxNode& reference) override {
     const ReferenceSteps steps(reference);
-    if (steps[0] == "var" && steps.is_name(1) && steps[1] == name_) return {value_, 1};
+    if (steps.starts_with(AddressKind::variable) && steps.is_name(1) && steps[1] == name_)
+      return {value_, 1};
     return module_.value_of(reference);
   }
   bool may_have_function(std::string_view name) override { return module_.may_have_function(name); }

@@ -5,6 +5,7 @@
 #include <tfpp/check/module/scope.hpp>
 #include <tfpp/check/module/value_problem.hpp>
 #include <tfpp/evaluate/argument_rules.hpp>
+#include <tfpp/grammar/address_words.hpp>
 #include <tfpp/grammar/feature_versions.hpp>
 
 #include <cstddef>
@@ -30,8 +31,8 @@ class EachScope : public EvaluationScope {
 
   ReferencedValue value_of(const SyntaxNode& reference) override {
     const ReferenceSteps steps(reference);
-    if (steps[0] == "each" && steps[1] == "key") return {pair_.key, 1};
-    if (steps[0] == "each" && steps[1] == "value") return {pair_.value, 1};
+    if (steps.starts_with(AddressKind::each) && steps[1] == "key") return {pair_.key, 1};
+    if (steps.starts_with(AddressKind::each) && steps[1] == "value") return {pair_.value, 1};
     return module_.value_of(reference);
   }
   bool may_have_function(std::string_view name) override { return module_.may_have_function(name); }
@@ -100,7 +101,7 @@ class ImportCheck {
   [[nodiscard]] std::optional<Target> read_target(const SyntaxNode& reference) const {
     std::vector<std::string_view> names;
     Target target;
-    if (reference.text() != "resource") {
+    if (root_kind(reference.text()) != AddressKind::resource) {
       if (find_address_root(reference.text()) != nullptr) return std::nullopt;
       names.push_back(reference.text());
     }
@@ -130,7 +131,7 @@ class ImportCheck {
     bool found = false;
     for_each_reference_in(id, [&](const SyntaxNode& reference, const ValueReader& text) {
       const ReferenceSteps steps(reference);
-      const std::size_t first = steps[0] == "resource" ? 1 : 0;
+      const std::size_t first = steps.starts_with(AddressKind::resource) ? 1 : 0;
       if (found || steps[first] != target.type || steps[first + 1] != target.name) return;
       found = true;
       const std::size_t begin = reference.begin_offset();

@@ -7,9 +7,9 @@
 #include <tfpp/check/module/scope.hpp>
 #include <tfpp/check/module/value_references.hpp>
 #include <tfpp/check/rules/child_modules.hpp>
+#include <tfpp/grammar/built_ins.hpp>
 #include <tfpp/grammar/feature_versions.hpp>
 
-#include <initializer_list>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -47,10 +47,9 @@ class MarkCheck {
     const grammar::BlockType& row = block.row();
     if (&row == &grammar::output_block) check_output(block);
     if (&row == &grammar::module_block) check_call(block);
-    if (&row == &grammar::resource_block && block.label(0) == "terraform_data")
-      check_stored(block, {"input", "triggers_replace"});
-    if (&row == &grammar::data_block && block.label(0) == "terraform_remote_state")
-      check_stored(block, {"backend", "config", "defaults", "workspace"});
+    if (row.labels.empty()) return;
+    if (const auto* built_in = grammar::find_built_in_resource(row, block.label(0)))
+      check_stored(block, built_in->stored_arguments);
   }
 
   /// OpenTofu has rules of its own about ephemeral values.
@@ -126,16 +125,17 @@ class MarkCheck {
   }
   /// Whether what is referred to is surely nothing ephemeral.
   [[nodiscard]] bool is_kept(const ReferenceSteps& steps) const {
-    if (steps[0] == "path") return true;
-    const bool is_variable = steps[0] == "var" && steps.is_name(1);
+    if (steps.starts_with(AddressKind::path)) return true;
+    const bool is_variable = steps.starts_with(AddressKind::variable) && steps.is_name(1);
     const BlockView variable =
         is_variable ? module_.find(grammar::variable_block.name, {steps[1]}) : BlockView();
     return variable && !is_set(variable, "ephemeral");
   }
 
   /// Arguments of which it is known that they are stored.
-  void check_stored(const BlockView& block, std::initializer_list<std::string_view> names) {
-    for (const std::string_view name : names) {
+  void check_stored(const BlockView& block, std::string_view names) {
+    while (!names.empty()) {
+      const std::string_view name = grammar::take_word(names);
       const ValueReader value = overrides_.get(block, name);
       if (!value || !is_ephemeral(marks_of(value))) continue;
       problems_.add(

@@ -3,6 +3,7 @@
 
 #include <tfpp/check/module/module.hpp>
 #include <tfpp/check/module/reference_steps.hpp>
+#include <tfpp/grammar/address_words.hpp>
 
 #include <cstddef>
 #include <string>
@@ -40,12 +41,10 @@ class MetaArgumentCheck {
   }
 
   void check(const CheckedExpression& expression) {
-    using grammar::Reading;
-    const Reading reading = expression.reading();
-    if (expression.argument() == "depends_on" && reading == Reading::traversal_list) {
+    const grammar::Role role = expression.argument_role();
+    if (role == grammar::Role::dependencies) {
       check_depends_on(expression);
-    } else if (expression.argument() == "replace_triggered_by" &&
-               reading == Reading::native_expression_list) {
+    } else if (role == grammar::Role::replace_triggers) {
       check_replace_triggered_by(expression);
     }
   }
@@ -61,7 +60,7 @@ class MetaArgumentCheck {
     const SyntaxNode reference = expression.tree.root();
     if (reference.kind() != SyntaxKind::reference) return;
     const ReferenceSteps steps(reference);
-    if (steps[0] == "action" && module_.has(grammar::action_block.since)) {
+    if (steps.starts_with(AddressKind::action) && module_.has(grammar::action_block.since)) {
       return report(expression, reference,
                     {rules::depends_on_action,
                      "Nothing can depend on an action. Name the resource that triggers it."});
@@ -79,7 +78,7 @@ class MetaArgumentCheck {
   /// How many steps name the object that a reference begins with; 0 if that cannot be told.
   static std::size_t size_of_object(const ReferenceSteps& steps) noexcept {
     const AddressRoot* root = find_address_root(steps[0]);
-    if (root == nullptr) return is_kept(steps[0]) ? 0 : with_key(steps, 2);
+    if (root == nullptr) return is_reserved_root(steps[0]) ? 0 : with_key(steps, 2);
     if (root->kind == AddressKind::self_) return 0;
     if (root->kind == AddressKind::action) return with_key(steps, 2);
     if (root->kind == AddressKind::module) {
@@ -90,10 +89,6 @@ class MetaArgumentCheck {
   }
   static std::size_t with_key(const ReferenceSteps& steps, std::size_t size) noexcept {
     return steps.is_key(size) ? size + 1 : size;
-  }
-  /// Whether the word is kept for later versions of the language.
-  static bool is_kept(std::string_view word) noexcept {
-    return word == "template" || word == "lazy" || word == "arg";
   }
 
   // replace_triggered_by
@@ -125,7 +120,7 @@ class MetaArgumentCheck {
 
   /// Whether the reference names an object. If not, that is told.
   bool is_complete(const CheckedExpression& expression, const ReferenceSteps& steps) {
-    if (is_kept(steps[0])) {
+    if (is_reserved_root(steps[0])) {
       report(
           expression, steps.node(),
           {rules::reserved_symbol,
@@ -160,22 +155,21 @@ class MetaArgumentCheck {
 
   static bool is_resource(const ReferenceSteps& steps) noexcept {
     const AddressRoot* root = find_address_root(steps[0]);
-    return root == nullptr || root->kind == AddressKind::resource ||
-           root->kind == AddressKind::data || root->kind == AddressKind::ephemeral;
+    return root == nullptr || is_resource_mode(root->kind);
   }
 
   void check_beside_resource(const CheckedExpression& expression, const ReferenceSteps& steps) {
     const std::string_view root = steps[0];
-    if (root == "each" ? steps[1] == "key" : root == "count" && steps[1] == "index") return;
-    const bool is_repetition = root == "each" || root == "count";
+    if (is_instance_key(root, steps[1])) return;
+    const bool is_instance = is_repetition(root_kind(root));
     report(
         expression, steps.node(),
         {rules::replace_triggered_by_reference,
-         joined({"Invalid ", is_repetition ? root : "", is_repetition ? " " : "",
+         joined({"Invalid ", is_instance ? root : "", is_instance ? " " : "",
                  "reference in replace_triggered_by expression"}),
          joined(
              {"Beside the resource, an element can refer to count.index and each.key only, not to ",
-              root, is_repetition ? "." : "", is_repetition ? steps[1] : "",
+              root, is_instance ? "." : "", is_instance ? steps[1] : "",
               ". To replace a resource when another value changes, let a terraform_data hold ",
               "the value and name that."})});
   }

@@ -6,6 +6,7 @@
 #include <tfpp/check/module/reference_steps.hpp>
 #include <tfpp/check/rules/references.hpp>
 #include <tfpp/check/rules/test_targets.hpp>
+#include <tfpp/grammar/address_words.hpp>
 
 #include <algorithm>
 #include <cstddef>
@@ -48,11 +49,14 @@ class ModuleUnderTest {
   /// @param steps refer to a variable, an output, a `check` or a resource
   [[nodiscard]] Expected expected(const ReferenceSteps& steps) const {
     if (!module_.is_whole()) return Expected::can_fail;
-    if (steps[0] == "check") return judge(module_.find(grammar::check_block.name, {steps[1]}), "");
-    if (steps[0] == "output")
-      return judge(module_.find(grammar::output_block.name, {steps[1]}), "precondition");
-    if (steps[0] == "var")
-      return judge(module_.find(grammar::variable_block.name, {steps[1]}), "validation");
+    if (steps.starts_with(grammar::check_block))
+      return judge(module_.find(grammar::check_block.name, {steps[1]}), "");
+    if (steps.starts_with(grammar::output_block))
+      return judge(module_.find(grammar::output_block.name, {steps[1]}),
+                   grammar::precondition_block.name);
+    if (steps.starts_with(AddressKind::variable))
+      return judge(module_.find(grammar::variable_block.name, {steps[1]}),
+                   grammar::validation_block.name);
     return expected_resource(steps);
   }
 
@@ -71,16 +75,14 @@ class ModuleUnderTest {
     if (kind == AddressKind::data &&
         module_.find_scoped_data(steps[type], steps[type + 1]) != nullptr)
       return Expected::can_fail;
-    const grammar::BlockType& row = kind == AddressKind::data        ? grammar::data_block
-                                    : kind == AddressKind::ephemeral ? grammar::ephemeral_block
-                                                                     : grammar::resource_block;
+    const grammar::BlockType& row = declaring_block(kind);
     const BlockView block = module_.find(row.name, {steps[type], steps[type + 1]});
     if (!block) return Expected::is_missing;
-    const std::vector<BlockView> lifecycles = block.blocks("lifecycle");
+    const std::vector<BlockView> lifecycles = block.blocks(grammar::resource_lifecycle_block.name);
     const bool can_fail =
         std::any_of(lifecycles.begin(), lifecycles.end(), [](const BlockView& lifecycle) {
-          return !lifecycle.blocks("precondition").empty() ||
-                 !lifecycle.blocks("postcondition").empty();
+          return !lifecycle.blocks(grammar::precondition_block.name).empty() ||
+                 !lifecycle.blocks(grammar::postcondition_block.name).empty();
         });
     return can_fail ? Expected::can_fail : Expected::has_no_condition;
   }

@@ -65,7 +65,7 @@ class MoveCheck {
     if (!parsed.ok() || parsed.tree().root().kind() != SyntaxKind::reference) return place;
     const ReferenceSteps steps(parsed.tree().root());
     if (!steps.is_whole()) return place;
-    const std::size_t first = steps[0] == "resource" ? 1 : 0;
+    const std::size_t first = steps.starts_with(AddressKind::resource) ? 1 : 0;
     for (std::size_t i = first; i < steps.size(); ++i) {
       if (steps.is_name(i)) {
         place.text += place.text.empty() ? "" : ".";

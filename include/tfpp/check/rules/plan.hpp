@@ -4,6 +4,7 @@
 #include <tfpp/check/module/instances.hpp>
 #include <tfpp/check/rules/child_modules.hpp>
 #include <tfpp/check/rules/evaluation.hpp>
+#include <tfpp/grammar/address_words.hpp>
 #include <tfpp/places/document_places.hpp>
 
 #include <cstddef>
@@ -248,8 +249,9 @@ class PlanCheck {
     const SyntaxNode key = step.kind() == SyntaxKind::index ? *step.begin() : step;
     const bool is_reference = key.kind() == SyntaxKind::reference;
     const ReferenceSteps steps(key);
-    const bool is_index = is_reference && steps[0] == "count" && steps[1] == "index";
-    const bool is_key = is_reference && steps[0] == "each" && steps[1] == "key";
+    const bool is_own_key = is_reference && is_instance_key(steps[0], steps[1]);
+    const bool is_index = is_own_key && steps.starts_with(AddressKind::count);
+    const bool is_key = is_own_key && !is_index;
     if (!is_index && !is_key) {
       return report(element, "Invalid replace_triggered_by expression",
                     joined({"The index of ", address,

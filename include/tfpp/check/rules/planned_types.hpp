@@ -7,6 +7,8 @@
 #include <tfpp/check/rules/conditions.hpp>
 #include <tfpp/evaluate/mismatch.hpp>
 #include <tfpp/expr/native.hpp>
+#include <tfpp/grammar/address_words.hpp>
+#include <tfpp/grammar/built_ins.hpp>
 #include <tfpp/view/text_role.hpp>
 
 #include <algorithm>
@@ -138,17 +140,16 @@ class PlannedTypeCheck {
   /// Whether an expression only depends on variables and on what functions make of them.
   /// Attributes of resources and the time may be unknown until Terraform applies the plan.
   static bool is_known_in_plans(const SyntaxNode& expression) {
-    constexpr std::string_view later[] = {"bcrypt", "timestamp", "uuid"};
     std::vector<SyntaxNode> nodes = {expression};
     while (!nodes.empty()) {
       const SyntaxNode node = nodes.back();
       nodes.pop_back();
-      if (node.kind() == SyntaxKind::reference && node.text() != "var") return false;
+      if (node.kind() == SyntaxKind::reference && root_kind(node.text()) != AddressKind::variable)
+        return false;
       if (node.kind() == SyntaxKind::call) {
         const std::string_view name = node.text();
-        const bool is_later =
-            std::find(std::begin(later), std::end(later), name) != std::end(later);
-        if (is_later || name.find("::") != std::string_view::npos) return false;
+        if (grammar::is_impure_function(name) || name.find("::") != std::string_view::npos)
+          return false;
       }
       for (const SyntaxNode child : node) nodes.push_back(child);
     }

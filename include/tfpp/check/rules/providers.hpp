@@ -3,6 +3,7 @@
 
 #include <tfpp/check/module/module.hpp>
 #include <tfpp/check/module/provider_source.hpp>
+#include <tfpp/grammar/built_ins.hpp>
 #include <tfpp/grammar/feature_versions.hpp>
 
 #include <string>
@@ -120,7 +121,7 @@ class ProviderCheck {
     if (source.error) {
       return problems_.add(*source.error, {value.node()});
     }
-    if (!source.is_built_in() || source.type == "terraform") return;
+    if (!source.is_built_in() || source.type == grammar::built_in_provider) return;
     problems_.add({rules::built_in_provider,
                    "terraform is the only provider that is built in. Others have a source such as "
                    "hashicorp/aws."},

@@ -5,6 +5,7 @@
 #include <tfpp/check/module/reference_steps.hpp>
 #include <tfpp/check/rules/encryption.hpp>
 #include <tfpp/expr/references.hpp>
+#include <tfpp/grammar/address_words.hpp>
 #include <tfpp/grammar/feature_versions.hpp>
 
 #include <cstddef>
@@ -53,7 +54,7 @@ class ReferenceCheck {
       : module_(module), problems_(problems) {}
 
   void check(const CheckedExpression& expression) {
-    const bool is_depends_on = expression.argument() == "depends_on";
+    const bool is_depends_on = expression.argument_role() == grammar::Role::dependencies;
     const bool is_requirement = expression.reading() == grammar::Reading::provider_requirement &&
                                 module_.has(grammar::provider_requirement_expressions_since);
     if (!is_live(expression.reading()) && !is_depends_on && !is_requirement) return;
@@ -83,7 +84,7 @@ class ReferenceCheck {
   void check_reference(const CheckedExpression& expression, const ReferenceScope& scope,
                        const ReferenceSteps& steps) {
     const std::string_view root = steps[0];
-    if (root == "caller" && module_.has(grammar::caller_since) && !is_resource_type(root))
+    if (root == caller_root && module_.has(grammar::caller_since) && !is_resource_type(root))
       return check_caller(expression, steps);
     if (const AddressRoot* known = find_address_root(root)) {
       if (known->kind == AddressKind::action && !module_.has(grammar::action_block.since)) {
@@ -95,7 +96,7 @@ class ReferenceCheck {
       check_object(expression, scope, steps, *known);
       return;
     }
-    if (root == "template" || root == "lazy" || root == "arg") {
+    if (is_reserved_root(root)) {
       return report(expression, steps, 0,
                     {rules::reserved_symbol,
                      joined({"The name ", root,
@@ -122,13 +123,13 @@ class ReferenceCheck {
     const BlockView provisioner = expression.enclosing([](const grammar::BlockType& row) {
       return is_row_named(row, grammar::provisioner_block);
     });
-    return provisioner.get("when").try_as<std::string>() == "destroy";
+    return runs_on_destroy(provisioner);
   }
   static bool may_be_read_on_destroy(const Steps& steps) noexcept {
-    const std::string_view root = steps[0];
-    if (root == "count") return steps.size() == 2 && steps[1] == "index";
-    if (root == "each") return steps.size() == 2 && steps[1] == "key";
-    return root == "self" || root == "path" || root == "terraform";
+    const AddressKind kind = root_kind(steps[0]);
+    if (is_repetition(kind)) return steps.size() == 2 && is_instance_key(steps[0], steps[1]);
+    return kind == AddressKind::self_ || kind == AddressKind::path ||
+           kind == AddressKind::terraform;
   }
   void report_destroy(const CheckedExpression& expression, const Steps& steps) {
     report(
@@ -261,7 +262,7 @@ class ReferenceCheck {
 
   void check_each(const CheckedExpression& expression, const ReferenceScope& scope,
                   const Steps& steps, std::string_view name) {
-    if (name != "key" && name != "value") {
+    if (!has_built_in_attribute(steps[0], name)) {
       return report(expression, steps, 1,
                     {rules::invalid_each,
                      joined({"There is no each.", name, ", only each.key and each.value."})});
@@ -275,7 +276,7 @@ class ReferenceCheck {
 
   void check_count(const CheckedExpression& expression, const ReferenceScope& scope,
                    const Steps& steps, std::string_view name) {
-    if (name != "index") {
+    if (!has_built_in_attribute(steps[0], name)) {
       return report(
           expression, steps, 1,
           {rules::invalid_count, joined({"There is no count.", name, ", only count.index."})});
@@ -291,9 +292,7 @@ class ReferenceCheck {
   void check_environment(const CheckedExpression& expression, const Steps& steps,
                          const AddressRoot& root, std::string_view name) {
     const bool is_path = root.kind == AddressKind::path;
-    const bool is_known = is_path ? name == "module" || name == "root" || name == "cwd"
-                                  : name == "workspace" || name == "applying";
-    if (is_known) return;
+    if (has_built_in_attribute(root.word, name)) return;
     report(expression, steps, 1,
            {is_path ? rules::invalid_path : rules::invalid_terraform,
             joined({"Invalid \"", root.word, "\" attribute"}),
@@ -303,19 +302,6 @@ class ReferenceCheck {
   }
 
   // Resources.
-
-  static const grammar::BlockType& row_of(AddressKind kind) noexcept {
-    switch (kind) {
-      case AddressKind::data:
-        return grammar::data_block;
-      case AddressKind::ephemeral:
-        return grammar::ephemeral_block;
-      case AddressKind::action:
-        return grammar::action_block;
-      default:
-        return grammar::resource_block;
-    }
-  }
 
   /// @param first the step with the type
   void check_resource(const CheckedExpression& expression, const Steps& steps, AddressKind kind,
@@ -333,10 +319,10 @@ class ReferenceCheck {
     }
     const std::string_view type = steps[first];
     const std::string_view name = steps[first + 1];
-    BlockView resource = module_.find(row_of(kind).name, {type, name});
+    BlockView resource = module_.find(declaring_block(kind).name, {type, name});
     if (!resource && kind == AddressKind::data) {
       if (const auto* scoped = module_.find_scoped_data(type, name)) {
-        const bool is_inside = expression.block().row().name == grammar::check_block.name &&
+        const bool is_inside = &expression.block().row() == &grammar::check_block &&
                                expression.block().label(0) == scoped->check.label(0);
         if (!is_inside) return report_scoped(expression, steps, first + 1, *scoped);
         resource = scoped->data;
@@ -364,7 +350,7 @@ class ReferenceCheck {
                          std::size_t first) {
     const std::string_view type = steps[first];
     const std::string_view name = steps[first + 1];
-    const grammar::BlockType& row = row_of(kind);
+    const grammar::BlockType& row = declaring_block(kind);
     std::string near;
     if (kind == AddressKind::resource && module_.find(grammar::data_block.name, {type, name})) {
       near = joined({" Did you mean the data source data.", type, ".", name, "?"});
@@ -391,7 +377,7 @@ class ReferenceCheck {
     report(expression, steps, last,
            {rules::condition_self_reference, joined({"Invalid reference in ", condition.type()}),
             joined({"A ", condition.type(), " of ", resource.address(),
-                    condition.type() == grammar::postcondition_block.name
+                    &condition.row() == &grammar::postcondition_block
                         ? " refers to it as self."
                         : " is held to before the resource is known, and cannot refer to it."})});
   }

@@ -5,6 +5,7 @@
 #include <tfpp/check/module/module.hpp>
 #include <tfpp/check/rules/providers.hpp>
 #include <tfpp/expr/references.hpp>
+#include <tfpp/grammar/address_words.hpp>
 
 #include <cstddef>
 #include <string>
@@ -172,7 +173,7 @@ class SlipCheck {
     if (node.kind() != SyntaxKind::reference) return;
     const Address address = read_address(node).address;
     if (!is_object(address.kind) ||
-        !module_.find(row_of(address.kind).name, {address.type, address.name}))
+        !module_.find(declaring_block(address.kind).name, {address.type, address.name}))
       return;
     std::size_t names = 0;
     bool is_constant = true;
@@ -181,7 +182,7 @@ class SlipCheck {
       if (step.kind() == SyntaxKind::splat) is_constant = false;
     }
     const std::size_t own_names = address.kind == AddressKind::resource ? 1 : 2;
-    const bool has_word = node.text() == "resource";
+    const bool has_word = root_kind(node.text()) == AddressKind::resource;
     if (!is_constant || names != own_names + (has_word ? 1U : 0U)) return;
     const std::string_view part =
         last_name(expression.position.path).find("arn") != std::string_view::npos ? "arn" : "id";
@@ -194,10 +195,6 @@ class SlipCheck {
   static bool is_object(AddressKind kind) noexcept {
     return kind == AddressKind::resource || kind == AddressKind::data ||
            kind == AddressKind::ephemeral;
-  }
-  static const grammar::BlockType& row_of(AddressKind kind) noexcept {
-    if (kind == AddressKind::data) return grammar::data_block;
-    return kind == AddressKind::ephemeral ? grammar::ephemeral_block : grammar::resource_block;
   }
   static bool is_identity(std::string_view name) noexcept {
     for (const std::string_view end : {"_id", "_ids", "_arn", "_arns"})
@@ -281,7 +278,8 @@ class SlipCheck {
       case AddressKind::resource:
       case AddressKind::data:
       case AddressKind::ephemeral:
-        return module_.find(row_of(address.kind).name, {address.type, address.name}).exists();
+        return module_.find(declaring_block(address.kind).name, {address.type, address.name})
+            .exists();
       default:
         return false;
     }

@@ -5,6 +5,7 @@
 #include <tfpp/check/module/reference_steps.hpp>
 #include <tfpp/check/rules/module_under_test.hpp>
 #include <tfpp/expr/references.hpp>
+#include <tfpp/grammar/address_words.hpp>
 
 #include <cstddef>
 #include <string>
@@ -157,8 +158,7 @@ class TestFileCheck {
                                 return &row == &grammar::variables_block;
                               })
                               .exists();
-    const bool is_expected =
-        expression.argument() == "expect_failures" && expression.position.nested.empty();
+    const bool is_expected = expression.argument_role() == grammar::Role::expected_failures;
     for_each_reference(expression.tree, expression.position.local_names,
                        [&](const SyntaxNode& node, const std::vector<std::string_view>&) {
                          const ReferenceSteps steps(node);
@@ -169,7 +169,7 @@ class TestFileCheck {
   }
 
   bool check_reserved(const CheckedExpression& expression, const ReferenceSteps& steps) {
-    if (steps[0] != "plan" && steps[0] != "state") return false;
+    if (!is_reserved_test_root(steps[0])) return false;
     report(expression, steps, 0,
            {rules::reserved_symbol,
             joined({"The name ", steps[0],
@@ -183,20 +183,20 @@ class TestFileCheck {
   void check_asserted(const TestFileNames& names, const CheckedExpression& expression,
                       const ReferenceSteps& steps, ModuleUnderTest* module) {
     if (check_reserved(expression, steps)) return;
-    const std::string_view root = steps[0];
-    if (root == "run" && steps.is_name(1))
+    if (steps.starts_with(grammar::run_block) && steps.is_name(1))
       return check_run(names, expression, steps, "Reference to undeclared run block",
                        "Reference to unevaluated run block");
-    if (root == "check" && steps.is_name(1)) {
+    if (steps.starts_with(grammar::check_block) && steps.is_name(1)) {
       return report(expression, steps, 1,
                     {rules::check_out_of_place,
                      "A check block is no value; only expect_failures can name it."});
     }
     if (module == nullptr) return;
-    if (root == "output" && steps.is_name(1)) return check_output(expression, steps, *module);
-    const bool is_given_variable =
-        root == "var" && (names.has_variable(steps[1]) || given_.contains(steps[1]) ||
-                          has_own_variable(expression.block(), steps[1]));
+    if (steps.starts_with(grammar::output_block) && steps.is_name(1))
+      return check_output(expression, steps, *module);
+    const bool is_given_variable = steps.starts_with(AddressKind::variable) &&
+                                   (names.has_variable(steps[1]) || given_.contains(steps[1]) ||
+                                    has_own_variable(expression.block(), steps[1]));
     if (!is_given_variable) module->references().check_reference(expression, {}, steps);
   }
   static bool has_own_variable(const BlockView& run, std::string_view name) {
@@ -243,8 +243,8 @@ class TestFileCheck {
   /// In the values for variables of a run.
   void check_value(const TestFileNames& names, const CheckedExpression& expression,
                    const ReferenceSteps& steps) {
-    if (steps[0] == "var") return;
-    if (steps[0] == "run" && steps.is_name(1))
+    if (steps.starts_with(AddressKind::variable)) return;
+    if (steps.starts_with(grammar::run_block) && steps.is_name(1))
       return check_run(names, expression, steps, "Reference to unknown run block",
                        "Reference to unavailable run block");
     report(expression, steps, steps.size() - 1,
@@ -257,13 +257,13 @@ class TestFileCheck {
                       const ModuleUnderTest* module) {
     if (check_reserved(expression, steps) || !steps.is_name(1)) return;
     const AddressRoot* root = find_address_root(steps[0]);
-    const bool is_output = steps[0] == "output";
-    const bool is_check = steps[0] == "check";
+    const bool is_output = steps.starts_with(grammar::output_block);
+    const bool is_check = steps.starts_with(grammar::check_block);
     const AddressKind kind = root == nullptr ? AddressKind::resource : root->kind;
-    const bool is_resource = kind == AddressKind::resource || kind == AddressKind::data ||
-                             kind == AddressKind::ephemeral;
+    const bool is_resource = is_resource_mode(kind);
     const bool is_variable = kind == AddressKind::variable;
-    if ((!is_output && !is_check && !is_resource && !is_variable) || steps[0] == "run") {
+    if ((!is_output && !is_check && !is_resource && !is_variable) ||
+        steps.starts_with(grammar::run_block)) {
       return report(expression, steps, steps.size() - 1,
                     {rules::invalid_expected_failure,
                      "Only variables, outputs, check blocks and resources have conditions that "

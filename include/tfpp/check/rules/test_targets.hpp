@@ -3,6 +3,7 @@
 
 #include <tfpp/check/module/module.hpp>
 #include <tfpp/check/module/reference_steps.hpp>
+#include <tfpp/grammar/address_words.hpp>
 
 #include <algorithm>
 #include <cstddef>
@@ -30,7 +31,8 @@ struct TestTarget {
     if (root.kind() != SyntaxKind::reference) return out;
     const ReferenceSteps steps(root);
     std::size_t at = 0;
-    while (steps[at] == "module" && steps.is_name(at) && steps.is_name(at + 1)) {
+    while (root_kind(steps[at]) == AddressKind::module && steps.is_name(at) &&
+           steps.is_name(at + 1)) {
       if (out.call.empty()) out.call = steps[at + 1];
       at += steps.is_key(at + 2) ? 3 : 2;
     }
@@ -40,13 +42,10 @@ struct TestTarget {
     }
     Kind kind = Kind::resource;
     const std::string_view word = steps[at];
-    constexpr std::string_view reserved[] = {"count",    "each", "local",     "module",
-                                             "path",     "self", "terraform", "var",
-                                             "template", "lazy", "arg"};
-    if (std::ranges::find(reserved, word) != std::end(reserved)) return out;
-    if (word == "data") kind = Kind::data;
-    if (word == "ephemeral") kind = Kind::ephemeral;
-    if (word == "data" || word == "ephemeral" || word == "resource") ++at;
+    if (is_reserved_in_targets(word)) return out;
+    if (root_kind(word) == AddressKind::data) kind = Kind::data;
+    if (root_kind(word) == AddressKind::ephemeral) kind = Kind::ephemeral;
+    if (is_resource_mode(root_kind(word))) ++at;
     const std::size_t end = at + (steps.is_key(at + 2) ? 3 : 2);
     if (!steps.is_name(at) || !steps.is_name(at + 1) || end != steps.size()) return out;
     out.kind = kind;

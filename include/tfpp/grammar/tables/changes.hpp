@@ -58,9 +58,9 @@ inline constexpr Argument import_arguments[] = {
     // No index but a constant one before 1.7.
     {.name = "to"sv, .reading = Reading::native_expression, .required = true},
     // Literal in Terraform 1.5.
-    {.name = "id"sv, .required = true, .excludes = "identity"sv},
+    {.name = "id"sv, .required = true, .excludes = "identity"sv, .role = Role::import_id},
     {.name = "identity"sv, .since = {{1, 12}, {1, 12}}, .excludes = "id"sv},
-    {.name = "for_each"sv, .since = {{1, 7}, {1, 7}}},
+    {.name = "for_each"sv, .since = {{1, 7}, {1, 7}}, .role = Role::import_for_each},
     {.name = "provider"sv, .reading = Reading::provider_reference},
 };
 inline constexpr BlockType import_block{
@@ -76,7 +76,7 @@ inline constexpr BlockType import_block{
 
 inline constexpr Argument scoped_data_arguments[] = {
     {.name = "provider"sv, .reading = Reading::provider_reference},
-    {.name = "depends_on"sv, .reading = Reading::traversal_list},
+    {.name = "depends_on"sv, .reading = Reading::traversal_list, .role = Role::dependencies},
 };
 inline constexpr NestedBlock scoped_data_blocks[] = {
     {.type = &schema_escape_block, .occurrence = Occurrence::optional_once},

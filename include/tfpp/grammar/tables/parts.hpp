@@ -23,8 +23,8 @@ inline constexpr Label provider_label[] = {
 // Conditions. The same arguments everywhere; what a condition may refer to differs.
 
 inline constexpr Argument condition_arguments[] = {
-    {.name = "condition"sv, .required = true},
-    {.name = "error_message"sv, .required = true},
+    {.name = "condition"sv, .required = true, .role = Role::condition},
+    {.name = "error_message"sv, .required = true, .role = Role::error_message},
 };
 
 /// Its condition must refer to the variable itself; since Terraform and OpenTofu 1.9 it may refer
@@ -96,10 +96,10 @@ inline constexpr BlockType dynamic_content_block{
 
 inline constexpr Label dynamic_labels[] = {{.name = "type"sv, .kind = NameKind::text}};
 inline constexpr Argument dynamic_arguments[] = {
-    {.name = "for_each"sv, .required = true},
+    {.name = "for_each"sv, .required = true, .role = Role::dynamic_for_each},
     {.name = "iterator"sv, .reading = Reading::literal_identifier},
     // Required if, and only if, the block type has labels.
-    {.name = "labels"sv},
+    {.name = "labels"sv, .role = Role::generated_labels},
 };
 inline constexpr NestedBlock dynamic_blocks[] = {
     {.type = &dynamic_content_block, .occurrence = Occurrence::exactly_once},

@@ -28,8 +28,9 @@ inline constexpr Argument action_trigger_arguments[] = {
     {.name = "actions"sv,
      .reading = Reading::native_expression_list,
      .required = true,
+     .role = Role::triggered_actions,
      .ordered = true},
-    {.name = "condition"sv},
+    {.name = "condition"sv, .role = Role::condition},
     {.name = "on_failure"sv,
      .reading = Reading::keyword,
      .since = {{1, 16}, never},
@@ -53,8 +54,9 @@ inline constexpr Argument resource_lifecycle_arguments[] = {
     {.name = "ignore_changes"sv, .reading = Reading::all_or_relative_traversals},
     {.name = "replace_triggered_by"sv,
      .reading = Reading::native_expression_list,
-     .since = {{1, 2}}},
-    {.name = "enabled"sv, .since = enabled_since},
+     .since = {{1, 2}},
+     .role = Role::replace_triggers},
+    {.name = "enabled"sv, .since = enabled_since, .role = Role::enabled},
 };
 inline constexpr NestedBlock resource_lifecycle_blocks[] = {
     {.type = &precondition_block},
@@ -69,7 +71,7 @@ inline constexpr BlockType resource_lifecycle_block{
 
 /// What a lifecycle of something that is only read may hold.
 inline constexpr Argument reading_lifecycle_arguments[] = {
-    {.name = "enabled"sv, .since = enabled_since},
+    {.name = "enabled"sv, .since = enabled_since, .role = Role::enabled},
 };
 inline constexpr NestedBlock reading_lifecycle_blocks[] = {
     {.type = &precondition_block},
@@ -224,10 +226,10 @@ inline constexpr BlockType file_provisioner_block{
 // resource, data, ephemeral
 
 inline constexpr Argument resource_arguments[] = {
-    {.name = "count"sv, .excludes = "for_each"sv},
-    {.name = "for_each"sv, .excludes = "count"sv, .names_instances = true},
+    {.name = "count"sv, .excludes = "for_each"sv, .role = Role::count},
+    {.name = "for_each"sv, .excludes = "count"sv, .role = Role::for_each},
     {.name = "provider"sv, .reading = Reading::provider_reference},
-    {.name = "depends_on"sv, .reading = Reading::traversal_list},
+    {.name = "depends_on"sv, .reading = Reading::traversal_list, .role = Role::dependencies},
 };
 inline constexpr NestedBlock resource_blocks[] = {
     {.type = &resource_lifecycle_block, .occurrence = Occurrence::optional_once},
@@ -282,8 +284,8 @@ inline constexpr NestedBlock config_blocks[] = {
 };
 
 inline constexpr Argument list_arguments[] = {
-    {.name = "count"sv, .excludes = "for_each"sv},
-    {.name = "for_each"sv, .excludes = "count"sv, .names_instances = true},
+    {.name = "count"sv, .excludes = "for_each"sv, .role = Role::count},
+    {.name = "for_each"sv, .excludes = "count"sv, .role = Role::for_each},
     {.name = "provider"sv, .reading = Reading::provider_reference, .required = true},
     {.name = "include_resource"sv},
     {.name = "limit"sv},
@@ -298,8 +300,8 @@ inline constexpr BlockType list_block{
 };
 
 inline constexpr Argument action_arguments[] = {
-    {.name = "count"sv, .excludes = "for_each"sv},
-    {.name = "for_each"sv, .excludes = "count"sv, .names_instances = true},
+    {.name = "count"sv, .excludes = "for_each"sv, .role = Role::count},
+    {.name = "for_each"sv, .excludes = "count"sv, .role = Role::for_each},
     {.name = "provider"sv, .reading = Reading::provider_reference},
 };
 inline constexpr BlockType action_block{

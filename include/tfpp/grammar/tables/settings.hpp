@@ -278,7 +278,7 @@ inline constexpr Argument provider_arguments[] = {
     {.name = "alias"sv, .reading = Reading::literal_identifier},
     // Deprecated: belongs into required_providers.
     {.name = "version"sv, .reading = Reading::version_constraint},
-    {.name = "for_each"sv, .since = {never, {1, 9}}, .needs = "alias"sv, .names_instances = true},
+    {.name = "for_each"sv, .since = {never, {1, 9}}, .needs = "alias"sv, .role = Role::for_each},
 };
 inline constexpr NestedBlock provider_blocks[] = {
     {.type = &schema_escape_block, .occurrence = Occurrence::optional_once},

@@ -110,7 +110,7 @@ inline constexpr BlockType mock_ephemeral_block{
 inline constexpr Argument mock_provider_arguments[] = {
     {.name = "alias"sv, .reading = Reading::literal_identifier},
     {.name = "source"sv, .reading = Reading::literal_string, .since = {{1, 7}, never}},
-    {.name = "for_each"sv, .since = {never, {1, 11}}, .needs = "alias"sv, .names_instances = true},
+    {.name = "for_each"sv, .since = {never, {1, 11}}, .needs = "alias"sv, .role = Role::for_each},
     override_during,
 };
 inline constexpr NestedBlock mock_blocks[] = {
@@ -176,7 +176,9 @@ inline constexpr BlockType run_backend_block{
 inline constexpr Argument run_arguments[] = {
     {.name = "command"sv, .reading = Reading::keyword, .keywords = test_commands},
     {.name = "providers"sv, .reading = Reading::provider_references},
-    {.name = "expect_failures"sv, .reading = Reading::traversal_list},
+    {.name = "expect_failures"sv,
+     .reading = Reading::traversal_list,
+     .role = Role::expected_failures},
     {.name = "state_key"sv, .reading = Reading::literal_string, .since = {{1, 11}, never}},
     {.name = "parallel"sv, .reading = Reading::literal_bool, .since = {{1, 12}, never}},
     {.name = "skip_cleanup"sv, .reading = Reading::literal_bool, .since = experimental},
@@ -219,7 +221,7 @@ inline constexpr Argument test_provider_arguments[] = {
     {.name = "alias"sv, .reading = Reading::literal_identifier},
     // Terraform refuses it from 1.9 on and warned before, as OpenTofu does.
     {.name = "version"sv, .reading = Reading::version_constraint, .since = {never, {}}},
-    {.name = "for_each"sv, .since = {never, {1, 9}}, .needs = "alias"sv, .names_instances = true},
+    {.name = "for_each"sv, .since = {never, {1, 9}}, .needs = "alias"sv, .role = Role::for_each},
 };
 inline constexpr BlockType test_provider_block{
     .name = "provider"sv,

@@ -55,7 +55,7 @@ inline constexpr Argument output_arguments[] = {
     {.name = "description"sv, .reading = Reading::literal_string},
     {.name = "sensitive"sv, .reading = Reading::literal_bool},
     {.name = "ephemeral"sv, .reading = Reading::literal_bool, .since = {{1, 10}, {1, 11}}},
-    {.name = "depends_on"sv, .reading = Reading::traversal_list},
+    {.name = "depends_on"sv, .reading = Reading::traversal_list, .role = Role::dependencies},
     // Unlike a variable's: `list` and `map` alone are no types here.
     {.name = "type"sv, .reading = Reading::type_expression, .since = {{1, 15}, never}},
     {.name = "deprecated"sv, .reading = Reading::literal_string, .since = {{1, 15}, {1, 10}}},
@@ -84,7 +84,7 @@ inline constexpr BlockType locals_block{
 
 inline constexpr Argument module_lifecycle_arguments[] = {
     // Must not stand beside the module's `count` or `for_each`.
-    {.name = "enabled"sv},
+    {.name = "enabled"sv, .role = Role::enabled},
 };
 inline constexpr BlockType module_lifecycle_block{
     .name = "lifecycle"sv,
@@ -96,9 +96,12 @@ inline constexpr Argument module_arguments[] = {
     {.name = "source"sv, .reading = Reading::module_address, .required = true},
     // Its mere presence makes `source` an address in a registry.
     {.name = "version"sv, .reading = Reading::module_version},
-    {.name = "count"sv, .since = {{0, 13}}, .excludes = "for_each"sv},
-    {.name = "for_each"sv, .since = {{0, 13}}, .excludes = "count"sv, .names_instances = true},
-    {.name = "depends_on"sv, .reading = Reading::traversal_list, .since = {{0, 13}}},
+    {.name = "count"sv, .since = {{0, 13}}, .excludes = "for_each"sv, .role = Role::count},
+    {.name = "for_each"sv, .since = {{0, 13}}, .excludes = "count"sv, .role = Role::for_each},
+    {.name = "depends_on"sv,
+     .reading = Reading::traversal_list,
+     .since = {{0, 13}},
+     .role = Role::dependencies},
     {.name = "providers"sv, .reading = Reading::provider_references},
     {.name = "ignore_nested_deprecations"sv, .since = {{1, 15}, never}},
 };

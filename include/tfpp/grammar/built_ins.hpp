@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/grammar.hpp>
+#include <tfpp/grammar/feature_versions.hpp>
+
+#include <string_view>
+
+/// The provider, resource types and functions that Terraform itself implements.
+///
+/// @see https://developer.hashicorp.com/terraform/language/resources/terraform-data
+namespace tfpp {
+inline namespace v1 {
+namespace grammar {
+
+/// The parts of `terraform.io/builtin/terraform`, the source address of the built-in provider.
+inline constexpr std::string_view built_in_host = "terraform.io";
+inline constexpr std::string_view built_in_namespace = "builtin";
+inline constexpr std::string_view built_in_provider = "terraform";
+
+/// A resource type or data source of the built-in provider.
+struct BuiltInResource {
+  const BlockType* block = nullptr;
+  std::string_view type{};
+  /// The arguments that Terraform saves in the state, separated by spaces.
+  std::string_view stored_arguments{};
+  Since since{};
+};
+
+inline constexpr BuiltInResource built_in_resources[] = {
+    {&resource_block, "terraform_data", "input triggers_replace", terraform_data_since},
+    {&data_block, "terraform_remote_state", "backend config defaults workspace"},
+};
+
+/// Returns the built-in resource with this block type and first label, or null.
+[[nodiscard]] constexpr const BuiltInResource* find_built_in_resource(
+    const BlockType& block, std::string_view type) noexcept {
+  for (const BuiltInResource& resource : built_in_resources) {
+    if (resource.block == &block && resource.type == type) return &resource;
+  }
+  return nullptr;
+}
+
+/// Returns whether the result of a function changes with each call, and so is unknown in a plan.
+[[nodiscard]] constexpr bool is_impure_function(std::string_view name) noexcept {
+  return has_word("bcrypt timestamp uuid", name);
+}
+
+/// Returns whether a function suppresses the errors in its arguments.
+[[nodiscard]] constexpr bool catches_errors(std::string_view name) noexcept {
+  return has_word("try can", name);
+}
+
+}  // namespace grammar
+}  // namespace v1
+}  // namespace tfpp
