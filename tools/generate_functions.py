@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: BSL-1.0
-"""Writes what tfpp knows of the functions of the terraform on PATH.
+"""Generates C++ wrappers or a signature table for the functions of the terraform on PATH.
 
 usage: tools/generate_functions.py > include/tfpp/expr/functions.hpp
        tools/generate_functions.py --table > include/tfpp/evaluate/function_table.hpp
@@ -10,19 +10,29 @@ import os
 import re
 import subprocess
 import sys
+import tempfile
 import textwrap
+
+sys.dont_write_bytecode = True  # keeps __pycache__ out of the source tree
+from function_examples import EVALUATED, UNEVALUATED, Var
 
 KEYWORDS = {"default", "string", "list", "map", "float", "int", "new", "template", "try", "delete", "class", "namespace"}
 environment = dict(os.environ, CHECKPOINT_DISABLE="1")
-read = lambda *args: json.loads(subprocess.run(["terraform", *args], env=environment, check=True,
-                                               stdout=subprocess.PIPE, stderr=subprocess.DEVNULL).stdout)
+
+
+def read(*arguments, **options):
+    """Runs terraform and parses its output as JSON."""
+    return json.loads(subprocess.run(["terraform", *arguments], env=environment, check=True,
+                                     stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, **options).stdout)
+
+
 version = read("version", "-json")["terraform_version"]
 functions = {name: signature for name, signature in read("metadata", "functions", "-json")["function_signatures"].items()
              if "::" not in name}
 
 
 def type_text(signature_type):
-    """The type as Terraform writes type constraints."""
+    """Returns the type in Terraform's type constraint syntax."""
     if isinstance(signature_type, str):
         return {"dynamic": "any"}.get(signature_type, signature_type)
     return f"{signature_type[0]}({type_text(signature_type[1])})"
@@ -40,7 +50,7 @@ inline namespace v1 {{
 namespace detail {{
 
 // clang-format off
-/// Of all functions, in a row.
+/// The parameters of all functions, concatenated.
 inline constexpr FunctionParameter function_parameters[] = {{""")
     rows = []
     count = 0
@@ -54,7 +64,7 @@ inline constexpr FunctionParameter function_parameters[] = {{""")
             nullable = "true" if parameter.get("is_nullable") else "false"
             print(f'    {{"{parameter["name"]}", "{type_text(parameter["type"])}", {nullable}}},')
             count += 1
-    print("};\n\n/// In the order of their names.\ninline constexpr FunctionSignature function_signatures[] = {")
+    print("};\n\n/// Sorted by name.\ninline constexpr FunctionSignature function_signatures[] = {")
     print("\n".join(rows))
     print("};\n// clang-format on\n\n}  // namespace detail\n}  // namespace v1\n}  // namespace tfpp")
 
@@ -65,17 +75,67 @@ def cpp_name(name):
 
 
 def one_sentence(text):
+    """Returns the first sentence of a description, without links or the name of the function."""
     text = re.sub(r"\[([^]]*)\]\([^)]*\)", r"\1", " ".join(text.split()))
+    text = re.sub(r"^(?:The )?`\w+` (?:function )?(?:is )?(\w)", lambda verb: verb[1].upper(), text)
     return text.split(". ")[0].rstrip(".") + "."
 
 
 def cpp_type(signature_type):
-    """The type in C++, or None where Terraform leaves it open."""
+    """Returns the KnownType in C++, or None if Terraform does not specify the type."""
     if isinstance(signature_type, str):
         return {"string": "types::string", "number": "types::number", "bool": "types::bool_"}.get(signature_type)
     if signature_type[0] not in ("list", "set", "map"):
         return None
     return f"types::{signature_type[0]}({cpp_type(signature_type[1]) or 'types::any'})"
+
+
+def cpp_value(value):
+    """Returns an example argument as C++."""
+    if isinstance(value, Var):
+        name, *attributes = value.name.split(".")
+        return f'var("{name}")' + "".join(f'.attr("{attribute}")' for attribute in attributes)
+    if isinstance(value, list):
+        return "List{" + ", ".join(map(cpp_value, value)) + "}"
+    if isinstance(value, dict):
+        return "{" + ", ".join(f'{{"{key}", {cpp_value(item)}}}' for key, item in value.items()) + "}"
+    return json.dumps(value)
+
+
+def native_value(value):
+    """Returns an example argument or result in native syntax."""
+    if isinstance(value, Var):
+        return f"var.{value.name}"
+    if isinstance(value, list):
+        return "[" + ", ".join(map(native_value, value)) + "]"
+    if isinstance(value, dict):
+        return "{ " + ", ".join(f"{key} = {native_value(item)}" for key, item in value.items()) + " }"
+    return json.dumps(value)
+
+
+def native_call(name, arguments):
+    return f"{name}({', '.join(map(native_value, arguments))})"
+
+
+def evaluate_examples():
+    """Returns the result of each call in EVALUATED by function name, as computed by Terraform."""
+    calls = ", ".join(f"{name} = {native_call(name, arguments)}" for name, arguments in EVALUATED.items())
+    with tempfile.TemporaryDirectory() as directory:
+        return json.loads(read("console", input=f"jsonencode({{{calls}}})".encode(), cwd=directory))
+
+
+def print_example(name, results):
+    """Prints the example for a function and the link to its documentation."""
+    arguments = EVALUATED.get(name, UNEVALUATED.get(name))
+    if arguments is None:
+        sys.exit(f"add an example for {name} to tools/function_examples.py")
+    code = f"///     fn::{cpp_name(name)}({', '.join(map(cpp_value, arguments))})"
+    result = f"evaluates to {native_value(results[name])}" if name in results else native_call(name, arguments)
+    line = f"{code}   // {result}"
+    print("///")
+    print(line if len(line) <= 100 else f"{code}\n///     // {result}")
+    page = "index_function" if name == "index" else name
+    print(f"///\n/// @see https://developer.hashicorp.com/terraform/language/functions/{page}")
 
 
 if sys.argv[1:] == ["--table"]:
@@ -88,24 +148,31 @@ print(f"""// SPDX-License-Identifier: BSL-1.0
 #include <tfpp/expr/call.hpp>
 #include <tfpp/expr/typed.hpp>
 
-/// Terraform's functions: `fn::upper(var("x"))` is `upper(var.x)`. Arguments are anything that
-/// converts to a value; an empty optional is null. Names that C++ reserves end in `_`.
+/// Terraform's built-in functions. Each C++ function builds a call for Terraform to evaluate later:
+/// `fn::upper(var("x"))` is `upper(var.x)`. An argument can be anything that converts to a value,
+/// and an empty optional is passed as null. Names that are C++ keywords end in `_`. The result is a
+/// `Ref` if Terraform declares its type.
 ///
-/// The C++ compiler checks their number as Terraform does: each parameter is due, also those that
-/// accept null, and only functions that say so (`const More&...`) take more, none included. What
-/// Terraform calls optional is such a one: `lookup(map, key, default)`. The last of these may be
-/// `expand(list)`; for an expansion over other parameters there is `call`. It checks their types as
-/// far as it knows them, too. A result whose type Terraform tells is a `Ref`.
+/// Optional parameters, such as the default of `lookup`, are variadic (`const More&...`), as they
+/// are in Terraform. The last variadic argument may be `expand(list)`. To expand a list into
+/// required parameters, use `call`.
+///
+/// All functions fail in the same ways. A call does not compile if it has the wrong number of
+/// arguments, or if an argument's C++ type shows that Terraform cannot convert it. A call throws
+/// `Error` if an argument is NaN or infinite. Other invalid values, such as a malformed CIDR
+/// prefix, are detected only when the expression is evaluated.
 namespace tfpp {{
 inline namespace v1 {{
 namespace fn {{
 """)
+example_results = evaluate_examples()
 for name in sorted(functions):
     signature = functions[name]
     fixed = [cpp_name(p["name"]) for p in signature.get("parameters", [])]
     rest = signature.get("variadic_parameter")
     for line in textwrap.wrap(one_sentence(signature.get("description", "")), 94):
         print(f"/// {line}")
+    print_example(name, example_results)
     parameters = []
     for parameter, argument in zip(signature.get("parameters", []), fixed):
         wanted = cpp_type(parameter["type"])

@@ -9,7 +9,7 @@ inline namespace v1 {
 namespace detail {
 
 // clang-format off
-/// Of all functions, in a row.
+/// The parameters of all functions, concatenated.
 inline constexpr FunctionParameter function_parameters[] = {
     {"num", "number", false},
     {"path", "string", false},
@@ -177,7 +177,7 @@ inline constexpr FunctionParameter function_parameters[] = {
     {"values", "any", false},
 };
 
-/// In the order of their names.
+/// Sorted by name.
 inline constexpr FunctionSignature function_signatures[] = {
     {"abs", "number", 0, 1, false},
     {"abspath", "string", 1, 1, false},

@@ -5,123 +5,200 @@
 #include <tfpp/expr/call.hpp>
 #include <tfpp/expr/typed.hpp>
 
-/// Terraform's functions: `fn::upper(var("x"))` is `upper(var.x)`. Arguments are anything that
-/// converts to a value; an empty optional is null. Names that C++ reserves end in `_`.
+/// Terraform's built-in functions. Each C++ function builds a call for Terraform to evaluate later:
+/// `fn::upper(var("x"))` is `upper(var.x)`. An argument can be anything that converts to a value,
+/// and an empty optional is passed as null. Names that are C++ keywords end in `_`. The result is a
+/// `Ref` if Terraform declares its type.
 ///
-/// The C++ compiler checks their number as Terraform does: each parameter is due, also those that
-/// accept null, and only functions that say so (`const More&...`) take more, none included. What
-/// Terraform calls optional is such a one: `lookup(map, key, default)`. The last of these may be
-/// `expand(list)`; for an expansion over other parameters there is `call`. It checks their types as
-/// far as it knows them, too. A result whose type Terraform tells is a `Ref`.
+/// Optional parameters, such as the default of `lookup`, are variadic (`const More&...`), as they
+/// are in Terraform. The last variadic argument may be `expand(list)`. To expand a list into
+/// required parameters, use `call`.
+///
+/// All functions fail in the same ways. A call does not compile if it has the wrong number of
+/// arguments, or if an argument's C++ type shows that Terraform cannot convert it. A call throws
+/// `Error` if an argument is NaN or infinite. Other invalid values, such as a malformed CIDR
+/// prefix, are detected only when the expression is evaluated.
 namespace tfpp {
 inline namespace v1 {
 namespace fn {
 
-/// `abs` returns the absolute value of the given number.
+/// Returns the absolute value of the given number.
+///
+///     fn::abs(-3)   // evaluates to 3
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/abs
 [[nodiscard]] inline Ref<types::number> abs(const Argument<types::number>& num) {
   return Ref<types::number>(detail::call("abs", {&num}));
 }
 
-/// `abspath` takes a string containing a filesystem path and converts it to an absolute path.
+/// Takes a string containing a filesystem path and converts it to an absolute path.
+///
+///     fn::abspath("init.sh")   // abspath("init.sh")
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/abspath
 [[nodiscard]] inline Ref<types::string> abspath(const Argument<types::string>& path) {
   return Ref<types::string>(detail::call("abspath", {&path}));
 }
 
-/// `alltrue` returns `true` if all elements in a given collection are `true` or `"true"`.
+/// Returns `true` if all elements in a given collection are `true` or `"true"`.
+///
+///     fn::alltrue(List{true, false})   // evaluates to false
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/alltrue
 [[nodiscard]] inline Ref<types::bool_> alltrue(const Argument<types::list(types::bool_)>& list_) {
   return Ref<types::bool_>(detail::call("alltrue", {&list_}));
 }
 
-/// `anytrue` returns `true` if any element in a given collection is `true` or `"true"`.
+/// Returns `true` if any element in a given collection is `true` or `"true"`.
+///
+///     fn::anytrue(List{true, false})   // evaluates to true
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/anytrue
 [[nodiscard]] inline Ref<types::bool_> anytrue(const Argument<types::list(types::bool_)>& list_) {
   return Ref<types::bool_>(detail::call("anytrue", {&list_}));
 }
 
-/// `base64decode` takes a string containing a Base64 character sequence and returns the original
-/// string.
+/// Takes a string containing a Base64 character sequence and returns the original string.
+///
+///     fn::base64decode("aGVsbG8=")   // evaluates to "hello"
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/base64decode
 [[nodiscard]] inline Ref<types::string> base64decode(const Argument<types::string>& str) {
   return Ref<types::string>(detail::call("base64decode", {&str}));
 }
 
-/// `base64encode` applies Base64 encoding to a string.
+/// Applies Base64 encoding to a string.
+///
+///     fn::base64encode("hello")   // evaluates to "aGVsbG8="
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/base64encode
 [[nodiscard]] inline Ref<types::string> base64encode(const Argument<types::string>& str) {
   return Ref<types::string>(detail::call("base64encode", {&str}));
 }
 
-/// `base64gzip` compresses a string with gzip and then encodes the result in Base64 encoding.
+/// Compresses a string with gzip and then encodes the result in Base64 encoding.
+///
+///     fn::base64gzip(var("script"))   // base64gzip(var.script)
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/base64gzip
 [[nodiscard]] inline Ref<types::string> base64gzip(const Argument<types::string>& str) {
   return Ref<types::string>(detail::call("base64gzip", {&str}));
 }
 
-/// `base64sha256` computes the SHA256 hash of a given string and encodes it with Base64.
+/// Computes the SHA256 hash of a given string and encodes it with Base64.
+///
+///     fn::base64sha256("hello")   // evaluates to "LPJNul+wow4m6DsqxbninhsWHlwfp0JecwQzYpOLmCQ="
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/base64sha256
 [[nodiscard]] inline Ref<types::string> base64sha256(const Argument<types::string>& str) {
   return Ref<types::string>(detail::call("base64sha256", {&str}));
 }
 
-/// `base64sha512` computes the SHA512 hash of a given string and encodes it with Base64.
+/// Computes the SHA512 hash of a given string and encodes it with Base64.
+///
+///     fn::base64sha512(var("script"))   // base64sha512(var.script)
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/base64sha512
 [[nodiscard]] inline Ref<types::string> base64sha512(const Argument<types::string>& str) {
   return Ref<types::string>(detail::call("base64sha512", {&str}));
 }
 
-/// `basename` takes a string containing a filesystem path and removes all except the last portion
-/// from it.
+/// Takes a string containing a filesystem path and removes all except the last portion from it.
+///
+///     fn::basename("modules/net/main.tf")   // evaluates to "main.tf"
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/basename
 [[nodiscard]] inline Ref<types::string> basename(const Argument<types::string>& path) {
   return Ref<types::string>(detail::call("basename", {&path}));
 }
 
-/// `bcrypt` computes a hash of the given string using the Blowfish cipher, returning a string in
-/// the _Modular Crypt Format_ usually expected in the shadow password file on many Unix systems.
+/// Computes a hash of the given string using the Blowfish cipher, returning a string in the
+/// _Modular Crypt Format_ usually expected in the shadow password file on many Unix systems.
+///
+///     fn::bcrypt(var("password"))   // bcrypt(var.password)
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/bcrypt
 template <class... More>
 [[nodiscard]] Ref<types::string> bcrypt(const Argument<types::string>& str, const More&... cost) {
   (detail::check_argument<More, types::number>(), ...);
   return Ref<types::string>(detail::call_variadic("bcrypt", {&str}, cost...));
 }
 
-/// `can` evaluates the given expression and returns a boolean value indicating whether the
-/// expression produced a result without any errors.
+/// Evaluates the given expression and returns a boolean value indicating whether the expression
+/// produced a result without any errors.
+///
+///     fn::can(var("settings").attr("port"))   // can(var.settings.port)
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/can
 [[nodiscard]] inline Ref<types::bool_> can(const ValueView& expression) {
   return Ref<types::bool_>(detail::call("can", {&expression}));
 }
 
-/// `ceil` returns the closest whole number that is greater than or equal to the given value,
-/// which may be a fraction.
+/// Returns the closest whole number that is greater than or equal to the given value, which may
+/// be a fraction.
+///
+///     fn::ceil(2.5)   // evaluates to 3
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/ceil
 [[nodiscard]] inline Ref<types::number> ceil(const Argument<types::number>& num) {
   return Ref<types::number>(detail::call("ceil", {&num}));
 }
 
-/// `chomp` removes newline characters at the end of a string.
+/// Removes newline characters at the end of a string.
+///
+///     fn::chomp("hello\n")   // evaluates to "hello"
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/chomp
 [[nodiscard]] inline Ref<types::string> chomp(const Argument<types::string>& str) {
   return Ref<types::string>(detail::call("chomp", {&str}));
 }
 
-/// `chunklist` splits a single list into fixed-size chunks, returning a list of lists.
+/// Splits a single list into fixed-size chunks, returning a list of lists.
+///
+///     fn::chunklist(List{1, 2, 3}, 2)   // evaluates to [[1, 2], [3]]
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/chunklist
 [[nodiscard]] inline Ref<types::list(types::list(types::any))> chunklist(
     const Argument<types::list(types::any)>& list_, const Argument<types::number>& size) {
   return Ref<types::list(types::list(types::any))>(detail::call("chunklist", {&list_, &size}));
 }
 
-/// `cidrhost` calculates a full host IP address for a given host number within a given IP network
-/// address prefix.
+/// Calculates a full host IP address for a given host number within a given IP network address
+/// prefix.
+///
+///     fn::cidrhost("10.0.0.0/24", 5)   // evaluates to "10.0.0.5"
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/cidrhost
 [[nodiscard]] inline Ref<types::string> cidrhost(const Argument<types::string>& prefix,
                                                  const Argument<types::number>& hostnum) {
   return Ref<types::string>(detail::call("cidrhost", {&prefix, &hostnum}));
 }
 
-/// `cidrnetmask` converts an IPv4 address prefix given in CIDR notation into a subnet mask
-/// address.
+/// Converts an IPv4 address prefix given in CIDR notation into a subnet mask address.
+///
+///     fn::cidrnetmask("10.0.0.0/16")   // evaluates to "255.255.0.0"
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/cidrnetmask
 [[nodiscard]] inline Ref<types::string> cidrnetmask(const Argument<types::string>& prefix) {
   return Ref<types::string>(detail::call("cidrnetmask", {&prefix}));
 }
 
-/// `cidrsubnet` calculates a subnet address within given IP network address prefix.
+/// Calculates a subnet address within given IP network address prefix.
+///
+///     fn::cidrsubnet("10.0.0.0/16", 8, 2)   // evaluates to "10.0.2.0/24"
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/cidrsubnet
 [[nodiscard]] inline Ref<types::string> cidrsubnet(const Argument<types::string>& prefix,
                                                    const Argument<types::number>& newbits,
                                                    const Argument<types::number>& netnum) {
   return Ref<types::string>(detail::call("cidrsubnet", {&prefix, &newbits, &netnum}));
 }
 
-/// `cidrsubnets` calculates a sequence of consecutive IP address ranges within a particular CIDR
-/// prefix.
+/// Calculates a sequence of consecutive IP address ranges within a particular CIDR prefix.
+///
+///     fn::cidrsubnets("10.0.0.0/16", 8, 8)   // evaluates to ["10.0.0.0/24", "10.0.1.0/24"]
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/cidrsubnets
 template <class... More>
 [[nodiscard]] Ref<types::list(types::string)> cidrsubnets(const Argument<types::string>& prefix,
                                                           const More&... newbits) {
@@ -130,182 +207,292 @@ template <class... More>
       detail::call_variadic("cidrsubnets", {&prefix}, newbits...));
 }
 
-/// `coalesce` takes any number of arguments and returns the first one that isn't null or an empty
-/// string.
+/// Takes any number of arguments and returns the first one that isn't null or an empty string.
+///
+///     fn::coalesce("", "a", "b")   // evaluates to "a"
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/coalesce
 template <class... More>
 [[nodiscard]] Expr coalesce(const More&... vals) {
   return detail::call_variadic("coalesce", {}, vals...);
 }
 
-/// `coalescelist` takes any number of list arguments and returns the first one that isn't empty.
+/// Takes any number of list arguments and returns the first one that isn't empty.
+///
+///     fn::coalescelist(List{}, List{"a", "b"})   // evaluates to ["a", "b"]
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/coalescelist
 template <class... More>
 [[nodiscard]] Expr coalescelist(const More&... vals) {
   return detail::call_variadic("coalescelist", {}, vals...);
 }
 
-/// `compact` takes a list of strings and returns a new list with any empty string elements
-/// removed.
+/// Takes a list of strings and returns a new list with any empty string elements removed.
+///
+///     fn::compact(List{"a", "", "b"})   // evaluates to ["a", "b"]
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/compact
 [[nodiscard]] inline Ref<types::list(types::string)> compact(
     const Argument<types::list(types::string)>& list_) {
   return Ref<types::list(types::string)>(detail::call("compact", {&list_}));
 }
 
-/// `concat` takes two or more lists and combines them into a single list.
+/// Takes two or more lists and combines them into a single list.
+///
+///     fn::concat(List{"a", "b"}, List{"b", "c"})   // evaluates to ["a", "b", "b", "c"]
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/concat
 template <class... More>
 [[nodiscard]] Expr concat(const More&... seqs) {
   return detail::call_variadic("concat", {}, seqs...);
 }
 
-/// `contains` determines whether a given list or set contains a given single value as one of its
-/// elements.
+/// Determines whether a given list or set contains a given single value as one of its elements.
+///
+///     fn::contains(List{"a", "b"}, "b")   // evaluates to true
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/contains
 [[nodiscard]] inline Expr contains(const ValueView& list_, const ValueView& value) {
   return detail::call("contains", {&list_, &value});
 }
 
-/// `csvdecode` decodes a string containing CSV-formatted data and produces a list of maps
-/// representing that data.
+/// Decodes a string containing CSV-formatted data and produces a list of maps representing that
+/// data.
+///
+///     fn::csvdecode("name,port\nweb,80")   // evaluates to [{ name = "web", port = "80" }]
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/csvdecode
 [[nodiscard]] inline Expr csvdecode(const Argument<types::string>& str) {
   return detail::call("csvdecode", {&str});
 }
 
-/// `dirname` takes a string containing a filesystem path and removes the last portion from it.
+/// Takes a string containing a filesystem path and removes the last portion from it.
+///
+///     fn::dirname("modules/net/main.tf")   // evaluates to "modules/net"
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/dirname
 [[nodiscard]] inline Ref<types::string> dirname(const Argument<types::string>& path) {
   return Ref<types::string>(detail::call("dirname", {&path}));
 }
 
-/// `distinct` takes a list and returns a new list with any duplicate elements removed.
+/// Takes a list and returns a new list with any duplicate elements removed.
+///
+///     fn::distinct(List{"a", "b", "a"})   // evaluates to ["a", "b"]
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/distinct
 [[nodiscard]] inline Ref<types::list(types::any)> distinct(
     const Argument<types::list(types::any)>& list_) {
   return Ref<types::list(types::any)>(detail::call("distinct", {&list_}));
 }
 
-/// `element` retrieves a single element from a list.
+/// Retrieves a single element from a list.
+///
+///     fn::element(List{"a", "b"}, 3)   // evaluates to "b"
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/element
 [[nodiscard]] inline Expr element(const ValueView& list_, const Argument<types::number>& index) {
   return detail::call("element", {&list_, &index});
 }
 
-/// `endswith` takes two values: a string to check and a suffix string.
+/// Takes two values: a string to check and a suffix string.
+///
+///     fn::endswith("main.tf", ".tf")   // evaluates to true
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/endswith
 [[nodiscard]] inline Ref<types::bool_> endswith(const Argument<types::string>& str,
                                                 const Argument<types::string>& suffix) {
   return Ref<types::bool_>(detail::call("endswith", {&str, &suffix}));
 }
 
-/// `ephemeralasnull` takes a value of any type and returns a similar value of the same type with
-/// any ephemeral values replaced with non-ephemeral null values and all non-ephemeral values
-/// preserved.
+/// Takes a value of any type and returns a similar value of the same type with any ephemeral
+/// values replaced with non-ephemeral null values and all non-ephemeral values preserved.
+///
+///     fn::ephemeralasnull(var("password"))   // ephemeralasnull(var.password)
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/ephemeralasnull
 [[nodiscard]] inline Expr ephemeralasnull(const ValueView& value) {
   return detail::call("ephemeralasnull", {&value});
 }
 
-/// `file` reads the contents of a file at the given path and returns them as a string.
+/// Reads the contents of a file at the given path and returns them as a string.
+///
+///     fn::file("init.sh")   // file("init.sh")
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/file
 [[nodiscard]] inline Ref<types::string> file(const Argument<types::string>& path) {
   return Ref<types::string>(detail::call("file", {&path}));
 }
 
-/// `filebase64` reads the contents of a file at the given path and returns them as a
-/// base64-encoded string.
+/// Reads the contents of a file at the given path and returns them as a base64-encoded string.
+///
+///     fn::filebase64("app.zip")   // filebase64("app.zip")
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/filebase64
 [[nodiscard]] inline Ref<types::string> filebase64(const Argument<types::string>& path) {
   return Ref<types::string>(detail::call("filebase64", {&path}));
 }
 
-/// `filebase64sha256` is a variant of `base64sha256` that hashes the contents of a given file
-/// rather than a literal string.
+/// A variant of `base64sha256` that hashes the contents of a given file rather than a literal
+/// string.
+///
+///     fn::filebase64sha256("app.zip")   // filebase64sha256("app.zip")
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/filebase64sha256
 [[nodiscard]] inline Ref<types::string> filebase64sha256(const Argument<types::string>& path) {
   return Ref<types::string>(detail::call("filebase64sha256", {&path}));
 }
 
-/// `filebase64sha512` is a variant of `base64sha512` that hashes the contents of a given file
-/// rather than a literal string.
+/// A variant of `base64sha512` that hashes the contents of a given file rather than a literal
+/// string.
+///
+///     fn::filebase64sha512("app.zip")   // filebase64sha512("app.zip")
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/filebase64sha512
 [[nodiscard]] inline Ref<types::string> filebase64sha512(const Argument<types::string>& path) {
   return Ref<types::string>(detail::call("filebase64sha512", {&path}));
 }
 
-/// `fileexists` determines whether a file exists at a given path.
+/// Determines whether a file exists at a given path.
+///
+///     fn::fileexists("init.sh")   // fileexists("init.sh")
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/fileexists
 [[nodiscard]] inline Ref<types::bool_> fileexists(const Argument<types::string>& path) {
   return Ref<types::bool_>(detail::call("fileexists", {&path}));
 }
 
-/// `filemd5` is a variant of `md5` that hashes the contents of a given file rather than a literal
-/// string.
+/// A variant of `md5` that hashes the contents of a given file rather than a literal string.
+///
+///     fn::filemd5("app.zip")   // filemd5("app.zip")
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/filemd5
 [[nodiscard]] inline Ref<types::string> filemd5(const Argument<types::string>& path) {
   return Ref<types::string>(detail::call("filemd5", {&path}));
 }
 
-/// `fileset` enumerates a set of regular file names given a path and pattern.
+/// Enumerates a set of regular file names given a path and pattern.
+///
+///     fn::fileset("scripts", "*.sh")   // fileset("scripts", "*.sh")
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/fileset
 [[nodiscard]] inline Ref<types::set(types::string)> fileset(
     const Argument<types::string>& path, const Argument<types::string>& pattern) {
   return Ref<types::set(types::string)>(detail::call("fileset", {&path, &pattern}));
 }
 
-/// `filesha1` is a variant of `sha1` that hashes the contents of a given file rather than a
-/// literal string.
+/// A variant of `sha1` that hashes the contents of a given file rather than a literal string.
+///
+///     fn::filesha1("app.zip")   // filesha1("app.zip")
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/filesha1
 [[nodiscard]] inline Ref<types::string> filesha1(const Argument<types::string>& path) {
   return Ref<types::string>(detail::call("filesha1", {&path}));
 }
 
-/// `filesha256` is a variant of `sha256` that hashes the contents of a given file rather than a
-/// literal string.
+/// A variant of `sha256` that hashes the contents of a given file rather than a literal string.
+///
+///     fn::filesha256("app.zip")   // filesha256("app.zip")
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/filesha256
 [[nodiscard]] inline Ref<types::string> filesha256(const Argument<types::string>& path) {
   return Ref<types::string>(detail::call("filesha256", {&path}));
 }
 
-/// `filesha512` is a variant of `sha512` that hashes the contents of a given file rather than a
-/// literal string.
+/// A variant of `sha512` that hashes the contents of a given file rather than a literal string.
+///
+///     fn::filesha512("app.zip")   // filesha512("app.zip")
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/filesha512
 [[nodiscard]] inline Ref<types::string> filesha512(const Argument<types::string>& path) {
   return Ref<types::string>(detail::call("filesha512", {&path}));
 }
 
-/// `flatten` takes a list and replaces any elements that are lists with a flattened sequence of
-/// the list contents.
+/// Takes a list and replaces any elements that are lists with a flattened sequence of the list
+/// contents.
+///
+///     fn::flatten(List{List{1, 2}, List{3, 4}})   // evaluates to [1, 2, 3, 4]
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/flatten
 [[nodiscard]] inline Expr flatten(const ValueView& list_) {
   return detail::call("flatten", {&list_});
 }
 
-/// `floor` returns the closest whole number that is less than or equal to the given value, which
-/// may be a fraction.
+/// Returns the closest whole number that is less than or equal to the given value, which may be a
+/// fraction.
+///
+///     fn::floor(2.5)   // evaluates to 2
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/floor
 [[nodiscard]] inline Ref<types::number> floor(const Argument<types::number>& num) {
   return Ref<types::number>(detail::call("floor", {&num}));
 }
 
-/// The `format` function produces a string by formatting a number of other values according to a
-/// specification string.
+/// Produces a string by formatting a number of other values according to a specification string.
+///
+///     fn::format("web-%03d", 7)   // evaluates to "web-007"
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/format
 template <class... More>
 [[nodiscard]] Expr format(const Argument<types::string>& format, const More&... args) {
   return detail::call_variadic("format", {&format}, args...);
 }
 
-/// `formatdate` converts a timestamp into a different time format.
+/// Converts a timestamp into a different time format.
+///
+///     fn::formatdate("DD MMM YYYY", "2026-01-31T00:00:00Z")   // evaluates to "31 Jan 2026"
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/formatdate
 [[nodiscard]] inline Ref<types::string> formatdate(const Argument<types::string>& format,
                                                    const Argument<types::string>& time) {
   return Ref<types::string>(detail::call("formatdate", {&format, &time}));
 }
 
-/// `formatlist` produces a list of strings by formatting a number of other values according to a
-/// specification string.
+/// Produces a list of strings by formatting a number of other values according to a specification
+/// string.
+///
+///     fn::formatlist("web-%s", List{"a", "b"})   // evaluates to ["web-a", "web-b"]
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/formatlist
 template <class... More>
 [[nodiscard]] Expr formatlist(const Argument<types::string>& format, const More&... args) {
   return detail::call_variadic("formatlist", {&format}, args...);
 }
 
-/// `indent` adds a given number of spaces to the beginnings of all but the first line in a given
-/// multi-line string.
+/// Adds a given number of spaces to the beginnings of all but the first line in a given multi-
+/// line string.
+///
+///     fn::indent(2, "a\nb")   // evaluates to "a\n  b"
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/indent
 [[nodiscard]] inline Ref<types::string> indent(const Argument<types::number>& spaces,
                                                const Argument<types::string>& str) {
   return Ref<types::string>(detail::call("indent", {&spaces, &str}));
 }
 
-/// `index` finds the element index for a given value in a list.
+/// Finds the element index for a given value in a list.
+///
+///     fn::index(List{"a", "b"}, "b")   // evaluates to 1
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/index_function
 [[nodiscard]] inline Expr index(const ValueView& list_, const ValueView& value) {
   return detail::call("index", {&list_, &value});
 }
 
-/// `issensitive` takes a value and returns a boolean indicating if the value is sensitive.
+/// Takes a value and returns a boolean indicating if the value is sensitive.
+///
+///     fn::issensitive(var("password"))   // issensitive(var.password)
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/issensitive
 [[nodiscard]] inline Ref<types::bool_> issensitive(const ValueView& value) {
   return Ref<types::bool_>(detail::call("issensitive", {&value}));
 }
 
-/// `join` produces a string by concatenating together all elements of a given list of strings
-/// with the given delimiter.
+/// Produces a string by concatenating together all elements of a given list of strings with the
+/// given delimiter.
+///
+///     fn::join("-", List{"a", "b"})   // evaluates to "a-b"
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/join
 template <class... More>
 [[nodiscard]] Ref<types::string> join(const Argument<types::string>& separator,
                                       const More&... lists) {
@@ -313,160 +500,263 @@ template <class... More>
   return Ref<types::string>(detail::call_variadic("join", {&separator}, lists...));
 }
 
-/// `jsondecode` interprets a given string as JSON, returning a representation of the result of
-/// decoding that string.
+/// Interprets a given string as JSON, returning a representation of the result of decoding that
+/// string.
+///
+///     fn::jsondecode("[1, 2]")   // evaluates to [1, 2]
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/jsondecode
 [[nodiscard]] inline Expr jsondecode(const Argument<types::string>& str) {
   return detail::call("jsondecode", {&str});
 }
 
-/// `jsonencode` encodes a given value to a string using JSON syntax.
+/// Encodes a given value to a string using JSON syntax.
+///
+///     fn::jsonencode(List{1, 2, 3})   // evaluates to "[1,2,3]"
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/jsonencode
 [[nodiscard]] inline Ref<types::string> jsonencode(const ValueView& val) {
   return Ref<types::string>(detail::call("jsonencode", {&val}));
 }
 
-/// `keys` takes a map and returns a list containing the keys from that map.
+/// Takes a map and returns a list containing the keys from that map.
+///
+///     fn::keys({{"a", 1}, {"b", 2}})   // evaluates to ["a", "b"]
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/keys
 [[nodiscard]] inline Expr keys(const ValueView& input_map) {
   return detail::call("keys", {&input_map});
 }
 
-/// `length` determines the length of a given list, map, or string.
+/// Determines the length of a given list, map, or string.
+///
+///     fn::length(List{1, 2, 3})   // evaluates to 3
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/length
 [[nodiscard]] inline Ref<types::number> length(const ValueView& value) {
   return Ref<types::number>(detail::call("length", {&value}));
 }
 
-/// `log` returns the logarithm of a given number in a given base.
+/// Returns the logarithm of a given number in a given base.
+///
+///     fn::log(16, 2)   // evaluates to 4
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/log
 [[nodiscard]] inline Ref<types::number> log(const Argument<types::number>& num,
                                             const Argument<types::number>& base) {
   return Ref<types::number>(detail::call("log", {&num, &base}));
 }
 
-/// `lookup` retrieves the value of a single element from a map, given its key.
+/// Retrieves the value of a single element from a map, given its key.
+///
+///     fn::lookup({{"a", 1}}, "b", 0)   // evaluates to 0
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/lookup
 template <class... More>
 [[nodiscard]] Expr lookup(const ValueView& input_map, const Argument<types::string>& key,
                           const More&... default_) {
   return detail::call_variadic("lookup", {&input_map, &key}, default_...);
 }
 
-/// `lower` converts all cased letters in the given string to lowercase.
+/// Converts all cased letters in the given string to lowercase.
+///
+///     fn::lower("Hello")   // evaluates to "hello"
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/lower
 [[nodiscard]] inline Ref<types::string> lower(const Argument<types::string>& str) {
   return Ref<types::string>(detail::call("lower", {&str}));
 }
 
-/// `matchkeys` constructs a new list by taking a subset of elements from one list whose indexes
-/// match the corresponding indexes of values in another list.
+/// Constructs a new list by taking a subset of elements from one list whose indexes match the
+/// corresponding indexes of values in another list.
+///
+///     fn::matchkeys(List{"a", "b"}, List{"eu", "us"}, List{"us"})   // evaluates to ["b"]
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/matchkeys
 [[nodiscard]] inline Ref<types::list(types::any)> matchkeys(
     const Argument<types::list(types::any)>& values, const Argument<types::list(types::any)>& keys,
     const Argument<types::list(types::any)>& searchset) {
   return Ref<types::list(types::any)>(detail::call("matchkeys", {&values, &keys, &searchset}));
 }
 
-/// `max` takes one or more numbers and returns the greatest number from the set.
+/// Takes one or more numbers and returns the greatest number from the set.
+///
+///     fn::max(2, 3, 1)   // evaluates to 3
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/max
 template <class... More>
 [[nodiscard]] Ref<types::number> max(const More&... numbers) {
   (detail::check_argument<More, types::number>(), ...);
   return Ref<types::number>(detail::call_variadic("max", {}, numbers...));
 }
 
-/// `md5` computes the MD5 hash of a given string and encodes it with hexadecimal digits.
+/// Computes the MD5 hash of a given string and encodes it with hexadecimal digits.
+///
+///     fn::md5("hello")   // evaluates to "5d41402abc4b2a76b9719d911017c592"
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/md5
 [[nodiscard]] inline Ref<types::string> md5(const Argument<types::string>& str) {
   return Ref<types::string>(detail::call("md5", {&str}));
 }
 
-/// `merge` takes an arbitrary number of maps or objects, and returns a single map or object that
-/// contains a merged set of elements from all arguments.
+/// Takes an arbitrary number of maps or objects, and returns a single map or object that contains
+/// a merged set of elements from all arguments.
+///
+///     fn::merge(var("default_tags"), var("tags"))   // merge(var.default_tags, var.tags)
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/merge
 template <class... More>
 [[nodiscard]] Expr merge(const More&... maps) {
   return detail::call_variadic("merge", {}, maps...);
 }
 
-/// `min` takes one or more numbers and returns the smallest number from the set.
+/// Takes one or more numbers and returns the smallest number from the set.
+///
+///     fn::min(2, 3, 1)   // evaluates to 1
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/min
 template <class... More>
 [[nodiscard]] Ref<types::number> min(const More&... numbers) {
   (detail::check_argument<More, types::number>(), ...);
   return Ref<types::number>(detail::call_variadic("min", {}, numbers...));
 }
 
-/// `nonsensitive` takes a sensitive value and returns a copy of that value with the sensitive
-/// marking removed, thereby exposing the sensitive value.
+/// Takes a sensitive value and returns a copy of that value with the sensitive marking removed,
+/// thereby exposing the sensitive value.
+///
+///     fn::nonsensitive(var("password"))   // nonsensitive(var.password)
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/nonsensitive
 [[nodiscard]] inline Expr nonsensitive(const ValueView& value) {
   return detail::call("nonsensitive", {&value});
 }
 
-/// `one` takes a list, set, or tuple value with either zero or one elements.
+/// Takes a list, set, or tuple value with either zero or one elements.
+///
+///     fn::one(List{"a"})   // evaluates to "a"
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/one
 [[nodiscard]] inline Expr one(const ValueView& list_) { return detail::call("one", {&list_}); }
 
-/// `parseint` parses the given string as a representation of an integer in the specified base and
-/// returns the resulting number.
+/// Parses the given string as a representation of an integer in the specified base and returns
+/// the resulting number.
+///
+///     fn::parseint("ff", 16)   // evaluates to 255
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/parseint
 [[nodiscard]] inline Expr parseint(const ValueView& number, const Argument<types::number>& base) {
   return detail::call("parseint", {&number, &base});
 }
 
-/// `pathexpand` takes a filesystem path that might begin with a `~` segment, and if so it
-/// replaces that segment with the current user's home directory path.
+/// Takes a filesystem path that might begin with a `~` segment, and if so it replaces that
+/// segment with the current user's home directory path.
+///
+///     fn::pathexpand("~/.kube/config")   // pathexpand("~/.kube/config")
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/pathexpand
 [[nodiscard]] inline Ref<types::string> pathexpand(const Argument<types::string>& path) {
   return Ref<types::string>(detail::call("pathexpand", {&path}));
 }
 
-/// `plantimestamp` returns a UTC timestamp string in RFC 3339 format, fixed to a constant time
-/// representing the time of the plan.
+/// Returns a UTC timestamp string in RFC 3339 format, fixed to a constant time representing the
+/// time of the plan.
+///
+///     fn::plantimestamp()   // plantimestamp()
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/plantimestamp
 [[nodiscard]] inline Ref<types::string> plantimestamp() {
   return Ref<types::string>(detail::call("plantimestamp", {}));
 }
 
-/// `pow` calculates an exponent, by raising its first argument to the power of the second
-/// argument.
+/// Calculates an exponent, by raising its first argument to the power of the second argument.
+///
+///     fn::pow(2, 8)   // evaluates to 256
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/pow
 [[nodiscard]] inline Ref<types::number> pow(const Argument<types::number>& num,
                                             const Argument<types::number>& power) {
   return Ref<types::number>(detail::call("pow", {&num, &power}));
 }
 
-/// `range` generates a list of numbers using a start value, a limit value, and a step value.
+/// Generates a list of numbers using a start value, a limit value, and a step value.
+///
+///     fn::range(1, 4)   // evaluates to [1, 2, 3]
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/range
 template <class... More>
 [[nodiscard]] Ref<types::list(types::number)> range(const More&... params) {
   (detail::check_argument<More, types::number>(), ...);
   return Ref<types::list(types::number)>(detail::call_variadic("range", {}, params...));
 }
 
-/// `regex` applies a regular expression to a string and returns the matching substrings.
+/// Applies a regular expression to a string and returns the matching substrings.
+///
+///     fn::regex("[0-9]+", "a1b22")   // evaluates to "1"
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/regex
 [[nodiscard]] inline Expr regex(const Argument<types::string>& pattern,
                                 const Argument<types::string>& string_) {
   return detail::call("regex", {&pattern, &string_});
 }
 
-/// `regexall` applies a regular expression to a string and returns a list of all matches.
+/// Applies a regular expression to a string and returns a list of all matches.
+///
+///     fn::regexall("[0-9]+", "a1b22")   // evaluates to ["1", "22"]
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/regexall
 [[nodiscard]] inline Ref<types::list(types::any)> regexall(const Argument<types::string>& pattern,
                                                            const Argument<types::string>& string_) {
   return Ref<types::list(types::any)>(detail::call("regexall", {&pattern, &string_}));
 }
 
-/// `replace` searches a given string for another given substring, and replaces each occurrence
-/// with a given replacement string.
+/// Searches a given string for another given substring, and replaces each occurrence with a given
+/// replacement string.
+///
+///     fn::replace("a-b", "-", "_")   // evaluates to "a_b"
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/replace
 [[nodiscard]] inline Ref<types::string> replace(const Argument<types::string>& str,
                                                 const Argument<types::string>& substr,
                                                 const Argument<types::string>& replace) {
   return Ref<types::string>(detail::call("replace", {&str, &substr, &replace}));
 }
 
-/// `reverse` takes a sequence and produces a new sequence of the same length with all of the same
-/// elements as the given sequence but in reverse order.
+/// Takes a sequence and produces a new sequence of the same length with all of the same elements
+/// as the given sequence but in reverse order.
+///
+///     fn::reverse(List{1, 2, 3})   // evaluates to [3, 2, 1]
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/reverse
 [[nodiscard]] inline Expr reverse(const ValueView& list_) {
   return detail::call("reverse", {&list_});
 }
 
-/// `rsadecrypt` decrypts an RSA-encrypted ciphertext, returning the corresponding cleartext.
+/// Decrypts an RSA-encrypted ciphertext, returning the corresponding cleartext.
+///
+///     fn::rsadecrypt(var("ciphertext"), var("key"))   // rsadecrypt(var.ciphertext, var.key)
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/rsadecrypt
 [[nodiscard]] inline Ref<types::string> rsadecrypt(const Argument<types::string>& ciphertext,
                                                    const Argument<types::string>& privatekey) {
   return Ref<types::string>(detail::call("rsadecrypt", {&ciphertext, &privatekey}));
 }
 
-/// `sensitive` takes any value and returns a copy of it marked so that Terraform will treat it as
-/// sensitive, with the same meaning and behavior as for sensitive input variables.
+/// Takes any value and returns a copy of it marked so that Terraform will treat it as sensitive,
+/// with the same meaning and behavior as for sensitive input variables.
+///
+///     fn::sensitive(var("password"))   // sensitive(var.password)
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/sensitive
 [[nodiscard]] inline Expr sensitive(const ValueView& value) {
   return detail::call("sensitive", {&value});
 }
 
-/// The `setintersection` function takes multiple sets and produces a single set containing only
-/// the elements that all of the given sets have in common.
+/// Takes multiple sets and produces a single set containing only the elements that all of the
+/// given sets have in common.
+///
+///     fn::setintersection(List{"a", "b"}, List{"b", "c"})   // evaluates to ["b"]
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/setintersection
 template <class... More>
 [[nodiscard]] Ref<types::set(types::any)> setintersection(
     const Argument<types::set(types::any)>& first_set, const More&... other_sets) {
@@ -475,22 +765,35 @@ template <class... More>
       detail::call_variadic("setintersection", {&first_set}, other_sets...));
 }
 
-/// The `setproduct` function finds all of the possible combinations of elements from all of the
-/// given sets by computing the Cartesian product.
+/// Finds all of the possible combinations of elements from all of the given sets by computing the
+/// Cartesian product.
+///
+///     fn::setproduct(List{"a", "b"}, List{1, 2})
+///     // evaluates to [["a", 1], ["a", 2], ["b", 1], ["b", 2]]
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/setproduct
 template <class... More>
 [[nodiscard]] Expr setproduct(const More&... sets) {
   return detail::call_variadic("setproduct", {}, sets...);
 }
 
-/// The `setsubtract` function returns a new set containing the elements from the first set that
-/// are not present in the second set.
+/// Returns a new set containing the elements from the first set that are not present in the
+/// second set.
+///
+///     fn::setsubtract(List{"a", "b"}, List{"b", "c"})   // evaluates to ["a"]
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/setsubtract
 [[nodiscard]] inline Ref<types::set(types::any)> setsubtract(
     const Argument<types::set(types::any)>& a, const Argument<types::set(types::any)>& b) {
   return Ref<types::set(types::any)>(detail::call("setsubtract", {&a, &b}));
 }
 
-/// The `setunion` function takes multiple sets and produces a single set containing the elements
-/// from all of the given sets.
+/// Takes multiple sets and produces a single set containing the elements from all of the given
+/// sets.
+///
+///     fn::setunion(List{"a", "b"}, List{"b", "c"})   // evaluates to ["a", "b", "c"]
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/setunion
 template <class... More>
 [[nodiscard]] Ref<types::set(types::any)> setunion(
     const Argument<types::set(types::any)>& first_set, const More&... other_sets) {
@@ -499,229 +802,391 @@ template <class... More>
       detail::call_variadic("setunion", {&first_set}, other_sets...));
 }
 
-/// `sha1` computes the SHA1 hash of a given string and encodes it with hexadecimal digits.
+/// Computes the SHA1 hash of a given string and encodes it with hexadecimal digits.
+///
+///     fn::sha1("hello")   // evaluates to "aaf4c61ddcc5e8a2dabede0f3b482cd9aea9434d"
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/sha1
 [[nodiscard]] inline Ref<types::string> sha1(const Argument<types::string>& str) {
   return Ref<types::string>(detail::call("sha1", {&str}));
 }
 
-/// `sha256` computes the SHA256 hash of a given string and encodes it with hexadecimal digits.
+/// Computes the SHA256 hash of a given string and encodes it with hexadecimal digits.
+///
+///     fn::sha256("hello")
+///     // evaluates to "2cf24dba5fb0a30e26e83b2ac5b9e29e1b161e5c1fa7425e73043362938b9824"
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/sha256
 [[nodiscard]] inline Ref<types::string> sha256(const Argument<types::string>& str) {
   return Ref<types::string>(detail::call("sha256", {&str}));
 }
 
-/// `sha512` computes the SHA512 hash of a given string and encodes it with hexadecimal digits.
+/// Computes the SHA512 hash of a given string and encodes it with hexadecimal digits.
+///
+///     fn::sha512(var("script"))   // sha512(var.script)
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/sha512
 [[nodiscard]] inline Ref<types::string> sha512(const Argument<types::string>& str) {
   return Ref<types::string>(detail::call("sha512", {&str}));
 }
 
-/// `signum` determines the sign of a number, returning a number between -1 and 1 to represent the
-/// sign.
+/// Determines the sign of a number, returning a number between -1 and 1 to represent the sign.
+///
+///     fn::signum(-3)   // evaluates to -1
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/signum
 [[nodiscard]] inline Ref<types::number> signum(const Argument<types::number>& num) {
   return Ref<types::number>(detail::call("signum", {&num}));
 }
 
-/// `slice` extracts some consecutive elements from within a list.
+/// Extracts some consecutive elements from within a list.
+///
+///     fn::slice(List{"a", "b", "c"}, 1, 3)   // evaluates to ["b", "c"]
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/slice
 [[nodiscard]] inline Expr slice(const ValueView& list_, const Argument<types::number>& start_index,
                                 const Argument<types::number>& end_index) {
   return detail::call("slice", {&list_, &start_index, &end_index});
 }
 
-/// `sort` takes a list of strings and returns a new list with those strings sorted
-/// lexicographically.
+/// Takes a list of strings and returns a new list with those strings sorted lexicographically.
+///
+///     fn::sort(List{"b", "a"})   // evaluates to ["a", "b"]
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/sort
 [[nodiscard]] inline Ref<types::list(types::string)> sort(
     const Argument<types::list(types::string)>& list_) {
   return Ref<types::list(types::string)>(detail::call("sort", {&list_}));
 }
 
-/// `split` produces a list by dividing a given string at all occurrences of a given separator.
+/// Produces a list by dividing a given string at all occurrences of a given separator.
+///
+///     fn::split(",", "a,b")   // evaluates to ["a", "b"]
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/split
 [[nodiscard]] inline Ref<types::list(types::string)> split(const Argument<types::string>& separator,
                                                            const Argument<types::string>& str) {
   return Ref<types::list(types::string)>(detail::call("split", {&separator, &str}));
 }
 
-/// `startswith` takes two values: a string to check and a prefix string.
+/// Takes two values: a string to check and a prefix string.
+///
+///     fn::startswith("web-1", "web-")   // evaluates to true
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/startswith
 [[nodiscard]] inline Ref<types::bool_> startswith(const Argument<types::string>& str,
                                                   const Argument<types::string>& prefix) {
   return Ref<types::bool_>(detail::call("startswith", {&str, &prefix}));
 }
 
-/// `strcontains` takes two values: a string to check and an expected substring.
+/// Takes two values: a string to check and an expected substring.
+///
+///     fn::strcontains("hello", "ell")   // evaluates to true
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/strcontains
 [[nodiscard]] inline Ref<types::bool_> strcontains(const Argument<types::string>& str,
                                                    const Argument<types::string>& substr) {
   return Ref<types::bool_>(detail::call("strcontains", {&str, &substr}));
 }
 
-/// `strrev` reverses the characters in a string.
+/// Reverses the characters in a string.
+///
+///     fn::strrev("hello")   // evaluates to "olleh"
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/strrev
 [[nodiscard]] inline Ref<types::string> strrev(const Argument<types::string>& str) {
   return Ref<types::string>(detail::call("strrev", {&str}));
 }
 
-/// `substr` extracts a substring from a given string by offset and (maximum) length.
+/// Extracts a substring from a given string by offset and (maximum) length.
+///
+///     fn::substr("hello", 1, 3)   // evaluates to "ell"
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/substr
 [[nodiscard]] inline Ref<types::string> substr(const Argument<types::string>& str,
                                                const Argument<types::number>& offset,
                                                const Argument<types::number>& length) {
   return Ref<types::string>(detail::call("substr", {&str, &offset, &length}));
 }
 
-/// `sum` takes a list or set of numbers and returns the sum of those numbers.
+/// Takes a list or set of numbers and returns the sum of those numbers.
+///
+///     fn::sum(List{1, 2, 3})   // evaluates to 6
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/sum
 [[nodiscard]] inline Expr sum(const ValueView& list_) { return detail::call("sum", {&list_}); }
 
-/// `templatefile` reads the file at the given path and renders its content as a template using a
-/// supplied set of template variables.
+/// Reads the file at the given path and renders its content as a template using a supplied set of
+/// template variables.
+///
+///     fn::templatefile("init.tftpl", {{"port", 80}})
+///     // templatefile("init.tftpl", { port = 80 })
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/templatefile
 [[nodiscard]] inline Expr templatefile(const Argument<types::string>& path, const ValueView& vars) {
   return detail::call("templatefile", {&path, &vars});
 }
 
-/// `templatestring` takes a string from elsewhere in the module and renders its content as a
-/// template using a supplied set of template variables.
+/// Takes a string from elsewhere in the module and renders its content as a template using a
+/// supplied set of template variables.
+///
+///     fn::templatestring(var("template"), {{"port", 80}})
+///     // templatestring(var.template, { port = 80 })
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/templatestring
 [[nodiscard]] inline Ref<types::string> templatestring(const Argument<types::string>& template_,
                                                        const ValueView& vars) {
   return Ref<types::string>(detail::call("templatestring", {&template_, &vars}));
 }
 
-/// `textdecodebase64` function decodes a string that was previously Base64-encoded, and then
-/// interprets the result as characters in a specified character encoding.
+/// Decodes a string that was previously Base64-encoded, and then interprets the result as
+/// characters in a specified character encoding.
+///
+///     fn::textdecodebase64("aABpAA==", "UTF-16LE")   // evaluates to "hi"
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/textdecodebase64
 [[nodiscard]] inline Ref<types::string> textdecodebase64(const Argument<types::string>& source,
                                                          const Argument<types::string>& encoding) {
   return Ref<types::string>(detail::call("textdecodebase64", {&source, &encoding}));
 }
 
-/// `textencodebase64` encodes the unicode characters in a given string using a specified
-/// character encoding, returning the result base64 encoded because Terraform language strings are
-/// always sequences of unicode characters.
+/// Encodes the unicode characters in a given string using a specified character encoding,
+/// returning the result base64 encoded because Terraform language strings are always sequences of
+/// unicode characters.
+///
+///     fn::textencodebase64("hi", "UTF-16LE")   // evaluates to "aABpAA=="
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/textencodebase64
 [[nodiscard]] inline Ref<types::string> textencodebase64(const Argument<types::string>& string_,
                                                          const Argument<types::string>& encoding) {
   return Ref<types::string>(detail::call("textencodebase64", {&string_, &encoding}));
 }
 
-/// `timeadd` adds a duration to a timestamp, returning a new timestamp.
+/// Adds a duration to a timestamp, returning a new timestamp.
+///
+///     fn::timeadd("2026-01-31T00:00:00Z", "90m")   // evaluates to "2026-01-31T01:30:00Z"
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/timeadd
 [[nodiscard]] inline Ref<types::string> timeadd(const Argument<types::string>& timestamp,
                                                 const Argument<types::string>& duration) {
   return Ref<types::string>(detail::call("timeadd", {&timestamp, &duration}));
 }
 
-/// `timecmp` compares two timestamps and returns a number that represents the ordering of the
-/// instants those timestamps represent.
+/// Compares two timestamps and returns a number that represents the ordering of the instants
+/// those timestamps represent.
+///
+///     fn::timecmp("2026-01-31T00:00:00Z", "2026-02-01T00:00:00Z")   // evaluates to -1
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/timecmp
 [[nodiscard]] inline Ref<types::number> timecmp(const Argument<types::string>& timestamp_a,
                                                 const Argument<types::string>& timestamp_b) {
   return Ref<types::number>(detail::call("timecmp", {&timestamp_a, &timestamp_b}));
 }
 
-/// `timestamp` returns a UTC timestamp string in RFC 3339 format.
+/// Returns a UTC timestamp string in RFC 3339 format.
+///
+///     fn::timestamp()   // timestamp()
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/timestamp
 [[nodiscard]] inline Ref<types::string> timestamp() {
   return Ref<types::string>(detail::call("timestamp", {}));
 }
 
-/// `title` converts the first letter of each word in the given string to uppercase.
+/// Converts the first letter of each word in the given string to uppercase.
+///
+///     fn::title("hello world")   // evaluates to "Hello World"
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/title
 [[nodiscard]] inline Ref<types::string> title(const Argument<types::string>& str) {
   return Ref<types::string>(detail::call("title", {&str}));
 }
 
-/// `tobool` converts its argument to a boolean value.
+/// Converts its argument to a boolean value.
+///
+///     fn::tobool("true")   // evaluates to true
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/tobool
 [[nodiscard]] inline Ref<types::bool_> tobool(const ValueView& v) {
   return Ref<types::bool_>(detail::call("tobool", {&v}));
 }
 
-/// `tolist` converts its argument to a list value.
+/// Converts its argument to a list value.
+///
+///     fn::tolist(List{1, 2, 3})   // evaluates to [1, 2, 3]
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/tolist
 [[nodiscard]] inline Ref<types::list(types::any)> tolist(const ValueView& v) {
   return Ref<types::list(types::any)>(detail::call("tolist", {&v}));
 }
 
-/// `tomap` converts its argument to a map value.
+/// Converts its argument to a map value.
+///
+///     fn::tomap({{"a", 1}, {"b", 2}})   // evaluates to { a = 1, b = 2 }
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/tomap
 [[nodiscard]] inline Ref<types::map(types::any)> tomap(const ValueView& v) {
   return Ref<types::map(types::any)>(detail::call("tomap", {&v}));
 }
 
-/// `tonumber` converts its argument to a number value.
+/// Converts its argument to a number value.
+///
+///     fn::tonumber("42")   // evaluates to 42
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/tonumber
 [[nodiscard]] inline Ref<types::number> tonumber(const ValueView& v) {
   return Ref<types::number>(detail::call("tonumber", {&v}));
 }
 
-/// `toset` converts its argument to a set value.
+/// Converts its argument to a set value.
+///
+///     fn::toset(List{"a", "b", "a"})   // evaluates to ["a", "b"]
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/toset
 [[nodiscard]] inline Ref<types::set(types::any)> toset(const ValueView& v) {
   return Ref<types::set(types::any)>(detail::call("toset", {&v}));
 }
 
-/// `tostring` converts its argument to a string value.
+/// Converts its argument to a string value.
+///
+///     fn::tostring(42)   // evaluates to "42"
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/tostring
 [[nodiscard]] inline Ref<types::string> tostring(const ValueView& v) {
   return Ref<types::string>(detail::call("tostring", {&v}));
 }
 
-/// `transpose` takes a map of lists of strings and swaps the keys and values to produce a new map
-/// of lists of strings.
+/// Takes a map of lists of strings and swaps the keys and values to produce a new map of lists of
+/// strings.
+///
+///     fn::transpose({{"a", List{"x", "y"}}, {"b", List{"x"}}})
+///     // evaluates to { x = ["a", "b"], y = ["a"] }
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/transpose
 [[nodiscard]] inline Ref<types::map(types::list(types::string))> transpose(
     const Argument<types::map(types::list(types::string))>& values) {
   return Ref<types::map(types::list(types::string))>(detail::call("transpose", {&values}));
 }
 
-/// `trim` removes the specified set of characters from the start and end of the given string.
+/// Removes the specified set of characters from the start and end of the given string.
+///
+///     fn::trim("/api/", "/")   // evaluates to "api"
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/trim
 [[nodiscard]] inline Ref<types::string> trim(const Argument<types::string>& str,
                                              const Argument<types::string>& cutset) {
   return Ref<types::string>(detail::call("trim", {&str, &cutset}));
 }
 
-/// `trimprefix` removes the specified prefix from the start of the given string.
+/// Removes the specified prefix from the start of the given string.
+///
+///     fn::trimprefix("web-1", "web-")   // evaluates to "1"
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/trimprefix
 [[nodiscard]] inline Ref<types::string> trimprefix(const Argument<types::string>& str,
                                                    const Argument<types::string>& prefix) {
   return Ref<types::string>(detail::call("trimprefix", {&str, &prefix}));
 }
 
-/// `trimspace` removes any space characters from the start and end of the given string.
+/// Removes any space characters from the start and end of the given string.
+///
+///     fn::trimspace(" hello ")   // evaluates to "hello"
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/trimspace
 [[nodiscard]] inline Ref<types::string> trimspace(const Argument<types::string>& str) {
   return Ref<types::string>(detail::call("trimspace", {&str}));
 }
 
-/// `trimsuffix` removes the specified suffix from the end of the given string.
+/// Removes the specified suffix from the end of the given string.
+///
+///     fn::trimsuffix("main.tf", ".tf")   // evaluates to "main"
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/trimsuffix
 [[nodiscard]] inline Ref<types::string> trimsuffix(const Argument<types::string>& str,
                                                    const Argument<types::string>& suffix) {
   return Ref<types::string>(detail::call("trimsuffix", {&str, &suffix}));
 }
 
-/// `try` evaluates all of its argument expressions in turn and returns the result of the first
-/// one that does not produce any errors.
+/// Evaluates all of its argument expressions in turn and returns the result of the first one that
+/// does not produce any errors.
+///
+///     fn::try_(var("settings").attr("port"), 80)   // try(var.settings.port, 80)
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/try
 template <class... More>
 [[nodiscard]] Expr try_(const More&... expressions) {
   return detail::call_variadic("try", {}, expressions...);
 }
 
-/// `upper` converts all cased letters in the given string to uppercase.
+/// Converts all cased letters in the given string to uppercase.
+///
+///     fn::upper("hello")   // evaluates to "HELLO"
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/upper
 [[nodiscard]] inline Ref<types::string> upper(const Argument<types::string>& str) {
   return Ref<types::string>(detail::call("upper", {&str}));
 }
 
-/// `urlencode` applies URL encoding to a given string.
+/// Applies URL encoding to a given string.
+///
+///     fn::urlencode("hello world")   // evaluates to "hello+world"
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/urlencode
 [[nodiscard]] inline Ref<types::string> urlencode(const Argument<types::string>& str) {
   return Ref<types::string>(detail::call("urlencode", {&str}));
 }
 
-/// `uuid` generates a unique identifier string.
+/// Generates a unique identifier string.
+///
+///     fn::uuid()   // uuid()
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/uuid
 [[nodiscard]] inline Ref<types::string> uuid() {
   return Ref<types::string>(detail::call("uuid", {}));
 }
 
-/// `uuidv5` generates a _name-based_ UUID, as described in RFC 4122 section 4.3, also known as a
-/// "version 5" UUID.
+/// Generates a _name-based_ UUID, as described in RFC 4122 section 4.3, also known as a "version
+/// 5" UUID.
+///
+///     fn::uuidv5("dns", "example.com")   // evaluates to "cfbff0d1-9375-5685-968c-48ce8b15ae17"
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/uuidv5
 [[nodiscard]] inline Ref<types::string> uuidv5(const Argument<types::string>& namespace_,
                                                const Argument<types::string>& name) {
   return Ref<types::string>(detail::call("uuidv5", {&namespace_, &name}));
 }
 
-/// `values` takes a map and returns a list containing the values of the elements in that map.
+/// Takes a map and returns a list containing the values of the elements in that map.
+///
+///     fn::values({{"a", 1}, {"b", 2}})   // evaluates to [1, 2]
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/values
 [[nodiscard]] inline Expr values(const ValueView& mapping) {
   return detail::call("values", {&mapping});
 }
 
-/// `yamldecode` parses a string as a subset of YAML, and produces a representation of its value.
+/// Parses a string as a subset of YAML, and produces a representation of its value.
+///
+///     fn::yamldecode("[1, 2]")   // evaluates to [1, 2]
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/yamldecode
 [[nodiscard]] inline Expr yamldecode(const Argument<types::string>& src) {
   return detail::call("yamldecode", {&src});
 }
 
-/// `yamlencode` encodes a given value to a string using YAML 1.2 block syntax.
+/// Encodes a given value to a string using YAML 1.2 block syntax.
+///
+///     fn::yamlencode(List{1, 2, 3})   // evaluates to "- 1\n- 2\n- 3\n"
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/yamlencode
 [[nodiscard]] inline Ref<types::string> yamlencode(const ValueView& value) {
   return Ref<types::string>(detail::call("yamlencode", {&value}));
 }
 
-/// `zipmap` constructs a map from a list of keys and a corresponding list of values.
+/// Constructs a map from a list of keys and a corresponding list of values.
+///
+///     fn::zipmap(List{"a", "b"}, List{1, 2})   // evaluates to { a = 1, b = 2 }
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/zipmap
 [[nodiscard]] inline Expr zipmap(const Argument<types::list(types::string)>& keys,
                                  const ValueView& values) {
   return detail::call("zipmap", {&keys, &values});
