@@ -9,25 +9,27 @@
 namespace tfpp {
 inline namespace v1 {
 
-/// Settings of a backend in a file of their own, for `terraform init -backend-config=FILE`. Not
-/// part of <tfpp/tfpp.hpp>.
+/// A file of backend settings for `terraform init -backend-config=FILE`. Not included by
+/// <tfpp/tfpp.hpp>.
 ///
-///     BackendConfig({{"bucket", "states"}, {"key", "prod"}}).save("prod.s3.tfbackend.json");
+///     BackendConfig config({{"bucket", "states"}, {"key", "prod"}});
+///     config.save("prod.s3.tfbackend.json");  // {"bucket": "states", "key": "prod"}
 ///
-///     { "bucket": "states", "key": "prod" }
+/// The settings are merged into the `backend` block and take precedence over its arguments.
+/// Terraform reads them literally, so `${` has no special meaning. The file name must end in
+/// `.json`. This is a `Document` of kind `FileKind::backend` and has no blocks.
 ///
-/// They complete the backend block of the configuration, and go before its arguments. Terraform
-/// reads them literally: markers such as `${` have no meaning. It takes a file for JSON if its name
-/// ends with `.json`. `InitOptions::backend_config_files` names such files. A `Document` of the
-/// kind `FileKind::backend`, without blocks.
+/// @see InitOptions::backend_config_files
+/// @see https://developer.hashicorp.com/terraform/language/backend#partial-configuration
 class BackendConfig : public detail::ValuesFile<BackendConfig, FileKind::backend> {
  public:
   BackendConfig(std::initializer_list<LiteralMember> values = {}) : ValuesFile(values) {}
-  /// The settings of a file that was loaded; `Layout::as_loaded` still knows its text.
+
+  /// Takes over a loaded file, keeping its text for `Layout::as_loaded`.
   ///
   ///     BackendConfig config(*load_file("prod.s3.tfbackend.json"));
   ///
-  /// @throws Error when the document is of another kind.
+  /// @throws Error if `document` is a different kind of file.
   explicit BackendConfig(Document document) : ValuesFile(std::move(document)) {}
 };
 

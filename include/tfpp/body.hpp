@@ -14,6 +14,7 @@
 #include <string_view>
 #include <type_traits>
 
+/// Block bodies: the setters that all blocks share, standalone bodies, and `dynamic` blocks.
 namespace tfpp {
 inline namespace v1 {
 
@@ -26,17 +27,17 @@ namespace detail {
 template <class F>
 concept BodyFunction = std::invocable<F, Body&> && !std::derived_from<F, BodyStore>;
 
-/// What `auto&` takes, and `auto` does not.
+/// A non-copyable `B`, which binds to an `auto&` parameter but not to an `auto` parameter.
 template <class B>
 struct NotCopied : B {
   NotCopied(const NotCopied&) = delete;
   NotCopied& operator=(const NotCopied&) = delete;
 };
 
-/// Whether a function takes a copy of the object that it is to change, so that nothing changes.
+/// Returns whether `F` takes its `B` by value, in which case its changes would be lost.
 template <class F, class B, class... More>
 consteval bool takes_copy() {
-  // What takes an object that is going away takes no reference to one that stays.
+  // A function that rejects rvalues must take an lvalue reference.
   if constexpr (!std::invocable<F, B, More...>) {
     return false;
   } else if constexpr (!std::is_class_v<F> || requires { &F::operator(); } || std::is_final_v<B>) {
@@ -46,82 +47,90 @@ consteval bool takes_copy() {
   }
 }
 
-/// Values that stand for nested blocks: objects, maps, lists of these. What is no object is refused
-/// when it is added.
+/// A value that may represent nested blocks: an object, a map, or a list of either. Its actual
+/// contents are checked at run time.
 template <class T>
 concept BlockObjects = !std::derived_from<T, BodyStore> && Viewable<T, true> && !TextLike<T> &&
                        (EmitsValue<T> || Range<T>);
 
-/// Ranges of bodies: `std::vector<Body>`.
+/// A range of bodies, such as `std::vector<Body>`.
 template <class T>
 concept Bodies =
     !std::derived_from<T, BodyStore> && Range<T> && std::derived_from<ElementOf<T>, BodyStore>;
 
-/// What else is given for the body of a nested block; what cannot be one is refused with a message.
+/// Any other argument given as a block body. It matches broadly so that unsuitable types reach a
+/// helpful `static_assert`.
 template <class T>
 concept BlockValues = !BodyFunction<T> && !std::derived_from<T, BodyStore>;
 
 }  // namespace detail
 
-/// The setters that every body and block has. `Derived` is the class they return, so that calls
-/// chain.
+/// The setters shared by all bodies and blocks. They return `Derived&` so that calls can be
+/// chained.
 ///
-/// Setters return a reference to the object itself, also on a temporary one: keep what they built
-/// by value (`const Resource web = Resource("aws_instance", "web").set("ami", "ami-1");`), which is
-/// one allocation. `const auto& web = Resource(...).set(...)` would refer to an object that is
-/// gone; clang warns about it (-Wdangling).
+/// Setters return a reference even when called on a temporary, so store the result by value:
+///
+///     const Resource web = Resource("aws_instance", "web").set("ami", "ami-1");  // OK
+///     const auto& bad = Resource("aws_instance", "web").set("ami", "ami-1");     // Dangles
+///
+/// Clang diagnoses the second line with -Wdangling. Errors thrown by a setter name the block, the
+/// argument, and the C++ line that created the block.
+///
+/// @see https://developer.hashicorp.com/terraform/language/syntax/json
 template <class Derived>
 class FluentBody : public detail::BodyStore {
  public:
   using BodyStore::BodyStore;
 
-  /// Sets an argument; the grammar says how Terraform reads it. Setting it again keeps its place,
-  /// an empty optional removes it. Constant time on average, plus the size of the value.
+  /// Sets an argument. An argument that is set again keeps its position, and an empty
+  /// `std::optional` removes it. Takes time linear in the size of the value for a new argument.
   ///
-  ///     .set("ami", "ami-1").set("tags", {{"Name", tmpl("web-{}", env)}})
+  ///     .set("ami", "ami-1")                  // "ami": "ami-1"
+  ///     .set("tags", {{"Env", var("env")}})   // "tags": {"Env": "${var.env}"}
+  ///     .set("user_data", "echo ${HOME}")     // "user_data": "echo $${HOME}"
   ///
-  ///     "ami": "ami-1",
-  ///     "tags": { "Name": "web-${var.env}" }
-  ///
-  /// @throws Error naming block and argument for text that is not UTF-8, a name that is not known
-  /// or is a block here,
-  ///   an expression where Terraform reads literally, duplicate keys, NaN and infinity.
+  /// @throws Error if the block does not allow `name`, if the value does not fit the argument (such
+  ///   as an expression where Terraform requires a literal), or if it contains invalid UTF-8,
+  ///   duplicate keys, NaN or infinity. The body is then unchanged.
   Derived& set(const Name& name, const ValueView& value) TFPP_LIFETIMEBOUND {
     BodyStore::set(name, value);
     return self();
   }
 
-  /// Adds a nested block of the given type; its body in braces holds arguments only.
+  /// Adds a nested block with the given arguments. Several blocks of one type are written as an
+  /// array, in order.
   ///
-  ///     .block("ebs_block_device", {{"device_name", "/dev/sdb"}})     "ebs_block_device": {
-  ///     "device_name": "/dev/sdb" }
+  ///     .block("timeouts", {{"create", "5m"}})  // "timeouts": {"create": "5m"}
   ///
-  /// Blocks of one type become an array, in order.
-  /// @throws Error naming the block when the enclosing one does not take it.
+  /// @throws Error if the block is not allowed here, or if an argument is repeated or invalid.
   Derived& block(const Name& type, std::initializer_list<MemberView> arguments,
                  const std::source_location& where = std::source_location::current())
       TFPP_LIFETIMEBOUND;
-  /// Adds a nested block with the items of `body`.
+
+  /// Adds a nested block with a copy of `body`, which may contain further blocks.
+  ///
+  ///     .block("rule", Body().block("filter", {{"days", 7}}))  // "rule": {"filter": {"days": 7}}
   Derived& block(const Name& type, const Body& body,
                  const std::source_location& where = std::source_location::current())
       TFPP_LIFETIMEBOUND {
     return block(type, {}, body, where);
   }
-  /// Adds a nested block whose body `fill` sets: `.block("timeouts", [](Body& body) {
-  /// body.set("create", "5m"); })`.
+
+  /// Adds a nested block whose body is built by `fill`.
+  ///
+  ///     .block("disk", [](Body& body) { body.set("size", 8); })  // "disk": {"size": 8}
   template <detail::BodyFunction F>
   Derived& block(const Name& type, const F& fill,
                  const std::source_location& where = std::source_location::current())
       TFPP_LIFETIMEBOUND;
 
-  /// Adds a nested block for an `Object` or a map, whose members are the arguments, or one for each
-  /// element of a range of bodies, objects or maps.
+  /// Adds a nested block from an `Object` or a map, whose members become arguments. Given a range
+  /// of bodies, objects or maps, adds one block per element.
   ///
   ///     .block("disk", std::vector{Body{{"size", 1}}, Body{{"size", 2}}})
+  ///     // "disk": [{"size": 1}, {"size": 2}]
   ///
-  ///     "disk": [ { "size": 1 }, { "size": 2 } ]
-  ///
-  /// @throws Error for other values, and for keys that are no identifiers.
+  /// @throws Error if a value is not an object or a key is not an identifier.
   template <detail::BlockValues X>
   Derived& block(const Name& type, const X& bodies,
                  const std::source_location& where = std::source_location::current())
@@ -129,27 +138,28 @@ class FluentBody : public detail::BodyStore {
     return block(type, {}, bodies, where);
   }
 
-  /// Adds an element to an attribute that Terraform lets be written like blocks ("attributes as
-  /// blocks": `ingress` of a security group, `route` of a route table). In JSON such an attribute
-  /// is a list even when it has one element, and each element must name all members that the
-  /// provider's schema lists, `null` where they are not set. An empty list is set with `set(name,
-  /// List{})`.
+  /// Appends an element to an argument that native syntax lets you write as blocks, such as
+  /// `ingress` in a security group. In JSON such an argument is always a list, and each element
+  /// must contain every attribute in the provider's schema, with `null` for unused attributes. Use
+  /// `set(name, List{})` for an empty list.
   ///
-  ///     .block_in_list("ingress", {{"from_port", 80}, {"to_port", 80}, {"protocol", "tcp"}})
+  ///     .block_in_list("ingress", {{"from_port", 80}, {"to_port", 80}, {"self", nullptr}})
+  ///     // "ingress": [{"from_port": 80, "to_port": 80, "self": null}]
   ///
-  ///     "ingress": [ { "from_port": 80, "to_port": 80, "protocol": "tcp" } ]
-  ///
-  /// https://developer.hashicorp.com/terraform/language/attr-as-blocks
-  /// @throws Error when the argument is set to what is no object or list of objects, and where
-  ///   nested blocks of that name were added by `block`.
+  /// @throws Error if the argument is already set to something other than an object or a list of
+  ///   objects, or if `block` has added nested blocks with this name.
+  /// @see https://developer.hashicorp.com/terraform/language/attr-as-blocks
   Derived& block_in_list(const Name& name,
                          std::initializer_list<MemberView> members) TFPP_LIFETIMEBOUND;
   Derived& block_in_list(const Name& name, const Body& body) TFPP_LIFETIMEBOUND;
   template <detail::BodyFunction F>
   Derived& block_in_list(const Name& name, const F& fill) TFPP_LIFETIMEBOUND;
 
-  /// Adds a nested block with labels: `.block("setting", {"name"}, {{"value", 1}})` gives
-  /// `"setting": {"name": {...}}`.
+  /// Adds a nested block with labels. The body can take any of the forms above.
+  ///
+  ///     .block("setting", {"name"}, {{"value", 1}})  // "setting": {"name": {"value": 1}}
+  ///
+  /// @throws Error if the block is not allowed here or has the wrong number of labels.
   Derived& block(const Name& type, std::initializer_list<std::string_view> labels,
                  std::initializer_list<MemberView> arguments,
                  const std::source_location& where = std::source_location::current())
@@ -166,7 +176,11 @@ class FluentBody : public detail::BodyStore {
                  const std::source_location& where = std::source_location::current())
       TFPP_LIFETIMEBOUND;
 
-  /// Adds a block that was built by itself: `Lifecycle`, `Provisioner`, `Dynamic`, ...
+  /// Adds a copy of a separately built block, such as a `Lifecycle` or a `Provisioner`.
+  ///
+  ///     .block(Lifecycle().prevent_destroy(true))  // "lifecycle": {"prevent_destroy": true}
+  ///
+  /// @throws Error if the block is not allowed here.
   template <class B>
   requires(std::derived_from<B, BodyStore> &&
            !std::same_as<B, Body>) Derived& block(const B& block) TFPP_LIFETIMEBOUND {
@@ -174,31 +188,45 @@ class FluentBody : public detail::BodyStore {
     return self();
   }
 
-  /// Adds `dynamic` blocks: nested blocks generated from a collection.
+  /// Adds a `dynamic` block, which generates nested blocks from a collection.
+  ///
+  ///     .dynamic(Dynamic("disk").for_each(var("disks")).content({{"size", 8}}))
+  ///     // "dynamic": {"disk": {"for_each": "${var.disks}", "content": {"size": 8}}}
+  ///
+  /// @throws Error if this block does not allow `dynamic` blocks.
   Derived& dynamic(const Dynamic& blocks) TFPP_LIFETIMEBOUND;
 
-  /// Removes an argument, if it is set.
+  /// Removes an argument. Does nothing if it is not set.
+  ///
+  ///     .set("a", 1).set("b", 2).erase("a")  // "b": 2
   Derived& erase(const Name& name) TFPP_LIFETIMEBOUND {
     BodyStore::erase(name);
     return self();
   }
 
-  /// Sets one member of an argument that is an object: `.set_in("tags.Name", "web")`. Defined in
-  /// edit.hpp.
+  /// Sets a member inside an object argument. Requires <tfpp/edit.hpp>, which has the details.
+  ///
+  ///     .set_in("tags.Name", "web")  // "tags": {"Name": "web"}
   template <detail::Included = detail::EditHeader>
   Derived& set_in(std::string_view path, const ValueView& value) TFPP_LIFETIMEBOUND;
-  /// Removes or changes the nested blocks of a type. Defined in edit.hpp.
+
+  /// Removes all nested blocks of `type`. Requires <tfpp/edit.hpp>.
+  ///
+  ///     web.erase_blocks("disk");
   template <detail::Included = detail::EditHeader>
   Derived& erase_blocks(std::string_view type) TFPP_LIFETIMEBOUND;
+
+  /// Calls `edit` on the body of each nested block of `type`. Requires <tfpp/edit.hpp>.
+  ///
+  ///     web.edit_blocks("disk", [](Body& disk) { disk.set("encrypted", true); });
   template <detail::BodyFunction F, detail::Included = detail::EditHeader>
   Derived& edit_blocks(std::string_view type, const F& edit) TFPP_LIFETIMEBOUND;
 
-  /// Adds a comment to this body. It is written first, as `"//"`; several lines become an array of
-  /// strings.
+  /// Adds a comment, which is written first in the body. Multiple lines become an array of strings.
   ///
-  ///     .comment("Runs the backups.")        "//": "Runs the backups."
+  ///     .comment("Runs the backups.")  // "//": "Runs the backups."
   ///
-  /// @throws Error unless `text` is UTF-8.
+  /// @throws Error if `text` is not valid UTF-8.
   Derived& comment(std::string_view text) TFPP_LIFETIMEBOUND {
     BodyStore::comment(text);
     return self();
@@ -208,18 +236,25 @@ class FluentBody : public detail::BodyStore {
   Derived& self() noexcept TFPP_LIFETIMEBOUND { return static_cast<Derived&>(*this); }
 };
 
-/// The body of a nested block: arguments, blocks and comments in order.
+/// A standalone block body: a sequence of arguments, nested blocks and comments. It is validated
+/// against the grammar when it is added to a block.
 ///
-///     .block("root_block_device", Body().comment("grown in May").set("volume_size", 100))
+///     Body().comment("Grown in May.").set("size", 100)  // {"//": "Grown in May.", "size": 100}
 class Body : public FluentBody<Body> {
  public:
   Body() = default;
+
+  /// Creates a body with the given arguments.
+  ///
+  ///     Body{{"size", 100}, {"type", "gp3"}}  // {"size": 100, "type": "gp3"}
+  ///
+  /// @throws Error if an argument is repeated or invalid.
   Body(std::initializer_list<MemberView> arguments) {
     for (const MemberView& argument : arguments) {
       set_once(argument);
     }
   }
-  /// Does not compile: braces that are not arguments.
+  /// Gives a clear compile error for braces that do not contain `{name, value}` pairs.
   template <class T = detail::NotAMember>
   Body(std::initializer_list<detail::NotAMemberOf<Body>> /*parts*/) {
     detail::reject_braces<T>();
@@ -228,15 +263,15 @@ class Body : public FluentBody<Body> {
 
 namespace detail {
 
-/// A block, of a file or nested; a `Body` is none.
+/// Any top-level or nested block class. `Body` is not a block.
 template <class B>
 concept AnyBlock = std::derived_from<B, BodyStore> && !std::same_as<B, Body>;
 
-/// `std::vector<Resource>` and the like.
+/// A range of blocks, such as `std::vector<Resource>`.
 template <class R>
 concept BlockRange = !std::derived_from<R, BodyStore> && Range<R> && AnyBlock<ElementOf<R>>;
 
-/// The row that a block follows in a file whose row does not list its own.
+/// The slow path of `top_level_row`, for a block whose own row is not listed for this kind of file.
 [[gnu::noinline]] inline const grammar::BlockType& other_top_level_row(FileKind kind,
                                                                        const BodyStore& block) {
   if (!block.is_block()) throw Error("cannot add a moved-from block");
@@ -244,7 +279,7 @@ concept BlockRange = !std::derived_from<R, BodyStore> && Range<R> && AnyBlock<El
   const auto refuse = [&](std::initializer_list<std::string_view> why) {
     fail({describe_with_place(block.tape().data()), ": ", joined(why)});
   };
-  // A type that the grammar does not know.
+  // Block types that the grammar does not know are allowed in any file that has blocks.
   if (&block.row() == &grammar::provider_nested_block && !file.row->blocks.empty())
     return block.row();
   if (!grammar::is_top_level(block.row()))
@@ -261,7 +296,8 @@ concept BlockRange = !std::derived_from<R, BodyStore> && Range<R> && AnyBlock<El
   return block.row();
 }
 
-/// The row that a block follows at the top of a file. @throws Error where it cannot stand.
+/// Returns the grammar row for `block` at the top level of a file of this `kind`.
+/// @throws Error if the block is not allowed there.
 inline const grammar::BlockType& top_level_row(FileKind kind, const BodyStore& block) {
   for (const grammar::NestedBlock& place : file_row(kind).row->blocks) {
     if (place.type == &block.row()) return block.row();
@@ -269,7 +305,7 @@ inline const grammar::BlockType& top_level_row(FileKind kind, const BodyStore& b
   return other_top_level_row(kind, block);
 }
 
-/// Appends a copy of a block as a file holds it: complete, and read as the row says.
+/// Appends a copy of `block` with its final size, and validates it again if `row` is not its own.
 inline void append_top_level(Tape& tape, const BodyStore& block, const grammar::BlockType& row) {
   const std::size_t at = tape.size();
   tape.append(block.tape().data(), block.tape().size());
@@ -371,7 +407,8 @@ Derived& FluentBody<Derived>::block_in_list(const Name& name, const F& fill) {
 
 namespace detail {
 
-/// The names of iterators of this thread whose content is being filled, from the inside out.
+/// Registers a `dynamic` iterator as being in scope while its content is built. Instances form a
+/// per-thread stack.
 class OpenIterator {
  public:
   explicit OpenIterator(std::string_view name) noexcept : name_(name), outer_(innermost) {
@@ -381,15 +418,15 @@ class OpenIterator {
   OpenIterator& operator=(const OpenIterator&) = delete;
   ~OpenIterator() { innermost = outer_; }
 
-  /// Whether an iterator around has that name.
+  /// Returns whether an enclosing iterator is called `name`.
   static bool is_open(std::string_view name) noexcept {
     for (const OpenIterator* open = innermost; open != nullptr; open = open->outer_) {
       if (open->name_ == name) return true;
     }
     return false;
   }
-  /// Whether an iterator of that name would hide something: another iterator, or what references
-  /// of Terraform begin with.
+  /// Returns whether an iterator called `name` would shadow an enclosing iterator or a built-in
+  /// reference root such as `var`.
   static bool hides(std::string_view name) noexcept {
     constexpr std::string_view roots =
         "var local module data ephemeral path terraform each count self resource";
@@ -405,39 +442,52 @@ class OpenIterator {
 
 }  // namespace detail
 
-/// Nested blocks generated from a collection, for every body that a provider's schema describes.
+/// A `dynamic` block, which generates one nested block per element of a collection. It is allowed
+/// in provider-defined bodies.
 ///
-///     .dynamic(Dynamic("setting").for_each(var("settings")).content([](Body& body, const Iterator&
-///     setting) {
-///       body.set("name", setting.key).set("value", setting.value);
-///     }))
+///     Dynamic("tag").for_each(var("tags")).content([](Body& body, const Iterator& tag) {
+///       body.set("key", tag.key).set("value", tag.value);
+///     })
+///     // "dynamic": {"tag": {"for_each": "${var.tags}",
+///     //                     "content": {"key": "${tag.key}", "value": "${tag.value}"}}}
 ///
-///     "dynamic": { "setting": { "for_each": "${var.settings}",
-///                               "content": { "name": "${setting.key}", "value": "${setting.value}"
-///                               } } }
+/// @see https://developer.hashicorp.com/terraform/language/expressions/dynamic-blocks
 class Dynamic : public FluentBody<Dynamic> {
  public:
-  /// @param type the type of the blocks to generate; also the iterator's name unless `iterator`
-  /// says otherwise
+  /// @param type The type of the generated blocks, and the default name of the iterator.
   explicit Dynamic(std::string_view type,
                    const std::source_location& where = std::source_location::current())
       : FluentBody(grammar::dynamic_block, "dynamic", {&type, 1}, where) {}
 
-  /// The collection: a list, set, map or object.
+  /// Sets the list, set, map or object to iterate over. Required.
+  ///
+  ///     .for_each(List{80, 443})  // "for_each": [80, 443]
   Dynamic& for_each(const ValueView& collection) TFPP_LIFETIMEBOUND {
     return set("for_each", collection);
   }
-  /// The name under which the content sees the current element. Call it before `content`.
-  /// @throws Error when a function has filled the content already, with another name in it.
+
+  /// Sets the name by which the content refers to the current element. Call this before `content`.
+  ///
+  ///     .iterator("port")  // "iterator": "port"
+  ///
+  /// @throws Error if a function has already built the content with a different iterator name.
   Dynamic& iterator(std::string_view name) TFPP_LIFETIMEBOUND { return set("iterator", name); }
-  /// As for other blocks; `iterator` before `content`.
+  /// Like `FluentBody::set`, but setting "iterator" fails in the same way as `iterator`.
   Dynamic& set(const Name& name, const ValueView& value) TFPP_LIFETIMEBOUND {
     if (name.view() == "iterator") check_iterator(value);
     return FluentBody::set(name, value);
   }
-  /// The labels of the generated blocks: a list of expressions, for block types that have labels.
+
+  /// Sets the labels of the generated blocks, for block types that have labels.
+  ///
+  ///     .labels(List{expr("tag.key")})  // "labels": ["${tag.key}"]
   Dynamic& labels(const ValueView& labels) TFPP_LIFETIMEBOUND { return set("labels", labels); }
-  /// The body of each generated block.
+
+  /// Sets the body of each generated block. Required.
+  ///
+  ///     .content({{"key", expr("tag.key")}})  // "content": {"key": "${tag.key}"}
+  ///
+  /// @throws Error if there is already a `content` block.
   Dynamic& content(std::initializer_list<MemberView> arguments,
                    const std::source_location& where = std::source_location::current())
       TFPP_LIFETIMEBOUND {
@@ -447,12 +497,13 @@ class Dynamic : public FluentBody<Dynamic> {
                                          std::source_location::current()) TFPP_LIFETIMEBOUND {
     return block("content", body, where);
   }
-  /// The body of each generated block, set by `fill(Body&, const Iterator&)`. Call `iterator`
-  /// before. Where the type of the blocks would hide the iterator of a `dynamic` block around this
-  /// one, or something else that references begin with, the iterator gets a name of its own:
-  /// `rule2`, ...
-  /// @throws Error when the name that `iterator` gave would hide one around it.
-  /// A function that needs no iterator may take the body alone.
+  /// Builds the body of each generated block by calling `fill(Body&, const Iterator&)` or
+  /// `fill(Body&)` once. See the class comment for an example.
+  ///
+  /// If the default iterator name would shadow an enclosing iterator or a built-in name such as
+  /// `var`, a number is appended: `rule2`, `rule3`, and so on.
+  ///
+  /// @throws Error if a name set with `iterator` would shadow an enclosing iterator.
   template <class F>
   requires(std::invocable<F, Body&, const Iterator&> || detail::BodyFunction<F> ||
            detail::Function<F>) Dynamic& content(const F& fill, const std::source_location& where =
@@ -478,7 +529,7 @@ class Dynamic : public FluentBody<Dynamic> {
   }
 
  private:
-  /// The name of the iterator; sets it where the type does not do.
+  /// Returns the iterator's name. Sets the `iterator` argument if the default would shadow a name.
   std::string choose_iterator() {
     const char* named = find_value("iterator");
     std::string name(named != nullptr ? detail::text_of(named) : label(0));

@@ -24,11 +24,11 @@ namespace detail {
 
 class Output;
 
-/// What a document was loaded from. Empty for one that was built.
+/// The text from which a document was loaded. Empty for a document built in C++.
 struct Source {
   std::string name{};
   std::string text{};
-  /// The target for which the text was read, if there was one.
+  /// The target that was used for loading, if any.
   std::optional<Target> target{};
   /// Writes a document with this source in the layout of the text. Whatever loads a document puts
   /// it here, since it may need what writes no document.
@@ -39,33 +39,40 @@ struct DocumentAccess;
 
 }  // namespace detail
 
-/// A file: blocks in the order in which they were added, and comments on the file. It is one of
-/// configuration, unless it is of a class that is derived from this (`TestFile`, `VariableValues`,
-/// ...), or was loaded from another kind of file.
+/// A Terraform file: an ordered list of blocks, plus file-level comments.
 ///
 ///     Document doc;
 ///     doc.comment("Generated; edit main.cpp instead.");
-///     doc.add(west, env, web, Output("ip").value(web.attr("public_ip")));
+///     doc.add(west, web, Output("ip").value(web.attr("public_ip")));
 ///     doc.save("main.tf.json");
 ///
-/// Holds copies of the blocks, in one buffer. A document copies, moves and compares like
-/// `std::string`.
+/// A default-constructed document is a configuration file. Other kinds of files come from derived
+/// classes such as `TestFile` and `VariableValues`, or from loading. A document has value semantics
+/// and stores copies of its blocks in one buffer.
+///
+/// @see https://developer.hashicorp.com/terraform/language/syntax/json#json-file-structure
 class Document : public detail::Printable {
  public:
-  /// An empty configuration file.
+  /// Creates an empty configuration file.
   Document() = default;
 
-  /// Adds copies of blocks: what is changed in a block afterwards is not in the document, so set
-  /// everything before, or use `edit`. Constant time on average, plus the size of the blocks.
-  /// @throws Error when such a block does not stand in this kind of file, and when Terraform would
-  ///   refuse it beside those that are there, naming the C++ lines of both; blocks that were given
-  ///   before it stay added.
+  /// Adds copies of `blocks`. Later changes to the originals do not affect the document; use `edit`
+  /// to change a block that has been added. Takes time linear in the size of the blocks.
+  ///
+  ///     doc.add(Variable("a"), Variable("b"))  // {"variable": {"a": {}, "b": {}}}
+  ///
+  /// @throws Error if a block is not allowed in this kind of file or conflicts with an existing
+  ///   block. For a conflict, the message names the C++ lines of both. Earlier arguments of the
+  ///   call remain added.
   template <detail::AnyBlock... Blocks>
   requires(sizeof...(Blocks) > 0) Document& add(const Blocks&... blocks) TFPP_LIFETIMEBOUND {
     (add_block(blocks), ...);
     return *this;
   }
-  /// Adds the blocks of a range: `doc.add(std::vector<Resource>{...})`.
+
+  /// Adds copies of all blocks in a range. Fails like the overload above.
+  ///
+  ///     doc.add(std::vector{Variable("a"), Variable("b")})  // {"variable": {"a": {}, "b": {}}}
   template <class R>
   requires(!detail::AnyBlock<R>) Document& add(const R& blocks) TFPP_LIFETIMEBOUND {
     static_assert(detail::BlockRange<R>,
@@ -77,27 +84,31 @@ class Document : public detail::Printable {
     return *this;
   }
 
-  /// Adds a comment about the whole file; it stands at its top as `"//"`.
-  /// @throws Error unless `text` is UTF-8.
+  /// Adds a comment at the top of the file.
+  ///
+  ///     doc.comment("Do not edit.")  // {"//": "Do not edit."}
+  ///
+  /// @throws Error if `text` is not valid UTF-8.
   Document& comment(std::string_view text) TFPP_LIFETIMEBOUND {
     header_.comment(text);
     return *this;
   }
 
-  /// What the file is for.
+  /// Returns the kind of file, such as `FileKind::configuration` or `FileKind::test`.
   [[nodiscard]] FileKind kind() const noexcept { return kind_; }
 
-  /// The number of blocks.
+  /// Returns the number of top-level blocks.
   [[nodiscard]] std::size_t size() const noexcept { return tree_.entries().size(); }
   [[nodiscard]] bool empty() const noexcept { return size() == 0; }
 
-  /// Writes the document to a file. Defined in save.hpp.
-  /// @return whether the file has changed
+  /// Writes the document to a file and returns whether the file changed. Requires <tfpp/save.hpp>,
+  /// which has the details.
   template <detail::Included = detail::SaveHeader>
   bool save(const std::string& path, const SaveOptions& options = {}) const;
 
-  /// @name Reading. Views of the blocks, good until the document changes. Defined in access.hpp,
-  /// where the functions are described.
+  /// @name Reading
+  /// These functions require <tfpp/access.hpp> and are documented there. The views that they return
+  /// are valid until the document changes.
   /// @{
   template <detail::Included = detail::AccessHeader>
   [[nodiscard]] std::vector<BlockView> blocks() const;
@@ -144,7 +155,8 @@ class Document : public detail::Printable {
   [[nodiscard]] std::vector<BlockReference> references_to(std::string_view address) const;
   /// @}
 
-  /// @name Editing. Defined in edit.hpp, where the functions are described.
+  /// @name Editing
+  /// These functions require <tfpp/edit.hpp> and are documented there.
   /// @{
   template <class B, class F, detail::Included = detail::EditHeader>
   Document& edit(std::string_view address, F&& edit) TFPP_LIFETIMEBOUND;
@@ -161,20 +173,20 @@ class Document : public detail::Printable {
   Document& add_or_replace(const B& block) TFPP_LIFETIMEBOUND;
   /// @}
 
-  /// Whether the documents mean the same to Terraform: see `equal` in compare.hpp, which defines
-  /// it.
+  /// Returns whether two documents are equivalent to Terraform. Requires <tfpp/compare.hpp>; see
+  /// `equal` there.
   template <std::derived_from<Document> A, std::derived_from<Document> B>
   friend bool operator==(const A& a, const B& b) {
     return detail::RequiredEquality<A>::type::of_documents(a, b);
   }
 
-  // For the writers.
+  // The underlying storage, for use by the library only.
   [[nodiscard]] const detail::Tape& tape() const noexcept { return tape_; }
   [[nodiscard]] const detail::BlockTree& tree() const noexcept { return tree_; }
   [[nodiscard]] const detail::Tape& header() const noexcept { return header_.tape(); }
 
  protected:
-  /// An empty file of that kind.
+  /// Creates an empty file of the given kind.
   explicit Document(FileKind kind)
       : header_(detail::holds_values(kind) ? detail::BodyStore(*detail::file_row(kind).row)
                                            : detail::BodyStore()),
@@ -220,21 +232,21 @@ class Document : public detail::Printable {
   detail::Declarations declarations_{};
   detail::BodyStore header_{};
   detail::Source source_{};
-  /// Bytes of the tape that belong to no block any more.
+  /// The number of tape bytes left over from replaced blocks.
   std::size_t unused_ = 0;
   FileKind kind_ = FileKind::configuration;
 };
 
 namespace detail {
 
-/// The insides of a document, for what loads and edits it.
+/// Gives the loader and the editor access to the private members of a `Document`.
 struct DocumentAccess {
   static Document make(FileKind kind) { return Document(kind); }
-  /// Blocks one after the other, and comments between them.
+  /// Returns the tape with the blocks and the comments between them.
   static Tape& tape(Document& document) noexcept { return document.tape_; }
   static BlockTree& tree(Document& document) noexcept { return document.tree_; }
   static Declarations& declarations(Document& document) noexcept { return document.declarations_; }
-  /// Comments before all blocks.
+  /// Returns the file-level comments and values.
   static BodyStore& header(Document& document) noexcept { return document.header_; }
   static Source& source(Document& document) noexcept { return document.source_; }
   static const Source& source(const Document& document) noexcept { return document.source_; }
@@ -242,9 +254,9 @@ struct DocumentAccess {
     return document.declarations_;
   }
   static const BodyStore& header(const Document& document) noexcept { return document.header_; }
-  /// Bytes of the tape that belong to no block any more.
+  /// Returns the number of tape bytes left over from replaced blocks.
   static std::size_t& unused(Document& document) noexcept { return document.unused_; }
-  /// Throws the error that two blocks collide; the later was made at `where`.
+  /// Throws an `Error` that describes `collision`. The later block was created at `where`.
   [[noreturn]] static void fail_collision(const Document& document, const Collision& collision,
                                           const std::source_location& where) {
     document.fail_collision(collision, where);

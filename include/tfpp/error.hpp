@@ -10,9 +10,13 @@
 namespace tfpp {
 inline namespace v1 {
 
-/// What every tfpp function throws when it is misused: a bad name, text that is not UTF-8, a
-/// duplicate block. The message names the place (block and argument, with the C++ line that made
-/// the block), the rule and the remedy.
+/// The exception that tfpp throws for invalid input, such as a bad name, invalid UTF-8 or a
+/// duplicate block. Where possible, the message names the block, the C++ line that created it, the
+/// argument, and a fix.
+///
+///     Resource("aws_instance", "web").count(2).for_each(var("names"));
+///     // Throws: resource "aws_instance" "web" (main.cpp:12), for_each: cannot be combined with
+///     // count; use only one of them
 class Error : public std::runtime_error {
  public:
   explicit Error(const std::string& message) : std::runtime_error(message) {}
@@ -20,20 +24,20 @@ class Error : public std::runtime_error {
 
 namespace detail {
 
-/// The parts one after the other. Much cheaper to compile than a chain of `+`.
+/// Concatenates `parts`. This compiles much faster than a chain of `+`.
 inline std::string joined(std::initializer_list<std::string_view> parts) {
   std::string out;
   for (const std::string_view part : parts) out += part;
   return out;
 }
 
-/// Throws an error whose message has these parts.
+/// Throws an `Error` whose message is the concatenation of `parts`.
 [[noreturn]] inline void fail(std::initializer_list<std::string_view> parts) {
   throw Error(joined(parts));
 }
 
-/// `file.cpp:12`, with the folders of the path left out, so that messages are the same on every
-/// machine; a block that was loaded has no such place.
+/// Formats a location as `file.cpp:12`. Directories are omitted so that messages are the same on
+/// every machine. Loaded blocks have no C++ location and get a placeholder.
 inline std::string to_text(const std::source_location& where) {
   if (where.line() == 0) return "a loaded text";
   std::string_view file = where.file_name();

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-/// Marks a parameter, or the object of a member function, that what is returned refers to: clang
-/// warns when the result outlives it.
+/// Marks a parameter, or `*this`, that the return value refers to. Clang warns if the result
+/// outlives it.
 #if defined(__clang__)
 #define TFPP_LIFETIMEBOUND [[clang::lifetimebound]]
 #else
 #define TFPP_LIFETIMEBOUND
 #endif
 
-/// Names of tfpp's types without their definitions. Costs nothing to include.
+/// Forward declarations of tfpp's main types. This header includes nothing.
 namespace tfpp {
 inline namespace v1 {
 
@@ -20,9 +20,9 @@ struct Expansion;
 class ValueSink;
 template <bool Expressions>
 class BasicView;
-/// Anything that an argument may be set to, for the time of one call.
+/// A non-owning parameter type for any value that an argument can have.
 using ValueView = BasicView<true>;
-/// As `ValueView`, without expressions.
+/// Like `ValueView`, but does not accept expressions.
 using LiteralView = BasicView<false>;
 class Value;
 class Object;

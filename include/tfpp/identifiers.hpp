@@ -8,17 +8,21 @@
 #include <string_view>
 #include <unordered_map>
 
+/// Derives valid block names from arbitrary strings.
+///
+/// @see https://developer.hashicorp.com/terraform/language/syntax/configuration#identifiers
 namespace tfpp {
 inline namespace v1 {
 
-/// Any text as an identifier, for names of blocks that are made from data. Linear.
+/// Converts `text` to an identifier. Invalid characters become `_`, and `_` is prepended if the
+/// first character is allowed only later in an identifier.
 ///
-///     identifier("repo-001.js")        repo-001_js
-///     identifier("1st")                _1st
+///     identifier("repo-001.js")  // repo-001_js
+///     identifier("1st")          // _1st
 ///
-/// What cannot be in an identifier becomes `_`; one comes first where the text cannot start one.
-/// Two texts can become the same identifier: see `Identifiers`.
-/// @throws Error unless `text` is UTF-8.
+/// Different strings can produce the same identifier. Use `Identifiers` to detect this.
+///
+/// @throws Error if `text` is not valid UTF-8.
 [[nodiscard]] inline std::string identifier(std::string_view text) {
   std::string out;
   for (std::size_t at = 0; at < text.size();) {
@@ -36,15 +40,15 @@ inline namespace v1 {
   return out;
 }
 
-/// Identifiers of many texts, each for one text.
+/// Converts strings to identifiers and detects collisions between them.
 ///
 ///     Identifiers names;
 ///     for (const Repo& repo : repos) doc.add(Resource("github_repository", names(repo.name)));
 class Identifiers {
  public:
-  /// The same as `identifier`; again the same for the same text. Constant time on average, plus the
-  /// size of the text.
-  /// @throws Error when another text has become the same identifier, naming both.
+  /// Returns `identifier(text)`. The same string may be passed more than once.
+  /// @throws Error if a different string has already produced this identifier. The message names
+  ///   both.
   const std::string& operator()(std::string_view text) {
     const auto [at, is_new] = texts_.try_emplace(identifier(text), text);
     if (!is_new && at->second != text) {

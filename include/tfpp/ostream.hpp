@@ -17,16 +17,17 @@
 #include <string>
 #include <string_view>
 
-/// Printing with `<<`, for logs and for test frameworks that show what they compare:
+/// Stream output with `<<`, for logging and for test frameworks that print their operands.
 ///
-///     #include <tfpp/ostream.hpp>
-///     std::cerr << var("a") + 1 << '\n';        var.a + 1
-///     BOOST_TEST(doc == expected);              prints both as JSON when they differ
+///     std::cerr << var("a") + 1 << '\n';  // Prints var.a + 1
+///     BOOST_TEST(doc == expected);        // Prints both as JSON if they differ.
 ///
-/// Results of loading, comparing, checking and running need no header to be printed.
+/// Expressions, values and types are printed in native syntax. Documents and blocks are printed as
+/// JSON and can throw like `to_json`. To keep an expression from becoming a plain string by
+/// accident, `std::ostringstream() << e` does not compile.
 ///
-/// Expressions, values and types are printed in native syntax, documents and blocks as JSON. An
-/// expression still does not become text by accident: `std::ostringstream() << e` does not compile.
+/// The results of loading, comparing, checking and running Terraform can be printed without this
+/// header.
 namespace tfpp {
 inline namespace v1 {
 
@@ -64,7 +65,7 @@ struct Printing<T> {
   }
 };
 
-/// A block as the JSON object that stands under its type, a body as its items.
+/// Prints a body as a JSON object, and a block as its body wrapped in its labels.
 template <std::derived_from<BodyStore> T>
 struct Printing<T> {
   template <class Stream>
@@ -78,11 +79,11 @@ struct Printing<T> {
   class BodyPrinter : public JsonWriter {
    public:
     explicit BodyPrinter(Output& out) : JsonWriter(out, {}) {
-      // For people only: what depends on the version of Terraform is shown as it was given.
+      // This output is for humans, so version-dependent arguments do not need a target.
       read_undecided_as(Form::live);
     }
     void print(const BodyStore& body) {
-      // As a nested block, since a block has its final form only within another.
+      // Nest it in a temporary body, because a block's size is set only when it is added.
       BodyStore outer(grammar::provider_nested_block);
       if (!body.is_block()) {
         outer.add_block("body", {}, body, {});
@@ -100,22 +101,22 @@ struct Printing<T> {
 
 }  // namespace detail
 
-/// `a list`
+/// Prints a description such as `a list`.
 template <detail::TextStream Stream>
 Stream& operator<<(Stream& stream, ValueKind kind) {
   return detail::write_text(stream, detail::name_of(kind));
 }
-/// `a test file`
+/// Prints a description such as `a test file`.
 template <detail::TextStream Stream>
 Stream& operator<<(Stream& stream, FileKind kind) {
   return detail::write_text(stream, detail::file_row(kind).name);
 }
-/// `aws_instance.web`
+/// Prints an address such as `aws_instance.web`.
 template <detail::TextStream Stream>
 Stream& operator<<(Stream& stream, const Address& address) {
   return detail::write_text(stream, address.text());
 }
-/// `aws_instance.web, tags.Name: var.env`
+/// Prints the source and target of a reference, such as `aws_instance.web, tags.Name: var.env`.
 template <detail::TextStream Stream, std::same_as<BlockReference> T>
 Stream& operator<<(Stream& stream, const T& reference) {
   return detail::write_text(

@@ -13,19 +13,23 @@
 namespace tfpp {
 inline namespace v1 {
 
-/// Blocks that stand in query files.
+/// A block class that is allowed in query files.
 template <class B>
 concept QueryFileBlock = std::derived_from<B, ListResource> || std::derived_from<B, Provider> ||
     std::derived_from<B, Variable> || std::derived_from<B, Locals> || std::derived_from<B, Block>;
 
-/// A query file, which `terraform query` runs (Terraform 1.14). Not part of <tfpp/tfpp.hpp>.
+/// A query file for `terraform query` (Terraform 1.14). Not included by <tfpp/tfpp.hpp>.
 ///
-///     QueryFile().add(ListResource("aws_instance", "all").provider(aws)).save("all.tfquery.json");
+///     QueryFile queries;
+///     queries.add(ListResource("aws_instance", "all").provider(west));
+///     queries.save("all.tfquery.json");
+///
+/// @see https://developer.hashicorp.com/terraform/language/files/tfquery
 class QueryFile : public Document {
  public:
   QueryFile() : Document(FileKind::query) {}
 
-  /// Adds copies of blocks, as `Document::add`; what stands in no query file does not compile.
+  /// Like `Document::add`, but does not compile for blocks that are not allowed in query files.
   template <QueryFileBlock... Blocks>
   requires(sizeof...(Blocks) > 0) QueryFile& add(const Blocks&... blocks) TFPP_LIFETIMEBOUND {
     Document::add(blocks...);

@@ -19,7 +19,7 @@
 #include <string>
 #include <string_view>
 
-/// Writing files. POSIX systems only.
+/// Saves documents to files. Requires a POSIX system.
 namespace tfpp {
 inline namespace v1 {
 
@@ -31,7 +31,7 @@ struct SaveHeader {};  // See base/included.hpp.
   fail({"cannot ", what, " ", path, ": ", std::strerror(error)});
 }
 
-/// Whether Terraform merges a file of this name over the others.
+/// Returns whether Terraform treats `path` as an override file.
 inline bool is_override_name(std::string_view path) noexcept {
   if (const auto slash = path.rfind('/'); slash != std::string_view::npos)
     path.remove_prefix(slash + 1);
@@ -44,7 +44,7 @@ inline bool is_override_name(std::string_view path) noexcept {
   return false;
 }
 
-/// A file that takes the place of another once it is complete, and vanishes if it never is.
+/// A temporary file that atomically replaces its target on `commit` and is deleted otherwise.
 class ReplacementFile {
  public:
   explicit ReplacementFile(const std::string& path) : path_(follow_links(path)) {
@@ -76,8 +76,7 @@ class ReplacementFile {
     }
   }
 
-  /// Puts the file in place, unless the one that is there has the same content. Returns whether it
-  /// did.
+  /// Replaces the target unless it already has the same contents. Returns whether it was replaced.
   bool commit() {
     if (same_as_target()) return false;
     if (exists_ && ::fchmod(file_, static_cast<::mode_t>(mode_)) != 0)
@@ -91,8 +90,8 @@ class ReplacementFile {
   }
 
  private:
-  /// Where links lead to, even if nothing is there yet: not the link is replaced, but what it
-  /// stands for.
+  /// Resolves symbolic links, even dangling ones, so that saving replaces the file and not the
+  /// link.
   static std::string follow_links(std::string path) {
     char target[PATH_MAX];
     for (int links = 0; links < 40; ++links) {
@@ -109,15 +108,15 @@ class ReplacementFile {
     fail({"cannot replace ", path, ": too many links"});
   }
 
-  /// A new file beside the target; the system applies the mask of the process to its mode.
+  /// Creates the temporary file in the target's directory. Its mode is subject to the umask.
   void create_temporary() {
     const std::string stem = joined({path_, ".", std::to_string(::getpid()), "."});
-    // The system makes sure that the name is new, to other threads too.
+    // O_EXCL guarantees a unique name, even across threads.
     for (int attempt = 0; attempt < 1000; ++attempt) {
       temporary_ = joined({stem, std::to_string(attempt), ".tmp"});
       file_ = ::open(temporary_.c_str(), O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0666);
       if (file_ >= 0) {
-        // Tells other hosts that somebody writes it; the lock goes with the process.
+        // The lock shows other hosts that the file is in use. It is released if the process dies.
         static_cast<void>(::flock(file_, LOCK_EX | LOCK_NB));
         return;
       }
@@ -127,8 +126,8 @@ class ReplacementFile {
     fail_file("create a file beside", path_, errno);
   }
 
-  /// Removes what saves of the same file left behind whose process was killed. Linear in the number
-  /// of files in the folder.
+  /// Removes temporary files left by processes that were killed while saving this file. Linear in
+  /// the number of directory entries.
   void remove_leftovers() const {
     const std::size_t slash = path_.rfind('/');
     const std::size_t name = slash == std::string::npos ? 0 : slash + 1;
@@ -144,7 +143,7 @@ class ReplacementFile {
     ::closedir(folder);
   }
 
-  /// The number of the process in `.PID.N.tmp`, or -1.
+  /// Returns the process ID in a suffix of the form `.PID.N.tmp`, or -1.
   static long process_of(std::string_view ending) noexcept {
     const auto take_number = [&ending]() -> long {
       if (!ending.starts_with('.')) return -1;
@@ -160,7 +159,7 @@ class ReplacementFile {
     return take_number() >= 0 && ending == ".tmp" ? process : -1;
   }
 
-  /// Removes a temporary file unless the process lives, or one of its number on another host.
+  /// Removes a temporary file unless its process is still running, on this host or another.
   static void remove_if_left(const std::string& path, ::pid_t process) {
     if (::kill(process, 0) == 0 || errno != ESRCH) return;
     const int file = ::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK);
@@ -201,7 +200,7 @@ class ReplacementFile {
   int file_ = -1;
 };
 
-/// Refuses a name by which Terraform would take the file for one of another kind, or for none.
+/// Throws if Terraform would ignore a file with this name or read it as a different kind of file.
 inline void check_kind_of_name(const std::string& path, FileKind kind) {
   const FileRow& row = file_row(kind);
   for (const std::string_view native :
@@ -214,7 +213,7 @@ inline void check_kind_of_name(const std::string& path, FileKind kind) {
   const bool tells = named != FileKind::configuration || path.ends_with(".tf.json") ||
                      path.ends_with(".tofu.json");
   if (named == kind && tells) {
-    // Files with values may be named by -var-file.
+    // A file of values can be passed explicitly with -var-file, so it may be hidden.
     if (holds_values(kind) || path[path.rfind('/') + 1] != '.') return;
     fail({"cannot save as \"", path,
           "\": Terraform ignores files whose names start with a dot; choose another name, or set "
@@ -224,14 +223,14 @@ inline void check_kind_of_name(const std::string& path, FileKind kind) {
     fail({path, " is the name of ", file_row(named).name, "; ", row.name,
           " belongs into a file named *", row.ending});
   }
-  // What -var-file and -backend-config name may have any.
+  // Files passed with -var-file or -backend-config only have to end in .json.
   if (holds_values(kind) && path.ends_with(".json")) return;
   fail({"cannot save as \"", path, "\": Terraform finds ", row.name,
         " by its name only, which ends with ", row.ending,
         "; choose such a name, or set SaveOptions::any_name"});
 }
 
-/// Refuses what Terraform would read otherwise than meant.
+/// Throws if the name would make Terraform misread the file, unless `options` allows the name.
 inline void check_file_name(const std::string& path, FileKind kind, const SaveOptions& options) {
   if (options.any_name) return;
   check_kind_of_name(path, kind);
@@ -245,14 +244,19 @@ inline void check_file_name(const std::string& path, FileKind kind, const SaveOp
 
 }  // namespace detail
 
-/// Writes the document to a file. The file is replaced as a whole or not at all, by renaming a
-/// temporary file beside it; one that has the same content already is left alone, so that build
-/// tools see no change.
+/// Writes the document to `path` and returns whether the file changed.
 ///
-/// @return whether the file has changed
-/// @throws Error when the name is not one under which Terraform finds such a file, or that of an
-///   override file (unless the options accept it), when the document cannot be written (see
-///   `to_json`), and when the system refuses; the file is then as it was.
+///     doc.save("main.tf.json");  // Returns true.
+///     doc.save("main.tf.json");  // Returns false: the contents are the same.
+///     doc.save("override.tf.json", {.override_file = true});
+///
+/// The file is replaced atomically, by renaming a temporary file in the same directory. A file that
+/// already has the same contents is not touched, so build tools see no change.
+///
+/// @throws Error if Terraform would not recognize the name for this kind of file or would treat it
+///   as an override file (see `SaveOptions`), if `to_json` would throw, or if a system call fails.
+///   The existing file is then unchanged.
+/// @see https://developer.hashicorp.com/terraform/language/files
 template <detail::Included>
 bool Document::save(const std::string& path, const SaveOptions& options) const {
   detail::check_file_name(path, kind(), options);

@@ -17,11 +17,11 @@ inline namespace v1 {
 
 namespace detail {
 
-/// A set of names that keeps a hash of 64 bits of each, and not the name. Among ten million names
-/// one in a million sets takes two for the same.
+/// A set of names that stores only a 64-bit hash of each. With ten million names, the chance of any
+/// false duplicate is a few in a million.
 class NameHashes {
  public:
-  /// Adds a name; returns whether it is new. Amortised constant time.
+  /// Inserts a name and returns whether it was new. Takes amortized constant time.
   bool insert(std::string_view name) {
     if (count_ >= slots_.size() / 4 * 3) grow();
     const std::uint64_t hash = hash_of(name);
@@ -34,7 +34,7 @@ class NameHashes {
   }
 
  private:
-  /// Not 0, which marks a free slot.
+  /// Never returns 0, which marks an empty slot.
   static std::uint64_t hash_of(std::string_view name) noexcept {
     std::uint64_t hash = 0xCBF29CE484222325U;
     for (const char c : name) hash = (hash ^ static_cast<unsigned char>(c)) * 0x100000001B3U;
@@ -65,21 +65,24 @@ class NameHashes {
 
 }  // namespace detail
 
-/// Writes a configuration block by block, for outputs that do not fit into memory: it keeps no more
-/// than a few bytes of each name in the group of blocks that is being written.
+/// Writes a configuration block by block, for output that is too large to hold in memory. It keeps
+/// only a few bytes per block name in the current group.
 ///
 ///     std::ofstream file("main.tf.json");
 ///     StreamWriter out([&](const char* data, std::size_t size) { file.write(data, size); });
-///     for (...) out.add(Resource("aws_instance", name).set(...));
+///     for (const std::string& name : names) out.add(Resource("aws_instance", name));
 ///     out.finish();
 ///
-/// Blocks of one type, and resources of one resource type, must come together: what was left cannot
-/// be opened again. A name that would be a key twice is refused; unlike `Document`, the writer does
-/// not notice an alias, a local value or a `moved` block that is declared twice. Nothing is written
-/// after an exception.
+/// Blocks of the same type, and resources of the same resource type, form a group and must be added
+/// consecutively. Duplicate block names are rejected, but unlike `Document`, the writer does not
+/// detect duplicate aliases, local values or `moved` blocks. After an exception, the output is
+/// incomplete and all further calls throw.
+///
+/// @see https://developer.hashicorp.com/terraform/language/syntax/json#json-file-structure
 template <std::invocable<const char*, std::size_t> Write>
 class StreamWriter {
  public:
+  /// @param write Receives the text in chunks, as `write(const char* data, std::size_t size)`.
   explicit StreamWriter(Write write, const WriteOptions& options = {})
       : write_(std::move(write)), out_(write_), writer_(out_, options) {
     writer_.open('{');
@@ -88,9 +91,9 @@ class StreamWriter {
   StreamWriter& operator=(const StreamWriter&) = delete;
   ~StreamWriter() = default;
 
-  /// Adds a block.
-  /// @throws Error when its group was left before, naming it, when a block with its name was
-  ///   written, and for what `to_json` refuses.
+  /// Writes a block. The text may stay buffered until `finish`.
+  /// @throws Error if the block's group is already closed, if a block with the same name was
+  ///   already written, or if `to_json` would reject the block.
   template <detail::AnyBlock B>
   StreamWriter& add(const B& block) {
     using namespace detail;
@@ -109,7 +112,7 @@ class StreamWriter {
     } else if (follows) {
       add_to_array();
     } else if (repeats) {
-      // Whether it stands alone or in an array is decided by the block that follows.
+      // The next block determines whether this one is written alone or in an array.
       waiting_.swap(current_);
       is_waiting_ = true;
     } else {
@@ -119,7 +122,8 @@ class StreamWriter {
     return *this;
   }
 
-  /// Closes what is open and hands over the rest of the text. Without it the text is not complete.
+  /// Closes all open brackets and flushes the buffer. The destructor does not do this for you.
+  /// @throws Error if an earlier call failed, or if the last block cannot be written.
   void finish() {
     start("the end");
     leave(0);
@@ -130,7 +134,7 @@ class StreamWriter {
   }
 
  private:
-  /// Until the step is done, the stream counts as broken.
+  /// Marks the stream as failed at `step`. The caller clears the mark when the step succeeds.
   void start(std::string step) {
     if (!broke_off_at_.empty()) {
       detail::fail(
@@ -139,15 +143,15 @@ class StreamWriter {
     broke_off_at_ = std::move(step);
   }
 
-  /// One type or label on the way to the current block.
+  /// A type or label on the path to the current block.
   struct Level {
     std::string key;
-    /// The last level of blocks of which any number may stand there.
+    /// Whether this is the innermost level of a block type that may repeat.
     bool holds_blocks = false;
     bool any = false;
   };
 
-  /// Another block with the type and labels of the one before.
+  /// Writes a block that has the same type and labels as the previous one.
   void add_to_array() {
     if (is_waiting_) {
       writer_.open('[');
@@ -159,8 +163,8 @@ class StreamWriter {
     writer_.write_element(current_.data());
   }
 
-  /// Goes to where the block belongs: closes what leads elsewhere, opens what leads there. Returns
-  /// whether blocks with the same type and labels stand there already.
+  /// Closes and opens levels to reach the position of `block`. Returns whether the previous block
+  /// had the same type and labels.
   bool enter(const detail::BodyStore& block, std::size_t length, bool repeats) {
     using namespace detail;
     const char* key = type_of_block(current_.data());
@@ -176,7 +180,7 @@ class StreamWriter {
                     "have as many"});
     }
     if (common == length && repeats) return true;
-    // The names of single blocks within one group.
+    // Block names only have to be unique within one group.
     if (common + 1 != length || common != levels_.size()) names_.clear();
     leave(common);
     for (std::size_t i = common; i < length; ++i, key = after_value(key)) {
@@ -200,8 +204,8 @@ class StreamWriter {
     return false;
   }
 
-  /// Refuses a group that was left before. Single blocks are not remembered, which would take
-  /// memory without bound; there are only as many groups as types of blocks and resources.
+  /// Records the current group, and throws if it was opened before. Memory stays small because
+  /// there are only as many groups as block and resource types.
   void remember_group(const detail::BodyStore& block) {
     std::string path;
     for (const Level& level : levels_) path.append(level.key).push_back('\0');

@@ -11,36 +11,38 @@
 
 #include <concepts>
 
-/// Terraform's own tests. Not part of <tfpp/tfpp.hpp>.
+/// Test files and mock data files for `terraform test`. Not included by <tfpp/tfpp.hpp>.
 namespace tfpp {
 inline namespace v1 {
 
 namespace detail {
 
-/// `B` is one of the classes, derived from one, or a block of any type.
+/// `B` is, or derives from, one of `Classes` or the generic `Block`.
 template <class B, class... Classes>
 concept BlockOf = (std::derived_from<B, Classes> || ...) || std::derived_from<B, Block>;
 
 }  // namespace detail
 
-/// Blocks that stand in test files.
+/// A block class that is allowed in test files.
 template <class B>
 concept TestFileBlock = detail::BlockOf<B, Run, Variables, Variable, Provider, MockProvider,
                                         OverrideResource, OverrideData, OverrideModule, Test>;
 
-/// A test file, which `terraform test` runs (Terraform and OpenTofu 1.6).
+/// A test file for `terraform test` (Terraform and OpenTofu 1.6).
 ///
 ///     TestFile tests;
 ///     tests.add(Variables({{"env", "dev"}}));
-///     tests.add(Run("plans").command(Command::plan).assert_(output("env") == "dev", "env is
-///     dev")); tests.save("main.tftest.json");
+///     tests.add(Run("passes_env").assert_(output("env") == "dev", "Wrong environment."));
+///     tests.save("main.tftest.json");
 ///
-/// A `Document` of the kind `FileKind::test`; what is loaded from such a file equals it.
+/// This is a `Document` of kind `FileKind::test`, so it can be compared with a loaded test file.
+///
+/// @see https://developer.hashicorp.com/terraform/language/tests
 class TestFile : public Document {
  public:
   TestFile() : Document(FileKind::test) {}
 
-  /// Adds copies of blocks, as `Document::add`; what stands in no test file does not compile.
+  /// Like `Document::add`, but does not compile for blocks that are not allowed in test files.
   template <TestFileBlock... Blocks>
   requires(sizeof...(Blocks) > 0) TestFile& add(const Blocks&... blocks) TFPP_LIFETIMEBOUND {
     Document::add(blocks...);
@@ -48,20 +50,23 @@ class TestFile : public Document {
   }
 };
 
-/// Blocks that stand in files of mock data.
+/// A block class that is allowed in mock data files.
 template <class B>
 concept MockFileBlock = detail::BlockOf<B, MockResource, MockData, MockEphemeral, OverrideResource,
                                         OverrideData, OverrideEphemeral>;
 
-/// A file of mock data, which `MockProvider::source` finds by its folder (Terraform 1.7).
+/// A mock data file, read from the directory set with `MockProvider::source` (Terraform 1.7).
 ///
-///     MockFile().add(MockResource("aws_instance").defaults({{"id", "i-1"}}))
-///         .save("mocks/aws.tfmock.json");
+///     MockFile mocks;
+///     mocks.add(MockResource("aws_instance").defaults({{"id", "i-1"}}));
+///     mocks.save("mocks/aws.tfmock.json");
+///
+/// @see https://developer.hashicorp.com/terraform/language/tests/mocking
 class MockFile : public Document {
  public:
   MockFile() : Document(FileKind::mock) {}
 
-  /// Adds copies of blocks, as `Document::add`; what stands in no such file does not compile.
+  /// Like `Document::add`, but does not compile for blocks that are not allowed in mock data files.
   template <MockFileBlock... Blocks>
   requires(sizeof...(Blocks) > 0) MockFile& add(const Blocks&... blocks) TFPP_LIFETIMEBOUND {
     Document::add(blocks...);

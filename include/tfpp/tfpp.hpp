@@ -1,8 +1,16 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-/// Everything for writing a configuration: blocks, values, expressions, documents, writers.
-/// Includes no Boost header and no iostream.
+/// Everything needed to write a configuration: blocks, values, expressions, documents and writers.
+///
+///     tfpp::Document doc;
+///     doc.add(tfpp::Resource("aws_instance", "web").set("ami", "ami-1"));
+///     doc.save("main.tf.json");
+///
+/// To keep compilation fast, this header includes neither Boost nor <iostream>. Loading, checking,
+/// editing and comparing have their own headers.
+///
+/// @see https://developer.hashicorp.com/terraform/language/syntax/json
 
 #include <tfpp/blocks/action.hpp>
 #include <tfpp/blocks/block.hpp>

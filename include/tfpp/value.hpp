@@ -11,9 +11,13 @@
 #include <string>
 #include <string_view>
 
+/// Owning value types: `Value`, `Literal`, `Object` and `List`.
+///
+/// @see https://developer.hashicorp.com/terraform/language/expressions/types
 namespace tfpp {
 inline namespace v1 {
 
+/// The kind of a value. `text` is a literal string.
 enum class ValueKind : std::uint8_t { null, boolean, number, text, expression, list, object };
 
 namespace detail {
@@ -24,12 +28,12 @@ inline std::string_view name_of(ValueKind kind) noexcept {
   return names[static_cast<std::size_t>(kind)];
 }
 
-/// What `==` means for values, bodies and documents. Defined in compare.hpp.
+/// Implements `==` for values, bodies and documents. Defined in <tfpp/compare.hpp>.
 template <class T>
 struct Equality;
 
-/// `Equality`, or a message that says which header defines it. A class, since compilers look into
-/// it before they look at the calls that need it.
+/// Provides `Equality`, or fails with a message that names the missing header. It is a class so
+/// that compilers report the assertion before any follow-on errors.
 template <class T>
 struct RequiredEquality {
   static_assert(
@@ -39,7 +43,7 @@ struct RequiredEquality {
   using type = Equality<T>;
 };
 
-/// Whether an expression stands anywhere in a value, in its keys too.
+/// Returns whether the value at `at` contains an expression, including in object keys.
 inline bool holds_expression(const char* at) noexcept {
   const Node node = read_node(at);
   if (node.tag == Tag::expression) return true;
@@ -50,18 +54,23 @@ inline bool holds_expression(const char* at) noexcept {
   return false;
 }
 
-/// One value on a tape of its own: what `Value`, `Literal`, `Object` and `List` share.
+/// A single value on its own tape. The common base of `Value`, `Literal`, `Object` and `List`.
 class StoredValue : public Printable {
  public:
+  /// Returns the kind of the value, such as `ValueKind::number` for `Value(1)`.
   [[nodiscard]] ValueKind kind() const noexcept {
     return static_cast<ValueKind>(read_node(node()).tag);
   }
 
-  /// Whether an expression stands anywhere in it. Linear.
+  /// Returns whether the value contains an expression at any depth. Takes linear time.
+  ///
+  ///     List{1, var("n")}.holds_expression()  // true
   [[nodiscard]] bool holds_expression() const noexcept { return detail::holds_expression(node()); }
 
-  /// Text, digits, or the native text of an expression (without quotes for a template); empty for
-  /// other kinds.
+  /// Returns the contents of a string, the digits of a number, or the source of an expression
+  /// (without quotes for a template). Returns an empty string for other kinds.
+  ///
+  ///     Value(var("n") + 1).text()  // var.n + 1
   [[nodiscard]] std::string_view text() const noexcept {
     const ValueKind k = kind();
     return k == ValueKind::text || k == ValueKind::number || k == ValueKind::expression
@@ -69,7 +78,10 @@ class StoredValue : public Printable {
                : "";
   }
 
-  /// Elements of a list or members of an object; 0 for other kinds. Linear.
+  /// Returns the number of list elements or object members, or 0 for other kinds. Takes linear
+  /// time.
+  ///
+  ///     List{"a", "b"}.size()  // 2
   [[nodiscard]] std::size_t size() const noexcept {
     if (kind() != ValueKind::list && kind() != ValueKind::object) return 0;
     std::size_t nodes = 0;
@@ -78,8 +90,8 @@ class StoredValue : public Printable {
     return kind() == ValueKind::object ? nodes / 2 : nodes;
   }
 
-  /// Whether the values mean the same to Terraform where it takes an expression: see `equal` in
-  /// compare.hpp, which defines it.
+  /// Returns whether two values are equivalent when Terraform reads them as expressions. Requires
+  /// <tfpp/compare.hpp>; see `equal` there.
   template <std::derived_from<StoredValue> A, std::derived_from<StoredValue> B>
   friend bool operator==(const A& a, const B& b) {
     return RequiredEquality<A>::type::of_values(a, b);
@@ -93,7 +105,8 @@ class StoredValue : public Printable {
     if (!sink.stored_node(node)) emit_node(sink, node);
   }
 
-  /// The value on its tape; null for what was moved from, which cannot be written.
+  /// Returns the tape node, for use by the library only. A moved-from value reads as null and
+  /// cannot be written.
   [[nodiscard]] const char* node() const noexcept {
     return tape_.empty() ? moved_from_node : tape_.data();
   }
@@ -110,13 +123,14 @@ class StoredValue : public Printable {
 
 }  // namespace detail
 
-/// Any value that an argument can have, owned: null, truth value, number, text, expression, list,
-/// object.
+/// Owns any value that an argument can have: null, a bool, a number, a string, an expression, a
+/// list or an object.
 ///
-///     Value v = {{"a", 1}, {"b", List{true, nullptr}}};      {"a": 1, "b": [true, null]}
+///     Value{{"a", 1}, {"b", List{true, nullptr}}}  // {"a": 1, "b": [true, null]}
 ///
-/// Copies like `std::string`: one allocation. Braces make objects, in order.
-/// @throws Error for text that is not UTF-8, duplicate keys, NaN and infinity.
+/// Braces create objects, whose members keep their order. A copy takes one allocation.
+///
+/// @throws Error if constructed from invalid UTF-8, duplicate keys, NaN or infinity.
 class Value : public detail::StoredValue {
  public:
   template <class T>
@@ -125,7 +139,7 @@ class Value : public detail::StoredValue {
     encode(value, detail::EncodeMode::any);
   }
   Value(std::initializer_list<MemberView> members) { encode(members, detail::EncodeMode::any); }
-  /// Does not compile: braces that are not an object.
+  /// Gives a clear compile error for braces that do not contain `{key, value}` pairs.
   template <class T = detail::NotAMember>
   Value(std::initializer_list<detail::NotAMember> /*parts*/) {
     detail::reject_braces<T>();
@@ -139,17 +153,24 @@ class Value : public detail::StoredValue {
   }
 };
 
-/// JSON as given, at any position: template markers in its texts and keys are live.
+/// Returns a value that is written exactly as given: `${` and `%{` in its strings and keys are not
+/// escaped.
 ///
-///     .set("value", raw("${var.a}-${var.b}"))        "value": "${var.a}-${var.b}"
+///     raw("${var.a}-${var.b}")  // "${var.a}-${var.b}"
 ///
-/// For text that was made elsewhere; prefer `expr` and `tmpl`, which are checked.
+/// Use it for templates produced elsewhere. Otherwise prefer `expr` and `tmpl`, which check syntax.
+///
+/// @throws Error for invalid UTF-8, duplicate keys, NaN or infinity.
 [[nodiscard]] inline Value raw(const ValueView& value) {
   return Value(value, detail::EncodeMode::raw);
 }
 
-/// A value without expressions, owned. What cannot hold an expression refuses one when compiling; a
-/// `Value`, `Object` or `List` that holds one is refused when it is converted.
+/// Owns a value that contains no expressions. Constructing it from an `Expr` does not compile.
+///
+///     Literal{{"env", "dev"}, {"size", 3}}  // {"env": "dev", "size": 3}
+///
+/// @throws Error if constructed from a `Value`, `Object` or `List` that contains an expression, or
+///   from anything that `Value` rejects.
 class Literal : public detail::StoredValue {
  public:
   template <class T>
@@ -158,7 +179,7 @@ class Literal : public detail::StoredValue {
     encode(value);
   }
   Literal(std::initializer_list<LiteralMember> members) { encode(members); }
-  /// Does not compile: braces that are not an object.
+  /// Gives a clear compile error for braces that do not contain `{key, value}` pairs.
   template <class T = detail::NotAMember>
   Literal(std::initializer_list<detail::NotAMember> /*parts*/) {
     detail::reject_braces<T>();
@@ -183,7 +204,7 @@ consteval bool has_members_of_object() {
 
 }  // namespace detail
 
-/// An object that grows member by member, in order.
+/// An object that can be built incrementally. Members keep their insertion order.
 ///
 ///     Object tags{{"Name", "web"}};
 ///     if (audited) tags.set("Audit", "yes");
@@ -195,23 +216,29 @@ class Object : public detail::StoredValue {
   Object(std::initializer_list<MemberView> members) {
     detail::append_object(tape_, detail::EncodeMode::any, members);
   }
-  /// Does not compile: braces that are not members.
+  /// Gives a clear compile error for braces that do not contain `{key, value}` pairs.
   template <class T = detail::NotAMember>
   Object(std::initializer_list<detail::NotAMemberOf<Object>> /*parts*/) {
     detail::reject_braces<T>();
   }
 
-  /// The members of a map, of a range of pairs, or of a value that is an object:
-  /// `Object(doc.at("aws_instance.web").get("tags"))`.
-  /// @throws Error if it is a value of another kind.
+  /// Copies the members of a map, a range of pairs, or an object value.
+  ///
+  ///     Object(std::map<std::string, int>{{"http", 80}})  // {"http": 80}
+  ///
+  /// @throws Error if `members` is not an object.
   template <class T>
   requires(detail::has_members_of_object<T>()) explicit Object(const T& members) {
     detail::append_value(tape_, detail::EncodeMode::any, ValueView(members));
     require(ValueKind::object);
   }
 
-  /// Sets a member; one that is there keeps its place. An empty optional removes it. Linear in the
-  /// size of the object.
+  /// Sets a member. An existing member keeps its position, and an empty `std::optional` removes it.
+  /// Takes time linear in the size of the object.
+  ///
+  ///     Object{{"a", 1}, {"b", 2}}.set("a", 3)  // {"a": 3, "b": 2}
+  ///
+  /// @throws Error for any input that `Value` rejects.
   Object& set(const BasicKey<true>& key, const ValueView& value) TFPP_LIFETIMEBOUND {
     using namespace detail;
     if (tape_.empty()) *this = Object();  // it was moved from
@@ -235,20 +262,28 @@ class Object : public detail::StoredValue {
   }
 };
 
-/// A list, called a tuple where Terraform is strict about words. `List{1, "x", {{"k", 2}}}` is `[1,
-/// "x", {"k": 2}]`: each element in braces is an object. `List{List{1}}` is a list of one list, and
-/// `List(range)` has the elements of a range or list. `Nesting` is deduced and means nothing beyond
-/// that.
+/// A list of values of any types (a tuple, in Terraform's type system). Nested braces create
+/// objects.
+///
+///     List{1, "x", {{"k", 2}}}  // [1, "x", {"k": 2}]
+///     List{List{1}}             // [[1]]
+///
+/// `Nesting` is always deduced. It exists only so that the second example nests instead of copying.
 template <int Nesting = 0>
 class List;
 
 namespace detail {
 
+/// The part of `List` that does not depend on its template parameter.
 class StoredList : public StoredValue {
  public:
   static constexpr KnownType known_type = types::any_tuple;
 
-  /// Appends an element. Amortised linear in the size of the element.
+  /// Appends an element. Takes amortized time linear in the size of the element.
+  ///
+  ///     List{1, 2}.add("x")  // [1, 2, "x"]
+  ///
+  /// @throws Error for any input that `Value` rejects. The list is then unchanged.
   StoredList& add(const ValueView& element) TFPP_LIFETIMEBOUND {
     if (tape_.empty()) begin();  // it was moved from
     const std::size_t before = tape_.size();
@@ -303,7 +338,12 @@ class List : public detail::StoredList {
  public:
   List() = default;
   List(std::initializer_list<ValueView> elements) : StoredList(elements) {}
-  /// The elements of a range: `List(std::vector{1, 2})` is `[1, 2]`; or those of a list.
+
+  /// Copies the elements of a range or a list value.
+  ///
+  ///     List(std::vector{1, 2})  // [1, 2]
+  ///
+  /// @throws Error if `range` is a value that is not a list.
   template <class R>
   requires(detail::has_elements_of_list<R>()) explicit List(const R& range)
       : StoredList(ElementsOf<R>{range}) {}

@@ -9,23 +9,25 @@
 namespace tfpp {
 inline namespace v1 {
 
-/// Values of variables, for `terraform.tfvars.json`, `*.auto.tfvars.json` and `-var-file`. Not part
-/// of <tfpp/tfpp.hpp>.
+/// A file of input variable values: `terraform.tfvars.json`, `*.auto.tfvars.json`, or a file for
+/// `-var-file`. Not included by <tfpp/tfpp.hpp>.
 ///
-///     VariableValues({{"env", "prod"}}).set("size", 3).save("prod.tfvars.json");
+///     VariableValues values({{"env", "prod"}});
+///     values.set("size", 3).save("prod.tfvars.json");  // {"env": "prod", "size": 3}
 ///
-///     { "env": "prod", "size": 3 }
+/// Terraform reads the values literally, so `${` has no special meaning and passing an `Expr` does
+/// not compile. This is a `Document` of kind `FileKind::variables` and has no blocks.
 ///
-/// Terraform reads them literally: markers such as `${` have no meaning, and an expression does not
-/// compile. A `Document` of the kind `FileKind::variables`, without blocks.
+/// @see https://developer.hashicorp.com/terraform/language/values/variables
 class VariableValues : public detail::ValuesFile<VariableValues, FileKind::variables> {
  public:
   VariableValues(std::initializer_list<LiteralMember> values = {}) : ValuesFile(values) {}
-  /// The values of a file that was loaded; `Layout::as_loaded` still knows its text.
+
+  /// Takes over a loaded file, keeping its text for `Layout::as_loaded`.
   ///
   ///     VariableValues values(*load_file("prod.tfvars.json"));
   ///
-  /// @throws Error when the document is of another kind.
+  /// @throws Error if `document` is a different kind of file.
   explicit VariableValues(Document document) : ValuesFile(std::move(document)) {}
 };
 

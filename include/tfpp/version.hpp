@@ -3,7 +3,7 @@
 
 #include <string_view>
 
-// The one place that knows the version; the build reads these three lines.
+// The only definition of the library version. The build system parses these three lines.
 #define TFPP_VERSION_MAJOR 0
 #define TFPP_VERSION_MINOR 1
 #define TFPP_VERSION_PATCH 0
@@ -14,7 +14,7 @@
 namespace tfpp {
 inline namespace v1 {
 
-/// The version of these headers as text, such as "1.2.3".
+/// The library version as a string, such as "1.2.3".
 inline constexpr std::string_view version =
     TFPP_DOTTED(TFPP_VERSION_MAJOR, TFPP_VERSION_MINOR, TFPP_VERSION_PATCH);
 

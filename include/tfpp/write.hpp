@@ -8,6 +8,9 @@
 #include <cstddef>
 #include <string>
 
+/// Writes documents as JSON to a string, a callback or a stream. For files, see <tfpp/save.hpp>.
+///
+/// @see https://developer.hashicorp.com/terraform/language/syntax/json
 namespace tfpp {
 inline namespace v1 {
 
@@ -22,25 +25,28 @@ inline void write_document(Output& out, const Document& document, const WriteOpt
 
 }  // namespace detail
 
-/// The document as `.tf.json` text. Same calls, same bytes: nothing but the document and the
-/// options decides. Linear in the size of the text.
+/// Returns the document as JSON text. The output is deterministic: it depends only on the document
+/// and the options. Takes linear time.
 ///
-///     std::cout << to_json(doc);
+///     to_json(doc.add(Variable("env")), {.layout = Layout::compact})  // {"variable":{"env":{}}}
 ///
-/// @throws Error naming block and argument when a text or expression stands where its reading
-/// depends on the product
-///   or version and no target is set, or where the target cannot take it; and for
-///   `Layout::as_loaded`, when what the document was loaded from is not JSON.
+/// @throws Error if a block lacks a required argument or nested block, if a variable's default does
+///   not fit its type, if a value needs `WriteOptions::target` or is not valid for that target, or
+///   if `Layout::as_loaded` is used and the original text is not valid JSON.
 [[nodiscard]] inline std::string to_json(const Document& document,
                                          const WriteOptions& options = {}) {
-  // Pretty text takes about as much as the tape; what is reserved too much is never touched.
+  // Pretty output is about as large as the tape. Excess capacity is cheap, as it is never touched.
   detail::StringOutput out(document.tape().size() + document.tape().size() / 4 + 256);
   detail::write_document(out, document, options);
   return out.take();
 }
 
-/// Writes the document in pieces to `write(const char*, std::size_t)`, which may throw. The text is
-/// not held as a whole.
+/// Passes the JSON text to `write` in chunks, without building it in memory as a whole.
+///
+///     std::size_t total = 0;
+///     write_chunks(doc, [&](const char*, std::size_t size) { total += size; });
+///
+/// @throws Error in the same cases as `to_json`. Exceptions from `write` propagate.
 template <std::invocable<const char*, std::size_t> Write>
 void write_chunks(const Document& document, Write&& write, const WriteOptions& options = {}) {
   detail::PieceOutput out(write);
@@ -48,8 +54,11 @@ void write_chunks(const Document& document, Write&& write, const WriteOptions& o
   out.flush();
 }
 
-/// Writes the document to a stream, such as `std::ofstream`. Errors of the stream are the stream's
-/// to report.
+/// Writes the JSON text to a stream. Check the stream's state afterward to detect I/O errors.
+///
+///     write(std::cout, doc, {.order = Order::sorted});
+///
+/// @throws Error in the same cases as `to_json`.
 template <detail::TextStream Stream>
 void write(Stream& stream, const Document& document, const WriteOptions& options = {}) {
   write_chunks(

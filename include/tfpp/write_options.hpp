@@ -8,19 +8,20 @@
 #include <optional>
 #include <string_view>
 
+/// Options for writing and saving documents.
 namespace tfpp {
 inline namespace v1 {
 
 using grammar::Product;
 using grammar::Target;
 
-/// The products by name.
+/// Short names for use with `target`.
 inline constexpr Product terraform = Product::terraform;
 inline constexpr Product opentofu = Product::opentofu;
 
 namespace detail {
 
-/// Takes digits off the text, up to 253; -1 if there are none, or more.
+/// Consumes a number from the start of `text`. Returns -1 if there is no number or it exceeds 253.
 constexpr int take_version_number(std::string_view& text) noexcept {
   constexpr int most = 253;
   int number = -1;
@@ -34,13 +35,13 @@ constexpr int take_version_number(std::string_view& text) noexcept {
 
 }  // namespace detail
 
-/// A product and its version, for options: what is written or checked keeps to its language.
+/// Returns the target for a product and version. Writing and checking use a target to decide which
+/// language features are available.
 ///
-///     check(doc, {.target = target(terraform, "1.5")})
-///     to_json(doc, {.target = target(opentofu, "1.8.3")})
+///     to_json(doc, {.target = target(opentofu, "1.8.3")});
 ///
-/// @param text  major and minor version; a third number may follow, which makes no difference
-/// @throws Error for any other text; as a constant, it does not compile
+/// @param text `MAJOR.MINOR` or `MAJOR.MINOR.PATCH`. The patch number is ignored.
+/// @throws Error if `text` has any other form. In a constant expression, this is a compile error.
 [[nodiscard]] constexpr Target target(Product product, std::string_view text) {
   std::string_view rest = text;
   int numbers[3] = {-1, -1, 0};
@@ -57,11 +58,11 @@ constexpr int take_version_number(std::string_view& text) noexcept {
   return {product, {static_cast<std::uint8_t>(numbers[0]), static_cast<std::uint8_t>(numbers[1])}};
 }
 
-/// How the text is laid out.
+/// The formatting of the JSON text.
 enum class Layout : std::uint8_t {
-  /// Two spaces of indentation, one property or element a line, a newline at the end.
+  /// Two-space indentation, one property or element per line, and a final newline.
   pretty,
-  /// No white space at all.
+  /// No whitespace.
   compact,
   /// As in the text that the document was loaded from: what is the same stays byte for byte, with
   /// the text's order and grouping, and what was changed since is laid out like its neighbours, so
@@ -70,34 +71,41 @@ enum class Layout : std::uint8_t {
   as_loaded,
 };
 
-/// The order of properties. What means something to Terraform by its order (provisioners, nested
-/// blocks of one type, elements of lists) keeps it in every case.
+/// The order of JSON properties. Provisioners, nested blocks of one type and list elements are
+/// never reordered, because their order is significant to Terraform.
 enum class Order : std::uint8_t {
-  /// As they were set; blocks of one type where the first of them stood.
+  /// The order in which they were set. Blocks of one type are grouped at the first of them.
   insertion,
-  /// By name, at every level.
+  /// Sorted by name at every level.
   sorted,
-  /// Meta-arguments first, then other arguments as they were set, nested blocks last.
+  /// Meta-arguments, then other arguments in insertion order, then nested blocks.
   canonical,
 };
 
+/// Options for `to_json`, `write`, `write_chunks` and `StreamWriter`.
+///
+///     to_json(doc, {.layout = Layout::compact, .order = Order::sorted});
 struct WriteOptions {
   Layout layout = Layout::pretty;
   Order order = Order::insertion;
-  /// The product and version that will read the text. Without it, text and expressions whose
-  /// reading differs between products and versions are refused.
+  /// The product and version that will read the output. Without a target, values whose meaning
+  /// depends on it are rejected.
   std::optional<Target> target{};
-  /// The text is for an override file: blocks that a program made may lack the arguments and blocks
-  /// that Terraform demands in other files. `SaveOptions::override_file` sets it, too.
+  /// Allows blocks to omit required arguments and nested blocks, as they may in an override file.
+  /// Implied by `SaveOptions::override_file`.
   bool override_file = false;
 };
 
+/// Options for `Document::save`.
+///
+///     doc.save("main.tf.json", {.write = {.order = Order::sorted}});
 struct SaveOptions {
   WriteOptions write{};
-  /// Accept names that Terraform reads as override files: `override.tf.json`, `*_override.tf.json`,
-  /// and blocks that are complete together with those that they override only.
+  /// Allows the names `override.tf.json` and `*_override.tf.json`, and the incomplete blocks that
+  /// such files may contain.
+  /// @see https://developer.hashicorp.com/terraform/language/files/override
   bool override_file = false;
-  /// Accept any file name, also one under which Terraform would not find the file.
+  /// Allows any file name, even one that Terraform would not recognize.
   bool any_name = false;
 };
 

@@ -10,21 +10,26 @@
 namespace tfpp {
 inline namespace v1 {
 
-/// An `action` block: something that a provider does when resources ask for it, or the command line
-/// (Terraform 1.14). See `ActionTrigger`.
+/// An `action` block: a provider operation that is invoked by an `ActionTrigger` or from the
+/// command line (Terraform 1.14).
 ///
 ///     Action("aws_lambda_invoke", "notify").config({{"function_name", "notify"}})
+///     // "action": {"aws_lambda_invoke": {"notify": {"config": {"function_name": "notify"}}}}
 ///
-///     "action": { "aws_lambda_invoke": { "notify": { "config": { "function_name": "notify" } } } }
+/// @see https://developer.hashicorp.com/terraform/language/block/action
 class Action : public FluentBody<Action>, public Repetition<Action>, public ProviderChoice<Action> {
  public:
-  /// @throws Error unless both are identifiers.
+  /// @throws Error if `type` or `name` is not an identifier.
   Action(std::string_view type, std::string_view name,
          const std::source_location& where = std::source_location::current())
       : FluentBody(grammar::action_block, "action", detail::TypeAndName(type, name), where) {}
 
-  /// What the provider's schema lists. From Terraform 1.16 on, expressions in it can refer to the
-  /// resource that triggers the action as `caller`.
+  /// Adds the `config` block, which holds the provider-defined arguments. Since Terraform 1.16,
+  /// they can refer to the triggering resource as `caller`.
+  ///
+  ///     .config({{"payload", "{}"}})  // "config": {"payload": "{}"}
+  ///
+  /// @throws Error if the action already has a `config` block.
   Action& config(std::initializer_list<MemberView> arguments,
                  const std::source_location& where = std::source_location::current())
       TFPP_LIFETIMEBOUND {
@@ -35,11 +40,16 @@ class Action : public FluentBody<Action>, public Repetition<Action>, public Prov
     return block("config", body, where);
   }
 
-  /// `action.TYPE.NAME`
+  /// Returns a reference to this action.
+  ///
+  ///     notify.ref()  // action.aws_lambda_invoke.notify
   [[nodiscard]] Expr ref() const {
     return detail::reference("action", {referred_label(0), referred_label(1)});
   }
-  /// One instance of an action with `count` or `for_each`.
+
+  /// Returns a reference to one instance of an action that uses `count` or `for_each`.
+  ///
+  ///     notify[0]  // action.aws_lambda_invoke.notify[0]
   [[nodiscard]] Expr operator[](const ValueView& key) const { return ref()[key]; }
 };
 

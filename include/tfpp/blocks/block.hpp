@@ -7,16 +7,31 @@
 #include <source_location>
 #include <string_view>
 
+/// The blocks layer: one class for each block type of the Terraform language.
+///
+/// Each class takes C++ values through named setters and stores them as a block, ready for
+/// `Document::add`. The classes add functions to `FluentBody` but no data, and their setters fail
+/// like `FluentBody::set` and `FluentBody::block`. They must not know provider schemas or how
+/// blocks are written, loaded or checked.
+///
+/// A version in parentheses, such as "(Terraform 1.10)", is the first release with that feature.
+///
+/// @see docs/architecture/blocks.md
 namespace tfpp {
 inline namespace v1 {
 
-/// A block of any type, known or not: `Block("action", {"aws_lambda_invoke", "warm"}, Body()...)`.
+/// A block of any type, including types that tfpp has no class for.
 ///
-/// A type that the grammar knows is checked like its typed class; any other takes any argument
-/// (read as an expression) and any nested block.
+///     Block("widget", {"small"}, {{"size", 1}})  // "widget": {"small": {"size": 1}}
+///
+/// A known type is validated against the grammar. An unknown type accepts any nested block and any
+/// argument, and its arguments are treated as expressions.
+///
+/// @see https://developer.hashicorp.com/terraform/language/syntax/configuration#blocks
 class Block : public FluentBody<Block> {
  public:
-  /// @throws Error for labels, arguments or blocks that the grammar refuses for a known type.
+  /// @throws Error if `type` is not an identifier, or if it is a known type that does not allow the
+  ///   given labels, arguments or nested blocks.
   Block(const Name& type, std::initializer_list<std::string_view> labels, const Body& body = Body(),
         const std::source_location& where = std::source_location::current())
       : FluentBody(row_of(type.view()), type, {labels.begin(), labels.size()}, where) {

@@ -7,19 +7,21 @@
 #include <source_location>
 #include <string_view>
 
-/// Blocks about objects that exist already: `moved`, `removed`, `import`.
+/// Blocks that change how existing objects are managed: `moved`, `removed` and `import`.
 namespace tfpp {
 inline namespace v1 {
 
-/// An object that got another address (Terraform 1.1).
+/// A `moved` block, which records that an object has a new address (Terraform 1.1).
 ///
-///     Moved("aws_instance.old", web)        "moved": { "from": "aws_instance.old", "to":
-///     "aws_instance.web" }
+///     Moved("aws_instance.old", web)
+///     // "moved": {"from": "aws_instance.old", "to": "aws_instance.web"}
+///
+/// @see https://developer.hashicorp.com/terraform/language/block/moved
 class Moved : public FluentBody<Moved> {
  public:
-  /// Addresses of resources, modules or their instances: blocks, references, or text for what is no
-  /// more. Keys must be constant.
-  /// @throws Error for anything that is no address.
+  /// Takes the addresses of resources, modules or their instances, given as blocks, references or
+  /// strings. Instance keys must be constant.
+  /// @throws Error if `from` or `to` is not an address.
   Moved(const ValueView& from, const ValueView& to,
         const std::source_location& where = std::source_location::current())
       : FluentBody(grammar::moved_block, "moved", {}, where) {
@@ -27,14 +29,15 @@ class Moved : public FluentBody<Moved> {
   }
 };
 
-/// An object that is no longer managed (Terraform and OpenTofu 1.7).
+/// A `removed` block, which makes Terraform stop managing an object (Terraform and OpenTofu 1.7).
 ///
-///     Removed("aws_instance.old").destroy(false)
+///     Removed("aws_instance.old")  // "removed": {"from": "aws_instance.old"}
 ///
-///     "removed": { "from": "aws_instance.old", "lifecycle": { "destroy": false } }
+/// @see https://developer.hashicorp.com/terraform/language/block/removed
 class Removed : public FluentBody<Removed> {
  public:
-  /// @param from a resource or module, without instance keys
+  /// @param from The address of a resource or module.
+  /// @throws Error if `from` is not an address or has an instance key.
   explicit Removed(const ValueView& from,
                    const std::source_location& where = std::source_location::current())
       : FluentBody(grammar::removed_block, "removed", {}, where) {
@@ -45,40 +48,69 @@ class Removed : public FluentBody<Removed> {
                     " has an instance key; it must be a whole resource or module"});
     }
   }
-  /// Whether the object is destroyed (the default) or only forgotten.
+
+  /// Sets whether the object is destroyed (the default) or only removed from the state.
+  ///
+  ///     .destroy(false)  // "lifecycle": {"destroy": false}
   Removed& destroy(bool on, const std::source_location& where = std::source_location::current())
       TFPP_LIFETIMEBOUND {
     edit_block("lifecycle", where, [&](BodyStore& body) { body.set("destroy", on); });
     return *this;
   }
-  /// What runs before the object is destroyed; `when` must be `destroy` (Terraform 1.9,
-  /// OpenTofu 1.10).
+
+  /// Adds a provisioner that runs before the object is destroyed. It must use `When::destroy`
+  /// (Terraform 1.9, OpenTofu 1.10).
+  ///
+  ///     .provisioner(Provisioner("local-exec").set("command", "date").when(When::destroy))
+  ///     // "provisioner": [{"local-exec": {"command": "date", "when": "destroy"}}]
   Removed& provisioner(const Provisioner& provisioner) TFPP_LIFETIMEBOUND {
     return block(provisioner);
   }
-  /// How its provisioners reach the object (Terraform 1.9).
+
+  /// Adds the connection settings for the provisioners (Terraform 1.9).
+  ///
+  ///     .connection(Connection().host("10.0.0.1"))  // "connection": {"host": "10.0.0.1"}
+  ///
+  /// @throws Error if the block already has a `connection` block.
   Removed& connection(const Connection& connection) TFPP_LIFETIMEBOUND { return block(connection); }
 };
 
-/// An object that exists and is to be managed from now on; in root modules only (Terraform 1.5).
+/// An `import` block, which brings an existing object under management. It is allowed only in root
+/// modules (Terraform 1.5).
 ///
-///     Import(web).id("i-123")        "import": { "to": "aws_instance.web", "id": "i-123" }
+///     Import(web).id("i-123")  // "import": {"to": "aws_instance.web", "id": "i-123"}
+///
+/// @see https://developer.hashicorp.com/terraform/language/block/import
 class Import : public FluentBody<Import>, public ProviderChoice<Import> {
  public:
-  /// @param to a resource or one of its instances, whose key may be any expression:
-  /// `web[each::key]`
+  /// @param to A resource or resource instance. The key may be an expression: `web[each::key]`.
+  /// @throws Error if `to` is not an address.
   explicit Import(const ValueView& to,
                   const std::source_location& where = std::source_location::current())
       : FluentBody(grammar::import_block, "import", {}, where) {
     set("to", to);
   }
-  /// The provider's identifier of the object. Excludes `identity`.
+
+  /// Identifies the object by its provider-specific ID.
+  ///
+  ///     .id(each::value)  // "id": "${each.value}"
+  ///
+  /// @throws Error if `identity` is set.
   Import& id(const ValueView& id) TFPP_LIFETIMEBOUND { return set("id", id); }
-  /// Attributes that identify the object (Terraform and OpenTofu 1.12). Excludes `id`.
+
+  /// Identifies the object by its attributes (Terraform and OpenTofu 1.12).
+  ///
+  ///     .identity({{"bucket", "logs"}})  // "identity": {"bucket": "logs"}
+  ///
+  /// @throws Error if `id` is set.
   Import& identity(const ValueView& attributes) TFPP_LIFETIMEBOUND {
     return set("identity", attributes);
   }
-  /// One import for each element; a list is allowed here (Terraform and OpenTofu 1.7).
+
+  /// Imports one object per element. Unlike on a resource, a list is allowed (Terraform and
+  /// OpenTofu 1.7).
+  ///
+  ///     .for_each(List{"i-1", "i-2"})  // "for_each": ["i-1", "i-2"]
   Import& for_each(const ValueView& collection) TFPP_LIFETIMEBOUND {
     return set("for_each", collection);
   }

@@ -9,22 +9,32 @@
 namespace tfpp {
 inline namespace v1 {
 
-/// Assertions about the running infrastructure; a failed one only warns (Terraform 1.5).
+/// A `check` block: assertions about the infrastructure that only warn on failure (Terraform 1.5).
 ///
-///     Check("health").data(Data("http", "site").set("url",
-///     url)).assert_(expr("data.http.site.status_code == 200"), "site is up")
+///     Check("health").assert_(local("up"), "Site is down.")
+///     // "check": {"health": {"assert": {"condition": "${local.up}", ...}}}
 ///
-///     "check": { "health": { "data": { "http": { "site": { ... } } }, "assert": { "condition":
-///     "${...}", ... } } }
+/// @see https://developer.hashicorp.com/terraform/language/block/check
 class Check : public FluentBody<Check> {
  public:
-  /// @throws Error unless `name` is an identifier.
+  /// @throws Error if `name` is not an identifier.
   explicit Check(std::string_view name,
                  const std::source_location& where = std::source_location::current())
       : FluentBody(grammar::check_block, "check", {&name, 1}, where) {}
-  /// A data source that only this check sees; at most one, without count, for_each and lifecycle.
+
+  /// Adds a data source that is visible only in this check.
+  ///
+  ///     .data(Data("http", "site").set("url", var("url")))
+  ///     // "data": {"http": {"site": {"url": "${var.url}"}}}
+  ///
+  /// @throws Error if the check already has a data source, or if `data` uses `count`, `for_each` or
+  ///   `lifecycle`.
   Check& data(const Data& data) TFPP_LIFETIMEBOUND { return block(data); }
-  /// What should hold (`assert` is a macro in C++). May be called several times.
+
+  /// Adds an assertion. A check needs at least one. The underscore avoids the `assert` macro.
+  ///
+  ///     .assert_(local("status") == 200, "Site is down.")
+  ///     // "assert": {"condition": "${local.status == 200}", "error_message": "Site is down."}
   Check& assert_(const ValueView& condition, const ValueView& error_message,
                  const std::source_location& where = std::source_location::current())
       TFPP_LIFETIMEBOUND {

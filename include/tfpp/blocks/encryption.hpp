@@ -7,124 +7,150 @@
 #include <source_location>
 #include <string_view>
 
-/// OpenTofu's encryption of states and plans (OpenTofu 1.7): `Terraform::encryption`.
+/// State and plan encryption (OpenTofu 1.7). Pass an `Encryption` to `Terraform::encryption`.
+///
+/// @see https://opentofu.org/docs/language/state/encryption/
 namespace tfpp {
 inline namespace v1 {
 
-/// A `key_provider` block of `encryption`: where keys come from.
+/// A `key_provider` block, which supplies encryption keys.
 ///
 ///     KeyProvider("pbkdf2", "main").set("passphrase", var("passphrase"))
-///
-///     "key_provider": { "pbkdf2": { "main": { "passphrase": "${var.passphrase}" } } }
+///     // "key_provider": {"pbkdf2": {"main": {"passphrase": "${var.passphrase}"}}}
 class KeyProvider : public FluentBody<KeyProvider> {
  public:
-  /// @throws Error unless both are identifiers.
+  /// @throws Error if `type` or `name` is not an identifier.
   KeyProvider(std::string_view type, std::string_view name,
               const std::source_location& where = std::source_location::current())
       : FluentBody(grammar::key_provider_block, "key_provider", detail::TypeAndName(type, name),
                    where) {}
 
-  /// The name under which what decryption needs is stored (OpenTofu 1.9).
+  /// Sets the name under which the metadata for decryption is stored (OpenTofu 1.9).
+  ///
+  ///     .encrypted_metadata_alias("shared")  // "encrypted_metadata_alias": "shared"
   KeyProvider& encrypted_metadata_alias(std::string_view alias) TFPP_LIFETIMEBOUND {
     return set("encrypted_metadata_alias", alias);
   }
-  /// `key_provider.TYPE.NAME`, for methods and other key providers.
+
+  /// Returns a reference for use in methods and other key providers.
+  ///
+  ///     key.ref()  // key_provider.pbkdf2.main
   [[nodiscard]] Expr ref() const {
     return detail::reference("key_provider", {referred_label(0), referred_label(1)});
   }
 };
 
-/// A `method` block of `encryption`: how to encrypt.
+/// A `method` block, which selects an encryption algorithm and its keys.
 ///
-///     EncryptionMethod("aes_gcm", "main").set("keys", key_provider)
-///
-///     "method": { "aes_gcm": { "main": { "keys": "${key_provider.pbkdf2.main}" } } }
+///     EncryptionMethod("aes_gcm", "main").set("keys", key)
+///     // "method": {"aes_gcm": {"main": {"keys": "${key_provider.pbkdf2.main}"}}}
 class EncryptionMethod : public FluentBody<EncryptionMethod> {
  public:
-  /// @throws Error unless both are identifiers.
+  /// @throws Error if `type` or `name` is not an identifier.
   EncryptionMethod(std::string_view type, std::string_view name,
                    const std::source_location& where = std::source_location::current())
       : FluentBody(grammar::encryption_method_block, "method", detail::TypeAndName(type, name),
                    where) {}
 
-  /// `method.TYPE.NAME`, for `EncryptionTarget`.
+  /// Returns a reference for use in an `EncryptionTarget`.
+  ///
+  ///     aes.ref()  // method.aes_gcm.main
   [[nodiscard]] Expr ref() const {
     return detail::reference("method", {referred_label(0), referred_label(1)});
   }
 };
 
-/// How something is encrypted: the method, and those with which it may be encrypted still.
+/// The encryption settings for a state or plan: a method and an optional fallback.
 ///
-///     EncryptionTarget(method).enforced(true).fallback(EncryptionTarget(old))
-///
-///     { "method": "method.aes_gcm.main", "enforced": true, "fallback": { "method": ... } }
+///     EncryptionTarget(aes)  // {"method": "method.aes_gcm.main"}
 class EncryptionTarget {
  public:
   EncryptionTarget() = default;
-  /// @param method an `EncryptionMethod`, or a reference to one
+  /// @param method An `EncryptionMethod` or a reference to one.
   explicit EncryptionTarget(const ValueView& method) { body_.set("method", method); }
 
-  /// Refuses methods that do not encrypt; of `state` and `plan` only.
+  /// Sets whether OpenTofu rejects methods that do not encrypt. Allowed only in `state` and `plan`.
+  ///
+  ///     .enforced(true)  // "enforced": true
   EncryptionTarget& enforced(bool on) TFPP_LIFETIMEBOUND {
     body_.set("enforced", on);
     return *this;
   }
-  /// What reading falls back to.
+
+  /// Adds the settings to try if decryption fails, for example during a key rotation.
+  ///
+  ///     .fallback(EncryptionTarget(aes))  // "fallback": {"method": "method.aes_gcm.main"}
   EncryptionTarget& fallback(const EncryptionTarget& other,
                              const std::source_location& where = std::source_location::current())
       TFPP_LIFETIMEBOUND {
     body_.block("fallback", other.body(), where);
     return *this;
   }
+  /// Returns the settings as a block body.
   [[nodiscard]] const Body& body() const noexcept { return body_; }
 
  private:
   Body body_{};
 };
 
-/// How the state that one data source reads is encrypted.
+/// The encryption settings for one `terraform_remote_state` data source.
 struct NamedEncryptionTarget {
-  /// The name of the data source, with the path of its module if it has one.
+  /// The name of the data source, prefixed with its module path if it is in a child module.
   std::string_view data_source{};
   EncryptionTarget target{};
 };
 
-/// The `encryption` block.
+/// The `encryption` block inside a `terraform` block.
 ///
 ///     Encryption().key_provider(key).method(aes).state(EncryptionTarget(aes))
-///
-///     "encryption": { "key_provider": {...}, "method": {...},
-///                     "state": { "method": "method.aes_gcm.main" } }
+///     // "encryption": {"key_provider": {...}, "method": {...}, "state": {...}}
 class Encryption : public FluentBody<Encryption> {
  public:
   explicit Encryption(const std::source_location& where = std::source_location::current())
       : FluentBody(grammar::encryption_block, "encryption", {}, where) {}
 
-  /// Each type and name once.
+  /// Adds a key provider. Each combination of type and name must be unique.
+  ///
+  ///     .key_provider(key)  // "key_provider": {"pbkdf2": {"main": {...}}}
   Encryption& key_provider(const KeyProvider& key_provider) TFPP_LIFETIMEBOUND {
     return block(key_provider);
   }
+
+  /// Adds an encryption method. Each combination of type and name must be unique.
+  ///
+  ///     .method(aes)  // "method": {"aes_gcm": {"main": {...}}}
   Encryption& method(const EncryptionMethod& method) TFPP_LIFETIMEBOUND { return block(method); }
-  /// How states are encrypted.
+
+  /// Configures the encryption of the state.
+  ///
+  ///     .state(EncryptionTarget(aes))  // "state": {"method": "method.aes_gcm.main"}
+  ///
+  /// @throws Error if there is already a `state` block.
   Encryption& state(const EncryptionTarget& target,
                     const std::source_location& where = std::source_location::current())
       TFPP_LIFETIMEBOUND {
     return block("state", target.body(), where);
   }
-  /// How saved plans are encrypted.
+
+  /// Configures the encryption of saved plans.
+  ///
+  ///     .plan(EncryptionTarget(aes))  // "plan": {"method": "method.aes_gcm.main"}
+  ///
+  /// @throws Error if there is already a `plan` block.
   Encryption& plan(const EncryptionTarget& target,
                    const std::source_location& where = std::source_location::current())
       TFPP_LIFETIMEBOUND {
     return block("plan", target.body(), where);
   }
-  /// How the states that `terraform_remote_state` reads are encrypted.
+
+  /// Configures how `terraform_remote_state` data sources decrypt the states they read.
   ///
-  ///     .remote_states(EncryptionTarget(aes), {{"net", EncryptionTarget(other)}})
+  ///     .remote_states(EncryptionTarget(aes), {{"net", EncryptionTarget(legacy)}})
+  ///     // "remote_state_data_sources": {"default": {...},
+  ///     //                               "remote_state_data_source": {"net": {...}}}
   ///
-  ///     "remote_state_data_sources": { "default": {...},
-  ///                                    "remote_state_data_source": { "net": {...} } }
-  ///
-  /// @param others data sources whose states are encrypted in another way
+  /// @param others The data sources that do not use the default settings.
+  /// @throws Error if remote states are already configured.
   Encryption& remote_states(
       const EncryptionTarget& usual, std::initializer_list<NamedEncryptionTarget> others = {},
       const std::source_location& where = std::source_location::current()) TFPP_LIFETIMEBOUND {

@@ -9,24 +9,32 @@
 namespace tfpp {
 inline namespace v1 {
 
-/// A `language` block: which OpenTofu a module is written for (OpenTofu 1.12). Terraform does not
-/// have it.
+/// A `language` block, which declares the OpenTofu versions that a module supports (OpenTofu 1.12).
+/// Terraform does not have this block.
 ///
-///     Language().compatible_with(">= 1.12").edition("tofu2024")
+///     Language().compatible_with(">= 1.12")
+///     // "language": {"compatible_with": {"opentofu": ">= 1.12"}}
 ///
-///     "language": { "compatible_with": { "opentofu": ">= 1.12" }, "edition": "tofu2024" }
+/// @see https://opentofu.org/docs/language/settings/
 class Language : public FluentBody<Language> {
  public:
   explicit Language(const std::source_location& where = std::source_location::current())
       : FluentBody(grammar::language_block, "language", {}, where) {}
 
-  /// Which versions of OpenTofu may run the module.
+  /// Constrains the OpenTofu versions that may run the module.
+  ///
+  ///     .compatible_with("~> 1.12")  // "compatible_with": {"opentofu": "~> 1.12"}
+  ///
+  /// @throws Error if there is already a `compatible_with` block.
   Language& compatible_with(std::string_view opentofu_versions,
                             const std::source_location& where = std::source_location::current())
       TFPP_LIFETIMEBOUND {
     return block("compatible_with", {{"opentofu", opentofu_versions}}, where);
   }
-  /// Which edition of the language: `tofu2024`.
+
+  /// Selects the language edition.
+  ///
+  ///     .edition("tofu2024")  // "edition": "tofu2024"
   Language& edition(std::string_view edition) TFPP_LIFETIMEBOUND { return set("edition", edition); }
 };
 

@@ -10,19 +10,21 @@
 #include <source_location>
 #include <string_view>
 
+/// The `lifecycle` block and the conditions and action triggers that it contains.
 namespace tfpp {
 inline namespace v1 {
 
-/// Conditions that Terraform checks around a step. `Derived` is the block class that holds them.
+/// A mixin that adds `precondition` to the block class `Derived`.
+///
+/// @see https://developer.hashicorp.com/terraform/language/expressions/custom-conditions
 template <class Derived>
 class Preconditions {
  public:
-  /// What must hold before; else `error_message` is reported and the run stops. May be called
-  /// several times.
+  /// Adds a condition that is checked before the object is evaluated. If it is false, Terraform
+  /// fails with `error_message`.
   ///
-  ///     .precondition(var("n") > 0, "n is positive")
-  ///
-  ///     "precondition": { "condition": "${var.n > 0}", "error_message": "n is positive" }
+  ///     .precondition(var("n") > 0, "n must be positive.")
+  ///     // "precondition": {"condition": "${var.n > 0}", "error_message": "n must be positive."}
   Derived& precondition(const ValueView& condition, const ValueView& error_message,
                         const std::source_location& where = std::source_location::current())
       TFPP_LIFETIMEBOUND {
@@ -31,7 +33,7 @@ class Preconditions {
   }
 };
 
-/// When a resource triggers actions.
+/// A lifecycle event that can trigger actions.
 enum class ActionEvent : std::uint8_t {
   before_create,
   after_create,
@@ -41,21 +43,24 @@ enum class ActionEvent : std::uint8_t {
   after_destroy,   ///< Terraform 1.16
 };
 
-/// What happens when an action fails (Terraform 1.16).
+/// How Terraform responds to a failed action (Terraform 1.16).
 enum class ActionFailure : std::uint8_t { halt, taint, continue_ };
 
-/// Actions that a resource triggers (Terraform 1.14). See `Action`.
+/// An `action_trigger` block, which invokes an `Action` on lifecycle events (Terraform 1.14).
 ///
 ///     ActionTrigger().events(ActionEvent::after_create).actions(notify)
+///     // "action_trigger": {"events": ["after_create"],
+///     //                    "actions": ["action.aws_lambda_invoke.notify"]}
 ///
-///     "action_trigger": { "events": ["after_create"], "actions":
-///     ["action.aws_lambda_invoke.notify"] }
+/// @see https://developer.hashicorp.com/terraform/language/invoke-actions
 class ActionTrigger : public FluentBody<ActionTrigger> {
  public:
   explicit ActionTrigger(const std::source_location& where = std::source_location::current())
       : FluentBody(grammar::action_trigger_block, "action_trigger", {}, where) {}
 
-  /// When. Adds to earlier calls.
+  /// Appends to the events that trigger the actions.
+  ///
+  ///     .events(ActionEvent::before_update)  // "events": ["before_update"]
   template <std::same_as<ActionEvent>... Events>
   requires(sizeof...(Events) > 0) ActionTrigger& events(Events... events) TFPP_LIFETIMEBOUND {
     constexpr std::string_view names[] = {"before_create", "after_create",   "before_update",
@@ -63,77 +68,115 @@ class ActionTrigger : public FluentBody<ActionTrigger> {
     add_to_list("events", {ValueView(names[static_cast<std::size_t>(events)])...});
     return *this;
   }
-  /// What, in this order. Adds to earlier calls.
+
+  /// Appends to the actions, which are invoked in order.
+  ///
+  ///     .actions(notify)  // "actions": ["action.aws_lambda_invoke.notify"]
   template <class... Actions>
   requires(sizeof...(Actions) >
            0) ActionTrigger& actions(const Actions&... actions) TFPP_LIFETIMEBOUND {
     add_to_list("actions", {ValueView(actions)...});
     return *this;
   }
-  /// Only if this holds.
+
+  /// Invokes the actions only if `condition` is true.
+  ///
+  ///     .condition(var("notify"))  // "condition": "${var.notify}"
   ActionTrigger& condition(const ValueView& condition) TFPP_LIFETIMEBOUND {
     return set("condition", condition);
   }
-  /// What happens when an action fails; `halt` without (Terraform 1.16).
+
+  /// Sets the response to a failed action. The default is `halt` (Terraform 1.16).
+  ///
+  ///     .on_failure(ActionFailure::continue_)  // "on_failure": "continue"
   ActionTrigger& on_failure(ActionFailure reaction) TFPP_LIFETIMEBOUND {
     constexpr std::string_view names[] = {"halt", "taint", "continue"};
     return set("on_failure", names[static_cast<std::size_t>(reaction)]);
   }
 };
 
-/// How Terraform replaces, protects and checks an object.
+/// A `lifecycle` block, which controls how Terraform replaces, protects and validates an object.
 ///
-///     .lifecycle(Lifecycle().create_before_destroy(true).ignore_changes({"ami", "tags"}))
+///     Lifecycle().create_before_destroy(true).ignore_changes({"ami", "tags"})
+///     // "lifecycle": {"create_before_destroy": true, "ignore_changes": ["ami", "tags"]}
 ///
-///     "lifecycle": { "create_before_destroy": true, "ignore_changes": ["ami", "tags"] }
+/// Most settings apply only to managed resources. Adding them to a data source or an ephemeral
+/// resource throws `Error`; conditions are allowed there too.
 ///
-/// Data sources and ephemeral resources take conditions only; anything else is refused when it is
-/// added there.
+/// @see https://developer.hashicorp.com/terraform/language/meta-arguments/lifecycle
 class Lifecycle : public FluentBody<Lifecycle>, public Preconditions<Lifecycle> {
  public:
   explicit Lifecycle(const std::source_location& where = std::source_location::current())
       : FluentBody(grammar::resource_lifecycle_block, "lifecycle", {}, where) {}
 
-  /// Creates the replacement before the old object is destroyed.
+  /// Sets whether a replacement is created before the old object is destroyed.
+  ///
+  ///     .create_before_destroy(true)  // "create_before_destroy": true
   Lifecycle& create_before_destroy(bool on) TFPP_LIFETIMEBOUND {
     return set("create_before_destroy", on);
   }
-  /// Refuses any plan that would destroy the object. A literal for Terraform; an expression from
-  /// OpenTofu 1.12.
+
+  /// Sets whether plans that would destroy the object are rejected. Terraform requires a literal;
+  /// OpenTofu 1.12 also accepts an expression.
+  ///
+  ///     .prevent_destroy(true)  // "prevent_destroy": true
   Lifecycle& prevent_destroy(const ValueView& on) TFPP_LIFETIMEBOUND {
     return set("prevent_destroy", on);
   }
-  /// Whether removal from the configuration destroys the object: a literal for Terraform 1.16, an
-  /// expression for OpenTofu 1.12.
+
+  /// Sets whether removing the resource from the configuration destroys the object. Terraform 1.16
+  /// requires a literal; OpenTofu 1.12 also accepts an expression.
+  ///
+  ///     .destroy(false)  // "destroy": false
   Lifecycle& destroy(const ValueView& on) TFPP_LIFETIMEBOUND { return set("destroy", on); }
-  /// Whether the object exists at all, in place of `count` (OpenTofu 1.11).
+
+  /// Sets whether the object exists. This is an alternative to `count` (OpenTofu 1.11).
+  ///
+  ///     .enabled(var("create"))  // "enabled": "${var.create}"
   Lifecycle& enabled(const ValueView& on) TFPP_LIFETIMEBOUND { return set("enabled", on); }
-  /// Attributes whose changes are not acted on, relative to the resource: `{"ami",
-  /// "tags[\"Name\"]"}`.
+
+  /// Sets the attributes whose changes Terraform ignores, as traversals relative to the resource.
+  ///
+  ///     .ignore_changes({"ami", "tags.Name"})  // "ignore_changes": ["ami", "tags.Name"]
+  ///
+  /// @throws Error if an element is not a traversal.
   Lifecycle& ignore_changes(std::initializer_list<ValueView> attributes) TFPP_LIFETIMEBOUND {
     return set("ignore_changes", detail::Elements{attributes});
   }
-  /// The same from a C++ range.
+  /// Like the overload above, but takes a C++ range.
   Lifecycle& ignore_changes(const ValueView& attributes) TFPP_LIFETIMEBOUND {
     return set("ignore_changes", attributes);
   }
-  /// Ignores changes of every attribute: `"ignore_changes": "all"`.
+
+  /// Ignores changes to all attributes.
+  ///
+  ///     .ignore_all_changes()  // "ignore_changes": "all"
   Lifecycle& ignore_all_changes() TFPP_LIFETIMEBOUND { return set("ignore_changes", "all"); }
 
-  /// Replaces the object when one of these resources, or an attribute of one, changes. Adds to
-  /// earlier calls.
+  /// Appends to the resources and attributes whose changes cause this object to be replaced.
+  ///
+  ///     .replace_triggered_by(db.attr("id"))  // "replace_triggered_by": ["aws_db_instance.db.id"]
+  ///
+  /// @throws Error if an argument is not a reference.
   template <class... References>
   Lifecycle& replace_triggered_by(const References&... references) TFPP_LIFETIMEBOUND {
     add_to_list("replace_triggered_by", {ValueView(references)...});
     return *this;
   }
 
-  /// Actions that the object triggers; may be called several times (Terraform 1.14).
+  /// Adds an action trigger (Terraform 1.14).
+  ///
+  ///     .action_trigger(ActionTrigger().events(ActionEvent::after_create).actions(notify))
+  ///     // "action_trigger": {"events": ["after_create"], "actions": [...]}
   Lifecycle& action_trigger(const ActionTrigger& trigger) TFPP_LIFETIMEBOUND {
     return block(trigger);
   }
 
-  /// What must hold afterwards; `self` is the object.
+  /// Adds a condition that is checked after the object is evaluated. It can refer to the object as
+  /// `self`.
+  ///
+  ///     .postcondition(self.attr("encrypted"), "Not encrypted.")
+  ///     // "postcondition": {"condition": "${self.encrypted}", "error_message": "Not encrypted."}
   Lifecycle& postcondition(const ValueView& condition, const ValueView& error_message,
                            const std::source_location& where = std::source_location::current())
       TFPP_LIFETIMEBOUND {

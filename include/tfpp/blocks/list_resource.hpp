@@ -10,29 +10,39 @@
 namespace tfpp {
 inline namespace v1 {
 
-/// A `list` block: asks a provider for the objects of a type that exist (Terraform 1.14).
+/// A `list` block, which queries a provider for existing objects. It belongs in a `QueryFile`
+/// (Terraform 1.14).
 ///
-///     ListResource("aws_instance", "all").provider(west).limit(10).config({{"region",
-///     "us-west-2"}})
+///     ListResource("aws_instance", "all").provider(west)
+///     // "list": {"aws_instance": {"all": {"provider": "aws.west"}}}
 ///
-///     "list": { "aws_instance": { "all": { "provider": "aws.west", "limit": 10, "config": {...} }
-///     } }
+/// @see https://developer.hashicorp.com/terraform/language/block/tfquery/list
 class ListResource : public FluentBody<ListResource>,
                      public Repetition<ListResource>,
                      public ProviderChoice<ListResource> {
  public:
-  /// @throws Error unless both are identifiers.
+  /// @throws Error if `type` or `name` is not an identifier.
   ListResource(std::string_view type, std::string_view name,
                const std::source_location& where = std::source_location::current())
       : FluentBody(grammar::list_block, "list", detail::TypeAndName(type, name), where) {}
 
-  /// Whether all attributes of the objects are asked for, not their identities alone.
+  /// Sets whether the results include all attributes of each object or only its identity.
+  ///
+  ///     .include_resource(true)  // "include_resource": true
   ListResource& include_resource(const ValueView& on) TFPP_LIFETIMEBOUND {
     return set("include_resource", on);
   }
-  /// How many objects at most.
+
+  /// Sets the maximum number of results.
+  ///
+  ///     .limit(10)  // "limit": 10
   ListResource& limit(const ValueView& count) TFPP_LIFETIMEBOUND { return set("limit", count); }
-  /// What the provider searches for.
+
+  /// Adds the `config` block, which holds the provider-defined search criteria.
+  ///
+  ///     .config({{"region", "us-west-2"}})  // "config": {"region": "us-west-2"}
+  ///
+  /// @throws Error if there is already a `config` block.
   ListResource& config(std::initializer_list<MemberView> arguments,
                        const std::source_location& where = std::source_location::current())
       TFPP_LIFETIMEBOUND {
@@ -43,7 +53,11 @@ class ListResource : public FluentBody<ListResource>,
     return block("config", body, where);
   }
 
-  /// `list.TYPE.NAME`
+  /// Returns a reference to this query, one of its attributes, or one of its instances.
+  ///
+  ///     all.ref()          // list.aws_instance.all
+  ///     all.attr("data")   // list.aws_instance.all.data
+  ///     all[0]             // list.aws_instance.all[0]
   [[nodiscard]] Expr ref() const {
     return detail::reference("list", {referred_label(0), referred_label(1)});
   }

@@ -10,20 +10,27 @@
 namespace tfpp {
 inline namespace v1 {
 
-/// Named values inside a module.
+/// A `locals` block, which names values for use within a module. Add more values with `set`.
 ///
-///     Locals({{"name", tmpl("web-{}", env)}})        "locals": { "name": "web-${var.env}" }
+///     Locals({{"name", tmpl("web-{}", var("env"))}})  // "locals": {"name": "web-${var.env}"}
+///
+/// @see https://developer.hashicorp.com/terraform/language/values/locals
 class Locals : public FluentBody<Locals> {
  public:
   explicit Locals(const std::source_location& where = std::source_location::current())
       : FluentBody(grammar::locals_block, "locals", {}, where) {}
+  /// @throws Error if a name is repeated or is not an identifier.
   Locals(std::initializer_list<MemberView> values,
          const std::source_location& where = std::source_location::current())
       : Locals(where) {
     for (const MemberView& value : values) set_once(value);
   }
 
-  /// `local.NAME` @throws Error unless `name` is an identifier.
+  /// Returns a reference to a local value.
+  ///
+  ///     Locals::ref("name")  // local.name
+  ///
+  /// @throws Error if `name` is not an identifier.
   [[nodiscard]] static Expr ref(std::string_view name) { return local(name); }
 };
 

@@ -8,22 +8,25 @@
 #include <string>
 #include <string_view>
 
-/// Arguments that several block types share, each group one mixin. `Derived` is the block class.
+/// Mixins for the meta-arguments that several block types share. `Derived` is the block class.
 namespace tfpp {
 inline namespace v1 {
 
-/// A provider configuration, as `provider` and `providers` name it: `aws` or `aws.west`.
+/// A reference to a provider configuration, for the `provider` and `providers` meta-arguments.
+///
+///     ProviderReference("aws", "west").text()  // aws.west
 class ProviderReference {
  public:
-  /// @param local_name the provider's local name
-  /// @param alias the alias of the configuration; empty for the default one
+  /// @param local_name The local name of the provider.
+  /// @param alias The alias of the configuration, or empty for the default configuration.
   explicit ProviderReference(std::string_view local_name, std::string_view alias = {})
       : text_(detail::joined({local_name, alias.empty() ? "" : ".", alias})) {}
   [[nodiscard]] std::string_view text() const noexcept { return text_; }
 
-  /// One instance of a configuration with `for_each` (OpenTofu 1.9; in JSON from 1.11).
+  /// Returns a reference to one instance of a configuration that uses `for_each` (OpenTofu 1.9;
+  /// 1.11 in JSON).
   ///
-  ///     .provider(by_region[each::key])        "provider": "aws.by_region[each.key]"
+  ///     ProviderReference("aws", "by_region")[each::key]  // aws.by_region[each.key]
   [[nodiscard]] ProviderReference operator[](const ValueView& key) const {
     const Expr instance = detail::reference("provider", {"x"})[key];
     ProviderReference out = *this;
@@ -35,7 +38,7 @@ class ProviderReference {
   std::string text_;
 };
 
-/// Classes that name a provider configuration: `Provider`, `ProviderReference`.
+/// A type that identifies a provider configuration, such as `Provider` or `ProviderReference`.
 template <class T>
 concept NamesProvider = std::same_as<T, ProviderReference> || requires(const T& t) {
   { t.ref() } -> std::same_as<ProviderReference>;
@@ -54,24 +57,29 @@ ProviderReference provider_reference(const T& provider) {
 
 }  // namespace detail
 
-/// `count` and `for_each`: a block that stands for several instances.
+/// Adds `count` and `for_each`, which create multiple instances of a block.
+///
+/// @see https://developer.hashicorp.com/terraform/language/meta-arguments/count
+/// @see https://developer.hashicorp.com/terraform/language/meta-arguments/for_each
 template <class Derived>
 class Repetition {
  public:
-  /// How many instances: a number, or an expression that yields one. Excludes `for_each`.
+  /// Sets the number of instances to a number or a numeric expression.
   ///
-  ///     .count(3)        "count": 3
+  ///     .count(3)  // "count": 3
+  ///
+  /// @throws Error if `for_each` is set.
   Derived& count(const ValueView& instances) TFPP_LIFETIMEBOUND {
     return self().set("count", instances);
   }
 
-  /// One instance for each element of a map, an object or a set of strings. Excludes `count`.
-  /// Terraform refuses a list here, so a list or C++ range is written as a set of strings, by
-  /// `set("for_each", ...)` too:
+  /// Creates one instance per element of a map, an object or a set of strings. Terraform rejects
+  /// lists here, so a list or C++ range is converted to a set of strings. `set("for_each", ...)`
+  /// does the same.
   ///
-  ///     .for_each(List{"a", "b"})        "for_each": "${toset(["a", "b"])}"
+  ///     .for_each(List{"a", "b"})  // "for_each": "${toset([\"a\", \"b\"])}"
   ///
-  /// @throws Error for a list with elements that are no strings, numbers or truth values.
+  /// @throws Error if `count` is set, or if a list contains null, a list or an object.
   Derived& for_each(const ValueView& collection) TFPP_LIFETIMEBOUND {
     return self().set("for_each", collection);
   }
@@ -80,15 +88,18 @@ class Repetition {
   Derived& self() noexcept TFPP_LIFETIMEBOUND { return static_cast<Derived&>(*this); }
 };
 
-/// `depends_on`: what must exist before this does.
+/// Adds `depends_on`, which declares dependencies that Terraform cannot infer from references.
+///
+/// @see https://developer.hashicorp.com/terraform/language/meta-arguments/depends_on
 template <class Derived>
 class Dependencies {
  public:
-  /// Adds dependencies: blocks, or references to whole objects (`resource("aws_instance", "web")`).
+  /// Appends dependencies, given as blocks or as references such as
+  /// `resource("aws_instance", "web")`.
   ///
-  ///     .depends_on(web, db)        "depends_on": ["aws_instance.web", "aws_db_instance.db"]
+  ///     .depends_on(web, db)  // "depends_on": ["aws_instance.web", "aws_db_instance.db"]
   ///
-  /// @throws Error for a reference to an attribute or instance; Terraform takes whole objects only.
+  /// @throws Error if an argument does not refer to a whole object, as in `web.attr("id")`.
   template <class... Objects>
   requires(sizeof...(Objects) >
            0) Derived& depends_on(const Objects&... objects) TFPP_LIFETIMEBOUND {
@@ -96,7 +107,7 @@ class Dependencies {
     block.add_to_list("depends_on", {ValueView(objects)...}, &check);
     return block;
   }
-  /// The same with braces: `.depends_on({web, db})`.
+  /// Like the overload above, but takes a braced list: `.depends_on({web, db})`.
   Derived& depends_on(std::initializer_list<ValueView> objects) TFPP_LIFETIMEBOUND {
     auto& block = static_cast<Derived&>(*this);
     block.add_to_list("depends_on", objects, &check);
@@ -110,14 +121,16 @@ class Dependencies {
   }
 };
 
-/// `provider`: the configuration that manages this object.
+/// Adds `provider`, which selects the provider configuration that manages the object.
+///
+/// @see https://developer.hashicorp.com/terraform/language/meta-arguments/resource-provider
 template <class Derived>
 class ProviderChoice {
  public:
-  /// Chooses a provider configuration other than the default one.
+  /// Selects a provider configuration other than the default.
   ///
-  ///     .provider(west)                              "provider": "aws.west"
-  ///     .provider(ProviderReference("aws", "west"))
+  ///     .provider(west)                              // "provider": "aws.west"
+  ///     .provider(ProviderReference("aws", "east"))  // "provider": "aws.east"
   template <NamesProvider P>
   Derived& provider(const P& provider) TFPP_LIFETIMEBOUND {
     return static_cast<Derived&>(*this).set("provider",

@@ -7,89 +7,127 @@
 #include <source_location>
 #include <string_view>
 
-/// Providers that make up what they compute: `mock_provider`, and what it holds.
+/// The `mock_provider` block of test files and its nested blocks.
+///
+/// @see https://developer.hashicorp.com/terraform/language/tests/mocking
 namespace tfpp {
 inline namespace v1 {
 
-/// What a mocked provider computes for resources of a type.
+/// A `mock_resource` block: the values that a mock provider returns for one resource type.
 ///
 ///     MockResource("aws_instance").defaults({{"id", "i-1"}})
-///
-///     "mock_resource": { "aws_instance": { "defaults": { "id": "i-1" } } }
+///     // "mock_resource": {"aws_instance": {"defaults": {"id": "i-1"}}}
 class MockResource : public FluentBody<MockResource>, public OverrideTime<MockResource> {
  public:
   explicit MockResource(std::string_view type,
                         const std::source_location& where = std::source_location::current())
       : FluentBody(grammar::mock_resource_block, "mock_resource", {&type, 1}, where) {}
-  /// The computed attributes: an object, read as the `values` of `OverrideResource`.
+  /// Sets the computed attributes. The restrictions of `OverrideResource::values` apply.
   MockResource& defaults(const ValueView& attributes) TFPP_LIFETIMEBOUND {
     return set("defaults", attributes);
   }
 };
 
-/// As `MockResource`, for data sources of a type.
+/// A `mock_data` block: the values that a mock provider returns for one data source type.
+///
+///     MockData("aws_ami").defaults({{"id", "ami-1"}})
+///     // "mock_data": {"aws_ami": {"defaults": {"id": "ami-1"}}}
 class MockData : public FluentBody<MockData>, public OverrideTime<MockData> {
  public:
   explicit MockData(std::string_view type,
                     const std::source_location& where = std::source_location::current())
       : FluentBody(grammar::mock_data_block, "mock_data", {&type, 1}, where) {}
-  /// The computed attributes: an object, read as the `values` of `OverrideResource`.
+  /// Sets the computed attributes. The restrictions of `OverrideResource::values` apply.
   MockData& defaults(const ValueView& attributes) TFPP_LIFETIMEBOUND {
     return set("defaults", attributes);
   }
 };
 
-/// As `MockResource`, for ephemeral resources of a type (Terraform 1.17).
+/// A `mock_ephemeral` block: the values that a mock provider returns for one ephemeral resource
+/// type (Terraform 1.17).
+///
+///     MockEphemeral("random_password").defaults({{"result", "x"}})
+///     // "mock_ephemeral": {"random_password": {"defaults": {"result": "x"}}}
 class MockEphemeral : public FluentBody<MockEphemeral>, public OverrideTime<MockEphemeral> {
  public:
   explicit MockEphemeral(std::string_view type,
                          const std::source_location& where = std::source_location::current())
       : FluentBody(grammar::mock_ephemeral_block, "mock_ephemeral", {&type, 1}, where) {}
-  /// The computed attributes: an object, read as the `values` of `OverrideResource`.
+  /// Sets the computed attributes. The restrictions of `OverrideResource::values` apply.
   MockEphemeral& defaults(const ValueView& attributes) TFPP_LIFETIMEBOUND {
     return set("defaults", attributes);
   }
 };
 
-/// A provider that neither needs credentials nor creates anything; what it would compute is made up
-/// (Terraform 1.7, OpenTofu 1.8).
+/// A `mock_provider` block. A mock provider needs no credentials, creates nothing, and returns fake
+/// values for computed attributes (Terraform 1.7, OpenTofu 1.8).
 ///
-///     MockProvider("aws").mock_resource(MockResource("aws_instance").defaults({{"id", "i-1"}}))
-///
-///     "mock_provider": { "aws": { "mock_resource": { "aws_instance": { ... } } } }
+///     MockProvider("aws")  // "mock_provider": {"aws": {}}
 class MockProvider : public FluentBody<MockProvider>,
                      public OverrideTime<MockProvider>,
                      public ObjectOverrides<MockProvider> {
  public:
-  /// @param local_name the name of the provider in the module that is tested
+  /// @param local_name The provider's local name in the module under test.
+  /// @throws Error if `local_name` is not a valid provider name.
   explicit MockProvider(std::string_view local_name,
                         const std::source_location& where = std::source_location::current())
       : FluentBody(grammar::mock_provider_block, "mock_provider", {&local_name, 1}, where) {}
 
-  /// The name of this configuration, for the `providers` of runs; it must be an identifier.
+  /// Names this configuration so that `Run::providers` can select it.
+  ///
+  ///     .alias("fake")  // "alias": "fake"
+  ///
+  /// @throws Error if `alias` is not an identifier.
   MockProvider& alias(std::string_view alias) TFPP_LIFETIMEBOUND { return set("alias", alias); }
-  /// A folder with `.tfmock.json` files (Terraform 1.7).
+
+  /// Sets the directory that contains the mock data files; see `MockFile` (Terraform 1.7).
+  ///
+  ///     .source("./mocks")  // "source": "./mocks"
   MockProvider& source(std::string_view folder) TFPP_LIFETIMEBOUND { return set("source", folder); }
-  /// One configuration for each element (OpenTofu 1.11, with an alias only).
+
+  /// Creates one configuration per element. Requires an alias (OpenTofu 1.11).
+  ///
+  ///     .for_each(var("regions"))  // "for_each": "${var.regions}"
   MockProvider& for_each(const ValueView& collection) TFPP_LIFETIMEBOUND {
     return set("for_each", collection);
   }
-  /// What it computes for resources and data sources of a type; each type once.
+
+  /// Adds default values for a resource type. Each type may be mocked only once.
+  ///
+  ///     .mock_resource(MockResource("aws_vpc"))  // "mock_resource": {"aws_vpc": {}}
   MockProvider& mock_resource(const MockResource& mock) TFPP_LIFETIMEBOUND { return block(mock); }
+
+  /// Adds default values for a data source type. Each type may be mocked only once.
+  ///
+  ///     .mock_data(MockData("aws_ami"))  // "mock_data": {"aws_ami": {}}
   MockProvider& mock_data(const MockData& mock) TFPP_LIFETIMEBOUND { return block(mock); }
-  /// The same for ephemeral resources (Terraform 1.17).
+
+  /// Adds default values for an ephemeral resource type (Terraform 1.17).
+  ///
+  ///     .mock_ephemeral(MockEphemeral("random_password"))
+  ///     // "mock_ephemeral": {"random_password": {}}
   MockProvider& mock_ephemeral(const MockEphemeral& mock) TFPP_LIFETIMEBOUND { return block(mock); }
+
+  /// Overrides a single ephemeral resource (Terraform 1.17).
+  ///
+  ///     .override_ephemeral(OverrideEphemeral(ephemeral("random_password", "db")))
+  ///     // "override_ephemeral": {"target": "ephemeral.random_password.db"}
   MockProvider& override_ephemeral(const OverrideEphemeral& values) TFPP_LIFETIMEBOUND {
     return block(values);
   }
 
-  /// How the `providers` of a run name this configuration: `aws.fake`.
+  /// Returns a reference to this configuration for use in `Run::providers`.
+  ///
+  ///     MockProvider("aws").alias("fake").ref()  // aws.fake
   [[nodiscard]] ProviderReference ref() const {
     const char* alias = find_value("alias");
     return ProviderReference(referred_label(0),
                              alias == nullptr ? std::string_view{} : detail::text_of(alias));
   }
-  /// One instance of a configuration with `for_each`: `aws.by_region[each.key]` (OpenTofu).
+
+  /// Returns a reference to one instance of a configuration that uses `for_each` (OpenTofu).
+  ///
+  ///     by_region[each::key]  // aws.by_region[each.key]
   [[nodiscard]] ProviderReference operator[](const ValueView& key) const { return ref()[key]; }
 };
 

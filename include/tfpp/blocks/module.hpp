@@ -10,7 +10,8 @@
 namespace tfpp {
 inline namespace v1 {
 
-/// One pair of a module's `providers`: the configuration that the child sees under a name.
+/// One entry of `providers`: a name in the child module and the configuration passed under that
+/// name.
 struct ProviderMapping {
   template <NamesProvider P>
   ProviderMapping(std::string_view in_child, const P& in_caller)
@@ -21,7 +22,7 @@ struct ProviderMapping {
 
 namespace detail {
 
-/// The object of such pairs, for the time of one call.
+/// Emits provider mappings as an object. Valid for the duration of one call.
 struct ProviderMappings {
   std::initializer_list<ProviderMapping> mappings;
   friend void emit_value(ValueSink& sink, const ProviderMappings& value) {
@@ -36,43 +37,69 @@ struct ProviderMappings {
 
 }  // namespace detail
 
-/// A call of a child module. `set` gives its input variables.
+/// A `module` block, which calls a child module. Use `set` for the child's input variables.
 ///
-///     Module("net").source("./modules/net").set("cidr", "10.0.0.0/16").providers({{"aws", west}})
+///     Module("net").source("./net").set("cidr", "10.0.0.0/16")
+///     // "module": {"net": {"source": "./net", "cidr": "10.0.0.0/16"}}
 ///
-///     "module": { "net": { "source": "./modules/net", "cidr": "10.0.0.0/16", "providers": { "aws":
-///     "aws.west" } } }
+/// @see https://developer.hashicorp.com/terraform/language/block/module
 class Module : public FluentBody<Module>, public Repetition<Module>, public Dependencies<Module> {
  public:
-  /// @throws Error unless `name` is an identifier.
+  /// @throws Error if `name` is not an identifier.
   explicit Module(std::string_view name,
                   const std::source_location& where = std::source_location::current())
       : FluentBody(grammar::module_block, "module", {&name, 1}, where) {}
 
-  /// Where the module comes from: `./path`, a registry address, a URL. Literal text up to
-  /// Terraform 1.14; from Terraform 1.15 and OpenTofu 1.8 an expression known before planning. Text
-  /// whose reading would depend on the version (`${`, `%{`) is refused when it is written, unless
-  /// the writer has a target.
+  /// Sets the location of the module: a local path, a registry address or a URL. Required.
+  ///
+  ///     .source("hashicorp/consul/aws")  // "source": "hashicorp/consul/aws"
+  ///
+  /// Terraform 1.15 and OpenTofu 1.8 accept an expression that is known before planning; earlier
+  /// versions read a literal. Writing an expression, or a string with `${` or `%{`, therefore
+  /// throws `Error` unless `WriteOptions::target` is set.
   Module& source(const ValueView& address) TFPP_LIFETIMEBOUND { return set("source", address); }
-  /// A version constraint, for modules from a registry only.
+
+  /// Constrains the version of a registry module.
+  ///
+  ///     .version("~> 5.0")  // "version": "~> 5.0"
+  ///
+  /// @throws Error if a literal `constraint` is not a valid version constraint.
   Module& version(const ValueView& constraint) TFPP_LIFETIMEBOUND {
     return set("version", constraint);
   }
-  /// Which provider configurations the child sees under which names.
+
+  /// Passes provider configurations to the child module.
+  ///
+  ///     .providers({{"aws", west}})  // "providers": {"aws": "aws.west"}
+  ///
+  /// @throws Error if a name is repeated.
   Module& providers(std::initializer_list<ProviderMapping> mappings) TFPP_LIFETIMEBOUND {
     return set("providers", detail::ProviderMappings{mappings});
   }
-  /// Input variables that are named like meta-arguments: the escape block `"_"`.
+
+  /// Adds the escape block `_`, for input variables whose names clash with meta-arguments.
+  ///
+  ///     .escape({{"count", 3}})  // "_": {"count": 3}
+  ///
+  /// @throws Error if there is already an escape block.
   Module& escape(const Body& body, const std::source_location& where =
                                        std::source_location::current()) TFPP_LIFETIMEBOUND {
     return block("_", body, where);
   }
 
-  /// `module.NAME`
+  /// Returns a reference to this module call.
+  ///
+  ///     net.ref()  // module.net
   [[nodiscard]] Expr ref() const { return module(referred_label(0)); }
-  /// The output `name` of the module: `module.net.vpc_id`.
+
+  /// Returns a reference to an output of the module.
+  ///
+  ///     net.attr("vpc_id")  // module.net.vpc_id
   [[nodiscard]] Expr attr(std::string_view name) const { return ref().attr(name); }
-  /// One instance of a module with `count` or `for_each`.
+
+  /// Returns a reference to one instance of a module that uses `count` or `for_each`.
+  ///
+  ///     net["blue"]  // module.net["blue"]
   [[nodiscard]] Expr operator[](const ValueView& key) const { return ref()[key]; }
 };
 

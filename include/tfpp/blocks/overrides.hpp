@@ -7,11 +7,13 @@
 #include <source_location>
 #include <string_view>
 
-/// What stands for real objects in tests: `override_resource`, `override_data`, `override_module`.
+/// Blocks that replace real resources, data sources and modules with fixed values in tests.
+///
+/// @see https://developer.hashicorp.com/terraform/language/tests/mocking#overrides
 namespace tfpp {
 inline namespace v1 {
 
-/// A step of Terraform, as tests name it.
+/// A Terraform operation that a test can run.
 enum class Command : std::uint8_t { plan, apply };
 
 namespace detail {
@@ -22,105 +24,120 @@ constexpr std::string_view command_name(Command command) noexcept {
 
 }  // namespace detail
 
-/// `override_during`: when made-up values take the place of those that the provider computes.
+/// A mixin that adds `override_during` to the block class `Derived`.
 template <class Derived>
 class OverrideTime {
  public:
-  /// From which step on (Terraform 1.11): from the plan, or after apply only, which is the default.
+  /// Sets the operation in which the fake values become known. The default is `apply` (Terraform
+  /// 1.11).
   ///
-  ///     .override_during(Command::plan)        "override_during": "plan"
+  ///     .override_during(Command::plan)  // "override_during": "plan"
   Derived& override_during(Command from) TFPP_LIFETIMEBOUND {
     return static_cast<Derived&>(*this).set("override_during", detail::command_name(from));
   }
 };
 
-/// Values in the place of those that a provider would compute for a resource, which is neither
-/// created nor read (Terraform 1.7, OpenTofu 1.8).
+/// An `override_resource` block. Terraform uses its values instead of asking the provider to create
+/// or read the resource (Terraform 1.7, OpenTofu 1.8).
 ///
 ///     OverrideResource(web).values({{"id", "i-1"}})
-///
-///     "override_resource": { "target": "aws_instance.web", "values": { "id": "i-1" } }
+///     // "override_resource": {"target": "aws_instance.web", "values": {"id": "i-1"}}
 class OverrideResource : public FluentBody<OverrideResource>,
                          public OverrideTime<OverrideResource> {
  public:
-  /// @param target a resource or one of its instances, also in a module:
-  ///   `module("net").attr("aws_vpc").attr("main")`
-  /// @throws Error for anything that is no address.
+  /// @param target A resource or resource instance, possibly in a child module:
+  ///   `module("net").attr("aws_vpc").attr("main")`.
+  /// @throws Error if `target` is not an address.
   explicit OverrideResource(const ValueView& target,
                             const std::source_location& where = std::source_location::current())
       : FluentBody(grammar::override_resource_block, "override_resource", {}, where) {
     set("target", target);
   }
-  /// The computed attributes: an object. Literal up to Terraform 1.14, an expression from 1.15:
-  /// text with `${` or `%{`, and expressions, are refused when they are written, unless the writer
-  /// has a target.
+  /// Sets the computed attributes, given as an object.
+  ///
+  /// Terraform 1.15 evaluates them as expressions; earlier versions read them literally. Writing an
+  /// expression, or a string with `${` or `%{`, therefore throws `Error` unless
+  /// `WriteOptions::target` is set.
   OverrideResource& values(const ValueView& attributes) TFPP_LIFETIMEBOUND {
     return set("values", attributes);
   }
 };
 
-/// As `OverrideResource`, for a data source.
+/// An `override_data` block: like `OverrideResource`, but for a data source.
 ///
 ///     OverrideData(data("aws_ami", "base")).values({{"id", "ami-1"}})
+///     // "override_data": {"target": "data.aws_ami.base", "values": {"id": "ami-1"}}
 class OverrideData : public FluentBody<OverrideData>, public OverrideTime<OverrideData> {
  public:
+  /// @throws Error if `target` is not an address.
   explicit OverrideData(const ValueView& target,
                         const std::source_location& where = std::source_location::current())
       : FluentBody(grammar::override_data_block, "override_data", {}, where) {
     set("target", target);
   }
-  /// The computed attributes, as for `OverrideResource`.
+  /// Sets the computed attributes. The restrictions of `OverrideResource::values` apply.
   OverrideData& values(const ValueView& attributes) TFPP_LIFETIMEBOUND {
     return set("values", attributes);
   }
 };
 
-/// As `OverrideResource`, for an ephemeral resource; in `MockProvider` and `MockFile` only
-/// (Terraform 1.17).
+/// An `override_ephemeral` block: like `OverrideResource`, but for an ephemeral resource. It is
+/// allowed only in a `MockProvider` or `MockFile` (Terraform 1.17).
 ///
-///     OverrideEphemeral(ephemeral("aws_secret", "s")).values({{"value", "x"}})
+///     OverrideEphemeral(ephemeral("random_password", "db")).values({{"result", "x"}})
+///     // "override_ephemeral": {"target": "ephemeral.random_password.db", "values": {...}}
 class OverrideEphemeral : public FluentBody<OverrideEphemeral>,
                           public OverrideTime<OverrideEphemeral> {
  public:
+  /// @throws Error if `target` is not an address.
   explicit OverrideEphemeral(const ValueView& target,
                              const std::source_location& where = std::source_location::current())
       : FluentBody(grammar::override_ephemeral_block, "override_ephemeral", {}, where) {
     set("target", target);
   }
-  /// The computed attributes, as for `OverrideResource`.
+  /// Sets the computed attributes. The restrictions of `OverrideResource::values` apply.
   OverrideEphemeral& values(const ValueView& attributes) TFPP_LIFETIMEBOUND {
     return set("values", attributes);
   }
 };
 
-/// Outputs in the place of those of a module, none of whose resources are created (Terraform 1.7,
-/// OpenTofu 1.8).
+/// An `override_module` block. Terraform uses its outputs instead of creating the module's
+/// resources (Terraform 1.7, OpenTofu 1.8).
 ///
 ///     OverrideModule(net).outputs({{"vpc_id", "vpc-1"}})
-///
-///     "override_module": { "target": "module.net", "outputs": { "vpc_id": "vpc-1" } }
+///     // "override_module": {"target": "module.net", "outputs": {"vpc_id": "vpc-1"}}
 class OverrideModule : public FluentBody<OverrideModule>, public OverrideTime<OverrideModule> {
  public:
-  /// @param target a module or one of its instances
+  /// @param target A module call or module instance.
+  /// @throws Error if `target` is not an address.
   explicit OverrideModule(const ValueView& target,
                           const std::source_location& where = std::source_location::current())
       : FluentBody(grammar::override_module_block, "override_module", {}, where) {
     set("target", target);
   }
-  /// The outputs: an object, read as the `values` of `OverrideResource`.
+  /// Sets the output values. The restrictions of `OverrideResource::values` apply.
   OverrideModule& outputs(const ValueView& outputs) TFPP_LIFETIMEBOUND {
     return set("outputs", outputs);
   }
 };
 
-/// Blocks that hold overrides of resources and data sources.
+/// A mixin that adds resource and data source overrides to the block class `Derived`. Adding a
+/// block to a file throws `Error` if the block overrides the same target twice.
 template <class Derived>
 class ObjectOverrides {
  public:
-  /// One target may be overridden once in a block. May be called several times.
+  /// Overrides a resource.
+  ///
+  ///     .override_resource(OverrideResource(web))
+  ///     // "override_resource": {"target": "aws_instance.web"}
   Derived& override_resource(const OverrideResource& values) TFPP_LIFETIMEBOUND {
     return self().block(values);
   }
+
+  /// Overrides a data source.
+  ///
+  ///     .override_data(OverrideData(data("aws_ami", "base")))
+  ///     // "override_data": {"target": "data.aws_ami.base"}
   Derived& override_data(const OverrideData& values) TFPP_LIFETIMEBOUND {
     return self().block(values);
   }

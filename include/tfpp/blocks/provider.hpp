@@ -9,38 +9,57 @@
 namespace tfpp {
 inline namespace v1 {
 
-/// A provider configuration. Several of one provider differ by their alias; one may have none.
+/// A `provider` block. Each provider can have one default configuration and any number of aliased
+/// configurations.
 ///
-///     Provider("aws").alias("west").set("region", "us-west-2")
+///     Provider("aws").set("region", "us-west-2")  // "provider": {"aws": {"region": "us-west-2"}}
 ///
-///     "provider": { "aws": { "alias": "west", "region": "us-west-2" } }
+/// @see https://developer.hashicorp.com/terraform/language/block/provider
 class Provider : public FluentBody<Provider> {
  public:
-  /// @param local_name lower-case letters, digits and single inner dashes
-  /// @throws Error for any other name.
+  /// @throws Error unless `local_name` consists of lowercase letters and digits, optionally
+  ///   separated by single dashes.
   explicit Provider(std::string_view local_name,
                     const std::source_location& where = std::source_location::current())
       : FluentBody(grammar::provider_block, "provider", {&local_name, 1}, where) {}
 
-  /// The name of this configuration; it must be an identifier.
+  /// Names this configuration so that resources and modules can select it.
+  ///
+  ///     .alias("west")  // "alias": "west"
+  ///
+  /// @throws Error if `alias` is not an identifier.
   Provider& alias(std::string_view alias) TFPP_LIFETIMEBOUND { return set("alias", alias); }
-  /// One configuration for each element (OpenTofu 1.9, with an alias only).
+
+  /// Creates one configuration per element. Requires an alias (OpenTofu 1.9).
+  ///
+  ///     .for_each(var("regions"))  // "for_each": "${var.regions}"
   Provider& for_each(const ValueView& collection) TFPP_LIFETIMEBOUND {
     return set("for_each", collection);
   }
-  /// Arguments of the schema that are named like meta-arguments: the escape block `"_"`.
+
+  /// Adds the escape block `_`, for provider-defined arguments whose names clash with
+  /// meta-arguments.
+  ///
+  ///     .escape({{"alias", "admin"}})  // "_": {"alias": "admin"}
+  ///
+  /// @throws Error if there is already an escape block.
   Provider& escape(const Body& body, const std::source_location& where =
                                          std::source_location::current()) TFPP_LIFETIMEBOUND {
     return block("_", body, where);
   }
 
-  /// How `provider` and `providers` name this configuration: `aws.west`.
+  /// Returns a reference to this configuration for use in `provider` and `providers`.
+  ///
+  ///     west.ref()  // aws.west
   [[nodiscard]] ProviderReference ref() const {
     const char* alias = find_value("alias");
     return ProviderReference(referred_label(0),
                              alias == nullptr ? std::string_view{} : detail::text_of(alias));
   }
-  /// One instance of a configuration with `for_each`: `aws.by_region[each.key]` (OpenTofu).
+
+  /// Returns a reference to one instance of a configuration that uses `for_each` (OpenTofu).
+  ///
+  ///     by_region[each::key]  // aws.by_region[each.key]
   [[nodiscard]] ProviderReference operator[](const ValueView& key) const { return ref()[key]; }
 };
 

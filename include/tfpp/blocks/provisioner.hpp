@@ -7,50 +7,74 @@
 #include <source_location>
 #include <string_view>
 
+/// The `provisioner` and `connection` blocks of a resource.
 namespace tfpp {
 inline namespace v1 {
 
 /// When a provisioner runs.
 enum class When : std::uint8_t { create, destroy };
 
-/// What happens when a provisioner fails.
+/// How Terraform responds to a failed provisioner.
 enum class OnFailure : std::uint8_t { fail, continue_ };
 
-/// How provisioners reach the machine. All arguments are expressions, `type` included.
+/// A `connection` block, which describes how provisioners reach a remote machine. All of its
+/// arguments accept expressions.
 ///
-///     .connection(Connection().host(self.attr("public_ip")).set("user", "admin"))
+///     Connection().host(self.attr("public_ip")).set("user", "admin")
+///     // "connection": {"host": "${self.public_ip}", "user": "admin"}
 ///
-///     "connection": { "host": "${self.public_ip}", "user": "admin" }
+/// @see https://developer.hashicorp.com/terraform/language/resources/provisioners/connection
 class Connection : public FluentBody<Connection> {
  public:
   explicit Connection(const std::source_location& where = std::source_location::current())
       : FluentBody(grammar::connection_block, "connection", {}, where) {}
-  /// `ssh` (the default) or `winrm`.
+
+  /// Sets the protocol: `ssh` (the default) or `winrm`.
+  ///
+  ///     .type("winrm")  // "type": "winrm"
   Connection& type(const ValueView& type) TFPP_LIFETIMEBOUND { return set("type", type); }
-  /// The address to connect to; Terraform requires it.
+
+  /// Sets the address to connect to. Required, unless it is inherited from the resource's
+  /// connection.
+  ///
+  ///     .host("10.0.0.1")  // "host": "10.0.0.1"
   Connection& host(const ValueView& host) TFPP_LIFETIMEBOUND { return set("host", host); }
 };
 
-/// A step that runs when a resource is created or destroyed. The order of provisioners is kept,
-/// whatever their types.
+/// A `provisioner` block: a step that runs when a resource is created or destroyed. Provisioners
+/// are written as an array, which preserves their order across types.
 ///
-///     .provisioner(Provisioner("local-exec").set("command", "date").when(When::destroy))
+///     Provisioner("local-exec").set("command", "date")
+///     // "provisioner": [{"local-exec": {"command": "date"}}]
 ///
-///     "provisioner": [ { "local-exec": { "command": "date", "when": "destroy" } } ]
+/// @see https://developer.hashicorp.com/terraform/language/resources/provisioners/syntax
 class Provisioner : public FluentBody<Provisioner> {
  public:
-  /// @param type `local-exec`, `remote-exec`, `file`, or that of a plug-in
+  /// @param type `local-exec`, `remote-exec`, `file`, or the name of a provisioner plugin.
   explicit Provisioner(std::string_view type,
                        const std::source_location& where = std::source_location::current())
       : FluentBody(grammar::provisioner_block_of(type), "provisioner", {&type, 1}, where) {}
-  /// Destroy-time provisioners may refer to `self`, `count.index` and `each.key` only.
+
+  /// Sets when the provisioner runs. A destroy-time provisioner may refer only to `self`,
+  /// `count.index` and `each.key`.
+  ///
+  ///     .when(When::destroy)  // "when": "destroy"
   Provisioner& when(When when) TFPP_LIFETIMEBOUND {
     return set("when", when == When::create ? "create" : "destroy");
   }
+
+  /// Sets whether a failure of the provisioner fails the apply (the default) or is ignored.
+  ///
+  ///     .on_failure(OnFailure::continue_)  // "on_failure": "continue"
   Provisioner& on_failure(OnFailure action) TFPP_LIFETIMEBOUND {
     return set("on_failure", action == OnFailure::fail ? "fail" : "continue");
   }
-  /// How this provisioner reaches the machine, in place of the resource's connection.
+
+  /// Adds connection settings that take precedence over those of the resource.
+  ///
+  ///     .connection(Connection().host("10.0.0.1"))  // "connection": {"host": "10.0.0.1"}
+  ///
+  /// @throws Error if the provisioner already has a `connection` block.
   Provisioner& connection(const Connection& connection) TFPP_LIFETIMEBOUND {
     return block(connection);
   }

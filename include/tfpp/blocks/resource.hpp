@@ -10,12 +10,13 @@
 #include <source_location>
 #include <string_view>
 
+/// The `resource`, `data` and `ephemeral` blocks.
 namespace tfpp {
 inline namespace v1 {
 
 namespace detail {
 
-/// Two labels in the form that `BodyStore` takes.
+/// A pair of labels that converts to `Labels`.
 struct TypeAndName {
   TypeAndName(std::string_view type, std::string_view name) : labels{type, name} {}
   operator Labels() const { return labels; }  // NOLINT(google-explicit-constructor)
@@ -24,8 +25,8 @@ struct TypeAndName {
 
 }  // namespace detail
 
-/// What resources, data sources and ephemeral resources share. The provider's schema decides what
-/// their bodies hold, so `set` and `block` take any name.
+/// The common base of `Resource`, `Data` and `Ephemeral`. Their bodies are defined by the provider,
+/// so `set` and `block` accept any name that Terraform does not reserve.
 template <class Derived>
 class ProviderObject : public FluentBody<Derived>,
                        public Repetition<Derived>,
@@ -34,22 +35,42 @@ class ProviderObject : public FluentBody<Derived>,
  public:
   using FluentBody<Derived>::FluentBody;
 
-  /// The reference to this object: `aws_instance.web`, `data.aws_ami.base`.
+  /// Returns a reference to this object.
+  ///
+  ///     web.ref()  // aws_instance.web
+  ///
+  /// @throws Error if the block has been moved from.
   [[nodiscard]] Expr ref() const {
     return Derived::reference(this->referred_label(0), this->referred_label(1));
   }
-  /// The reference to one of its attributes: `aws_instance.web.id`.
+
+  /// Returns a reference to an attribute of this object.
+  ///
+  ///     web.attr("id")  // aws_instance.web.id
   [[nodiscard]] Expr attr(std::string_view name) const { return ref().attr(name); }
-  /// One instance of an object with `count` or `for_each`: `web[0]`, `web["blue"]`.
+
+  /// Returns a reference to one instance of an object that uses `count` or `for_each`.
+  ///
+  ///     web[0]       // aws_instance.web[0]
+  ///     web["blue"]  // aws_instance.web["blue"]
   [[nodiscard]] Expr operator[](const ValueView& key) const { return ref()[key]; }
 
-  /// How Terraform replaces, protects and checks the object.
+  /// Adds the `lifecycle` block.
+  ///
+  ///     .lifecycle(Lifecycle().prevent_destroy(true))  // "lifecycle": {"prevent_destroy": true}
+  ///
+  /// @throws Error if there is already a `lifecycle` block, or if a setting is not allowed for this
+  ///   kind of object.
   Derived& lifecycle(const Lifecycle& lifecycle) TFPP_LIFETIMEBOUND {
     return this->block(lifecycle);
   }
 
-  /// Arguments and blocks of the schema that are named like meta-arguments (`count`, `provider`,
-  /// ...), read as the provider's own: the escape block `"_"`.
+  /// Adds the escape block `_`, for provider-defined arguments and blocks whose names clash with
+  /// meta-arguments.
+  ///
+  ///     .escape({{"provider", "github"}})  // "_": {"provider": "github"}
+  ///
+  /// @throws Error if there is already an escape block.
   Derived& escape(std::initializer_list<MemberView> arguments,
                   const std::source_location& where = std::source_location::current())
       TFPP_LIFETIMEBOUND {
@@ -61,24 +82,33 @@ class ProviderObject : public FluentBody<Derived>,
   }
 };
 
-/// A managed resource.
+/// A `resource` block, which declares an object that Terraform manages.
 ///
 ///     Resource("aws_instance", "web").set("ami", "ami-1")
+///     // "resource": {"aws_instance": {"web": {"ami": "ami-1"}}}
 ///
-///     "resource": { "aws_instance": { "web": { "ami": "ami-1" } } }
+/// @see https://developer.hashicorp.com/terraform/language/block/resource
 class Resource : public ProviderObject<Resource> {
  public:
-  /// @throws Error unless both are identifiers.
+  /// @throws Error if `type` or `name` is not an identifier.
   Resource(std::string_view type, std::string_view name,
            const std::source_location& where = std::source_location::current())
       : ProviderObject(grammar::resource_block, "resource", detail::TypeAndName(type, name),
                        where) {}
 
-  /// How the provisioners of this resource reach it.
+  /// Adds the connection settings for all provisioners of this resource.
+  ///
+  ///     .connection(Connection().host("10.0.0.1"))  // "connection": {"host": "10.0.0.1"}
+  ///
+  /// @throws Error if the resource already has a `connection` block.
   Resource& connection(const Connection& connection) TFPP_LIFETIMEBOUND {
     return block(connection);
   }
-  /// Adds a provisioner; they run in the order in which they were added.
+
+  /// Adds a provisioner. Provisioners run in the order in which they are added.
+  ///
+  ///     .provisioner(Provisioner("local-exec").set("command", "date"))
+  ///     // "provisioner": [{"local-exec": {"command": "date"}}]
   Resource& provisioner(const Provisioner& provisioner) TFPP_LIFETIMEBOUND {
     return block(provisioner);
   }
@@ -88,13 +118,15 @@ class Resource : public ProviderObject<Resource> {
   }
 };
 
-/// A data source: something that is read, not managed. Its lifecycle takes conditions only.
+/// A `data` block, which reads an object without managing it.
 ///
 ///     Data("aws_ami", "base").set("most_recent", true)
+///     // "data": {"aws_ami": {"base": {"most_recent": true}}}
 ///
-///     "data": { "aws_ami": { "base": { "most_recent": true } } }
+/// @see https://developer.hashicorp.com/terraform/language/data-sources
 class Data : public ProviderObject<Data> {
  public:
+  /// @throws Error if `type` or `name` is not an identifier.
   Data(std::string_view type, std::string_view name,
        const std::source_location& where = std::source_location::current())
       : ProviderObject(grammar::data_block, "data", detail::TypeAndName(type, name), where) {}
@@ -102,9 +134,16 @@ class Data : public ProviderObject<Data> {
   static Expr reference(std::string_view type, std::string_view name) { return data(type, name); }
 };
 
-/// An ephemeral resource: something that exists during a run only (Terraform 1.10, OpenTofu 1.11).
+/// An `ephemeral` block: a resource that exists only during a run and is never stored in the state
+/// (Terraform 1.10, OpenTofu 1.11).
+///
+///     Ephemeral("random_password", "db").set("length", 16)
+///     // "ephemeral": {"random_password": {"db": {"length": 16}}}
+///
+/// @see https://developer.hashicorp.com/terraform/language/block/ephemeral
 class Ephemeral : public ProviderObject<Ephemeral> {
  public:
+  /// @throws Error if `type` or `name` is not an identifier.
   Ephemeral(std::string_view type, std::string_view name,
             const std::source_location& where = std::source_location::current())
       : ProviderObject(grammar::ephemeral_block, "ephemeral", detail::TypeAndName(type, name),

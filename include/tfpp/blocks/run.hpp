@@ -13,25 +13,36 @@
 #include <source_location>
 #include <string_view>
 
-/// Blocks of test files: `run`, `variables`, `test`; and references in them.
+/// The `run`, `variables` and `test` blocks of a `TestFile`, and the references used in them.
+///
+/// @see https://developer.hashicorp.com/terraform/language/tests
 namespace tfpp {
 inline namespace v1 {
 
-/// @name References that only tests have. All throw Error for a name that is no identifier.
+/// @name References that are valid only in test files
 /// @{
 
-/// `output.NAME`, an output of the module that the run tests
+/// Returns a reference to an output of the module under test.
+///
+///     output("ip")  // output.ip
+///
+/// @throws Error if `name` is not an identifier.
 [[nodiscard]] inline Expr output(std::string_view name) {
   return detail::reference("output", {name});
 }
 [[nodiscard]] inline Expr output(const Output& block) { return output(block.referred_label(0)); }
-/// `run.NAME`, an earlier run; its outputs are attributes: `run("setup").attr("vpc_id")`
+
+/// Returns a reference to an earlier run, whose attributes are its outputs.
+///
+///     run("setup").attr("vpc_id")  // run.setup.vpc_id
+///
+/// @throws Error if `name` is not an identifier.
 [[nodiscard]] inline Expr run(std::string_view name) { return detail::reference("run", {name}); }
 /// @}
 
 namespace detail {
 
-/// What a failure may be expected of, as `expect_failures` names it.
+/// Converts a block to the reference that `expect_failures` uses for it.
 template <class T>
 decltype(auto) checked_object(const T& object) {
   if constexpr (std::derived_from<T, tfpp::Output>) {
@@ -45,11 +56,12 @@ decltype(auto) checked_object(const T& object) {
 
 }  // namespace detail
 
-/// Values of variables for all runs of a test file.
+/// A `variables` block, which sets input variables for all runs in a test file.
 ///
-///     Variables({{"env", "dev"}})        "variables": { "env": "dev" }
+///     Variables({{"env", "dev"}})  // "variables": {"env": "dev"}
 class Variables : public FluentBody<Variables> {
  public:
+  /// @throws Error if a name is repeated.
   Variables(std::initializer_list<MemberView> values = {},
             const std::source_location& where = std::source_location::current())
       : FluentBody(grammar::variables_block, "variables", {}, where) {
@@ -57,35 +69,48 @@ class Variables : public FluentBody<Variables> {
   }
 };
 
-/// The mode of a plan.
+/// The planning mode of a run.
 enum class PlanMode : std::uint8_t { normal, refresh_only };
 
-/// How a run plans.
+/// A `plan_options` block, which corresponds to the options of `terraform plan`.
 ///
-///     RunPlanOptions().mode(PlanMode::refresh_only)        "plan_options": { "mode":
-///     "refresh-only" }
+///     RunPlanOptions().refresh(false)  // "plan_options": {"refresh": false}
 class RunPlanOptions : public FluentBody<RunPlanOptions> {
  public:
   explicit RunPlanOptions(const std::source_location& where = std::source_location::current())
       : FluentBody(grammar::plan_options_block, "plan_options", {}, where) {}
 
+  /// Sets the planning mode.
+  ///
+  ///     .mode(PlanMode::refresh_only)  // "mode": "refresh-only"
   RunPlanOptions& mode(PlanMode mode) TFPP_LIFETIMEBOUND {
     return set("mode", mode == PlanMode::normal ? "normal" : "refresh-only");
   }
-  /// Whether objects are read before planning, which is the default. Must not be false with
-  /// `PlanMode::refresh_only`.
-  RunPlanOptions& refresh(bool on) TFPP_LIFETIMEBOUND { return set("refresh", on); }
-  /// Resources or instances to replace. Adds to earlier calls.
+
+  /// Sets whether the state is refreshed before planning. The default is true, which
+  /// `PlanMode::refresh_only` requires.
   ///
-  ///     .replace(web, db[0])        "replace": ["aws_instance.web", "aws_db_instance.db[0]"]
+  ///     .refresh(false)  // "refresh": false
+  RunPlanOptions& refresh(bool on) TFPP_LIFETIMEBOUND { return set("refresh", on); }
+
+  /// Appends to the resources or instances that the plan replaces.
+  ///
+  ///     .replace(web, db[0])  // "replace": ["aws_instance.web", "aws_db_instance.db[0]"]
+  ///
+  /// @throws Error if an argument is not an address.
   template <class... Objects>
   requires(sizeof...(Objects) >
            0) RunPlanOptions& replace(const Objects&... objects) TFPP_LIFETIMEBOUND {
     add_to_list("replace", {ValueView(objects)...});
     return *this;
   }
-  /// Resources, modules or instances to plan alone, with what they depend on. Adds to earlier
-  /// calls.
+
+  /// Restricts the plan to these resources, modules or instances and their dependencies. Repeated
+  /// calls append.
+  ///
+  ///     .target(web, net)  // "target": ["aws_instance.web", "module.net"]
+  ///
+  /// @throws Error if an argument is not an address.
   template <class... Objects>
   requires(sizeof...(Objects) >
            0) RunPlanOptions& target(const Objects&... objects) TFPP_LIFETIMEBOUND {
@@ -94,55 +119,68 @@ class RunPlanOptions : public FluentBody<RunPlanOptions> {
   }
 };
 
-/// A step of a test: plans or applies the module, then checks what came of it. Runs are executed in
-/// their order (Terraform and OpenTofu 1.6).
+/// A `run` block: a test step that plans or applies the module and checks the result. Runs execute
+/// in the order in which they are added (Terraform and OpenTofu 1.6).
 ///
-///     Run("names_the_server").command(Command::plan).variables({{"env", "prod"}})
-///         .assert_(web.attr("ami") == "ami-1", "the image is ami-1")
-///
-///     "run": [ { "names_the_server": {
-///       "command": "plan",
-///       "variables": { "env": "prod" },
-///       "assert": { "condition": "${aws_instance.web.ami == \"ami-1\"}", "error_message": "..." }
-///     } } ]
+///     Run("scales").variables({{"size", 3}}).assert_(output("size") == 3, "Wrong size.")
+///     // "run": [{"scales": {"variables": {"size": 3}, "assert": {...}}}]
 class Run : public FluentBody<Run>, public ObjectOverrides<Run> {
  public:
-  /// @throws Error unless `name` is an identifier.
+  /// @throws Error if `name` is not an identifier.
   explicit Run(std::string_view name,
                const std::source_location& where = std::source_location::current())
       : FluentBody(grammar::run_block, "run", {&name, 1}, where) {}
 
-  /// Whether the module is only planned, or applied, which is the default.
+  /// Sets whether the module is applied (the default) or only planned.
+  ///
+  ///     .command(Command::plan)  // "command": "plan"
   Run& command(Command command) TFPP_LIFETIMEBOUND {
     return set("command", detail::command_name(command));
   }
-  /// Values of variables for this run; they may refer to the outputs of earlier runs.
+
+  /// Sets input variables for this run. They may refer to the outputs of earlier runs.
+  ///
+  ///     .variables({{"env", "prod"}})  // "variables": {"env": "prod"}
+  ///
+  /// @throws Error if the run already has a `variables` block.
   Run& variables(std::initializer_list<MemberView> values,
                  const std::source_location& where = std::source_location::current())
       TFPP_LIFETIMEBOUND {
     return block("variables", values, where);
   }
   Run& variables(const Variables& values) TFPP_LIFETIMEBOUND { return block(values); }
-  /// What should hold (`assert` is a macro in C++). May refer to all that the module declares, and
-  /// to `output("x")`. May be called several times.
+
+  /// Adds an assertion, which may refer to anything that the module declares, including its
+  /// outputs. The underscore avoids the `assert` macro.
+  ///
+  ///     .assert_(output("size") == 3, "Wrong size.")
+  ///     // "assert": {"condition": "${output.size == 3}", "error_message": "Wrong size."}
   Run& assert_(const ValueView& condition, const ValueView& error_message,
                const std::source_location& where = std::source_location::current())
       TFPP_LIFETIMEBOUND {
     return block("assert", {{"condition", condition}, {"error_message", error_message}}, where);
   }
-  /// Objects whose conditions must fail for the run to pass: variables, outputs, checks, resources.
-  /// Adds to earlier calls.
+
+  /// Appends to the variables, outputs, checks and resources whose conditions must fail for the run
+  /// to pass.
   ///
-  ///     .expect_failures(env, Output("ip"))        "expect_failures": ["var.env", "output.ip"]
+  ///     .expect_failures(var("env"), output("ip"))  // "expect_failures": ["var.env", "output.ip"]
+  ///
+  /// @throws Error if an argument is not a reference.
   template <class... Objects>
   requires(sizeof...(Objects) >
            0) Run& expect_failures(const Objects&... objects) TFPP_LIFETIMEBOUND {
     add_to_list("expect_failures", {ValueView(detail::checked_object(objects))...});
     return *this;
   }
-  /// Runs another module in the place of the one that is tested.
-  /// @param source a local folder or a registry address
-  /// @param constraint the version, for modules from a registry only
+
+  /// Runs a different module instead of the module under test.
+  ///
+  ///     .module("./setup")  // "module": {"source": "./setup"}
+  ///
+  /// @param source A local path or a registry address.
+  /// @param constraint A version constraint, for registry modules only.
+  /// @throws Error if the run already has a `module` block.
   Run& module(std::string_view source, std::string_view constraint = {},
               const std::source_location& where = std::source_location::current())
       TFPP_LIFETIMEBOUND {
@@ -151,42 +189,79 @@ class Run : public FluentBody<Run>, public ObjectOverrides<Run> {
     if (!constraint.empty()) body.set("version", constraint);
     return block("module", body, where);
   }
-  /// Which provider configurations of the test file the module sees under which names.
+
+  /// Passes provider configurations from the test file to the module.
+  ///
+  ///     .providers({{"aws", west}})  // "providers": {"aws": "aws.west"}
+  ///
+  /// @throws Error if a name is repeated.
   Run& providers(std::initializer_list<ProviderMapping> mappings) TFPP_LIFETIMEBOUND {
     return set("providers", detail::ProviderMappings{mappings});
   }
+
+  /// Adds the `plan_options` block.
+  ///
+  ///     .plan_options(RunPlanOptions().refresh(false))  // "plan_options": {"refresh": false}
+  ///
+  /// @throws Error if the run already has a `plan_options` block.
   Run& plan_options(const RunPlanOptions& options) TFPP_LIFETIMEBOUND { return block(options); }
-  /// Outputs in the place of those of a module; each module once.
+
+  /// Overrides the outputs of a child module. Each module may be overridden only once.
+  ///
+  ///     .override_module(OverrideModule(net))  // "override_module": {"target": "module.net"}
   Run& override_module(const OverrideModule& outputs) TFPP_LIFETIMEBOUND { return block(outputs); }
-  /// Runs with the same key share a state (Terraform 1.11). Without it, all runs of one module do.
+
+  /// Makes runs with the same key share a state. By default, runs of the same module do (Terraform
+  /// 1.11).
+  ///
+  ///     .state_key("main")  // "state_key": "main"
   Run& state_key(std::string_view key) TFPP_LIFETIMEBOUND { return set("state_key", key); }
-  /// Whether it may run beside others (Terraform 1.12).
+
+  /// Allows this run to execute in parallel with others (Terraform 1.12).
+  ///
+  ///     .parallel()  // "parallel": true
   Run& parallel(bool on = true) TFPP_LIFETIMEBOUND { return set("parallel", on); }
-  /// Leaves behind what the run created (experimental builds of Terraform).
+
+  /// Keeps the objects that the run creates (experimental Terraform builds only).
+  ///
+  ///     .skip_cleanup()  // "skip_cleanup": true
   Run& skip_cleanup(bool on = true) TFPP_LIFETIMEBOUND { return set("skip_cleanup", on); }
-  /// Where the state is kept that the run begins with (experimental builds of Terraform).
+
+  /// Adds the backend that holds the run's initial state (experimental Terraform builds only).
+  ///
+  ///     .backend("local", {{"path", "a.tfstate"}})  // "backend": {"local": {"path": "a.tfstate"}}
+  ///
+  /// @throws Error if the run already has a backend.
   Run& backend(std::string_view type, std::initializer_list<MemberView> arguments,
                const std::source_location& where = std::source_location::current())
       TFPP_LIFETIMEBOUND {
     return block("backend", {type}, arguments, where);
   }
 
-  /// `run.NAME`, for later runs
+  /// Returns a reference to this run for use in later runs.
+  ///
+  ///     setup.ref()  // run.setup
   [[nodiscard]] Expr ref() const { return run(referred_label(0)); }
-  /// An output of the module of this run: `run.setup.vpc_id`.
+
+  /// Returns a reference to an output of this run.
+  ///
+  ///     setup.attr("vpc_id")  // run.setup.vpc_id
   [[nodiscard]] Expr attr(std::string_view name) const { return ref().attr(name); }
 };
 
-/// Settings of a test file (Terraform 1.12).
+/// A `test` block, which holds settings for a whole test file (Terraform 1.12).
 ///
-///     Test().parallel()        "test": { "parallel": true }
+///     Test().parallel()  // "test": {"parallel": true}
 class Test : public FluentBody<Test> {
  public:
   explicit Test(const std::source_location& where = std::source_location::current())
       : FluentBody(grammar::test_block, "test", {}, where) {}
-  /// Whether runs may run beside each other, where they do not say otherwise.
+  /// Allows runs to execute in parallel unless they opt out with `Run::parallel`.
   Test& parallel(bool on = true) TFPP_LIFETIMEBOUND { return set("parallel", on); }
-  /// Leaves behind what the runs created (experimental builds of Terraform).
+
+  /// Keeps the objects that the runs create (experimental Terraform builds only).
+  ///
+  ///     .skip_cleanup()  // "skip_cleanup": true
   Test& skip_cleanup(bool on = true) TFPP_LIFETIMEBOUND { return set("skip_cleanup", on); }
 };
 

@@ -7,33 +7,57 @@
 #include <source_location>
 #include <string_view>
 
+/// The `terraform` block and its nested blocks.
 namespace tfpp {
 inline namespace v1 {
 
-/// What a module requires of a provider. Empty members are not written.
+/// An entry of `required_providers`. Empty members are omitted.
+///
+/// @see https://developer.hashicorp.com/terraform/language/providers/requirements
 struct RequiredProvider {
-  /// `[host/][namespace/]type`: `hashicorp/aws`. From Terraform 1.17 on it may be a template that
-  /// refers to constants, and so may the version: `app.terraform.io/${var.organization}/aws`.
+  /// The source address, `[host/][namespace/]type`, such as `hashicorp/aws`. Since Terraform 1.17,
+  /// the source and version may be templates that refer to constants:
+  /// `app.terraform.io/${var.organization}/aws`.
   std::string_view source{};
-  /// A version constraint: `~> 5.0`.
+  /// A version constraint, such as `~> 5.0`.
   std::string_view version{};
-  /// Configurations that the caller must pass, each `LOCAL_NAME.ALIAS`: `{"aws.replica"}`.
+  /// The aliased configurations that callers must pass, such as `{"aws.replica"}`.
   std::initializer_list<std::string_view> configuration_aliases{};
 };
 
-/// HCP Terraform or Terraform Enterprise as the place of state and runs.
+/// A `cloud` block, which uses HCP Terraform or Terraform Enterprise for state and runs.
 ///
-///     .cloud(Cloud().organization("acme").workspaces({{"name", "web"}}))
+///     Cloud().organization("acme").workspaces({{"name", "web"}})
+///     // "cloud": {"organization": "acme", "workspaces": {"name": "web"}}
+///
+/// @see https://developer.hashicorp.com/terraform/cli/cloud/settings
 class Cloud : public FluentBody<Cloud> {
  public:
   explicit Cloud(const std::source_location& where = std::source_location::current())
       : FluentBody(grammar::cloud_block, "cloud", {}, where) {}
+
+  /// Sets the organization that owns the workspaces.
+  ///
+  ///     .organization("acme")  // "organization": "acme"
   Cloud& organization(const ValueView& name) TFPP_LIFETIMEBOUND {
     return set("organization", name);
   }
+
+  /// Sets the host to connect to. The default is `app.terraform.io`.
+  ///
+  ///     .hostname("tfe.example.com")  // "hostname": "tfe.example.com"
   Cloud& hostname(const ValueView& name) TFPP_LIFETIMEBOUND { return set("hostname", name); }
+
+  /// Sets the API token. It is written in plain text, so prefer `terraform login`.
+  ///
+  ///     .token("secret")  // "token": "secret"
   Cloud& token(const ValueView& token) TFPP_LIFETIMEBOUND { return set("token", token); }
-  /// Which workspaces: `name`, or `tags`, and `project`.
+
+  /// Selects workspaces by `name` or by `tags`, optionally within a `project`.
+  ///
+  ///     .workspaces({{"tags", List{"web"}}})  // "workspaces": {"tags": ["web"]}
+  ///
+  /// @throws Error if there is already a `workspaces` block.
   Cloud& workspaces(std::initializer_list<MemberView> arguments,
                     const std::source_location& where = std::source_location::current())
       TFPP_LIFETIMEBOUND {
@@ -41,26 +65,31 @@ class Cloud : public FluentBody<Cloud> {
   }
 };
 
-/// Settings of the module: versions, providers, where the state is kept.
+/// A `terraform` block, which configures required versions, providers and state storage.
 ///
-///     Terraform().required_version(">= 1.5").required_provider("aws", {.source = "hashicorp/aws",
-///     .version = "~> 5.0"})
+///     Terraform().required_version(">= 1.5")  // "terraform": {"required_version": ">= 1.5"}
 ///
-///     "terraform": { "required_version": ">= 1.5",
-///                    "required_providers": { "aws": { "source": "hashicorp/aws", "version":
-///                    "~> 5.0" } } }
+/// @see https://developer.hashicorp.com/terraform/language/block/terraform
 class Terraform : public FluentBody<Terraform> {
  public:
   explicit Terraform(const std::source_location& where = std::source_location::current())
       : FluentBody(grammar::terraform_block, "terraform", {}, where) {}
 
-  /// Which versions of Terraform may run this: `">= 1.5, < 2.0"`.
+  /// Constrains the Terraform versions that may run the module.
+  ///
+  ///     .required_version(">= 1.5, < 2.0")  // "required_version": ">= 1.5, < 2.0"
+  ///
+  /// @throws Error if `constraint` is not a valid version constraint.
   Terraform& required_version(std::string_view constraint) TFPP_LIFETIMEBOUND {
     return set("required_version", constraint);
   }
 
-  /// Adds a provider to `required_providers`; a second call with the same name replaces the first.
-  /// @throws Error unless `local_name` is a provider's local name.
+  /// Adds an entry to `required_providers`, replacing any entry with the same name.
+  ///
+  ///     .required_provider("aws", {.source = "hashicorp/aws", .version = "~> 5.0"})
+  ///     // "required_providers": {"aws": {"source": "hashicorp/aws", "version": "~> 5.0"}}
+  ///
+  /// @throws Error if `local_name` is not a valid provider name.
   Terraform& required_provider(std::string_view local_name, const RequiredProvider& requirement,
                                const std::source_location& where = std::source_location::current())
       TFPP_LIFETIMEBOUND {
@@ -73,12 +102,15 @@ class Terraform : public FluentBody<Terraform> {
     return *this;
   }
 
-  /// Where the state is kept. Terraform reads these arguments literally, OpenTofu from 1.8 as
-  /// expressions: text with
-  /// `${` or `%{` is refused when it is written, unless the writer has a target.
+  /// Adds the backend that stores the state.
   ///
-  ///     .backend("s3", {{"bucket", "states"}, {"key", "web"}})     "backend": { "s3": { "bucket":
-  ///     "states", "key": "web" } }
+  ///     .backend("s3", {{"bucket", "states"}})  // "backend": {"s3": {"bucket": "states"}}
+  ///
+  /// Terraform reads the arguments literally, but OpenTofu 1.8 evaluates them. Writing an
+  /// expression, or a string with `${` or `%{`, therefore throws `Error` unless
+  /// `WriteOptions::target` is set.
+  ///
+  /// @throws Error if there is already a `backend` or `cloud` block.
   Terraform& backend(std::string_view type, std::initializer_list<MemberView> arguments,
                      const std::source_location& where = std::source_location::current())
       TFPP_LIFETIMEBOUND {
@@ -89,25 +121,43 @@ class Terraform : public FluentBody<Terraform> {
       TFPP_LIFETIMEBOUND {
     return block("backend", {type}, body, where);
   }
-  /// Excludes `backend`.
+
+  /// Adds the `cloud` block, which is an alternative to a backend.
+  ///
+  ///     .cloud(Cloud().organization("acme"))  // "cloud": {"organization": "acme"}
+  ///
+  /// @throws Error if there is already a `backend` or `cloud` block.
   Terraform& cloud(const Cloud& cloud) TFPP_LIFETIMEBOUND { return block(cloud); }
-  /// Data for a provider about this module; expressions are evaluated when its resources are
-  /// planned.
+
+  /// Passes metadata about this module to a provider. Expressions are evaluated when the provider's
+  /// resources are planned.
+  ///
+  ///     .provider_meta("google", {{"module_name", "net"}})
+  ///     // "provider_meta": {"google": {"module_name": "net"}}
   Terraform& provider_meta(std::string_view local_name, std::initializer_list<MemberView> arguments,
                            const std::source_location& where = std::source_location::current())
       TFPP_LIFETIMEBOUND {
     return block("provider_meta", {local_name}, arguments, where);
   }
-  /// Language experiments; released versions of Terraform refuse any.
+
+  /// Enables language experiments. Stable Terraform releases reject all experiments.
+  ///
+  ///     .experiments(List{"example"})  // "experiments": ["example"]
   Terraform& experiments(const ValueView& names) TFPP_LIFETIMEBOUND {
     return set("experiments", names);
   }
-  /// State and plan encryption (OpenTofu 1.7): an `Encryption`.
+
+  /// Adds an `Encryption` block, which encrypts state and plans (OpenTofu 1.7).
+  ///
+  ///     .encryption(Encryption().key_provider(key).method(aes).state(EncryptionTarget(aes)))
+  ///     // "encryption": {"key_provider": {...}, "method": {...}, "state": {...}}
+  ///
+  /// @throws Error if there is already an `encryption` block.
   template <std::derived_from<detail::BodyStore> B>
   requires(!std::same_as<B, Body>) Terraform& encryption(const B& encryption) TFPP_LIFETIMEBOUND {
     return block(encryption);
   }
-  /// The same from a body.
+  /// Like the overload above, but takes the contents of the block as a `Body`.
   Terraform& encryption(const Body& body, const std::source_location& where =
                                               std::source_location::current()) TFPP_LIFETIMEBOUND {
     return block("encryption", body, where);

@@ -10,59 +10,98 @@
 namespace tfpp {
 inline namespace v1 {
 
-/// An input variable.
+/// A `variable` block, which declares an input of a module.
 ///
 ///     Variable("env").type(types::string).default_("dev")
+///     // "variable": {"env": {"type": "string", "default": "dev"}}
 ///
-///     "variable": { "env": { "type": "string", "default": "dev" } }
+/// @see https://developer.hashicorp.com/terraform/language/values/variables
 class Variable : public FluentBody<Variable> {
  public:
-  /// @throws Error unless `name` is an identifier and none of those that `module` blocks use
-  /// themselves.
+  /// @throws Error if `name` is not an identifier or is reserved in `module` blocks, like `source`.
   explicit Variable(std::string_view name,
                     const std::source_location& where = std::source_location::current())
       : FluentBody(grammar::variable_block, "variable", {&name, 1}, where) {}
 
-  /// What values are accepted.
+  /// Sets the type constraint.
+  ///
+  ///     .type(types::list(types::string))  // "type": "list(string)"
   Variable& type(const Type& type) TFPP_LIFETIMEBOUND { return set("type", type.text()); }
-  /// The value when none is given. Terraform reads it literally: markers such as `${` have no
-  /// meaning, and an expression does not compile. `nullptr` makes the variable optional with the
-  /// default null.
-  /// An empty optional removes the default.
+
+  /// Sets the default value, which makes the variable optional. An empty `std::optional` removes
+  /// it.
+  ///
+  ///     .default_("dev")    // "default": "dev"
+  ///     .default_(nullptr)  // "default": null
+  ///
+  /// Terraform reads the default literally, so `${` has no special meaning and passing an `Expr`
+  /// does not compile. Writing a default that clearly does not fit the type throws `Error`.
+  ///
+  /// @throws Error if `value` is a `Value`, `Object` or `List` that contains an expression.
   Variable& default_(const LiteralView& value) TFPP_LIFETIMEBOUND {
     if (!value.is_absent()) return set("default", Literal(value));
     erase("default");
     return *this;
   }
+
+  /// Describes the variable to users of the module.
+  ///
+  ///     .description("The environment.")  // "description": "The environment."
   Variable& description(std::string_view text) TFPP_LIFETIMEBOUND {
     return set("description", text);
   }
-  /// Keeps the value out of what Terraform prints.
+
+  /// Hides the value in Terraform's output.
+  ///
+  ///     .sensitive()  // "sensitive": true
   Variable& sensitive(bool on = true) TFPP_LIFETIMEBOUND { return set("sensitive", on); }
-  /// Whether null is a value; if not, null stands for the default.
+
+  /// Sets whether the value may be null. If not, passing null selects the default.
+  ///
+  ///     .nullable(false)  // "nullable": false
   Variable& nullable(bool on) TFPP_LIFETIMEBOUND { return set("nullable", on); }
-  /// Keeps the value out of plan and state (Terraform 1.10, OpenTofu 1.11).
+
+  /// Keeps the value out of plans and state (Terraform 1.10, OpenTofu 1.11).
+  ///
+  ///     .ephemeral()  // "ephemeral": true
   Variable& ephemeral(bool on = true) TFPP_LIFETIMEBOUND { return set("ephemeral", on); }
-  /// Why callers should stop setting it (Terraform 1.15, OpenTofu 1.10).
+
+  /// Marks the variable as deprecated (Terraform 1.15, OpenTofu 1.10).
+  ///
+  ///     .deprecated("Use region instead.")  // "deprecated": "Use region instead."
   Variable& deprecated(std::string_view reason) TFPP_LIFETIMEBOUND {
     return set("deprecated", reason);
   }
-  /// Its value is known before planning, so that module sources can use it (Terraform 1.15,
-  /// OpenTofu 1.12).
+
+  /// Requires the value to be known before planning, so that module sources can use it (Terraform
+  /// 1.15, OpenTofu 1.12).
+  ///
+  ///     .const_()  // "const": true
   Variable& const_(bool on = true) TFPP_LIFETIMEBOUND { return set("const", on); }
 
-  /// A rule for values; the condition must refer to this variable. May be called several times.
+  /// Adds a validation rule. The condition must refer to this variable.
+  ///
+  ///     .validation(var("n") > 0, "n must be positive.")
+  ///     // "validation": {"condition": "${var.n > 0}", "error_message": "n must be positive."}
   Variable& validation(const ValueView& condition, const ValueView& error_message,
                        const std::source_location& where = std::source_location::current())
       TFPP_LIFETIMEBOUND {
     return block("validation", {{"condition", condition}, {"error_message", error_message}}, where);
   }
 
-  /// `var.NAME`
+  /// Returns a reference to this variable.
+  ///
+  ///     Variable("env").ref()  // var.env
   [[nodiscard]] Expr ref() const { return var(referred_label(0)); }
-  /// An attribute of its value.
+
+  /// Returns a reference to an attribute of the variable's value.
+  ///
+  ///     Variable("server").attr("port")  // var.server.port
   [[nodiscard]] Expr attr(std::string_view name) const { return ref().attr(name); }
-  /// An element of its value.
+
+  /// Returns a reference to an element of the variable's value.
+  ///
+  ///     Variable("zones")[0]  // var.zones[0]
   [[nodiscard]] Expr operator[](const ValueView& key) const { return ref()[key]; }
 };
 
