@@ -65,8 +65,8 @@ inline Literal empty_value(const EvaluatedType& type) {
     if (const ValueReader value = variable.get("default")) {
       out.set(name, Literal(value.as<Value>()));
     } else {
-      out.set(name,
-              detail::empty_value(type ? TypeConstraint(type.as_type()).type() : EvaluatedType()));
+      out.set(name, detail::empty_value(type ? detail::TypeConstraint(type.as_type()).type()
+                                             : EvaluatedType()));
     }
     if (const ValueReader description = variable.get("description"))
       out.comment(detail::joined({name, ": ", description.as_string()}));

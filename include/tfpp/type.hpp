@@ -6,6 +6,7 @@
 #include <tfpp/expr/known_type.hpp>
 #include <tfpp/expr/native.hpp>
 #include <tfpp/expr/native_printer.hpp>
+#include <tfpp/expr/operators.hpp>
 #include <tfpp/syntax/type_printer.hpp>
 
 #include <concepts>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/expr/operators.hpp>
 #include <tfpp/fwd.hpp>
 #include <tfpp/tape/tape_encoder.hpp>
 

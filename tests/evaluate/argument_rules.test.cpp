@@ -11,6 +11,16 @@
 namespace evaluate_argument_rules_tests {
 
 using namespace tfpp;
+using detail::check_condition;
+using detail::check_count;
+using detail::check_default;
+using detail::check_dynamic_for_each;
+using detail::check_for_each;
+using detail::check_import_for_each;
+using detail::check_import_id;
+using detail::check_validation_condition;
+using detail::convert;
+using detail::TypeConstraint;
 using namespace tfpp_test;
 
 EvaluatedValue value_of(std::string_view native) {

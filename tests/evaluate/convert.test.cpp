@@ -12,6 +12,8 @@
 namespace evaluate_convert_tests {
 
 using namespace tfpp;
+using detail::convert;
+using detail::Converted;
 using namespace tfpp_test;
 
 EvaluatedType type_named(std::string_view words) {

@@ -11,6 +11,9 @@
 namespace evaluate_type_constraint_tests {
 
 using namespace tfpp;
+using detail::convert;
+using detail::Converted;
+using detail::TypeConstraint;
 using namespace tfpp_test;
 
 std::string converted(std::string_view native, std::string_view constraint) {

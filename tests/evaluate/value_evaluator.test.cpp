@@ -13,6 +13,8 @@
 namespace evaluate_value_evaluator_tests {
 
 using namespace tfpp;
+using detail::EvaluatedArgument;
+using detail::ValueProblem;
 using namespace tfpp_test;
 
 /// What the value of an output yields that is this JSON; of faults each with its place.
@@ -24,8 +26,8 @@ std::string yields_json(std::string_view json, std::string_view block = "output"
   BOOST_REQUIRE(loaded);
   const Document& document = *loaded;
   EvaluationScope nothing;
-  const EvaluatedArgument result =
-      evaluate(document.at(block == "output" ? "output.o" : "var.o").get(argument), nothing);
+  const EvaluatedArgument result = detail::evaluate_value(
+      document.at(block == "output" ? "output.o" : "var.o").get(argument), nothing);
   if (result.ok()) return native_text(result.value).value_or("?");
   std::string out;
   for (const ValueProblem& fault : result.problems) {
@@ -72,7 +74,8 @@ BOOST_AUTO_TEST_CASE(a_duplicate_points_to_the_earlier_key) {
   BOOST_REQUIRE(loaded);
   const Document& document = *loaded;
   EvaluationScope nothing;
-  const EvaluatedArgument result = evaluate(document.at("output.o").get("value"), nothing);
+  const EvaluatedArgument result =
+      detail::evaluate_value(document.at("output.o").get("value"), nothing);
   BOOST_REQUIRE(result.problems.size() == 1U);
   const ValueProblem& fault = result.problems.front();
   BOOST_TEST(fault.is_key);
@@ -83,7 +86,7 @@ BOOST_AUTO_TEST_CASE(a_duplicate_points_to_the_earlier_key) {
 
 BOOST_AUTO_TEST_CASE(a_missing_value_evaluates_to_nothing) {
   EvaluationScope nothing;
-  const EvaluatedArgument result = evaluate(ValueReader(), nothing);
+  const EvaluatedArgument result = detail::evaluate_value(ValueReader(), nothing);
   BOOST_TEST(result.ok());
   BOOST_TEST(!result.value.is_known());
 }

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "commands.hpp"
 #include <tfpp/load_directory.hpp>
-#include <tfpp/terraform/program.hpp>
-#include <tfpp/terraform/temporary_directory.hpp>
+#include <tfpp/terraform.hpp>
 
 #include <filesystem>
 #include <fstream>

@@ -17,7 +17,9 @@ inline namespace v1 {
 ///     // "action": {"aws_lambda_invoke": {"notify": {"config": {"function_name": "notify"}}}}
 ///
 /// @see https://developer.hashicorp.com/terraform/language/block/action
-class Action : public FluentBody<Action>, public Repetition<Action>, public ProviderChoice<Action> {
+class Action : public FluentBody<Action>,
+               public WithCountAndForEach<Action>,
+               public WithProvider<Action> {
  public:
   /// @throws Error if `type` or `name` is not an identifier.
   Action(std::string_view type, std::string_view name,

@@ -81,7 +81,7 @@ class Removed : public FluentBody<Removed> {
 ///     Import(web).id("i-123")  // "import": {"to": "aws_instance.web", "id": "i-123"}
 ///
 /// @see https://developer.hashicorp.com/terraform/language/block/import
-class Import : public FluentBody<Import>, public ProviderChoice<Import> {
+class Import : public FluentBody<Import>, public WithProvider<Import> {
  public:
   /// @param to A resource or resource instance. The key may be an expression: `web[each::key]`.
   /// @throws Error if `to` is not an address.

@@ -18,7 +18,7 @@ inline namespace v1 {
 ///
 /// @see https://developer.hashicorp.com/terraform/language/expressions/custom-conditions
 template <class Derived>
-class Preconditions {
+class WithPreconditions {
  public:
   /// Adds a condition that is checked before the object is evaluated. If it is false, Terraform
   /// fails with `error_message`.
@@ -104,7 +104,7 @@ class ActionTrigger : public FluentBody<ActionTrigger> {
 /// resource throws `Error`; conditions are allowed there too.
 ///
 /// @see https://developer.hashicorp.com/terraform/language/meta-arguments/lifecycle
-class Lifecycle : public FluentBody<Lifecycle>, public Preconditions<Lifecycle> {
+class Lifecycle : public FluentBody<Lifecycle>, public WithPreconditions<Lifecycle> {
  public:
   explicit Lifecycle(const std::source_location& where = std::source_location::current())
       : FluentBody(grammar::resource_lifecycle_block, "lifecycle", {}, where) {}

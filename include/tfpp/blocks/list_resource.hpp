@@ -18,8 +18,8 @@ inline namespace v1 {
 ///
 /// @see https://developer.hashicorp.com/terraform/language/block/tfquery/list
 class ListResource : public FluentBody<ListResource>,
-                     public Repetition<ListResource>,
-                     public ProviderChoice<ListResource> {
+                     public WithCountAndForEach<ListResource>,
+                     public WithProvider<ListResource> {
  public:
   /// @throws Error if `type` or `name` is not an identifier.
   ListResource(std::string_view type, std::string_view name,

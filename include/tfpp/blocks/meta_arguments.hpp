@@ -40,13 +40,13 @@ class ProviderReference {
 
 /// A type that identifies a provider configuration, such as `Provider` or `ProviderReference`.
 template <class T>
-concept NamesProvider = std::same_as<T, ProviderReference> || requires(const T& t) {
+concept ProviderLike = std::same_as<T, ProviderReference> || requires(const T& t) {
   { t.ref() } -> std::same_as<ProviderReference>;
 };
 
 namespace detail {
 
-template <NamesProvider T>
+template <ProviderLike T>
 ProviderReference provider_reference(const T& provider) {
   if constexpr (std::same_as<T, ProviderReference>) {
     return provider;
@@ -62,7 +62,7 @@ ProviderReference provider_reference(const T& provider) {
 /// @see https://developer.hashicorp.com/terraform/language/meta-arguments/count
 /// @see https://developer.hashicorp.com/terraform/language/meta-arguments/for_each
 template <class Derived>
-class Repetition {
+class WithCountAndForEach {
  public:
   /// Sets the number of instances to a number or a numeric expression.
   ///
@@ -92,7 +92,7 @@ class Repetition {
 ///
 /// @see https://developer.hashicorp.com/terraform/language/meta-arguments/depends_on
 template <class Derived>
-class Dependencies {
+class WithDependsOn {
  public:
   /// Appends dependencies, given as blocks or as references such as
   /// `resource("aws_instance", "web")`.
@@ -125,13 +125,13 @@ class Dependencies {
 ///
 /// @see https://developer.hashicorp.com/terraform/language/meta-arguments/resource-provider
 template <class Derived>
-class ProviderChoice {
+class WithProvider {
  public:
   /// Selects a provider configuration other than the default.
   ///
   ///     .provider(west)                              // "provider": "aws.west"
   ///     .provider(ProviderReference("aws", "east"))  // "provider": "aws.east"
-  template <NamesProvider P>
+  template <ProviderLike P>
   Derived& provider(const P& provider) TFPP_LIFETIMEBOUND {
     return static_cast<Derived&>(*this).set("provider",
                                             detail::provider_reference(provider).text());

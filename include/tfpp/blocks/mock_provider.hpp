@@ -17,7 +17,7 @@ inline namespace v1 {
 ///
 ///     MockResource("aws_instance").defaults({{"id", "i-1"}})
 ///     // "mock_resource": {"aws_instance": {"defaults": {"id": "i-1"}}}
-class MockResource : public FluentBody<MockResource>, public OverrideTime<MockResource> {
+class MockResource : public FluentBody<MockResource>, public WithOverrideDuring<MockResource> {
  public:
   explicit MockResource(std::string_view type,
                         const std::source_location& where = std::source_location::current())
@@ -32,7 +32,7 @@ class MockResource : public FluentBody<MockResource>, public OverrideTime<MockRe
 ///
 ///     MockData("aws_ami").defaults({{"id", "ami-1"}})
 ///     // "mock_data": {"aws_ami": {"defaults": {"id": "ami-1"}}}
-class MockData : public FluentBody<MockData>, public OverrideTime<MockData> {
+class MockData : public FluentBody<MockData>, public WithOverrideDuring<MockData> {
  public:
   explicit MockData(std::string_view type,
                     const std::source_location& where = std::source_location::current())
@@ -48,7 +48,7 @@ class MockData : public FluentBody<MockData>, public OverrideTime<MockData> {
 ///
 ///     MockEphemeral("random_password").defaults({{"result", "x"}})
 ///     // "mock_ephemeral": {"random_password": {"defaults": {"result": "x"}}}
-class MockEphemeral : public FluentBody<MockEphemeral>, public OverrideTime<MockEphemeral> {
+class MockEphemeral : public FluentBody<MockEphemeral>, public WithOverrideDuring<MockEphemeral> {
  public:
   explicit MockEphemeral(std::string_view type,
                          const std::source_location& where = std::source_location::current())
@@ -64,8 +64,8 @@ class MockEphemeral : public FluentBody<MockEphemeral>, public OverrideTime<Mock
 ///
 ///     MockProvider("aws")  // "mock_provider": {"aws": {}}
 class MockProvider : public FluentBody<MockProvider>,
-                     public OverrideTime<MockProvider>,
-                     public ObjectOverrides<MockProvider> {
+                     public WithOverrideDuring<MockProvider>,
+                     public WithOverrides<MockProvider> {
  public:
   /// @param local_name The provider's local name in the module under test.
   /// @throws Error if `local_name` is not a valid provider name.

@@ -13,7 +13,7 @@ inline namespace v1 {
 /// One entry of `providers`: a name in the child module and the configuration passed under that
 /// name.
 struct ProviderMapping {
-  template <NamesProvider P>
+  template <ProviderLike P>
   ProviderMapping(std::string_view in_child, const P& in_caller)
       : name(in_child), configuration(detail::provider_reference(in_caller)) {}
   std::string_view name;
@@ -43,7 +43,9 @@ struct ProviderMappings {
 ///     // "module": {"net": {"source": "./net", "cidr": "10.0.0.0/16"}}
 ///
 /// @see https://developer.hashicorp.com/terraform/language/block/module
-class Module : public FluentBody<Module>, public Repetition<Module>, public Dependencies<Module> {
+class Module : public FluentBody<Module>,
+               public WithCountAndForEach<Module>,
+               public WithDependsOn<Module> {
  public:
   /// @throws Error if `name` is not an identifier.
   explicit Module(std::string_view name,

@@ -18,8 +18,8 @@ inline namespace v1 {
 ///
 /// @see https://developer.hashicorp.com/terraform/language/values/outputs
 class Output : public FluentBody<Output>,
-               public Preconditions<Output>,
-               public Dependencies<Output> {
+               public WithPreconditions<Output>,
+               public WithDependsOn<Output> {
  public:
   /// @throws Error if `name` is not an identifier.
   explicit Output(std::string_view name,

@@ -26,7 +26,7 @@ constexpr std::string_view command_name(Command command) noexcept {
 
 /// A mixin that adds `override_during` to the block class `Derived`.
 template <class Derived>
-class OverrideTime {
+class WithOverrideDuring {
  public:
   /// Sets the operation in which the fake values become known. The default is `apply` (Terraform
   /// 1.11).
@@ -43,7 +43,7 @@ class OverrideTime {
 ///     OverrideResource(web).values({{"id", "i-1"}})
 ///     // "override_resource": {"target": "aws_instance.web", "values": {"id": "i-1"}}
 class OverrideResource : public FluentBody<OverrideResource>,
-                         public OverrideTime<OverrideResource> {
+                         public WithOverrideDuring<OverrideResource> {
  public:
   /// @param target A resource or resource instance, possibly in a child module:
   ///   `module("net").attr("aws_vpc").attr("main")`.
@@ -67,7 +67,7 @@ class OverrideResource : public FluentBody<OverrideResource>,
 ///
 ///     OverrideData(data("aws_ami", "base")).values({{"id", "ami-1"}})
 ///     // "override_data": {"target": "data.aws_ami.base", "values": {"id": "ami-1"}}
-class OverrideData : public FluentBody<OverrideData>, public OverrideTime<OverrideData> {
+class OverrideData : public FluentBody<OverrideData>, public WithOverrideDuring<OverrideData> {
  public:
   /// @throws Error if `target` is not an address.
   explicit OverrideData(const ValueView& target,
@@ -87,7 +87,7 @@ class OverrideData : public FluentBody<OverrideData>, public OverrideTime<Overri
 ///     OverrideEphemeral(ephemeral("random_password", "db")).values({{"result", "x"}})
 ///     // "override_ephemeral": {"target": "ephemeral.random_password.db", "values": {...}}
 class OverrideEphemeral : public FluentBody<OverrideEphemeral>,
-                          public OverrideTime<OverrideEphemeral> {
+                          public WithOverrideDuring<OverrideEphemeral> {
  public:
   /// @throws Error if `target` is not an address.
   explicit OverrideEphemeral(const ValueView& target,
@@ -106,7 +106,8 @@ class OverrideEphemeral : public FluentBody<OverrideEphemeral>,
 ///
 ///     OverrideModule(net).outputs({{"vpc_id", "vpc-1"}})
 ///     // "override_module": {"target": "module.net", "outputs": {"vpc_id": "vpc-1"}}
-class OverrideModule : public FluentBody<OverrideModule>, public OverrideTime<OverrideModule> {
+class OverrideModule : public FluentBody<OverrideModule>,
+                       public WithOverrideDuring<OverrideModule> {
  public:
   /// @param target A module call or module instance.
   /// @throws Error if `target` is not an address.
@@ -124,7 +125,7 @@ class OverrideModule : public FluentBody<OverrideModule>, public OverrideTime<Ov
 /// A mixin that adds resource and data source overrides to the block class `Derived`. Adding a
 /// block to a file throws `Error` if the block overrides the same target twice.
 template <class Derived>
-class ObjectOverrides {
+class WithOverrides {
  public:
   /// Overrides a resource.
   ///

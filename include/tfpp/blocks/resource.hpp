@@ -29,9 +29,9 @@ struct TypeAndName {
 /// so `set` and `block` accept any name that Terraform does not reserve.
 template <class Derived>
 class ProviderObject : public FluentBody<Derived>,
-                       public Repetition<Derived>,
-                       public Dependencies<Derived>,
-                       public ProviderChoice<Derived> {
+                       public WithCountAndForEach<Derived>,
+                       public WithDependsOn<Derived>,
+                       public WithProvider<Derived> {
  public:
   using FluentBody<Derived>::FluentBody;
 

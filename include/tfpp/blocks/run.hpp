@@ -124,7 +124,7 @@ class RunPlanOptions : public FluentBody<RunPlanOptions> {
 ///
 ///     Run("scales").variables({{"size", 3}}).assert_(output("size") == 3, "Wrong size.")
 ///     // "run": [{"scales": {"variables": {"size": 3}, "assert": {...}}}]
-class Run : public FluentBody<Run>, public ObjectOverrides<Run> {
+class Run : public FluentBody<Run>, public WithOverrides<Run> {
  public:
   /// @throws Error if `name` is not an identifier.
   explicit Run(std::string_view name,

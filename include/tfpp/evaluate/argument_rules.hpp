@@ -14,6 +14,7 @@
 /// evaluated without errors, and returns the violation if there is one.
 namespace tfpp {
 inline namespace v1 {
+namespace detail {
 
 /// Checks the `count` of a resource, data source or module.
 inline std::optional<Finding> check_count(const EvaluatedValue& value) {
@@ -73,8 +74,7 @@ inline std::optional<Finding> check_for_each(const EvaluatedValue& value) {
   }
   if (value.is_null()) return Finding{rule, "for_each is null" + expected};
   if (value.type().is_dynamic()) return std::nullopt;
-  const std::string is_of_type =
-      "for_each is " + detail::with_article(value.type().name()) + expected;
+  const std::string is_of_type = "for_each is " + with_article(value.type().name()) + expected;
   if (value.kind() != map && value.kind() != set && value.kind() != object) {
     return Finding{
         rule, is_of_type +
@@ -98,7 +98,7 @@ inline std::optional<Finding> check_import_for_each(const EvaluatedValue& value)
                    "the imported objects."};
   }
   if (!value.type().is_primitive()) return std::nullopt;
-  return Finding{rule, "for_each is " + detail::with_article(value.type().name()) +
+  return Finding{rule, "for_each is " + with_article(value.type().name()) +
                            "; expected a list, set, map, tuple or object."};
 }
 
@@ -107,8 +107,7 @@ inline std::optional<Finding> check_dynamic_for_each(const EvaluatedValue& value
   const Rule& rule = rules::invalid_dynamic_for_each;
   const bool is_scalar = value.type().is_primitive();
   if (!is_scalar && !value.is_null()) return std::nullopt;
-  return Finding{rule, "for_each is " +
-                           (is_scalar ? detail::with_article(value.type().name()) : "null") +
+  return Finding{rule, "for_each is " + (is_scalar ? with_article(value.type().name()) : "null") +
                            "; expected a list, set, map, tuple or object."};
 }
 
@@ -161,5 +160,6 @@ inline std::optional<Finding> check_validation_condition(const EvaluatedValue& v
   return Finding(rules::invalid_validation_result, std::move(finding->detail));
 }
 
+}  // namespace detail
 }  // namespace v1
 }  // namespace tfpp

@@ -15,6 +15,7 @@
 
 namespace tfpp {
 inline namespace v1 {
+namespace detail {
 
 /// Why a value does not convert.
 struct ConversionFault {
@@ -39,8 +40,6 @@ struct Converted {
 
   [[nodiscard]] bool ok() const noexcept { return !fault; }
 };
-
-namespace detail {
 
 class Converter {
  public:
@@ -303,8 +302,6 @@ class Converter {
   std::optional<ConversionFault> fault_{};
 };
 
-}  // namespace detail
-
 /// Converts a value to a type, as Terraform does for function arguments and variable defaults:
 /// between numbers and strings, from tuples to lists, and from objects to maps. An unknown value
 /// stays unknown, and fails only if no value of its type could convert.
@@ -317,7 +314,7 @@ class Converter {
 /// @see https://developer.hashicorp.com/terraform/language/expressions/types#type-conversion
 inline Converted convert(const EvaluatedValue& value, const EvaluatedType& type,
                          EvaluationBudget& budget) {
-  return detail::Converter(value, budget).convert(type);
+  return Converter(value, budget).convert(type);
 }
 /// Converts with the default budget.
 inline Converted convert(const EvaluatedValue& value, const EvaluatedType& type) {
@@ -325,5 +322,6 @@ inline Converted convert(const EvaluatedValue& value, const EvaluatedType& type)
   return convert(value, type, budget);
 }
 
+}  // namespace detail
 }  // namespace v1
 }  // namespace tfpp

@@ -18,7 +18,6 @@
 
 namespace tfpp {
 inline namespace v1 {
-
 namespace detail {
 
 /// The defaults of optional attributes in a type constraint.
@@ -88,8 +87,6 @@ class DefaultsReader {
   std::string_view source_;
 };
 
-}  // namespace detail
-
 /// A type constraint that values can be converted to, with the defaults of its optional attributes.
 class TypeConstraint {
  public:
@@ -98,8 +95,8 @@ class TypeConstraint {
   /// Takes linear time, apart from sorting attributes.
   explicit TypeConstraint(const Type& type) {
     const ParsedSyntax parsed = parse_expression(type.text());
-    type_ = detail::type_of_words(parsed.tree().root());
-    defaults_ = detail::DefaultsReader(type.text()).read(parsed.tree().root());
+    type_ = type_of_words(parsed.tree().root());
+    defaults_ = DefaultsReader(type.text()).read(parsed.tree().root());
   }
 
   /// Returns the type, with its optional attributes marked.
@@ -109,13 +106,13 @@ class TypeConstraint {
   /// variable value.
   [[nodiscard]] Converted convert(const EvaluatedValue& value) const {
     EvaluationBudget budget;
-    return tfpp::convert(defaults_ ? filled(value, *defaults_) : value, type_, budget);
+    return detail::convert(defaults_ ? filled(value, *defaults_) : value, type_, budget);
   }
 
  private:
   using Value = EvaluatedValue;
 
-  static Value filled(const Value& value, const detail::TypeDefaults& defaults) {
+  static Value filled(const Value& value, const TypeDefaults& defaults) {
     if (!value.has_content() || value.type().is_primitive()) return value;
     const bool has_keys =
         value.kind() == EvaluatedKind::map || value.kind() == EvaluatedKind::object;
@@ -123,7 +120,7 @@ class TypeConstraint {
         .with_marks(value.marks());
   }
 
-  static Value filled_elements(const Value& value, const detail::TypeDefaults& defaults) {
+  static Value filled_elements(const Value& value, const TypeDefaults& defaults) {
     std::vector<Value> elements;
     for (std::size_t i = 0; i < value.size(); ++i) {
       const auto* inner = defaults.find(defaults.is_tuple, std::to_string(i));
@@ -133,7 +130,7 @@ class TypeConstraint {
     return elements.empty() ? value : Value::tuple(std::move(elements));
   }
 
-  static Value filled_members(const Value& value, const detail::TypeDefaults& defaults) {
+  static Value filled_members(const Value& value, const TypeDefaults& defaults) {
     std::map<std::string, Value, std::less<>> members;
     for (std::size_t i = 0; i < value.size(); ++i) {
       const auto* inner = defaults.find(defaults.is_object, value.key(i));
@@ -153,8 +150,9 @@ class TypeConstraint {
   }
 
   EvaluatedType type_{};
-  std::shared_ptr<const detail::TypeDefaults> defaults_{};
+  std::shared_ptr<const TypeDefaults> defaults_{};
 };
 
+}  // namespace detail
 }  // namespace v1
 }  // namespace tfpp

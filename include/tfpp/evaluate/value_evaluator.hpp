@@ -17,6 +17,7 @@
 
 namespace tfpp {
 inline namespace v1 {
+namespace detail {
 
 /// An error in part of an argument's value. `begin` and `end` refer to the text of `at`.
 struct ValueProblem : EvaluationProblem {
@@ -38,8 +39,6 @@ struct EvaluatedArgument {
 
   [[nodiscard]] bool ok() const noexcept { return problems.empty(); }
 };
-
-namespace detail {
 
 /// Evaluates a value on a tape as Terraform evaluates JSON. In expression positions, strings and
 /// object keys are templates.
@@ -165,22 +164,21 @@ class ValueEvaluator {
   std::vector<ValueProblem> faults_{};
 };
 
-}  // namespace detail
-
 /// Evaluates an argument's value, or part of it, as Terraform does at that position.
 ///
 ///     "value": {"a": 1, "${"a"}": 2}                    Duplicate object attribute
 ///
 /// A string that does not parse is unknown; the loader has already reported it.
-inline EvaluatedArgument evaluate(const ValueReader& value, EvaluationScope& scope,
-                                  EvaluationBudget& budget) {
-  return detail::ValueEvaluator(scope, budget).evaluate(value);
+inline EvaluatedArgument evaluate_value(const ValueReader& value, EvaluationScope& scope,
+                                        EvaluationBudget& budget) {
+  return ValueEvaluator(scope, budget).evaluate(value);
 }
 /// Evaluates with the default budget.
-inline EvaluatedArgument evaluate(const ValueReader& value, EvaluationScope& scope) {
+inline EvaluatedArgument evaluate_value(const ValueReader& value, EvaluationScope& scope) {
   EvaluationBudget budget;
-  return evaluate(value, scope, budget);
+  return evaluate_value(value, scope, budget);
 }
 
+}  // namespace detail
 }  // namespace v1
 }  // namespace tfpp

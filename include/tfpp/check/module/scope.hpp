@@ -62,7 +62,7 @@ class ModuleScope : public EvaluationScope {
 
   /// What a value of the module yields, with its faults.
   EvaluatedArgument evaluate(const ValueReader& value) {
-    return tfpp::evaluate(value, *this, budget_);
+    return evaluate_value(value, *this, budget_);
   }
   /// For all values of the module together.
   [[nodiscard]] EvaluationBudget& budget() noexcept { return budget_; }

@@ -97,7 +97,7 @@ class EvaluationCheck {
   static std::optional<Finding> fault_of_default(const BlockView& variable,
                                                  const EvaluatedValue& value) {
     const bool nullable = variable.get("nullable").try_as<bool>().value_or(true);
-    return tfpp::check_default(value, constraint_of(variable.get("type")), nullable);
+    return detail::check_default(value, constraint_of(variable.get("type")), nullable);
   }
 
   /// @param top the block around, or the body itself

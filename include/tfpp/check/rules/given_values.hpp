@@ -132,7 +132,7 @@ class GivenValues {
       // Conditions that refer to nothing are reported as such alone.
       if (!condition || !refers_to_anything(condition)) continue;
       ScopeWithVariable scope(scope_, name, value);
-      const EvaluatedArgument result = tfpp::evaluate(condition, scope, scope_.budget());
+      const EvaluatedArgument result = evaluate_value(condition, scope, scope_.budget());
       if (const bool is_false = report_condition(condition, result, problems); !is_false) continue;
       problems.add({rules::failed_validation,
                     joined({"The value does not pass a validation of ", variable.block.address(),
@@ -162,7 +162,7 @@ class GivenValues {
                          const EvaluatedValue& value) {
     const ValueReader text = validation.get("error_message");
     if (!text || value.deep_marks() != EvaluatedMarks::none) return ".";
-    const EvaluatedArgument message = tfpp::evaluate(text, scope, scope_.budget());
+    const EvaluatedArgument message = evaluate_value(text, scope, scope_.budget());
     const bool is_shown = message.ok() && message.value.has_content() &&
                           message.value.kind() == EvaluatedKind::string &&
                           message.value.deep_marks() == EvaluatedMarks::none;

@@ -146,7 +146,7 @@ class ImportCheck {
   /// @returns whether there is nothing wrong
   bool check_id(const ValueReader& id, EvaluationScope& scope) {
     if (!id.exists()) return true;
-    const EvaluatedArgument result = tfpp::evaluate(id, scope, scope_.budget());
+    const EvaluatedArgument result = evaluate_value(id, scope, scope_.budget());
     for (const ValueProblem& fault : result.problems) problems_.add(to_check_problem(fault));
     if (!result.ok()) return false;
     const auto fault = check_import_id(result.value);

@@ -81,7 +81,7 @@ class VariableValueCheck {
     if (variables_->takes_anything(name)) return;
     const ValueReader value = values.get(name);
     EvaluationScope nothing;
-    const EvaluatedArgument result = evaluate(value, nothing);
+    const EvaluatedArgument result = evaluate_value(value, nothing);
     if (!result.ok()) return;
     variables_->check(name, result.value, {value.node()}, problems_);
   }
