@@ -88,15 +88,15 @@ BOOST_AUTO_TEST_CASE(expressions_do_not_come_back) {
   };
   fails(List{1, var("x")},
         "the expression `var.x` has no value before Terraform evaluates it; a value for "
-        "Boost.JSON must not hold expressions");
+        "Boost.JSON must not contain expressions");
   fails(Object{{var("k"), 1}},
         "the expression `var.k` has no value before Terraform evaluates it; a value for "
-        "Boost.JSON must not hold expressions");
+        "Boost.JSON must not contain expressions");
   fails(raw("a ${b}"),
         "the expression `a ${b}` has no value before Terraform evaluates it; a value for "
-        "Boost.JSON must not hold expressions");
+        "Boost.JSON must not contain expressions");
   BOOST_TEST(back(raw("plain")) == R"("plain")");
-  fails(number("1e400"), "the number 1e400 does not fit a double, which is what Boost.JSON holds");
+  fails(number("1e400"), "the number 1e400 does not fit a double, so Boost.JSON cannot store it");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-/// Values of Boost.JSON as values of tfpp, and back. Include it before they are used:
+/// Converts between Boost.JSON values and tfpp values.
 ///
 ///     #include <tfpp/json.hpp>
 ///     const boost::json::value tags = boost::json::parse(R"({"Name": "web", "n": 1})");
 ///     Resource("aws_instance", "web").set("tags", tags);
 ///
 ///     "tags": { "Name": "web", "n": 1 }
+///
+/// @see https://developer.hashicorp.com/terraform/language/syntax/json#expression-mapping
 
 #include <tfpp/error.hpp>
 #include <tfpp/expr/value_sink.hpp>
@@ -33,17 +35,17 @@ inline namespace v1 {
 
 namespace detail {
 
-/// These types and nothing that converts to them, as nearly everything does.
+/// Requires the exact types, because almost anything converts to `boost::json::value`.
 template <class T>
 concept BoostJson = std::same_as<T, boost::json::value> || std::same_as<T, boost::json::object> ||
     std::same_as<T, boost::json::array> || std::same_as<T, boost::json::string>;
 
 }  // namespace detail
 
-/// Makes `boost::json::value`, `object`, `array` and `string` values that arguments take. Strings
-/// are text: `${` in them has no meaning. Integers keep all digits, a `double` is written with as
-/// many as tell it from every other.
-/// @throws Error for NaN and infinity
+/// Lets arguments accept `boost::json::value`, `object`, `array` and `string`. Strings are literal,
+/// so `${` has no special meaning. Integers keep all their digits, and a `double` is written with
+/// enough digits to round-trip.
+/// @throws Error for NaN and infinity.
 template <detail::BoostJson T>
 void emit_value(ValueSink& sink, const T& json) {
   if constexpr (std::same_as<T, boost::json::string>) {
@@ -84,7 +86,7 @@ void emit_value(ValueSink& sink, const T& json) {
 
 namespace detail {
 
-/// Builds a value of Boost.JSON.
+/// Builds a `boost::json::value` from sink events.
 class BoostJsonBuilder final : public ValueSink {
  public:
   void null() override {
@@ -99,7 +101,7 @@ class BoostJsonBuilder final : public ValueSink {
       if (std::uint64_t large = 0; read(digits, large)) return stack_.push_uint64(large);
       double real = 0;
       if (!read(digits, real))
-        fail({"the number ", digits, " does not fit a double, which is what Boost.JSON holds"});
+        fail({"the number ", digits, " does not fit a double, so Boost.JSON cannot store it"});
       stack_.push_double(real);
     });
   }
@@ -149,24 +151,24 @@ class BoostJsonBuilder final : public ValueSink {
   [[noreturn]] static void fail_expression(std::string_view text) {
     fail({"the expression `", text,
           "` has no value before Terraform evaluates it; a value for "
-          "Boost.JSON must not hold expressions"});
+          "Boost.JSON must not contain expressions"});
   }
 
   boost::json::value_stack stack_{};
-  /// How many values each open list or object has so far.
+  /// The number of values added so far to each open list or object.
   std::vector<std::size_t> sizes_{};
 };
 
 }  // namespace detail
 
-/// The value for Boost.JSON: what arguments take, `Value`, and what is read from documents.
+/// Converts a tfpp value to a Boost.JSON value.
 ///
-///     to_boost_json(Object{{"Name", "web"}, {"ports", List{80, 443}}})
-///     to_boost_json(at(document, "aws_instance.web").get("tags").to_value())
+///     to_boost_json(Object{{"ports", List{80, 443}}})    // {"ports":[80,443]}
+///     to_boost_json(doc.at("aws_instance.web").get("tags").to_value())
 ///
-/// Members keep their order. Numbers are integers where 64 bits hold them, else the nearest
-/// `double`. Linear.
-/// @throws Error if it holds an expression, or a number too large for a `double`
+/// Members keep their order. Integers that fit in 64 bits are exact; other numbers become the
+/// nearest `double`. Linear.
+/// @throws Error if the value contains an expression, or a number too large for a `double`.
 [[nodiscard]] inline boost::json::value to_boost_json(const ValueView& value) {
   const Value stored(value);
   detail::BoostJsonBuilder builder;

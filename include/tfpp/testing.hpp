@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-/// Predicates for unit tests of what generates configurations.
+/// Predicates for unit-testing code that generates configurations.
 ///
+///     using namespace tfpp::testing;
 ///     BOOST_TEST(has_resource(doc, "aws_instance", with("instance_type", "t3.micro")));
 ///     BOOST_TEST(all(doc, resources("aws_*"), with("tags.Owner"), without("user_data")));
 ///     BOOST_TEST(references(doc, "aws_subnet.a", "aws_vpc.main"));
@@ -10,12 +11,15 @@
 ///     BOOST_TEST(round_trips(doc));
 ///     BOOST_TEST(diff(doc, *load_file("main.tf.json")) == no_changes);
 ///
-/// Each yields a `Verdict`, which Boost.Test, GoogleTest, Catch2 and `if` understand. They look
-/// into documents, JSON text, files and folders: see `Subject`. What values are compared with is a
-/// `Matcher`.
+/// A predicate takes a `Subject` (a document, loaded JSON, a file or a directory) and compares
+/// values using `Matcher`s. It returns a `Verdict`, which works with Boost.Test, GoogleTest, Catch2
+/// and a plain `if`. This layer depends on no test framework and never runs Terraform.
 ///
-/// Not part of <tfpp/tfpp.hpp>. This header loads, compares and searches text; it costs more than
-/// the rest of tfpp, and belongs into tests alone.
+/// After `using namespace tfpp;`, spell GoogleTest's namespace `::testing`.
+///
+/// This header is expensive to compile: include it only in tests, and link `tfpp::compiled`.
+///
+/// @see https://developer.hashicorp.com/terraform/language/syntax/json#nested-block-mapping
 
 #include <tfpp/check.hpp>
 #include <tfpp/diff.hpp>

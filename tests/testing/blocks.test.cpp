@@ -14,7 +14,7 @@ using namespace tfpp;
 using namespace tfpp::testing;
 
 Document network() {
-  // Loaded, so that messages name no lines of this file.
+  // The document is loaded so that messages contain no line numbers from this file.
   return *load(R"({
     "terraform": {"required_version": ">= 1.5", "backend": {"s3": {"bucket": "b"}}},
     "provider": {"aws": [{"region": "eu"}, {"alias": "west", "region": "us"}]},
@@ -72,7 +72,7 @@ BOOST_AUTO_TEST_CASE(find_blocks_by_name_address_and_pattern) {
   BOOST_TEST(!has_output(doc, "value"));
 }
 
-BOOST_AUTO_TEST_CASE(hold_only_if_one_block_fulfils_all_expectations) {
+BOOST_AUTO_TEST_CASE(pass_only_if_one_block_meets_all_expectations) {
   const Document doc = network();
   BOOST_TEST(has_resource(doc, "aws_instance", with("ami", "ami-2"), with("tags.Name", "db")));
   BOOST_TEST(!has_resource(doc, "aws_instance", with("ami", "ami-1"), with("tags.Name", "db")));
@@ -117,7 +117,7 @@ BOOST_AUTO_TEST_CASE(reach_nested_blocks_loaded_or_built) {
     BOOST_TEST(web(with("provisioner[\"local-exec\"].command", "make")));
     BOOST_TEST(web(with("provisioner.local-exec.command", "make")));
     BOOST_TEST(web(with("provisioner[0].command", "make")));
-    // For Terraform these are sets.
+    // Terraform treats these lists as sets.
     BOOST_TEST(web(with("depends_on", List{"aws_vpc.main", "aws_subnet.a"})));
     BOOST_TEST(
         web(with("depends_on", List{resource("aws_subnet", "a"), resource("aws_vpc", "main")})));
@@ -146,22 +146,23 @@ BOOST_AUTO_TEST_CASE(reach_nested_blocks_loaded_or_built) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(refuse_a_path_that_names_one_of_several_elements) {
+BOOST_AUTO_TEST_CASE(reject_a_path_through_several_elements_without_an_index) {
   const std::string_view expected =
-      "expected 10, found several elements before volume_size, one of which must be named by its "
-      "number, as in [0]";
+      "expected 10, found several elements before volume_size; select an element with an index "
+      "such as [0]";
   BOOST_TEST(has_resource(network(), "aws_instance.web", with("ebs_block_device.volume_size", 10))
                  .message()
                  .ends_with(expected));
-  // That nothing is there would not be true of them all.
+  // An ambiguous path does not count as absent.
   BOOST_TEST(!has_resource(network(), "aws_instance.web", without("ebs_block_device.volume_size")));
 }
 
-BOOST_AUTO_TEST_CASE(do_not_guess_what_an_expression_holds) {
+BOOST_AUTO_TEST_CASE(do_not_guess_the_value_of_an_expression) {
   const Document doc =
       Document().add(Resource("t", "x").set("tags", fn::merge(var("tags"), Object{{"a", 1}})));
   const std::string_view found =
-      "found the expression \"${merge(var.tags, { a = 1 })}\", whose b is known to Terraform only";
+      "found the expression \"${merge(var.tags, { a = 1 })}\", whose b is unknown until Terraform "
+      "evaluates it";
   BOOST_TEST(has_resource(doc, "t", with("tags.b")).message().ends_with(found),
              has_resource(doc, "t", with("tags.b")));
   BOOST_TEST(has_resource(doc, "t", without("tags.b")).message().ends_with(found));
@@ -195,12 +196,12 @@ BOOST_AUTO_TEST_CASE(name_the_closest_block_and_where_it_differs) {
   BOOST_TEST(has_resource(network(), "aws_instance", with("instance_type", "t3.nano"),
                           with("tags.Name", "web"), without("ami"))
                  .message() ==
-             "no resource \"aws_instance\" is as expected; of 2, the closest is aws_instance.web:\n"
+             "no resource \"aws_instance\" matches; the closest of 2 is aws_instance.web:\n"
              "  instance_type: expected \"t3.nano\", found \"t3.micro\"\n"
              "  ami: expected nothing, found \"ami-1\"");
   BOOST_TEST(
       has_output(network(), "ip", with("value", var("x")), with("sensitive", true)).message() ==
-      "output.ip is not as expected:\n"
+      "output.ip does not match:\n"
       "  value: expected \"${var.x}\", found \"${aws_instance.web.public_ip}\"\n"
       "  sensitive: expected true, found nothing");
   const Output built("o");
@@ -210,7 +211,7 @@ BOOST_AUTO_TEST_CASE(name_the_closest_block_and_where_it_differs) {
                  .starts_with("output.o (" + place.substr(0, place.find(':')) + ":"));
 }
 
-BOOST_AUTO_TEST_CASE(name_what_is_there_if_there_is_no_such_block) {
+BOOST_AUTO_TEST_CASE(list_alternatives_if_no_block_is_selected) {
   const Document doc = network();
   BOOST_TEST(has_resource(doc, "aws_instnace.web").message() ==
              "there is no resource \"aws_instnace.web\"; did you mean aws_instance.web?");
@@ -218,27 +219,25 @@ BOOST_AUTO_TEST_CASE(name_what_is_there_if_there_is_no_such_block) {
              "there is no resource \"aws_vcp\"; did you mean aws_vpc.main?");
   BOOST_TEST(has_data_source(doc, "aws_amy.x").message() ==
              "there is no data source \"aws_amy.x\"; did you mean data.aws_ami.x?");
-  BOOST_TEST(has_variable(doc, "evn").message() ==
-             "there is no variable \"evn\"; there is var.env");
+  BOOST_TEST(has_variable(doc, "evn").message() == "there is no variable \"evn\"; found var.env");
   BOOST_TEST(has_variable(doc, "envy").message() ==
              "there is no variable \"envy\"; did you mean var.env?");
   BOOST_TEST(has_resource(doc, "google_*").message() ==
-             "there is no resource \"google_*\"; there are aws_instance.web, aws_instance.db, "
+             "there is no resource \"google_*\"; found aws_instance.web, aws_instance.db, "
              "aws_vpc.main");
-  BOOST_TEST(has(doc, blocks("moved")).message() ==
-             "there is no moved block; there is none of any name");
+  BOOST_TEST(has(doc, blocks("moved")).message() == "there is no moved block in the configuration");
   BOOST_TEST(has_output(Document(), "o").message() ==
-             "there is no output \"o\"; there is none of any name");
+             "there is no output \"o\" in the configuration");
 }
 
-BOOST_AUTO_TEST_CASE(say_why_they_hold) {
+BOOST_AUTO_TEST_CASE(explain_why_they_pass) {
   BOOST_TEST(has_resource(network(), "aws_instance", with("ami", "ami-2")).message() ==
-             "aws_instance.db is as expected");
+             "aws_instance.db matches");
   BOOST_TEST(none(network(), resources("google_*")).message() ==
-             "there is no such resource \"google_*\"");
+             "there is no matching resource \"google_*\"");
 }
 
-BOOST_AUTO_TEST_CASE(count) {
+BOOST_AUTO_TEST_CASE(count_matching_blocks) {
   const Document doc = network();
   BOOST_TEST(count_is(doc, resources("aws_instance"), 2));
   BOOST_TEST(count_is(doc, resources(), 3));
@@ -255,7 +254,7 @@ BOOST_AUTO_TEST_CASE(count) {
              "module.net?");
 }
 
-BOOST_AUTO_TEST_CASE(name_what_a_path_may_have_meant) {
+BOOST_AUTO_TEST_CASE(suggest_a_correction_for_a_misspelled_path) {
   Document doc;
   doc.add(Resource("t", "a")
               .set("tags", {{"Name", "web"}, {"Env", "prod"}})
@@ -267,7 +266,7 @@ BOOST_AUTO_TEST_CASE(name_what_a_path_may_have_meant) {
   };
   BOOST_TEST(found("lifecyle.prevent_destroy") == "found nothing; did you mean lifecycle?");
   BOOST_TEST(found("lifecycle.prevent_destory") == "found nothing; did you mean prevent_destroy?");
-  // The language lists it, though it is not set.
+  // The name is not set, but the grammar lists it.
   BOOST_TEST(found("lifecycle.create_befor_destroy") ==
              "found nothing; did you mean create_before_destroy?");
   BOOST_TEST(found("depend_on") == "found nothing; did you mean depends_on?");
@@ -280,12 +279,12 @@ BOOST_AUTO_TEST_CASE(name_what_a_path_may_have_meant) {
   BOOST_TEST(all(doc, resources("t"), without("lifecyle")));
 }
 
-BOOST_AUTO_TEST_CASE(hold_for_all_blocks_or_name_the_others) {
+BOOST_AUTO_TEST_CASE(all_names_the_blocks_that_do_not_match) {
   const Document doc = network();
   BOOST_TEST(all(doc, resources("aws_*"), with("tags.Name")));
   BOOST_TEST(all(doc, variables(), with("type")));
   BOOST_TEST(all(doc, resources(), with("tags.Size", 1), with("ami")).message() ==
-             "resource: 2 of 3 are not as expected:\n"
+             "resource: 2 of 3 do not match:\n"
              "  aws_instance.db\n"
              "    tags.Size: expected 1, found nothing\n"
              "  aws_vpc.main\n"
@@ -297,21 +296,21 @@ BOOST_AUTO_TEST_CASE(hold_for_all_blocks_or_name_the_others) {
   Document many;
   for (int i = 0; i < 30; ++i) many.add(Output("o" + std::to_string(i)).value(i));
   const std::string message = all(many, outputs(), with("value", 29)).message();
-  BOOST_TEST(message.starts_with("output: 29 of 30 are not as expected:\n  output.o0 ("));
+  BOOST_TEST(message.starts_with("output: 29 of 30 do not match:\n  output.o0 ("));
   BOOST_TEST(message.ends_with("\n  and 19 more"), message);
 }
 
-BOOST_AUTO_TEST_CASE(hold_for_no_block_or_name_those_for_which_they_do) {
+BOOST_AUTO_TEST_CASE(none_names_the_blocks_that_match) {
   const Document doc = network();
   BOOST_TEST(none(doc, resources("aws_*"), with("user_data")));
   BOOST_TEST(none(doc, resources("google_*")));
   BOOST_TEST(none(doc, resources(), with("ami", regex("^ami-"))).message() ==
-             "there should be no such resource, but there are aws_instance.web, aws_instance.db");
+             "expected no matching resource, found aws_instance.web, aws_instance.db");
   BOOST_TEST(none(doc, outputs("ip")).message() ==
-             "there should be no such output \"ip\", but there is output.ip");
+             "expected no matching output \"ip\", found output.ip");
 }
 
-BOOST_AUTO_TEST_CASE(capture_values_of_the_first_block_that_fulfils_all) {
+BOOST_AUTO_TEST_CASE(capture_values_from_the_first_matching_block) {
   std::string type;
   BOOST_TEST(has_resource(network(), "aws_instance", with("instance_type", capture(type)),
                           with("tags.Name", "db")));
@@ -321,12 +320,12 @@ BOOST_AUTO_TEST_CASE(capture_values_of_the_first_block_that_fulfils_all) {
   BOOST_TEST(type == "m5.large");
 }
 
-BOOST_AUTO_TEST_CASE(fail_for_what_does_not_load_whatever_they_ask) {
-  const Loaded faulty = load(R"({"output": {"o": {"value": 1}})");
-  BOOST_TEST(!faulty);
+BOOST_AUTO_TEST_CASE(always_fail_if_the_subject_does_not_load) {
+  const Loaded invalid = load(R"({"output": {"o": {"value": 1}})");
+  BOOST_TEST(!invalid);
   for (const Verdict& verdict :
-       {has_output(faulty, "o"), none(faulty, resources()), count_is(faulty, resources(), 0),
-        all(faulty, outputs(), with("value"))}) {
+       {has_output(invalid, "o"), none(invalid, resources()), count_is(invalid, resources(), 0),
+        all(invalid, outputs(), with("value"))}) {
     BOOST_TEST(!verdict);
     BOOST_TEST(verdict.message().starts_with(
                    "the text does not load:\n<text>:1:1: error: Unclosed object"),
@@ -334,21 +333,21 @@ BOOST_AUTO_TEST_CASE(fail_for_what_does_not_load_whatever_they_ask) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(fail_for_expectations_that_cannot_hold_whatever_they_ask) {
+BOOST_AUTO_TEST_CASE(always_fail_for_an_invalid_expectation) {
   const Document doc = network();
-  for (const Expectation& faulty : {with("a..b"), without("a["), with("ami", regex("("))}) {
-    BOOST_TEST(!has_output(doc, "ip", faulty));
-    BOOST_TEST(!none(doc, outputs("ip"), faulty));
-    BOOST_TEST(!none(doc, outputs("missing"), faulty));
-    BOOST_TEST(!count_is(doc, outputs("ip"), 0, faulty));
-    BOOST_TEST(!all(doc, outputs("ip"), faulty));
+  for (const Expectation& invalid : {with("a..b"), without("a["), with("ami", regex("("))}) {
+    BOOST_TEST(!has_output(doc, "ip", invalid));
+    BOOST_TEST(!none(doc, outputs("ip"), invalid));
+    BOOST_TEST(!none(doc, outputs("missing"), invalid));
+    BOOST_TEST(!count_is(doc, outputs("ip"), 0, invalid));
+    BOOST_TEST(!all(doc, outputs("ip"), invalid));
   }
   BOOST_TEST(has_output(doc, "ip", with("a..b"))
                  .message()
                  .starts_with("\"a..b\" is not a valid path: a name is missing"));
 }
 
-BOOST_AUTO_TEST_CASE(take_names_of_any_kind) {
+BOOST_AUTO_TEST_CASE(tolerate_malformed_names) {
   const Document doc = network();
   for (const std::string_view name :
        {"", ".", "..", "a.", "*", "*.*", "[", "\xff", "aws_instance."})

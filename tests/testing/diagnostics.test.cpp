@@ -19,24 +19,25 @@ constexpr const char* undeclared = R"({"output":{"o":{"value":"${var.w}"}}})";
 
 BOOST_AUTO_TEST_SUITE(predicates_about_diagnostics)
 
-BOOST_AUTO_TEST_CASE(a_configuration_without_faults_is_clean) {
-  const TemporaryDirectory folder;
-  folder.write({{"main.tf.json", clean}});
+BOOST_AUTO_TEST_CASE(a_valid_configuration_is_clean) {
+  const TemporaryDirectory directory;
+  directory.write({{"main.tf.json", clean}});
   const auto v = tfpp::Variable("v");
   BOOST_TEST(checks_clean(Document().add(v, Output("o").value(v))));
   BOOST_TEST(checks_clean(load(clean)));
-  BOOST_TEST(checks_clean(folder.path()));
-  BOOST_TEST(checks_clean(folder.path() / "main.tf.json"));
+  BOOST_TEST(checks_clean(directory.path()));
+  BOOST_TEST(checks_clean(directory.path() / "main.tf.json"));
   BOOST_TEST(!checks_clean(load(undeclared)));
   BOOST_TEST(!checks_clean(load("{")));
-  BOOST_TEST(!checks_clean(folder.path() / "none.tf.json"));
-  // Files of a module are one to Terraform, but each by itself is not.
-  folder.write({{"main.tf.json", undeclared}, {"variables.tf.json", R"({"variable":{"w":{}}})"}});
-  BOOST_TEST(checks_clean(folder.path()));
-  BOOST_TEST(!checks_clean(folder.path() / "main.tf.json"));
+  BOOST_TEST(!checks_clean(directory.path() / "none.tf.json"));
+  // The files are valid together, but not on their own.
+  directory.write(
+      {{"main.tf.json", undeclared}, {"variables.tf.json", R"({"variable":{"w":{}}})"}});
+  BOOST_TEST(checks_clean(directory.path()));
+  BOOST_TEST(!checks_clean(directory.path() / "main.tf.json"));
 }
 
-BOOST_AUTO_TEST_CASE(documents_of_one_module_are_judged_together) {
+BOOST_AUTO_TEST_CASE(documents_of_one_module_are_checked_together) {
   const auto v = tfpp::Variable("v");
   const Document variables = Document().add(v);
   const Document outputs = Document().add(Output("o").value(v));
@@ -50,32 +51,32 @@ BOOST_AUTO_TEST_CASE(documents_of_one_module_are_judged_together) {
                  .find("p.tf.json:") != std::string::npos);
 }
 
-BOOST_AUTO_TEST_CASE(the_message_has_all_that_is_wrong) {
+BOOST_AUTO_TEST_CASE(the_message_lists_all_diagnostics) {
   BOOST_TEST(checks_clean(load(undeclared, {.name = "o.tf.json"})).message() ==
-             "expected that nothing is wrong, found:\n" +
+             "expected no diagnostics, found:\n" +
                  check(load(undeclared, {.name = "o.tf.json"}))
                      .text()
                      .substr(0, check(load(undeclared, {.name = "o.tf.json"})).text().size() - 1));
 }
 
 BOOST_AUTO_TEST_CASE(a_diagnostic_is_found_by_rule_and_address) {
-  const Loaded faulty = load(undeclared);
-  BOOST_TEST(has_diagnostic(faulty, "undeclared-variable", "output.o"));
-  BOOST_TEST(has_diagnostic(faulty, "undeclared-variable"));
-  BOOST_TEST(has_diagnostic(faulty, "undeclared-*", "output.*"));
-  BOOST_TEST(has_diagnostic(*faulty, "undeclared-variable", "output.o"));
+  const Loaded invalid = load(undeclared);
+  BOOST_TEST(has_diagnostic(invalid, "undeclared-variable", "output.o"));
+  BOOST_TEST(has_diagnostic(invalid, "undeclared-variable"));
+  BOOST_TEST(has_diagnostic(invalid, "undeclared-*", "output.*"));
+  BOOST_TEST(has_diagnostic(*invalid, "undeclared-variable", "output.o"));
   BOOST_TEST(has_diagnostic(load("{"), "json-syntax"));
-  BOOST_TEST(!has_diagnostic(faulty, "undeclared-variable", "output.p"));
-  BOOST_TEST(!has_diagnostic(faulty, "undeclared-local"));
-  const std::string message = has_diagnostic(faulty, "unused-thing", "output.o").message();
+  BOOST_TEST(!has_diagnostic(invalid, "undeclared-variable", "output.p"));
+  BOOST_TEST(!has_diagnostic(invalid, "undeclared-local"));
+  const std::string message = has_diagnostic(invalid, "unused-thing", "output.o").message();
   BOOST_TEST(message.starts_with("expected [unused-thing] in output.o, found:\n<text>:1:"),
              message);
   BOOST_TEST(message.find("[undeclared-variable]\n  in output.o") != std::string::npos, message);
   BOOST_TEST(has_diagnostic(load(clean), "json-syntax").message() ==
-             "expected [json-syntax], found nothing wrong");
+             "expected [json-syntax], found no diagnostics");
 }
 
-BOOST_AUTO_TEST_CASE(rules_of_ones_own_take_part) {
+BOOST_AUTO_TEST_CASE(custom_rules_are_applied) {
   const CheckRule named{"named", [](const Document& doc, RuleReport& report) {
                           for (const BlockView output : doc.outputs())
                             if (!output.get("description"))

@@ -18,11 +18,11 @@ namespace testing_matchers_tests {
 using namespace tfpp;
 using namespace tfpp::testing;
 
-/// What differs from the expectation at `v`, a line each; nothing if nothing does.
+/// Returns the mismatches at `v`, one per line.
 std::string differs(const Document& doc, const Matcher& matcher) {
   detail::MatchRecord record;
   const Expectation expectation = with("v", matcher);
-  if (!expectation.fault().empty()) return "fault: " + expectation.fault();
+  if (!expectation.error().empty()) return "error: " + expectation.error();
   expectation.match(detail::Place(doc.blocks().front()), record);
   if (record.matches()) record.commit();
   std::string out;
@@ -33,7 +33,7 @@ std::string differs(const Document& doc, const Matcher& matcher) {
 std::string built(const ValueView& value, const Matcher& matcher) {
   return differs(Document().add(Resource("t", "x").set("v", value)), matcher);
 }
-/// The same for a value that was loaded.
+/// Returns the mismatches for a loaded value.
 std::string read(const std::string& json, const Matcher& matcher) {
   const Loaded loaded = load(R"({"resource":{"t":{"x":{"v":)" + json + "}}}}");
   BOOST_TEST(loaded.diagnostics().text() == "");
@@ -48,7 +48,7 @@ std::string both(const Value& value, const Matcher& matcher) {
 
 BOOST_AUTO_TEST_SUITE(matchers)
 
-BOOST_AUTO_TEST_CASE(plain_values_match_what_means_the_same) {
+BOOST_AUTO_TEST_CASE(plain_values_match_equivalent_values) {
   BOOST_TEST(both("a", "a") == "");
   BOOST_TEST(both("a", std::string("a")) == "");
   BOOST_TEST(both(1, number("1.0")) == "");
@@ -75,7 +75,7 @@ BOOST_AUTO_TEST_CASE(plain_values_match_what_means_the_same) {
   BOOST_TEST(built(var("a"), "${var.a}") == R"(v: expected "$${var.a}", found "${var.a}")");
 }
 
-BOOST_AUTO_TEST_CASE(what_is_not_there_matches_nothing_but_absent) {
+BOOST_AUTO_TEST_CASE(a_missing_value_matches_only_absent) {
   const Document doc = Document().add(Resource("t", "x"));
   BOOST_TEST(differs(doc, absent()) == "");
   BOOST_TEST(differs(doc, std::optional<int>()) == "");
@@ -95,10 +95,11 @@ BOOST_AUTO_TEST_CASE(braces_take_matchers_for_members) {
              "");
   BOOST_TEST(both({{"a", 1}, {"b", 2}}, {{"a", 1}}) == "v.b: expected nothing, found 2");
   BOOST_TEST(both(Object{}, {{"a", 1}, {"c", absent()}}) == "v.a: expected 1, found nothing");
-  BOOST_TEST(both("x", {{"a", regex("y")}}) == R"(v: expected {"a": text like /y/}, found "x")");
+  BOOST_TEST(both("x", {{"a", regex("y")}}) ==
+             R"(v: expected {"a": a string matching /y/}, found "x")");
 }
 
-BOOST_AUTO_TEST_CASE(superset_lets_objects_have_more_at_any_depth) {
+BOOST_AUTO_TEST_CASE(superset_allows_extra_members_at_any_depth) {
   const Value value = {{"a", 1}, {"b", {{"c", 2}, {"d", 3}}}, {"e", List{{{"f", 4}, {"g", 5}}}}};
   BOOST_TEST(both(value, superset({{"a", 1}})) == "");
   BOOST_TEST(both(value, superset({{"b", {{"c", 2}}}})) == "");
@@ -113,7 +114,7 @@ BOOST_AUTO_TEST_CASE(superset_lets_objects_have_more_at_any_depth) {
              "v.e[1]: expected {}, found nothing");
   BOOST_TEST(both(List{1, 2}, superset(List{1})) == "v[1]: expected nothing, found 2");
   BOOST_TEST(both(value, exactly(value)) == "");
-  // What is around says nothing about what follows.
+  // superset does not affect sibling members.
   BOOST_TEST(both({{"a", {{"x", 1}, {"y", 2}}}, {"b", {{"x", 1}, {"y", 2}}}},
                   {{"a", superset({{"x", 1}})}, {"b", {{"x", 1}}}}) ==
              "v.b.y: expected nothing, found 2");
@@ -127,24 +128,23 @@ BOOST_AUTO_TEST_CASE(regex_searches_text) {
   BOOST_TEST(both("a ${literal}", regex(R"(^a \$\{literal\}$)")) == "");
   BOOST_TEST(both(tmpl("web-{}", var("env")), regex(R"(^web-\$\{var\.env\}$)")) == "");
   BOOST_TEST(both(var("env"), regex(R"(^\$\{var\.env\}$)")) == "");
-  BOOST_TEST(both("app", regex("^web")) == R"(v: expected text like /^web/, found "app")");
-  BOOST_TEST(both(1, regex("1")) == "v: expected text like /1/, found 1");
-  BOOST_TEST(both(List{"a"}, regex("a")) == R"(v: expected text like /a/, found ["a"])");
+  BOOST_TEST(both("app", regex("^web")) == R"(v: expected a string matching /^web/, found "app")");
+  BOOST_TEST(both(1, regex("1")) == "v: expected a string matching /1/, found 1");
+  BOOST_TEST(both(List{"a"}, regex("a")) == R"(v: expected a string matching /a/, found ["a"])");
 }
 
 BOOST_AUTO_TEST_CASE(regex_takes_any_pattern_and_text_without_throwing) {
-  BOOST_TEST(both("a", regex("(")).starts_with("fault: regex: ( is no pattern: "));
-  BOOST_TEST(both("a", {{"b", List<0>{}}, {"c", regex("[")}}).starts_with("fault: regex: [ is"));
-  BOOST_TEST(both("a", contains(json_text(superset({{"x", regex("*")}})))).starts_with("fault: "));
+  BOOST_TEST(both("a", regex("(")).starts_with("error: regex: ( is not a valid pattern: "));
+  BOOST_TEST(both("a", {{"b", List<0>{}}, {"c", regex("[")}}).starts_with("error: regex: [ is"));
+  BOOST_TEST(both("a", contains(json_text(superset({{"x", regex("*")}})))).starts_with("error: "));
   const std::string many(100'000, 'a');
   BOOST_TEST(both(many, regex("^a*$")) == "");
-  BOOST_TEST(
-      both(many, regex("^((a|b)*)*$"))
-          .starts_with(
-              "v: expected text like /^((a|b)*)*$/, found a text that is too much for it: "));
-  BOOST_TEST(
-      both(std::string(40, 'a'), regex("(a*)*b"))
-          .starts_with("v: expected text like /(a*)*b/, found a text that is too much for it: "));
+  BOOST_TEST(both(many, regex("^((a|b)*)*$"))
+                 .starts_with("v: expected a string matching /^((a|b)*)*$/, found a string that "
+                              "exceeds the regex engine's limits: "));
+  BOOST_TEST(both(std::string(40, 'a'), regex("(a*)*b"))
+                 .starts_with("v: expected a string matching /(a*)*b/, found a string that exceeds "
+                              "the regex engine's limits: "));
 }
 
 BOOST_AUTO_TEST_CASE(expr_equal_matches_an_expression_in_any_format) {
@@ -153,15 +153,15 @@ BOOST_AUTO_TEST_CASE(expr_equal_matches_an_expression_in_any_format) {
   BOOST_TEST(both(var("a") + 2, expr_equal("var.a+1")) ==
              R"(v: expected "${var.a + 1}", found "${var.a + 2}")");
   BOOST_TEST(both("var.a", expr_equal("var.a")) == R"(v: expected "${var.a}", found "var.a")");
-  BOOST_TEST(both("a", expr_equal("a +")).starts_with("fault: expr_equal: expression `a +`, line"));
+  BOOST_TEST(both("a", expr_equal("a +")).starts_with("error: expr_equal: expression `a +`, line"));
 }
 
-BOOST_AUTO_TEST_CASE(literal_matches_text_and_no_expression) {
+BOOST_AUTO_TEST_CASE(literal_matches_a_string_but_not_an_expression) {
   BOOST_TEST(both("${var.a}", literal("${var.a}")) == "");
   BOOST_TEST(both(var("a"), literal("${var.a}")) == R"(v: expected "$${var.a}", found "${var.a}")");
 }
 
-BOOST_AUTO_TEST_CASE(near_matches_numbers_up_to_a_distance) {
+BOOST_AUTO_TEST_CASE(near_matches_numbers_within_a_tolerance) {
   BOOST_TEST(both(1.05, near(1, 0.1)) == "");
   BOOST_TEST(both(number("0.95"), near(1, 0.1)) == "");
   BOOST_TEST(both(1, near(1, 0)) == "");
@@ -171,8 +171,8 @@ BOOST_AUTO_TEST_CASE(near_matches_numbers_up_to_a_distance) {
              "v: expected a number within 0.1 of 1, found 1e999");
   const double nan = std::numeric_limits<double>::quiet_NaN();
   BOOST_TEST(both(1, near(nan, 0.1)) ==
-             "fault: near: a finite number and a tolerance of 0 or more are due");
-  BOOST_TEST(both(1, near(1, -1)).starts_with("fault: near"));
+             "error: near: expected a finite number and a finite, non-negative tolerance");
+  BOOST_TEST(both(1, near(1, -1)).starts_with("error: near"));
 }
 
 BOOST_AUTO_TEST_CASE(lists_are_matched_as_a_whole_or_in_parts) {
@@ -188,10 +188,10 @@ BOOST_AUTO_TEST_CASE(lists_are_matched_as_a_whole_or_in_parts) {
   BOOST_TEST(both(list, contains_in_order("a", "c", "b")) == "");
   BOOST_TEST(both(list, contains_in_order("b", "b")) == "");
   BOOST_TEST(both(list, contains_in_order("c", "a")) ==
-             R"(v: expected then an element "a", found ["a","b","c","b"])");
-  BOOST_TEST(both(1, contains(1)) == "v: expected a list with 1, found 1");
+             R"(v: expected a later element "a", found ["a","b","c","b"])");
+  BOOST_TEST(both(1, contains(1)) == "v: expected a list containing 1, found 1");
   BOOST_TEST(both(1, contains_in_order(1, 2)) ==
-             "v: expected a list with, in this order, 1, 2, found 1");
+             "v: expected a list containing the subsequence 1, 2, found 1");
   BOOST_TEST(both(1, elements(1)) == "v: expected a list of 1, found 1");
 }
 
@@ -218,8 +218,9 @@ BOOST_AUTO_TEST_CASE(json_text_looks_into_text) {
   BOOST_TEST(both(R"({"a":"${x}"})", json_text({{"a", "${x}"}})) == "");
   BOOST_TEST(both("[1, 2.0]", json_text(List{1, 2})) == "");
   BOOST_TEST(both("\"x\"", json_text("x")) == "");
-  BOOST_TEST(both("{", json_text({{"a", 1}}))
-                 .starts_with("v: expected JSON text: {\"a\": 1}, found {, which is no JSON: "));
+  BOOST_TEST(
+      both("{", json_text({{"a", 1}}))
+          .starts_with("v: expected JSON text: {\"a\": 1}, found {, which is not valid JSON: "));
   BOOST_TEST(both("1,\"b\":2", json_text(1)) == "v: expected JSON text: 1, found several values");
   BOOST_TEST(both(1, json_text(1)) == "v: expected JSON text: 1, found 1");
   BOOST_TEST(both("{\"a\":1,\"a\":2}", json_text(anything())) != "");
@@ -245,7 +246,7 @@ BOOST_AUTO_TEST_CASE(json_text_looks_into_templates_and_jsonencode) {
              R"(v: expected JSON text: {"a": 2}, found "${var.json}")");
 }
 
-BOOST_AUTO_TEST_CASE(capture_keeps_what_matched) {
+BOOST_AUTO_TEST_CASE(capture_stores_the_matched_value) {
   std::string text;
   int count = 0;
   Value whole = nullptr;
@@ -262,14 +263,14 @@ BOOST_AUTO_TEST_CASE(capture_keeps_what_matched) {
   BOOST_TEST(names.size() == 2U);
 }
 
-BOOST_AUTO_TEST_CASE(capture_leaves_the_variable_alone_unless_all_matches) {
+BOOST_AUTO_TEST_CASE(capture_assigns_only_if_the_whole_match_succeeds) {
   std::string text = "before";
   BOOST_TEST(both({{"a", "x"}, {"n", 3}}, {{"a", capture(text)}, {"n", 4}}) ==
              "v.n: expected 4, found 3");
   BOOST_TEST(both(1, capture(text)) ==
-             "v: expected what the C++ variable to capture it can hold, found 1");
+             "v: expected a value convertible to the capture variable's type, found 1");
   BOOST_TEST(text == "before");
-  // Of several elements only that which matches.
+  // Only the matching element is captured.
   BOOST_TEST(both(List{Value{{"a", "x"}, {"n", 1}}, Value{{"a", "y"}, {"n", 2}}},
                   contains({{"a", capture(text)}, {"n", 2}})) == "");
   BOOST_TEST(text == "y");
@@ -279,7 +280,7 @@ BOOST_AUTO_TEST_CASE(long_values_are_shortened_in_messages) {
   const std::string found = both(std::string(500, 'x'), "y");
   BOOST_TEST(found.size() < 300U);
   BOOST_TEST(found.ends_with("xxx..."));
-  // Not within a character.
+  // Truncation never splits a character.
   std::string umlauts;
   for (int i = 0; i < 200; ++i) umlauts += "ü";
   const std::string cut = both(umlauts, "y");
@@ -296,7 +297,7 @@ BOOST_AUTO_TEST_CASE(types_and_bad_values_are_matchers_too) {
   BOOST_TEST(type_is(types::list(types::string)));
   BOOST_TEST(type_is("list( string )"));
   BOOST_TEST(!type_is(types::string));
-  BOOST_TEST(both("a", "\xff").starts_with("fault: "));
+  BOOST_TEST(both("a", "\xff").starts_with("error: "));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

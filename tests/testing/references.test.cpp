@@ -31,7 +31,7 @@ BOOST_AUTO_TEST_CASE(finds_references_in_expressions_and_meta_arguments) {
              "aws_subnet.a refers to aws_vpc.main in vpc_id");
 }
 
-BOOST_AUTO_TEST_CASE(tells_what_is_referred_to_instead) {
+BOOST_AUTO_TEST_CASE(lists_the_actual_references_on_failure) {
   const Document doc = network();
   BOOST_TEST(references(doc, "aws_subnet.a", "var.env").message() ==
              "aws_subnet.a does not refer to var.env; it refers to aws_vpc.main, "

@@ -12,7 +12,7 @@ namespace testing_round_trip_tests {
 using namespace tfpp;
 using namespace tfpp::testing;
 
-/// What Boost.Test prints behind `check ... has failed`.
+/// Returns the text that Boost.Test prints after `check ... has failed`.
 std::string printed(const Difference& difference) {
   auto result = (::boost::test_tools::assertion::seed()->*difference == no_changes).evaluate();
   return result.message().str();
@@ -20,7 +20,7 @@ std::string printed(const Difference& difference) {
 
 BOOST_AUTO_TEST_SUITE(round_trips_predicate)
 
-BOOST_AUTO_TEST_CASE(holds_for_what_is_written_for_good) {
+BOOST_AUTO_TEST_CASE(passes_for_valid_documents) {
   const Document doc = Document().add(Variable("v").default_("${x}"), Output("o").value(1));
   BOOST_TEST(round_trips(doc));
   BOOST_TEST(round_trips(doc, {.layout = Layout::compact}));
@@ -28,9 +28,9 @@ BOOST_AUTO_TEST_CASE(holds_for_what_is_written_for_good) {
   BOOST_TEST(round_trips(Document()));
 }
 
-BOOST_AUTO_TEST_CASE(shows_what_is_wrong) {
+BOOST_AUTO_TEST_CASE(shows_the_diagnostics_on_failure) {
   BOOST_TEST(round_trips(Document().add(Output("o").description("d"))).message() ==
-             "what was written is not loaded as the same:\n"
+             "the document does not round-trip:\n"
              "<text>:5:5: error: Missing required argument [missing-argument]\n"
              "  in output.o\n"
              "    5 |     }\n"
@@ -39,8 +39,8 @@ BOOST_AUTO_TEST_CASE(shows_what_is_wrong) {
   BOOST_TEST(!round_trips(load("{")));
 }
 
-BOOST_AUTO_TEST_CASE(does_not_throw_for_what_cannot_be_written) {
-  // Some versions read text there, others an expression.
+BOOST_AUTO_TEST_CASE(does_not_throw_for_an_unwritable_document) {
+  // Some versions read the source as a literal, others as an expression.
   const Document doc = Document().add(Module("m").source("${x}"));
   BOOST_TEST(round_trips(doc).message().starts_with("the document cannot be written: module \"m\""),
              round_trips(doc).message());

@@ -25,18 +25,18 @@ std::size_t size(const Subject& subject) {
 
 BOOST_AUTO_TEST_SUITE(subject)
 
-BOOST_AUTO_TEST_CASE(is_a_document_a_text_a_file_or_a_folder) {
-  const TemporaryDirectory folder;
-  folder.write({{"a.tf.json", std::string(good)}, {"b.tf.json", R"({"variable":{"v":{}}})"}});
+BOOST_AUTO_TEST_CASE(accepts_a_document_loaded_json_a_file_or_a_directory) {
+  const TemporaryDirectory directory;
+  directory.write({{"a.tf.json", std::string(good)}, {"b.tf.json", R"({"variable":{"v":{}}})"}});
   BOOST_TEST(size(Document().add(Output("o").value(1))) == 1U);
   BOOST_TEST(size(Document()) == 0U);
   BOOST_TEST(size(load(std::string(good))) == 1U);
-  BOOST_TEST(size(load_directory(folder.path().string())) == 2U);
-  BOOST_TEST(size(folder.path()) == 2U);
-  BOOST_TEST(size(folder.path() / "a.tf.json") == 1U);
+  BOOST_TEST(size(load_directory(directory.path().string())) == 2U);
+  BOOST_TEST(size(directory.path()) == 2U);
+  BOOST_TEST(size(directory.path() / "a.tf.json") == 1U);
 }
 
-BOOST_AUTO_TEST_CASE(is_no_string_since_that_could_be_a_path_or_a_text) {
+BOOST_AUTO_TEST_CASE(rejects_a_string_as_ambiguous) {
   static_assert(!std::is_convertible_v<std::string, Subject>);
   static_assert(!std::is_convertible_v<std::string_view, Subject>);
   static_assert(!std::is_convertible_v<const char*, Subject>);
@@ -50,22 +50,22 @@ BOOST_AUTO_TEST_CASE(has_a_problem_if_it_does_not_load) {
              "    1 | {\"output\":{\"o\":{\"value\":1,}}}\n"
              "      |                          ^\n"
              "  JSON has no comma behind the last property: remove it.");
-  const TemporaryDirectory folder;
-  const std::string missing = (folder.path() / "none.tf.json").string();
+  const TemporaryDirectory directory;
+  const std::string missing = (directory.path() / "none.tf.json").string();
   BOOST_TEST(Subject(std::filesystem::path(missing)).problem() ==
              missing + " does not load:\n" + missing +
                  ":1:1: error: Failed to read file [unreadable-file]\n  The file " + missing +
                  " cannot be read: No such file or directory.");
-  folder.write({{"a.tf.json", std::string(good)}, {"b.tf.json", std::string(good)}});
-  const std::string problem = Subject(folder.path()).problem();
-  BOOST_TEST(problem.starts_with(folder.path().string() + " does not load:\n"), problem);
+  directory.write({{"a.tf.json", std::string(good)}, {"b.tf.json", std::string(good)}});
+  const std::string problem = Subject(directory.path()).problem();
+  BOOST_TEST(problem.starts_with(directory.path().string() + " does not load:\n"), problem);
   BOOST_TEST(problem.find("output \"o\" is declared twice") != std::string::npos, problem);
 }
 
 BOOST_AUTO_TEST_CASE(with_warnings_has_no_problem) {
-  const TemporaryDirectory folder;
-  folder.write({{"a.tf.json", std::string(good)}, {"native.tf", ""}});
-  BOOST_TEST(size(folder.path()) == 1U);
+  const TemporaryDirectory directory;
+  directory.write({{"a.tf.json", std::string(good)}, {"native.tf", ""}});
+  BOOST_TEST(size(directory.path()) == 1U);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -12,14 +12,14 @@ namespace testing_verdict_tests {
 using namespace tfpp;
 using namespace tfpp::testing;
 
-/// What Boost.Test prints behind `check ... has failed`.
+/// Returns the text that Boost.Test prints after `check ... has failed`.
 template <class T>
 std::string printed(const T& value) {
   auto result = (::boost::test_tools::assertion::seed()->*value).evaluate();
   return result.message().str();
 }
 
-/// As GoogleTest has it.
+/// Mimics GoogleTest's class of the same name.
 class AssertionResult {
  public:
   explicit AssertionResult(bool is_good) : success(is_good) {}
@@ -52,7 +52,7 @@ BOOST_AUTO_TEST_CASE(is_printed_as_its_message) {
   BOOST_TEST(printed(Verdict(true, "it is")) == "");
 }
 
-BOOST_AUTO_TEST_CASE(becomes_what_googletest_prints) {
+BOOST_AUTO_TEST_CASE(converts_to_a_googletest_assertion_result) {
   const AssertionResult result = Verdict(false, "it is not");
   BOOST_TEST(!result.success);
   BOOST_TEST(result.message == "it is not");

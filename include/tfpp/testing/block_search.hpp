@@ -18,7 +18,7 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Looks for blocks that fulfil expectations, and words what came of it.
+/// Compares the selected blocks with a list of expectations and builds the verdict.
 class BlockSearch {
  public:
   BlockSearch(const testing::Subject& subject, const testing::Selector& selector,
@@ -26,7 +26,7 @@ class BlockSearch {
       : subject_(subject), selector_(selector), expected_(std::move(expected)) {
     problem_ = subject.problem();
     for (const testing::Expectation& expectation : expected_) {
-      if (problem_.empty()) problem_ = expectation.fault();
+      if (problem_.empty()) problem_ = expectation.error();
     }
     if (problem_.empty()) candidates_ = selector.find(subject.document());
   }
@@ -40,7 +40,7 @@ class BlockSearch {
       const MatchRecord record = compare(candidate);
       if (record.matches()) {
         record.commit();
-        return {true, joined({candidate.address, " is as expected"})};
+        return {true, joined({candidate.address, " matches"})};
       }
       if (nearest != nullptr && differences.size() <= record.mismatches().size()) continue;
       nearest = &candidate;
@@ -48,9 +48,9 @@ class BlockSearch {
     }
     const bool is_only = candidates_.size() == 1;
     std::string message = is_only
-                              ? joined({nearest->address, nearest->origin, " is not as expected:"})
-                              : joined({"no ", selector_.description(), " is as expected; of ",
-                                        std::to_string(candidates_.size()), ", the closest is ",
+                              ? joined({nearest->address, nearest->origin, " does not match:"})
+                              : joined({"no ", selector_.description(), " matches; the closest of ",
+                                        std::to_string(candidates_.size()), " is ",
                                         nearest->address, nearest->origin, ":"});
     append(message, differences, "\n  ");
     return {false, std::move(message)};
@@ -67,25 +67,24 @@ class BlockSearch {
         record.commit();
         continue;
       }
-      if (++count > most_shown) continue;
+      if (++count > max_shown) continue;
       wrong.append("\n  ").append(candidate.address).append(candidate.origin);
       append(wrong, record.mismatches(), "\n    ");
     }
     const std::string total = std::to_string(candidates_.size());
-    if (count == 0)
-      return {true, joined({selector_.description(), ": all ", total, " are as expected"})};
-    if (count > most_shown)
-      wrong += joined({"\n  and ", std::to_string(count - most_shown), " more"});
+    if (count == 0) return {true, joined({selector_.description(), ": all ", total, " match"})};
+    if (count > max_shown)
+      wrong += joined({"\n  and ", std::to_string(count - max_shown), " more"});
     return {false, joined({selector_.description(), ": ", std::to_string(count), " of ", total,
-                           " are not as expected:", wrong})};
+                           " do not match:", wrong})};
   }
 
   [[nodiscard]] testing::Verdict none() const {
     if (!problem_.empty()) return {false, problem_};
     const std::vector<const Candidate*> found = matching();
-    if (found.empty()) return {true, joined({"there is no such ", selector_.description()})};
-    return {false, joined({"there should be no such ", selector_.description(), ", but there ",
-                           found.size() == 1 ? "is " : "are ", list(found)})};
+    if (found.empty()) return {true, joined({"there is no matching ", selector_.description()})};
+    return {false,
+            joined({"expected no matching ", selector_.description(), ", found ", list(found)})};
   }
 
   [[nodiscard]] testing::Verdict count(std::size_t expected) const {
@@ -99,7 +98,7 @@ class BlockSearch {
   }
 
  private:
-  static constexpr std::size_t most_shown = 10;
+  static constexpr std::size_t max_shown = 10;
 
   [[nodiscard]] MatchRecord compare(const Candidate& candidate) const {
     MatchRecord record;
@@ -121,22 +120,22 @@ class BlockSearch {
 
   static void append(std::string& out, const std::vector<Mismatch>& mismatches,
                      std::string_view separator) {
-    for (std::size_t i = 0; i < mismatches.size() && i < most_shown; ++i)
+    for (std::size_t i = 0; i < mismatches.size() && i < max_shown; ++i)
       out.append(separator).append(mismatches[i].text());
-    if (mismatches.size() > most_shown)
-      out += joined({separator, "and ", std::to_string(mismatches.size() - most_shown), " more"});
+    if (mismatches.size() > max_shown)
+      out += joined({separator, "and ", std::to_string(mismatches.size() - max_shown), " more"});
   }
 
   static std::string list(const std::vector<const Candidate*>& blocks) {
     std::string out;
-    for (std::size_t i = 0; i < blocks.size() && i < most_shown; ++i)
+    for (std::size_t i = 0; i < blocks.size() && i < max_shown; ++i)
       out.append(i == 0 ? "" : ", ").append(blocks[i]->address).append(blocks[i]->origin);
-    if (blocks.size() > most_shown)
-      out += joined({" and ", std::to_string(blocks.size() - most_shown), " more"});
+    if (blocks.size() > max_shown)
+      out += joined({" and ", std::to_string(blocks.size() - max_shown), " more"});
     return out;
   }
 
-  /// That no block has the name, and which have one like it.
+  /// Returns the message for a selector that selects nothing, with suggestions.
   [[nodiscard]] std::string nothing_found() const {
     std::string message = joined({"there is no ", selector_.description()});
     const std::vector<Candidate> others = selector_.find_others(subject_.document());
@@ -148,14 +147,14 @@ class BlockSearch {
         if (similar.consider(name)) nearest = &other;
     }
     if (nearest != nullptr) return message += joined({"; did you mean ", nearest->address, "?"});
-    if (others.empty()) return message += "; there is none of any name";
+    if (others.empty()) return message += " in the configuration";
     std::vector<const Candidate*> shown;
     shown.reserve(others.size());
     for (const Candidate& other : others) shown.push_back(&other);
-    return message += joined({"; there ", others.size() == 1 ? "is " : "are ", list(shown)});
+    return message += joined({"; found ", list(shown)});
   }
 
-  /// How an address may be given: all of it, without its beginning or end.
+  /// Returns the ways a selector can spell `address`: in full, or without its first or last part.
   static std::vector<std::string_view> names_of(std::string_view address) {
     const std::string_view type = address.substr(0, address.rfind('.'));
     const std::size_t first = address.find('.');

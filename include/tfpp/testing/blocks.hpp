@@ -10,13 +10,13 @@
 #include <string_view>
 #include <vector>
 
-/// Predicates about blocks. All take any number of expectations, which must hold for a block
-/// together. Linear in the size of the document.
+/// Predicates about blocks. Each takes any number of expectations, and a block matches if it meets
+/// all of them. Linear in the size of the document.
 namespace tfpp {
 inline namespace v1 {
 
 namespace detail {
-// All of the work, for expectations of any number.
+// The non-template implementations of the predicates below.
 testing::Verdict some_block(const testing::Subject& subject, const testing::Selector& selector,
                             std::vector<testing::Expectation> expected);
 testing::Verdict no_block(const testing::Subject& subject, const testing::Selector& selector,
@@ -30,21 +30,25 @@ testing::Verdict count_blocks(const testing::Subject& subject, std::size_t count
 
 namespace testing {
 
-/// That a block fulfils the expectations. The message of one that fails names the block that comes
-/// closest, and each path where it differs; if there is no such block, names that are near.
+/// Passes if at least one selected block matches. The failure message names the closest block and
+/// every path where it differs. If no block is selected, it suggests similar names.
 ///
-///     BOOST_TEST(has(doc, ephemerals("random_password"), with("length", 16)));
-///
-///     no resource "aws_instance" is as expected; the closest is aws_instance.web (main.cpp:7):
-///       instance_type: expected "t3.micro", found "m5.large"
+///     BOOST_TEST(has(doc, resources("aws_instance"), with("instance_type", "t3.micro")));
+///     // aws_instance.web (main.cpp:7) does not match:
+///     //   instance_type: expected "t3.micro", found "m5.large"
 template <std::same_as<Expectation>... Expectations>
 Verdict has(const Subject& subject, const Selector& selector, const Expectations&... expected) {
   return detail::some_block(subject, selector, {expected...});
 }
 
-/// That there is a resource: `has_resource(doc, "aws_instance", with("ami"))`,
-/// `"aws_instance.web"`,
-/// `"aws_*.web*"`.
+/// @name Shorthands for `has`
+/// `name` is a type, an address or a pattern; see `Selector`.
+///
+///     BOOST_TEST(has_resource(doc, "aws_*.web*", with("ami")));
+///     BOOST_TEST(has_variable(doc, "env", with("default", "dev")));
+///     BOOST_TEST(has_provider(doc, "aws.west"));
+///
+/// @{
 template <std::same_as<Expectation>... Expectations>
 Verdict has_resource(const Subject& subject, std::string_view name,
                      const Expectations&... expected) {
@@ -68,14 +72,14 @@ template <std::same_as<Expectation>... Expectations>
 Verdict has_module(const Subject& subject, std::string_view name, const Expectations&... expected) {
   return has(subject, modules(name), expected...);
 }
-/// That there is a provider configuration: `"aws"` with any alias, `"aws.west"` with that one.
 template <std::same_as<Expectation>... Expectations>
 Verdict has_provider(const Subject& subject, std::string_view name,
                      const Expectations&... expected) {
   return has(subject, providers(name), expected...);
 }
+/// @}
 
-/// That so many blocks fulfil the expectations.
+/// Passes if exactly `count` selected blocks match.
 ///
 ///     BOOST_TEST(count_is(doc, resources("aws_subnet"), 3));
 template <std::same_as<Expectation>... Expectations>
@@ -84,8 +88,8 @@ Verdict count_is(const Subject& subject, const Selector& selector, std::size_t c
   return detail::count_blocks(subject, count, selector, {expected...});
 }
 
-/// That each of the blocks fulfils the expectations. Does not hold if there is no block at all:
-/// that would prove nothing.
+/// Passes if every selected block matches. Fails if no block is selected, so that a misspelled
+/// selector cannot pass.
 ///
 ///     BOOST_TEST(all(doc, resources(), with("tags.Owner")));
 template <std::same_as<Expectation>... Expectations>
@@ -93,7 +97,7 @@ Verdict all(const Subject& subject, const Selector& selector, const Expectations
   return detail::all_blocks(subject, selector, {expected...});
 }
 
-/// That no block fulfils the expectations.
+/// Passes if no selected block matches.
 ///
 ///     BOOST_TEST(none(doc, resources("aws_security_group_rule"), with("type", "ingress")));
 template <std::same_as<Expectation>... Expectations>

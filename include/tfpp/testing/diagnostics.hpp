@@ -12,26 +12,28 @@ inline namespace v1 {
 
 namespace testing {
 
-/// That nothing is wrong with a configuration, and nothing looks wrong: see `check`. The message
-/// has all errors and warnings.
+/// Passes if `check` reports no errors and no warnings. The failure message lists them all.
 ///
 ///     BOOST_TEST(checks_clean(doc));
-///     BOOST_TEST(checks_clean(doc, {.target = Target{Product::terraform, {1, 5}}}));
+///     BOOST_TEST(checks_clean(doc, {.target = target(terraform, "1.5")}));
+///
+/// @throws Error if `options` names an unknown rule.
 Verdict checks_clean(const Subject& subject, const CheckOptions& options = {});
-/// The same for documents that are the files of one module together.
+/// Checks several documents as the files of one module.
 ///
 ///     BOOST_TEST(checks_clean({&network, &services}));
 Verdict checks_clean(const ModuleFiles& files, const CheckOptions& options = {});
 
-/// That something is wrong, or looks wrong: that a rule is broken in a block at an address. In
-/// both,
-/// `*` stands for any text and `?` for one byte; what belongs to no block has an empty address.
+/// Passes if `check` reports `rule` for the block at `address`. In both patterns, `*` matches any
+/// string and `?` matches one byte. A diagnostic outside any block has an empty address.
 ///
 ///     BOOST_TEST(has_diagnostic(doc, "undeclared-variable", "aws_instance.web"));
 ///     BOOST_TEST(has_diagnostic(load(text), "json-syntax"));
+///
+/// @throws Error if `options` names an unknown rule.
 Verdict has_diagnostic(const Subject& subject, std::string_view rule,
                        std::string_view address = "*", const CheckOptions& options = {});
-/// The same for documents that are the files of one module together.
+/// Checks several documents as the files of one module.
 Verdict has_diagnostic(const ModuleFiles& files, std::string_view rule,
                        std::string_view address = "*", const CheckOptions& options = {});
 

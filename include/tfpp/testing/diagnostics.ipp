@@ -20,7 +20,7 @@ inline Diagnostics check_subject(const testing::Subject& subject, const CheckOpt
   return subject.visit([&](const auto& what) { return check(what, options); });
 }
 
-/// A message that begins like this, and what was found.
+/// Returns a failed verdict that shows `message`, followed by the diagnostics.
 inline testing::Verdict failed_check(std::string_view message, const Diagnostics& found) {
   std::string text = joined({message, ":\n", found.text()});
   text.pop_back();
@@ -28,8 +28,8 @@ inline testing::Verdict failed_check(std::string_view message, const Diagnostics
 }
 
 inline testing::Verdict is_clean(const Diagnostics& found) {
-  if (found.empty()) return {true, "nothing is wrong"};
-  return failed_check("expected that nothing is wrong, found", found);
+  if (found.empty()) return {true, "no diagnostics"};
+  return failed_check("expected no diagnostics, found", found);
 }
 
 inline testing::Verdict has_found(const Diagnostics& found, std::string_view rule,
@@ -39,8 +39,8 @@ inline testing::Verdict has_found(const Diagnostics& found, std::string_view rul
   });
   const std::string wanted =
       joined({"[", rule, "]", address == "*" ? "" : " in ", address == "*" ? "" : address});
-  if (is_found) return {true, joined({"there is ", wanted})};
-  if (found.empty()) return {false, joined({"expected ", wanted, ", found nothing wrong"})};
+  if (is_found) return {true, joined({"found ", wanted})};
+  if (found.empty()) return {false, joined({"expected ", wanted, ", found no diagnostics"})};
   return failed_check(joined({"expected ", wanted, ", found"}), found);
 }
 

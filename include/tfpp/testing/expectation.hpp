@@ -13,40 +13,40 @@ inline namespace v1 {
 
 namespace testing {
 
-/// What is expected of a block at a path: what `with` and `without` make.
+/// A path into a block and a matcher for the value at that path. Created by `with` and `without`.
 class Expectation {
  public:
   Expectation(std::string_view path, Matcher matcher);
 
-  /// Why it can hold for nothing; else empty.
-  [[nodiscard]] const std::string& fault() const noexcept { return fault_; }
+  /// Returns why the path or the matcher is invalid, or an empty string if both are valid.
+  [[nodiscard]] const std::string& error() const noexcept { return error_; }
 
-  /// For the library: tells the record what is otherwise in a block.
+  /// Internal: adds the mismatches in `block` to `record`.
   void match(const detail::Place& block, detail::MatchRecord& record) const;
 
  private:
   std::string path_;
   std::vector<detail::PathStep> steps_{};
   Matcher matcher_;
-  std::string fault_;
+  std::string error_;
 };
 
-/// That a value, or nested blocks, stand at a path and match.
+/// Expects the value or the nested blocks at `path` to match.
 ///
 ///     with("instance_type", "t3.micro")
 ///     with("tags.Name", regex("^web-"))
 ///     with("ebs_block_device[0].volume_size", 100)
 ///     with("provisioner[\"local-exec\"].command", "make")
 ///
-/// A path leads through objects, lists and nested blocks; a key that is no name stands in brackets
-/// and quotes, the number of an element, from 0, in brackets. Labels are steps. What `dynamic`
-/// generates is found there alone: `dynamic.ingress.content.from_port`.
+/// A path descends through objects, lists and nested blocks, and each block label is a step. Write
+/// `["key"]` for a key that is not an identifier, and `[0]` for the first element. Dynamic blocks
+/// are not expanded: use `dynamic.ingress.content.from_port`. An invalid path fails the predicate.
 [[nodiscard]] inline Expectation with(std::string_view path, const Matcher& matcher) {
   return {path, matcher};
 }
-/// That something stands at a path; null is something.
+/// Expects any value at `path`, including null: `with("tags.Owner")`.
 [[nodiscard]] inline Expectation with(std::string_view path) { return {path, anything()}; }
-/// That nothing stands at a path.
+/// Expects no value and no block at `path`: `without("user_data")`.
 [[nodiscard]] inline Expectation without(std::string_view path) { return {path, absent()}; }
 
 }  // namespace testing

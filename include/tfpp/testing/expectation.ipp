@@ -15,11 +15,11 @@ inline namespace v1 {
 namespace testing {
 
 TFPP_INLINE Expectation::Expectation(std::string_view path, Matcher matcher)
-    : path_(path), matcher_(std::move(matcher)), fault_(matcher_.fault()) {
+    : path_(path), matcher_(std::move(matcher)), error_(matcher_.error()) {
   try {
     steps_ = detail::PathReader(path).read();
-  } catch (const Error& error) {
-    fault_ = error.what();
+  } catch (const Error& invalid_path) {
+    error_ = invalid_path.what();
   }
 }
 

@@ -10,12 +10,13 @@ namespace tfpp {
 inline namespace v1 {
 
 namespace testing {
-/// That the text of a document is the content of a file, byte for byte. With `TFPP_UPDATE_GOLDEN=1`
-/// in the environment the file is written instead, folders included, unless `CI` is set, too (`0`
-/// and `false` count as not set). The message shows what differs in meaning, as `diff` does; if
-/// nothing does, the first line that is different.
+/// Passes if the document's JSON equals the file at `path`, byte for byte. The failure message
+/// shows the `diff`, or the first differing line if only the formatting differs.
 ///
 ///     BOOST_TEST(matches_golden(doc, "tests/expected/network.tf.json"));
+///
+/// Set `TFPP_UPDATE_GOLDEN=1` in the environment to write the file and its parent directories
+/// instead. Updating is disabled when `CI` is set. The values `0` and `false` count as unset.
 Verdict matches_golden(const Subject& subject, const std::filesystem::path& path,
                        const WriteOptions& options = {});
 

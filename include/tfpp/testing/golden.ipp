@@ -22,14 +22,14 @@ inline namespace v1 {
 
 namespace detail {
 
-/// Whether a variable of the environment is set to something but `0` and `false`.
-inline bool is_switched_on(const char* variable) {
-  const char* value = std::getenv(variable);  // NOLINT(concurrency-mt-unsafe): nobody sets it
+/// Returns true if the environment variable has a value other than "", `0` or `false`.
+inline bool is_env_flag_set(const char* variable) {
+  const char* value = std::getenv(variable);  // NOLINT(concurrency-mt-unsafe): read-only use
   const std::string_view text = value == nullptr ? "" : value;
   return !text.empty() && text != "0" && text != "false";
 }
 
-/// Compares the text of a document with a file.
+/// Compares a document's JSON with a file, and updates the file on request.
 class GoldenFile {
  public:
   explicit GoldenFile(const std::filesystem::path& path) : path_(path.string()) {
@@ -39,20 +39,19 @@ class GoldenFile {
   [[nodiscard]] testing::Verdict compare(const Document& document,
                                          const WriteOptions& options) const {
     const std::string text = to_json(document, options);
-    if (error_ == 0 && text == expected_) return {true, joined({path_, " is as expected"})};
+    if (error_ == 0 && text == expected_) return {true, joined({path_, " matches"})};
     std::string message = error_ != 0 ? joined({"cannot read ", path_, ": ", std::strerror(error_)})
                                       : joined({path_, " differs:\n", difference(document, text)});
-    if (!is_switched_on(update)) {
-      return {false, message += joined({"\n", update, "=1 in the environment writes the file"})};
-    }
-    if (is_switched_on("CI")) {
+    if (!is_env_flag_set(update)) {
       return {false,
-              message +=
-              joined({"\n", update, " is set, but files are not written where CI is set, too"})};
+              message += joined({"\nset ", update, "=1 in the environment to write the file"})};
     }
-    std::error_code ignored;  // If there is no folder, writing the file says so.
-    const std::filesystem::path folder = std::filesystem::path(path_).parent_path();
-    if (!folder.empty()) std::filesystem::create_directories(folder, ignored);
+    if (is_env_flag_set("CI")) {
+      return {false, message += joined({"\n", update, " is ignored because CI is set"})};
+    }
+    std::error_code ignored;  // If this fails, save() reports the error.
+    const std::filesystem::path directory = std::filesystem::path(path_).parent_path();
+    if (!directory.empty()) std::filesystem::create_directories(directory, ignored);
     document.save(path_, {.write = options, .override_file = true});
     return {true, joined({path_, " was written"})};
   }
@@ -60,7 +59,7 @@ class GoldenFile {
  private:
   static constexpr const char* update = "TFPP_UPDATE_GOLDEN";
 
-  /// What differs in meaning, or else the first line that does.
+  /// Describes the semantic differences, or the first differing line if there are none.
   [[nodiscard]] std::string difference(const Document& document, const std::string& text) const {
     const Loaded golden = load(expected_, {.name = path_, .override_file = true});
     if (golden) {
@@ -84,7 +83,7 @@ class GoldenFile {
                    line_at(expected_, offset), "\n  found    ", line_at(text, offset)});
   }
 
-  /// The line around a place in quotes.
+  /// Returns the line that contains `offset`, in quotes.
   static std::string line_at(const std::string& text, std::size_t offset) {
     if (offset == text.size() && (text.empty() || text.back() == '\n'))
       return "the end of the text";

@@ -14,8 +14,8 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// A node of an expression as a value: objects and tuples of the language become objects and lists,
-/// what has to be evaluated stays an expression.
+/// Presents a syntax node as a value. Object and tuple constructors become objects and lists; nodes
+/// that need evaluation remain expressions.
 struct SyntaxValue {
   SyntaxNode node;
   const SyntaxTree& tree;
@@ -26,7 +26,7 @@ struct SyntaxValue {
     return Expr::from_native(std::move(out), precedence_of(node));
   }
 
-  /// Recurses as deep as the parser does.
+  /// The parser's depth limit bounds the recursion.
   friend void emit_value(ValueSink& sink, const SyntaxValue& value) {
     const SyntaxNode& at = value.node;
     switch (at.kind()) {
@@ -65,7 +65,7 @@ struct SyntaxValue {
   }
 };
 
-/// Matches JSON within text.
+/// Matches the JSON inside a string, a template or a `jsonencode` call.
 class JsonRule final : public MatcherRule {
  public:
   explicit JsonRule(testing::Matcher content) : content_(std::move(content)) {}
@@ -101,9 +101,9 @@ class JsonRule final : public MatcherRule {
     content_.match(Place(content.node(), grammar::Reading::expression), record);
   }
 
-  /// @param is_template whether what stands in `${ }` in its texts is to be evaluated
+  /// @param is_template whether `${...}` in the JSON's strings is an interpolation
   void match_text(const std::string& text, bool is_template, MatchRecord& record) const {
-    // As the value of something, so that it may be any JSON.
+    // Wrap the JSON in an argument so that the loader accepts any kind of value.
     const Loaded loaded =
         is_template ? load(joined({R"({"locals":{"json":)", text, "}}"}))
                     : load(joined({R"({"json":)", text, "}"}), {.kind = FileKind::variables});
@@ -117,7 +117,8 @@ class JsonRule final : public MatcherRule {
 
   static std::string not_json(const std::string& text, const Diagnostics& diagnostics) {
     const Diagnostic& first = diagnostics[0];
-    return joined({shortened(text), ", which is no JSON: ", first.summary, ": ", first.detail});
+    return joined(
+        {shortened(text), ", which is not valid JSON: ", first.summary, ": ", first.detail});
   }
 
   testing::Matcher content_;

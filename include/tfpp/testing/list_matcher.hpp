@@ -17,9 +17,9 @@ namespace detail {
 class ListRule final : public MatcherRule {
  public:
   enum class Kind : std::uint8_t {
-    exact,     ///< these elements and no more, in order
-    in_order,  ///< these elements in order, and others between them
-    any_order  ///< these elements, wherever they stand
+    exact,     ///< Exactly these elements, in order.
+    in_order,  ///< These elements in order; others may appear between them.
+    any_order  ///< These elements, in any position.
   };
 
   ListRule(Kind kind, std::vector<testing::Matcher> elements)
@@ -39,8 +39,8 @@ class ListRule final : public MatcherRule {
   }
 
   [[nodiscard]] std::string description() const override {
-    constexpr std::string_view names[] = {"a list of ", "a list with, in this order, ",
-                                          "a list with "};
+    constexpr std::string_view names[] = {"a list of ", "a list containing the subsequence ",
+                                          "a list containing "};
     std::string out(names[static_cast<std::size_t>(kind_)]);
     for (std::size_t i = 0; i < expected_.size(); ++i)
       out.append(i == 0 ? "" : ", ").append(expected_[i].description());
@@ -57,7 +57,8 @@ class ListRule final : public MatcherRule {
     }
   }
 
-  /// The first element from `start` on that matches; their number if there is none, which is told.
+  /// Returns the index of the first matching element at or after `start`. If no element matches,
+  /// records a mismatch and returns `found.size()`.
   static std::size_t find(const testing::Matcher& expected, const std::vector<Place>& found,
                           std::size_t start, const Place& whole, MatchRecord& record) {
     std::size_t nearest = found.size();
@@ -69,7 +70,7 @@ class ListRule final : public MatcherRule {
         record.take(std::move(attempt));
         return i;
       }
-      // What differs as a whole is not close.
+      // Only a partial match is worth showing as the closest element.
       std::string own = record.path();
       own.append("[").append(std::to_string(i)) += ']';
       const bool differs_as_a_whole = attempt.mismatches().front().path == own;
@@ -79,7 +80,7 @@ class ListRule final : public MatcherRule {
       nearest = i;
       closest = std::move(attempt);
     }
-    record.fail(joined({start == 0 ? "an element " : "then an element ", expected.description()}),
+    record.fail(joined({start == 0 ? "an element " : "a later element ", expected.description()}),
                 whole.text());
     if (nearest != found.size()) record.take(std::move(closest));
     return found.size();

@@ -14,7 +14,7 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// One place where something else stands than is expected.
+/// A path at which the actual value differs from the expected value.
 struct Mismatch {
   std::string path{};
   std::string expected{};
@@ -26,12 +26,12 @@ struct Mismatch {
   }
 };
 
-/// What a matcher found out about a place.
+/// Collects the mismatches and pending captures of one match.
 class MatchRecord {
  public:
   explicit MatchRecord(std::string path = {}) : path_(std::move(path)) {}
 
-  /// A record of its own for what may turn out not to count.
+  /// Returns a scratch record for a tentative match. Pass it to `take` to keep its results.
   [[nodiscard]] MatchRecord attempt() const {
     MatchRecord out(path_);
     out.allows_more = allows_more;
@@ -42,7 +42,7 @@ class MatchRecord {
     for (auto& capture : attempt.captures_) captures_.push_back(std::move(capture));
   }
 
-  /// Goes down to what has a name or a number while `f()` runs.
+  /// Appends a name or an index to the current path while `f()` runs.
   template <class F>
   void in(std::string_view name, const F& f) {
     const std::size_t length = path_.size();
@@ -61,18 +61,18 @@ class MatchRecord {
   void fail(std::string expected, std::string found) {
     mismatches_.push_back({path_, std::move(expected), std::move(found)});
   }
-  /// @param path below the place where this stands
+  /// @param path relative to the current path
   void fail(std::string_view path, std::string expected, std::string found) {
-    const bool goes_on = path.empty() || path_.empty() || path.front() == '[';
+    const bool omits_dot = path.empty() || path_.empty() || path.front() == '[';
     mismatches_.push_back(
-        {joined({path_, goes_on ? "" : ".", path}), std::move(expected), std::move(found)});
+        {joined({path_, omits_dot ? "" : ".", path}), std::move(expected), std::move(found)});
   }
-  /// Adds a hint to each place where nothing was found.
+  /// Appends `hint` to every mismatch about a missing value.
   void add_hint(std::string_view hint) {
     for (Mismatch& mismatch : mismatches_)
       if (mismatch.found == "nothing") mismatch.found += hint;
   }
-  /// What is to be done once it is known that all matches.
+  /// Defers `action` until `commit`, which is called only if the whole match succeeds.
   void capture(std::function<void()> action) { captures_.push_back(std::move(action)); }
 
   [[nodiscard]] bool matches() const noexcept { return mismatches_.empty(); }
@@ -82,7 +82,7 @@ class MatchRecord {
     for (const auto& capture : captures_) capture();
   }
 
-  /// Objects may have more members than are expected.
+  /// Whether objects may have extra members.
   bool allows_more = false;  // NOLINT(misc-non-private-member-variables-in-classes)
 
  private:

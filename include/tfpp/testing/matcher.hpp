@@ -22,7 +22,7 @@ struct MemberMatcher;
 
 namespace detail {
 
-/// What a matcher does; shared by its copies.
+/// The immutable implementation of a `Matcher`, shared between its copies.
 class MatcherRule {
  public:
   MatcherRule() = default;
@@ -30,11 +30,11 @@ class MatcherRule {
   MatcherRule& operator=(const MatcherRule&) = delete;
   virtual ~MatcherRule() = default;
 
-  /// Tells the record what does not match at a place where there is something.
+  /// Adds the mismatches at `place` to `record`. Called only if `place` exists.
   virtual void match(const Place& place, MatchRecord& record) const = 0;
-  /// What is expected, for messages.
+  /// Describes the expected value for failure messages.
   [[nodiscard]] virtual std::string description() const = 0;
-  /// Whether nothing is what is expected.
+  /// Returns true if the rule expects the value to be absent.
   [[nodiscard]] virtual bool expects_nothing() const noexcept { return false; }
 };
 
@@ -42,60 +42,59 @@ class MatcherRule {
 
 namespace testing {
 
-/// What is expected of a value. Anything that converts to a value is a matcher: it matches what
-/// means the same to Terraform, as `==` has it. In braces, the members of an object may be matchers
-/// themselves:
+/// Describes an expected value. Any value converts to a matcher that matches equivalent values, as
+/// defined by `==`. The members of a braced object can be matchers themselves:
 ///
-///     with("ami", "ami-1")                                        that text, no expression
-///     with("ami", web.attr("ami"))                                that expression
-///     with("tags", {{"Name", regex("^web-")}, {"Size", 1}})       these members, and no more
+///     with("ami", "ami-1")                                     // this string
+///     with("ami", web.attr("ami"))                             // this expression
+///     with("tags", {{"Name", regex("^web-")}, {"Size", 1}})    // exactly these members
 ///
-/// More matchers are in matchers.hpp.
+/// See matchers.hpp for the other matchers.
 class Matcher {
  public:
-  // NOLINTBEGIN(google-explicit-constructor): being made implicitly is what this type is for.
+  // NOLINTBEGIN(google-explicit-constructor): implicit conversion is this type's purpose.
   template <class T>
   requires(!std::derived_from<T, Matcher> && !std::same_as<T, Type> &&
            !std::same_as<T, KnownType> && !requires(const T& t) { t.use_count(); })
       Matcher(const T& value)
       : Matcher(of_value(value)) {}
-  /// A type constraint: `with("type", types::string)`.
+  /// Matches a type constraint: `with("type", types::string)`.
   template <class T>
   requires(std::same_as<T, Type> || std::same_as<T, KnownType>) Matcher(const T& type)
       : Matcher(of_value(Type(type).text())) {}
   Matcher(std::initializer_list<MemberMatcher> members);
-  /// Does not compile: braces that are not an object.
+  /// Rejects, at compile time, braces that do not form an object.
   template <class T = detail::NotAMember>
   Matcher(std::initializer_list<detail::NotAMember> /*parts*/) {
     detail::reject_braces<T>();
   }
   // NOLINTEND(google-explicit-constructor)
 
-  /// For the library.
+  /// Internal: wraps an implementation.
   explicit Matcher(std::shared_ptr<const detail::MatcherRule> rule) : rule_(std::move(rule)) {}
-  /// For the library: one that cannot match, since there is something wrong with the matcher.
-  static Matcher faulty(std::string fault) {
+  /// Internal: returns a matcher that always fails with `error`.
+  static Matcher invalid(std::string error) {
     Matcher out((std::shared_ptr<const detail::MatcherRule>()));
-    out.fault_ = std::move(fault);
+    out.error_ = std::move(error);
     return out;
   }
 
-  /// Why the matcher can match nothing, such as a pattern that is none; else empty.
-  [[nodiscard]] const std::string& fault() const noexcept { return fault_; }
-  /// What is expected, for messages.
+  /// Returns why the matcher is invalid (a malformed pattern, for example), or an empty string.
+  [[nodiscard]] const std::string& error() const noexcept { return error_; }
+  /// Describes the expected value for failure messages.
   [[nodiscard]] std::string description() const {
-    return rule_ == nullptr ? fault_ : rule_->description();
+    return rule_ == nullptr ? error_ : rule_->description();
   }
 
-  /// For the library: tells the record what does not match.
+  /// Internal: adds the mismatches at `place` to `record`.
   void match(const detail::Place& place, detail::MatchRecord& record) const {
-    if (rule_ == nullptr) return record.fail(fault_, place.text());
+    if (rule_ == nullptr) return record.fail(error_, place.text());
     if (place.exists() == rule_->expects_nothing()) return record.fail(description(), place.text());
     if (place.exists()) rule_->match(place, record);
   }
-  /// For the library: a fault of what a matcher is made of is one of the whole.
-  Matcher& adopt_fault(const Matcher& part) {
-    if (fault_.empty()) fault_ = part.fault_;
+  /// Internal: marks this matcher as invalid if `part` is invalid.
+  Matcher& inherit_error(const Matcher& part) {
+    if (error_.empty()) error_ = part.error_;
     return *this;
   }
 
@@ -103,7 +102,7 @@ class Matcher {
   static Matcher of_value(const ValueView& value);
 
   std::shared_ptr<const detail::MatcherRule> rule_;
-  std::string fault_{};
+  std::string error_{};
 };
 
 /// A member of an object in braces: `{"Name", regex("^web-")}`.

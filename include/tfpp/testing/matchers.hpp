@@ -13,20 +13,20 @@
 #include <utility>
 #include <vector>
 
-/// What can be expected of a value. Plain values are matchers, too: see `Matcher`. One that cannot
-/// work, such as a pattern that is none, throws nothing: whatever it is used in fails and says why.
+/// Matchers for values. Plain values are matchers too; see `Matcher`. An invalid argument, such as
+/// a malformed pattern, does not throw: any predicate that uses the matcher fails and explains why.
 namespace tfpp {
 inline namespace v1 {
 
 namespace detail {
 
-/// A matcher within which objects may have more members than are expected, or not.
+/// Wraps `matcher` to allow or forbid extra object members at any depth.
 testing::Matcher scoped(const testing::Matcher& matcher, bool allows_more);
 testing::Matcher exact_elements(const std::vector<testing::Matcher>& elements);
 testing::Matcher contained_elements(const std::vector<testing::Matcher>& elements);
 testing::Matcher contained_elements_in_order(const std::vector<testing::Matcher>& elements);
 
-/// Matches what can be read as a `T`, and keeps it.
+/// Matches any value that converts to `T`, and stores it.
 template <class T>
 class CaptureRule final : public MatcherRule {
  public:
@@ -38,7 +38,7 @@ class CaptureRule final : public MatcherRule {
     record.capture([this, value = std::move(*found)] { into_ = value; });
   }
   [[nodiscard]] std::string description() const override {
-    return "what the C++ variable to capture it can hold";
+    return "a value convertible to the capture variable's type";
   }
 
  private:
@@ -49,20 +49,21 @@ class CaptureRule final : public MatcherRule {
 
 namespace testing {
 
-/// Any value, null included: `with("ami", anything())` is `with("ami")`.
+/// Matches any value, including null: `with("ports", elements(80, anything()))`.
 [[nodiscard]] Matcher anything();
 
-/// That there is no value: `superset({{"Owner", absent()}})`. On its own, `without("tags.Owner")`.
+/// Matches a missing value: `with("tags", superset({{"Owner", absent()}}))`.
 [[nodiscard]] Matcher absent();
 
-/// Text that is these characters, and no expression: `literal("${a}")`. Text in its place means the
-/// same; this says so.
+/// Matches exactly this string, never an expression: `literal("${a}")`. A plain string does the
+/// same; `literal` makes the intent explicit.
 [[nodiscard]] Matcher literal(std::string_view text);
 
-/// An expression in native syntax, whatever its format: `expr_equal("a.b + 1")`.
+/// Matches an expression given in native syntax, ignoring formatting: `expr_equal("a.b + 1")`.
 [[nodiscard]] Matcher expr_equal(std::string_view native);
 
-/// An object or block that has at least these members; so do all objects within.
+/// Matches an object or block that has at least these members. Nested objects may also have extra
+/// members.
 ///
 ///     with("tags", superset({{"Name", regex("^web-")}, {"Owner", absent()}}))
 [[nodiscard]] inline Matcher superset(std::initializer_list<MemberMatcher> members) {
@@ -73,7 +74,9 @@ template <std::convertible_to<Matcher> T>
   return detail::scoped(Matcher(object), true);
 }
 
-/// Objects that have these members and no more, within a `superset`; elsewhere this is the rule.
+/// Forbids extra members again inside a `superset`.
+///
+///     with("metadata", superset({{"labels", exactly({{"app", "web"}})}}))
 [[nodiscard]] inline Matcher exactly(std::initializer_list<MemberMatcher> members) {
   return detail::scoped(Matcher(members), false);
 }
@@ -82,8 +85,8 @@ template <std::convertible_to<Matcher> T>
   return detail::scoped(Matcher(value), false);
 }
 
-/// A list, or nested blocks, with these elements in this order and no more; `List{...}` for plain
-/// values.
+/// Matches a list, or nested blocks, with exactly these elements in this order. For plain values,
+/// `List{...}` works too.
 ///
 ///     with("ebs_block_device", elements(superset({{"volume_size", 10}}), anything()))
 template <std::convertible_to<Matcher>... More>
@@ -91,7 +94,7 @@ template <std::convertible_to<Matcher>... More>
   return detail::exact_elements({first, Matcher(more)...});
 }
 
-/// A list, or nested blocks, in which each of these can be found.
+/// Matches a list, or nested blocks, that includes each of these elements.
 ///
 ///     with("security_groups", contains("sg-1"))
 template <std::convertible_to<Matcher>... More>
@@ -99,32 +102,36 @@ template <std::convertible_to<Matcher>... More>
   return detail::contained_elements({first, Matcher(more)...});
 }
 
-/// As `contains`, each behind the one before.
+/// Like `contains`, but the elements must appear in this order.
+///
+///     with("zones", contains_in_order("a", "c"))    // matches ["a", "b", "c"]
 template <std::convertible_to<Matcher>... More>
 [[nodiscard]] Matcher contains_in_order(const Matcher& first, const More&... more) {
   return detail::contained_elements_in_order({first, Matcher(more)...});
 }
 
-/// Text in which a regular expression finds something: Perl's syntax, where `^` and `$` stand for
-/// the ends of the text. Of an expression the JSON text is searched: `web-${var.env}`.
+/// Matches a string that contains a match for `pattern` (Perl syntax; `^` and `$` anchor to the
+/// whole string). An expression is searched in its template form, such as `web-${var.env}`.
+///
+///     with("tags.Name", regex("^web-"))
 [[nodiscard]] Matcher regex(const std::string& pattern);
 
-/// A number that differs by no more than `tolerance`, which is 0 or more.
+/// Matches a number within `tolerance` of `number`: `with("threshold", near(0.8, 0.01))`. Both must
+/// be finite, and `tolerance` must not be negative.
 [[nodiscard]] Matcher near(double number, double tolerance);
 
-/// Text that is JSON, or a call of `jsonencode`, by its content; for policies and the like.
+/// Matches the content of a JSON string or a `jsonencode` call, such as an IAM policy.
 ///
-///     with("policy", json_text(superset({{"Statement", contains(superset({{"Effect",
-///     "Deny"}}))}})))
+///     with("policy", json_text(superset({{"Version", "2012-10-17"}})))
 [[nodiscard]] Matcher json_text(const Matcher& content);
 
-/// Any value that `ValueReader::as` can give as a `T`, which goes into the variable once all else
-/// is as expected: `bool`, numbers, `std::string`, `Expr`, `Value`, vectors of these.
+/// Matches any value that `ValueReader::as<T>` accepts, and assigns it to `into` if the whole block
+/// matches. `T` can be `bool`, a number, `std::string`, `Expr`, `Value`, or a vector of these.
 ///
 ///     std::string ami;
 ///     BOOST_TEST(has_resource(doc, "aws_instance.web", with("ami", capture(ami))));
 ///
-/// Of several blocks it is the value of the first; `all` leaves that of the last.
+/// If several blocks match, `all` captures from the last block and other predicates from the first.
 template <class T>
 [[nodiscard]] Matcher capture(T& into) {
   return Matcher(std::make_shared<const detail::CaptureRule<T>>(into));

@@ -25,13 +25,13 @@ namespace detail {
 
 TFPP_INLINE testing::Matcher scoped(const testing::Matcher& matcher, bool allows_more) {
   testing::Matcher out(std::make_shared<const ScopeRule>(matcher, allows_more));
-  return out.adopt_fault(matcher);
+  return out.inherit_error(matcher);
 }
 
 inline testing::Matcher list_matcher(ListRule::Kind kind,
                                      const std::vector<testing::Matcher>& elements) {
   testing::Matcher out(std::make_shared<const ListRule>(kind, elements));
-  for (const testing::Matcher& element : elements) out.adopt_fault(element);
+  for (const testing::Matcher& element : elements) out.inherit_error(element);
   return out;
 }
 
@@ -55,13 +55,13 @@ TFPP_INLINE Matcher Matcher::of_value(const ValueView& value) {
   try {
     return Matcher(std::make_shared<const detail::ValueRule>(Value(value)));
   } catch (const Error& error) {
-    return faulty(error.what());
+    return invalid(error.what());
   }
 }
 
 TFPP_INLINE Matcher::Matcher(std::initializer_list<MemberMatcher> members)
     : Matcher(std::make_shared<const detail::ObjectRule>(std::vector<MemberMatcher>(members))) {
-  for (const MemberMatcher& member : members) adopt_fault(member.matcher);
+  for (const MemberMatcher& member : members) inherit_error(member.matcher);
 }
 
 TFPP_INLINE Matcher anything() { return Matcher(std::make_shared<const detail::AnythingRule>()); }
@@ -74,7 +74,7 @@ TFPP_INLINE Matcher expr_equal(std::string_view native) {
   try {
     return Matcher(expr(native));
   } catch (const Error& error) {
-    return Matcher::faulty(detail::joined({"expr_equal: ", error.what()}));
+    return Matcher::invalid(detail::joined({"expr_equal: ", error.what()}));
   }
 }
 
@@ -82,19 +82,20 @@ TFPP_INLINE Matcher regex(const std::string& pattern) {
   try {
     return Matcher(std::make_shared<const detail::RegexRule>(pattern));
   } catch (const std::runtime_error& error) {
-    return Matcher::faulty(detail::joined({"regex: ", pattern, " is no pattern: ", error.what()}));
+    return Matcher::invalid(
+        detail::joined({"regex: ", pattern, " is not a valid pattern: ", error.what()}));
   }
 }
 
 TFPP_INLINE Matcher near(double number, double tolerance) {
   if (!std::isfinite(number) || !std::isfinite(tolerance) || tolerance < 0)
-    return Matcher::faulty("near: a finite number and a tolerance of 0 or more are due");
+    return Matcher::invalid("near: expected a finite number and a finite, non-negative tolerance");
   return Matcher(std::make_shared<const detail::NearRule>(number, tolerance));
 }
 
 TFPP_INLINE Matcher json_text(const Matcher& content) {
   Matcher out(std::make_shared<const detail::JsonRule>(content));
-  return out.adopt_fault(content);
+  return out.inherit_error(content);
 }
 
 }  // namespace testing

@@ -24,7 +24,7 @@ class ObjectRule final : public MatcherRule {
       names.push_back(member.name);
       record.in(member.name, [&] { member.matcher.match(place.member(member.name), record); });
     }
-    if (!record.allows_more) ValueRule::tell_others(std::move(names), place, record);
+    if (!record.allows_more) ValueRule::report_extra_members(std::move(names), place, record);
   }
 
   [[nodiscard]] std::string description() const override {
@@ -41,16 +41,16 @@ class ObjectRule final : public MatcherRule {
   std::vector<testing::MemberMatcher> members_;
 };
 
-/// Says whether objects may have more members than are expected, at any depth.
+/// Implements `superset` and `exactly`: allows or forbids extra members at any depth.
 class ScopeRule final : public MatcherRule {
  public:
   ScopeRule(testing::Matcher matcher, bool allows_more)
       : matcher_(std::move(matcher)), allows_more_(allows_more) {}
 
   void match(const Place& place, MatchRecord& record) const override {
-    const bool around = std::exchange(record.allows_more, allows_more_);
+    const bool outer = std::exchange(record.allows_more, allows_more_);
     matcher_.match(place, record);
-    record.allows_more = around;
+    record.allows_more = outer;
   }
   [[nodiscard]] std::string description() const override {
     std::string out = matcher_.description();

@@ -18,7 +18,7 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Text for a message: the beginning of one that is very long.
+/// Truncates a long string at a character boundary, for use in a message.
 inline std::string shortened(std::string text) {
   constexpr std::size_t longest = 200;
   if (text.size() <= longest) return text;
@@ -28,72 +28,72 @@ inline std::string shortened(std::string text) {
   return text += "...";
 }
 
-/// What stands at a path within a block: a value, nested blocks, or nothing. Good until the
+/// The target of a path within a block: a value, nested blocks, or nothing. Valid until the
 /// document changes.
 ///
-/// Where a provider decides, JSON has one form for a nested block and for an object, and one for
-/// several blocks and for a list of objects. Both are looked at as whatever is asked for.
+/// Without the provider's schema, a nested block looks like an object in JSON, and several blocks
+/// look like a list of objects. A place can therefore be read in either way.
 class Place {
  public:
   struct Member;
 
-  /// Nothing.
+  /// Creates a place that does not exist.
   Place() = default;
-  /// A value read like this. @param is_ordered its order counts even where Terraform reads a set
+  /// @param is_ordered whether element order matters even though Terraform reads a set
   Place(const char* value, grammar::Reading reading, bool is_ordered = false) noexcept
       : value_(value), reading_(reading), is_ordered_(is_ordered) {}
   explicit Place(const BlockView& block) : blocks_{block}, labels_(block.label_count()) {}
 
   [[nodiscard]] bool exists() const noexcept { return value_ != nullptr || !blocks_.empty(); }
-  /// The value node; null for blocks and nothing.
+  /// Returns the value node, or null if the place is not a value.
   [[nodiscard]] const char* value() const noexcept { return value_; }
   [[nodiscard]] grammar::Reading reading() const noexcept { return reading_; }
   [[nodiscard]] bool is_ordered() const noexcept { return is_ordered_; }
-  /// A provider may take the value for nested blocks.
+  /// Returns true if a provider could read the value as nested blocks.
   [[nodiscard]] bool may_be_blocks() const noexcept { return may_be_blocks_; }
   [[nodiscard]] ValueReader reader() const noexcept { return {value_, {nullptr, {}, reading_}}; }
 
-  /// Whether it has members: an object, or exactly one block.
+  /// Returns true for an object or a single block.
   [[nodiscard]] bool has_members() const {
     return value_ == nullptr ? blocks_.size() == 1 : object() != nullptr;
   }
-  /// Whether it has elements: a list, or blocks.
+  /// Returns true for a list or for blocks.
   [[nodiscard]] bool has_elements() const noexcept {
     return value_ == nullptr ? !blocks_.empty()
                              : is(Tag::list) || (may_be_blocks_ && is(Tag::object));
   }
 
-  /// What a step leads to. Linear.
+  /// Follows one path step. Linear.
   [[nodiscard]] Place at(const PathStep& step) const {
     return step.is_index ? element(step.index) : member(step.name);
   }
-  /// Why nobody can tell what a step leads to; empty if one can.
+  /// Returns why the target of `step` cannot be determined, or an empty string if it can.
   [[nodiscard]] std::string obstacle(const PathStep& step) const {
     if (!step.is_index && has_elements() && !has_members() && element(1).exists())
-      return joined({"several elements before ", step.name,
-                     ", one of which must be named by its number, as in [0]"});
+      return joined(
+          {"several elements before ", step.name, "; select an element with an index such as [0]"});
     if (value_ != nullptr && reader().is_expr())
       return joined({"the expression ", text(), ", whose ",
                      step.is_index ? "elements are" : step.name, step.is_index ? "" : " is",
-                     " known to Terraform only"});
+                     " unknown until Terraform evaluates it"});
     return {};
   }
 
-  /// The name nearest to one that leads to nothing: of what is there, or of what the grammar lists
-  /// there; empty if none is near. Linear.
+  /// Suggests a replacement for a missing name, from the members or else from the grammar. Returns
+  /// an empty string if no name is similar. Linear.
   [[nodiscard]] std::string nearest_name(std::string_view name) const;
 
-  /// A member, an argument, nested blocks of that type, or blocks with that label. Linear.
+  /// Looks up an object member, an argument, a nested block type or a block label. Linear.
   [[nodiscard]] Place member(std::string_view name) const;
-  /// The members of what has some, comments left out. Linear.
+  /// Returns all members except comments. Linear.
   [[nodiscard]] std::vector<Member> members() const;
 
-  /// An element. Linear.
+  /// Returns the element at `index`, which may not exist. Linear.
   [[nodiscard]] Place element(std::size_t index) const {
     const std::vector<Place> all = elements();
     return index < all.size() ? all[index] : Place();
   }
-  /// The elements of what has some. Linear.
+  /// Returns all elements. Linear.
   [[nodiscard]] std::vector<Place> elements() const {
     std::vector<Place> out;
     if (value_ == nullptr) {
@@ -110,7 +110,7 @@ class Place {
     return out;
   }
 
-  /// What stands there as compact JSON, for messages.
+  /// Returns the content as compact JSON, for messages.
   [[nodiscard]] std::string text() const {
     if (!exists()) return "nothing";
     if (value_ != nullptr)
@@ -128,7 +128,7 @@ class Place {
  private:
   [[nodiscard]] bool is(Tag tag) const noexcept { return read_node(value_).tag == tag; }
 
-  /// The object that the value is, or is taken for.
+  /// Returns the object node, unwrapping a one-element list that may be a block. Can be null.
   [[nodiscard]] const char* object() const noexcept {
     if (is(Tag::object)) return value_;
     if (!may_be_blocks_ || !is(Tag::list)) return nullptr;
@@ -137,7 +137,7 @@ class Place {
     return is_single && read_node(only).tag == Tag::object ? only : nullptr;
   }
 
-  /// A value within this one: like the whole, it may be a block's.
+  /// Returns the place of a nested value, which inherits `may_be_blocks`.
   [[nodiscard]] Place inner(const char* value, grammar::Reading reading) const noexcept {
     Place out(value, reading);
     out.may_be_blocks_ = may_be_blocks_;
@@ -151,7 +151,7 @@ class Place {
     return out;
   }
 
-  /// What a body says under a name.
+  /// Returns the argument or the nested blocks called `name`.
   static Place in_body(const BlockView& body, std::string_view name) {
     if (const ValueReader value = body.get(name)) return of_argument(body, name, value);
     Place out;
@@ -159,7 +159,7 @@ class Place {
     return out;
   }
 
-  /// Those of the blocks that have this label behind those that were asked for.
+  /// Returns the blocks whose next label is `label`.
   [[nodiscard]] Place with_label(std::string_view label) const {
     Place out;
     out.labels_ = labels_ + 1;
@@ -174,7 +174,7 @@ class Place {
   grammar::Reading reading_ = grammar::Reading::expression;
   bool is_ordered_ = false;
   bool may_be_blocks_ = false;
-  /// Blocks of one type, and how many of their labels have been asked for.
+  /// Blocks of one type, and the number of labels that the path has consumed.
   std::vector<BlockView> blocks_{};
   std::size_t labels_ = 0;
 };
@@ -183,7 +183,7 @@ class Place {
 struct Place::Member {
   std::string_view name{};
   Place place{};
-  /// The name is an expression.
+  /// Whether the name is an expression.
   bool is_evaluated = false;
 };
 
@@ -194,7 +194,7 @@ inline Place Place::member(std::string_view name) const {
     }
     return {};
   }
-  if (Place labelled = with_label(name); labelled.exists()) return labelled;
+  if (Place labeled = with_label(name); labeled.exists()) return labeled;
   return blocks_.size() == 1 ? in_body(blocks_.front(), name) : Place();
 }
 
@@ -205,7 +205,7 @@ inline std::string Place::nearest_name(std::string_view name) const {
     if (similar.consider(member.name)) nearest = member.name;
   if (nearest.empty() && value_ == nullptr && blocks_.size() == 1)
     nearest = grammar::nearest_name(blocks_.front().row(), name);
-  // One that is spelled right and is not set.
+  // A name that is spelled correctly but not set needs no suggestion.
   return nearest == name ? std::string() : nearest;
 }
 

@@ -10,14 +10,14 @@ inline namespace v1 {
 
 namespace testing {
 
-/// That a block refers to an object anywhere: in an expression, in `depends_on`, by `provider`.
-/// Both are addresses, in which `*` stands for any text and `?` for one byte. The object need not
-/// be in the document.
+/// Passes if the block `from` refers to `to` in an expression, in `depends_on` or in `provider`.
+/// Both are address patterns, where `*` matches any string and `?` matches one byte. `to` does not
+/// have to be declared in the document.
 ///
 ///     BOOST_TEST(references(doc, "aws_subnet.a", "aws_vpc.main"));
 ///     BOOST_TEST(references(doc, "output.*", "var.env"));
 ///
-/// Linear in the size of the document.
+/// The failure message lists the references that were found. Linear in the size of the document.
 Verdict references(const Subject& subject, std::string_view from, std::string_view to);
 
 }  // namespace testing

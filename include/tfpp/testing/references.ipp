@@ -20,11 +20,11 @@ namespace testing {
 TFPP_INLINE Verdict references(const Subject& subject, std::string_view from, std::string_view to) {
   using detail::joined;
   if (!subject.problem().empty()) return {false, subject.problem()};
-  bool is_there = false;
+  bool has_source = false;
   std::set<std::string> others;
   for (const BlockView& block : subject.document().blocks()) {
     if (!detail::matches_glob(from, block.address())) continue;
-    is_there = true;
+    has_source = true;
     std::vector<BlockReference> found;
     detail::append_references(found, block);
     for (const BlockReference& reference : found) {
@@ -35,7 +35,7 @@ TFPP_INLINE Verdict references(const Subject& subject, std::string_view from, st
       others.insert(reference.to);
     }
   }
-  if (!is_there) return {false, joined({"there is no ", from, " that could refer to ", to})};
+  if (!has_source) return {false, joined({"there is no ", from, " that could refer to ", to})};
   std::string message = joined({from, " does not refer to ", to});
   if (others.empty()) return {false, message += "; it refers to nothing"};
   message += "; it refers to ";

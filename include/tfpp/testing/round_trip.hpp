@@ -9,8 +9,8 @@ inline namespace v1 {
 
 namespace testing {
 
-/// That a document, written and loaded again, is still the same, and that the loader finds nothing
-/// wrong with the text: see `verify`. The message shows what is wrong, and what differs.
+/// Passes if writing and reloading the document produces an equal document and no errors; see
+/// `verify`. The failure message shows the diagnostics and the differences.
 ///
 ///     BOOST_TEST(round_trips(doc));
 Verdict round_trips(const Subject& subject, const WriteOptions& options = {});

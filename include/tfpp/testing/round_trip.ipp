@@ -17,9 +17,8 @@ TFPP_INLINE Verdict round_trips(const Subject& subject, const WriteOptions& opti
   if (!subject.problem().empty()) return {false, subject.problem()};
   try {
     const Verification verified = verify(subject.document(), options);
-    if (verified) return {true, "what was written is loaded as the same"};
-    std::string message =
-        detail::joined({"what was written is not loaded as the same:\n", verified.text()});
+    if (verified) return {true, "the document round-trips"};
+    std::string message = detail::joined({"the document does not round-trip:\n", verified.text()});
     message.pop_back();
     return {false, std::move(message)};
   } catch (const Error& error) {

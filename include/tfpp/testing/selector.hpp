@@ -16,10 +16,10 @@ inline namespace v1 {
 
 namespace detail {
 
-/// A block, or a local value, that predicates look at.
+/// A block or local value that a selector found.
 struct Candidate {
   std::string address{};
-  /// `" (network.hpp:12)"`, or nothing for one that was loaded.
+  /// The C++ location, as in `" (network.hpp:12)"`. Empty for a loaded block.
   std::string origin{};
   Place place{};
 };
@@ -28,18 +28,18 @@ struct Candidate {
 
 namespace testing {
 
-/// The blocks that a predicate is about, by type and name.
+/// Selects the blocks that a predicate examines, by type and name.
 ///
 ///     count_is(doc, resources("aws_subnet"), 3)
 ///     none(doc, resources("aws_*.web*"), with("user_data"))
 ///
-/// A name is an address, with or without the word it begins with (`data.aws_ami.x`, `aws_ami.x`),
-/// or the first part of it (`aws_ami`). In each part, `*` stands for any text and `?` for one byte.
+/// A name is an address with or without its prefix (`data.aws_ami.x`, `aws_ami.x`), or just its
+/// first label (`aws_ami`). In each part, `*` matches any string and `?` matches one byte.
 class Selector {
  public:
-  /// @param type   of the blocks: `resource`, `moved`
-  /// @param root   what their addresses begin with: `data`, `var`
-  /// @param noun   what messages call them
+  /// @param type the block type: `resource`, `moved`
+  /// @param root the address prefix: `data`, `var`
+  /// @param noun the term used in messages
   Selector(std::string_view type, std::string_view root, std::string_view noun,
            std::string_view name)
       : type_(type), noun_(noun), name_(name) {
@@ -52,20 +52,20 @@ class Selector {
     if (parts_.size() > 1 && parts_.front() == root) parts_.erase(parts_.begin());
   }
 
-  /// `resource "aws_subnet"`
+  /// Describes the selection for messages: `resource "aws_subnet"`.
   [[nodiscard]] std::string description() const {
     return name_ == "*" ? noun_ : detail::joined({noun_, " \"", name_, "\""});
   }
 
-  /// For the library: the blocks that are meant, in order.
+  /// Internal: returns the selected blocks in order.
   [[nodiscard]] std::vector<detail::Candidate> find(const Document& document) const {
     return find(document, parts_);
   }
-  /// For the library: the blocks of that type, whatever their names.
+  /// Internal: returns all blocks of the type, regardless of name.
   [[nodiscard]] std::vector<detail::Candidate> find_others(const Document& document) const {
     return find(document, {});
   }
-  /// For the library: the name as it may stand in an address.
+  /// Internal: returns the name without its address prefix.
   [[nodiscard]] std::string wanted() const {
     std::string out;
     for (const std::string& part : parts_) out.append(out.empty() ? "" : ".").append(part);
@@ -121,7 +121,7 @@ class Selector {
   std::vector<std::string> parts_{};
 };
 
-/// @name The blocks of a type that have a name; see `Selector`.
+/// @name Selectors for each block type. See `Selector` for the syntax of `name`.
 /// @{
 [[nodiscard]] inline Selector resources(std::string_view name = "*") {
   return {"resource", "resource", "resource", name};
@@ -141,15 +141,15 @@ class Selector {
 [[nodiscard]] inline Selector modules(std::string_view name = "*") {
   return {"module", "module", "module", name};
 }
-/// Provider configurations: `aws` with any alias, `aws.west` with that one.
+/// Selects provider configurations: `aws` for any alias, `aws.west` for one alias.
 [[nodiscard]] inline Selector providers(std::string_view name = "*") {
   return {"provider", "provider", "provider configuration", name};
 }
-/// Local values. Paths begin within the value; that of the value itself is empty.
+/// Selects local values. Paths start inside the value; the empty path is the value itself.
 [[nodiscard]] inline Selector locals(std::string_view name = "*") {
   return {"local", "local", "local value", name};
 }
-/// Blocks of any type: `blocks("moved")`, `blocks("check", "health")`.
+/// Selects blocks of any type: `blocks("moved")`, `blocks("check", "health")`.
 [[nodiscard]] inline Selector blocks(std::string_view type, std::string_view name = "*") {
   return {type, type, detail::joined({type, " block"}), name};
 }

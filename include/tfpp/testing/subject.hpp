@@ -16,32 +16,31 @@ inline namespace v1 {
 
 namespace testing {
 
-/// What a test predicate looks into, for the time of a call:
+/// The configuration under test. Use it only as a parameter type: it does not copy its argument.
 ///
 ///     has_resource(doc, ...)                                      a document
 ///     has_resource(load(text), ...)                               JSON text
 ///     has_resource(std::filesystem::path("main.tf.json"), ...)    a file
-///     has_resource(std::filesystem::path("modules/net"), ...)     a folder, as a module
+///     has_resource(std::filesystem::path("modules/net"), ...)     a directory, as a module
 ///
-/// A string is none of them, since nobody could tell a path from a text: this does not compile.
-/// What does not load fulfils no predicate but `has_diagnostic`; the message shows what is wrong
-/// with it.
+/// Passing a string does not compile, because it could be either a path or JSON. A subject that
+/// fails to load fails every predicate except `has_diagnostic`, and the message shows the errors.
 class Subject {
  public:
-  // NOLINTBEGIN(google-explicit-constructor): being made implicitly is what this type is for.
+  // NOLINTBEGIN(google-explicit-constructor): implicit conversion is this type's purpose.
   Subject(const Document& document) noexcept : document_(&document) {}
-  Subject(const Loaded& loaded) { look_at(loaded, "the text"); }
-  Subject(const LoadedDirectory& folder) { look_at(folder, "the folder"); }
+  Subject(const Loaded& loaded) { bind(loaded, "the text"); }
+  Subject(const LoadedDirectory& directory) { bind(directory, "the directory"); }
   template <std::same_as<std::filesystem::path> Path>
   Subject(const Path& path) {
     std::error_code error;
     if (std::filesystem::is_directory(path, error)) {
-      look_at(own_folder_.emplace(load_directory(path.string())), path.string());
+      bind(own_directory_.emplace(load_directory(path.string())), path.string());
     } else {
-      look_at(own_text_.emplace(load_file(path.string())), path.string());
+      bind(own_text_.emplace(load_file(path.string())), path.string());
     }
   }
-  /// Say what the text is: `load(text)`, or `std::filesystem::path(text)`.
+  /// A string is ambiguous: pass `load(text)` or `std::filesystem::path(text)`.
   template <detail::TextLike Text>
   Subject(const Text& text) = delete;
   // NOLINTEND(google-explicit-constructor)
@@ -50,28 +49,28 @@ class Subject {
   Subject& operator=(const Subject&) = delete;
   ~Subject() = default;
 
-  /// Why nothing can be said of it; empty for a subject that loads.
+  /// Returns the load errors as a message, or an empty string if there are none.
   [[nodiscard]] const std::string& problem() const noexcept { return problem_; }
-  /// The document; of a faulty text as much as could be read.
+  /// Returns the document, which may be incomplete after a load error.
   [[nodiscard]] const Document& document() const noexcept { return *document_; }
 
-  /// Calls `visitor` with what it is: a `Document`, `Loaded` or `LoadedDirectory`.
+  /// Calls `visitor` with the underlying `Document`, `Loaded` or `LoadedDirectory`.
   template <class Visitor>
   auto visit(const Visitor& visitor) const {
-    if (folder_ != nullptr) return visitor(*folder_);
+    if (directory_ != nullptr) return visitor(*directory_);
     return text_ != nullptr ? visitor(*text_) : visitor(*document_);
   }
 
  private:
-  void look_at(const Loaded& loaded, std::string_view name) {
+  void bind(const Loaded& loaded, std::string_view name) {
     text_ = &loaded;
     document_ = &*loaded;
     note(loaded.diagnostics(), name);
   }
-  void look_at(const LoadedDirectory& folder, std::string_view name) {
-    folder_ = &folder;
-    document_ = &*folder;
-    note(folder.diagnostics(), name);
+  void bind(const LoadedDirectory& directory, std::string_view name) {
+    directory_ = &directory;
+    document_ = &*directory;
+    note(directory.diagnostics(), name);
   }
   void note(const Diagnostics& diagnostics, std::string_view name) {
     if (!diagnostics.has_errors()) return;
@@ -80,9 +79,9 @@ class Subject {
   }
 
   std::optional<Loaded> own_text_{};
-  std::optional<LoadedDirectory> own_folder_{};
+  std::optional<LoadedDirectory> own_directory_{};
   const Loaded* text_ = nullptr;
-  const LoadedDirectory* folder_ = nullptr;
+  const LoadedDirectory* directory_ = nullptr;
   const Document* document_ = nullptr;
   std::string problem_{};
 };

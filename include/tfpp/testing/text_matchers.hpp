@@ -16,11 +16,11 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Matches text by a regular expression. By that of Boost, since that of the standard library takes
-/// the stack of the program for long texts.
+/// Matches a string against a regular expression. Uses Boost.Regex because `std::regex` overflows
+/// the stack on long strings.
 class RegexRule final : public MatcherRule {
  public:
-  /// @throws std::runtime_error
+  /// @throws std::runtime_error if `pattern` is invalid.
   explicit RegexRule(std::string pattern) : pattern_(std::move(pattern)), regex_(pattern_) {}
 
   void match(const Place& place, MatchRecord& record) const override {
@@ -29,16 +29,17 @@ class RegexRule final : public MatcherRule {
     try {
       if (boost::regex_search(text, regex_, boost::match_single_line)) return;
     } catch (const std::runtime_error& error) {
-      return record.fail(description(), joined({"a text that is too much for it: ", error.what()}));
+      return record.fail(description(), joined({"a string that exceeds the regex engine's limits: ",
+                                                error.what()}));
     }
     record.fail(description(), place.text());
   }
   [[nodiscard]] std::string description() const override {
-    return joined({"text like /", pattern_, "/"});
+    return joined({"a string matching /", pattern_, "/"});
   }
 
  private:
-  /// Text as it is; of an expression, what stands for it in JSON.
+  /// Reads a string as is, and an expression as its JSON string. Returns false for other values.
   static bool read(const Place& place, std::string& text) {
     if (place.value() == nullptr) return false;
     const ValueReader value = place.reader();
@@ -60,7 +61,7 @@ class RegexRule final : public MatcherRule {
   boost::regex regex_;
 };
 
-/// Matches numbers that are near another.
+/// Matches a number within a tolerance.
 class NearRule final : public MatcherRule {
  public:
   NearRule(double number, double tolerance) : number_(number), tolerance_(tolerance) {}
@@ -81,7 +82,7 @@ class NearRule final : public MatcherRule {
   double tolerance_;
 };
 
-/// Matches anything that is there.
+/// Matches any value that exists.
 class AnythingRule final : public MatcherRule {
  public:
   void match(const Place& /*place*/, MatchRecord& /*record*/) const override {}

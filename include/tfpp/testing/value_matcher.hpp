@@ -14,42 +14,42 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Hears what is found otherwise than expected, and passes over what may be there besides.
+/// Records the differences that `ValueComparison` finds, except for permitted extra members.
 class ExpectationListener {
  public:
   static constexpr bool listens = true;
 
-  /// @param allows_more  members that are not expected are no difference
-  /// @param allows_comments  members `"//"` are comments
+  /// @param allows_more whether to ignore extra members
+  /// @param allows_comments whether to treat `"//"` members as comments
   ExpectationListener(bool allows_more, bool allows_comments)
       : allows_more_(allows_more), allows_comments_(allows_comments) {}
 
   std::size_t enter(std::string_view name) { return recorder_.enter(name); }
   std::size_t enter_key(const char* key) {
-    is_passed_over_ = allows_more_ || (allows_comments_ && text_of(key) == "//");
+    ignores_additions_ = allows_more_ || (allows_comments_ && text_of(key) == "//");
     return recorder_.enter_key(key);
   }
   std::size_t enter_index(std::size_t index) {
-    is_passed_over_ = false;
+    ignores_additions_ = false;
     return recorder_.enter_index(index);
   }
   void leave(std::size_t place) { recorder_.leave(place); }
 
   void added(const Said& what) {
-    if (is_passed_over_) return;
-    heard_ = true;
+    if (ignores_additions_) return;
+    has_differences_ = true;
     recorder_.added(what);
   }
   void removed(const Said& what) {
-    heard_ = true;
+    has_differences_ = true;
     recorder_.removed(what);
   }
   void changed(const Said& before, const Said& after) {
-    heard_ = true;
+    has_differences_ = true;
     recorder_.changed(before, after);
   }
 
-  [[nodiscard]] bool hears_nothing() const noexcept { return !heard_; }
+  [[nodiscard]] bool matches() const noexcept { return !has_differences_; }
 
   void report(MatchRecord& record) {
     for (Change& change : recorder_.take()) {
@@ -64,11 +64,11 @@ class ExpectationListener {
   DifferenceRecorder recorder_{};
   bool allows_more_;
   bool allows_comments_;
-  bool is_passed_over_ = false;
-  bool heard_ = false;
+  bool ignores_additions_ = false;
+  bool has_differences_ = false;
 };
 
-/// Matches what means the same to Terraform as a value.
+/// Matches values that Terraform treats as equal to the expected value.
 class ValueRule final : public MatcherRule {
  public:
   explicit ValueRule(Value value) : value_(std::move(value)) {}
@@ -94,13 +94,13 @@ class ValueRule final : public MatcherRule {
     ExpectationListener listener(record.allows_more, place.may_be_blocks());
     ValueComparison<ExpectationListener>(listener).values(expected, place.value(), place.reading(),
                                                           place.is_ordered());
-    if (listener.hears_nothing() || may_be_alike(tag, expected, place, record)) return;
+    if (listener.matches() || matches_as_blocks(tag, expected, place, record)) return;
     listener.report(record);
   }
 
-  /// Whether values are alike if what may be blocks within is looked at as such.
-  static bool may_be_alike(Tag tag, const char* expected, const Place& place,
-                           const MatchRecord& record) {
+  /// Returns true if the values match when objects and lists are read as nested blocks.
+  static bool matches_as_blocks(Tag tag, const char* expected, const Place& place,
+                                const MatchRecord& record) {
     if (!place.may_be_blocks() || (tag != Tag::object && tag != Tag::list)) return false;
     MatchRecord attempt = record.attempt();
     if (tag == Tag::object) {
@@ -123,7 +123,7 @@ class ValueRule final : public MatcherRule {
       });
       key = after_value(value);
     }
-    if (!record.allows_more) tell_others(names, place, record);
+    if (!record.allows_more) report_extra_members(names, place, record);
   }
 
   static void compare_elements(const char* expected, const Place& place, MatchRecord& record) {
@@ -141,9 +141,9 @@ class ValueRule final : public MatcherRule {
   }
 
  public:
-  /// Tells of the members of a place that have none of these names.
-  static void tell_others(std::vector<std::string_view> names, const Place& place,
-                          MatchRecord& record) {
+  /// Records a mismatch for each member of `place` that is not in `names`.
+  static void report_extra_members(std::vector<std::string_view> names, const Place& place,
+                                   MatchRecord& record) {
     std::sort(names.begin(), names.end());
     for (const Place::Member& member : place.members()) {
       if (std::binary_search(names.begin(), names.end(), member.name)) continue;
@@ -155,6 +155,7 @@ class ValueRule final : public MatcherRule {
   Value value_;
 };
 
+/// Matches a missing value.
 class AbsentRule final : public MatcherRule {
  public:
   void match(const Place& /*place*/, MatchRecord& /*record*/) const override {}

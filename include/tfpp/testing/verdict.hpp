@@ -12,7 +12,7 @@ inline namespace v1 {
 
 namespace detail {
 
-/// What GoogleTest's EXPECT_TRUE takes and prints: `testing::AssertionResult`, without its header.
+/// Detects GoogleTest's `::testing::AssertionResult` without including its header.
 template <class T>
 concept AssertionResult = std::constructible_from<T, bool> &&
     requires(T result, const std::string& text) {
@@ -24,27 +24,26 @@ concept AssertionResult = std::constructible_from<T, bool> &&
 
 namespace testing {
 
-/// What a test predicate found out: whether it holds, and why or why not.
+/// The result of a test predicate: pass or fail, with an explanation.
 ///
 ///     BOOST_TEST(has_resource(doc, "aws_vpc"));       Boost.Test
 ///     EXPECT_TRUE(has_resource(doc, "aws_vpc"));      GoogleTest
 ///     CHECK(has_resource(doc, "aws_vpc"));            Catch2
 ///     if (const auto found = has_resource(doc, "aws_vpc"); !found) std::cerr << found;
 ///
-/// All of them print the message of one that does not hold. `!` makes a plain truth value of it,
-/// and is true of a text that does not load, too: tests that something is not there say
-/// `none(...)`.
+/// Each framework prints the message on failure. To assert that a block is absent, use `none(...)`
+/// instead of `!`, which drops the message and is also true for a subject that fails to load.
 class [[nodiscard]] Verdict {
  public:
-  Verdict(bool holds, std::string message) : holds_(holds), message_(std::move(message)) {}
+  Verdict(bool passed, std::string message) : passed_(passed), message_(std::move(message)) {}
 
-  [[nodiscard]] explicit operator bool() const noexcept { return holds_; }
-  /// Why it holds or not, for people; may have several lines, the last of which does not end.
+  [[nodiscard]] explicit operator bool() const noexcept { return passed_; }
+  /// Returns the explanation. It can span several lines and has no trailing newline.
   [[nodiscard]] const std::string& message() const noexcept { return message_; }
 
   template <detail::AssertionResult T>
-  operator T() const {  // NOLINT(google-explicit-constructor): EXPECT_TRUE asks for that
-    T result(holds_);
+  operator T() const {  // NOLINT(google-explicit-constructor): required by EXPECT_TRUE
+    T result(passed_);
     result << message_;
     return result;
   }
@@ -55,7 +54,7 @@ class [[nodiscard]] Verdict {
   }
 
  private:
-  bool holds_;
+  bool passed_;
   std::string message_;
 };
 

@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: BSL-1.0
-# What other test frameworks make of verdicts, for those that are installed.
+# Tests verdicts with the other test frameworks, if they are installed.
 find_package(GTest QUIET CONFIG)
 find_package(Catch2 QUIET CONFIG)
 
-# tfpp_add_framework_test(NAME TARGET): a program that is linked with TARGET; skipped without it.
+# tfpp_add_framework_test(NAME TARGET): adds a test that links TARGET, or is skipped without it.
 function(tfpp_add_framework_test name framework)
   set(test testing/${name})
   if(NOT TARGET ${framework})
@@ -21,7 +21,7 @@ endfunction()
 tfpp_add_framework_test(googletest GTest::gtest_main)
 tfpp_add_framework_test(catch2 Catch2::Catch2WithMain)
 if(TARGET tfpp_catch2_tests)
-  # One of two fails, and says why.
+  # One of the two cases must fail and print its message.
   set_tests_properties(testing/catch2 PROPERTIES PASS_REGULAR_EXPRESSION
-    "there is no output \"name\"; there is output.ip.*1 passed.*1 failed.*4 assertions")
+    "there is no output \"name\"; found output.ip.*1 passed.*1 failed.*4 assertions")
 endif()

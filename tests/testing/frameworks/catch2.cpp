@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-// What Catch2 makes of verdicts. The second test case fails, so that its message can be seen.
+// Verdicts in Catch2. The second test case fails on purpose, to show its message.
 #include <tfpp/testing.hpp>
 #include <tfpp/tfpp.hpp>
 
@@ -19,7 +19,7 @@ const Document& doc() {
   return document;
 }
 
-TEST_CASE("verdicts hold or not") {
+TEST_CASE("verdicts pass or fail") {
   CHECK(has_output(doc(), "ip", with("value", 1)));
   CHECK_FALSE(has_output(doc(), "op"));
   REQUIRE(round_trips(doc()));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-// What GoogleTest makes of verdicts.
+// Verdicts in GoogleTest.
 #include <tfpp/testing.hpp>
 #include <tfpp/tfpp.hpp>
 
@@ -16,7 +16,7 @@ const Document& doc() {
   return document;
 }
 
-TEST(Verdicts, HoldOrNot) {
+TEST(Verdicts, PassOrFail) {
   EXPECT_TRUE(has_output(doc(), "ip", with("value", 1)));
   EXPECT_FALSE(has_output(doc(), "op"));
   ASSERT_TRUE(round_trips(doc())) << "and more";
@@ -24,9 +24,9 @@ TEST(Verdicts, HoldOrNot) {
 
 TEST(Verdicts, ArePrintedAsTheirMessages) {
   EXPECT_NONFATAL_FAILURE(EXPECT_TRUE(has_output(doc(), "name")),
-                          "Actual: false (there is no output \"name\"; there is output.ip");
+                          "Actual: false (there is no output \"name\"; found output.ip");
   EXPECT_FATAL_FAILURE(ASSERT_TRUE(none(doc(), outputs())),
-                       "there should be no such output, but there is output.ip");
+                       "expected no matching output, found output.ip");
 }
 
 }  // namespace
