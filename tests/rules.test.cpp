@@ -135,8 +135,8 @@ BOOST_AUTO_TEST_CASE(examples_on_pages_are_as_the_page_says) {
   for (const Rule& rule : all_rules) {
     BOOST_TEST_CONTEXT(rule.id) {
       const std::string page = tfpp_test::read_file(pages / (std::string(rule.id) + ".md"));
-      const bool is_warning = page.find("\nWarned of") != std::string::npos;
-      const Example wrong = example(page, is_warning ? "Warned of" : "Refused", "Accepted");
+      const bool is_warning = page.find("\nWarned about") != std::string::npos;
+      const Example wrong = example(page, is_warning ? "Warned about" : "Rejected", "Accepted");
       Example accepted = example(page, "Accepted", "");
       if (std::ranges::count(without_example, rule.id) != 0) {
         BOOST_TEST(wrong.files.empty());
