@@ -19,7 +19,7 @@ using namespace tfpp_test;
 
 BOOST_AUTO_TEST_SUITE(backend_config)
 
-BOOST_AUTO_TEST_CASE(is_written_as_it_is) {
+BOOST_AUTO_TEST_CASE(writes_settings_literally) {
   BackendConfig config({{"bucket", "states"}, {"key", "${env}"}});
   config.comment("Generated.").set("assume_role", {{"role_arn", "r"}}).erase("key");
   config.set("key", "a${b}").set("retries", number("3.50"));
@@ -29,7 +29,7 @@ BOOST_AUTO_TEST_CASE(is_written_as_it_is) {
   BOOST_TEST(static_cast<bool>(verify(config)), verify(config).text());
 }
 
-BOOST_AUTO_TEST_CASE(comes_back_from_its_file) {
+BOOST_AUTO_TEST_CASE(round_trips_through_a_file) {
   const BackendConfig config({{"path", "x%{y}.tfstate"}});
   const Loaded loaded = load(to_json(config), {.name = "prod.local.tfbackend.json"});
   BOOST_TEST((loaded->kind() == FileKind::backend));
@@ -53,7 +53,7 @@ BOOST_AUTO_TEST_CASE(is_one_object_of_names_and_values) {
   BOOST_TEST(refuses([&] { return merge(into, BackendConfig()); }, {"cannot be merged"}));
 }
 
-BOOST_AUTO_TEST_CASE(has_a_name_that_terraform_reads_as_json) {
+BOOST_AUTO_TEST_CASE(requires_a_json_file_name) {
   const TemporaryDirectory folder;
   const BackendConfig config({{"path", "x"}});
   const auto save = [&](const char* name) {

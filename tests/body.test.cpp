@@ -32,7 +32,7 @@ namespace body_tests {
 using namespace tfpp;
 using namespace tfpp_test;
 
-/// A block of a type that only a provider knows, with this body: what the body comes to.
+/// Returns the JSON for `body` when it is used in a provider-defined block.
 std::string body_text(const Body& body) {
   const std::string text = written(Block("x", {}, body));
   return text.substr(5, text.size() - 6);  // without {"x": }
@@ -48,14 +48,14 @@ BOOST_AUTO_TEST_SUITE(body)
 
 BOOST_AUTO_TEST_SUITE(arguments)
 
-BOOST_AUTO_TEST_CASE(keep_the_order_in_which_they_were_set) {
+BOOST_AUTO_TEST_CASE(arguments_keep_insertion_order) {
   BOOST_TEST(body_text(Body().set("z", 1).set("a", true).set("m", "text")) ==
              R"({"z":1,"a":true,"m":"text"})");
   BOOST_TEST(body_text({{"z", 1}, {"a", nullptr}, {"m", {{"k", List{1, 2}}}}}) ==
              R"({"z":1,"a":null,"m":{"k":[1,2]}})");
 }
 
-BOOST_AUTO_TEST_CASE(set_again_keep_their_place) {
+BOOST_AUTO_TEST_CASE(an_argument_that_is_set_again_keeps_its_position) {
   Body body{{"a", 1}, {"b", "a text that is longer"}, {"c", 3}};
   body.set("b", 2);
   BOOST_TEST(body_text(body) == R"({"a":1,"b":2,"c":3})");
@@ -63,13 +63,13 @@ BOOST_AUTO_TEST_CASE(set_again_keep_their_place) {
   BOOST_TEST(body_text(body) == R"({"a":{"k":1},"b":["longer","again"],"c":null})");
 }
 
-BOOST_AUTO_TEST_CASE(names_made_at_run_time_are_the_same_as_literals) {
+BOOST_AUTO_TEST_CASE(run_time_names_equal_literal_names) {
   const std::string name = "na" + std::string("me");
   BOOST_TEST(body_text(Body().set("name", 1).set("z", 0).set(name, 2)) == R"({"name":2,"z":0})");
   BOOST_TEST(body_text(Body().set(name, 1).set("z", 0).set("name", 2)) == R"({"name":2,"z":0})");
 }
 
-BOOST_AUTO_TEST_CASE(without_a_value_are_removed) {
+BOOST_AUTO_TEST_CASE(an_absent_value_removes_the_argument) {
   const std::optional<int> absent;
   Body body{{"a", 1}, {"b", 2}, {"c", 3}};
   body.set("b", absent);
@@ -82,7 +82,7 @@ BOOST_AUTO_TEST_CASE(without_a_value_are_removed) {
   BOOST_TEST(written(Block("x", {}, Body().block("y", {{"a", absent}}))) == R"({"x":{"y":{}}})");
 }
 
-BOOST_AUTO_TEST_CASE(given_twice_in_braces_are_refused) {
+BOOST_AUTO_TEST_CASE(rejects_duplicate_arguments_in_braces) {
   BOOST_TEST(refuses(
       [] {
         return Body().block("x", {{"a", 1}, {"b", 2}, {"a", 3}});
@@ -91,7 +91,7 @@ BOOST_AUTO_TEST_CASE(given_twice_in_braces_are_refused) {
   BOOST_TEST(refuses([] { return Body({{"a", 1}, {"b", 2}, {"a", 3}}); }, {"a", "twice"}));
 }
 
-BOOST_AUTO_TEST_CASE(have_names_that_are_identifiers) {
+BOOST_AUTO_TEST_CASE(argument_names_must_be_identifiers) {
   for (const char* name : {"", "1a", "a b", "a.b", "//", "${x}", "-a", "a\xff"}) {
     BOOST_TEST(refuses([&] { return Body().set(name, 1); }, {name, "identifier"}), name);
     BOOST_TEST(refuses([&] { return Body().block(name, {}); }, {name, "identifier"}), name);
@@ -99,18 +99,19 @@ BOOST_AUTO_TEST_CASE(have_names_that_are_identifiers) {
   BOOST_TEST(body_text(Body().set(std::string("für-alle"), 1)) == R"({"für-alle":1})");
 }
 
-BOOST_AUTO_TEST_CASE(in_braces_have_no_expression_for_a_name) {
+BOOST_AUTO_TEST_CASE(rejects_an_expression_as_an_argument_name) {
   const Expr name = var("x");
-  BOOST_TEST(refuses([&] { return Body({{name, 1}}); }, {"name of an argument must be text"}));
+  BOOST_TEST(refuses([&] { return Body({{name, 1}}); }, {"argument name must be a string"}));
   BOOST_TEST(refuses(
       [&] {
         return Body().block("x", {{name, 1}});
       },
-      {"name of an argument must be text"}));
+      {"argument name must be a string"}));
 }
 
-// From some number on arguments are found by hashing; nothing may show where that begins.
-BOOST_AUTO_TEST_CASE(are_found_however_many_there_are) {
+// Large bodies switch to a hash table. The behavior must be the same on both sides of the
+// threshold.
+BOOST_AUTO_TEST_CASE(finds_arguments_in_bodies_of_any_size) {
   for (const int count : {1, 2, 30, 46, 47, 48, 49, 50, 51, 200}) {
     Body body = numbered(count);
     std::vector<std::pair<std::string, int>> expected;
@@ -137,7 +138,7 @@ BOOST_AUTO_TEST_CASE(are_found_however_many_there_are) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(take_time_in_proportion_to_their_number) {
+BOOST_AUTO_TEST_CASE(setting_arguments_takes_linear_time) {
   tfpp_test::hold_to_linear_time([](int count) { numbered(count); }, 2'000);
 }
 
@@ -145,25 +146,25 @@ BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE(comments)
 
-BOOST_AUTO_TEST_CASE(come_first) {
+BOOST_AUTO_TEST_CASE(writes_comments_first) {
   BOOST_TEST(body_text(Body().set("a", 1).comment("why")) == R"({"//":"why","a":1})");
   BOOST_TEST(body_text(Body().comment("why")) == R"({"//":"why"})");
   BOOST_TEST(body_text(Body().block("b", {}).comment("why").set("a", 1)) ==
              R"({"//":"why","b":{},"a":1})");
 }
 
-BOOST_AUTO_TEST_CASE(of_several_lines_are_arrays) {
+BOOST_AUTO_TEST_CASE(writes_multiline_comments_as_arrays) {
   BOOST_TEST(body_text(Body().comment("one\ntwo\n\nfour")) == R"({"//":["one","two","","four"]})");
   BOOST_TEST(body_text(Body().comment("one").set("a", 1).comment("two\nthree")) ==
              R"({"//":["one","two","three"],"a":1})");
 }
 
-BOOST_AUTO_TEST_CASE(are_no_templates) {
+BOOST_AUTO_TEST_CASE(comments_are_not_templates) {
   BOOST_TEST(body_text(Body().comment("a ${b} \"%{c}\" \\ \t é")) ==
              R"({"//":"a ${b} \"%{c}\" \\ \t é"})");
 }
 
-BOOST_AUTO_TEST_CASE(do_not_disturb_what_is_there) {
+BOOST_AUTO_TEST_CASE(comments_preserve_existing_items) {
   Body body = numbered(60);
   body.block("b", {{"n", 1}}).block("c", {{"n", 2}}).block("b", {{"n", 3}});
   const std::string before = body_text(body);
@@ -172,7 +173,7 @@ BOOST_AUTO_TEST_CASE(do_not_disturb_what_is_there) {
                                     R"("b":[{"n":1},{"n":3},{"n":4}],"c":{"n":2}})");
 }
 
-BOOST_AUTO_TEST_CASE(must_be_utf8) {
+BOOST_AUTO_TEST_CASE(comments_must_be_utf8) {
   BOOST_TEST(refuses([] { return Body().comment("a\xff"); }, {"UTF-8", "byte 1"}));
 }
 
@@ -180,14 +181,14 @@ BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE(nested_blocks)
 
-BOOST_AUTO_TEST_CASE(are_given_in_braces_as_a_body_or_by_a_function) {
+BOOST_AUTO_TEST_CASE(accepts_braces_a_body_or_a_function) {
   const Body built = Body().set("n", 2).comment("built");
   BOOST_TEST(body_text(Body().block("b", {{"n", 1}}).block("b", built).block("b", [](Body& body) {
                body.set("n", 3).block("c", {});
              })) == R"({"b":[{"n":1},{"//":"built","n":2},{"n":3,"c":{}}]})");
 }
 
-BOOST_AUTO_TEST_CASE(of_one_type_stand_together_where_the_first_was) {
+BOOST_AUTO_TEST_CASE(groups_blocks_by_first_appearance_of_their_type) {
   BOOST_TEST(body_text(Body()
                            .set("a", 0)
                            .block("b", {{"n", 1}})
@@ -199,7 +200,7 @@ BOOST_AUTO_TEST_CASE(of_one_type_stand_together_where_the_first_was) {
              R"({"a":0,"b":[{"n":1},{"n":2},{"n":3}],"c":0,"d":{},"e":0})");
 }
 
-BOOST_AUTO_TEST_CASE(with_labels_are_grouped_by_label) {
+BOOST_AUTO_TEST_CASE(groups_labeled_blocks_by_label) {
   BOOST_TEST(body_text(Body()
                            .block("b", {"x"}, {{"n", 1}})
                            .block("b", {"y"}, Body().set("n", 2))
@@ -207,7 +208,7 @@ BOOST_AUTO_TEST_CASE(with_labels_are_grouped_by_label) {
              R"({"b":{"x":[{"n":1},{"n":3}],"y":{"n":2}}})");
 }
 
-BOOST_AUTO_TEST_CASE(join_the_argument_of_their_name) {
+BOOST_AUTO_TEST_CASE(appends_blocks_to_an_argument_of_the_same_name) {
   BOOST_TEST(body_text(Body{{"tags", {{"a", 1}}}, {"z", 1}}.block("tags", {{"b", 2}})) ==
              R"({"tags":[{"a":1},{"b":2}],"z":1})");
   BOOST_TEST(body_text(Body{{"d", List{}}}.block("d", {{"b", 2}}).block("d", {{"b", 3}})) ==
@@ -223,7 +224,7 @@ BOOST_AUTO_TEST_CASE(join_the_argument_of_their_name) {
              R"({"terraform":{"backend":{"s3":{"e":[{"a":1},{}]}}}})");
 }
 
-BOOST_AUTO_TEST_CASE(that_join_an_argument_keep_all_that_they_hold) {
+BOOST_AUTO_TEST_CASE(blocks_appended_to_an_argument_keep_their_contents) {
   const Body inner = Body()
                          .comment("one")
                          .comment("two")
@@ -236,7 +237,7 @@ BOOST_AUTO_TEST_CASE(that_join_an_argument_keep_all_that_they_hold) {
              R"({"d":[{},{"//":["one","two"],"x":"${var.y}",)"
              R"("n":[{"l":{"m":1}},{"k":{"m":2}}],"p":{},)"
              R"("dynamic":{"q":{"for_each":[1],"content":{}}}}]})");
-  // The order of plain and generated blocks takes a body in parts.
+  // Preserving the order of static and generated blocks requires splitting the body.
   const Body mixed = Body()
                          .block("k", {{"m", 1}})
                          .dynamic(Dynamic("k").for_each(List{2}).content({}))
@@ -246,7 +247,7 @@ BOOST_AUTO_TEST_CASE(that_join_an_argument_keep_all_that_they_hold) {
       R"({"d":[[{"k":{"m":1},"dynamic":{"k":{"for_each":[2],"content":{}}}},{"k":{"m":3}}]]})");
 }
 
-BOOST_AUTO_TEST_CASE(and_arguments_of_one_name_are_refused_where_they_cannot_be_one) {
+BOOST_AUTO_TEST_CASE(rejects_a_block_and_an_incompatible_argument_of_the_same_name) {
   BOOST_TEST(
       refuses([] { return Resource("t", "a").set("tags", "x").block("tags", {}); },
               {"resource \"t\" \"a\"", this_file(), "tags", "the argument", "erase(\"tags\")"}));
@@ -260,7 +261,7 @@ BOOST_AUTO_TEST_CASE(and_arguments_of_one_name_are_refused_where_they_cannot_be_
   BOOST_CHECK_THROW(body.set("tags", nullptr), Error);
   body.set("tags", std::optional<int>());
   BOOST_TEST(body_text(body) == R"({"tags":{}})");
-  // However many there are, and in copies.
+  // The conflict is also detected in large bodies and in copies.
   Body many;
   for (int i = 0; i < 100; ++i)
     many.block("b" + std::to_string(i), {}).set("a" + std::to_string(i), i);
@@ -269,7 +270,7 @@ BOOST_AUTO_TEST_CASE(and_arguments_of_one_name_are_refused_where_they_cannot_be_
     BOOST_CHECK_THROW(Body(copy).set("b" + std::to_string(i), i), Error);
 }
 
-BOOST_AUTO_TEST_CASE(are_made_of_objects_maps_and_ranges) {
+BOOST_AUTO_TEST_CASE(builds_blocks_from_objects_maps_and_ranges) {
   BOOST_TEST(body_text(Body().block("o", Object{{"a", 1}, {"b", {{"c", 2}}}})) ==
              R"({"o":{"a":1,"b":{"c":2}}})");
   BOOST_TEST(body_text(Body().block("m", std::map<std::string, int>{{"q", 1}, {"r", 2}})) ==
@@ -288,11 +289,11 @@ BOOST_AUTO_TEST_CASE(are_made_of_objects_maps_and_ranges) {
       [] {
         return Body().block("v", Object{{var("x"), 1}});
       },
-      {"v", "must be text"}));
+      {"v", "must be a string"}));
   BOOST_TEST(refuses([] { return Body().block("v", Object{{"a b", 1}}); }, {"a b", "identifier"}));
 }
 
-BOOST_AUTO_TEST_CASE(in_lists_are_lists_of_one_too) {
+BOOST_AUTO_TEST_CASE(block_in_list_always_writes_a_list) {
   BOOST_TEST(written(Resource("t", "a").block_in_list("ingress", {{"from_port", 80}})) ==
              R"({"resource":{"t":{"a":{"ingress":[{"from_port":80}]}}}})");
   Body body;
@@ -308,13 +309,13 @@ BOOST_AUTO_TEST_CASE(in_lists_are_lists_of_one_too) {
   BOOST_CHECK_THROW((Body{{"r", "x"}}.block_in_list("r", {})), Error);
 }
 
-BOOST_AUTO_TEST_CASE(hold_nested_blocks) {
+BOOST_AUTO_TEST_CASE(nested_blocks_can_contain_blocks) {
   BOOST_TEST(body_text(Body().block(
                  "a", Body().block("b", Body().block("c", {{"n", 1}})).block("b", {{"n", 2}}))) ==
              R"({"a":{"b":[{"c":{"n":1}},{"n":2}]}})");
 }
 
-BOOST_AUTO_TEST_CASE(of_many_types_are_found) {
+BOOST_AUTO_TEST_CASE(finds_blocks_among_many_types) {
   Body body;
   std::string expected;
   for (int i = 0; i < 40; ++i) body.block("t" + std::to_string(i), {{"n", i}});
@@ -327,7 +328,7 @@ BOOST_AUTO_TEST_CASE(of_many_types_are_found) {
   BOOST_TEST(body_text(body) == '{' + expected + '}');
 }
 
-BOOST_AUTO_TEST_CASE(are_at_most_a_thousand_deep) {
+BOOST_AUTO_TEST_CASE(limits_nesting_to_a_thousand_levels) {
   const auto nested = [](int depth) {
     Body body;
     for (int i = 0; i < depth; ++i) {
@@ -352,7 +353,7 @@ BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE(dynamic)
 
-BOOST_AUTO_TEST_CASE(names_collection_and_content) {
+BOOST_AUTO_TEST_CASE(writes_the_collection_and_content) {
   BOOST_TEST(
       body_text(Body().dynamic(Dynamic("setting")
                                    .for_each(var("settings"))
@@ -363,7 +364,7 @@ BOOST_AUTO_TEST_CASE(names_collection_and_content) {
       R"("content":{"name":"${setting.key}","value":"${setting.value}"}}}})");
 }
 
-BOOST_AUTO_TEST_CASE(takes_a_list_a_map_labels_and_another_iterator) {
+BOOST_AUTO_TEST_CASE(accepts_a_list_a_map_labels_and_another_iterator) {
   const std::map<std::string, int> map{{"k", 1}};
   BOOST_TEST(
       body_text(Body().dynamic(
@@ -377,7 +378,7 @@ BOOST_AUTO_TEST_CASE(takes_a_list_a_map_labels_and_another_iterator) {
              R"({"dynamic":{"s":{"for_each":[1,2],"content":{"n":1}}}})");
 }
 
-BOOST_AUTO_TEST_CASE(nests) {
+BOOST_AUTO_TEST_CASE(dynamic_blocks_can_be_nested) {
   const Dynamic inner =
       Dynamic("inner").for_each(expr("outer.value.list")).content({{"n", expr("inner.value")}});
   BOOST_TEST(
@@ -387,13 +388,13 @@ BOOST_AUTO_TEST_CASE(nests) {
       R"({"inner":{"for_each":"${outer.value.list}","content":{"n":"${inner.value}"}}}}}}})");
 }
 
-BOOST_AUTO_TEST_CASE(takes_a_function_that_needs_no_iterator) {
+BOOST_AUTO_TEST_CASE(accepts_a_function_that_needs_no_iterator) {
   const Dynamic rule = Dynamic("s").for_each(List{1}).content([](Body& b) { b.set("x", 1); });
   BOOST_TEST(body_text(Body().dynamic(rule)) ==
              R"({"dynamic":{"s":{"for_each":[1],"content":{"x":1}}}})");
 }
 
-BOOST_AUTO_TEST_CASE(of_one_type_in_another_has_an_iterator_of_its_own) {
+BOOST_AUTO_TEST_CASE(renames_an_iterator_that_would_shadow_another) {
   const auto nested = [](const Dynamic& around) {
     Dynamic outer = around;
     return outer.for_each(var("s")).content([](Body& body, const Iterator& group) {
@@ -411,13 +412,13 @@ BOOST_AUTO_TEST_CASE(of_one_type_in_another_has_an_iterator_of_its_own) {
                   {R"("iterator":"rule")", R"("iterator":"rule2")", R"("${rule2.key}")"}));
   BOOST_TEST(says(body_text(Body().dynamic(nested(Dynamic("rule").iterator("it")))),
                   {R"("group":"${it.key}","rule":"${rule.key}")"}));
-  // What references begin with.
+  // Built-in reference roots must not be shadowed either.
   BOOST_TEST(says(body_text(Body().dynamic(Dynamic("path").for_each(List{1}).content(
                       [](Body& body, const Iterator& it) { body.set("k", it.key); }))),
                   {R"("iterator":"path2","content":{"k":"${path2.key}"})"}));
 }
 
-BOOST_AUTO_TEST_CASE(takes_no_iterator_that_hides_one_and_none_after_its_content) {
+BOOST_AUTO_TEST_CASE(rejects_an_iterator_that_shadows_or_follows_the_content) {
   BOOST_TEST(refuses(
       [] {
         return Dynamic("a").iterator("it").content([](Body& body, const Iterator&) {
@@ -430,13 +431,13 @@ BOOST_AUTO_TEST_CASE(takes_no_iterator_that_hides_one_and_none_after_its_content
   for (const bool by_set : {false, true}) {
     BOOST_TEST(refuses(
         [&]() -> auto& { return by_set ? filled.set("iterator", "it") : filled.iterator("it"); },
-        {"dynamic \"a\"", this_file(), "iterator before content"}));
+        {"dynamic \"a\"", this_file(), "iterator() before content()"}));
   }
   BOOST_CHECK_NO_THROW(filled.iterator("a"));
   BOOST_CHECK_NO_THROW(Dynamic("a").content({{"k", Iterator("it").key}}).iterator("it"));
 }
 
-BOOST_AUTO_TEST_CASE(has_one_content_and_an_identifier_for_iterator) {
+BOOST_AUTO_TEST_CASE(requires_one_content_block_and_a_valid_iterator) {
   BOOST_TEST(refuses([] { return Dynamic("s").iterator("a b"); },
                      {"dynamic \"s\"", "iterator", "identifier"}));
   BOOST_TEST(refuses(
@@ -448,7 +449,7 @@ BOOST_AUTO_TEST_CASE(has_one_content_and_an_identifier_for_iterator) {
   BOOST_TEST(refuses([] { return Dynamic("s").set("other", 1); }, {"other"}));
 }
 
-/// One block of a sequence: its type, whether it is generated, and what tells it from the others.
+/// A block in a test sequence: its type, whether it is generated, and a distinguishing value.
 struct Given {
   char type;
   bool generated;
@@ -473,8 +474,8 @@ Body body_of(const std::vector<Given>& blocks) {
   return body;
 }
 
-/// The blocks of a type as Terraform meets them: property by property, a body that is an array of
-/// objects as if they were one.
+/// Lists the blocks of a type in the order in which Terraform reads them, treating the parts of a
+/// split body as one object.
 std::vector<Given> read_in_order(const boost::json::value& written_body, char type) {
   std::vector<Given> out;
   const auto elements = [](const boost::json::value& value) {
@@ -499,7 +500,7 @@ std::vector<Given> read_in_order(const boost::json::value& written_body, char ty
   return out;
 }
 
-BOOST_AUTO_TEST_CASE(keeps_its_place_among_plain_blocks) {
+BOOST_AUTO_TEST_CASE(keeps_its_position_among_plain_blocks) {
   const Body plain_last = body_of({{'s', true, 1}, {'s', false, 2}});
   BOOST_TEST(body_text(plain_last) ==
              R"({"dynamic":{"s":{"for_each":[1],"content":{}}},"s":{"n":2}})");
@@ -509,7 +510,7 @@ BOOST_AUTO_TEST_CASE(keeps_its_place_among_plain_blocks) {
              R"({"dynamic":{"s":{"for_each":[4],"content":{}}}}]])");
 }
 
-BOOST_AUTO_TEST_CASE(keeps_its_place_in_any_sequence, *tfpp_test::random_test()) {
+BOOST_AUTO_TEST_CASE(keeps_its_position_in_any_sequence, *tfpp_test::random_test()) {
   tfpp_test::Random random(31);
   BOOST_TEST_INFO_SCOPE("TFPP_TEST_SEED=" << tfpp_test::test_seed());
   const auto number = [&](int below) { return random.between(0, below - 1); };
@@ -538,7 +539,7 @@ BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE(exceptions)
 
-BOOST_AUTO_TEST_CASE(leave_the_body_as_it_was) {
+BOOST_AUTO_TEST_CASE(errors_leave_the_body_unchanged) {
   for (const int arguments : {2, 60}) {
     Body body = numbered(arguments);
     body.block("b", {{"n", 1}}).comment("c").block("b", {{"n", 2}});
@@ -561,7 +562,7 @@ BOOST_AUTO_TEST_CASE(leave_the_body_as_it_was) {
     refused([&] { body.comment("\xff"); });
     BOOST_CHECK_THROW(body.block("b", [](Body&) { throw 1; }), int);
     BOOST_TEST((body == before));
-    // It still works.
+    // The body is still usable.
     body.set("a1", "new").block("b", {{"n", 3}}).set("last", true);
     const std::string text = body_text(body);
     BOOST_TEST(says(
@@ -569,7 +570,7 @@ BOOST_AUTO_TEST_CASE(leave_the_body_as_it_was) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(leave_no_trace_of_a_depth_that_was_refused) {
+BOOST_AUTO_TEST_CASE(a_rejected_value_does_not_change_the_depth) {
   Value deep = 1;
   for (int i = 0; i < 1000; ++i) deep = Value(List<1>{deep});
   Body body;
@@ -578,7 +579,7 @@ BOOST_AUTO_TEST_CASE(leave_no_trace_of_a_depth_that_was_refused) {
   BOOST_TEST(body_text(Body().block("b", body)) == R"({"b":{}})");
 }
 
-BOOST_AUTO_TEST_CASE(name_block_argument_and_line) {
+BOOST_AUTO_TEST_CASE(errors_name_the_block_argument_and_line) {
   Block block("x", {"label"});
   const std::string line = line_of(block);
   BOOST_TEST(
@@ -604,7 +605,7 @@ BOOST_AUTO_TEST_CASE(name_block_argument_and_line) {
       refuses([] { return Body().block("disk", Body().set("size", "\xff")); }, {"size", "UTF-8"}));
 }
 
-BOOST_AUTO_TEST_CASE(name_the_line_that_made_the_block) {
+BOOST_AUTO_TEST_CASE(errors_name_the_line_that_created_the_block) {
   const auto before = std::source_location::current();
   const Block block("x", {});
   BOOST_TEST(block.where().line() == before.line() + 1);
@@ -630,7 +631,7 @@ BOOST_AUTO_TEST_CASE(copies_are_independent) {
   BOOST_TEST(body_text(original) == body_text(copy));
 }
 
-BOOST_AUTO_TEST_CASE(moving_takes_everything) {
+BOOST_AUTO_TEST_CASE(moving_transfers_all_contents) {
   static_assert(std::is_nothrow_move_constructible_v<Body> &&
                 std::is_nothrow_move_assignable_v<Body>);
   for (const int arguments : {3, 60}) {
@@ -640,14 +641,14 @@ BOOST_AUTO_TEST_CASE(moving_takes_everything) {
     BOOST_TEST(body_text(moved) == text);
     moved.set("a0", 5).block("b", {{"n", 2}});
     BOOST_TEST(says(body_text(moved), {R"("a0":5)", R"("b":[{"n":1},{"n":2}])"}));
-    // What is left is a body, and takes what it is given.
+    // The moved-from body is still usable.
     original = Body();
     original.set("a0", 1).block("b", {});
     BOOST_TEST(body_text(original) == R"({"a0":1,"b":{}})");
   }
 }
 
-BOOST_AUTO_TEST_CASE(a_body_that_was_moved_from_can_be_filled_again) {
+BOOST_AUTO_TEST_CASE(a_moved_from_body_can_be_reused) {
   for (const int arguments : {3, 60}) {
     Body original = numbered(arguments).block("b", {{"n", 1}});
     const Body moved = std::move(original);
@@ -659,7 +660,7 @@ BOOST_AUTO_TEST_CASE(a_body_that_was_moved_from_can_be_filled_again) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(a_block_that_was_moved_from_says_so) {
+BOOST_AUTO_TEST_CASE(using_a_moved_from_block_throws) {
   Resource from("t", "a");
   Resource to = std::move(from);
   // NOLINTBEGIN(bugprone-use-after-move)
@@ -694,7 +695,7 @@ BOOST_AUTO_TEST_CASE(a_block_that_was_moved_from_says_so) {
   BOOST_TEST(written(from, to) == R"({"resource":{"t":{"a":{},"b":{"x":1}}}})");
 }
 
-BOOST_AUTO_TEST_CASE(a_value_that_was_moved_from_says_so) {
+BOOST_AUTO_TEST_CASE(using_a_moved_from_value_throws) {
   const auto check = [](auto value) {
     const auto to = std::move(value);
     BOOST_TEST(refuses(
@@ -716,7 +717,7 @@ BOOST_AUTO_TEST_CASE(a_value_that_was_moved_from_says_so) {
   check(var("x").attr(std::string(100, 'y')));
 }
 
-BOOST_AUTO_TEST_CASE(compares_what_is_said) {
+BOOST_AUTO_TEST_CASE(compares_by_content) {
   const Body body = Body().comment("c").set("a", 1).block("b", {{"n", {{"x", 1}, {"y", 2}}}});
   BOOST_TEST((body == Body().set("a", 1).block("b", {{"n", {{"y", 2}, {"x", 1}}}}).comment("c")));
   BOOST_TEST((body != Body().set("a", 1).block("b", {{"n", {{"x", 1}, {"y", 2}}}})));

@@ -26,7 +26,7 @@ std::string text_of(const Document& document) {
   return to_json(document, {.layout = Layout::compact, .override_file = true});
 }
 
-/// Whether adding it throws.
+/// Returns whether adding the block throws.
 template <class B>
 bool is_refused(const B& block) {
   try {
@@ -39,7 +39,7 @@ bool is_refused(const B& block) {
 
 BOOST_AUTO_TEST_SUITE(document)
 
-BOOST_AUTO_TEST_CASE(without_blocks_is_an_empty_object) {
+BOOST_AUTO_TEST_CASE(writes_an_empty_document_as_an_empty_object) {
   const Document empty;
   BOOST_TEST(empty.empty());
   BOOST_TEST(empty.size() == 0U);
@@ -57,7 +57,7 @@ BOOST_AUTO_TEST_CASE(holds_blocks_in_the_order_in_which_they_were_added) {
              R"({"output":{"z":{"value":1},"a":{"value":2}},"variable":{"b":{},"a":{}}})");
 }
 
-BOOST_AUTO_TEST_CASE(takes_a_range_of_blocks) {
+BOOST_AUTO_TEST_CASE(accepts_a_range_of_blocks) {
   const std::vector<Output> outputs{Output("a").value(1), Output("b").value(2)};
   BOOST_TEST(to_json(Document().add(outputs)) == to_json(Document().add(outputs[0], outputs[1])));
   BOOST_TEST(Document().add(std::vector<Resource>()).empty());
@@ -98,7 +98,7 @@ BOOST_AUTO_TEST_CASE(may_hold_every_block_type_and_the_comments_of_each) {
   BOOST_TEST(comments == 14U);
 }
 
-BOOST_AUTO_TEST_CASE(does_not_hold_what_is_no_block_of_a_file) {
+BOOST_AUTO_TEST_CASE(rejects_blocks_that_are_not_top_level) {
   BOOST_TEST(is_refused(Lifecycle()));
   BOOST_TEST(is_refused(Connection()));
   BOOST_TEST(is_refused(Provisioner("file")));
@@ -120,14 +120,14 @@ void check_duplicate(const First& first, const Second& second, std::string_view 
       refuses([&] { return document.add(second); }, {what, line_of(first), line_of(second)}));
   BOOST_TEST((document == before));
   BOOST_TEST(text_of(document) == text);
-  // What was added before the refused block stays, and the document goes on.
+  // Blocks added before the rejected block remain, and the document is still usable.
   BOOST_CHECK_THROW(document.add(Locals({{"new", 1}}), second, Locals({{"newer", 1}})), Error);
   BOOST_TEST(document.size() == before.size() + 1);
   document.add(Locals({{"newer", 2}}));
   BOOST_TEST(document.size() == before.size() + 2);
 }
 
-BOOST_AUTO_TEST_CASE(name_the_lines_of_both) {
+BOOST_AUTO_TEST_CASE(duplicate_errors_name_both_lines) {
   check_duplicate(Variable("v"), Variable("v").type(types::any), "variable \"v\"");
   check_duplicate(Output("o"), Output("o").value(1), "output \"o\"");
   check_duplicate(Module("m"), Module("m").source("./m"), "module \"m\"");
@@ -151,7 +151,7 @@ BOOST_AUTO_TEST_CASE(name_the_lines_of_both) {
   check_duplicate(Block("action", {"t", "a"}), Block("action", {"t", "a"}), "action \"t\" \"a\"");
 }
 
-BOOST_AUTO_TEST_CASE(are_none_where_terraform_takes_several) {
+BOOST_AUTO_TEST_CASE(allows_blocks_that_may_repeat) {
   Document document;
   document.add(Resource("t", "a"), Resource("t", "b"), Resource("u", "a"), Data("t", "a"),
                Ephemeral("t", "a"), Output("a"), Variable("a"), Module("a"), Check("a"),
@@ -162,7 +162,7 @@ BOOST_AUTO_TEST_CASE(are_none_where_terraform_takes_several) {
   BOOST_TEST(document.size() == 24U);
 }
 
-BOOST_AUTO_TEST_CASE(are_found_among_many_in_constant_time) {
+BOOST_AUTO_TEST_CASE(finds_duplicates_in_constant_time) {
   const auto fill = [](int count) {
     Document document;
     for (int i = 0; i < count; ++i) {
@@ -203,7 +203,7 @@ BOOST_AUTO_TEST_CASE(copies_are_independent) {
   BOOST_TEST(copy.size() == original.size() + 1);
 }
 
-BOOST_AUTO_TEST_CASE(moving_takes_everything) {
+BOOST_AUTO_TEST_CASE(moving_transfers_all_contents) {
   static_assert(std::is_nothrow_move_constructible_v<Document> &&
                 std::is_nothrow_move_assignable_v<Document>);
   Document original = sample();
@@ -214,7 +214,7 @@ BOOST_AUTO_TEST_CASE(moving_takes_everything) {
   BOOST_TEST((original == sample()));
 }
 
-BOOST_AUTO_TEST_CASE(what_is_left_after_moving_can_be_filled_again) {
+BOOST_AUTO_TEST_CASE(a_moved_from_document_can_be_reused) {
   Document original = sample();
   const Document moved = std::move(original);
   original.add(Resource("t", "a"), Locals({{"l", 2}}));  // NOLINT(bugprone-use-after-move)
@@ -234,7 +234,7 @@ BOOST_AUTO_TEST_CASE(compares_comments_and_blocks) {
   BOOST_TEST((Document().add(Block("resource", {"t", "a"})) == Document().add(Resource("t", "a"))));
 }
 
-/// `a` and `b` differ.
+/// Checks value semantics. `a` and `b` must differ.
 template <class T>
 void check_regular(const T& a, const T& b) {
   static_assert(std::is_copy_constructible_v<T> && std::is_copy_assignable_v<T>);
@@ -257,7 +257,7 @@ void check_regular(const T& a, const T& b) {
   BOOST_TEST((copy != a));
 }
 
-BOOST_AUTO_TEST_CASE(so_is_every_class_of_blocks) {
+BOOST_AUTO_TEST_CASE(every_block_class_is_a_regular_type) {
   check_regular(Body(), Body().set("x", 1));
   check_regular(Dynamic("x"), Dynamic("y"));
   check_regular(Block("x", {"a"}), Block("x", {"b"}));
@@ -282,7 +282,7 @@ BOOST_AUTO_TEST_CASE(so_is_every_class_of_blocks) {
 
 BOOST_AUTO_TEST_SUITE_END()
 
-BOOST_AUTO_TEST_CASE(comes_out_the_same_however_a_container_hashes) {
+BOOST_AUTO_TEST_CASE(output_does_not_depend_on_hash_order) {
   const auto build = [](std::size_t buckets, bool backwards) {
     std::unordered_map<std::string, int> tags(buckets);
     std::unordered_set<std::string> zones(buckets);
@@ -302,7 +302,7 @@ BOOST_AUTO_TEST_CASE(comes_out_the_same_however_a_container_hashes) {
   BOOST_TEST(says(text, {"\"key0\"", "\"key1\"", "\"key10\"", "\"key100\"", "\"key101\""}));
 }
 
-BOOST_AUTO_TEST_CASE(refuses_a_block_that_declares_something_twice_by_itself) {
+BOOST_AUTO_TEST_CASE(rejects_duplicate_declarations_within_one_block) {
   const auto twice = Terraform().provider_meta("aws", {{"a", 1}}).provider_meta("aws", {{"b", 2}});
   Document document;
   BOOST_TEST(refuses([&] { return document.add(twice).size(); },
@@ -310,7 +310,7 @@ BOOST_AUTO_TEST_CASE(refuses_a_block_that_declares_something_twice_by_itself) {
   BOOST_TEST(document.empty());
 }
 
-BOOST_AUTO_TEST_CASE(refuses_to_write_blocks_of_a_type_with_different_numbers_of_labels) {
+BOOST_AUTO_TEST_CASE(rejects_blocks_of_one_type_with_different_label_counts) {
   const auto mixed = Resource("t", "n").block("rule", {"a"}, {{"b", 1}}).block("rule", {{"c", 2}});
   BOOST_TEST(refuses([&] { return written(mixed); }, {"rule", this_file(), "as many"}));
 }

@@ -17,10 +17,10 @@ BOOST_AUTO_TEST_CASE(is_a_runtime_error_with_the_message) {
   BOOST_TEST(std::string(tfpp::Error("what").what()) == "what");
 }
 
-BOOST_AUTO_TEST_CASE(names_lines_without_folders) {
+BOOST_AUTO_TEST_CASE(formats_locations_without_directories) {
   const auto where = std::source_location::current();
   BOOST_TEST(tfpp::detail::to_text(where) == "error.test.cpp:" + std::to_string(where.line()));
-  BOOST_TEST(tfpp::detail::to_text(std::source_location()) == "a loaded text");
+  BOOST_TEST(tfpp::detail::to_text(std::source_location()) == "<loaded JSON>");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -12,7 +12,7 @@ using namespace tfpp;
 
 BOOST_AUTO_TEST_SUITE(identifiers)
 
-BOOST_AUTO_TEST_CASE(are_made_of_any_text) {
+BOOST_AUTO_TEST_CASE(converts_any_string_to_an_identifier) {
   BOOST_TEST(identifier("repo-001.js") == "repo-001_js");
   BOOST_TEST(identifier("web") == "web");
   BOOST_TEST(identifier("1st") == "_1st");
@@ -26,7 +26,7 @@ BOOST_AUTO_TEST_CASE(are_made_of_any_text) {
   BOOST_CHECK_THROW(static_cast<void>(identifier("\xFF")), Error);
 }
 
-BOOST_AUTO_TEST_CASE(belong_to_one_text_each) {
+BOOST_AUTO_TEST_CASE(detects_colliding_strings) {
   Identifiers names;
   BOOST_TEST(names("repo.js") == "repo_js");
   BOOST_TEST(names("repo.js") == "repo_js");

@@ -47,7 +47,7 @@ BOOST_AUTO_TEST_CASE(prints_documents_and_blocks_as_json) {
              "{\n  \"m\": {\n    \"source\": \"./m\"\n  }\n}");
 }
 
-BOOST_AUTO_TEST_CASE(prints_what_is_read_from_documents) {
+BOOST_AUTO_TEST_CASE(prints_views_of_documents) {
   BOOST_TEST(printed(ValueKind::list) == "a list");
   BOOST_TEST(printed(ValueKind::null) == "null");
   BOOST_TEST(printed(FileKind::test) == "a test file");
@@ -58,7 +58,7 @@ BOOST_AUTO_TEST_CASE(prints_what_is_read_from_documents) {
              "aws_instance.web: var.env");
 }
 
-BOOST_AUTO_TEST_CASE(lets_test_frameworks_show_what_they_compare) {
+BOOST_AUTO_TEST_CASE(lets_test_frameworks_print_operands) {
   BOOST_TEST(Value(1) == Value(1));
   BOOST_TEST(Document() == Document());
   BOOST_TEST(Resource("a", "b") == Resource("a", "b"));

@@ -12,7 +12,7 @@ using namespace tfpp_test;
 
 BOOST_AUTO_TEST_SUITE(query_file)
 
-BOOST_AUTO_TEST_CASE(holds_what_a_query_needs) {
+BOOST_AUTO_TEST_CASE(accepts_the_blocks_of_a_query) {
   const Provider aws("aws");
   BOOST_TEST(written_in<QueryFile>(aws, Variable("v"), Locals({{"a", 1}}),
                                    ListResource("a", "b").provider(aws)) ==
@@ -20,7 +20,7 @@ BOOST_AUTO_TEST_CASE(holds_what_a_query_needs) {
              R"("list":{"a":{"b":{"provider":"aws"}}}})");
 }
 
-BOOST_AUTO_TEST_CASE(refuses_other_blocks) {
+BOOST_AUTO_TEST_CASE(rejects_other_blocks) {
   BOOST_TEST(refuses([] { return QueryFile().add(Block("run", {"r"})); },
                      {"run \"r\"", "a query file", "a test file"}));
   BOOST_TEST(refuses([] { return Document().add(ListResource("a", "b")); },

@@ -39,7 +39,7 @@ std::ptrdiff_t files_in(const fs::path& folder) {
   return std::distance(fs::directory_iterator(folder), fs::directory_iterator());
 }
 
-/// What tells one file of a folder from another, and whether it was written.
+/// Identifies a file, so that a test can detect whether it was replaced or modified.
 struct Identity {
   explicit Identity(const fs::path& file) {
     struct stat status {};
@@ -53,7 +53,7 @@ struct Identity {
   fs::file_time_type written{};
 };
 
-/// Sets a limit or mask for the time of one test.
+/// Sets a resource limit or umask for the duration of a test.
 class FileSizeLimit {
  public:
   explicit FileSizeLimit(::rlim_t bytes) {
@@ -74,7 +74,7 @@ class FileSizeLimit {
   void (*handler_)(int) = nullptr;
 };
 
-/// Root may write everywhere; this makes it somebody else.
+/// Drops root privileges, since root ignores file permissions.
 class WithoutPrivileges {
  public:
   WithoutPrivileges() {
@@ -92,7 +92,7 @@ class WithoutPrivileges {
 
 BOOST_AUTO_TEST_SUITE(save_file)
 
-BOOST_AUTO_TEST_CASE(writes_what_to_json_gives) {
+BOOST_AUTO_TEST_CASE(writes_the_same_text_as_to_json) {
   const TemporaryDirectory folder;
   const auto path = folder.path() / "main.tf.json";
   BOOST_TEST(sample().save(path.string()));
@@ -103,7 +103,7 @@ BOOST_AUTO_TEST_CASE(writes_what_to_json_gives) {
   BOOST_TEST(files_in(folder.path()) == 1);
 }
 
-BOOST_AUTO_TEST_CASE(writes_beside_the_current_folder_too) {
+BOOST_AUTO_TEST_CASE(accepts_a_relative_path) {
   const TemporaryDirectory folder;
   const auto before = fs::current_path();
   fs::current_path(folder.path());
@@ -112,7 +112,7 @@ BOOST_AUTO_TEST_CASE(writes_beside_the_current_folder_too) {
   BOOST_TEST(read_file(folder.path() / "main.tf.json") == to_json(sample()));
 }
 
-BOOST_AUTO_TEST_CASE(writes_files_of_many_pieces) {
+BOOST_AUTO_TEST_CASE(writes_files_larger_than_one_chunk) {
   const TemporaryDirectory folder;
   const auto path = folder.path() / "main.tf.json";
   Document document;
@@ -158,7 +158,7 @@ BOOST_AUTO_TEST_CASE(keeps_the_mode_and_obeys_the_mask_for_new_files) {
 
 BOOST_AUTO_TEST_SUITE(links)
 
-BOOST_AUTO_TEST_CASE(are_followed) {
+BOOST_AUTO_TEST_CASE(follows_symbolic_links) {
   const TemporaryDirectory folder;
   fs::create_directory(folder.path() / "real");
   const auto real = folder.path() / "real/main.tf.json";
@@ -173,7 +173,7 @@ BOOST_AUTO_TEST_CASE(are_followed) {
   BOOST_TEST(files_in(folder.path()) == 2);
 }
 
-BOOST_AUTO_TEST_CASE(to_nothing_are_followed_as_well) {
+BOOST_AUTO_TEST_CASE(follows_dangling_symbolic_links) {
   const TemporaryDirectory folder;
   fs::create_directory(folder.path() / "real");
   const auto link = folder.path() / "main.tf.json";
@@ -183,7 +183,7 @@ BOOST_AUTO_TEST_CASE(to_nothing_are_followed_as_well) {
   BOOST_TEST(fs::exists(folder.path() / "real/main.tf.json"));
 }
 
-BOOST_AUTO_TEST_CASE(refuses_the_name_of_another_kind_of_file) {
+BOOST_AUTO_TEST_CASE(rejects_the_name_of_another_kind_of_file) {
   const TemporaryDirectory folder;
   const auto path = [&](const char* name) { return (folder.path() / name).string(); };
   for (const char* name : {"a.tftest.json", "a.tofutest.json", "a.tfmock.json", "a.tfquery.json",
@@ -199,7 +199,7 @@ BOOST_AUTO_TEST_CASE(refuses_the_name_of_another_kind_of_file) {
   BOOST_TEST(MockFile().save(path("a.tfmock.json")));
 }
 
-BOOST_AUTO_TEST_CASE(must_be_those_under_which_terraform_finds_the_file) {
+BOOST_AUTO_TEST_CASE(requires_a_name_that_terraform_recognizes) {
   const TemporaryDirectory folder;
   const auto path = [&](const std::string& name) { return (folder.path() / name).string(); };
   for (const char* name :
@@ -226,10 +226,10 @@ BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE(leftovers)
 
-BOOST_AUTO_TEST_CASE(of_a_process_that_is_gone_are_removed) {
+BOOST_AUTO_TEST_CASE(removes_temporary_files_of_dead_processes) {
   const TemporaryDirectory folder;
   const std::string path = (folder.path() / "main.tf.json").string();
-  // A child that is killed while it writes.
+  // Kill a child process while it is writing.
   const ::pid_t child = ::fork();
   BOOST_REQUIRE(child >= 0);
   if (child == 0) {
@@ -257,7 +257,7 @@ BOOST_AUTO_TEST_CASE(of_a_process_that_is_gone_are_removed) {
   BOOST_TEST(sample().save(path));
   for (const std::string& name : kept) BOOST_TEST(fs::exists(folder.path() / name), name);
   BOOST_TEST(files_in(folder.path()) == std::ptrdiff_t(std::size(kept)) + 1);
-  // One that somebody has locked is being written, on another host maybe.
+  // A locked file is still being written, possibly on another host.
   const std::string locked = "main.tf.json." + gone + ".0.tmp";
   keep(locked);
   const int file = ::open((folder.path() / locked).c_str(), O_RDONLY | O_CLOEXEC);
@@ -273,7 +273,7 @@ BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE(failures)
 
-/// Saves `document`, which must fail, over a file; nothing may have happened to the folder.
+/// Checks that saving `document` over a file fails and leaves the directory unchanged.
 template <class Failing>
 void check_untouched(const Failing& failing, std::initializer_list<std::string_view> message,
                      const Document& document) {
@@ -298,23 +298,23 @@ Document large() {
   return document;
 }
 
-BOOST_AUTO_TEST_CASE(of_a_full_disk_leave_everything_as_it_was) {
+BOOST_AUTO_TEST_CASE(a_full_disk_leaves_the_file_unchanged) {
   check_untouched([](const fs::path&) { return FileSizeLimit(300'000); },
                   {"cannot write", ".tf.json"}, large());
 }
 
-BOOST_AUTO_TEST_CASE(of_a_disk_that_is_full_at_the_first_byte_too) {
+BOOST_AUTO_TEST_CASE(a_failed_first_write_leaves_the_file_unchanged) {
   check_untouched([](const fs::path&) { return FileSizeLimit(0); }, {"cannot write", ".tf.json"},
                   sample(2));
 }
 
-BOOST_AUTO_TEST_CASE(of_the_document_leave_everything_as_it_was) {
+BOOST_AUTO_TEST_CASE(an_invalid_document_leaves_the_file_unchanged) {
   Document undecided = large();
   undecided.add(Module("m").source("./${x}"));
   check_untouched([](const fs::path&) { return 0; }, {"module \"m\"", "source"}, undecided);
 }
 
-BOOST_AUTO_TEST_CASE(of_a_folder_without_permission_say_so) {
+BOOST_AUTO_TEST_CASE(reports_an_unwritable_directory) {
   const TemporaryDirectory folder;
   const auto path = folder.path() / "main.tf.json";
   sample().save(path.string());
@@ -329,7 +329,7 @@ BOOST_AUTO_TEST_CASE(of_a_folder_without_permission_say_so) {
   BOOST_TEST(files_in(folder.path()) == 1);
 }
 
-BOOST_AUTO_TEST_CASE(of_a_folder_that_is_not_there_say_so) {
+BOOST_AUTO_TEST_CASE(reports_a_missing_directory) {
   const TemporaryDirectory folder;
   const std::string path = (folder.path() / "none/main.tf.json").string();
   BOOST_TEST(refuses([&] { return sample().save(path); }, {"cannot create", path, "No such file"}));
@@ -337,7 +337,7 @@ BOOST_AUTO_TEST_CASE(of_a_folder_that_is_not_there_say_so) {
   BOOST_TEST(refuses([&] { return sample().save("", {.any_name = true}); }, {"cannot"}));
 }
 
-BOOST_AUTO_TEST_CASE(of_a_name_that_is_a_folder_leave_it) {
+BOOST_AUTO_TEST_CASE(does_not_replace_a_directory) {
   const TemporaryDirectory folder;
   const auto path = folder.path() / "main.tf.json";
   fs::create_directory(path);
@@ -346,12 +346,12 @@ BOOST_AUTO_TEST_CASE(of_a_name_that_is_a_folder_leave_it) {
   BOOST_TEST(files_in(folder.path()) == 1);
 }
 
-BOOST_AUTO_TEST_CASE(of_a_name_that_is_no_regular_file_leave_it) {
-  // Such as /dev/null, which root could replace.
+BOOST_AUTO_TEST_CASE(does_not_replace_a_special_file) {
+  // Otherwise root could replace /dev/null.
   const TemporaryDirectory folder;
   const auto path = folder.path() / "pipe.tf.json";
   BOOST_REQUIRE(::mkfifo(path.c_str(), 0600) == 0);
-  // Without a reader and a writer, opening a pipe would wait for one.
+  // Opening a pipe blocks unless it has both a reader and a writer.
   const int both = ::open(path.c_str(), O_RDWR | O_CLOEXEC);
   BOOST_TEST(refuses([&] { return sample().save(path.string()); }, {"cannot", path.string()}));
   ::close(both);
@@ -363,7 +363,7 @@ BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE(names_of_override_files)
 
-BOOST_AUTO_TEST_CASE(are_refused_unless_asked_for) {
+BOOST_AUTO_TEST_CASE(rejects_override_names_by_default) {
   const TemporaryDirectory folder;
   for (const char* name :
        {"override.tf.json", "db_override.tf.json", "_override.tf.json", "x_override.tofu.json"}) {
@@ -375,7 +375,7 @@ BOOST_AUTO_TEST_CASE(are_refused_unless_asked_for) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(take_blocks_that_are_incomplete) {
+BOOST_AUTO_TEST_CASE(allows_incomplete_blocks_in_override_files) {
   const TemporaryDirectory folder;
   const std::string path = (folder.path() / "x_override.tf.json").string();
   Document document;
@@ -387,7 +387,7 @@ BOOST_AUTO_TEST_CASE(take_blocks_that_are_incomplete) {
                      {"output \"o\"", this_file(), "value"}));
 }
 
-BOOST_AUTO_TEST_CASE(are_those_that_terraform_takes_for_such) {
+BOOST_AUTO_TEST_CASE(recognizes_the_same_override_names_as_terraform) {
   const TemporaryDirectory folder;
   for (const char* name : {"overrides.tf.json", "dboverride.tf.json", "Override.tf.json",
                            "override_x.tf.json", "x_OVERRIDE.tf.json"})

@@ -27,7 +27,7 @@ std::string streamed(const WriteOptions& options, const Blocks&... blocks) {
   return text;
 }
 
-/// The same blocks at once and one by one come to the same bytes.
+/// Checks that streaming the blocks produces the same bytes as writing them in a document.
 template <class... Blocks>
 void check_same(const Blocks&... blocks) {
   Document document;
@@ -42,7 +42,7 @@ void check_same(const Blocks&... blocks) {
 
 BOOST_AUTO_TEST_SUITE(stream_writer)
 
-BOOST_AUTO_TEST_CASE(gives_what_to_json_gives_for_grouped_blocks) {
+BOOST_AUTO_TEST_CASE(matches_to_json_for_grouped_blocks) {
   BOOST_TEST(streamed({}) == "{}\n");
   BOOST_TEST(streamed({.layout = Layout::compact}) == "{}");
   check_same(Output("o").value(1));
@@ -66,7 +66,7 @@ BOOST_AUTO_TEST_CASE(keeps_plain_and_generated_blocks_in_order) {
   check_same(Output("o").value(1), mixed, Resource("t", "b"));
 }
 
-BOOST_AUTO_TEST_CASE(knows_whether_a_block_that_may_repeat_stands_alone) {
+BOOST_AUTO_TEST_CASE(writes_an_array_only_if_a_block_repeats) {
   check_same(Locals({{"a", 1}}), Terraform(), Provider("p").set("x", 1), Provider("q"),
              Import("a.b").id("i"));
   check_same(Output("o").value(1), Provider("p"), Provider("q"), Provider("q").alias("x"),
@@ -76,34 +76,34 @@ BOOST_AUTO_TEST_CASE(knows_whether_a_block_that_may_repeat_stands_alone) {
              Block("gadget", {"x", "z"}), Block("gadget", {"x", "z"}));
 }
 
-BOOST_AUTO_TEST_CASE(leaves_a_group_for_good) {
+BOOST_AUTO_TEST_CASE(rejects_reopening_a_group) {
   std::string text;
   StreamWriter out([&](const char* data, std::size_t size) { text.append(data, size); });
   out.add(Resource("a", "x")).add(Resource("b", "x"));
   const Resource again("a", "y");
   BOOST_TEST(refuses([&]() -> auto& { return out.add(again); },
-                     {"resource \"a\" \"y\"", "group \"a\"", "left before"}));
+                     {"resource \"a\" \"y\"", "group \"a\"", "already closed"}));
   StreamWriter other([&](const char*, std::size_t) {});
   other.add(Output("o").value(1)).add(Variable("v"));
   BOOST_TEST(refuses([&]() -> auto& { return other.add(Output("p")); },
-                     {"output \"p\"", "group \"output\"", "left before"}));
+                     {"output \"p\"", "group \"output\"", "already closed"}));
   StreamWriter third([&](const char*, std::size_t) {});
   third.add(Locals()).add(Variable("v"));
-  BOOST_TEST(refuses([&]() -> auto& { return third.add(Locals()); }, {"locals", "left before"}));
+  BOOST_TEST(refuses([&]() -> auto& { return third.add(Locals()); }, {"locals", "already closed"}));
 }
 
-BOOST_AUTO_TEST_CASE(writes_no_key_twice) {
+BOOST_AUTO_TEST_CASE(rejects_duplicate_names) {
   StreamWriter out([](const char*, std::size_t) {});
   for (int i = 0; i < 1000; ++i) out.add(Resource("a", "n" + std::to_string(i)));
   BOOST_TEST(refuses([&]() -> auto& { return out.add(Resource("a", "n7")); },
-                     {"resource \"a\" \"n7\"", this_file(), "written before"}));
+                     {"resource \"a\" \"n7\"", this_file(), "already written"}));
   StreamWriter outputs([](const char*, std::size_t) {});
   outputs.add(Resource("a", "x")).add(Resource("b", "x")).add(Output("x").value(1));
   BOOST_TEST(refuses([&]() -> auto& { return outputs.add(Output("x").value(2)); },
-                     {"output \"x\"", "written before"}));
+                     {"output \"x\"", "already written"}));
 }
 
-BOOST_AUTO_TEST_CASE(refuses_blocks_of_one_type_with_other_numbers_of_labels) {
+BOOST_AUTO_TEST_CASE(rejects_blocks_of_one_type_with_different_label_counts) {
   const auto check = [](const Block& one, const Block& two) {
     StreamWriter out([](const char*, std::size_t) {});
     out.add(one);
@@ -115,7 +115,7 @@ BOOST_AUTO_TEST_CASE(refuses_blocks_of_one_type_with_other_numbers_of_labels) {
   check(Block("g", {"x", "y"}), Block("g", {"x"}));
 }
 
-BOOST_AUTO_TEST_CASE(refuses_what_to_json_refuses) {
+BOOST_AUTO_TEST_CASE(rejects_the_same_blocks_as_to_json) {
   StreamWriter out([](const char*, std::size_t) {});
   BOOST_TEST(refuses([&]() -> auto& { return out.add(Module("m").source("./${x}")); },
                      {"module \"m\"", this_file(), "source", "target"}));
@@ -123,7 +123,7 @@ BOOST_AUTO_TEST_CASE(refuses_what_to_json_refuses) {
                       Module("m").source("./${x}")) == R"({"module":{"m":{"source":"./$${x}"}}})");
 }
 
-// What has come so far is no whole document, and must not be made to look like one.
+// Incomplete output must not be closed so that it looks like a valid document.
 BOOST_AUTO_TEST_CASE(writes_nothing_after_an_exception) {
   std::string text;
   StreamWriter out([&](const char* data, std::size_t size) { text.append(data, size); });
@@ -135,7 +135,7 @@ BOOST_AUTO_TEST_CASE(writes_nothing_after_an_exception) {
   BOOST_TEST((text == before));
 }
 
-BOOST_AUTO_TEST_CASE(passes_on_what_the_function_throws) {
+BOOST_AUTO_TEST_CASE(propagates_exceptions_from_the_callback) {
   StreamWriter out([](const char*, std::size_t) { throw std::runtime_error("full"); });
   const auto fill = [&] {
     for (int i = 0; i < 100'000; ++i) out.add(Output("o" + std::to_string(i)).value(i));
@@ -149,10 +149,10 @@ constexpr bool is_sanitized = __has_feature(address_sanitizer);
 constexpr bool is_sanitized = false;
 #endif
 
-/// How many KiB more than before a process needs at its peak, once `warm_up` has run, for `f`.
+/// Returns by how many KiB `f` raises peak memory usage after `warm_up` has run.
 template <class WarmUp, class F>
 long growth_of_peak(const WarmUp& warm_up, const F& f) {
-  // In a process of its own: the peak of this one is that of other tests.
+  // Measure in a child process, because other tests have already raised this process's peak.
   int channel[2];
   BOOST_REQUIRE(::pipe(channel) == 0);
   const ::pid_t child = ::fork();
@@ -179,8 +179,8 @@ long growth_of_peak(const WarmUp& warm_up, const F& f) {
   return growth;
 }
 
-// A sanitizer keeps what was freed for a while.
-BOOST_AUTO_TEST_CASE(takes_the_same_memory_however_much_comes,
+// Sanitizers delay the reuse of freed memory.
+BOOST_AUTO_TEST_CASE(does_not_keep_written_blocks_in_memory,
                      *boost::unit_test::enable_if<!is_sanitized>()) {
   std::string last;
   StreamWriter out([&](const char* data, std::size_t size) { last.assign(data, size); });
@@ -191,7 +191,7 @@ BOOST_AUTO_TEST_CASE(takes_the_same_memory_however_much_comes,
                   .block("b", {{"n", i}}));
   };
   BOOST_TEST(growth_of_peak([&] { add(0, 1'000); }, [&] { add(1'000, 100'000); }) <= 4096);
-  // The measure sees what is held.
+  // Verify that the measurement detects retained memory.
   Document held;
   BOOST_TEST(growth_of_peak(
                  [] {},

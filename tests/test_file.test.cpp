@@ -31,7 +31,7 @@ TestFile sample() {
 
 BOOST_AUTO_TEST_SUITE(test_file)
 
-BOOST_AUTO_TEST_CASE(comes_back_as_it_was) {
+BOOST_AUTO_TEST_CASE(round_trips_through_json) {
   const TestFile file = sample();
   BOOST_TEST((file.kind() == FileKind::test));
   BOOST_TEST(static_cast<bool>(verify(file)), verify(file).text());
@@ -63,7 +63,7 @@ BOOST_AUTO_TEST_CASE(differs_from_a_file_of_another_kind) {
              "~ file\n    ~ kind: a configuration file -> a test file\n");
 }
 
-BOOST_AUTO_TEST_CASE(refuses_what_stands_in_other_files) {
+BOOST_AUTO_TEST_CASE(rejects_blocks_of_other_file_kinds) {
   const Resource web("a", "web");
   Loaded loaded = load("{}", {.kind = FileKind::test});
   BOOST_TEST(refuses([&] { return loaded->add(web); },
@@ -77,7 +77,7 @@ BOOST_AUTO_TEST_CASE(refuses_what_stands_in_other_files) {
   BOOST_TEST(refuses([&] { return Document().add_or_replace(run); }, {"run \"r\"", "test file"}));
   BOOST_TEST(refuses([&] { return TestFile().add(Block("locals", {})); }, {"locals", "test file"}));
   BOOST_TEST(refuses([&] { return Document().add(RunPlanOptions()); },
-                     {"plan_options", "inside others only"}));
+                     {"plan_options", "must be nested in another block"}));
   BOOST_TEST(refuses([&] { return MockFile().add(Block("run", {"r"})); }, {"run", "mock data"}));
   std::string out;
   StreamWriter stream([&](const char* data, std::size_t size) { out.append(data, size); });
@@ -89,7 +89,7 @@ BOOST_AUTO_TEST_CASE(refuses_what_stands_in_other_files) {
       {"run \"r\"", "test file"}));
 }
 
-BOOST_AUTO_TEST_CASE(takes_blocks_of_types_that_nobody_knows) {
+BOOST_AUTO_TEST_CASE(accepts_unknown_block_types) {
   BOOST_TEST(to_json(TestFile().add(Block("later", {"x"})), {.layout = Layout::compact}) ==
              R"({"later":{"x":{}}})");
 }
@@ -111,12 +111,12 @@ BOOST_AUTO_TEST_CASE(reads_a_provider_as_test_files_do) {
   BOOST_TEST((&configuration.at("provider.aws.a").row() == &grammar::provider_block));
 }
 
-BOOST_AUTO_TEST_CASE(holds_some_blocks_once) {
+BOOST_AUTO_TEST_CASE(rejects_repeated_singleton_blocks) {
   const Variables one;
   const Variables two;
-  BOOST_TEST(
-      refuses([&] { return TestFile().add(one, two); },
-              {"variables is declared twice", line_of(one), line_of(two), "once in a test file"}));
+  BOOST_TEST(refuses(
+      [&] { return TestFile().add(one, two); },
+      {"variables is declared twice", line_of(one), line_of(two), "unique within a test file"}));
   BOOST_TEST(refuses([&] { return TestFile().add(Test(), Test()); }, {"test is declared twice"}));
   BOOST_TEST(
       refuses([&] { return TestFile().add(Run("a"), Run("a")); }, {"run \"a\" is declared twice"}));
@@ -134,7 +134,7 @@ BOOST_AUTO_TEST_CASE(is_read_and_changed_like_any_document) {
   BOOST_TEST(static_cast<bool>(verify(*loaded)), verify(*loaded).text());
 }
 
-BOOST_AUTO_TEST_CASE(is_rewritten_in_the_layout_of_a_text) {
+BOOST_AUTO_TEST_CASE(is_rewritten_in_its_original_layout) {
   const std::string text = "{\n\t\"run\": {\"r\": {\"command\": \"plan\"}}\n}\n";
   BOOST_TEST(rewrite(text, TestFile().add(Run("r").command(Command::apply))) ==
              "{\n\t\"run\": {\"r\": {\"command\": \"apply\"}}\n}\n");
@@ -143,7 +143,7 @@ BOOST_AUTO_TEST_CASE(is_rewritten_in_the_layout_of_a_text) {
   BOOST_TEST(to_json(*loaded, as_loaded) == "{\n\t\"run\": {\"r\": {\"command\": \"apply\"}}\n}\n");
 }
 
-BOOST_AUTO_TEST_CASE(is_merged_with_its_like_only) {
+BOOST_AUTO_TEST_CASE(merges_only_with_other_test_files) {
   TestFile into = TestFile().add(Run("a"));
   BOOST_TEST(merge(into, TestFile().add(Run("b"))).empty());
   BOOST_TEST(into.size() == 2U);
@@ -152,7 +152,7 @@ BOOST_AUTO_TEST_CASE(is_merged_with_its_like_only) {
       refuses([&] { return merge(into, Document()); }, {"a configuration file", "a test file"}));
 }
 
-BOOST_AUTO_TEST_CASE(duplicates_in_a_text_are_told_as_terraform_does) {
+BOOST_AUTO_TEST_CASE(reports_loaded_duplicates_like_terraform) {
   const auto told = [](const std::string& text) {
     std::string out;
     const Loaded loaded = load(text, {.kind = FileKind::test});

@@ -38,13 +38,13 @@ struct Point {
   }
 };
 
-/// Calls the sink as the function says.
+/// A value that emits itself by calling an arbitrary function.
 struct Custom {
   void (*emit)(ValueSink&);
   friend void emit_value(ValueSink& sink, const Custom& custom) { custom.emit(sink); }
 };
 
-/// A list in a list in a list ...
+/// Builds deeply nested lists.
 Value nested(int depth) {
   Value value = 1;
   for (int i = 0; i < depth; ++i) value = List{value};
@@ -55,7 +55,7 @@ BOOST_AUTO_TEST_SUITE(value_test)
 
 BOOST_AUTO_TEST_SUITE(kinds)
 
-BOOST_AUTO_TEST_CASE(are_told_apart) {
+BOOST_AUTO_TEST_CASE(reports_the_kind_of_each_value) {
   BOOST_TEST((Value(nullptr).kind() == ValueKind::null));
   BOOST_TEST((Value(true).kind() == ValueKind::boolean));
   BOOST_TEST((Value(1).kind() == ValueKind::number));
@@ -68,7 +68,7 @@ BOOST_AUTO_TEST_CASE(are_told_apart) {
   BOOST_TEST((Value({{"a", 1}}).kind() == ValueKind::object));
 }
 
-BOOST_AUTO_TEST_CASE(null_absent_and_empty_are_three_things) {
+BOOST_AUTO_TEST_CASE(distinguishes_null_absent_and_empty) {
   const std::optional<int> none;
   BOOST_TEST(json_of(Object{{"absent", none}, {"null", nullptr}, {"text", ""}}) ==
              R"({"null":null,"text":""})");
@@ -77,7 +77,7 @@ BOOST_AUTO_TEST_CASE(null_absent_and_empty_are_three_things) {
   BOOST_TEST(json_of(nullptr) == "null");
 }
 
-BOOST_AUTO_TEST_CASE(have_a_text_and_a_size) {
+BOOST_AUTO_TEST_CASE(reports_text_and_size) {
   BOOST_TEST(Value("a b").text() == "a b");
   BOOST_TEST(Value(1.5).text() == "1.5");
   BOOST_TEST(Value(x).text() == "var.x");
@@ -99,7 +99,7 @@ BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE(as_json)
 
-BOOST_AUTO_TEST_CASE(numbers_at_their_limits) {
+BOOST_AUTO_TEST_CASE(writes_numbers_at_their_limits) {
   BOOST_TEST(json_of(std::numeric_limits<std::int64_t>::min()) == "-9223372036854775808");
   BOOST_TEST(json_of(std::numeric_limits<std::uint64_t>::max()) == "18446744073709551615");
   BOOST_TEST(json_of(0.1) == "0.1");
@@ -110,7 +110,7 @@ BOOST_AUTO_TEST_CASE(numbers_at_their_limits) {
              "12345678901234567890.12345678901234567890");
 }
 
-BOOST_AUTO_TEST_CASE(numbers_that_json_does_not_have_are_refused) {
+BOOST_AUTO_TEST_CASE(rejects_nan_and_infinity) {
   for (const double value :
        {std::numeric_limits<double>::quiet_NaN(), std::numeric_limits<double>::infinity(),
         -std::numeric_limits<double>::infinity()}) {
@@ -122,14 +122,14 @@ BOOST_AUTO_TEST_CASE(numbers_that_json_does_not_have_are_refused) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(text_is_text_and_expressions_are_interpolated) {
+BOOST_AUTO_TEST_CASE(strings_are_literal_and_expressions_are_interpolated) {
   BOOST_TEST(json_of("${a} %{b} \"\n") == R"("$${a} %%{b} \"\n")");
   BOOST_TEST(json_of(x) == R"("${var.x}")");
   BOOST_TEST(json_of(tmpl("a-{}-\"{}", x, 1)) == R"("a-${var.x}-\"1")");
   BOOST_TEST(json_of(Object{{"${a}", "%{b}"}, {x, 1}}) == R"({"$${a}":"%%{b}","${var.x}":1})");
 }
 
-BOOST_AUTO_TEST_CASE(text_in_literal_places_is_not_escaped_for_templates) {
+BOOST_AUTO_TEST_CASE(text_in_literal_positions_is_not_escaped_for_templates) {
   BOOST_TEST(literal_json_of("${a} %{b} $${c}") == R"("${a} %{b} $${c}")");
   BOOST_TEST(literal_json_of({{"${k}", List{"%{v}", "\ufeff"}}}) ==
              "{\"${k}\":[\"%{v}\",\"\ufeff\"]}");
@@ -147,12 +147,12 @@ BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE(braces)
 
-BOOST_AUTO_TEST_CASE(are_objects_in_order) {
+BOOST_AUTO_TEST_CASE(braces_create_ordered_objects) {
   const Value value = {{"z", 1}, {"a", List{true, nullptr}}, {"m", {{"b", 2}, {"a", 1}}}};
   BOOST_TEST(json_of(value) == R"({"z":1,"a":[true,null],"m":{"b":2,"a":1}})");
 }
 
-BOOST_AUTO_TEST_CASE(are_objects_whatever_their_content_looks_like) {
+BOOST_AUTO_TEST_CASE(braces_create_objects_regardless_of_content) {
   BOOST_TEST(json_of(Value{{"a", "b"}}) == R"({"a":"b"})");
   BOOST_TEST(json_of(Value{{"a", "b"}, {"c", "d"}}) == R"({"a":"b","c":"d"})");
   BOOST_TEST(json_of(List{{{"a", "b"}}, {{"c", "d"}}}) == R"([{"a":"b"},{"c":"d"}])");
@@ -163,7 +163,7 @@ BOOST_AUTO_TEST_CASE(are_objects_whatever_their_content_looks_like) {
   BOOST_TEST(json_of(Value{}) == "{}");
 }
 
-BOOST_AUTO_TEST_CASE(with_a_template_without_interpolations_as_key_have_a_text_as_key) {
+BOOST_AUTO_TEST_CASE(a_template_key_without_interpolations_becomes_a_string) {
   BOOST_TEST((Value{{tmpl("a"), 1}} == Value{{"a", 1}}));
   BOOST_TEST((Value{{to_expr("a"), 1}} == Value{{"a", 1}}));
   BOOST_TEST(json_of(Value{{tmpl("${{a}}"), 1}}) == R"({"$${a}":1})");
@@ -171,14 +171,14 @@ BOOST_AUTO_TEST_CASE(with_a_template_without_interpolations_as_key_have_a_text_a
   BOOST_TEST(json_of(raw({{tmpl("${{a}}{}", x), 1}})) == R"({"$${a}${var.x}":1})");
 }
 
-BOOST_AUTO_TEST_CASE(with_a_template_of_one_interpolation_as_key_have_what_it_interpolates) {
+BOOST_AUTO_TEST_CASE(a_template_key_with_one_interpolation_is_unwrapped) {
   const Object object{{tmpl("{}", each::key), 1}};
   BOOST_TEST((object == Object{{each::key, 1}}));
   BOOST_TEST(json_of(object) == R"({"${each.key}":1})");
   BOOST_CHECK_THROW((Object{{each::key, 1}, {tmpl("{}", each::key), 2}}), Error);
 }
 
-BOOST_AUTO_TEST_CASE(with_a_key_twice_are_refused) {
+BOOST_AUTO_TEST_CASE(rejects_duplicate_keys) {
   BOOST_CHECK_EXCEPTION((Value{{"a", 1}, {"b", 2}, {"a", 3}}), Error,
                         [](const Error& e) { return says(e, "\"a\""); });
   BOOST_CHECK_THROW((Value{{"k", {{"a", 1}, {"a", 1}}}}), Error);
@@ -197,7 +197,7 @@ BOOST_AUTO_TEST_CASE(with_a_key_twice_are_refused) {
   BOOST_CHECK_NO_THROW((Value{{"a", {{"a", 1}}}, {"b", {{"a", 1}}}}));
 }
 
-BOOST_AUTO_TEST_CASE(with_a_key_twice_among_many_are_refused) {
+BOOST_AUTO_TEST_CASE(rejects_duplicate_keys_in_large_objects) {
   for (const int count : {31, 32, 33, 34, 100, 1000}) {
     std::vector<std::pair<std::string, int>> members;
     for (int i = 0; i < count; ++i) members.emplace_back("key" + std::to_string(i), i);
@@ -212,8 +212,8 @@ BOOST_AUTO_TEST_CASE(with_a_key_twice_among_many_are_refused) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(with_a_text_twice_and_a_reference_between_are_refused_among_many) {
-  // The keys var.x: text, expression, text.
+BOOST_AUTO_TEST_CASE(rejects_duplicate_keys_separated_by_an_expression_key) {
+  // Three keys are spelled var.x: a string, an expression, and the string again.
   struct Members {
     static void emit(ValueSink& sink) {
       sink.begin_object();
@@ -243,7 +243,7 @@ BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE(lists)
 
-BOOST_AUTO_TEST_CASE(nest) {
+BOOST_AUTO_TEST_CASE(lists_can_be_nested) {
   BOOST_TEST(json_of(List{List{1}}) == "[[1]]");
   BOOST_TEST(json_of(List{List{List{1}}}) == "[[[1]]]");
   BOOST_TEST(json_of(List{List{}}) == "[[]]");
@@ -253,7 +253,7 @@ BOOST_AUTO_TEST_CASE(nest) {
   BOOST_TEST(json_of(List{std::vector{1, 2}}) == "[[1,2]]");
 }
 
-BOOST_AUTO_TEST_CASE(take_the_elements_of_a_range_in_parentheses) {
+BOOST_AUTO_TEST_CASE(parentheses_copy_the_elements_of_a_range) {
   const std::vector<int> numbers{1, 2};
   const List list{1, "x"};
   const int array[] = {3, 4};
@@ -266,12 +266,12 @@ BOOST_AUTO_TEST_CASE(take_the_elements_of_a_range_in_parentheses) {
   BOOST_TEST(json_of(List{numbers, list}) == R"([[1,2],[1,"x"]])");
 }
 
-BOOST_AUTO_TEST_CASE(hold_values_of_every_kind) {
+BOOST_AUTO_TEST_CASE(lists_hold_values_of_every_kind) {
   BOOST_TEST(json_of(List{1, "x", {{"k", 2}}, nullptr, x, true}) ==
              R"([1,"x",{"k":2},null,"${var.x}",true])");
 }
 
-BOOST_AUTO_TEST_CASE(copy) {
+BOOST_AUTO_TEST_CASE(lists_can_be_copied) {
   const List one{1};
   List two = one;
   two.add(2);
@@ -279,22 +279,22 @@ BOOST_AUTO_TEST_CASE(copy) {
   BOOST_TEST(json_of(two) == "[1,2]");
 }
 
-BOOST_AUTO_TEST_CASE(grow) {
+BOOST_AUTO_TEST_CASE(add_appends_an_element) {
   List list;
   list.add(1).add("x").add(List{2}).add({{"k", 3}}).add(x);
   BOOST_TEST(json_of(list) == R"([1,"x",[2],{"k":3},"${var.x}"])");
   BOOST_TEST(list.size() == 5U);
 }
 
-BOOST_AUTO_TEST_CASE(take_themselves_as_an_element) {
+BOOST_AUTO_TEST_CASE(a_list_can_be_added_to_itself) {
   List list{1, 2};
   list.add(list);
   BOOST_TEST(json_of(list) == "[1,2,[1,2]]");
-  for (int i = 0; i < 8; ++i) list.add(list);  // over every size of the buffer
+  for (int i = 0; i < 8; ++i) list.add(list);  // forces repeated reallocation
   BOOST_TEST(list.size() == 11U);
 }
 
-BOOST_AUTO_TEST_CASE(stay_as_they_were_when_an_element_is_refused) {
+BOOST_AUTO_TEST_CASE(a_rejected_element_leaves_the_list_unchanged) {
   List list{1};
   const double nan = std::numeric_limits<double>::quiet_NaN();
   BOOST_CHECK_THROW(list.add(nan), Error);
@@ -309,7 +309,7 @@ BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE(objects)
 
-BOOST_AUTO_TEST_CASE(grow_and_change_in_place) {
+BOOST_AUTO_TEST_CASE(set_adds_or_replaces_a_member_in_place) {
   Object object{{"a", 1}, {"b", 2}};
   object.set("c", List{3}).set("a", "one").set("b", {{"x", 1}});
   BOOST_TEST(json_of(object) == R"({"a":"one","b":{"x":1},"c":[3]})");
@@ -318,7 +318,7 @@ BOOST_AUTO_TEST_CASE(grow_and_change_in_place) {
   BOOST_TEST(object.size() == 3U);
 }
 
-BOOST_AUTO_TEST_CASE(lose_members_that_are_set_to_nothing) {
+BOOST_AUTO_TEST_CASE(an_absent_value_removes_the_member) {
   Object object{{"a", 1}, {"b", 2}, {"c", 3}};
   object.set("b", std::optional<int>()).set("z", std::optional<int>());
   BOOST_TEST(json_of(object) == R"({"a":1,"c":3})");
@@ -328,25 +328,25 @@ BOOST_AUTO_TEST_CASE(lose_members_that_are_set_to_nothing) {
   BOOST_TEST(json_of(object) == R"({"a":null})");
 }
 
-BOOST_AUTO_TEST_CASE(tell_keys_that_are_expressions_from_text) {
+BOOST_AUTO_TEST_CASE(distinguishes_expression_keys_from_string_keys) {
   Object object;
   object.set(x, 1).set("var.x", 2).set(x, 3);
   BOOST_TEST(json_of(object) == R"({"${var.x}":3,"var.x":2})");
 }
 
-BOOST_AUTO_TEST_CASE(copy_in_braces_too) {
+BOOST_AUTO_TEST_CASE(objects_can_be_copied_with_braces) {
   const Object object{{"a", 1}};
   const Object copy{object};
   BOOST_TEST(json_of(copy) == R"({"a":1})");
 }
 
-BOOST_AUTO_TEST_CASE(take_themselves_as_a_member) {
+BOOST_AUTO_TEST_CASE(an_object_can_be_set_as_its_own_member) {
   Object object{{"a", 1}};
   object.set("b", object);
   BOOST_TEST(json_of(object) == R"({"a":1,"b":{"a":1}})");
 }
 
-BOOST_AUTO_TEST_CASE(stay_as_they_were_when_a_member_is_refused) {
+BOOST_AUTO_TEST_CASE(a_rejected_member_leaves_the_object_unchanged) {
   Object object{{"a", 1}};
   BOOST_CHECK_THROW(object.set("a", std::numeric_limits<double>::quiet_NaN()), Error);
   BOOST_CHECK_THROW(object.set("b", {{"k", 1}, {"k", 2}}), Error);
@@ -358,7 +358,7 @@ BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE(equality)
 
-BOOST_AUTO_TEST_CASE(is_by_kind_and_content) {
+BOOST_AUTO_TEST_CASE(compares_kind_and_content) {
   BOOST_TEST((Value(1) == Value(1)));
   BOOST_TEST((Value(1) != Value("1")));
   BOOST_TEST((Value(nullptr) != Value(false)));
@@ -374,19 +374,19 @@ BOOST_AUTO_TEST_CASE(is_by_kind_and_content) {
   BOOST_TEST((raw("${a}") != Value("${a}")));
 }
 
-BOOST_AUTO_TEST_CASE(of_objects_does_not_see_the_order) {
+BOOST_AUTO_TEST_CASE(object_equality_ignores_order) {
   BOOST_TEST((Value{{"a", 1}, {"b", {{"c", 2}, {"d", 3}}}} ==
               Value{{"b", {{"d", 3}, {"c", 2}}}, {"a", 1}}));
   BOOST_TEST((Value{{"a", 1}, {"b", 2}} != Value{{"a", 2}, {"b", 1}}));
   BOOST_TEST((Value{{"a", 1}} != Value{{"a", 1}, {"b", 2}}));
 }
 
-BOOST_AUTO_TEST_CASE(of_objects_with_a_text_and_an_expression_of_the_same_letters) {
+BOOST_AUTO_TEST_CASE(compares_string_and_expression_keys_with_the_same_spelling) {
   BOOST_TEST((Value{{"var.x", 1}, {x, 2}} == Value{{x, 2}, {"var.x", 1}}));
   BOOST_TEST((Value{{"var.x", 1}, {x, 2}} != Value{{x, 1}, {"var.x", 2}}));
 }
 
-BOOST_AUTO_TEST_CASE(of_numbers_is_by_their_value) {
+BOOST_AUTO_TEST_CASE(compares_numbers_by_value) {
   BOOST_TEST((Value(number("1.0")) == Value(1)));
   BOOST_TEST((Value(1.0) == Value(1)));
   BOOST_TEST((Value(number("1.1")) != Value(1)));
@@ -396,7 +396,7 @@ BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE(ownership)
 
-BOOST_AUTO_TEST_CASE(values_outlive_what_they_were_made_from) {
+BOOST_AUTO_TEST_CASE(values_outlive_their_sources) {
   std::string key = "a key that is long enough for the heap";
   std::string text = "a text that is long enough for the heap";
   const Value value = {{key, text}};
@@ -419,7 +419,7 @@ BOOST_AUTO_TEST_CASE(values_copy_and_move) {
   BOOST_TEST((a == c));
 }
 
-BOOST_AUTO_TEST_CASE(what_was_moved_from_can_be_used_again) {
+BOOST_AUTO_TEST_CASE(moved_from_values_can_be_reused) {
   List list{1};
   const List taken = std::move(list);
   list.add(2).add(3);
@@ -432,7 +432,7 @@ BOOST_AUTO_TEST_CASE(what_was_moved_from_can_be_used_again) {
   BOOST_TEST(json_of(object) == R"({"b":2})");
 }
 
-BOOST_AUTO_TEST_CASE(values_become_parts_of_values) {
+BOOST_AUTO_TEST_CASE(values_can_be_nested_in_other_values) {
   const Value inner = {{"a", List{x, "${b}"}}};
   BOOST_TEST(json_of(Value{{"inner", inner}, {"again", inner}}) ==
              R"({"inner":{"a":["${var.x}","$${b}"]},"again":{"a":["${var.x}","$${b}"]}})");
@@ -444,7 +444,7 @@ BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE(raw_values)
 
-BOOST_AUTO_TEST_CASE(are_written_as_they_stand) {
+BOOST_AUTO_TEST_CASE(raw_values_are_written_unchanged) {
   BOOST_TEST(json_of(raw("${var.a}-%{ if b }\"")) == R"("${var.a}-%{ if b }\"")");
   BOOST_TEST(json_of(raw({{"${each.key}", List{"${a}", 1, nullptr, true}}})) ==
              R"({"${each.key}":["${a}",1,null,true]})");
@@ -456,7 +456,7 @@ BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE(literals)
 
-BOOST_AUTO_TEST_CASE(refuse_expressions_that_a_value_holds) {
+BOOST_AUTO_TEST_CASE(literals_reject_values_that_contain_expressions) {
   const auto names_it = [](const Error& e) { return says(e, "var.x") && says(e, "literal"); };
   BOOST_CHECK_EXCEPTION(Literal(Value(x)), Error, names_it);
   BOOST_CHECK_EXCEPTION(Literal(Value{{"a", List{x}}}), Error, names_it);
@@ -467,7 +467,7 @@ BOOST_AUTO_TEST_CASE(refuse_expressions_that_a_value_holds) {
   BOOST_CHECK_NO_THROW(Literal(Value{{"a", List{"${x}"}}}));
 }
 
-BOOST_AUTO_TEST_CASE(do_not_take_expressions_when_compiling) {
+BOOST_AUTO_TEST_CASE(literals_reject_expressions_at_compile_time) {
   static_assert(!detail::Viewable<Expr, false>);  // see also tests/constraints
   static_assert(std::is_constructible_v<Literal, Value>);
   static_assert(std::is_constructible_v<Literal, const char*>);
@@ -478,7 +478,7 @@ BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE(depth)
 
-BOOST_AUTO_TEST_CASE(is_limited_however_it_comes_about) {
+BOOST_AUTO_TEST_CASE(every_way_of_nesting_is_limited) {
   const auto too_deep = [](const Error& e) { return says(e, "1000 deep"); };
   const Value deepest = nested(1000);
   BOOST_TEST(json_of(deepest) == std::string(1000, '[') + '1' + std::string(1000, ']'));
@@ -498,7 +498,7 @@ BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE(user_types)
 
-BOOST_AUTO_TEST_CASE(convert_wherever_a_value_is_due) {
+BOOST_AUTO_TEST_CASE(user_types_convert_wherever_a_value_is_expected) {
   BOOST_TEST(json_of(Point{1, 2}) == R"({"x":1,"y":2})");
   BOOST_TEST(json_of(List{Point{1, 2}, std::vector{Point{3, 4}}}) ==
              R"([{"x":1,"y":2},[{"x":3,"y":4}]])");
@@ -507,7 +507,7 @@ BOOST_AUTO_TEST_CASE(convert_wherever_a_value_is_due) {
   BOOST_TEST(json_of(std::optional<Point>({5, 6})) == R"({"x":5,"y":6})");
 }
 
-BOOST_AUTO_TEST_CASE(must_emit_one_whole_value) {
+BOOST_AUTO_TEST_CASE(user_types_must_emit_one_complete_value) {
   using Sink = ValueSink&;
   BOOST_CHECK_THROW(Value(Custom{[](Sink) {}}), Error);
   BOOST_CHECK_THROW(Value(Custom{[](Sink sink) { (sink.null(), sink.null()); }}), Error);

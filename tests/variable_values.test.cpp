@@ -34,13 +34,13 @@ VariableValues loaded(const std::string& text) {
 
 BOOST_AUTO_TEST_SUITE(variable_values)
 
-BOOST_AUTO_TEST_CASE(are_written_as_they_are) {
+BOOST_AUTO_TEST_CASE(writes_values_literally) {
   BOOST_TEST(to_json(sample(), compact) == R"({"//":"Generated.","env":"${prod}","sizes":[1,2.5],)"
                                            R"("tags":{"$${k}":null,"//":"data"}})");
   BOOST_TEST(to_json(VariableValues(), compact) == "{}");
 }
 
-BOOST_AUTO_TEST_CASE(come_back_as_they_were) {
+BOOST_AUTO_TEST_CASE(round_trips_through_json) {
   const VariableValues values = sample();
   BOOST_TEST(static_cast<bool>(verify(values)), verify(values).text());
   const std::string text = to_json(values);
@@ -52,7 +52,7 @@ BOOST_AUTO_TEST_CASE(come_back_as_they_were) {
   BOOST_TEST(to_json(*again) == text);
 }
 
-BOOST_AUTO_TEST_CASE(differ_by_their_values) {
+BOOST_AUTO_TEST_CASE(compares_by_values) {
   const VariableValues one({{"a", 1}, {"b", {{"c", "x"}}}});
   BOOST_TEST((one == VariableValues({{"b", {{"c", "x"}}}, {"a", 1}})));
   const VariableValues other({{"a", 2}, {"b", {{"c", "y"}}}, {"d", true}});
@@ -62,7 +62,7 @@ BOOST_AUTO_TEST_CASE(differ_by_their_values) {
   BOOST_TEST(!(one == VariableValues(one).comment("c")));
 }
 
-BOOST_AUTO_TEST_CASE(are_set_again_and_removed) {
+BOOST_AUTO_TEST_CASE(replaces_and_erases_values) {
   VariableValues values({{"a", 1}, {"b", 2}});
   values.set("a", "x").set("b", std::optional<int>());
   BOOST_TEST(to_json(values, compact) == R"({"a":"x"})");
@@ -70,7 +70,7 @@ BOOST_AUTO_TEST_CASE(are_set_again_and_removed) {
   BOOST_TEST(to_json(values, compact) == R"({"c":null})");
 }
 
-BOOST_AUTO_TEST_CASE(are_read) {
+BOOST_AUTO_TEST_CASE(reads_values) {
   const VariableValues values = sample();
   BOOST_TEST(values.get("env").as_string() == "${prod}");
   BOOST_TEST(!values.get("other"));
@@ -79,14 +79,14 @@ BOOST_AUTO_TEST_CASE(are_read) {
   BOOST_TEST(values.comments().size() == 1U);
 }
 
-BOOST_AUTO_TEST_CASE(are_sorted_on_demand) {
+BOOST_AUTO_TEST_CASE(sorts_values_on_request) {
   VariableValues values({{"b", 1}, {"a", {{"d", 1}, {"c", 2}}}});
   values.comment("c");
   BOOST_TEST(to_json(values, {.layout = Layout::compact, .order = Order::sorted}) ==
              R"({"//":"c","a":{"c":2,"d":1},"b":1})");
 }
 
-BOOST_AUTO_TEST_CASE(refuse_what_cannot_be) {
+BOOST_AUTO_TEST_CASE(rejects_invalid_content) {
   BOOST_TEST(refuses([] { return VariableValues({{"a", 1}, {"a", 2}}); }, {"a", "twice"}));
   BOOST_TEST(refuses([] { return VariableValues().set(std::string("a b"), 1); }, {"a b"}));
   BOOST_TEST(refuses([] { return VariableValues().set("a", Value(var("x"))); }, {"var.x"}));
@@ -95,11 +95,11 @@ BOOST_AUTO_TEST_CASE(refuse_what_cannot_be) {
   Document document = sample();
   BOOST_TEST(refuses([&] { return document.add(Variable("v")); },
                      {"variable \"v\"", "a file with values of variables (*.tfvars.json)"}));
-  BOOST_TEST(refuses([&] { return document.add(Block("widget", {})); }, {"takes no blocks"}));
+  BOOST_TEST(refuses([&] { return document.add(Block("widget", {})); }, {"cannot contain blocks"}));
   BOOST_TEST(refuses([&] { return merge(document, sample()); }, {"values of variables"}));
 }
 
-BOOST_AUTO_TEST_CASE(keep_the_text_that_they_were_loaded_from) {
+BOOST_AUTO_TEST_CASE(keeps_the_loaded_text) {
   const std::string text = "{\n\t\"//\": \"by hand\",\n\t\"a\": 1, \"b\": [ 1 ]\n}\n";
   VariableValues values = loaded(text);
   BOOST_TEST(to_json(values, as_loaded) == text);
@@ -110,7 +110,7 @@ BOOST_AUTO_TEST_CASE(keep_the_text_that_they_were_loaded_from) {
              R"({"a": 3, "b": [1]})");
 }
 
-BOOST_AUTO_TEST_CASE(are_saved_under_names_that_terraform_reads_as_json) {
+BOOST_AUTO_TEST_CASE(requires_a_json_file_name) {
   const TemporaryDirectory folder;
   const auto path = [&](const char* name) { return (folder.path() / name).string(); };
   const VariableValues values = sample();

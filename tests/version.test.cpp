@@ -5,7 +5,7 @@
 
 #include <string>
 
-BOOST_AUTO_TEST_CASE(version_text_is_made_of_the_numbers) {
+BOOST_AUTO_TEST_CASE(the_version_string_matches_the_macros) {
   const auto text = std::to_string(TFPP_VERSION_MAJOR) + "." + std::to_string(TFPP_VERSION_MINOR) +
                     "." + std::to_string(TFPP_VERSION_PATCH);
   BOOST_TEST(tfpp::version == text);

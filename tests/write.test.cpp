@@ -86,7 +86,7 @@ BOOST_AUTO_TEST_CASE(puts_one_property_or_element_on_a_line) {
 )");
 }
 
-BOOST_AUTO_TEST_CASE(compact_has_no_white_space) {
+BOOST_AUTO_TEST_CASE(compact_has_no_whitespace) {
   BOOST_TEST(
       to_json(sample(), {.layout = Layout::compact}) ==
       R"({"//":["Generated.","Do not edit."],"locals":{"z":1,"a":[]},"resource":{"t":{"b":{)"
@@ -110,7 +110,7 @@ BOOST_AUTO_TEST_CASE(canonical_has_meta_arguments_first_and_blocks_last) {
       R"("lifecycle":{"//":"why","prevent_destroy":true}},"a":{}}},"output":{"o":{"value":"${var.x}"}}})");
 }
 
-BOOST_AUTO_TEST_CASE(layouts_and_orders_say_the_same) {
+BOOST_AUTO_TEST_CASE(all_layouts_and_orders_are_equivalent) {
   const auto expected = boost::json::parse(to_json(sample()));
   for (const Layout layout : {Layout::pretty, Layout::compact}) {
     for (const Order order : {Order::insertion, Order::sorted, Order::canonical})
@@ -119,11 +119,11 @@ BOOST_AUTO_TEST_CASE(layouts_and_orders_say_the_same) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(gives_the_same_bytes_for_the_same_calls) {
+BOOST_AUTO_TEST_CASE(output_is_deterministic) {
   BOOST_TEST(to_json(sample()) == to_json(sample()));
   const Document document = sample();
   BOOST_TEST(to_json(document) == to_json(document));
-  // Where the blocks were made does not show.
+  // Source locations do not affect the output.
   Document elsewhere;
   elsewhere.comment("Generated.\nDo not edit.");
   elsewhere.add(Locals({{"z", 1}, {"a", List{}}}));
@@ -132,7 +132,7 @@ BOOST_AUTO_TEST_CASE(gives_the_same_bytes_for_the_same_calls) {
   BOOST_TEST(to_json(here) == to_json(elsewhere));
 }
 
-/// The text of these blocks, which must be complete.
+/// Returns the JSON for these blocks, which must be complete.
 template <class... Blocks>
 std::string complete(const Blocks&... blocks) {
   Document document;
@@ -140,13 +140,13 @@ std::string complete(const Blocks&... blocks) {
   return to_json(document, {.layout = Layout::compact});
 }
 
-BOOST_AUTO_TEST_CASE(refuses_blocks_that_lack_an_argument) {
+BOOST_AUTO_TEST_CASE(rejects_blocks_that_lack_an_argument) {
   const auto refused = [](const auto& block, std::initializer_list<std::string_view> message) {
     BOOST_TEST(refuses([&] { return complete(block); }, message));
     StreamWriter stream([](const char*, std::size_t) {});
     BOOST_TEST(refuses(
         [&]() -> auto& {
-          stream.add(block).finish();  // several blocks of a type wait for the next
+          stream.add(block).finish();  // repeatable blocks are written only by finish
           return stream;
         },
         message));
@@ -178,7 +178,7 @@ BOOST_AUTO_TEST_CASE(refuses_blocks_that_lack_an_argument) {
   refused(Check("c").block("assert", {}), {"condition"});
 }
 
-BOOST_AUTO_TEST_CASE(takes_blocks_that_have_what_is_demanded_in_any_way) {
+BOOST_AUTO_TEST_CASE(accepts_every_way_of_providing_required_items) {
   BOOST_CHECK_NO_THROW(
       complete(Output("x").value(nullptr), Module("m").source("./m"),
                Import("t.a").set("identity", Object{{"k", 1}}),
@@ -187,18 +187,18 @@ BOOST_AUTO_TEST_CASE(takes_blocks_that_have_what_is_demanded_in_any_way) {
                    .provisioner(Provisioner("remote-exec").set("script", "x"))
                    .provisioner(Provisioner("file").set("content", "x").set("destination", "y"))
                    .provisioner(Provisioner("acme").set("x", 1))
-                   // Terraform puts it over that of the resource.
+                   // Terraform merges the provisioner's connection into the resource's.
                    .provisioner(Provisioner("local-exec")
                                     .set("command", "x")
                                     .connection(Connection().set("user", "u"))),
                Check("c").assert_(true, "x"), Locals(), Terraform(), Provider("p"), Variable("v")));
-  // What is edited later.
+  // A block may be completed by a later edit.
   Document document;
   document.add(Output("x"));
   BOOST_CHECK_THROW(static_cast<void>(to_json(document)), Error);
   document.edit<Output>("output.x", [](Output& o) { o.value(1); });
   BOOST_CHECK_NO_THROW(static_cast<void>(to_json(document)));
-  // What was loaded is as it was: loading reports it.
+  // Loaded blocks are written as they are, because loading reports their errors.
   Document override_file =
       *load(R"({"output":{"x":{"sensitive":true}}})", {.name = "override.tf.json"});
   override_file.edit<Output>("output.x", [](Output& o) { o.description("d"); });
@@ -222,7 +222,7 @@ BOOST_AUTO_TEST_CASE(escapes_markers_in_text_and_keys_of_templates) {
       R"({"output":{"o":{"value":{"${var.k}":["${\"$\"}${var.x}","${y}"]}}}})");
 }
 
-BOOST_AUTO_TEST_CASE(goes_to_streams_and_functions_in_pieces) {
+BOOST_AUTO_TEST_CASE(writes_chunks_to_streams_and_callbacks) {
   Document document = sample();
   for (int i = 0; i < 5'000; ++i)
     document.add(Output("o" + std::to_string(i)).value(std::string(60, 'x')));
@@ -241,14 +241,14 @@ BOOST_AUTO_TEST_CASE(goes_to_streams_and_functions_in_pieces) {
   BOOST_TEST(pieces > 1U);
 }
 
-BOOST_AUTO_TEST_CASE(passes_on_what_the_function_throws) {
+BOOST_AUTO_TEST_CASE(propagates_exceptions_from_the_callback) {
   const Document document = sample();
   BOOST_CHECK_THROW(
       write_chunks(document, [](const char*, std::size_t) { throw std::runtime_error("full"); }),
       std::runtime_error);
 }
 
-BOOST_AUTO_TEST_CASE(takes_texts_of_a_hundred_megabytes) {
+BOOST_AUTO_TEST_CASE(accepts_strings_of_a_hundred_megabytes) {
   constexpr std::size_t size = 100'000'000;
   std::string text(size, 'x');
   for (std::size_t i = 0; i + 2 < size; i += 1'000'003) text.replace(i, 2, "${");
@@ -266,7 +266,7 @@ BOOST_AUTO_TEST_CASE(takes_texts_of_a_hundred_megabytes) {
 
 BOOST_AUTO_TEST_SUITE(targets)
 
-BOOST_AUTO_TEST_CASE(decide_what_is_read_differently) {
+BOOST_AUTO_TEST_CASE(the_target_resolves_version_dependent_readings) {
   TestFile document;
   document.add(
       Block("mock_provider", {"p"},
@@ -286,7 +286,7 @@ BOOST_AUTO_TEST_CASE(decide_what_is_read_differently) {
              R"("override_data":{"target":"data.t.a","values":{"$${k}":1}}})");
 }
 
-BOOST_AUTO_TEST_CASE(change_nothing_that_is_read_alike) {
+BOOST_AUTO_TEST_CASE(the_target_does_not_affect_other_readings) {
   Document document;
   document.add(
       Module("m").source("./m").version("1.0"), Terraform().backend("local", {{"path", "a$b%c"}}),
@@ -298,7 +298,7 @@ BOOST_AUTO_TEST_CASE(change_nothing_that_is_read_alike) {
     BOOST_TEST(to_json(document, {.target = target}) == text);
 }
 
-BOOST_AUTO_TEST_CASE(let_raw_text_pass) {
+BOOST_AUTO_TEST_CASE(raw_strings_need_no_target) {
   Document document;
   document.add(Module("m").source(raw("${var.x}")));
   BOOST_TEST(says(to_json(document), {"\"${var.x}\""}));

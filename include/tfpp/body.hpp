@@ -276,23 +276,25 @@ concept BlockRange = !std::derived_from<R, BodyStore> && Range<R> && AnyBlock<El
                                                                        const BodyStore& block) {
   if (!block.is_block()) throw Error("cannot add a moved-from block");
   const FileRow& file = file_row(kind);
-  const auto refuse = [&](std::initializer_list<std::string_view> why) {
+  const auto reject = [&](std::initializer_list<std::string_view> why) {
     fail({describe_with_place(block.tape().data()), ": ", joined(why)});
   };
   // Block types that the grammar does not know are allowed in any file that has blocks.
   if (&block.row() == &grammar::provider_nested_block && !file.row->blocks.empty())
     return block.row();
   if (!grammar::is_top_level(block.row()))
-    refuse({"this block stands inside others only, not at the top of a file"});
+    reject(
+        {"this block must be nested in another block; it is not allowed at the top level of a "
+         "file"});
   const std::string_view type = text_of(type_of_block(block.tape().data()));
   const grammar::NestedBlock* place = grammar::find_nested_block(*file.row, type);
   if (place != nullptr) return *place->type;
   for (const FileRow& other : file_rows) {
     if (grammar::find_nested_block(*other.row, type) == nullptr) continue;
-    refuse({file.name, " (*", file.ending, ") takes no such block; it stands in ", other.name,
-            " (*", other.ending, ")"});
+    reject({file.name, " (*", file.ending, ") cannot contain this block; it belongs in ",
+            other.name, " (*", other.ending, ")"});
   }
-  refuse({file.name, " (*", file.ending, ") takes no blocks"});
+  reject({file.name, " (*", file.ending, ") cannot contain blocks"});
   return block.row();
 }
 
@@ -370,10 +372,9 @@ Derived& FluentBody<Derived>::block(const Name& type,
                                     std::initializer_list<std::string_view> labels, const X& bodies,
                                     const std::source_location& where) {
   static_assert(!detail::Function<X>, "take the body by reference: [](Body& body) { ... }");
-  static_assert(
-      detail::Function<X> || detail::Bodies<X> || detail::BlockObjects<X>,
-      "a nested block is made of arguments, {{\"key\", value}}, a Body, an Object, a map, "
-      "or a function [](Body& body) { ... }; a single value is set with .set(...)");
+  static_assert(detail::Function<X> || detail::Bodies<X> || detail::BlockObjects<X>,
+                "expected the body of a nested block: {{\"key\", value}}, a Body, an Object, a "
+                "map, or a function [](Body& body) { ... }; use .set(...) for a single value");
   if constexpr (detail::Bodies<X>) {
     for (const Body& body : bodies) block(type, labels, body, where);
   } else if constexpr (detail::BlockObjects<X>) {
@@ -427,7 +428,7 @@ class OpenIterator {
   }
   /// Returns whether an iterator called `name` would shadow an enclosing iterator or a built-in
   /// reference root such as `var`.
-  static bool hides(std::string_view name) noexcept {
+  static bool shadows(std::string_view name) noexcept {
     constexpr std::string_view roots =
         "var local module data ephemeral path terraform each count self resource";
     return is_open(name) || grammar::has_word(roots, name);
@@ -533,15 +534,15 @@ class Dynamic : public FluentBody<Dynamic> {
   std::string choose_iterator() {
     const char* named = find_value("iterator");
     std::string name(named != nullptr ? detail::text_of(named) : label(0));
-    const bool hides =
-        named != nullptr ? detail::OpenIterator::is_open(name) : detail::OpenIterator::hides(name);
-    if (!hides) return name;
+    const bool shadows = named != nullptr ? detail::OpenIterator::is_open(name)
+                                          : detail::OpenIterator::shadows(name);
+    if (!shadows) return name;
     if (named != nullptr) {
       detail::fail({describe(), " (", detail::to_text(where()), "): the iterator \"", name,
-                    "\" would hide the one of that name around it; choose another name"});
+                    "\" would shadow an enclosing iterator; choose another name"});
     }
     const std::string stem = name;
-    for (int number = 2; detail::OpenIterator::hides(name); ++number)
+    for (int number = 2; detail::OpenIterator::shadows(name); ++number)
       name = stem + std::to_string(number);
     iterator(name);
     return name;
@@ -553,8 +554,8 @@ class Dynamic : public FluentBody<Dynamic> {
     if (!has_marked_block("content", detail::names_iterator) || (now != nullptr && *now == used))
       return;
     detail::fail({describe(), " (", detail::to_text(where()),
-                  "): the content names the iterator \"", used,
-                  "\" already; call iterator before content"});
+                  "): the content already uses the iterator \"", used,
+                  "\"; call iterator() before content()"});
   }
 };
 

@@ -76,8 +76,8 @@ class Document : public detail::Printable {
   template <class R>
   requires(!detail::AnyBlock<R>) Document& add(const R& blocks) TFPP_LIFETIMEBOUND {
     static_assert(detail::BlockRange<R>,
-                  "expected a block, such as a Resource, or a range of blocks; several blocks are "
-                  "added with .add(a, b), a Body is added to a block");
+                  "expected a block, such as a Resource, or a range of blocks; use .add(a, b) to "
+                  "add several blocks, and .block(type, body) to add a Body to a block");
     if constexpr (detail::BlockRange<R>) {
       for (const auto& block : blocks) add_block(block);
     }
@@ -214,17 +214,17 @@ class Document : public detail::Printable {
                                    const std::source_location& where) const {
     using detail::to_text;
     if (collision.earlier == tree_.entries().size()) {
-      detail::fail({collision.what, " is declared twice in the block made at ", to_text(where),
-                    "; Terraform accepts it once in ", detail::scope_of(collision, kind_)});
+      detail::fail({collision.what, " is declared twice in the block created at ", to_text(where),
+                    "; it must be unique within ", detail::scope_of(collision, kind_)});
     }
     const auto& before = tree_.entry(collision.earlier);
     const std::string there = to_text(detail::read_head(tape_.at(before.block)).where);
     if (!collision.beside.empty()) {
       detail::fail({collision.what, ", at ", to_text(where), ", cannot be combined with ",
-                    collision.beside, ", at ", there, "; Terraform takes only one of them"});
+                    collision.beside, ", at ", there, "; use only one of them"});
     }
     detail::fail({collision.what, " is declared twice, at ", there, " and at ", to_text(where),
-                  "; Terraform accepts it once in ", detail::scope_of(collision, kind_)});
+                  "; it must be unique within ", detail::scope_of(collision, kind_)});
   }
 
   detail::Tape tape_{};

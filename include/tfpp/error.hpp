@@ -39,7 +39,7 @@ inline std::string joined(std::initializer_list<std::string_view> parts) {
 /// Formats a location as `file.cpp:12`. Directories are omitted so that messages are the same on
 /// every machine. Loaded blocks have no C++ location and get a placeholder.
 inline std::string to_text(const std::source_location& where) {
-  if (where.line() == 0) return "a loaded text";
+  if (where.line() == 0) return "<loaded JSON>";
   std::string_view file = where.file_name();
   if (const auto slash = file.find_last_of("/\\"); slash != std::string_view::npos)
     file.remove_prefix(slash + 1);

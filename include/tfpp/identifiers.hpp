@@ -27,7 +27,8 @@ inline namespace v1 {
   std::string out;
   for (std::size_t at = 0; at < text.size();) {
     const detail::text::CodePoint code = detail::text::decode_utf8(text, at);
-    if (code.length == 0) throw Error("text that becomes an identifier must be UTF-8");
+    if (code.length == 0)
+      throw Error("cannot convert a string to an identifier: it is not valid UTF-8");
     if (out.empty() && !detail::text::starts_identifier(code.value)) out += '_';
     if (detail::text::continues_identifier(code.value)) {
       out += text.substr(at, code.length);
@@ -53,7 +54,7 @@ class Identifiers {
     const auto [at, is_new] = texts_.try_emplace(identifier(text), text);
     if (!is_new && at->second != text) {
       detail::fail({"\"", at->second, "\" and \"", text, "\" both become the identifier ",
-                    at->first, "; change one of them, or name one block by hand"});
+                    at->first, "; change one of them, or name one of the blocks explicitly"});
     }
     return at->first;
   }

@@ -105,7 +105,7 @@ class ReplacementFile {
         path.replace(slash + 1, std::string::npos, link);
       }
     }
-    fail({"cannot replace ", path, ": too many links"});
+    fail({"cannot replace ", path, ": too many levels of symbolic links"});
   }
 
   /// Creates the temporary file in the target's directory. Its mode is subject to the umask.
@@ -123,7 +123,7 @@ class ReplacementFile {
       if (errno != EEXIST) break;
     }
     temporary_.clear();
-    fail_file("create a file beside", path_, errno);
+    fail_file("create a temporary file for", path_, errno);
   }
 
   /// Removes temporary files left by processes that were killed while saving this file. Linear in
@@ -131,16 +131,16 @@ class ReplacementFile {
   void remove_leftovers() const {
     const std::size_t slash = path_.rfind('/');
     const std::size_t name = slash == std::string::npos ? 0 : slash + 1;
-    ::DIR* const folder = ::opendir(name == 0 ? "." : path_.substr(0, name).c_str());
-    if (folder == nullptr) return;
+    ::DIR* const directory = ::opendir(name == 0 ? "." : path_.substr(0, name).c_str());
+    if (directory == nullptr) return;
     const std::string_view stem = std::string_view(path_).substr(name);
-    while (const ::dirent* const entry = ::readdir(folder)) {
+    while (const ::dirent* const entry = ::readdir(directory)) {
       const std::string_view other = entry->d_name;
       if (other.size() <= stem.size() || !other.starts_with(stem)) continue;
       if (const long process = process_of(other.substr(stem.size())); process > 0)
-        remove_if_left(path_.substr(0, name).append(other), static_cast<::pid_t>(process));
+        remove_if_abandoned(path_.substr(0, name).append(other), static_cast<::pid_t>(process));
     }
-    ::closedir(folder);
+    ::closedir(directory);
   }
 
   /// Returns the process ID in a suffix of the form `.PID.N.tmp`, or -1.
@@ -160,7 +160,7 @@ class ReplacementFile {
   }
 
   /// Removes a temporary file unless its process is still running, on this host or another.
-  static void remove_if_left(const std::string& path, ::pid_t process) {
+  static void remove_if_abandoned(const std::string& path, ::pid_t process) {
     if (::kill(process, 0) == 0 || errno != ESRCH) return;
     const int file = ::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK);
     if (file < 0) return;
@@ -206,28 +206,27 @@ inline void check_kind_of_name(const std::string& path, FileKind kind) {
   for (const std::string_view native :
        {".tf", ".tofu", ".tftest.hcl", ".tofutest.hcl", ".tfmock.hcl", ".tfquery.hcl", ".tfvars"}) {
     if (!path.ends_with(native)) continue;
-    fail({path, " is the name of a file in native syntax; JSON belongs into a file named *",
-          row.ending});
+    fail({path, " would be read as native syntax; JSON belongs in a file named *", row.ending});
   }
   const FileKind named = file_kind(path);
-  const bool tells = named != FileKind::configuration || path.ends_with(".tf.json") ||
-                     path.ends_with(".tofu.json");
-  if (named == kind && tells) {
+  const bool is_recognized = named != FileKind::configuration || path.ends_with(".tf.json") ||
+                             path.ends_with(".tofu.json");
+  if (named == kind && is_recognized) {
     // A file of values can be passed explicitly with -var-file, so it may be hidden.
     if (holds_values(kind) || path[path.rfind('/') + 1] != '.') return;
     fail({"cannot save as \"", path,
           "\": Terraform ignores files whose names start with a dot; choose another name, or set "
           "SaveOptions::any_name"});
   }
-  if (tells) {
+  if (is_recognized) {
     fail({path, " is the name of ", file_row(named).name, "; ", row.name,
-          " belongs into a file named *", row.ending});
+          " belongs in a file named *", row.ending});
   }
   // Files passed with -var-file or -backend-config only have to end in .json.
   if (holds_values(kind) && path.ends_with(".json")) return;
-  fail({"cannot save as \"", path, "\": Terraform finds ", row.name,
-        " by its name only, which ends with ", row.ending,
-        "; choose such a name, or set SaveOptions::any_name"});
+  fail({"cannot save as \"", path, "\": Terraform recognizes ", row.name,
+        " only if its name ends with ", row.ending,
+        "; change the name, or set SaveOptions::any_name"});
 }
 
 /// Throws if the name would make Terraform misread the file, unless `options` allows the name.

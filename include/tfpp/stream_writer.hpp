@@ -118,7 +118,7 @@ class StreamWriter {
     } else {
       writer_.write_one(current_.data());
     }
-    broke_off_at_.clear();
+    failed_at_.clear();
     return *this;
   }
 
@@ -130,17 +130,16 @@ class StreamWriter {
     writer_.close('}', any_);
     writer_.finish();
     out_.flush();
-    broke_off_at_.clear();
+    failed_at_.clear();
   }
 
  private:
   /// Marks the stream as failed at `step`. The caller clears the mark when the step succeeds.
   void start(std::string step) {
-    if (!broke_off_at_.empty()) {
-      detail::fail(
-          {"the stream broke off at ", broke_off_at_, "; what was written is not complete"});
+    if (!failed_at_.empty()) {
+      detail::fail({"the stream already failed at ", failed_at_, "; its output is incomplete"});
     }
-    broke_off_at_ = std::move(step);
+    failed_at_ = std::move(step);
   }
 
   /// A type or label on the path to the current block.
@@ -176,8 +175,8 @@ class StreamWriter {
     const bool under_block = common != 0 && levels_[common - 1].holds_blocks;
     if ((common == length) != under_block && common != 0 && (under_block || repeats)) {
       detail::fail({block.describe(), " (", detail::to_text(block.where()),
-                    "): blocks of one type stand in JSON by their labels, so all in a file must "
-                    "have as many"});
+                    "): all blocks of one type in a file must have the same number of labels, "
+                    "because JSON nests them by label"});
     }
     if (common == length && repeats) return true;
     // Block names only have to be unique within one group.
@@ -186,10 +185,9 @@ class StreamWriter {
     for (std::size_t i = common; i < length; ++i, key = after_value(key)) {
       const bool last = i + 1 == length;
       if (last && !repeats && !names_.insert(text_of(key))) {
-        detail::fail(
-            {block.describe(), " (", detail::to_text(block.where()),
-             "): a block with this name was written before; Terraform accepts it once in a "
-             "module"});
+        detail::fail({block.describe(), " (", detail::to_text(block.where()),
+                      "): a block with this name was already written; it must be unique within a "
+                      "module"});
       }
       if (!last || repeats) {
         levels_.push_back({std::string(text_of(key)), last, false});
@@ -213,7 +211,7 @@ class StreamWriter {
       if (group != path) continue;
       detail::fail({block.describe(), " (", detail::to_text(block.where()), "): the group \"",
                     levels_.back().key,
-                    "\" was left before; stream the blocks of a group one after the other"});
+                    "\" is already closed; add all blocks of a group consecutively"});
     }
     groups_.push_back(std::move(path));
   }
@@ -232,14 +230,14 @@ class StreamWriter {
   }
 
   Write write_;
-  detail::PieceOutput<Write> out_;
+  detail::ChunkOutput<Write> out_;
   detail::JsonWriter writer_;
   detail::Tape current_{};
   detail::Tape waiting_{};
   std::vector<Level> levels_{};
   std::vector<std::string> groups_{};
   detail::NameHashes names_{};
-  std::string broke_off_at_{};
+  std::string failed_at_{};
   bool is_waiting_ = false;
   bool any_ = false;
 };

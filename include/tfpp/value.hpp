@@ -24,8 +24,8 @@ enum class ValueKind : std::uint8_t { null, boolean, number, text, expression, l
 namespace detail {
 
 inline std::string_view name_of(ValueKind kind) noexcept {
-  constexpr std::string_view names[] = {"null",          "a truth value", "a number", "text",
-                                        "an expression", "a list",        "an object"};
+  constexpr std::string_view names[] = {"null",          "a bool", "a number", "a string",
+                                        "an expression", "a list", "an object"};
   return names[static_cast<std::size_t>(kind)];
 }
 
@@ -39,8 +39,8 @@ template <class T>
 struct RequiredEquality {
   static_assert(
       requires { sizeof(Equality<T>); },
-      "include <tfpp/compare.hpp> to compare values, bodies, blocks or documents; an expression "
-      "that compares the objects of two blocks is a.ref() == b.ref()");
+      "include <tfpp/compare.hpp> to compare values, bodies, blocks or documents; to compare two "
+      "blocks in a Terraform expression, write a.ref() == b.ref()");
   using type = Equality<T>;
 };
 

@@ -49,7 +49,7 @@ inline void write_document(Output& out, const Document& document, const WriteOpt
 /// @throws Error in the same cases as `to_json`. Exceptions from `write` propagate.
 template <std::invocable<const char*, std::size_t> Write>
 void write_chunks(const Document& document, Write&& write, const WriteOptions& options = {}) {
-  detail::PieceOutput out(write);
+  detail::ChunkOutput out(write);
   detail::write_document(out, document, options);
   out.flush();
 }

@@ -23,11 +23,11 @@ namespace detail {
 
 /// Consumes a number from the start of `text`. Returns -1 if there is no number or it exceeds 253.
 constexpr int take_version_number(std::string_view& text) noexcept {
-  constexpr int most = 253;
+  constexpr int limit = 253;
   int number = -1;
   while (!text.empty() && text.front() >= '0' && text.front() <= '9') {
     number = (number < 0 ? 0 : number * 10) + (text.front() - '0');
-    if (number > most) return -1;
+    if (number > limit) return -1;
     text.remove_prefix(1);
   }
   return number;
@@ -52,8 +52,7 @@ constexpr int take_version_number(std::string_view& text) noexcept {
     if (rest.empty()) number = -1;
   }
   if (numbers[0] < 0 || numbers[1] < 0 || numbers[2] < 0 || !rest.empty()) {
-    detail::fail(
-        {"\"", text, "\" is no version; write the major and the minor one, such as \"1.8\""});
+    detail::fail({"\"", text, "\" is not a valid version; expected MAJOR.MINOR, such as \"1.8\""});
   }
   return {product, {static_cast<std::uint8_t>(numbers[0]), static_cast<std::uint8_t>(numbers[1])}};
 }

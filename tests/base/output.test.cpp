@@ -13,14 +13,14 @@ namespace detail_output_tests {
 
 using namespace tfpp::detail;
 
-/// Writes texts of all lengths, in both ways; returns what must come out.
+/// Writes strings of many lengths with both `append` and `reserve`. Returns the expected output.
 std::string fill(Output& out, std::size_t longest) {
   std::string expected;
   for (std::size_t size = 0; size < longest; size = size * 2 + 1) {
     const std::string text(size, static_cast<char>('a' + size % 26));
     out.append(text);
     out.append('|');
-    // More room than is used is not written.
+    // Reserved but unused bytes must not appear in the output.
     char* at = out.reserve(size + 100);
     std::memcpy(at, text.data(), size);
     out.advance(at + size);
@@ -31,7 +31,7 @@ std::string fill(Output& out, std::size_t longest) {
 
 BOOST_AUTO_TEST_SUITE(output)
 
-BOOST_AUTO_TEST_CASE(into_a_string_keeps_everything) {
+BOOST_AUTO_TEST_CASE(string_output_keeps_all_text) {
   for (const std::size_t expected_size :
        {std::size_t{0}, std::size_t{1000}, std::size_t{5'000'000}}) {
     StringOutput out(expected_size);
@@ -41,10 +41,10 @@ BOOST_AUTO_TEST_CASE(into_a_string_keeps_everything) {
   BOOST_TEST(StringOutput(100).take().empty());
 }
 
-BOOST_AUTO_TEST_CASE(in_pieces_keeps_everything) {
+BOOST_AUTO_TEST_CASE(chunk_output_keeps_all_text) {
   std::vector<std::string> pieces;
   const auto write = [&](const char* data, std::size_t size) { pieces.emplace_back(data, size); };
-  PieceOutput out(write);
+  ChunkOutput out(write);
   const std::string expected = fill(out, 1'000'000);
   out.flush();
   out.flush();
@@ -57,9 +57,9 @@ BOOST_AUTO_TEST_CASE(in_pieces_keeps_everything) {
   BOOST_TEST(pieces.size() > 5U);
 }
 
-BOOST_AUTO_TEST_CASE(in_pieces_lets_exceptions_pass) {
+BOOST_AUTO_TEST_CASE(chunk_output_propagates_exceptions) {
   const auto write = [](const char*, std::size_t) { throw std::runtime_error("full"); };
-  PieceOutput out(write);
+  ChunkOutput out(write);
   BOOST_CHECK_THROW(fill(out, 1'000'000), std::runtime_error);
 }
 

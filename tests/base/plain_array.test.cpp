@@ -15,7 +15,7 @@ using tfpp::detail::PlainArray;
 
 BOOST_AUTO_TEST_SUITE(detail_plain_array)
 
-BOOST_AUTO_TEST_CASE(grows) {
+BOOST_AUTO_TEST_CASE(keeps_its_items_as_it_grows) {
   PlainArray<std::size_t> array;
   BOOST_TEST(array.empty());
   BOOST_CHECK(array.begin() == array.end());
@@ -27,7 +27,7 @@ BOOST_AUTO_TEST_CASE(grows) {
   BOOST_TEST(array[1000] == 3U);
 }
 
-BOOST_AUTO_TEST_CASE(starts_filled) {
+BOOST_AUTO_TEST_CASE(can_be_constructed_with_copies_of_an_item) {
   const PlainArray<int> array(5, 7);
   BOOST_TEST(array.size() == 5U);
   for (const int item : array) BOOST_TEST(item == 7);

@@ -17,7 +17,7 @@ using namespace tfpp_test;
 
 BOOST_AUTO_TEST_SUITE(generic_block)
 
-BOOST_AUTO_TEST_CASE(of_an_unknown_type_takes_anything) {
+BOOST_AUTO_TEST_CASE(an_unknown_type_accepts_any_body) {
   BOOST_TEST(
       written(Block(
           "gizmo", {},
@@ -31,7 +31,7 @@ BOOST_AUTO_TEST_CASE(of_an_unknown_type_takes_anything) {
              R"({"gizmo":{"any text":{"":{}}}})");
 }
 
-BOOST_AUTO_TEST_CASE(of_an_unknown_type_takes_up_to_four_labels) {
+BOOST_AUTO_TEST_CASE(an_unknown_type_accepts_up_to_four_labels) {
   const Block block("gizmo", {"a", "b", "c", "d"}, Body().set("n", 1));
   const std::string text = R"("gizmo":{"a":{"b":{"c":{"d":{"n":1}}}}})";
   BOOST_TEST(written(Locals({{"x", 1}}), block, Locals({{"y", 1}})) ==
@@ -50,8 +50,8 @@ BOOST_AUTO_TEST_CASE(of_an_unknown_type_takes_up_to_four_labels) {
       {"gizmo", "labels"}));
 }
 
-// Names are told apart by their letters, not by a few bits of a hash.
-BOOST_AUTO_TEST_CASE(takes_the_arguments_of_a_body_however_many) {
+// Names whose hash bits collide must still be distinguished.
+BOOST_AUTO_TEST_CASE(copies_all_arguments_of_a_large_body) {
   for (const int count : {2, 30, 48, 49, 50, 3000}) {
     Body body;
     for (int i = 0; i < count; ++i) body.set("name" + std::to_string(i), i);
@@ -64,7 +64,7 @@ BOOST_AUTO_TEST_CASE(takes_the_arguments_of_a_body_however_many) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(of_an_action_is_known) {
+BOOST_AUTO_TEST_CASE(recognizes_action_blocks) {
   BOOST_TEST(
       written(Block("action", {"aws_lambda_invoke", "warm"},
                     Body()
@@ -85,7 +85,7 @@ BOOST_AUTO_TEST_CASE(of_an_action_is_known) {
       {"action \"a\" \"b\""}));
 }
 
-BOOST_AUTO_TEST_CASE(of_a_known_type_is_what_the_typed_class_is) {
+BOOST_AUTO_TEST_CASE(a_known_type_equals_its_typed_class) {
   const Resource typed = Resource("t", "a")
                              .set("x", 1)
                              .lifecycle(Lifecycle().prevent_destroy(true))
@@ -100,7 +100,7 @@ BOOST_AUTO_TEST_CASE(of_a_known_type_is_what_the_typed_class_is) {
   BOOST_TEST(refuses([&] { return written(typed, generic); }, {"resource \"t\" \"a\"", "twice"}));
 }
 
-BOOST_AUTO_TEST_CASE(of_a_known_type_is_read_as_the_grammar_says) {
+BOOST_AUTO_TEST_CASE(a_known_type_follows_the_grammar) {
   BOOST_TEST(written(Block("variable", {"v"},
                            Body().set("default", "${x}").set("type", "list(string)"))) ==
              R"-({"variable":{"v":{"default":"${x}","type":"list(string)"}}})-");
@@ -118,7 +118,7 @@ BOOST_AUTO_TEST_CASE(of_a_known_type_is_read_as_the_grammar_says) {
       R"({"run":[{"first":{"command":"plan","expect_failures":["var.x"],"variables":{"x":"$${t}"}}},{"second":{"command":"apply"}}]})");
 }
 
-BOOST_AUTO_TEST_CASE(of_a_known_type_is_checked_like_it) {
+BOOST_AUTO_TEST_CASE(a_known_type_is_validated_like_its_typed_class) {
   BOOST_TEST(refuses([] { return Block("variable", {"v"}, Body().set("defualt", 1)); },
                      {"variable \"v\"", this_file(), "did you mean \"default\"?"}));
   BOOST_TEST(refuses([] { return Block("variable", {"v"}, Body().set("default", var("x"))); },
@@ -147,7 +147,7 @@ BOOST_AUTO_TEST_CASE(of_a_known_type_is_checked_like_it) {
       {"terraform", this_file(), "a_b", "local name"}));
 }
 
-BOOST_AUTO_TEST_CASE(of_a_known_type_has_no_more_of_anything_than_it) {
+BOOST_AUTO_TEST_CASE(a_known_type_rejects_repeated_and_conflicting_items) {
   BOOST_TEST(refuses(
       [] {
         return Block("resource", {"t", "a"}, Body().set("count", 1).set("for_each", var("x")));
@@ -175,7 +175,7 @@ BOOST_AUTO_TEST_CASE(of_a_known_type_has_no_more_of_anything_than_it) {
       {"provisioner", "file", "file"}));
 }
 
-BOOST_AUTO_TEST_CASE(of_a_file_with_mock_data_is_known) {
+BOOST_AUTO_TEST_CASE(recognizes_blocks_of_mock_files) {
   // Read literally up to Terraform 1.14.
   MockFile document;
   document.add(Block("mock_resource", {"aws_instance"}, Body().set("defaults", {{"arn", "${x}"}})));
@@ -184,7 +184,7 @@ BOOST_AUTO_TEST_CASE(of_a_file_with_mock_data_is_known) {
              R"({"mock_resource":{"aws_instance":{"defaults":{"arn":"${x}"}}}})");
 }
 
-BOOST_AUTO_TEST_CASE(has_an_identifier_for_type) {
+BOOST_AUTO_TEST_CASE(requires_an_identifier_as_type) {
   for (const char* type : {"", "1", "a b", "//"})
     BOOST_TEST(refuses([&] { return Block(type, {}); }, {type, "identifier"}));
 }

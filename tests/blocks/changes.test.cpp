@@ -21,7 +21,7 @@ BOOST_AUTO_TEST_SUITE(changes)
 
 BOOST_AUTO_TEST_SUITE(moved)
 
-BOOST_AUTO_TEST_CASE(names_addresses_without_markers) {
+BOOST_AUTO_TEST_CASE(writes_addresses_without_markers) {
   BOOST_TEST(written(Moved("aws_instance.old", web)) ==
              R"({"moved":{"from":"aws_instance.old","to":"aws_instance.web"}})");
   BOOST_TEST(
@@ -36,13 +36,13 @@ BOOST_AUTO_TEST_CASE(keeps_the_key_of_an_instance) {
              R"({"moved":{"from":"aws_instance.web[\"\"]","to":"aws_instance.web[\"a\"]"}})");
 }
 
-BOOST_AUTO_TEST_CASE(several_stand_in_an_array_in_order) {
+BOOST_AUTO_TEST_CASE(writes_several_blocks_as_an_ordered_array) {
   BOOST_TEST(
       written(Moved("a.x", "a.y"), Moved("a.y", "a.z"), Moved("a.x", "a.y")) ==
       R"({"moved":[{"from":"a.x","to":"a.y"},{"from":"a.y","to":"a.z"},{"from":"a.x","to":"a.y"}]})");
 }
 
-BOOST_AUTO_TEST_CASE(refuses_what_is_no_address) {
+BOOST_AUTO_TEST_CASE(rejects_invalid_addresses) {
   for (const char* text :
        {"${a.b}", "a", "", "a.b[each.key]", "a.b[*]", "a.0", "a b.c", "a.b[\"${x}\"]"}) {
     BOOST_TEST(
@@ -63,13 +63,13 @@ BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE(removed)
 
-BOOST_AUTO_TEST_CASE(names_what_is_forgotten) {
+BOOST_AUTO_TEST_CASE(writes_the_removed_address) {
   BOOST_TEST(written(Removed("aws_instance.old").comment("why").destroy(false)) ==
              R"({"removed":{"//":"why","from":"aws_instance.old","lifecycle":{"destroy":false}}})");
   BOOST_TEST(written(Removed(Module("old"))) == R"({"removed":{"from":"module.old"}})");
 }
 
-BOOST_AUTO_TEST_CASE(set_again_keeps_the_last_word) {
+BOOST_AUTO_TEST_CASE(keeps_the_last_destroy_setting) {
   BOOST_TEST(written(Removed("a.b").destroy(false).destroy(true)) ==
              R"({"removed":{"from":"a.b","lifecycle":{"destroy":true}}})");
 }
@@ -83,7 +83,7 @@ BOOST_AUTO_TEST_CASE(has_provisioners_and_a_connection) {
              R"("provisioner":[{"local-exec":{"when":"destroy","command":"c"}}]}})");
 }
 
-BOOST_AUTO_TEST_CASE(refuses_other_settings_of_a_lifecycle) {
+BOOST_AUTO_TEST_CASE(rejects_other_settings_of_a_lifecycle) {
   BOOST_TEST(refuses(
       [] {
         return Removed("a.b").block("lifecycle", {{"prevent_destroy", true}});
@@ -97,8 +97,8 @@ BOOST_AUTO_TEST_CASE(refuses_other_settings_of_a_lifecycle) {
   BOOST_TEST(refuses([] { return Removed("${a.b}"); }, {"removed", "from", "reference"}));
 }
 
-BOOST_AUTO_TEST_CASE(refuses_instances) {
-  // Terraform takes whole resources and modules here.
+BOOST_AUTO_TEST_CASE(rejects_instances) {
+  // Terraform accepts only whole resources and modules here.
   BOOST_TEST(
       refuses([] { return Removed("a.b[0]"); }, {"removed", this_file(), "from", "instance"}));
   BOOST_TEST(
@@ -110,7 +110,7 @@ BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE(import)
 
-BOOST_AUTO_TEST_CASE(names_address_and_identifier) {
+BOOST_AUTO_TEST_CASE(writes_the_address_and_id) {
   BOOST_TEST(written(Import(web).comment("why").id(tmpl("i-{}", var("x")))) ==
              R"({"import":{"//":"why","to":"aws_instance.web","id":"i-${var.x}"}})");
   BOOST_TEST(
@@ -126,7 +126,7 @@ BOOST_AUTO_TEST_CASE(repeats_for_a_list_or_a_map) {
              R"({"import":{"to":"aws_instance.web[each.value.name]","for_each":["x"],"id":"y"}})");
 }
 
-BOOST_AUTO_TEST_CASE(has_each_address_once) {
+BOOST_AUTO_TEST_CASE(rejects_duplicate_addresses) {
   const Import one = Import(web).id("x");
   const Import two = Import(web).id("y");
   BOOST_TEST(refuses([&] { return written(one, Import(web[0]).id("z"), two); },
@@ -136,14 +136,14 @@ BOOST_AUTO_TEST_CASE(has_each_address_once) {
       R"({"import":[{"to":"aws_instance.web[0]","id":"x"},{"to":"aws_instance.web[1]","id":"y"}]})");
 }
 
-BOOST_AUTO_TEST_CASE(with_for_each_may_have_the_same_text_for_an_address) {
-  // It stands for other instances.
+BOOST_AUTO_TEST_CASE(allows_the_same_address_with_for_each) {
+  // The same address expression can refer to different instances.
   BOOST_TEST(says(written(Import(web[each::value]).for_each(List{"a"}).id("x"),
                           Import(web[each::value]).for_each(List{"b"}).id("y")),
                   {"\"a\"", "\"b\""}));
 }
 
-BOOST_AUTO_TEST_CASE(has_an_identifier_or_an_identity) {
+BOOST_AUTO_TEST_CASE(accepts_either_an_id_or_an_identity) {
   BOOST_TEST(refuses(
       [] {
         return Import(web).id("x").identity({{"a", 1}});
@@ -156,7 +156,7 @@ BOOST_AUTO_TEST_CASE(has_an_identifier_or_an_identity) {
       {"import", this_file(), "id", "identity"}));
 }
 
-BOOST_AUTO_TEST_CASE(refuses_markers_in_the_address) {
+BOOST_AUTO_TEST_CASE(rejects_markers_in_the_address) {
   BOOST_TEST(refuses([] { return Import("${aws_instance.web}"); }, {"import", this_file(), "to"}));
   BOOST_TEST(refuses([] { return Import(tmpl("{}", web)); }, {"import", this_file(), "to"}));
   BOOST_TEST(refuses([] { return Import(nullptr); }, {"import", this_file(), "to"}));

@@ -15,7 +15,7 @@ using namespace tfpp_test;
 
 BOOST_AUTO_TEST_SUITE(check_block)
 
-BOOST_AUTO_TEST_CASE(asserts_in_order_about_a_data_source) {
+BOOST_AUTO_TEST_CASE(writes_a_data_source_and_ordered_assertions) {
   const Data site = Data("http", "site").set("url", var("url"));
   BOOST_TEST(
       written(Check("health")
@@ -28,7 +28,7 @@ BOOST_AUTO_TEST_CASE(asserts_in_order_about_a_data_source) {
       R"({"condition":true,"error_message":"${data.http.site.url} is \"up\""}]}}})");
 }
 
-BOOST_AUTO_TEST_CASE(has_a_data_source_of_its_own_scope) {
+BOOST_AUTO_TEST_CASE(restricts_its_scoped_data_source) {
   Check health("health");
   const auto refused = [&](const Data& data, std::string_view named) {
     BOOST_TEST(refuses([&] { return health.data(data); },
@@ -44,7 +44,7 @@ BOOST_AUTO_TEST_CASE(has_a_data_source_of_its_own_scope) {
                   {R"("data":{"t":{"a":{"depends_on":["t.b"],"_":{"count":1},"b":{"n":1}}}})"}));
 }
 
-BOOST_AUTO_TEST_CASE(has_one_data_source) {
+BOOST_AUTO_TEST_CASE(rejects_a_second_data_source) {
   const Data one("t", "a");
   const Data two("t", "b");
   BOOST_TEST(refuses([&] { return Check("c").data(one).data(two); },
@@ -64,7 +64,7 @@ BOOST_AUTO_TEST_CASE(shares_the_names_of_data_sources_with_the_module) {
       says(written(check, Data("t", "b"), Check("d").data(Data("t", "c"))), {"\"d\"", "\"b\""}));
 }
 
-BOOST_AUTO_TEST_CASE(is_declared_once) {
+BOOST_AUTO_TEST_CASE(rejects_a_duplicate_declaration) {
   const Check one("c");
   const Check two("c");
   BOOST_TEST(

@@ -22,7 +22,7 @@ std::string lifecycle_text(const Lifecycle& lifecycle) {
 
 BOOST_AUTO_TEST_SUITE(lifecycle)
 
-BOOST_AUTO_TEST_CASE(holds_what_was_set_in_order) {
+BOOST_AUTO_TEST_CASE(writes_arguments_in_insertion_order) {
   BOOST_TEST(lifecycle_text(Lifecycle()) == "{}");
   BOOST_TEST(lifecycle_text(Lifecycle().comment("why").prevent_destroy(true).create_before_destroy(
                  false)) == R"({"//":"why","prevent_destroy":true,"create_before_destroy":false})");
@@ -38,11 +38,11 @@ BOOST_AUTO_TEST_CASE(ignores_changes_of_attributes) {
              R"({"ignore_changes":["ami","tags"]})");
 }
 
-BOOST_AUTO_TEST_CASE(ignores_all_changes_by_a_word) {
+BOOST_AUTO_TEST_CASE(ignores_all_changes_with_a_keyword) {
   BOOST_TEST(lifecycle_text(Lifecycle().ignore_all_changes()) == R"({"ignore_changes":"all"})");
 }
 
-BOOST_AUTO_TEST_CASE(refuses_other_spellings_of_what_is_ignored) {
+BOOST_AUTO_TEST_CASE(rejects_invalid_ignore_changes) {
   const auto refused = [](const ValueView& value) {
     BOOST_TEST(refuses([&] { return Lifecycle().ignore_changes(value); },
                        {"lifecycle", "ignore_changes", "expected \"all\""}));
@@ -57,13 +57,13 @@ BOOST_AUTO_TEST_CASE(refuses_other_spellings_of_what_is_ignored) {
   refused(nullptr);
 }
 
-BOOST_AUTO_TEST_CASE(refuses_a_list_of_the_word_all) {
-  // Terraform takes it for an attribute of that name.
+BOOST_AUTO_TEST_CASE(rejects_the_keyword_all_in_a_list) {
+  // Terraform would read it as an attribute called `all`.
   BOOST_TEST(
       refuses([] { return Lifecycle().ignore_changes({"all"}); }, {"ignore_changes", "all"}));
 }
 
-BOOST_AUTO_TEST_CASE(is_replaced_with_other_resources) {
+BOOST_AUTO_TEST_CASE(writes_replacement_triggers) {
   const Resource web("aws_instance", "web");
   BOOST_TEST(
       lifecycle_text(Lifecycle().replace_triggered_by(web, web.attr("id"), web[count::index])) ==
@@ -75,7 +75,7 @@ BOOST_AUTO_TEST_CASE(is_replaced_with_other_resources) {
       R"({"replace_triggered_by":["aws_instance.web","x.y[each.key]"],"create_before_destroy":true})");
 }
 
-BOOST_AUTO_TEST_CASE(refuses_triggers_that_are_no_native_expression) {
+BOOST_AUTO_TEST_CASE(rejects_triggers_that_are_not_native_expressions) {
   for (const char* text : {"${x.y}", "x.y[", "", "x.y z"})
     BOOST_TEST(
         refuses([&] { return Lifecycle().replace_triggered_by(text); }, {"replace_triggered_by"}),
@@ -96,7 +96,7 @@ BOOST_AUTO_TEST_CASE(checks_conditions_in_order) {
       R"("postcondition":{"condition":"${self.id != \"\"}","error_message":"${var.n} has an id"}})");
 }
 
-BOOST_AUTO_TEST_CASE(takes_literals_where_terraform_does) {
+BOOST_AUTO_TEST_CASE(accepts_literals_where_terraform_does) {
   const Expr x = var("x");
   BOOST_TEST(refuses([&] { return Lifecycle().set("create_before_destroy", x); },
                      {"create_before_destroy", "var.x"}));
@@ -110,7 +110,7 @@ BOOST_AUTO_TEST_CASE(takes_literals_where_terraform_does) {
              R"({"create_before_destroy":"true"})");
 }
 
-BOOST_AUTO_TEST_CASE(of_opentofu_is_written_for_opentofu) {
+BOOST_AUTO_TEST_CASE(writes_opentofu_settings_for_an_opentofu_target) {
   const Resource block = Resource("t", "a").lifecycle(
       Lifecycle().prevent_destroy(var("p")).destroy(false).enabled(var("e")));
   Document document;
@@ -124,7 +124,7 @@ BOOST_AUTO_TEST_CASE(of_opentofu_is_written_for_opentofu) {
   BOOST_TEST(refuses([&] { return to_json(document); }, {"lifecycle", "prevent_destroy", "var.p"}));
 }
 
-BOOST_AUTO_TEST_CASE(of_something_that_is_only_read_takes_conditions_only) {
+BOOST_AUTO_TEST_CASE(allows_only_conditions_on_read_only_objects) {
   const Lifecycle conditions =
       Lifecycle().precondition(var("x"), "m").postcondition(self.attr("y"), "m");
   BOOST_TEST(says(written(Data("t", "a").lifecycle(conditions)),
@@ -138,14 +138,14 @@ BOOST_AUTO_TEST_CASE(of_something_that_is_only_read_takes_conditions_only) {
                      {"ephemeral \"t\" \"a\"", "lifecycle", "ignore_changes"}));
 }
 
-BOOST_AUTO_TEST_CASE(is_there_once) {
+BOOST_AUTO_TEST_CASE(may_appear_only_once) {
   const Lifecycle one;
   const Lifecycle two;
   BOOST_TEST(refuses([&] { return Resource("t", "a").lifecycle(one).lifecycle(two); },
                      {"resource \"t\" \"a\"", "lifecycle", line_of(one), line_of(two)}));
 }
 
-BOOST_AUTO_TEST_CASE(suggests_what_may_be_meant) {
+BOOST_AUTO_TEST_CASE(suggests_similar_names) {
   BOOST_TEST(refuses([] { return Lifecycle().set("ignore_change", "all"); },
                      {"lifecycle", "ignore_change", "did you mean \"ignore_changes\"?"}));
   BOOST_TEST(refuses([] { return Lifecycle().block("preconditions", {}); },

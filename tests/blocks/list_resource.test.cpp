@@ -13,7 +13,7 @@ using namespace tfpp_test;
 
 BOOST_AUTO_TEST_SUITE(list_resource)
 
-BOOST_AUTO_TEST_CASE(asks_for_objects_of_a_type) {
+BOOST_AUTO_TEST_CASE(writes_a_query_for_a_resource_type) {
   const auto west = Provider("aws").alias("west");
   BOOST_TEST(written_in<QueryFile>(ListResource("aws_instance", "all")
                                        .provider(west)
@@ -29,13 +29,13 @@ BOOST_AUTO_TEST_CASE(asks_for_objects_of_a_type) {
              R"("config":{"filter":{"name":"x"}}}}}})");
 }
 
-BOOST_AUTO_TEST_CASE(is_referred_to) {
+BOOST_AUTO_TEST_CASE(returns_references) {
   const ListResource all("aws_instance", "all");
   BOOST_TEST(same(all[0].attr("data"), expr("list.aws_instance.all[0].data")));
   BOOST_TEST(same(all.attr("data"), expr("list.aws_instance.all.data")));
 }
 
-BOOST_AUTO_TEST_CASE(takes_config_once_and_count_or_for_each) {
+BOOST_AUTO_TEST_CASE(accepts_config_once_and_count_or_for_each) {
   BOOST_TEST(refuses([] { return ListResource("a", "b").config({}).config({}); }, {"config"}));
   BOOST_TEST(refuses([] { return ListResource("a", "b").count(1).for_each(List{"a"}); },
                      {"for_each", "count"}));

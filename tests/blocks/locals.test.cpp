@@ -22,7 +22,7 @@ BOOST_AUTO_TEST_CASE(holds_values_in_order) {
   BOOST_TEST(written(Locals()) == R"({"locals":{}})");
 }
 
-BOOST_AUTO_TEST_CASE(may_be_named_like_anything_of_the_language) {
+BOOST_AUTO_TEST_CASE(allows_keywords_as_names) {
   BOOST_TEST(written(Locals({{"count", 1},
                              {"provider", 2},
                              {"lifecycle", 3},
@@ -32,12 +32,12 @@ BOOST_AUTO_TEST_CASE(may_be_named_like_anything_of_the_language) {
              R"({"locals":{"count":1,"provider":2,"lifecycle":3,"dynamic":4,"locals":5,"for":6}})");
 }
 
-BOOST_AUTO_TEST_CASE(stand_in_an_array_when_there_are_several) {
+BOOST_AUTO_TEST_CASE(writes_several_blocks_as_an_array) {
   BOOST_TEST(written(Locals({{"a", 1}}), Locals().comment("more").set("b", 2)) ==
              R"({"locals":[{"a":1},{"//":"more","b":2}]})");
 }
 
-BOOST_AUTO_TEST_CASE(have_different_names_in_all_blocks) {
+BOOST_AUTO_TEST_CASE(rejects_duplicate_names_across_blocks) {
   Document document;
   const Locals one({{"a", 1}, {"b", 2}});
   const Locals two({{"c", 3}, {"b", 4}});
@@ -45,16 +45,16 @@ BOOST_AUTO_TEST_CASE(have_different_names_in_all_blocks) {
   BOOST_TEST(
       refuses([&] { return document.add(two); }, {"locals", "\"b\"", line_of(one), line_of(two)}));
   BOOST_TEST(to_json(document, {.layout = Layout::compact}) == R"({"locals":{"a":1,"b":2}})");
-  // Nothing of the refused block is left.
+  // The rejected block leaves no declarations behind.
   document.add(Locals({{"c", 3}}));
   BOOST_TEST(document.size() == 2U);
 }
 
-BOOST_AUTO_TEST_CASE(given_twice_in_braces_are_refused) {
+BOOST_AUTO_TEST_CASE(rejects_duplicate_names_in_braces) {
   BOOST_TEST(refuses([] { return Locals({{"a", 1}, {"b", 1}, {"a", 2}}); }, {"a", "twice"}));
 }
 
-BOOST_AUTO_TEST_CASE(have_identifiers_for_names_and_hold_no_blocks) {
+BOOST_AUTO_TEST_CASE(rejects_invalid_names_and_nested_blocks) {
   BOOST_TEST(refuses([] { return Locals().set(std::string("a b"), 1); },
                      {"locals", this_file(), "a b", "identifier"}));
   BOOST_TEST(refuses([] { return Locals().block("x", {}); }, {"locals", this_file(), "x"}));
@@ -62,7 +62,7 @@ BOOST_AUTO_TEST_CASE(have_identifiers_for_names_and_hold_no_blocks) {
                      {"locals", this_file(), "dynamic"}));
 }
 
-BOOST_AUTO_TEST_CASE(are_referred_to_by_name) {
+BOOST_AUTO_TEST_CASE(returns_a_reference_by_name) {
   BOOST_TEST(to_native(Locals::ref("a")) == "local.a");
   BOOST_TEST(refuses([] { return Locals::ref("a b"); }, {"a b"}));
 }

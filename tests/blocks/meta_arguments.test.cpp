@@ -21,7 +21,7 @@ namespace blocks_meta_arguments_tests {
 using namespace tfpp;
 using namespace tfpp_test;
 
-/// A resource `t.a` with this body.
+/// Wraps a body in the resource `t.a`.
 std::string body_text(const Resource& resource) {
   const std::string text = written(resource);
   const std::string before = R"({"resource":{"t":{"a":)";
@@ -73,7 +73,7 @@ BOOST_AUTO_TEST_CASE(a_list_becomes_a_set) {
              R"({"for_each":"${toset([])}"})");
 }
 
-BOOST_AUTO_TEST_CASE(a_map_and_an_expression_stay_what_they_are) {
+BOOST_AUTO_TEST_CASE(maps_and_expressions_are_not_converted) {
   BOOST_TEST(body_text(a().for_each({{"x", 1}, {"y", var("z")}})) ==
              R"({"for_each":{"x":1,"y":"${var.z}"}})");
   BOOST_TEST(body_text(a().for_each(std::map<std::string, int>{{"x", 1}})) ==
@@ -81,14 +81,14 @@ BOOST_AUTO_TEST_CASE(a_map_and_an_expression_stay_what_they_are) {
   BOOST_TEST(body_text(a().for_each(var("x"))) == R"({"for_each":"${var.x}"})");
 }
 
-BOOST_AUTO_TEST_CASE(modules_repeat_too) {
+BOOST_AUTO_TEST_CASE(modules_accept_count_and_for_each) {
   BOOST_TEST(written(Module("m").source("./m").count(2)) ==
              R"({"module":{"m":{"source":"./m","count":2}}})");
   BOOST_TEST(written(Module("m").for_each(List{"x"})) ==
              R"({"module":{"m":{"for_each":"${toset([\"x\"])}"}}})");
 }
 
-BOOST_AUTO_TEST_CASE(exclude_each_other) {
+BOOST_AUTO_TEST_CASE(count_and_for_each_are_mutually_exclusive) {
   Resource counted = a().count(2);
   BOOST_TEST(refuses([&] { return counted.for_each(List{"x"}); },
                      {"resource", line_of(counted), "for_each", "count"}));
@@ -98,7 +98,7 @@ BOOST_AUTO_TEST_CASE(exclude_each_other) {
       refuses([] { return Module("m").count(1).for_each(List{"x"}); }, {"for_each", "count"}));
   BOOST_TEST(
       refuses([] { return Data("t", "a").count(1).for_each(List{"x"}); }, {"for_each", "count"}));
-  // One may take the place of the other.
+  // Either can be set once the other has been removed.
   BOOST_TEST(body_text(counted.set("count", std::optional<int>()).for_each(var("x"))) ==
              R"({"for_each":"${var.x}"})");
 }
@@ -107,7 +107,7 @@ BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE(depends_on)
 
-BOOST_AUTO_TEST_CASE(takes_blocks_and_references_and_is_a_list_always) {
+BOOST_AUTO_TEST_CASE(writes_blocks_and_references_as_a_list) {
   const Resource web("aws_instance", "web");
   const Data ami("aws_ami", "base");
   const Module net("net");
@@ -121,20 +121,20 @@ BOOST_AUTO_TEST_CASE(takes_blocks_and_references_and_is_a_list_always) {
              R"({"module":{"m":{"depends_on":["aws_instance.web"]}}})");
 }
 
-BOOST_AUTO_TEST_CASE(takes_a_list_of_references) {
+BOOST_AUTO_TEST_CASE(accepts_a_list_of_references) {
   const std::vector<Expr> references{resource("x", "y"), resource("x", "z")};
   BOOST_TEST(body_text(a().depends_on(references)) == R"({"depends_on":["x.y","x.z"]})");
   BOOST_TEST(body_text(a().depends_on(List{resource("x", "y")}, resource("x", "w"))) ==
              R"({"depends_on":["x.y","x.w"]})");
 }
 
-BOOST_AUTO_TEST_CASE(adds_to_earlier_calls_in_place) {
+BOOST_AUTO_TEST_CASE(repeated_calls_append_in_place) {
   BOOST_TEST(
       body_text(a().depends_on(resource("x", "y")).set("n", 1).depends_on(resource("x", "z"))) ==
       R"({"depends_on":["x.y","x.z"],"n":1})");
 }
 
-BOOST_AUTO_TEST_CASE(refuses_what_is_no_whole_object) {
+BOOST_AUTO_TEST_CASE(rejects_anything_but_whole_objects) {
   const Resource web("aws_instance", "web");
   Resource dependent("t", "a");
   const auto refused = [&](const ValueView& object, std::string_view named) {
@@ -162,7 +162,7 @@ BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE(dependencies_in_braces)
 
-BOOST_AUTO_TEST_CASE(are_those_of_separate_arguments) {
+BOOST_AUTO_TEST_CASE(a_braced_list_equals_separate_arguments) {
   const Resource b("t", "b");
   BOOST_TEST(body_text(a().depends_on({b})) == R"({"depends_on":["t.b"]})");
   BOOST_TEST(body_text(a().depends_on({b, "t.c"}).depends_on(var("d"))) ==
@@ -173,7 +173,7 @@ BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE(provider)
 
-BOOST_AUTO_TEST_CASE(is_named_by_its_configuration) {
+BOOST_AUTO_TEST_CASE(selects_a_provider_configuration) {
   BOOST_TEST(body_text(a().provider(Provider("aws").alias("west"))) ==
              R"({"provider":"aws.west"})");
   BOOST_TEST(body_text(a().provider(Provider("aws"))) == R"({"provider":"aws"})");
@@ -182,7 +182,7 @@ BOOST_AUTO_TEST_CASE(is_named_by_its_configuration) {
   BOOST_TEST(body_text(a().provider(ProviderReference("aws"))) == R"({"provider":"aws"})");
 }
 
-BOOST_AUTO_TEST_CASE(is_refused_where_it_names_none) {
+BOOST_AUTO_TEST_CASE(rejects_invalid_provider_references) {
   BOOST_TEST(
       refuses([] { return a().provider(ProviderReference("Aws")); }, {"provider", "aws.west"}));
   BOOST_TEST(refuses([] { return a().provider(ProviderReference("aws", "no alias")); },

@@ -16,7 +16,7 @@ using namespace tfpp_test;
 
 BOOST_AUTO_TEST_SUITE(mock_provider)
 
-BOOST_AUTO_TEST_CASE(makes_up_what_it_is_told) {
+BOOST_AUTO_TEST_CASE(writes_mocks_and_overrides) {
   const auto fake = MockProvider("aws")
                         .alias("fake")
                         .source("./mocks")
@@ -38,7 +38,7 @@ BOOST_AUTO_TEST_CASE(makes_up_what_it_is_told) {
   BOOST_TEST(MockProvider("aws").ref().text() == "aws");
 }
 
-BOOST_AUTO_TEST_CASE(makes_up_ephemeral_resources) {
+BOOST_AUTO_TEST_CASE(mocks_ephemeral_resources) {
   const auto fake = MockProvider("aws")
                         .mock_ephemeral(MockEphemeral("aws_secret").defaults({{"value", "x"}}))
                         .override_ephemeral(
@@ -51,16 +51,16 @@ BOOST_AUTO_TEST_CASE(makes_up_ephemeral_resources) {
              R"({"mock_ephemeral":{"a":{}},"override_ephemeral":{"target":"ephemeral.a.b"}})");
 }
 
-BOOST_AUTO_TEST_CASE(is_one_for_each_element_with_opentofu) {
+BOOST_AUTO_TEST_CASE(supports_for_each_in_opentofu) {
   const auto many = MockProvider("aws").alias("a").for_each(var("regions"));
   BOOST_TEST(says(written_in<TestFile>(many), {R"("for_each":"${var.regions}")"}));
 }
 
-BOOST_AUTO_TEST_CASE(mocks_a_type_once) {
+BOOST_AUTO_TEST_CASE(rejects_mocking_a_type_twice) {
   const auto twice = MockProvider("a").mock_data(MockData("b")).mock_data(MockData("b"));
   BOOST_TEST(refuses([&] { return TestFile().add(twice); },
                      {"mock_provider \"a\": mock_data \"b\" is declared twice", line_of(twice),
-                      "once in a block"}));
+                      "unique within a block"}));
   const auto other = MockProvider("a").mock_data(MockData("b")).mock_resource(MockResource("b"));
   BOOST_TEST((written_in<TestFile>(other) != ""));
 }

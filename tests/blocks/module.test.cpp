@@ -35,7 +35,7 @@ BOOST_AUTO_TEST_CASE(passes_providers) {
       R"({"module":{"m":{"source":"./m","providers":{"aws":"aws.west","aws.replica":"aws"}}}})");
 }
 
-BOOST_AUTO_TEST_CASE(refuses_providers_that_are_no_configurations) {
+BOOST_AUTO_TEST_CASE(rejects_invalid_provider_mappings) {
   const auto west = Provider("aws").alias("west");
   const auto refused = [](const ValueView& providers) {
     BOOST_TEST(refuses([&] { return Module("m").set("providers", providers); },
@@ -53,7 +53,7 @@ BOOST_AUTO_TEST_CASE(refuses_providers_that_are_no_configurations) {
         return Module("m").providers({{"no name", west}});
       },
       {"module \"m\"", "no name"}));
-  // Terraform refuses the same address twice.
+  // Terraform rejects duplicate addresses.
   BOOST_TEST(refuses(
       [&] {
         return Module("m").providers({{"aws", west}, {"aws", Provider("aws")}});
@@ -76,7 +76,7 @@ BOOST_AUTO_TEST_CASE(has_a_source_whose_reading_depends_on_the_version) {
   BOOST_TEST(text(Product::opentofu, 8) == R"({"module":{"m":{"source":"./m/$${x}"}}})");
 }
 
-BOOST_AUTO_TEST_CASE(takes_expressions_for_source_and_version_where_the_target_does) {
+BOOST_AUTO_TEST_CASE(accepts_expressions_for_source_and_version_where_the_target_does) {
   Document document;
   document.add(Module("m").source(tmpl("./{}", var("x"))).version(var("v")));
   const auto text = [&](Product product, std::uint8_t minor) {
@@ -94,7 +94,7 @@ BOOST_AUTO_TEST_CASE(takes_expressions_for_source_and_version_where_the_target_d
   BOOST_TEST(refuses([] { return Module("m").version(List{"1"}); }, {"version"}));
 }
 
-BOOST_AUTO_TEST_CASE(refuses_what_terraform_reserves) {
+BOOST_AUTO_TEST_CASE(rejects_reserved_names) {
   for (const char* name : {"locals", "provider"}) {
     BOOST_TEST(
         refuses([&] { return Module("m").set(name, 1); }, {"module \"m\"", "reserves", name}));
@@ -110,14 +110,14 @@ BOOST_AUTO_TEST_CASE(refuses_what_terraform_reserves) {
       R"({"module":{"m":{"source":"./m","_":{"count":"c","dynamic":1}}}})");
 }
 
-BOOST_AUTO_TEST_CASE(gives_references) {
+BOOST_AUTO_TEST_CASE(returns_references) {
   const Module net("net");
   BOOST_TEST(to_native(net.ref()) == "module.net");
   BOOST_TEST(to_native(net.attr("vpc_id")) == "module.net.vpc_id");
   BOOST_TEST(to_native(net["eu"].attr("vpc_id")) == "module.net[\"eu\"].vpc_id");
 }
 
-BOOST_AUTO_TEST_CASE(is_declared_once) {
+BOOST_AUTO_TEST_CASE(rejects_a_duplicate_declaration) {
   const Module one("m");
   const Module two("m");
   BOOST_TEST(

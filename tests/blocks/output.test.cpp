@@ -20,7 +20,7 @@ BOOST_AUTO_TEST_CASE(has_a_value_of_any_kind) {
       R"({"output":{"a":{"value":"${var.x}"},"b":{"value":null},"c":{"value":{"k":[1,"$${t}"]}}}})");
 }
 
-BOOST_AUTO_TEST_CASE(holds_what_was_set_in_order) {
+BOOST_AUTO_TEST_CASE(writes_arguments_in_insertion_order) {
   BOOST_TEST(
       written(Output("o")
                   .comment("why")
@@ -53,14 +53,14 @@ BOOST_AUTO_TEST_CASE(reads_literals_literally) {
       refuses([] { return Output("o").set("description", List{1}); }, {"description", "string"}));
 }
 
-BOOST_AUTO_TEST_CASE(is_declared_once) {
+BOOST_AUTO_TEST_CASE(rejects_a_duplicate_declaration) {
   const Output one("o");
   const Output two("o");
   BOOST_TEST(
       refuses([&] { return written(one, two); }, {"output \"o\"", line_of(one), line_of(two)}));
 }
 
-BOOST_AUTO_TEST_CASE(suggests_what_may_be_meant) {
+BOOST_AUTO_TEST_CASE(suggests_similar_names) {
   BOOST_TEST(refuses([] { return Output("o").set("valeu", 1); },
                      {"output \"o\"", this_file(), "valeu", "did you mean \"value\"?"}));
   BOOST_TEST(refuses([] { return Output("1"); }, {"output", this_file(), "\"1\"", "identifier"}));

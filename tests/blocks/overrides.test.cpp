@@ -13,7 +13,7 @@ using namespace tfpp_test;
 
 BOOST_AUTO_TEST_SUITE(overrides)
 
-BOOST_AUTO_TEST_CASE(give_values_for_a_resource_a_data_source_and_a_module) {
+BOOST_AUTO_TEST_CASE(writes_resource_data_and_module_overrides) {
   BOOST_TEST(written_in<TestFile>(OverrideResource(Resource("aws_instance", "web")[0])
                                       .comment("no server")
                                       .values({{"id", "i-1"}, {"tags", {{"a", nullptr}}}})
@@ -29,13 +29,13 @@ BOOST_AUTO_TEST_CASE(give_values_for_a_resource_a_data_source_and_a_module) {
              R"("override_during":"apply"}})");
 }
 
-BOOST_AUTO_TEST_CASE(need_an_address_as_target) {
+BOOST_AUTO_TEST_CASE(requires_an_address_as_target) {
   BOOST_TEST(refuses([] { return OverrideResource("web"); }, {"target", "expected a reference"}));
   BOOST_TEST(
       refuses([] { return OverrideModule(var("a") + 1); }, {"target", "expected a reference"}));
 }
 
-BOOST_AUTO_TEST_CASE(text_whose_reading_depends_on_the_version_waits_for_a_target) {
+BOOST_AUTO_TEST_CASE(version_dependent_strings_require_a_target) {
   TestFile file;
   file.add(OverrideResource(resource("a", "b")).values({{"id", "${x}"}, {"n", 1}}));
   BOOST_TEST(refuses([&] { return to_json(file); }, {"override_resource", "values"}));
@@ -47,12 +47,12 @@ BOOST_AUTO_TEST_CASE(text_whose_reading_depends_on_the_version_waits_for_a_targe
   BOOST_TEST(says(written({1, 15}), {R"("id":"$${x}")"}));
 }
 
-BOOST_AUTO_TEST_CASE(of_one_target_stand_once_in_a_file) {
+BOOST_AUTO_TEST_CASE(rejects_overriding_a_target_twice_in_a_file) {
   const OverrideResource one(resource("a", "b"));
   const OverrideResource two(resource("a", "b"));
   BOOST_TEST(refuses([&] { return TestFile().add(one, two); },
                      {"override_resource with target \"a.b\"", line_of(one), line_of(two),
-                      "once in a test file"}));
+                      "unique within a test file"}));
   BOOST_TEST((written_in<TestFile>(one, OverrideData(data("a", "b"))) != ""));
 }
 

@@ -15,18 +15,18 @@ using namespace tfpp_test;
 
 BOOST_AUTO_TEST_SUITE(provider_block)
 
-BOOST_AUTO_TEST_CASE(alone_is_an_object) {
+BOOST_AUTO_TEST_CASE(writes_a_single_configuration_as_an_object) {
   BOOST_TEST(written(Provider("aws").comment("why").set("region", var("r"))) ==
              R"({"provider":{"aws":{"//":"why","region":"${var.r}"}}})");
 }
 
-BOOST_AUTO_TEST_CASE(of_one_name_stand_in_an_array) {
+BOOST_AUTO_TEST_CASE(writes_several_configurations_as_an_array) {
   BOOST_TEST(written(Provider("aws").set("region", "eu"), Provider("google"),
                      Provider("aws").alias("us").set("region", "us")) ==
              R"({"provider":{"aws":[{"region":"eu"},{"alias":"us","region":"us"}],"google":{}}})");
 }
 
-BOOST_AUTO_TEST_CASE(differ_by_alias) {
+BOOST_AUTO_TEST_CASE(requires_distinct_aliases) {
   Document document;
   const Provider one = Provider("aws").alias("west");
   const Provider two = Provider("aws").alias("west").set("x", 1);
@@ -42,12 +42,12 @@ BOOST_AUTO_TEST_CASE(differ_by_alias) {
   BOOST_TEST(document.size() == 5U);
 }
 
-BOOST_AUTO_TEST_CASE(names_itself) {
+BOOST_AUTO_TEST_CASE(returns_a_reference) {
   BOOST_TEST(Provider("aws").ref().text() == "aws");
   BOOST_TEST(Provider("aws").alias("west").ref().text() == "aws.west");
 }
 
-BOOST_AUTO_TEST_CASE(has_a_local_name) {
+BOOST_AUTO_TEST_CASE(requires_a_valid_local_name) {
   for (const char* name : {"", "Aws", "a_b", "-a", "a-", "a--b", "a.b", "a b"})
     BOOST_TEST(
         refuses([&] { return Provider(name); }, {"provider", this_file(), name, "local name"}));
@@ -55,7 +55,7 @@ BOOST_AUTO_TEST_CASE(has_a_local_name) {
     BOOST_TEST(says(written(Provider(name)), {name}));
 }
 
-BOOST_AUTO_TEST_CASE(has_a_literal_identifier_for_alias) {
+BOOST_AUTO_TEST_CASE(requires_a_literal_identifier_as_alias) {
   BOOST_TEST(refuses([] { return Provider("aws").alias("us west"); },
                      {"provider \"aws\"", "alias", "identifier"}));
   BOOST_TEST(refuses([] { return Provider("aws").set("alias", var("x")); }, {"alias", "var.x"}));
@@ -63,7 +63,7 @@ BOOST_AUTO_TEST_CASE(has_a_literal_identifier_for_alias) {
       refuses([] { return Provider("aws").set("alias", nullptr); }, {"alias", "identifier"}));
 }
 
-BOOST_AUTO_TEST_CASE(refuses_names_that_terraform_reserves) {
+BOOST_AUTO_TEST_CASE(rejects_names_that_terraform_reserves) {
   for (const char* name : {"count", "depends_on", "source", "lifecycle", "locals"}) {
     BOOST_TEST(refuses([&] { return Provider("aws").set(name, 1); },
                        {"provider \"aws\"", "reserves", name}));
@@ -85,14 +85,14 @@ BOOST_AUTO_TEST_CASE(holds_nested_and_generated_blocks) {
       R"("dynamic":{"endpoints":{"for_each":"${var.e}","content":{"s3":"${endpoints.value}"}}}}}})");
 }
 
-BOOST_AUTO_TEST_CASE(repeats_for_opentofu) {
+BOOST_AUTO_TEST_CASE(supports_for_each_in_opentofu) {
   BOOST_TEST(
       written(
           Provider("aws").alias("by_region").for_each(var("regions")).set("region", each::value)) ==
       R"({"provider":{"aws":{"alias":"by_region","for_each":"${var.regions}","region":"${each.value}"}}})");
 }
 
-BOOST_AUTO_TEST_CASE(names_one_of_its_instances) {
+BOOST_AUTO_TEST_CASE(returns_a_reference_to_an_instance) {
   const Provider by = Provider("aws").alias("by").for_each(var("regions"));
   BOOST_TEST(written(Resource("t", "a").provider(by[each::key])) ==
              R"({"resource":{"t":{"a":{"provider":"aws.by[each.key]"}}}})");

@@ -23,7 +23,7 @@ Resource a() { return {"t", "a"}; }
 
 BOOST_AUTO_TEST_SUITE(provisioner)
 
-BOOST_AUTO_TEST_CASE(keeps_its_place_among_those_of_other_kinds) {
+BOOST_AUTO_TEST_CASE(preserves_order_across_types) {
   BOOST_TEST(
       body_text(a().provisioner(Provisioner("local-exec").set("command", "one"))
                     .set("input", 1)
@@ -33,7 +33,7 @@ BOOST_AUTO_TEST_CASE(keeps_its_place_among_those_of_other_kinds) {
       R"({"local-exec":{"command":"three"}}],"input":1})");
 }
 
-BOOST_AUTO_TEST_CASE(keeps_its_place_in_every_order_of_properties) {
+BOOST_AUTO_TEST_CASE(preserves_order_when_properties_are_reordered) {
   Document document;
   document.add(a().provisioner(Provisioner("remote-exec").set("inline", List{"one"}))
                    .provisioner(Provisioner("file").set("source", "s").set("destination", "d"))
@@ -44,12 +44,12 @@ BOOST_AUTO_TEST_CASE(keeps_its_place_in_every_order_of_properties) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(alone_is_an_array_too) {
+BOOST_AUTO_TEST_CASE(writes_a_single_provisioner_as_an_array) {
   BOOST_TEST(body_text(a().provisioner(Provisioner("local-exec").set("command", "c"))) ==
              R"({"provisioner":[{"local-exec":{"command":"c"}}]})");
 }
 
-BOOST_AUTO_TEST_CASE(has_keywords_in_bare_words) {
+BOOST_AUTO_TEST_CASE(writes_keywords_without_markers) {
   BOOST_TEST(
       body_text(a().provisioner(Provisioner("local-exec")
                                     .comment("why")
@@ -68,7 +68,7 @@ BOOST_AUTO_TEST_CASE(has_keywords_in_bare_words) {
                      {"on_failure", "fail, continue"}));
 }
 
-BOOST_AUTO_TEST_CASE(of_a_built_in_kind_knows_its_arguments) {
+BOOST_AUTO_TEST_CASE(validates_the_arguments_of_built_in_types) {
   BOOST_TEST(refuses([] { return Provisioner("local-exec").set("comand", "x"); },
                      {"local-exec", "comand", "did you mean \"command\"?"}));
   BOOST_TEST(refuses([] { return Provisioner("remote-exec").set("command", "x"); },
@@ -79,7 +79,7 @@ BOOST_AUTO_TEST_CASE(of_a_built_in_kind_knows_its_arguments) {
       R"({"provisioner":[{"custom":{"anything":1,"when":"destroy"}}]})");
 }
 
-BOOST_AUTO_TEST_CASE(has_one_source) {
+BOOST_AUTO_TEST_CASE(rejects_conflicting_sources) {
   BOOST_TEST(
       refuses([] { return Provisioner("remote-exec").set("inline", List{"a"}).set("script", "s"); },
               {"remote-exec", "script", "inline"}));
@@ -90,7 +90,7 @@ BOOST_AUTO_TEST_CASE(has_one_source) {
                      {"file", "content", "source"}));
 }
 
-BOOST_AUTO_TEST_CASE(of_a_kind_that_was_removed_is_refused) {
+BOOST_AUTO_TEST_CASE(rejects_discontinued_types) {
   for (const char* type : {"chef", "habitat", "puppet", "salt-masterless"})
     BOOST_TEST(
         refuses([&] { return Provisioner(type); }, {"provisioner", this_file(), "type", type}));
@@ -108,7 +108,7 @@ BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE(connection)
 
-BOOST_AUTO_TEST_CASE(stands_in_resources_and_provisioners) {
+BOOST_AUTO_TEST_CASE(is_allowed_in_resources_and_provisioners) {
   const Connection connection =
       Connection().comment("why").type("ssh").host(self.attr("ip")).set("port", 22);
   const std::string text =
@@ -118,20 +118,20 @@ BOOST_AUTO_TEST_CASE(stands_in_resources_and_provisioners) {
              R"({"provisioner":[{"file":{)" + text + "}}]}");
 }
 
-BOOST_AUTO_TEST_CASE(has_expressions_everywhere) {
+BOOST_AUTO_TEST_CASE(accepts_expressions_for_all_arguments) {
   BOOST_TEST(body_text(a().connection(
                  Connection().type(var("t")).set("user", "${u}").set("agent", var("b")))) ==
              R"({"connection":{"type":"${var.t}","user":"$${u}","agent":"${var.b}"}})");
 }
 
-BOOST_AUTO_TEST_CASE(knows_its_arguments) {
+BOOST_AUTO_TEST_CASE(rejects_unknown_arguments) {
   BOOST_TEST(refuses([] { return Connection().set("hots", "x"); },
                      {"connection", "hots", "did you mean \"host\"?"}));
   BOOST_TEST(
       refuses([] { return Connection().block("host", {}); }, {"connection", "host", "argument"}));
 }
 
-BOOST_AUTO_TEST_CASE(is_there_once) {
+BOOST_AUTO_TEST_CASE(may_appear_only_once) {
   const Connection one = Connection().host("x");
   const Connection two = Connection().host("y");
   BOOST_TEST(refuses([&] { return a().connection(one).connection(two); },

@@ -23,12 +23,12 @@ BOOST_AUTO_TEST_CASE(is_written_under_type_and_name) {
   BOOST_TEST(written(Ephemeral("aws_secret", "s")) == R"({"ephemeral":{"aws_secret":{"s":{}}}})");
 }
 
-BOOST_AUTO_TEST_CASE(groups_types_where_the_first_of_them_stood) {
+BOOST_AUTO_TEST_CASE(groups_types_by_first_appearance) {
   BOOST_TEST(written(Resource("a", "x"), Data("a", "x"), Resource("b", "x"), Resource("a", "y")) ==
              R"({"resource":{"a":{"x":{},"y":{}},"b":{"x":{}}},"data":{"a":{"x":{}}}})");
 }
 
-BOOST_AUTO_TEST_CASE(takes_everything_in_one_body) {
+BOOST_AUTO_TEST_CASE(accepts_everything_in_one_body) {
   const auto west = Provider("aws").alias("west");
   BOOST_TEST(
       written(Resource("aws_instance", "web")
@@ -46,7 +46,7 @@ BOOST_AUTO_TEST_CASE(takes_everything_in_one_body) {
       R"("provisioner":[{"local-exec":{"command":"date"}}]}}}})");
 }
 
-BOOST_AUTO_TEST_CASE(gives_references) {
+BOOST_AUTO_TEST_CASE(returns_references) {
   const Resource web("aws_instance", "web");
   BOOST_TEST(to_native(web.ref()) == "aws_instance.web");
   BOOST_TEST(to_native(web.attr("id")) == "aws_instance.web.id");
@@ -59,7 +59,7 @@ BOOST_AUTO_TEST_CASE(gives_references) {
              R"({"resource":{"t":{"a":{"x":"${aws_instance.web}"}}}})");
 }
 
-BOOST_AUTO_TEST_CASE(has_identifiers_for_type_and_name) {
+BOOST_AUTO_TEST_CASE(requires_identifiers_as_type_and_name) {
   for (const char* name : {"", "1x", "a b", "a.b", "x/y", "//"}) {
     BOOST_TEST(refuses([&] { return Resource(name, "a"); },
                        {"resource", this_file(), name, "identifier"}));
@@ -85,7 +85,7 @@ BOOST_AUTO_TEST_CASE(knows_which_names_are_blocks_or_arguments) {
     BOOST_TEST(refuses([&] { return a().block(name, {}); }, {name, "argument"}));
 }
 
-BOOST_AUTO_TEST_CASE(escapes_names_that_have_a_meaning) {
+BOOST_AUTO_TEST_CASE(escapes_names_of_meta_arguments) {
   BOOST_TEST(
       written(Resource("t", "a").set("x", 1).escape({{"count", "mine"}, {"provider", var("p")}})) ==
       R"({"resource":{"t":{"a":{"x":1,"_":{"count":"mine","provider":"${var.p}"}}}}})");
@@ -101,7 +101,7 @@ BOOST_AUTO_TEST_CASE(escapes_names_that_have_a_meaning) {
   BOOST_TEST(refuses([&] { return twice.escape({{"provider", 1}}); }, {"_", this_file()}));
 }
 
-BOOST_AUTO_TEST_CASE(does_not_hold_blocks_of_a_file) {
+BOOST_AUTO_TEST_CASE(rejects_nested_top_level_blocks) {
   BOOST_TEST(refuses([] { return Resource("t", "a").block(Resource("t", "b")); },
                      {"resource \"t\" \"a\"", "resource"}));
 }

@@ -13,7 +13,7 @@ namespace blocks_run_tests {
 using namespace tfpp;
 using namespace tfpp_test;
 
-/// The body of a run on one line.
+/// Returns the body of a run as compact JSON.
 std::string body(const Run& run) {
   const std::string text = written_in<TestFile>(run);
   const std::string before = R"({"run":[{"r":)";
@@ -23,7 +23,7 @@ std::string body(const Run& run) {
 
 BOOST_AUTO_TEST_SUITE(run_block)
 
-BOOST_AUTO_TEST_CASE(says_what_to_do_and_what_should_hold) {
+BOOST_AUTO_TEST_CASE(writes_the_command_and_assertions) {
   const Resource web("aws_instance", "web");
   BOOST_TEST(body(Run("r")
                       .comment("why")
@@ -48,7 +48,7 @@ BOOST_AUTO_TEST_CASE(expects_failures_of_blocks_and_references) {
                      {"run \"r\"", "expect_failures", "references"}));
 }
 
-BOOST_AUTO_TEST_CASE(plans_as_it_is_told) {
+BOOST_AUTO_TEST_CASE(writes_plan_options) {
   const Resource web("a", "web");
   BOOST_TEST(body(Run("r").plan_options(RunPlanOptions()
                                             .mode(PlanMode::normal)
@@ -91,14 +91,14 @@ BOOST_AUTO_TEST_CASE(overrides_objects) {
       written_in<TestFile>(Run("r").override_resource(b), Run("s").override_resource(b), b) != ""));
 }
 
-BOOST_AUTO_TEST_CASE(takes_its_other_settings) {
+BOOST_AUTO_TEST_CASE(writes_its_remaining_settings) {
   BOOST_TEST(body(Run("r").state_key("k").parallel().skip_cleanup(false).backend(
                  "local", {{"path", "a"}})) ==
              R"({"state_key":"k","parallel":true,"skip_cleanup":false,)"
              R"("backend":{"local":{"path":"a"}}})");
 }
 
-BOOST_AUTO_TEST_CASE(takes_some_blocks_once) {
+BOOST_AUTO_TEST_CASE(rejects_repeated_singleton_blocks) {
   BOOST_TEST(refuses([] { return Run("r").variables({}).variables(Variables()); },
                      {"run \"r\"", "variables", this_file()}));
   BOOST_TEST(refuses([] { return Run("r").module("./a").module("./b"); }, {"module"}));
@@ -117,7 +117,7 @@ BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE(test_settings)
 
-BOOST_AUTO_TEST_CASE(stand_at_the_top_of_a_test_file) {
+BOOST_AUTO_TEST_CASE(writes_file_level_blocks) {
   BOOST_TEST(written_in<TestFile>(Test().parallel().skip_cleanup(),
                                   Variables({{"a", 1}}).set("b", var("c"))) ==
              R"({"test":{"parallel":true,"skip_cleanup":true},)"

@@ -34,7 +34,7 @@ BOOST_AUTO_TEST_CASE(holds_settings_in_order) {
 
 BOOST_AUTO_TEST_SUITE(required_providers)
 
-BOOST_AUTO_TEST_CASE(merge_into_one_block) {
+BOOST_AUTO_TEST_CASE(required_providers_merge_into_one_block) {
   BOOST_TEST(
       body_text(Terraform()
                     .required_provider("aws", {.source = "hashicorp/aws", .version = "~> 5.0"})
@@ -44,7 +44,7 @@ BOOST_AUTO_TEST_CASE(merge_into_one_block) {
       R"("google":{"source":"hashicorp/google"}},"required_version":">= 1.5"})");
 }
 
-BOOST_AUTO_TEST_CASE(of_the_same_name_replace_each_other_in_place) {
+BOOST_AUTO_TEST_CASE(a_repeated_provider_is_replaced_in_place) {
   BOOST_TEST(body_text(Terraform()
                            .required_provider("aws", {.version = "1"})
                            .required_provider("b", {.version = "2"})
@@ -52,7 +52,7 @@ BOOST_AUTO_TEST_CASE(of_the_same_name_replace_each_other_in_place) {
              R"({"required_providers":{"aws":{"source":"x/aws"},"b":{"version":"2"}}})");
 }
 
-BOOST_AUTO_TEST_CASE(are_one_block) {
+BOOST_AUTO_TEST_CASE(required_providers_form_a_single_block) {
   BOOST_TEST(refuses(
       [] {
         return Terraform()
@@ -62,7 +62,7 @@ BOOST_AUTO_TEST_CASE(are_one_block) {
       {"terraform", this_file(), "required_providers"}));
 }
 
-BOOST_AUTO_TEST_CASE(merge_with_a_block_that_is_there) {
+BOOST_AUTO_TEST_CASE(required_providers_merge_with_an_existing_block) {
   BOOST_TEST(
       body_text(Terraform()
                     .block("required_providers", Body().comment("why").set("a", "~> 1.0"))
@@ -71,7 +71,7 @@ BOOST_AUTO_TEST_CASE(merge_with_a_block_that_is_there) {
       R"({"required_providers":{"//":"why","a":"~> 1.0","b":{"version":"2"}},"backend":{"local":{}}})");
 }
 
-BOOST_AUTO_TEST_CASE(name_aliases_that_the_caller_must_pass) {
+BOOST_AUTO_TEST_CASE(writes_configuration_aliases) {
   BOOST_TEST(
       body_text(Terraform().required_provider(
           "aws", {.source = "hashicorp/aws", .configuration_aliases = {"aws.a", "aws.b"}})) ==
@@ -81,7 +81,7 @@ BOOST_AUTO_TEST_CASE(name_aliases_that_the_caller_must_pass) {
       {"terraform", "aws", "aws.west"}));
 }
 
-BOOST_AUTO_TEST_CASE(have_local_names) {
+BOOST_AUTO_TEST_CASE(requires_valid_local_names) {
   for (const char* name : {"Aws", "a_b", "", "a--b"}) {
     Terraform settings;
     BOOST_TEST(refuses([&] { return settings.required_provider(name, {.version = "1"}); },
@@ -98,7 +98,7 @@ BOOST_AUTO_TEST_CASE(have_local_names) {
              R"({"required_providers":{"3scale":{"source":"x/3scale"}}})");
 }
 
-BOOST_AUTO_TEST_CASE(have_known_members) {
+BOOST_AUTO_TEST_CASE(validates_the_members_of_a_requirement) {
   const auto refused = [](const ValueView& entry, std::string_view named) {
     BOOST_TEST(refuses(
         [&] {
@@ -120,7 +120,7 @@ BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE(state)
 
-BOOST_AUTO_TEST_CASE(is_kept_in_a_backend) {
+BOOST_AUTO_TEST_CASE(writes_a_backend) {
   BOOST_TEST(body_text(Terraform().backend("s3", {{"bucket", "b"}, {"encrypt", true}})) ==
              R"({"backend":{"s3":{"bucket":"b","encrypt":true}}})");
   BOOST_TEST(
@@ -149,7 +149,7 @@ BOOST_AUTO_TEST_CASE(has_arguments_whose_reading_depends_on_the_product) {
       R"({"terraform":{"backend":{"s3":{"key":"$${x}","assume_role":{"role_arn":"%%{y}"}}}}})");
 }
 
-BOOST_AUTO_TEST_CASE(takes_expressions_for_opentofu_only) {
+BOOST_AUTO_TEST_CASE(accepts_expressions_for_opentofu_only) {
   Document document;
   document.add(
       Terraform().backend("s3", {{"key", var("k")}, {"more", {{"list", List{var("l")}}}}}));
@@ -161,7 +161,7 @@ BOOST_AUTO_TEST_CASE(takes_expressions_for_opentofu_only) {
   BOOST_TEST(refuses([&] { return to_json(document); }, {"backend \"s3\"", "key", "var.k"}));
 }
 
-BOOST_AUTO_TEST_CASE(is_kept_in_the_cloud) {
+BOOST_AUTO_TEST_CASE(writes_a_cloud_block) {
   BOOST_TEST(
       body_text(Terraform().cloud(
           Cloud().comment("why").organization("o").hostname("h").token("t").workspaces(
@@ -174,7 +174,7 @@ BOOST_AUTO_TEST_CASE(is_kept_in_the_cloud) {
       {"cloud", this_file(), "nmae", "did you mean \"name\"?"}));
 }
 
-BOOST_AUTO_TEST_CASE(is_kept_in_one_place) {
+BOOST_AUTO_TEST_CASE(allows_only_one_backend_or_cloud_block) {
   BOOST_TEST(refuses([] { return Terraform().backend("s3", {}).cloud(Cloud()); },
                      {"terraform", this_file(), "backend"}));
   BOOST_TEST(refuses([] { return Terraform().cloud(Cloud()).backend("s3", {}); },
@@ -199,7 +199,7 @@ BOOST_AUTO_TEST_CASE(is_kept_in_one_place) {
 
 BOOST_AUTO_TEST_SUITE_END()
 
-BOOST_AUTO_TEST_CASE(informs_providers) {
+BOOST_AUTO_TEST_CASE(writes_provider_meta) {
   BOOST_TEST(body_text(Terraform()
                            .provider_meta("aws", {{"module_name", var("m")}})
                            .provider_meta("google", {{"x", "${t}"}})) ==
@@ -208,7 +208,7 @@ BOOST_AUTO_TEST_CASE(informs_providers) {
       refuses([] { return Terraform().provider_meta("A", {}); }, {"provider_meta", "local name"}));
 }
 
-BOOST_AUTO_TEST_CASE(encrypts_for_opentofu) {
+BOOST_AUTO_TEST_CASE(writes_encryption_for_opentofu) {
   BOOST_TEST(
       body_text(Terraform().encryption(
           Body()
@@ -220,14 +220,14 @@ BOOST_AUTO_TEST_CASE(encrypts_for_opentofu) {
       R"("method":{"aes_gcm":{"m":{"keys":"${key_provider.pbkdf2.k}"}}},"state":{"method":"method.aes_gcm.m","enforced":true}}})");
 }
 
-BOOST_AUTO_TEST_CASE(of_which_there_are_several_stand_in_an_array) {
+BOOST_AUTO_TEST_CASE(writes_several_blocks_as_an_array) {
   BOOST_TEST(
       written(Terraform().required_version(">= 1"),
               Terraform().required_version("< 2").backend("local", {})) ==
       R"({"terraform":[{"required_version":">= 1"},{"required_version":"< 2","backend":{"local":{}}}]})");
 }
 
-BOOST_AUTO_TEST_CASE(has_each_part_once_in_a_module) {
+BOOST_AUTO_TEST_CASE(rejects_settings_repeated_within_a_module) {
   const Terraform one = Terraform().required_provider("a", {.version = "1"}).provider_meta("a", {});
   const Terraform two = Terraform().required_provider("b", {.version = "1"});
   const Terraform three = Terraform().provider_meta("a", {});
@@ -238,7 +238,7 @@ BOOST_AUTO_TEST_CASE(has_each_part_once_in_a_module) {
   BOOST_TEST(says(written(one, Terraform().provider_meta("b", {})), {"\"a\":{}", "\"b\":{}"}));
 }
 
-BOOST_AUTO_TEST_CASE(suggests_what_may_be_meant) {
+BOOST_AUTO_TEST_CASE(suggests_similar_names) {
   BOOST_TEST(refuses([] { return Terraform().set("required_versoin", ">= 1"); },
                      {"terraform", "did you mean \"required_version\"?"}));
   BOOST_TEST(refuses([] { return Terraform().block("required_provider", {}); },

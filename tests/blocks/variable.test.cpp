@@ -24,7 +24,7 @@ Variable v() { return Variable("v"); }
 
 BOOST_AUTO_TEST_SUITE(variable_block)
 
-BOOST_AUTO_TEST_CASE(holds_what_was_set_in_order) {
+BOOST_AUTO_TEST_CASE(writes_arguments_in_insertion_order) {
   BOOST_TEST(written(Variable("v")) == R"({"variable":{"v":{}}})");
   BOOST_TEST(
       body_text(v().comment("why")
@@ -55,7 +55,7 @@ BOOST_AUTO_TEST_CASE(has_a_literal_default) {
       refuses([] { return v().set("default", var("x")); }, {"variable \"v\"", "default", "var.x"}));
 }
 
-BOOST_AUTO_TEST_CASE(has_literal_texts) {
+BOOST_AUTO_TEST_CASE(has_literal_strings) {
   BOOST_TEST(body_text(v().description("uses ${x}")) == R"({"description":"uses ${x}"})");
   BOOST_TEST(refuses([] { return v().set("description", var("x")); }, {"description", "var.x"}));
   BOOST_TEST(refuses([] { return v().set("description", List{"x"}); }, {"description", "string"}));
@@ -64,7 +64,7 @@ BOOST_AUTO_TEST_CASE(has_literal_texts) {
   BOOST_TEST(refuses([] { return v().set("type", 1); }, {"type", "type constraint"}));
 }
 
-BOOST_AUTO_TEST_CASE(validates_in_order) {
+BOOST_AUTO_TEST_CASE(writes_validations_in_order) {
   const Variable env("env");
   BOOST_TEST(
       written(Variable("env")
@@ -75,14 +75,14 @@ BOOST_AUTO_TEST_CASE(validates_in_order) {
       R"({"condition":"${var.env != \"\"}","error_message":"${var.env} is empty"}]}}})");
 }
 
-BOOST_AUTO_TEST_CASE(gives_references) {
+BOOST_AUTO_TEST_CASE(returns_references) {
   const Variable net("net");
   BOOST_TEST(to_native(net.ref()) == "var.net");
   BOOST_TEST(to_native(net.attr("id")) == "var.net.id");
   BOOST_TEST(to_native(net["k"]) == "var.net[\"k\"]");
 }
 
-BOOST_AUTO_TEST_CASE(is_its_reference_to_operators) {
+BOOST_AUTO_TEST_CASE(acts_as_its_reference_in_operators) {
   const Variable env("env");
   const Variable flag("flag");
   BOOST_TEST(to_native(env == "prod") == "var.env == \"prod\"");
@@ -98,28 +98,28 @@ BOOST_AUTO_TEST_CASE(is_its_reference_to_operators) {
   BOOST_TEST(to_native(flag || env) == "var.flag || var.env");
   BOOST_TEST(to_native(cond(env == "prod", 1, 2)) == "var.env == \"prod\" ? 1 : 2");
   static_assert(std::same_as<decltype(env == "prod"), Expr>);
-  static_assert(std::same_as<decltype(env == flag), bool>);  // of the blocks; see compare.hpp
+  static_assert(std::same_as<decltype(env == flag), bool>);  // compares the blocks
 }
 
-BOOST_AUTO_TEST_CASE(has_a_name_that_modules_have_no_use_for) {
+BOOST_AUTO_TEST_CASE(rejects_names_reserved_in_module_blocks) {
   for (const char* name : {"source", "version", "providers", "count", "for_each", "depends_on",
                            "lifecycle", "locals", "provider", "_"})
     BOOST_TEST(refuses([&] { return Variable(name); }, {"variable", this_file(), name}));
   for (const char* name : {"", "1", "a b"})
     BOOST_TEST(
         refuses([&] { return Variable(name); }, {"variable", this_file(), name, "identifier"}));
-  // Only later versions keep this one for themselves.
+  // Only later versions reserve this name.
   BOOST_TEST(says(written(Variable("ignore_nested_deprecations")), {"ignore_nested_deprecations"}));
 }
 
-BOOST_AUTO_TEST_CASE(is_declared_once) {
+BOOST_AUTO_TEST_CASE(rejects_a_duplicate_declaration) {
   const Variable one("v");
   const Variable two = Variable("v").default_(1);
   BOOST_TEST(refuses([&] { return written(one, Variable("w"), two); },
                      {"variable \"v\"", line_of(one), line_of(two)}));
 }
 
-BOOST_AUTO_TEST_CASE(suggests_what_may_be_meant) {
+BOOST_AUTO_TEST_CASE(suggests_similar_names) {
   BOOST_TEST(refuses([] { return v().set("desciption", "x"); },
                      {"variable \"v\"", "desciption", "did you mean \"description\"?"}));
   BOOST_TEST(refuses([] { return v().block("validations", {}); },

@@ -87,7 +87,7 @@ void f() { Variable("v").type("list(string)"); }
 // expect-first-error: expected a block, such as a Resource, or a range of blocks
 void f() { Document().add(1); }
 #elif defined(CASE_body_in_a_document)
-// expect-first-error: expected a block.* a Body is added to a block
+// expect-first-error: expected a block.* to add a Body to a block
 void f() { Document().add(Body()); }
 #elif defined(CASE_document_in_a_document)
 // expect-first-error: expected a block, such as a Resource, or a range of blocks
@@ -165,13 +165,13 @@ void f() {
   Resource("a", "b").block("c", [] {});
 }
 #elif defined(CASE_text_as_a_nested_block)
-// expect-first-error: a nested block is made of arguments.* a single value is set with .set
+// expect-first-error: expected the body of a nested block.* use .set.* for a single value
 void f() { Resource("a", "b").block("c", "text"); }
 #elif defined(CASE_number_as_a_nested_block)
-// expect-first-error: a nested block is made of arguments.* a single value is set with .set
+// expect-first-error: expected the body of a nested block.* use .set.* for a single value
 void f() { Resource("a", "b").block("c", {"label"}, 1); }
 #elif defined(CASE_expression_as_a_nested_block)
-// expect-first-error: a nested block is made of arguments.* a single value is set with .set
+// expect-first-error: expected the body of a nested block.* use .set.* for a single value
 void f() { Resource("a", "b").block("c", var("x")); }
 #elif defined(CASE_content_that_takes_no_body)
 // expect-first-error: take the body by reference: ...Body& body, const Iterator& it.

@@ -17,6 +17,6 @@ bool f(const Body& a, const Body& b) { return a == b; }
 // expect-first-error: include <tfpp/compare.hpp> to compare
 bool f(const Value& a, const Value& b) { return a == b; }
 #elif defined(CASE_blocks_in_a_condition)
-// expect-first-error: an expression that compares the objects of two blocks is a.ref[(][)] == b.ref
+// expect-first-error: to compare two blocks in a Terraform expression, write a.ref[(][)] == b.ref
 Expr f(const Variable& a, const Resource& b) { return cond(a == b, 1, 2); }
 #endif

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
 #include <tfpp/edit.hpp>
-#include <tfpp/edit.hpp>
 #include <tfpp/tfpp.hpp>
 
 #include <boost/test/unit_test.hpp>
@@ -91,9 +90,9 @@ BOOST_AUTO_TEST_CASE(what_was_read_is_a_value) {
   BOOST_TEST(items(thing().set("q", Object(from.get("tags")).set("b", 2))) ==
              R"({"q":{"a":[1,"${var.x}"],"b":2}})");
   BOOST_TEST(message_of([&] { static_cast<void>(Object(from.get("s"))); }) ==
-             "expected an object, but found text");
+             "expected an object, but found a string");
   BOOST_TEST(message_of([&] { static_cast<void>(List(from.get("s"))); }) ==
-             "expected a list, but found text");
+             "expected a list, but found a string");
 }
 
 BOOST_AUTO_TEST_CASE(a_block_takes_its_own_values_while_it_grows) {

@@ -26,14 +26,14 @@ Reading reading_of(const BlockType& row, const Name& name, const ValueView& valu
 
 BOOST_AUTO_TEST_SUITE(detail_argument_encoder)
 
-BOOST_AUTO_TEST_CASE(arguments_know_their_reading) {
+BOOST_AUTO_TEST_CASE(stores_the_reading_with_each_argument) {
   BOOST_TEST((reading_of(grammar::resource_block, "ami", "a") == Reading::expression));
   BOOST_TEST((reading_of(grammar::resource_block, "depends_on", std::vector{"a.b"}) ==
               Reading::traversal_list));
   BOOST_TEST((reading_of(grammar::variable_block, "description", "a") == Reading::literal_string));
 }
 
-BOOST_AUTO_TEST_CASE(names_are_checked_where_that_is_due) {
+BOOST_AUTO_TEST_CASE(validates_names_where_required) {
   Tape tape;
   const auto refused = [&](const BlockType& row, const Name& name) {
     const std::size_t size = tape.size();
@@ -52,7 +52,7 @@ BOOST_AUTO_TEST_CASE(names_are_checked_where_that_is_due) {
   BOOST_TEST(refused(grammar::variable_block, "anything"));
 }
 
-BOOST_AUTO_TEST_CASE(tells_how_deep_the_value_is) {
+BOOST_AUTO_TEST_CASE(returns_the_depth_of_the_value) {
   Tape tape;
   BOOST_TEST(append(tape, grammar::resource_block, "a", 1) == 0);
   BOOST_TEST(append(tape, grammar::resource_block, "b", {{"c", {{"d", 1}}}}) == 2);

@@ -12,7 +12,7 @@ namespace detail_argument_index_tests {
 using namespace tfpp::detail;
 using tfpp::detail::text::KeyText;
 
-/// Appends `name = null`; returns where it stands.
+/// Appends `name = null` and returns its offset.
 std::size_t append(Tape& tape, std::string_view name) {
   const std::size_t at = tape.size();
   const auto aux = static_cast<std::uint16_t>((tfpp::detail::text::hash(name) & 0xFFU) << 8);
@@ -23,7 +23,7 @@ std::size_t append(Tape& tape, std::string_view name) {
 
 BOOST_AUTO_TEST_SUITE(detail_argument_index)
 
-BOOST_AUTO_TEST_CASE(finds_arguments_however_many) {
+BOOST_AUTO_TEST_CASE(finds_arguments_in_bodies_of_any_size) {
   for (const int count : {0, 1, 2, 47, 48, 49, 50, 300}) {
     Tape tape;
     ArgumentIndex index;
@@ -41,7 +41,7 @@ BOOST_AUTO_TEST_CASE(finds_arguments_however_many) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(arguments_can_be_told_of_when_all_stand_there) {
+BOOST_AUTO_TEST_CASE(indexes_arguments_that_are_already_on_the_tape) {
   Tape tape;
   std::size_t places[100];
   for (std::size_t i = 0; i < 100; ++i) places[i] = append(tape, std::to_string(i));

@@ -12,7 +12,7 @@ namespace detail_block_tree_tests {
 using namespace tfpp;
 using detail::BlockTree;
 
-/// Blocks one after the other, and their tree.
+/// A tape of blocks together with their tree.
 struct Blocks {
   std::string buffer{};
   BlockTree tree{};
@@ -31,7 +31,7 @@ struct Blocks {
   [[nodiscard]] std::string key(std::uint32_t node) const {
     return std::string(detail::text_of(&buffer[tree.node(node).key]));
   }
-  /// Keys below a node, with how many blocks end there: `resource(t(a:1 b:1))`.
+  /// Renders the keys under a node with their block counts, as in `resource(t(a:1 b:1))`.
   [[nodiscard]] std::string shape(const BlockTree::Node& parent) const {
     std::string out;
     for (std::uint32_t id = parent.first_child; id != BlockTree::none;
@@ -68,7 +68,7 @@ BOOST_AUTO_TEST_CASE(groups_by_type_and_label_in_order_of_first_appearance) {
   BOOST_TEST(blocks.tree.entries().size() == 6U);
 }
 
-BOOST_AUTO_TEST_CASE(keeps_blocks_whose_order_counts_together_whatever_their_labels) {
+BOOST_AUTO_TEST_CASE(groups_ordered_blocks_by_type_only) {
   Blocks blocks;
   for (const char* label : {"x", "y", "x"}) blocks.add(block("run", label));
   BOOST_TEST(blocks.shape(blocks.tree.root()) == "run:3");
@@ -92,7 +92,7 @@ BOOST_AUTO_TEST_CASE(finds_equal_blocks_among_few_and_many) {
   BOOST_TEST(blocks.find(block("output", "t")) == BlockTree::none);
 }
 
-BOOST_AUTO_TEST_CASE(adds_what_is_unique_once) {
+BOOST_AUTO_TEST_CASE(does_not_add_a_unique_block_twice) {
   Blocks blocks;
   BOOST_TEST(blocks.add(resource("t", "a"), true) == BlockTree::none);
   const std::size_t again = blocks.add(resource("t", "a"), true);
@@ -101,7 +101,7 @@ BOOST_AUTO_TEST_CASE(adds_what_is_unique_once) {
   BOOST_TEST(blocks.shape(blocks.tree.root()) == "resource(t(a:1 b:1))");
 }
 
-BOOST_AUTO_TEST_CASE(keeps_comments_between_groups_and_takes_none_for_a_type) {
+BOOST_AUTO_TEST_CASE(keeps_comments_separate_from_block_types) {
   Blocks blocks;
   const Body comment = Body().comment("output");
   blocks.add(block("variable", "v"));

@@ -33,7 +33,7 @@ std::string value_of(const BodyStore& body, const Name& name) {
 
 BOOST_AUTO_TEST_SUITE(body_store)
 
-BOOST_AUTO_TEST_CASE(knows_what_it_is) {
+BOOST_AUTO_TEST_CASE(distinguishes_blocks_from_bodies) {
   const BodyStore block = resource_block();
   BOOST_TEST(block.is_block());
   BOOST_TEST((&block.row() == &grammar::resource_block));
@@ -54,7 +54,7 @@ BOOST_AUTO_TEST_CASE(finds_values) {
     BOOST_TEST(value_of(body, "a" + std::to_string(i)) == std::to_string(i));
     BOOST_TEST(value_of(body, "a" + std::to_string(i + 1)) == "(absent)");
   }
-  // Only its own, not those of nested blocks.
+  // Arguments of nested blocks are not found.
   body.add_block("b", {}, {{"inner", 1}}, std::source_location::current());
   BOOST_TEST(value_of(body, "inner") == "(absent)");
 }
@@ -90,7 +90,7 @@ BOOST_AUTO_TEST_CASE(edits_a_nested_block_or_adds_it) {
   BOOST_TEST((body == expected));
 }
 
-BOOST_AUTO_TEST_CASE(takes_the_items_of_another_body) {
+BOOST_AUTO_TEST_CASE(accepts_the_items_of_another_body) {
   BodyStore body = resource_block();
   body.set("a", 1);
   body.add_items(Body().set("b", 2).block("lifecycle", {{"prevent_destroy", true}}).comment("c"));

@@ -15,7 +15,7 @@ std::string_view text_of(const Name& name) { return name.view(); }
 
 BOOST_AUTO_TEST_SUITE(name_test)
 
-BOOST_AUTO_TEST_CASE(are_made_from_text_of_every_kind) {
+BOOST_AUTO_TEST_CASE(accepts_every_string_type) {
   const std::string text = "ami";
   const char* pointer = "ami";
   BOOST_TEST(text_of("ami") == "ami");
@@ -24,7 +24,7 @@ BOOST_AUTO_TEST_CASE(are_made_from_text_of_every_kind) {
   BOOST_TEST(text_of(pointer) == "ami");
 }
 
-BOOST_AUTO_TEST_CASE(have_the_same_hash_however_they_come) {
+BOOST_AUTO_TEST_CASE(hashes_all_string_types_identically) {
   const std::string text = "instance_type";
   BOOST_TEST(Name("instance_type").hash() == Name(text).hash());
   BOOST_TEST(Name("instance_type").hash() != Name("instance_typf").hash());
@@ -36,8 +36,8 @@ BOOST_AUTO_TEST_CASE(literals_are_kept_by_reference) {
       (static_cast<const void*>(Name(literal).view().data()) == static_cast<const void*>(literal)));
 }
 
-BOOST_AUTO_TEST_CASE(of_the_grammar_are_listed) {
-  // A row that takes other names too must find its own: no name in it may look unlisted.
+BOOST_AUTO_TEST_CASE(grammar_names_are_listed) {
+  // The filter must have no false negatives for the names in open rows.
   const auto check = [](const auto& self, const grammar::BlockType& row, int levels) -> void {
     if (row.content != grammar::Content::closed) {
       for (const grammar::Argument& argument : row.arguments)
@@ -57,7 +57,7 @@ BOOST_AUTO_TEST_CASE(of_the_grammar_are_listed) {
   BOOST_TEST(Name("provisioner").is_listed());
 }
 
-BOOST_AUTO_TEST_CASE(of_providers_are_mostly_not) {
+BOOST_AUTO_TEST_CASE(most_provider_names_are_not_listed) {
   int listed = 0;
   for (int i = 0; i < 1000; ++i)
     listed += Name("attribute_" + std::to_string(i)).is_listed() ? 1 : 0;

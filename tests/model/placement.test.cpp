@@ -21,7 +21,7 @@ const BlockType& row_in(const BlockType& parent, std::string_view type,
 
 BOOST_AUTO_TEST_SUITE(placement)
 
-BOOST_AUTO_TEST_CASE(of_a_nested_block_decides_its_row) {
+BOOST_AUTO_TEST_CASE(the_parent_determines_the_row_of_a_nested_block) {
   BOOST_TEST((&row_in(grammar::resource_block, "lifecycle") == &grammar::resource_lifecycle_block));
   BOOST_TEST((&row_in(grammar::data_block, "lifecycle") == &grammar::data_lifecycle_block));
   BOOST_TEST((&row_in(grammar::resource_block, "dynamic", {"x"}) == &grammar::dynamic_block));
@@ -33,7 +33,7 @@ BOOST_AUTO_TEST_CASE(of_a_nested_block_decides_its_row) {
       (&row_in(grammar::resource_block, "provisioner", {"x"}) == &grammar::provisioner_block));
 }
 
-BOOST_AUTO_TEST_CASE(is_refused_where_there_is_none) {
+BOOST_AUTO_TEST_CASE(rejects_blocks_that_the_parent_does_not_allow) {
   BOOST_TEST(
       refuses([] { return &row_in(grammar::variable_block, "validations"); }, {"validation"}));
   BOOST_TEST(
@@ -45,7 +45,7 @@ BOOST_AUTO_TEST_CASE(is_refused_where_there_is_none) {
       refuses([] { return &row_in(grammar::resource_block, "a b"); }, {"a b", "identifier"}));
 }
 
-BOOST_AUTO_TEST_CASE(knows_what_may_stand_there_once) {
+BOOST_AUTO_TEST_CASE(identifies_blocks_that_may_appear_only_once) {
   const auto is_single = [](const grammar::BlockType& parent, std::string_view type) {
     return detail::is_single(*grammar::find_nested_block(parent, type));
   };
@@ -55,7 +55,7 @@ BOOST_AUTO_TEST_CASE(knows_what_may_stand_there_once) {
   BOOST_TEST(!is_single(grammar::check_block, "assert"));
 }
 
-BOOST_AUTO_TEST_CASE(excludes_neighbours) {
+BOOST_AUTO_TEST_CASE(rejects_mutually_exclusive_items) {
   const Block block("x", {}, Body().set("one", 1).block("two", {}).set("three", 3));
   const char* first = block.tape().at(block.items());
   const char* end = block.tape().at(block.tape().size());

@@ -341,7 +341,7 @@ BOOST_AUTO_TEST_CASE(messages_say_what_is_expected) {
              }).ends_with("expected a version constraint, such as >= 1.5 or ~> 5.0"));
   BOOST_TEST(resource_with("count", 1) == "(nothing was refused)");
   BOOST_TEST(refusal([] { Resource("t_x", "y").count(1).for_each(List{"a"}); }) ==
-             "for_each: it cannot be combined with count; Terraform takes only one of them");
+             "for_each: cannot be combined with count; use only one of them");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -31,15 +31,15 @@ BOOST_AUTO_TEST_CASE(finds_all_after_growing) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(tells_values_of_one_hash_apart) {
+BOOST_AUTO_TEST_CASE(distinguishes_values_with_the_same_hash) {
   OffsetIndex index;
   for (std::uint32_t i = 0; i < 200; ++i) index.insert(7, i);
   for (std::uint32_t i = 0; i < 200; ++i) BOOST_TEST(find(index, 7, i) == i);
   BOOST_TEST(find(index, 7, 200) == OffsetIndex::none);
 }
 
-BOOST_AUTO_TEST_CASE(finds_all_that_was_not_erased) {
-  // Few hashes, so that places run into each other and around the end.
+BOOST_AUTO_TEST_CASE(finds_the_remaining_values_after_erasing) {
+  // Use few distinct hashes so that probe sequences overlap and wrap around.
   OffsetIndex index;
   for (std::uint32_t i = 0; i < 300; ++i) index.insert(i % 7, i);
   for (std::uint32_t i = 0; i < 300; i += 3) index.erase(i % 7, i);

@@ -16,7 +16,7 @@ using tfpp::detail::text::KeyText;
 
 BOOST_AUTO_TEST_SUITE(detail_piece_encoder)
 
-BOOST_AUTO_TEST_CASE(keys_that_are_literals_are_pointed_to) {
+BOOST_AUTO_TEST_CASE(stores_literal_keys_as_pointers) {
   Tape tape;
   PieceEncoder pieces(tape, EncodeMode::any);
   pieces.key(KeyText::from_literal("literal"));
@@ -48,7 +48,7 @@ BOOST_AUTO_TEST_CASE(markers_matter_in_plain_text_only) {
   BOOST_CHECK_THROW(flags_of(EncodeMode::literal, expression), Error);
 }
 
-/// Whether `KeyCheck` refuses one of the keys `0`, `1`, ... up to `count`, or what comes last.
+/// Returns whether `KeyCheck` rejects `count` numbered keys followed by the given last key.
 bool refuses(int count, std::string_view last) {
   Tape tape;
   PieceEncoder pieces(tape, EncodeMode::any);
@@ -69,7 +69,7 @@ bool refuses(int count, std::string_view last) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(a_key_that_is_given_twice_is_refused) {
+BOOST_AUTO_TEST_CASE(rejects_duplicate_keys) {
   for (const int count : {1, 2, 10, 31, 32, 33, 200}) {
     BOOST_TEST(refuses(count, "0"));
     BOOST_TEST(refuses(count, std::to_string(count - 1)));

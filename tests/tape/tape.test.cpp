@@ -63,8 +63,8 @@ BOOST_AUTO_TEST_CASE(appends_its_own_bytes) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(appends_its_own_texts) {
-  // Such as a label of a block that becomes the value of one of its arguments.
+BOOST_AUTO_TEST_CASE(appends_its_own_strings) {
+  // This happens when a block's label is used as the value of one of its arguments.
   for (std::size_t before = 0; before < 300; ++before) {
     Tape tape;
     tape.append(text_node("a label"), "a label");
@@ -91,7 +91,7 @@ BOOST_AUTO_TEST_CASE(replaces_in_place) {
   BOOST_TEST(replaced(5, 1, std::string(1000, 'x')) == "01234" + std::string(1000, 'x') + "6789");
 }
 
-BOOST_AUTO_TEST_CASE(texts_stand_in_it_or_are_pointed_to) {
+BOOST_AUTO_TEST_CASE(stores_strings_inline_or_as_pointers) {
   Tape tape;
   static constexpr std::string_view elsewhere = "elsewhere";
   tape.append(text_node("here"), "here");
@@ -103,7 +103,7 @@ BOOST_AUTO_TEST_CASE(texts_stand_in_it_or_are_pointed_to) {
   BOOST_TEST((after_value(tape.at(second)) == tape.at(tape.size())));
 }
 
-BOOST_AUTO_TEST_CASE(finds_what_a_text_needs_when_it_comes) {
+BOOST_AUTO_TEST_CASE(detects_needed_escapes_when_appending) {
   Tape tape;
   const auto flags_of = [&](std::string_view text) {
     const std::size_t at = tape.size();
@@ -121,7 +121,7 @@ BOOST_AUTO_TEST_CASE(finds_what_a_text_needs_when_it_comes) {
   BOOST_TEST(tape.size() == size);
 }
 
-BOOST_AUTO_TEST_CASE(refuses_sizes_that_no_header_holds) {
+BOOST_AUTO_TEST_CASE(rejects_sizes_that_overflow_the_header) {
   BOOST_TEST(node_size(0xFFFFFFFFU) == 0xFFFFFFFFU);
   BOOST_CHECK_THROW(static_cast<void>(node_size(std::size_t{0x100000000U})), Error);
 }

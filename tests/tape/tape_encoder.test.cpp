@@ -22,7 +22,7 @@ void encode(Tape& tape, const ValueView& value, EncodeMode mode = EncodeMode::an
   detail::append_value(tape, mode, value);
 }
 
-/// What the node at the start of the tape holds, in native syntax.
+/// Returns the first value on the tape in native syntax.
 std::string printed(const char* node) {
   detail::text::ShortText out;
   detail::NativePrinter printer(out, Precedence::conditional);
@@ -39,7 +39,7 @@ std::string there_and_back(const ValueView& value, EncodeMode mode = EncodeMode:
 
 BOOST_AUTO_TEST_SUITE(detail_tape_encoder)
 
-BOOST_AUTO_TEST_CASE(values_are_told_as_they_were_given) {
+BOOST_AUTO_TEST_CASE(emits_stored_values_unchanged) {
   BOOST_TEST(there_and_back(nullptr) == "null");
   BOOST_TEST(there_and_back(true) == "true");
   BOOST_TEST(there_and_back(false) == "false");
@@ -60,7 +60,7 @@ BOOST_AUTO_TEST_CASE(keys_that_are_literals_are_not_copied) {
   BOOST_TEST(printed(literal.data()) == printed(copied.data()));
 }
 
-BOOST_AUTO_TEST_CASE(headers_know_size_and_depth) {
+BOOST_AUTO_TEST_CASE(headers_record_size_and_depth) {
   const std::vector<std::vector<int>> lists{{}, {1}};
   const auto check_depth = [](const ValueView& value, int depth) {
     Tape tape;
@@ -74,7 +74,7 @@ BOOST_AUTO_TEST_CASE(headers_know_size_and_depth) {
   check_depth({{"a", 1}, {"b", {{"c", lists}}}, {"d", {{"e", 1}}}}, 4);
 }
 
-BOOST_AUTO_TEST_CASE(depth_counts_what_is_open_around_a_value) {
+BOOST_AUTO_TEST_CASE(depth_includes_enclosing_values) {
   Tape tape;
   const auto check = [&](const ValueView& value) {
     BOOST_TEST(detail::append_value(tape, EncodeMode::any, value, detail::max_depth - 1) == 1);
@@ -108,14 +108,14 @@ BOOST_AUTO_TEST_CASE(finished_nodes_are_copied_as_a_whole) {
   BOOST_TEST(printed(whole.data()) == "[{ a = x }, { a = x }]");
 }
 
-BOOST_AUTO_TEST_CASE(modes_decide_about_expressions_and_markers) {
+BOOST_AUTO_TEST_CASE(the_mode_controls_expressions_and_markers) {
   BOOST_CHECK_THROW(there_and_back(expr("a"), EncodeMode::literal), Error);
   BOOST_CHECK_THROW(there_and_back({{expr("a"), 1}}, EncodeMode::literal), Error);
   BOOST_TEST(there_and_back("${a}", EncodeMode::literal) == R"("$${a}")");
   BOOST_TEST(there_and_back({{"${k}", "${a}"}}, EncodeMode::raw) == R"({ "${k}" = "${a}" })");
 }
 
-BOOST_AUTO_TEST_CASE(many_levels_are_kept_apart) {
+BOOST_AUTO_TEST_CASE(tracks_keys_separately_at_each_level) {
   // More levels than the encoder keeps inline, each with a key of the same name.
   const auto nest = [](ValueSink& sink) {
     for (int i = 0; i < 20; ++i) {

@@ -20,7 +20,7 @@ using detail::StringOutput;
 
 BOOST_AUTO_TEST_SUITE(json_writer)
 
-BOOST_AUTO_TEST_CASE(indents_by_two_spaces_a_level) {
+BOOST_AUTO_TEST_CASE(indents_by_two_spaces_per_level) {
   const auto framed = [](Layout layout) {
     StringOutput out(0);
     JsonWriter writer(out, {.layout = layout});
@@ -42,7 +42,7 @@ BOOST_AUTO_TEST_CASE(indents_by_two_spaces_a_level) {
   BOOST_TEST(framed(Layout::compact) == "{[{},[]]}");
 }
 
-// Deep indentation does not fit the room that a line usually takes.
+// Deep indentation exceeds the single wide store that most lines need.
 BOOST_AUTO_TEST_CASE(indents_deep_values) {
   Value deep = 1;
   for (int i = 0; i < 900; ++i) deep = i % 2 == 0 ? Value(List<1>{deep}) : Value{{"k", deep}};
@@ -79,7 +79,7 @@ BOOST_AUTO_TEST_CASE(writes_values_of_every_size_around_its_limits) {
 BOOST_AUTO_TEST_CASE(splits_only_bodies_that_need_it) {
   const auto s = [](int n) { return Body().set("n", n); };
   const Dynamic generated = Dynamic("s").for_each(List{1}).content({});
-  // Two types do not disturb each other.
+  // Different block types do not force a split.
   BOOST_TEST(written(Resource("t", "a")
                          .block("s", s(1))
                          .dynamic(generated)
@@ -93,7 +93,7 @@ BOOST_AUTO_TEST_CASE(splits_only_bodies_that_need_it) {
       written(Resource("t", "a").block("b", s(0)).block("b", split)) ==
       R"({"resource":{"t":{"a":{"b":[{"n":0},[{"dynamic":{"s":{"for_each":[1],"content":{}}},"s":{"n":1}},)"
       R"({"dynamic":{"s":{"for_each":[1],"content":{}}}}]]}}}})");
-  // Arguments and comments of a split body are there once.
+  // The arguments and comments of a split body are written only once.
   const std::string text = written(Resource("t", "a")
                                        .comment("c")
                                        .set("x", 1)

@@ -20,7 +20,7 @@ std::string expected(const Type& type, const Value& value) {
 
 BOOST_AUTO_TEST_SUITE(detail_variable_default)
 
-BOOST_AUTO_TEST_CASE(finds_what_cannot_become_a_primitive_type) {
+BOOST_AUTO_TEST_CASE(detects_mismatched_primitive_types) {
   BOOST_TEST(expected(types::number, "abc") == "a number");
   BOOST_TEST(expected(types::number, "") == "a number");
   BOOST_TEST(expected(types::number, true) == "a number");
@@ -31,7 +31,7 @@ BOOST_AUTO_TEST_CASE(finds_what_cannot_become_a_primitive_type) {
   BOOST_TEST(expected(types::string, {{"a", 1}}) == "text");
 }
 
-BOOST_AUTO_TEST_CASE(finds_what_cannot_become_a_collection_or_its_elements) {
+BOOST_AUTO_TEST_CASE(detects_mismatched_collections_and_elements) {
   BOOST_TEST(expected(types::list(types::string), "a") == "a list");
   BOOST_TEST(expected(types::set(types::string), {{"a", 1}}) == "a list");
   BOOST_TEST(expected(types::tuple({types::string}), "a") == "a list");
@@ -42,7 +42,7 @@ BOOST_AUTO_TEST_CASE(finds_what_cannot_become_a_collection_or_its_elements) {
              "true or false");
 }
 
-BOOST_AUTO_TEST_CASE(lets_pass_what_terraform_converts) {
+BOOST_AUTO_TEST_CASE(accepts_values_that_terraform_converts) {
   BOOST_TEST(expected(types::number, "-1.5e3").empty());
   BOOST_TEST(expected(types::number, nullptr).empty());
   BOOST_TEST(expected(types::bool_, "true").empty());
@@ -56,7 +56,7 @@ BOOST_AUTO_TEST_CASE(lets_pass_what_terraform_converts) {
   BOOST_TEST(expected(types::tuple({types::string}), List{1}).empty());
 }
 
-BOOST_AUTO_TEST_CASE(is_asked_when_a_variable_is_written) {
+BOOST_AUTO_TEST_CASE(checks_the_default_when_a_variable_is_written) {
   const auto text = [](const Variable& variable) { return to_json(Document().add(variable)); };
   const Variable count = Variable("n").type(types::number).default_("abc");
   BOOST_TEST(refuses([&] { return text(count); },

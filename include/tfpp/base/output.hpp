@@ -83,9 +83,9 @@ class StringOutput final : public Output {
 
 /// Buffers text and passes it in chunks to a function `void(const char*, std::size_t)`.
 template <class Write>
-class PieceOutput final : public Output {
+class ChunkOutput final : public Output {
  public:
-  explicit PieceOutput(Write& write) : write_(write), buffer_(piece, '\0') { rewind(); }
+  explicit ChunkOutput(Write& write) : write_(write), buffer_(chunk_size, '\0') { rewind(); }
 
   void flush() {
     if (at_ != buffer_.data())
@@ -94,7 +94,7 @@ class PieceOutput final : public Output {
   }
 
  private:
-  static constexpr std::size_t piece = 1U << 16;
+  static constexpr std::size_t chunk_size = 1U << 16;
 
   void rewind() noexcept {
     at_ = buffer_.data();

@@ -120,24 +120,24 @@ class PlainArray {
 /// ms to compile.
 template <class T, class Less>
 void sort(PlainArray<T>& items, const Less& less) {
-  constexpr std::size_t few = 8;
-  const auto at_most_all = [&](std::size_t at) { return at < items.size() ? at : items.size(); };
-  for (std::size_t start = 0; start < items.size(); start += few) {
-    for (std::size_t next = start + 1; next < at_most_all(start + few); ++next) {
+  constexpr std::size_t short_run = 8;
+  const auto clamp = [&](std::size_t at) { return at < items.size() ? at : items.size(); };
+  for (std::size_t start = 0; start < items.size(); start += short_run) {
+    for (std::size_t next = start + 1; next < clamp(start + short_run); ++next) {
       const T item = items[next];
       std::size_t to = next;
       for (; to != start && less(item, items[to - 1]); --to) items[to] = items[to - 1];
       items[to] = item;
     }
   }
-  if (items.size() <= few) return;
+  if (items.size() <= short_run) return;
   PlainArray<T> merged = items;
-  for (std::size_t run = few; run < items.size(); run *= 2) {
+  for (std::size_t run = short_run; run < items.size(); run *= 2) {
     for (std::size_t start = 0; start < items.size(); start += 2 * run) {
       std::size_t left = start;
-      std::size_t right = at_most_all(start + run);
+      std::size_t right = clamp(start + run);
       const std::size_t left_end = right;
-      const std::size_t right_end = at_most_all(start + 2 * run);
+      const std::size_t right_end = clamp(start + 2 * run);
       for (std::size_t to = start; to != right_end; ++to) {
         const bool take_right =
             left == left_end || (right != right_end && less(items[right], items[left]));

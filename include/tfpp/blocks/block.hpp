@@ -45,7 +45,7 @@ class Block : public FluentBody<Block> {
       if (const grammar::BlockType* row = grammar::find_block(*file, type)) return *row;
     }
     if (!detail::text::is_identifier(type))
-      detail::fail({"\"", type, "\" is not the type of a block: it is no identifier"});
+      detail::fail({"\"", type, "\" is not a valid block type; expected an identifier"});
     return grammar::provider_nested_block;
   }
 };

@@ -45,7 +45,7 @@ class Removed : public FluentBody<Removed> {
     const std::string_view address = detail::text_of(find_value("from"));
     if (detail::traversal_shape(address).indexes != 0) {
       detail::fail({detail::describe_with_place(tape().data()), ", from: ", address,
-                    " has an instance key; it must be a whole resource or module"});
+                    " has an instance key; expected a whole resource or module"});
     }
   }
 

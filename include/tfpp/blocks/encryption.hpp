@@ -152,10 +152,10 @@ class Encryption : public FluentBody<Encryption> {
   /// @param others The data sources that do not use the default settings.
   /// @throws Error if remote states are already configured.
   Encryption& remote_states(
-      const EncryptionTarget& usual, std::initializer_list<NamedEncryptionTarget> others = {},
+      const EncryptionTarget& defaults, std::initializer_list<NamedEncryptionTarget> others = {},
       const std::source_location& where = std::source_location::current()) TFPP_LIFETIMEBOUND {
     Body body;
-    body.block("default", usual.body(), where);
+    body.block("default", defaults.body(), where);
     for (const NamedEncryptionTarget& other : others)
       body.block("remote_state_data_source", {other.data_source}, other.target.body(), where);
     return block("remote_state_data_sources", body, where);

@@ -83,7 +83,9 @@ class MockProvider : public FluentBody<MockProvider>,
   /// Sets the directory that contains the mock data files; see `MockFile` (Terraform 1.7).
   ///
   ///     .source("./mocks")  // "source": "./mocks"
-  MockProvider& source(std::string_view folder) TFPP_LIFETIMEBOUND { return set("source", folder); }
+  MockProvider& source(std::string_view directory) TFPP_LIFETIMEBOUND {
+    return set("source", directory);
+  }
 
   /// Creates one configuration per element. Requires an alias (OpenTofu 1.11).
   ///

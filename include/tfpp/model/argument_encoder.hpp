@@ -56,8 +56,8 @@ struct InstanceNames {
       sink.text((node.flags & is_true) != 0 ? "true" : "false", false);
     } else if (node.tag != Tag::number) {
       throw Error(
-          "the elements of a list must be strings here: they are the keys of the instances. For "
-          "instances with more than a key use an object or a map");
+          "the elements of a list must be strings here, because they become instance keys; use an "
+          "object or a map to give each instance more data");
     } else if (text_of(element).find_first_of(".eE") == std::string_view::npos) {
       sink.text(text_of(element), false);
     } else {

@@ -41,7 +41,7 @@ class ArgumentIndex {
                                  const text::KeyText& name) const {
     if (!may_hold(name)) [[likely]]
       return none;
-    if (count_ > few) {
+    if (count_ > linear_search_limit) {
       const std::uint32_t at = index_.find(name.hash(), [&](std::uint32_t offset) {
         return text_of(tape.at(offset)) == name.view();
       });
@@ -56,9 +56,9 @@ class ArgumentIndex {
   void add(const Tape& tape, std::size_t items, const text::KeyText& name, std::size_t at) {
     see(name.hash());
     ++count_;
-    if (count_ == few + 1) {
+    if (count_ == linear_search_limit + 1) {
       rebuild(tape, items, at);
-    } else if (count_ > few) {
+    } else if (count_ > linear_search_limit) {
       index_.insert(name.hash(), node_size(at));
     }
   }
@@ -78,7 +78,7 @@ class ArgumentIndex {
   /// Reindexes the arguments up to and including offset `last`. Call this after items have moved.
   void rebuild(const Tape& tape, std::size_t items, std::size_t last = none) {
     index_.clear();
-    if (count_ <= few) return;
+    if (count_ <= linear_search_limit) return;
     const char* end = tape.at(tape.size());
     for (const char* item = tape.at(items); item != end; item = after_item(item)) {
       const auto at = static_cast<std::size_t>(item - tape.data());
@@ -89,7 +89,7 @@ class ArgumentIndex {
 
  private:
   /// Bodies with more arguments than this get a hash table.
-  static constexpr std::uint32_t few = 48;
+  static constexpr std::uint32_t linear_search_limit = 48;
 
   void see(std::uint32_t hash) noexcept {
     const std::uint32_t bit = hash & 127U;

@@ -105,7 +105,7 @@ class BlockTree {
   [[nodiscard]] std::uint32_t find_child(const char* base, std::uint32_t parent, std::uint32_t hash,
                                          std::string_view text) const {
     if (nodes_.empty()) return none;
-    if (nodes_[parent].children > few_children) {
+    if (nodes_[parent].children > linear_search_limit) {
       return index_.find(mix(parent, hash), [&](std::uint32_t id) {
         return nodes_[id].parent == parent && matches(base, id, hash, text);
       });
@@ -126,7 +126,7 @@ class BlockTree {
   }
 
   /// Nodes with more children than this use the hash index.
-  static constexpr std::uint32_t few_children = 8;
+  static constexpr std::uint32_t linear_search_limit = 8;
 
   template <class F>
   static void for_each_key(const char* block, const F& f) {
@@ -148,16 +148,16 @@ class BlockTree {
   std::uint32_t find_or_add_child(const char* base, std::uint32_t parent, const char* key,
                                   std::string_view text) {
     const std::uint32_t hash = text::hash(text);
-    const auto place = static_cast<std::size_t>(key - base);
-    if (nodes_[parent].children > few_children) {
+    const auto offset = static_cast<std::size_t>(key - base);
+    if (nodes_[parent].children > linear_search_limit) {
       const std::uint32_t child = index_.find_or_insert(
           mix(parent, hash), static_cast<std::uint32_t>(nodes_.size()), [&](std::uint32_t id) {
             return nodes_[id].parent == parent && matches(base, id, hash, text);
           });
-      return child != none ? child : append_child(parent, hash, place);
+      return child != none ? child : append_child(parent, hash, offset);
     }
     const std::uint32_t child = find_child(base, parent, hash, text);
-    return child != none ? child : add_child(parent, hash, place);
+    return child != none ? child : add_child(parent, hash, offset);
   }
 
   [[nodiscard]] bool matches(const char* base, std::uint32_t id, std::uint32_t hash,
@@ -188,12 +188,12 @@ class BlockTree {
   std::uint32_t add_child(std::uint32_t parent, std::uint32_t hash, std::size_t key) {
     const std::uint32_t id = append_child(parent, hash, key);
     const Node& node = nodes_[parent];
-    if (node.children == few_children + 1) {
+    if (node.children == linear_search_limit + 1) {
       for (std::uint32_t child = node.first_child; child != none;
            child = nodes_[child].next_sibling) {
         index_.insert(mix(parent, nodes_[child].hash), child);
       }
-    } else if (node.children > few_children) {
+    } else if (node.children > linear_search_limit) {
       index_.insert(mix(parent, hash), id);
     }
     return id;

@@ -65,7 +65,7 @@ class BodyStore : public ExpressionOperators {
     std::swap(arguments_, other.arguments_);
     std::swap(depth_, other.depth_);
     std::swap(generates_, other.generates_);
-    std::swap(unsettled_, other.unsettled_);
+    std::swap(needs_validation_, other.needs_validation_);
   }
 
   BodyStore(const grammar::BlockType& row, const Name& type, Labels labels,
@@ -92,7 +92,7 @@ class BodyStore : public ExpressionOperators {
     set_next_of_block(copy.tape_.at(0), 0);
     copy.take_items(block + copy.items_, end);
     copy.depth_ = items_depth(block + copy.items_, end);
-    copy.unsettled_ = true;
+    copy.needs_validation_ = true;
     return copy;
   }
 
@@ -103,7 +103,7 @@ class BodyStore : public ExpressionOperators {
     BodyStore copy(*row_);
     copy.take_items(tape.data(), tape.at(tape.size()));
     copy.depth_ = items_depth(tape.data(), tape.at(tape.size()));
-    copy.unsettled_ = true;
+    copy.needs_validation_ = true;
     return copy;
   }
 
@@ -198,8 +198,8 @@ class BodyStore : public ExpressionOperators {
       append_block_head(tape_, row, type.key(), labels, where);
       if (body.generates_) mark_generating(tape_.at(at));
       tape_.append(body.tape_.at(body.items_), body.tape_.size() - body.items_);
-      const bool settled = &row == &grammar::provider_nested_block && !body.unsettled_;
-      finish_nested(at, row, type, body.depth_, settled);
+      const bool validated = &row == &grammar::provider_nested_block && !body.needs_validation_;
+      finish_nested(at, row, type, body.depth_, validated);
     });
   }
 
@@ -230,7 +230,7 @@ class BodyStore : public ExpressionOperators {
         seen |= bit;
         try {
           const bool is_listed = Name::is_listed(name.hash());
-          if (is_listed) unsettled_ = true;
+          if (is_listed) needs_validation_ = true;
           const std::uint16_t own =
               append_argument(tape_, row, name, is_listed, argument.value, items);
           if (depth < own) depth = own;
@@ -274,7 +274,7 @@ class BodyStore : public ExpressionOperators {
   static void check_body(const char* value) {
     const Node node = read_node(value);
     if (node.tag != Tag::object)
-      throw Error("a nested block is made of an object, whose members are its arguments");
+      throw Error("expected an object whose members are the arguments of the nested block");
     const char* end = after_value(value);
     for (const char* key = value + sizeof node; key != end; key = after_value(after_value(key))) {
       if (read_node(key).tag != Tag::text) name_is_expression();
@@ -287,8 +287,7 @@ class BodyStore : public ExpressionOperators {
     name_is_expression();
   }
   [[noreturn]] static void name_is_expression() {
-    throw Error(
-        "the name of an argument must be text; an expression can be the key of an object only");
+    throw Error("an argument name must be a string; only object keys can be expressions");
   }
 
   /// Adds a copy of a separately built block.
@@ -339,15 +338,15 @@ class BodyStore : public ExpressionOperators {
       for (const char* item = tape_.at(at); item != tape_.at(tape_.size());
            item = after_item(item)) {
         const Tag tag = read_node(item).tag;
-        if (tag == Tag::block && !is_first) refuse_argument_beside(text_of(type_of_block(item)));
+        if (tag == Tag::block && !is_first) check_no_argument_named(text_of(type_of_block(item)));
         if (tag != Tag::argument) continue;
         const Name name(text_of(item));
         const auto own = static_cast<std::size_t>(item - tape_.data());
-        if (!is_first && find_block(name.view()) != npos) fail_set_beside_block(name.view());
+        if (!is_first && find_block(name.view()) != npos) fail_block_exists(name.view());
         if (const std::size_t found = find_argument(name); found < own) fail_twice(name.view());
         arguments_.add(tape_, items_, name.key(), own);
       }
-      if (!body.unsettled_) return;
+      if (!body.needs_validation_) return;
       // A standalone body did not know which lists to wrap in `toset`, so wrap them now.
       for (const grammar::Argument& argument : row_->arguments) {
         const char* value =
@@ -440,9 +439,9 @@ class BodyStore : public ExpressionOperators {
           return replace_argument(existing, name, value);
         }
         if (arguments_.may_be_block(name.key()) && find_block(name.view()) != npos)
-          fail_set_beside_block(name.view());
+          fail_block_exists(name.view());
       }
-      if (name.is_listed()) unsettled_ = true;
+      if (name.is_listed()) needs_validation_ = true;
       note_depth(append_argument(tape_, *row_, name.key(), name.is_listed(), value, items_));
       arguments_.add(tape_, items_, name.key(), size);
     } catch (...) {
@@ -496,19 +495,21 @@ class BodyStore : public ExpressionOperators {
     fail({"the argument ", name, " is set twice"});
   }
 
-  [[noreturn]] static void fail_set_beside_block(std::string_view name) {
-    fail({"there is a nested block \"", name,
-          "\" already, and JSON has one key for both; add further blocks with block(\"", name,
-          "\", ...), or remove it with erase_blocks(\"", name, "\") before you set the argument"});
+  [[noreturn]] static void fail_block_exists(std::string_view name) {
+    fail({"a nested block \"", name,
+          "\" already exists and would share its JSON key with this argument; add more blocks with "
+          "block(\"",
+          name, "\", ...), or remove it with erase_blocks(\"", name,
+          "\") before setting the argument"});
   }
-  void refuse_argument_beside(std::string_view type) const {
-    if (find_argument(Name(type)) != npos) fail_block_beside_argument(type);
+  void check_no_argument_named(std::string_view type) const {
+    if (find_argument(Name(type)) != npos) fail_argument_exists(type);
   }
-  [[noreturn]] static void fail_block_beside_argument(std::string_view type) {
+  [[noreturn]] static void fail_argument_exists(std::string_view type) {
     fail({"the argument \"", type,
-          "\" is set already, and JSON has one key for both; a block can be added to it only if it "
-          "is an object or a list of objects: add the first one with block(\"",
-          type, "\", ...) too, or erase(\"", type, "\") before"});
+          "\" is already set and would share its JSON key with this block, but its value is not an "
+          "object or a list of objects; add every block with block(\"",
+          type, "\", ...), or call erase(\"", type, "\") first"});
   }
 
   /// Returns the offset of the first nested block of `type`, or `npos`. Linear in the number of
@@ -537,7 +538,7 @@ class BodyStore : public ExpressionOperators {
     if (existing == npos) return false;
     const char* value = value_of_argument(tape_.at(existing));
     if (read_node(value).tag != Tag::null && !may_be_blocks(value))
-      fail_block_beside_argument(type.view());
+      fail_argument_exists(type.view());
     // Copy the value, because growing the tape may move it.
     const Value before(Stored{value});
     replace_argument(existing, type,
@@ -555,7 +556,7 @@ class BodyStore : public ExpressionOperators {
       return;
     }
     const std::size_t at = tape_.size();
-    if (name.is_listed()) unsettled_ = true;
+    if (name.is_listed()) needs_validation_ = true;
     note_depth(append_checked_argument(tape_, *row_, name.key(), name.is_listed(), value, items_));
     move_last_to(existing, at);
   }
@@ -646,15 +647,15 @@ class BodyStore : public ExpressionOperators {
   /// Completes the block that extends from `at` to the end of the tape.
   /// @param validated Whether its items have already been validated against `row`.
   void finish_nested(std::size_t at, const grammar::BlockType& row, const Name& type,
-                     std::uint16_t depth, bool settled = true) {
+                     std::uint16_t depth, bool validated = true) {
     if (depth + 1 > max_depth)
       fail({"blocks are nested more than ", std::to_string(max_depth), " deep"});
     Node node = read_node(tape_.at(at));
     node.size = node_size(tape_.size() - at - sizeof node);
     write_node(tape_.at(at), node);
-    if (!settled) adopt_row(tape_.at(at), row);
+    if (!validated) adopt_row(tape_.at(at), row);
     if (&row != &grammar::provider_nested_block && last_block_ != npos) {
-      check_neighbours(*row_, tape_.at(items_), tape_.at(first_block_), tape_.at(at));
+      check_siblings(*row_, tape_.at(items_), tape_.at(first_block_), tape_.at(at));
     }
     note_depth(static_cast<std::uint16_t>(depth + 1));
     if (&row == &grammar::dynamic_block) note_generated_blocks();
@@ -699,7 +700,7 @@ class BodyStore : public ExpressionOperators {
   std::uint16_t depth_ = 0;
   bool generates_ = false;
   /// Whether some arguments may be read differently depending on the block that receives this body.
-  bool unsettled_ = false;
+  bool needs_validation_ = false;
   /// Whether views of this body may exist.
   mutable bool is_read_ = false;
   ArgumentIndex arguments_{};

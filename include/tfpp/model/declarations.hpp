@@ -102,7 +102,7 @@ class Declarations {
   /// Returns the entry of the block that declares `name`, or `BlockTree::none`. Names are spelled
   /// as in messages, such as `locals value "x"`.
   [[nodiscard]] std::uint32_t find(std::string_view name) const {
-    const std::uint32_t at = place_of(name);
+    const std::uint32_t at = offset_of(name);
     if (at == OffsetIndex::none) return BlockTree::none;
     std::uint32_t entry = 0;
     std::memcpy(&entry, after_value(names_.at(at)), sizeof entry);
@@ -165,13 +165,13 @@ class Declarations {
   }
 
   /// Returns the offset of `name` in `names_`, or `OffsetIndex::none`.
-  [[nodiscard]] std::uint32_t place_of(std::string_view name) const {
+  [[nodiscard]] std::uint32_t offset_of(std::string_view name) const {
     return index_.find(text::hash(name),
-                       [&](std::uint32_t place) { return text_of(names_.at(place)) == name; });
+                       [&](std::uint32_t offset) { return text_of(names_.at(offset)) == name; });
   }
   /// Removes `name` from the index if `entry` declares it. Its bytes remain in `names_`.
   void remove(std::string_view name, std::uint32_t entry) {
-    if (find(name) == entry) index_.erase(text::hash(name), place_of(name));
+    if (find(name) == entry) index_.erase(text::hash(name), offset_of(name));
   }
   void add(std::string_view name, std::uint32_t entry) {
     if (find(name) != BlockTree::none) return;

@@ -77,13 +77,13 @@ inline bool is_split(const char* block) {
 
 /// Returns whether `generated`, the value of a `dynamic` property, generates a block type that is
 /// also a key of the members in [first, end).
-inline bool generates_beside(const char* generated, const char* first, const char* end) {
+inline bool generates_sibling_type(const char* generated, const char* first, const char* end) {
   const Node node = read_node(generated);
   if (node.tag != Tag::list && node.tag != Tag::object) return false;
   const char* const last = after_value(generated, node);
   for (const char* p = generated + sizeof node; p != last; p = after_value(p)) {
     if (node.tag == Tag::list) {
-      if (generates_beside(p, first, end)) return true;
+      if (generates_sibling_type(p, first, end)) return true;
       continue;
     }
     for (const char* key = first; key != end; key = after_value(after_value(key))) {
@@ -99,7 +99,7 @@ inline bool generates_beside(const char* generated, const char* first, const cha
 inline bool may_order_blocks(const char* first, const char* end) {
   for (const char* key = first; key != end; key = after_value(after_value(key))) {
     if (text_of(key) == grammar::dynamic_block.name &&
-        generates_beside(after_value(key), first, end))
+        generates_sibling_type(after_value(key), first, end))
       return true;
   }
   return false;

@@ -32,9 +32,9 @@ inline const grammar::BlockType& nested_row(const grammar::BlockType& parent, co
     }
   }
   const grammar::BlockType* row = grammar::unlisted_block(parent);
-  const bool refused = !unlisted && (grammar::is_reserved(parent, type.view()) ||
-                                     grammar::find_argument(parent, type.view()) != nullptr);
-  if (row == nullptr || refused) fail_unknown(parent, "block", type.view());
+  const bool reserved = !unlisted && (grammar::is_reserved(parent, type.view()) ||
+                                      grammar::find_argument(parent, type.view()) != nullptr);
+  if (row == nullptr || reserved) fail_unknown(parent, "block", type.view());
   check_name(*row, type.view(), type.key().is_identifier());
   return *row;
 }
@@ -50,7 +50,7 @@ inline void check_occurrence(const char* first_block, const char* block) {
   const std::string_view type = text_of(type_of_block(block));
   for (const char* item = first_block; item != block; item = after_item(item)) {
     if (!is_block_of(item, type)) continue;
-    fail({"Terraform takes one ", type, " block here; there are two, made at ",
+    fail({"only one ", type, " block is allowed here, but there are two, created at ",
           to_text(read_head(item).where), " and at ", to_text(read_head(block).where)});
   }
 }
@@ -65,7 +65,7 @@ inline void check_excludes(std::string_view excludes, const char* first, const c
                             ? is_block_of(item, word)
                             : node.tag == Tag::argument && text_of(item, node) == word;
       if (same) {
-        fail({"it cannot be combined with ", word, "; Terraform takes only one of them"});
+        fail({"cannot be combined with ", word, "; use only one of them"});
       }
     }
   }
@@ -73,8 +73,8 @@ inline void check_excludes(std::string_view excludes, const char* first, const c
 
 /// Throws if `block` conflicts with an earlier item or repeats a block that may appear only once.
 /// `first` is the body's first item, and `first_block` is its first block.
-inline void check_neighbours(const grammar::BlockType& parent, const char* first,
-                             const char* first_block, const char* block) {
+inline void check_siblings(const grammar::BlockType& parent, const char* first,
+                           const char* first_block, const char* block) {
   const grammar::NestedBlock* place =
       grammar::find_nested_block(parent, text_of(type_of_block(block)));
   if (place == nullptr) return;
@@ -160,7 +160,7 @@ inline void adopt_items(char* first, const char* end, const grammar::BlockType& 
       const std::string_view type = text_of(type_of_block(item));
       const grammar::BlockType& nested = nested_row(row, Name(type), {labels, node.aux});
       check_labels(nested, type, {labels, node.aux});
-      check_neighbours(row, first, first_block, item);
+      check_siblings(row, first, first_block, item);
       adopt_row(item, nested);
     } catch (const Error& error) {
       fail({describe_with_place(item), ": ", error.what()});

@@ -130,19 +130,19 @@ class KeyCheck {
   /// objects.
   void add(const Tape& tape, std::size_t at, std::uint32_t hash) {
     const std::uint64_t bit = std::uint64_t{1} << (hash & 63U);
-    if (++count_ <= few && (seen_ & bit) != 0) [[unlikely]]
+    if (++count_ <= linear_search_limit && (seen_ & bit) != 0) [[unlikely]]
       compare(tape, at);
     seen_ |= bit;
   }
 
   /// Checks the keys of a large object. Call this after the last member has been appended.
   void finish(const Tape& tape) const {
-    if (count_ > few) [[unlikely]]
+    if (count_ > linear_search_limit) [[unlikely]]
       sort(tape);
   }
 
  private:
-  static constexpr std::uint32_t few = 32;
+  static constexpr std::uint32_t linear_search_limit = 32;
 
   [[gnu::noinline]] void compare(const Tape& tape, std::size_t at) const {
     for (const char* p = tape.at(first_key_); p != tape.at(at); p = after_value(after_value(p))) {
@@ -162,7 +162,7 @@ class KeyCheck {
   }
 
   [[noreturn]] static void fail(std::string_view name) {
-    detail::fail({"the object key \"", name, "\" is given twice; Terraform refuses that"});
+    detail::fail({"the object key \"", name, "\" appears twice; keys must be unique"});
   }
 
   std::size_t first_key_;

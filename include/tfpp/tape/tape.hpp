@@ -107,15 +107,15 @@ class SpareBuffers {
     }
     /// Caches `buffer`, or frees it if the stack is full.
     void put(Buffer buffer) noexcept {
-      if (count_ == most) return std::free(buffer.data);
+      if (count_ == limit) return std::free(buffer.data);
       buffers_[count_++] = buffer;
     }
     /// Returns a cached buffer, or a null buffer if the stack is empty.
     Buffer take() noexcept { return count_ == 0 ? Buffer{} : buffers_[--count_]; }
 
    private:
-    static constexpr std::size_t most = 4;
-    Buffer buffers_[most];
+    static constexpr std::size_t limit = 4;
+    Buffer buffers_[limit];
     std::size_t count_ = 0;
   };
 
@@ -293,7 +293,7 @@ class Tape {
 };
 
 [[noreturn]] inline void fail_too_large() {
-  throw Error("a value or block of more than 4 GiB is not supported");
+  throw Error("a value or block larger than 4 GiB is not supported");
 }
 
 /// Narrows `bytes` to the size field of a node. Throws `Error` if it does not fit.

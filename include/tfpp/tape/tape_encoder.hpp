@@ -87,7 +87,7 @@ inline void finish_compound(Tape& tape, std::size_t header, std::uint16_t depth)
 
 /// Returns whether the value at `node` can be copied byte for byte. Raw values are valid in every
 /// mode. Other values must be encoded again unless the mode is `any`.
-inline bool suits(EncodeMode mode, const char* node) noexcept {
+inline bool can_copy_node(EncodeMode mode, const char* node) noexcept {
   return mode == EncodeMode::any || (read_node(node).flags & verbatim) != 0;
 }
 
@@ -102,7 +102,7 @@ class TapeEncoder final : public ValueSink {
   TapeEncoder(const TapeEncoder&) = delete;
   TapeEncoder& operator=(const TapeEncoder&) = delete;
   ~TapeEncoder() {
-    if (frames_ != few_frames_) delete[] frames_;
+    if (frames_ != inline_frames_) delete[] frames_;
   }
 
   /// Appends `value`, which must emit exactly one value, and returns its nesting depth.
@@ -161,7 +161,7 @@ class TapeEncoder final : public ValueSink {
   }
 
   bool stored_node(const char* node) override {
-    if (!suits(pieces_.mode(), node)) return false;
+    if (!can_copy_node(pieces_.mode(), node)) return false;
     begin_value();
     note_depth(depth_of(node));
     tape_.append(node, static_cast<std::size_t>(after_value(node) - node));
@@ -174,11 +174,13 @@ class TapeEncoder final : public ValueSink {
     KeyCheck keys;
     std::uint16_t depth;  // of the deepest element so far
     Tag tag;
-    bool key_came;  // and its value is due
+    bool expects_value;  // a key was emitted, but not its value
   };
 
   [[noreturn]] static void fail_emission() {
-    throw Error("emit_value must emit exactly one value: brackets closed, a value after each key");
+    throw Error(
+        "emit_value must emit exactly one value; close every list and object, and emit a value "
+        "after each key");
   }
 
   void begin_value() {
@@ -187,24 +189,24 @@ class TapeEncoder final : public ValueSink {
         fail_emission();
       has_value_ = true;
     } else if (Frame& frame = top(); frame.tag == Tag::object) {
-      if (!frame.key_came) [[unlikely]]
+      if (!frame.expects_value) [[unlikely]]
         fail_emission();
-      frame.key_came = false;
+      frame.expects_value = false;
     }
   }
 
   void begin_key() {
-    if (open_ == 0 || top().tag != Tag::object || top().key_came) [[unlikely]]
+    if (open_ == 0 || top().tag != Tag::object || top().expects_value) [[unlikely]]
       fail_emission();
-    top().key_came = true;
+    top().expects_value = true;
   }
 
   /// Values nested deeper than this allocate their frames on the heap.
-  static constexpr std::size_t few_depth = 8;
+  static constexpr std::size_t inline_depth = 8;
 
-  void use_many_frames() {
+  void move_frames_to_heap() {
     auto* const frames = new Frame[max_depth];
-    for (std::size_t i = 0; i < few_depth; ++i) frames[i] = few_frames_[i];
+    for (std::size_t i = 0; i < inline_depth; ++i) frames[i] = inline_frames_[i];
     frames_ = frames;
   }
 
@@ -213,14 +215,14 @@ class TapeEncoder final : public ValueSink {
   void open(Tag tag) {
     begin_value();
     if (outer_ + open_ == max_depth) fail_depth();
-    if (open_ == few_depth && frames_ == few_frames_) use_many_frames();
+    if (open_ == inline_depth && frames_ == inline_frames_) move_frames_to_heap();
     const std::size_t header = tape_.size();
     frames_[open_++] = Frame{header, KeyCheck(header + sizeof(Node)), 0, tag, false};
     tape_.append(Node{tag, pieces_.raw_flag(), 0, 0});
   }
 
   void close(Tag tag) {
-    if (open_ == 0 || top().tag != tag || top().key_came) [[unlikely]]
+    if (open_ == 0 || top().tag != tag || top().expects_value) [[unlikely]]
       fail_emission();
     const auto depth = static_cast<std::uint16_t>(top().depth + 1);
     finish_compound(tape_, top().header, depth);
@@ -238,8 +240,8 @@ class TapeEncoder final : public ValueSink {
   std::size_t outer_;
   std::size_t open_ = 0;
   bool has_value_ = false;
-  Frame few_frames_[few_depth];
-  Frame* frames_ = few_frames_;
+  Frame inline_frames_[inline_depth];
+  Frame* frames_ = inline_frames_;
 };
 
 template <bool Expressions>
@@ -301,7 +303,7 @@ template <bool Expressions>
 std::uint16_t append_compound(Tape& tape, EncodeMode mode, const BasicView<Expressions>& value,
                               std::size_t outer) {
   if (const auto* members = value.as_members()) return append_object(tape, mode, *members, outer);
-  if (const char* node = value.as_stored(); node != nullptr && suits(mode, node)) {
+  if (const char* node = value.as_stored(); node != nullptr && can_copy_node(mode, node)) {
     check_not_moved_from(node);
     const std::uint16_t depth = depth_of(node);
     if (outer + depth > max_depth) fail_depth();

@@ -42,7 +42,7 @@ class JsonValueWriter {
         line_(pretty_ ? 1 : 0),
         order_(options.order),
         target_(options.target),
-        demands_(!options.override_file) {
+        checks_required_(!options.override_file) {
     std::uint8_t reading = 0;
     for (Form& form : forms_) form = form_of(static_cast<grammar::Reading>(reading++));
   }
@@ -130,7 +130,7 @@ class JsonValueWriter {
 
   /// Returns the space that `put_piece` needs in addition to `frame_room`.
   static std::size_t piece_room(Node node) noexcept {
-    return node.size < direct ? node.size : direct;
+    return node.size < chunk_size ? node.size : chunk_size;
   }
 
   /// Writes a value that needs neither brackets nor escapes, and advances `value` past it. Returns
@@ -140,13 +140,13 @@ class JsonValueWriter {
     const char* const at = value;
     value = at + sizeof node + node.size;
     if (node.tag == Tag::text) {
-      const bool trouble = (node.flags & static_cast<unsigned>(form) & needs) != 0;
-      if (!trouble && node.size <= direct) [[likely]]
+      const bool needs_escaping = (node.flags & static_cast<unsigned>(form) & needs) != 0;
+      if (!needs_escaping && node.size <= chunk_size) [[likely]]
         return put_quoted(out, at, node);
     }
     switch (node.tag) {
       case Tag::expression: {
-        if ((node.flags & text::json_escape) != 0 || node.size > direct ||
+        if ((node.flags & text::json_escape) != 0 || node.size > chunk_size ||
             (static_cast<unsigned>(form) & no_expressions) != 0) [[unlikely]]
           break;
         if (form != Form::live || (node.flags & is_template) != 0) return put_quoted(out, at, node);
@@ -154,7 +154,7 @@ class JsonValueWriter {
         return put_word(put_characters(out, at, node), "}\"");
       }
       case Tag::number: {
-        if (node.size > direct) [[unlikely]]
+        if (node.size > chunk_size) [[unlikely]]
           break;
         return put_characters(out, at, node);
       }
@@ -351,11 +351,11 @@ class JsonValueWriter {
 
   void append_escaped(std::string_view text) {
     while (!text.empty()) {
-      std::size_t length = text.size() < direct ? text.size() : direct;
+      std::size_t length = text.size() < chunk_size ? text.size() : chunk_size;
       // Do not split a code point.
       while (length < text.size() && (static_cast<unsigned char>(text[length]) & 0xC0U) == 0x80U)
         --length;
-      const std::string_view piece = text.substr(0, length == 0 ? direct : length);
+      const std::string_view piece = text.substr(0, length == 0 ? chunk_size : length);
       out_.advance(text::write_json_escaped(out_.reserve(piece.size() * text::json_growth), piece));
       text.remove_prefix(piece.size());
     }
@@ -367,8 +367,9 @@ class JsonValueWriter {
   }
 
   [[noreturn]] void fail_undecided(std::string_view text) const {
-    fail("whether Terraform reads a template here depends on product and version: `", text,
-         "` would mean different things. Write it without ${ and %{, or set WriteOptions::target");
+    fail("the meaning of `", text,
+         "` depends on product and version, because only some read a template here; use a plain "
+         "string without ${ and %{, or set WriteOptions::target");
   }
 
   [[noreturn]] void fail(std::string_view what, std::string_view text,
@@ -387,7 +388,7 @@ class JsonValueWriter {
   }
 
   /// Returns whether blocks must contain everything that Terraform requires.
-  [[nodiscard]] bool demands() const noexcept { return demands_; }
+  [[nodiscard]] bool checks_required() const noexcept { return checks_required_; }
   [[nodiscard]] bool is_pretty() const noexcept { return pretty_; }
   [[nodiscard]] Order order() const noexcept { return order_; }
   [[nodiscard]] Output& out() noexcept { return out_; }
@@ -406,7 +407,7 @@ class JsonValueWriter {
   }
 
   /// Longer strings are written in chunks of this size, which bounds each reservation.
-  static constexpr std::size_t direct = 4096;
+  static constexpr std::size_t chunk_size = 4096;
   static constexpr unsigned needs = text::json_escape | text::template_escape;
 
   Output& out_;
@@ -415,7 +416,7 @@ class JsonValueWriter {
   std::size_t line_;
   Order order_;
   std::optional<Target> target_;
-  bool demands_;
+  bool checks_required_;
   Form forms_[32] = {};
   const char* block_ = nullptr;
   std::string_view argument_{};

@@ -83,9 +83,9 @@ class JsonWriter : public JsonValueWriter {
     const BlockHead head = read_head(block);
     const char* const outer = enter_block(block);
     const char* const around = std::exchange(around_, outer);
-    if (head.row->is_demanding && demands()) [[unlikely]]
+    if (head.row->is_demanding && checks_required()) [[unlikely]]
       check_complete(block, head, outer, around);
-    if (head.row == &grammar::variable_block && demands()) [[unlikely]]
+    if (head.row == &grammar::variable_block && checks_required()) [[unlikely]]
       check_default(block, head);
     write_body(block + head.items, after_item(block));
     around_ = around;
@@ -142,18 +142,17 @@ class JsonWriter : public JsonValueWriter {
       std::string names = joined({"\"", name, "\""});
       while (!others.empty()) names += joined({" or \"", grammar::take_word(others), "\""});
       detail::fail({describe_with_place(block), outer != nullptr ? " in " : "",
-                    outer != nullptr ? describe_block(outer) : "", ": Terraform demands the ", what,
-                    " ", names,
-                    " here; add it (WriteOptions::override_file accepts blocks of an override file "
-                    "without it)"});
+                    outer != nullptr ? describe_block(outer) : "", ": missing required ", what, " ",
+                    names,
+                    "; add it, or set WriteOptions::override_file if this is an override file"});
     };
     for_each_missing(
         *head.row, block + head.items, after_item(block),
         [&](const grammar::Argument& argument) {
           fail_missing("argument", argument.name, argument.excludes);
         },
-        [&](const grammar::NestedBlock& place) {
-          fail_missing("nested block", place.type->name, {});
+        [&](const grammar::NestedBlock& nested) {
+          fail_missing("nested block", nested.type->name, {});
         });
   }
   /// Throws if the default of a variable cannot be converted to the variable's type.
@@ -301,7 +300,7 @@ class JsonWriter : public JsonValueWriter {
           for (std::size_t i = 0; i < count_; ++i) {
             if (same_type(types_[i], this_type)) return false;
           }
-          if (count_ == most) return false;
+          if (count_ == limit) return false;
           types_[count_++] = this_type;
         }
         type = this_type;
@@ -320,7 +319,7 @@ class JsonWriter : public JsonValueWriter {
     }
 
    private:
-    static constexpr std::size_t most = 8;
+    static constexpr std::size_t limit = 8;
 
     static bool same_type(const char* a, const char* b) noexcept {
       const std::string_view x = text_of(a);
@@ -328,7 +327,7 @@ class JsonWriter : public JsonValueWriter {
       return x.data() == y.data() ? x.size() == y.size() : x == y;
     }
 
-    const char* types_[most];
+    const char* types_[limit];
     std::size_t count_ = 0;
   };
 
@@ -547,8 +546,9 @@ class JsonWriter : public JsonValueWriter {
     }
     const char* first = base + tree.entry(node.first_entry).block;
     if (node.first_child != BlockTree::none) {
-      detail::fail({describe_with_place(first), ": blocks of one type stand in JSON by their ",
-                    "labels, so all in a body must have as many"});
+      detail::fail({describe_with_place(first),
+                    ": all blocks of one type in a body must have the same number of labels, "
+                    "because JSON nests them by label"});
     }
     // If order matters across labels, write an array with one labeled object per block.
     const bool by_label = read_head(first).row->ordered && read_node(first).aux != 0;

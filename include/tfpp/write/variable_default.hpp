@@ -32,7 +32,7 @@ inline std::string_view expected_instead(std::string_view type, const char* valu
   const bool is_list = node.tag == Tag::list;
   const bool is_object = node.tag == Tag::object;
   const grammar::TypeKeyword word = grammar::type_keyword(type);
-  if (word == grammar::TypeKeyword::string) return is_list || is_object ? "text" : "";
+  if (word == grammar::TypeKeyword::string) return is_list || is_object ? "a string" : "";
   if (word == grammar::TypeKeyword::number) {
     const bool fits =
         node.tag == Tag::number || (node.tag == Tag::text && looks_numeric(text_of(value, node)));
