@@ -19,14 +19,14 @@ BOOST_AUTO_TEST_SUITE(type_test)
 
 std::string text_of(const Type& type) { return std::string(type.text()); }
 
-BOOST_AUTO_TEST_CASE(primitive_types) {
+BOOST_AUTO_TEST_CASE(provides_the_primitive_types) {
   BOOST_TEST(text_of(t::string) == "string");
   BOOST_TEST(text_of(t::number) == "number");
   BOOST_TEST(text_of(t::bool_) == "bool");
   BOOST_TEST(text_of(t::any) == "any");
 }
 
-BOOST_AUTO_TEST_CASE(collections) {
+BOOST_AUTO_TEST_CASE(builds_collection_types) {
   BOOST_TEST(text_of(t::list(t::string)) == "list(string)");
   BOOST_TEST(text_of(t::set(t::number)) == "set(number)");
   BOOST_TEST(text_of(t::map(t::list(t::any))) == "map(list(any))");
@@ -36,7 +36,7 @@ BOOST_AUTO_TEST_CASE(collections) {
   BOOST_TEST(text_of(is_long ? t::list(t::string) : t::number) == "number");
 }
 
-BOOST_AUTO_TEST_CASE(known_types_are_bounded_and_types_go_further) {
+BOOST_AUTO_TEST_CASE(only_known_types_have_a_length_limit) {
   KnownType known = t::string;
   for (int i = 0; i < 6; ++i) known = t::list(known);
   BOOST_CHECK_THROW(static_cast<void>(t::list(known)), Error);
@@ -46,27 +46,27 @@ BOOST_AUTO_TEST_CASE(known_types_are_bounded_and_types_go_further) {
   BOOST_CHECK_THROW(static_cast<void>(t::list(type)), Error);
 }
 
-BOOST_AUTO_TEST_CASE(an_object_of_any_attributes_is_no_constraint) {
+BOOST_AUTO_TEST_CASE(any_object_is_not_a_constraint) {
   BOOST_CHECK_THROW(Type{t::any_object}, Error);
   BOOST_CHECK_THROW(Type{t::list(t::any_object)}, Error);
   BOOST_CHECK_THROW(Type{t::any_tuple}, Error);
 }
 
-BOOST_AUTO_TEST_CASE(tuples) {
+BOOST_AUTO_TEST_CASE(builds_tuples) {
   BOOST_TEST(t::tuple({}).text() == "tuple([])");
   BOOST_TEST(t::tuple({t::string}).text() == "tuple([string])");
   BOOST_TEST(t::tuple({t::string, t::list(t::bool_), t::tuple({})}).text() ==
              "tuple([string, list(bool), tuple([])])");
 }
 
-BOOST_AUTO_TEST_CASE(objects) {
+BOOST_AUTO_TEST_CASE(builds_objects) {
   BOOST_TEST(t::object({}).text() == "object({})");
   BOOST_TEST(t::object({{"port", t::number}}).text() == "object({ port = number })");
   BOOST_TEST(t::object({{"a-b", t::string}, {"é", t::object({{"x", t::any}})}}).text() ==
              "object({ a-b = string, é = object({ x = any }) })");
 }
 
-BOOST_AUTO_TEST_CASE(optional_attributes) {
+BOOST_AUTO_TEST_CASE(builds_optional_attributes) {
   BOOST_TEST(t::object({{"a", t::optional(t::number)}}).text() ==
              "object({ a = optional(number) })");
   BOOST_TEST(t::optional(t::number, 80).text() == "optional(number, 80)");
@@ -80,7 +80,7 @@ BOOST_AUTO_TEST_CASE(optional_attributes) {
       static_cast<void>(t::optional(t::number, std::numeric_limits<double>::infinity())), Error);
 }
 
-BOOST_AUTO_TEST_CASE(names_of_attributes_are_identifiers_and_given_once) {
+BOOST_AUTO_TEST_CASE(attribute_names_must_be_unique_identifiers) {
   for (const std::string_view name : {"", "a b", "1", "a.b", "\"a\""}) {
     BOOST_CHECK_EXCEPTION(
         static_cast<void>(t::object({{name, t::any}})), Error, [&](const Error& error) {
@@ -95,14 +95,14 @@ BOOST_AUTO_TEST_CASE(names_of_attributes_are_identifiers_and_given_once) {
                         });
 }
 
-BOOST_AUTO_TEST_CASE(defaults_suit_their_attributes) {
+BOOST_AUTO_TEST_CASE(defaults_must_fit_their_attributes) {
   BOOST_CHECK_THROW(static_cast<void>(t::object({{"a", t::optional(t::number, "x")}})), Error);
   BOOST_CHECK_THROW(static_cast<void>(t::object({{"a", t::optional(t::list(t::any), 1)}})), Error);
   BOOST_TEST(text_of(t::object({{"a", t::optional(t::number, "1")}})) ==
              R"(object({ a = optional(number, "1") }))");
 }
 
-BOOST_AUTO_TEST_CASE(types_are_equal_when_they_say_the_same) {
+BOOST_AUTO_TEST_CASE(equivalent_types_are_equal) {
   BOOST_TEST((Type(t::list(t::any)) == t::list(t::any)));
   BOOST_TEST((Type(t::list(t::any)) != t::set(t::any)));
   BOOST_TEST((t::list(t::any) != t::set(t::any)));
@@ -153,7 +153,7 @@ BOOST_AUTO_TEST_CASE(types_are_parsed_to_canonical_form) {
         R"(object({ a = optional(any, { b = [1, {}], "c d" = null }) }))");
 }
 
-/// What is wrong with a type: line, column, Terraform's summary.
+/// Returns the line, column and summary of each error in a type.
 void check_problem(std::string_view native, std::size_t line, std::size_t column,
                    std::string_view summary) {
   const ParsedType parsed = parse_type(native);
@@ -170,7 +170,7 @@ void check_problem(std::string_view native, std::size_t line, std::size_t column
   }
 }
 
-BOOST_AUTO_TEST_CASE(what_is_no_type_is_refused_with_its_place) {
+BOOST_AUTO_TEST_CASE(rejects_an_invalid_type_with_its_position) {
   const std::string_view invalid = "Invalid type specification";
   for (const std::string_view word : {"set",
                                       "object",
@@ -218,13 +218,13 @@ BOOST_AUTO_TEST_CASE(what_is_no_type_is_refused_with_its_place) {
   check_problem("object({a=(optional(any))})", 1, 12, invalid);
 }
 
-BOOST_AUTO_TEST_CASE(faults_in_the_syntax_are_told_as_they_are) {
+BOOST_AUTO_TEST_CASE(passes_syntax_errors_through) {
   BOOST_TEST(parse_type("list(string").problems().front().summary == "Unterminated function call");
   BOOST_TEST(parse_type("").problems().front().summary == "Missing expression");
   check_problem("list(string) x", 1, 14, "Extra characters after expression");
 }
 
-BOOST_AUTO_TEST_CASE(all_problems_are_told_at_once_and_in_order) {
+BOOST_AUTO_TEST_CASE(reports_all_problems_in_source_order) {
   const ParsedType parsed =
       parse_type("object({a=foo,b=optional(number,\"x\"),b=list,c=optional(any,d)})");
   std::vector<std::size_t> columns;

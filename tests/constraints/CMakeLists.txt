@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: BSL-1.0
-# tfpp_add_constraints(FILE... [FLAGS FLAG...]): one ctest entry a file; see check.sh for what it
-# holds.
+# tfpp_add_constraints(FILE... [FLAGS FLAG...]) adds one ctest entry per file. See check.sh for the
+# format of the files.
 function(tfpp_add_constraints)
   cmake_parse_arguments(PARSE_ARGV 0 arg "" "" "FLAGS")
   foreach(file IN LISTS arg_UNPARSED_ARGUMENTS)

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-// What Terraform takes nowhere in a block is no function of its class.
+// A block's class has no setter for anything that Terraform does not accept in that block.
 #include <tfpp/edit.hpp>
 #include <tfpp/tfpp.hpp>
 
@@ -9,7 +9,7 @@ using namespace tfpp;
 
 const Resource web("aws_instance", "web");
 
-/// By reference in every way.
+/// Every way of taking the parameter by reference compiles.
 struct Fill {
   void operator()(Body& body) const { body.set("x", 1); }
   void operator()(const Body&) const {}

@@ -1,19 +1,19 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: BSL-1.0
-# Checks a file of things that must not compile:
+# Checks a file of code snippets that must not compile:
 #   check.sh FILE COMPILER FLAG...
-# The file compiles as it stands. It holds sections
+# The file itself must compile. It contains sections of this form:
 #   #ifdef CASE_word
 #   // expect-error: extended regular expression
 #   ...
 #   #endif
-# each of which must stop the compiler, with a message that matches: an error of another kind, such
-# as a misspelt name, would pass for a refusal otherwise. After expect-first-error the first error
-# line must match, which is what users read.
+# Each section must fail with a matching message. Otherwise an unrelated error, such as a misspelled
+# name, would pass the test. With expect-first-error, the pattern must match the first error line,
+# which is the line that users read.
 set -uo pipefail
 file=$1
 shift
-# What the file includes before its first case is read once, and not for each case.
+# Precompile the includes before the first case, so that they are parsed only once.
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 awk '/^#[ \t]*if/ { exit } /^#[ \t]*include/' "$file" >"$work/includes.hpp"
@@ -29,7 +29,7 @@ fail() {
 
 output=$(compile "$@") || fail "must compile when no case is chosen, and says:" "$output"
 
-# One line a case: its name, a blank, its pattern.
+# One line per case: its name, which lines to match, and its pattern.
 cases=$(awk '
   /^#[ \t]*(ifdef|if|elif)/ && match($0, /CASE_[A-Za-z0-9_]+/) {
     if (name != "") print name " "

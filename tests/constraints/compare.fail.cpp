@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-// Who compares is told which header that needs.
+// Comparing without compare.hpp is a compile error that names the header.
 #include <tfpp/tfpp.hpp>
 
 using namespace tfpp;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
-// An expression is not lost on its way: neither as text, nor as truth, nor where Terraform reads
-// literally.
+// An expression does not convert to a string or a bool, and is rejected where Terraform requires a
+// literal.
 #include <tfpp/tfpp.hpp>
 
 #include <iostream>

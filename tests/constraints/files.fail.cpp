@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-// What stands in one kind of file is no block of another; values of variables hold no expressions.
+// Each kind of file accepts only its own blocks, and variable values cannot contain expressions.
 #include <tfpp/query_file.hpp>
 #include <tfpp/test_file.hpp>
 #include <tfpp/tfpp.hpp>
@@ -48,8 +48,7 @@ VariableValues other({{"v", var("x")}});
 // expect-error: no member named .override_module.
 void f() { MockProvider("a").override_module(OverrideModule(module("m"))); }
 #elif defined(CASE_text_as_a_command)
-// expect-error: no matching|cannot (initialize|convert)|no known conversion|could not
-// convert|cannot convert
+// expect-error: no matching|cannot (initialize|convert)|no known conversion|could not convert|cannot convert
 void f() { Run("r").command("plan"); }
 #elif defined(CASE_provider_in_expect_failures)
 // expect-error: a body or a block without a reference is not a value

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: BSL-1.0
-# check.sh must refuse each way in which a constraint test can be worth nothing.
+# check.sh must reject every kind of constraint test that would prove nothing.
 #   harness.test.sh COMPILER
 set -uo pipefail
 compiler=$1

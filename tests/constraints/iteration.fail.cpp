@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-// Lambdas and options that no loop can use, and expansions that no call can.
+// Loops reject invalid lambdas and options, and calls reject misplaced expansions.
 #include <tfpp/tfpp.hpp>
 
 using namespace tfpp;
@@ -66,8 +66,7 @@ Expr e = for_list(
 Expr e = for_list(
     xs, [](Expr v) { return v; }, where([](Expr) {}));
 #elif defined(CASE_template_without_a_parameter)
-// expect-error: the lambda passed to template_for must take \(Expr value\) or \(Expr key, Expr
-// value\)
+// expect-error: the lambda passed to template_for must take \(Expr value\) or \(Expr key, Expr value\)
 Expr e = template_for(xs, [] { return "a"; });
 #elif defined(CASE_template_of_nothing)
 // expect-error: the lambda passed to template_for must return a string, an Expr or a template

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-// What is wrong in an expression is said by the compiler, with its place: reason, line, column.
+// A syntax error in a `_tf` literal is a compile error that gives the reason, line and column.
 #include <tfpp/expr/literal.hpp>
 
 using namespace tfpp;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-// Printing does not turn expressions into text.
+// An expression cannot be streamed into a string.
 #include <tfpp/ostream.hpp>
 #include <tfpp/tfpp.hpp>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-// The compiler reads the format of `tmpl`.
+// The format string of `tmpl` is checked at compile time.
 #include <tfpp/expr/reference.hpp>
 #include <tfpp/expr/template.hpp>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-// What Terraform could not do with a value of a known type does not compile.
+// Operations that Terraform would reject for a known type do not compile.
 #include <tfpp/tfpp.hpp>
 
 #include <map>
@@ -16,7 +16,7 @@ const auto unique = var<types::set(types::string)>("unique");
 const auto sizes = var<types::map(types::number)>("sizes");
 const auto object = var<types::any_object>("object");
 
-// The ways around.
+// The workarounds compile.
 const Expr anything = names.as<types::any>() + 1;
 const Expr untyped = var("names") + 1;
 

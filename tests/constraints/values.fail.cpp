@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-// What is no value does not become one by accident, and the first line says what to write.
+// Unsupported types never convert to a value by accident, and the first error says what to write.
 #include <tfpp/tfpp.hpp>
 
 #include <chrono>

@@ -29,7 +29,7 @@ BOOST_AUTO_TEST_CASE(arguments_are_printed_in_order) {
   BOOST_TEST(to_native(call("core::max", 1, 2)) == "core::max(1, 2)");
 }
 
-BOOST_AUTO_TEST_CASE(arguments_of_every_kind) {
+BOOST_AUTO_TEST_CASE(accepts_arguments_of_every_kind) {
   BOOST_TEST(to_native(call("f", nullptr)) == "f(null)");
   BOOST_TEST(to_native(call("f", true, -1, 0.5)) == "f(true, -1, 0.5)");
   BOOST_TEST(to_native(call("f", List{nullptr, "a"})) == R"(f([null, "a"]))");
@@ -51,14 +51,14 @@ BOOST_AUTO_TEST_CASE(a_call_binds_tighter_than_every_operator) {
   BOOST_TEST(to_native(-call("f")) == "-f()");
 }
 
-BOOST_AUTO_TEST_CASE(text_is_quoted_never_looked_into) {
+BOOST_AUTO_TEST_CASE(strings_are_quoted_and_never_parsed) {
   BOOST_TEST(to_native(call("upper", "C:\\new \"q\"")) == R"(upper("C:\\new \"q\""))");
   BOOST_TEST(to_native(call("upper", "\"a\"")) == R"(upper("\"a\""))");
   BOOST_TEST(to_native(call("length", "a\nb")) == R"(length("a\nb"))");
   BOOST_TEST(to_native(call("upper", "${x} %{y}")) == R"(upper("$${x} %%{y}"))");
 }
 
-BOOST_AUTO_TEST_CASE(names_that_no_function_can_have_are_refused) {
+BOOST_AUTO_TEST_CASE(rejects_invalid_function_names) {
   for (const std::string_view name :
        {"", "::", "a::", "::a", "a:::b", "a:b", "a b", "1", "a::1", "f(", "a.b", "\xFF"}) {
     BOOST_CHECK_EXCEPTION(static_cast<void>(call(name, 1)), Error, [&](const Error& error) {
@@ -67,7 +67,7 @@ BOOST_AUTO_TEST_CASE(names_that_no_function_can_have_are_refused) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(the_last_argument_may_be_a_list_of_arguments) {
+BOOST_AUTO_TEST_CASE(the_last_argument_can_be_expanded) {
   BOOST_TEST(to_native(call("f", expand(var("x")))) == "f(var.x...)");
   BOOST_TEST(to_native(call("f", 1, expand(List{2, 3}))) == "f(1, [2, 3]...)");
   BOOST_TEST(to_native(call("f", expand(cond(var("x"), List{1}, List{})))) ==

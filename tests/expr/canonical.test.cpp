@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
-// What C++ builds is written as the printer of parsed syntax would write it: there is one canonical
-// form.
+// There is one canonical form: an expression built in C++ has the same text as it has after being
+// parsed and printed.
 #include "support/hostile_text.hpp"
 #include <tfpp/tfpp.hpp>
 
@@ -32,7 +32,7 @@ void check(const Expr& e) {
                                   << again.view().text);
 }
 
-/// Random expressions with everything that C++ can build.
+/// Generates random expressions that use every construct of the C++ API.
 class Grower {
  public:
   explicit Grower(Random& random) : random_(random) {}
@@ -98,7 +98,7 @@ class Grower {
   }
 
  private:
-  /// An expression that may see a variable of a loop.
+  /// Returns an expression that may use a loop variable.
   Expr with(Expr variable, int depth) {
     variables_.push_back(std::move(variable));
     Expr out = any(depth - 1);
@@ -136,7 +136,7 @@ class Grower {
 
 BOOST_AUTO_TEST_SUITE(expr_canonical)
 
-BOOST_AUTO_TEST_CASE(chosen_expressions) {
+BOOST_AUTO_TEST_CASE(selected_expressions_are_canonical) {
   const Expr x = var("x");
   for (const Expr& e :
        std::initializer_list<Expr>{x,
@@ -195,7 +195,7 @@ BOOST_AUTO_TEST_CASE(chosen_expressions) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(random_expressions, *tfpp_test::random_test()) {
+BOOST_AUTO_TEST_CASE(random_expressions_are_canonical, *tfpp_test::random_test()) {
   Random random(23);
   Grower grower(random);
   for (int i = 0; i < 2000; ++i) check(grower.any(random.between(1, 4)));

@@ -12,7 +12,7 @@ namespace expr_compare_tests {
 
 using namespace tfpp;
 
-/// As the compiler of a program would see them, without `expr`'s canonical form.
+/// Bypasses `expr`, so that the source is not converted to canonical form.
 Expr as_written(std::string_view text) {
   return Expr::from_native(detail::text::ShortText(text), Precedence::conditional);
 }
@@ -75,14 +75,14 @@ BOOST_AUTO_TEST_CASE(numbers_are_compared_by_value) {
   BOOST_TEST(!alike("1e99999999999999999999", "1"));
 }
 
-BOOST_AUTO_TEST_CASE(a_template_is_compared_as_what_it_is) {
+BOOST_AUTO_TEST_CASE(templates_are_compared_by_meaning) {
   BOOST_TEST(same(tmpl("a-{}", var("x")), expr("\"a-${ var.x }\"")));
   BOOST_TEST(same(tmpl("{}", var("x")), var("x")));
   BOOST_TEST(same(tmpl("text"), expr("\"text\"")));
   BOOST_TEST(!same(tmpl("a-{}", var("x")), tmpl("b-{}", var("x"))));
 }
 
-BOOST_AUTO_TEST_CASE(hashes_tell_expressions_apart) {
+BOOST_AUTO_TEST_CASE(different_expressions_have_different_hashes) {
   BOOST_TEST(hash(expr("a")) != hash(expr("b")));
   BOOST_TEST(hash(expr("a + b")) != hash(expr("a - b")));
   BOOST_TEST(hash(expr("[a, b]")) != hash(expr("[b, a]")));

@@ -19,7 +19,7 @@ const Expr c = var("c");
 const Expr x = var("x");
 const Expr xs = var("xs");
 
-/// The template as it stands in a JSON string, which must be canonical already.
+/// Returns the unquoted template and checks that it is already canonical.
 std::string text(const Expr& e) {
   BOOST_TEST(e.view().is_template);
   BOOST_TEST(template_expr(e.view().text).view().text == e.view().text);
@@ -29,7 +29,7 @@ std::string text(const Expr& e) {
 
 BOOST_AUTO_TEST_SUITE(expr_directives)
 
-BOOST_AUTO_TEST_CASE(conditions) {
+BOOST_AUTO_TEST_CASE(builds_if_directives) {
   BOOST_TEST(text(template_if(c, "yes")) == "%{ if var.c }yes%{ endif }");
   BOOST_TEST(text(template_if(c, "yes", "no")) == "%{ if var.c }yes%{ else }no%{ endif }");
   BOOST_TEST(text(template_if(c == 1 && !x, x, 7)) ==
@@ -40,13 +40,13 @@ BOOST_AUTO_TEST_CASE(conditions) {
              "%{ if var.c ? true : false }a%{ endif }");
 }
 
-BOOST_AUTO_TEST_CASE(empty_branches) {
+BOOST_AUTO_TEST_CASE(handles_empty_branches) {
   BOOST_TEST(text(template_if(c, "", "no")) == "%{ if var.c }%{ else }no%{ endif }");
   BOOST_TEST(text(template_if(c, "yes", "")) == "%{ if var.c }yes%{ endif }");
   BOOST_TEST(text(template_if(c, "", "")) == "%{ if var.c }%{ endif }");
 }
 
-BOOST_AUTO_TEST_CASE(loops) {
+BOOST_AUTO_TEST_CASE(builds_for_directives) {
   BOOST_TEST(text(template_for(xs, [](Expr v) { return v; })) ==
              "%{ for v in var.xs }${v}%{ endfor }");
   BOOST_TEST(text(template_for(xs, [](Expr k, Expr v) { return tmpl("{}={}\n", k, v); })) ==
@@ -100,7 +100,7 @@ BOOST_AUTO_TEST_CASE(directives_are_parts_of_templates) {
   BOOST_TEST(to_native(template_if(c, "x") == "x") == R"("%{ if var.c }x%{ endif }" == "x")");
 }
 
-BOOST_AUTO_TEST_CASE(what_has_no_text_is_refused) {
+BOOST_AUTO_TEST_CASE(rejects_values_that_do_not_convert_to_strings) {
   BOOST_CHECK_THROW(static_cast<void>(template_if(c, nullptr)), Error);
   BOOST_CHECK_THROW(static_cast<void>(template_if(c, "a", List{1})), Error);
   BOOST_CHECK_THROW(static_cast<void>(template_for(xs,

@@ -24,13 +24,13 @@ BOOST_AUTO_TEST_SUITE(expr_expr)
 
 BOOST_AUTO_TEST_SUITE(steps)
 
-BOOST_AUTO_TEST_CASE(to_attributes) {
+BOOST_AUTO_TEST_CASE(accesses_attributes) {
   BOOST_TEST(to_native(expr("var.x").attr("id")) == "var.x.id");
   BOOST_TEST(to_native(expr("var.x").attr("für-alle")) == "var.x.für-alle");
   BOOST_TEST(to_native(expr("var.x").attr("for").attr("null")) == "var.x.for.null");
 }
 
-BOOST_AUTO_TEST_CASE(to_attributes_need_identifiers) {
+BOOST_AUTO_TEST_CASE(attribute_names_must_be_identifiers) {
   for (const std::string_view name : {"", "0", "a b", "a.b", "*", "-a", "\"a\"", "a\xFF"}) {
     BOOST_CHECK_EXCEPTION(
         static_cast<void>(expr("var.x").attr(name)), Error, [&](const Error& error) {
@@ -39,7 +39,7 @@ BOOST_AUTO_TEST_CASE(to_attributes_need_identifiers) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(to_elements) {
+BOOST_AUTO_TEST_CASE(indexes_elements) {
   const Expr x = expr("var.x");
   BOOST_TEST(to_native(x[0]) == "var.x[0]");
   BOOST_TEST(to_native(x[-1]) == "var.x[-1]");
@@ -51,7 +51,7 @@ BOOST_AUTO_TEST_CASE(to_elements) {
   BOOST_TEST(to_native(x[0]["a"].attr("b")) == R"(var.x[0]["a"].b)");
 }
 
-BOOST_AUTO_TEST_CASE(to_every_element) {
+BOOST_AUTO_TEST_CASE(applies_splats) {
   const Expr x = expr("var.x");
   BOOST_TEST(to_native(x.splat()) == "var.x[*]");
   BOOST_TEST(to_native(x.splat("id")) == "var.x[*].id");
@@ -59,7 +59,7 @@ BOOST_AUTO_TEST_CASE(to_every_element) {
   BOOST_CHECK_THROW(static_cast<void>(x.splat("a b")), Error);
 }
 
-BOOST_AUTO_TEST_CASE(bind_tighter_than_every_operator) {
+BOOST_AUTO_TEST_CASE(steps_bind_tighter_than_every_operator) {
   const Expr sum = expr("a.b + 1");
   BOOST_TEST(to_native(sum.attr("c")) == "(a.b + 1).c");
   BOOST_TEST(to_native(sum[0]) == "(a.b + 1)[0]");
@@ -73,7 +73,7 @@ BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE(objects)
 
-BOOST_AUTO_TEST_CASE(copy_and_move_like_values) {
+BOOST_AUTO_TEST_CASE(expressions_copy_and_move_like_values) {
   Expr a = expr("var.a");
   Expr b = a;
   BOOST_TEST(same(a, b));
@@ -86,13 +86,13 @@ BOOST_AUTO_TEST_CASE(copy_and_move_like_values) {
   BOOST_TEST(same(b, c));
 }
 
-BOOST_AUTO_TEST_CASE(are_the_same_when_written_the_same) {
+BOOST_AUTO_TEST_CASE(identical_expressions_are_the_same) {
   BOOST_TEST(same(expr("var.a"), expr("var.a")));
   BOOST_TEST(!same(expr("var.a"), expr("var.b")));
   BOOST_TEST(!same(expr("var.a"), tmpl("var.a")));
 }
 
-BOOST_AUTO_TEST_CASE(can_be_looked_at) {
+BOOST_AUTO_TEST_CASE(expressions_can_be_inspected) {
   const Expr text = tmpl("a-{}", expr("b"));
   BOOST_TEST(text.view().text == "a-${b}");
   BOOST_TEST(text.view().is_template);
@@ -100,7 +100,7 @@ BOOST_AUTO_TEST_CASE(can_be_looked_at) {
   BOOST_TEST(to_native(text) == R"("a-${b}")");
 }
 
-BOOST_AUTO_TEST_CASE(do_not_turn_into_text_or_truth) {
+BOOST_AUTO_TEST_CASE(expressions_do_not_convert_to_string_or_bool) {
   static_assert(!std::is_convertible_v<Expr, std::string>);
   static_assert(!std::is_convertible_v<Expr, std::string_view>);
   static_assert(!std::is_constructible_v<std::string, Expr>);
@@ -110,7 +110,7 @@ BOOST_AUTO_TEST_CASE(do_not_turn_into_text_or_truth) {
   static_assert(!std::is_convertible_v<Expr, const char*>);
 }
 
-BOOST_AUTO_TEST_CASE(are_not_made_from_text) {
+BOOST_AUTO_TEST_CASE(strings_do_not_convert_to_expressions) {
   static_assert(!std::is_convertible_v<std::string, Expr>);
   static_assert(!std::is_constructible_v<Expr, std::string>);
   static_assert(!std::is_constructible_v<Expr, const char*>);

@@ -19,14 +19,13 @@ namespace expr_functions_tests {
 
 using namespace tfpp;
 
-/// A call of every function, with numbers for arguments; variadic ones have two more than they
-/// must.
+/// Calls every function with numeric arguments. Variadic functions get two extra arguments.
 struct Call {
   Expr expr;
   std::string_view native;
   bool is_variadic = false;
 };
-// Numbers as the C++ compiler does not know them, for parameters of all types.
+// Untyped numbers, which every parameter accepts at compile time.
 const Expr one = to_expr(1);
 const Expr two = to_expr(2);
 const Expr three = to_expr(3);
@@ -157,7 +156,7 @@ std::string name_of(const Call& call) {
   return std::string(call.native.substr(0, call.native.find('(')));
 }
 
-/// How many arguments the function takes at least.
+/// The minimum number of arguments of the function.
 std::size_t parameters_of(const Call& call) {
   const auto arguments =
       call.native.ends_with("()")
@@ -183,7 +182,7 @@ BOOST_AUTO_TEST_CASE(arguments_are_values_of_every_kind) {
   BOOST_TEST(to_native(fn::format("%s-%d", var("x"), 3)) == R"(format("%s-%d", var.x, 3))");
 }
 
-BOOST_AUTO_TEST_CASE(more_arguments_may_be_none) {
+BOOST_AUTO_TEST_CASE(variadic_arguments_can_be_omitted) {
   BOOST_TEST(to_native(fn::format("a")) == R"(format("a"))");
   BOOST_TEST(to_native(fn::merge()) == "merge()");
 }
@@ -210,7 +209,7 @@ BOOST_AUTO_TEST_CASE(terraform_has_the_same_functions_with_the_same_parameters,
       BOOST_TEST(signature->as_object().contains("variadic_parameter") == call.is_variadic);
     }
   }
-  // Later versions have more, which `call` reaches.
+  // Later versions have more functions, which are available through `call`.
   const auto version = tfpp_test::run_process({"terraform", "version", "-json"},
                                               tfpp_test::environment_without("TF_"));
   if (version.out.find("\"1.11.") == std::string::npos) return;

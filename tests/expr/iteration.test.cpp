@@ -21,7 +21,7 @@ using namespace tfpp;
 
 const Expr xs = var("xs");
 
-/// Native text, which must be canonical already.
+/// Returns the native syntax and checks that it is already canonical.
 std::string text(const Expr& e) {
   BOOST_TEST(to_native(expr(to_native(e))) == to_native(e));
   return to_native(e);
@@ -29,14 +29,14 @@ std::string text(const Expr& e) {
 
 BOOST_AUTO_TEST_SUITE(expr_iteration)
 
-BOOST_AUTO_TEST_CASE(lists) {
+BOOST_AUTO_TEST_CASE(builds_lists) {
   BOOST_TEST(text(for_list(xs, [](Expr v) { return v.attr("id"); })) == "[for v in var.xs : v.id]");
   BOOST_TEST(text(for_list(xs, [](Expr k, Expr v) { return k + v; })) ==
              "[for k, v in var.xs : k + v]");
   BOOST_TEST(text(for_list(xs, [](Expr k, Expr) { return k; })) == "[for k, v in var.xs : k]");
 }
 
-BOOST_AUTO_TEST_CASE(maps) {
+BOOST_AUTO_TEST_CASE(builds_maps) {
   BOOST_TEST(text(for_map(xs, [](Expr k, Expr v) { return entry(k, v.attr("id")); })) ==
              "{ for k, v in var.xs : k => v.id }");
   BOOST_TEST(text(for_map(xs, [](Expr v) { return entry(v, nullptr); })) ==
@@ -49,7 +49,7 @@ BOOST_AUTO_TEST_CASE(maps) {
              "{ for v in var.xs : v.kind => v... }");
 }
 
-BOOST_AUTO_TEST_CASE(filters) {
+BOOST_AUTO_TEST_CASE(applies_filters) {
   const auto id = [](Expr v) { return v.attr("id"); };
   const auto member = [](Expr k, Expr v) { return entry(k, v); };
   const auto is_set = where([](Expr v) { return v != nullptr; });
@@ -65,29 +65,31 @@ BOOST_AUTO_TEST_CASE(filters) {
              "[for v in var.xs : v.id if true]");
 }
 
-BOOST_AUTO_TEST_CASE(a_key_that_only_the_filter_takes_is_named_too) {
+BOOST_AUTO_TEST_CASE(declares_a_key_that_only_the_filter_uses) {
   BOOST_TEST(text(for_list(
                  xs, [](Expr v) { return v; }, where([](Expr k, Expr) { return k > 0; }))) ==
              "[for k, v in var.xs : v if k > 0]");
 }
 
 BOOST_AUTO_TEST_CASE(results_are_values_of_every_kind) {
-  const auto yields = [](const auto& result) {
+  const auto loop_returning = [](const auto& result) {
     return text(for_list(xs, [&](Expr) { return result; }));
   };
-  BOOST_TEST(yields(nullptr) == "[for v in var.xs : null]");
-  BOOST_TEST(yields(true) == "[for v in var.xs : true]");
-  BOOST_TEST(yields(-1) == "[for v in var.xs : -1]");
-  BOOST_TEST(yields("a${b}") == R"([for v in var.xs : "a$${b}"])");
-  BOOST_TEST(yields(std::string("s")) == R"([for v in var.xs : "s"])");
-  BOOST_TEST(yields(List{1, "x"}) == R"([for v in var.xs : [1, "x"]])");
-  BOOST_TEST(yields(Object{{"a b", 1}}) == R"([for v in var.xs : { "a b" = 1 }])");
-  BOOST_TEST(yields(std::map<std::string, int>{{"a", 1}}) == "[for v in var.xs : { a = 1 }]");
-  BOOST_TEST(yields(std::vector{1, 2}) == "[for v in var.xs : [1, 2]]");
-  BOOST_TEST(yields(std::optional<int>()) == "[for v in var.xs : null]");
-  BOOST_TEST(yields(number("1e400")) == "[for v in var.xs : 1e400]");
-  BOOST_TEST(yields(Resource("aws_instance", "web")) == "[for v in var.xs : aws_instance.web]");
-  BOOST_TEST(yields(cond(var("a"), 1, 2)) == "[for v in var.xs : var.a ? 1 : 2]");
+  BOOST_TEST(loop_returning(nullptr) == "[for v in var.xs : null]");
+  BOOST_TEST(loop_returning(true) == "[for v in var.xs : true]");
+  BOOST_TEST(loop_returning(-1) == "[for v in var.xs : -1]");
+  BOOST_TEST(loop_returning("a${b}") == R"([for v in var.xs : "a$${b}"])");
+  BOOST_TEST(loop_returning(std::string("s")) == R"([for v in var.xs : "s"])");
+  BOOST_TEST(loop_returning(List{1, "x"}) == R"([for v in var.xs : [1, "x"]])");
+  BOOST_TEST(loop_returning(Object{{"a b", 1}}) == R"([for v in var.xs : { "a b" = 1 }])");
+  BOOST_TEST(loop_returning(std::map<std::string, int>{{"a", 1}}) ==
+             "[for v in var.xs : { a = 1 }]");
+  BOOST_TEST(loop_returning(std::vector{1, 2}) == "[for v in var.xs : [1, 2]]");
+  BOOST_TEST(loop_returning(std::optional<int>()) == "[for v in var.xs : null]");
+  BOOST_TEST(loop_returning(number("1e400")) == "[for v in var.xs : 1e400]");
+  BOOST_TEST(loop_returning(Resource("aws_instance", "web")) ==
+             "[for v in var.xs : aws_instance.web]");
+  BOOST_TEST(loop_returning(cond(var("a"), 1, 2)) == "[for v in var.xs : var.a ? 1 : 2]");
 }
 
 BOOST_AUTO_TEST_CASE(collections_are_values_of_every_kind) {
@@ -102,7 +104,7 @@ BOOST_AUTO_TEST_CASE(collections_are_values_of_every_kind) {
              "[for v in [for v in var.xs : v.a] : v]");
 }
 
-BOOST_AUTO_TEST_CASE(lambdas_of_every_kind) {
+BOOST_AUTO_TEST_CASE(accepts_every_kind_of_callable) {
   const Expr expected = for_list(xs, [](Expr v) { return v.attr("id"); });
   const auto check = [&](const Expr& e) { BOOST_TEST(same(e, expected), to_native(e)); };
   check(for_list(xs, [](const Expr& v) { return v.attr("id"); }));
@@ -145,7 +147,7 @@ BOOST_AUTO_TEST_CASE(loops_in_filters_are_inner_loops) {
   BOOST_TEST(text(e) == "[for v in var.xs : v if anytrue([for v2 in var.ys : v2 == v])]");
 }
 
-BOOST_AUTO_TEST_CASE(siblings_have_the_same) {
+BOOST_AUTO_TEST_CASE(sibling_loops_reuse_the_same_names) {
   const auto ids = [](Expr v) { return v.attr("id"); };
   BOOST_TEST(text(for_list(xs, [&](Expr v) {
                return List{for_list(v.attr("a"), ids), for_list(v.attr("b"), ids)};
@@ -183,18 +185,18 @@ BOOST_AUTO_TEST_CASE(references_from_outside_are_not_captured) {
              })) == "[for v3 in var.xs : [for v2 in v3 : [v3, v2, v.value]]]");
 }
 
-BOOST_AUTO_TEST_CASE(what_only_looks_like_a_variable_takes_no_name) {
+BOOST_AUTO_TEST_CASE(only_variables_reserve_a_name) {
   BOOST_TEST(text(for_list(xs, [](Expr x) {
                return Object{{"v", x.attr("v")}, {"text", "v"}, {"call", call("v", x)}};
              })) == R"([for v in var.xs : { v = v.v, text = "v", call = v(v) }])");
 }
 
-BOOST_AUTO_TEST_CASE(the_collection_is_outside) {
+BOOST_AUTO_TEST_CASE(the_collection_is_outside_the_loop_scope) {
   BOOST_TEST(text(for_list(Iterator("v").value, [](Expr x) { return x; })) ==
              "[for v in v.value : v]");
 }
 
-BOOST_AUTO_TEST_CASE(eleven_loops_do_not_mistake_each_other) {
+BOOST_AUTO_TEST_CASE(eleven_nested_loops_keep_their_variables_distinct) {
   const auto nest = [](const auto& self, const Expr& over, int depth) -> Expr {
     if (depth == 0) return over;
     return for_list(over, [&](Expr v) { return self(self, v, depth - 1); });

@@ -13,7 +13,7 @@ using namespace tfpp;
 
 BOOST_AUTO_TEST_SUITE(expr_literal)
 
-BOOST_AUTO_TEST_CASE(is_what_expr_makes_of_the_same_text) {
+BOOST_AUTO_TEST_CASE(matches_expr_on_the_same_source) {
   BOOST_TEST(same("a"_tf, expr("a")));
   BOOST_TEST(same("length(var.zones)*2"_tf, expr("length(var.zones)*2")));
   BOOST_TEST(same("a ? b : c"_tf, expr("a ? b : c")));
@@ -33,7 +33,7 @@ BOOST_AUTO_TEST_CASE(can_be_an_operand) {
   BOOST_TEST(to_native(-"a ? b : c"_tf) == "-(a ? b : c)");
 }
 
-BOOST_AUTO_TEST_CASE(nests) {
+BOOST_AUTO_TEST_CASE(supports_nested_expressions) {
   BOOST_TEST(
       to_native("(((((((((((((((((((((((((((((((((((((a)))))))))))))))))))))))))))))))))))))"_tf) ==
       "a");

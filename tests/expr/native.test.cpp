@@ -17,8 +17,8 @@ using namespace tfpp;
 
 std::string read(std::string_view text) { return to_native(expr(text)); }
 
-/// What `expr` says of a faulty text.
-std::string refusal(std::string_view text) {
+/// Returns the message that `expr` throws for invalid source.
+std::string rejection(std::string_view text) {
   try {
     return "taken, as " + read(text);
   } catch (const Error& error) {
@@ -72,11 +72,11 @@ BOOST_AUTO_TEST_CASE(the_outermost_operator_binds_as_it_is_printed) {
   BOOST_TEST(to_native(expr("a != b") && true) == "a != b && true");
 }
 
-BOOST_AUTO_TEST_CASE(steps_behind_expressions_keep_their_meaning) {
+BOOST_AUTO_TEST_CASE(steps_after_expressions_keep_their_meaning) {
   BOOST_TEST(read(to_native(expr("a.*.b")[0])) == "a[*].b[0]");
 }
 
-BOOST_AUTO_TEST_CASE(templates_are_read_as_they_stand_in_json) {
+BOOST_AUTO_TEST_CASE(parses_unquoted_templates) {
   const Expr name = template_expr("web-${ var.env }");
   BOOST_TEST(name.view().is_template);
   BOOST_TEST(name.view().text == "web-${var.env}");
@@ -91,36 +91,36 @@ BOOST_AUTO_TEST_CASE(parsing_gives_a_tree_or_problems) {
   BOOST_TEST((parse_expression("a").tree().root().kind() == SyntaxKind::reference));
   BOOST_TEST(parse_template("a${b}").ok());
   BOOST_TEST(!parse_template("a${").ok());
-  const ParsedSyntax refused = parse_expression("a +");
-  BOOST_TEST(!refused.ok());
-  BOOST_TEST(refused.problems().size() == 1U);
-  BOOST_TEST(refused.problems().front().summary == "Missing expression");
+  const ParsedSyntax rejected = parse_expression("a +");
+  BOOST_TEST(!rejected.ok());
+  BOOST_TEST(rejected.problems().size() == 1U);
+  BOOST_TEST(rejected.problems().front().summary == "Missing expression");
 }
 
-BOOST_AUTO_TEST_CASE(a_refusal_names_text_place_and_reason) {
+BOOST_AUTO_TEST_CASE(an_error_gives_the_source_position_and_reason) {
   BOOST_TEST(
-      refusal("a +").starts_with("expression `a +`, line 1, column 4: Missing expression: "));
-  BOOST_TEST(refusal("a\nb").starts_with(
+      rejection("a +").starts_with("expression `a +`, line 1, column 4: Missing expression: "));
+  BOOST_TEST(rejection("a\nb").starts_with(
       "expression `a\nb`, line 2, column 1: Extra characters after expression: "));
-  BOOST_TEST(refusal("é + (b").starts_with("expression `é + (b`, line 1, column 7: "));
+  BOOST_TEST(rejection("é + (b").starts_with("expression `é + (b`, line 1, column 7: "));
   try {
     static_cast<void>(template_expr("a ${b c}"));
-    BOOST_ERROR("taken");
+    BOOST_ERROR("accepted");
   } catch (const Error& error) {
     BOOST_TEST(contains(error.what(), "template `a ${b c}`, line 1, column 7: "), error.what());
   }
 }
 
-BOOST_AUTO_TEST_CASE(a_refusal_names_every_fault) {
-  const std::string message = refusal("[\n  (a b),\n  ;\n]");
+BOOST_AUTO_TEST_CASE(an_error_lists_every_problem) {
+  const std::string message = rejection("[\n  (a b),\n  ;\n]");
   BOOST_TEST(contains(message, "\n  line 2, column 6: Unbalanced parentheses: "), message);
   BOOST_TEST(contains(message, "\n  line 3, column 3: Invalid character: "), message);
 }
 
-BOOST_AUTO_TEST_CASE(what_would_reach_out_of_its_place_is_refused) {
+BOOST_AUTO_TEST_CASE(rejects_source_that_would_escape_its_interpolation) {
   for (const std::string_view text : {"a)", "a]", "a}", "a} ${b", "a, b", "a = b", "a : b", "a...",
                                       "a => b", "(a]", "a\nb", "${a}", "a /* b", "\"", "a # \n b"})
-    BOOST_TEST(contains(refusal(text), "line "), text << ": " << refusal(text));
+    BOOST_TEST(contains(rejection(text), "line "), text << ": " << rejection(text));
 }
 
 BOOST_AUTO_TEST_CASE(a_heredoc_can_be_followed_by_other_members) {

@@ -15,10 +15,10 @@ namespace expr_native_printer_tests {
 
 using namespace tfpp;
 
-/// As an argument of a call, where nothing needs parentheses.
+/// Prints a value as a call argument, where nothing needs parentheses.
 std::string printed(const ValueView& value) { return to_native(to_expr(value)); }
 
-/// As an operand of an operator that binds as tightly as can be.
+/// Prints a value as an operand of the highest precedence.
 std::string printed_operand(const ValueView& value) {
   const std::string all = to_native(cond(true, 1, 2)[value] * value);
   return all.substr(all.find("] * ") + 4);
@@ -26,7 +26,7 @@ std::string printed_operand(const ValueView& value) {
 
 BOOST_AUTO_TEST_SUITE(expr_native_printer)
 
-BOOST_AUTO_TEST_CASE(scalars) {
+BOOST_AUTO_TEST_CASE(prints_scalars) {
   BOOST_TEST(printed(nullptr) == "null");
   BOOST_TEST(printed(true) == "true");
   BOOST_TEST(printed(false) == "false");
@@ -37,7 +37,7 @@ BOOST_AUTO_TEST_CASE(scalars) {
   BOOST_TEST(printed(var("x")) == "var.x");
 }
 
-BOOST_AUTO_TEST_CASE(lists) {
+BOOST_AUTO_TEST_CASE(builds_lists) {
   BOOST_TEST(printed(List{}) == "[]");
   BOOST_TEST(printed(List{1}) == "[1]");
   BOOST_TEST(printed(List{1, nullptr, "a", true}) == R"([1, null, "a", true])");
@@ -46,7 +46,7 @@ BOOST_AUTO_TEST_CASE(lists) {
   BOOST_TEST(printed(std::vector<std::vector<int>>{{}, {1, 2}}) == "[[], [1, 2]]");
 }
 
-BOOST_AUTO_TEST_CASE(objects) {
+BOOST_AUTO_TEST_CASE(builds_objects) {
   BOOST_TEST(printed(Object{}) == "{}");
   BOOST_TEST(printed({{"a", 1}}) == "{ a = 1 }");
   BOOST_TEST(printed({{"a", 1}, {"b", {{"c", List{}}}}, {"d", Object{}}}) ==
@@ -54,7 +54,7 @@ BOOST_AUTO_TEST_CASE(objects) {
   BOOST_TEST(printed(std::map<std::string, int>()) == "{}");
 }
 
-BOOST_AUTO_TEST_CASE(keys_are_quoted_unless_they_read_as_themselves) {
+BOOST_AUTO_TEST_CASE(quotes_keys_that_cannot_be_bare) {
   BOOST_TEST(printed({{"a-b", 1}}) == "{ a-b = 1 }");
   BOOST_TEST(printed({{"a b", 1}}) == R"({ "a b" = 1 })");
   BOOST_TEST(printed({{"", 1}}) == R"({ "" = 1 })");
@@ -65,7 +65,7 @@ BOOST_AUTO_TEST_CASE(keys_are_quoted_unless_they_read_as_themselves) {
   BOOST_TEST(printed({{"über", 1}}) == "{ über = 1 }");
 }
 
-BOOST_AUTO_TEST_CASE(keys_that_are_expressions_stand_in_parentheses) {
+BOOST_AUTO_TEST_CASE(parenthesizes_expression_keys) {
   BOOST_TEST(printed({{each::key, 1}}) == "{ (each.key) = 1 }");
   BOOST_TEST(printed({{var("a") + 1, 1}}) == "{ (var.a + 1) = 1 }");
   BOOST_TEST(printed({{tmpl("a-{}", var("x")), 1}}) == R"({ "a-${var.x}" = 1 })");

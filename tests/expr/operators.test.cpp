@@ -24,8 +24,8 @@ using namespace tfpp;
 
 Expr name(std::string_view text) { return expr(text); }
 
-/// Reads the expressions that these tests print, by Terraform's grammar, and writes them with a
-/// pair of parentheses around everything.
+/// Parses the expressions that these tests print, following Terraform's grammar, and prints them
+/// fully parenthesized.
 class Reference {
  public:
   static std::string parse(std::string_view text) {
@@ -110,7 +110,7 @@ class Reference {
   std::size_t at_ = 0;
 };
 
-/// An expression, and what it must mean.
+/// An expression and its expected meaning.
 struct Tree {
   Expr expr;
   std::string meaning;
@@ -156,8 +156,8 @@ Tree conditional(const Tree& a, const Tree& b, const Tree& c) {
 
 Tree leaf(std::string text) { return {name(text), text}; }
 
-/// Whether leaving out any one pair of parentheses would keep the meaning; `7.f` is no number and
-/// no step.
+/// Returns whether any one pair of parentheses could be removed without changing the meaning. `7.f`
+/// is neither a number nor a traversal.
 bool has_needless_parentheses(const std::string& text, const std::string& meaning) {
   for (std::size_t open = text.find('('); open != std::string::npos;
        open = text.find('(', open + 1)) {
@@ -186,7 +186,7 @@ void check(const Tree& tree) {
 
 BOOST_AUTO_TEST_SUITE(expr_operators)
 
-BOOST_AUTO_TEST_CASE(print_as_terraform_writes_them) {
+BOOST_AUTO_TEST_CASE(operators_use_terraform_spelling) {
   const Expr a = name("a");
   const Expr b = name("b");
   BOOST_TEST(to_native(a + b) == "a + b");
@@ -208,7 +208,7 @@ BOOST_AUTO_TEST_CASE(print_as_terraform_writes_them) {
   BOOST_TEST(to_native((a + 1) * 2) == "(a + 1) * 2");
 }
 
-BOOST_AUTO_TEST_CASE(take_plain_values_on_either_side) {
+BOOST_AUTO_TEST_CASE(operators_take_plain_values_on_either_side) {
   const Expr a = name("a");
   BOOST_TEST(to_native(1 + a) == "1 + a");
   BOOST_TEST(to_native(a == "it's \"x\"") == R"(a == "it's \"x\"")");
@@ -225,14 +225,14 @@ BOOST_AUTO_TEST_CASE(take_plain_values_on_either_side) {
   BOOST_TEST(to_native(a > number("1e400")) == "a > 1e400");
 }
 
-BOOST_AUTO_TEST_CASE(steps_behind_a_number_need_parentheses) {
+BOOST_AUTO_TEST_CASE(steps_after_a_number_need_parentheses) {
   BOOST_TEST(to_native(to_expr(5)[0]) == "(5)[0]");
   BOOST_TEST(to_native(to_expr(5).attr("a")) == "(5).a");
   BOOST_TEST(to_native(to_expr(1.5).splat()) == "(1.5)[*]");
   BOOST_TEST(to_native(to_expr(5)[0].attr("a")) == "(5)[0].a");
 }
 
-BOOST_AUTO_TEST_CASE(parenthesise_expressions_that_values_hold) {
+BOOST_AUTO_TEST_CASE(parenthesizes_expressions_stored_in_values) {
   const Expr sum = name("a") + name("b");
   BOOST_TEST(to_native(Value(sum) * name("c")) == "(a + b) * c");
   BOOST_TEST(to_native(name("c") * Value(sum)) == "c * (a + b)");
@@ -240,7 +240,7 @@ BOOST_AUTO_TEST_CASE(parenthesise_expressions_that_values_hold) {
   BOOST_TEST(to_native(cond(Value(cond(1, 2, 3)), 4, 5)) == "(1 ? 2 : 3) ? 4 : 5");
 }
 
-BOOST_AUTO_TEST_CASE(every_pair_on_either_side) {
+BOOST_AUTO_TEST_CASE(every_pair_of_operators_nests_correctly) {
   const Tree a = leaf("a");
   const Tree b = leaf("b");
   const Tree c = leaf("c");
@@ -273,7 +273,7 @@ BOOST_AUTO_TEST_CASE(every_pair_on_either_side) {
   check(conditional(a, b, choice));
 }
 
-BOOST_AUTO_TEST_CASE(random_trees, *tfpp_test::random_test()) {
+BOOST_AUTO_TEST_CASE(random_trees_keep_their_meaning, *tfpp_test::random_test()) {
   tfpp_test::Random random(1);
   const auto grow = [&](const auto& self, int depth) -> Tree {
     if (depth == 0) return leaf(random.flip() ? "a" : random.flip() ? "b" : "7");
@@ -291,7 +291,7 @@ BOOST_AUTO_TEST_CASE(random_trees, *tfpp_test::random_test()) {
 
 BOOST_AUTO_TEST_SUITE(values_as_expressions)
 
-BOOST_AUTO_TEST_CASE(print_in_native_syntax) {
+BOOST_AUTO_TEST_CASE(values_print_in_native_syntax) {
   BOOST_TEST(to_native(to_expr(List{1, "a"})) == R"([1, "a"])");
   BOOST_TEST(to_native(to_expr({{"a", 1}})) == "{ a = 1 }");
   BOOST_TEST(to_native(to_expr("text")) == R"("text")");
@@ -299,7 +299,7 @@ BOOST_AUTO_TEST_CASE(print_in_native_syntax) {
   BOOST_TEST(same(to_expr(name("a") + 1), name("a") + 1));
 }
 
-BOOST_AUTO_TEST_CASE(are_native_text_for_variables) {
+BOOST_AUTO_TEST_CASE(to_native_formats_variable_values) {
   BOOST_TEST(to_native(List{1, "a", {{"b", nullptr}, {"c d", true}}}) ==
              R"([1, "a", { b = null, "c d" = true }])");
   BOOST_TEST(to_native({{"a", List{}}, {"b", {}}}) == "{ a = [], b = {} }");
@@ -310,7 +310,7 @@ BOOST_AUTO_TEST_CASE(are_native_text_for_variables) {
   BOOST_TEST(to_native(std::optional(List{1})) == "[1]");
 }
 
-BOOST_AUTO_TEST_CASE(bind_as_tightly_as_they_are_written) {
+BOOST_AUTO_TEST_CASE(converted_values_keep_their_precedence) {
   BOOST_TEST(to_native(to_expr(-5)[0]) == "(-5)[0]");
   BOOST_TEST(to_native(to_expr(List{-5})[0]) == "[-5][0]");
   BOOST_TEST(to_native(to_expr(name("a") + 1) * 2) == "(a + 1) * 2");
@@ -319,7 +319,7 @@ BOOST_AUTO_TEST_CASE(bind_as_tightly_as_they_are_written) {
              "(a || b) && c");
 }
 
-BOOST_AUTO_TEST_CASE(keep_templates_templates) {
+BOOST_AUTO_TEST_CASE(templates_remain_templates) {
   const Expr text = tmpl("x-{}", name("a"));
   BOOST_TEST(same(to_expr(text), text));
   BOOST_TEST(to_native(to_expr(Value(text))) == R"("x-${a}")");

@@ -21,7 +21,7 @@ BOOST_AUTO_TEST_CASE(names_are_joined_by_dots) {
   BOOST_TEST(to_native(var("über")) == "var.über");
 }
 
-BOOST_AUTO_TEST_CASE(what_the_language_gives) {
+BOOST_AUTO_TEST_CASE(provides_the_built_in_references) {
   BOOST_TEST(to_native(each::key) == "each.key");
   BOOST_TEST(to_native(each::value.attr("id")) == "each.value.id");
   BOOST_TEST(to_native(count::index + 1) == "count.index + 1");
@@ -39,7 +39,7 @@ BOOST_AUTO_TEST_CASE(iterators_have_a_key_and_a_value) {
   BOOST_TEST(to_native(setting.value["name"]) == R"(setting.value["name"])");
 }
 
-BOOST_AUTO_TEST_CASE(names_that_are_no_identifiers_are_refused) {
+BOOST_AUTO_TEST_CASE(rejects_names_that_are_not_identifiers) {
   for (const std::string_view name : {"", "a b", "a.b", "0", "${x}", "a[0]", "-a", "a\"", "\xFF"}) {
     const auto names_it = [&](const Error& error) {
       return std::string_view(error.what()).find(name) != std::string_view::npos;

@@ -36,7 +36,7 @@ BOOST_AUTO_TEST_CASE(every_kind_of_object_is_found_in_order) {
              "path.module terraform.workspace self aws_vpc.b action.t.n x");
 }
 
-BOOST_AUTO_TEST_CASE(references_hide_in_every_part_of_an_expression) {
+BOOST_AUTO_TEST_CASE(finds_references_in_every_part_of_an_expression) {
   BOOST_TEST(
       found(expr("f(a.b)[c.d].e + -g.h ? { (i.j) = k.l } : \"${m.n}%{ if o.p }%{ endif }\"")) ==
       "a.b c.d g.h i.j k.l m.n o.p");
@@ -44,7 +44,7 @@ BOOST_AUTO_TEST_CASE(references_hide_in_every_part_of_an_expression) {
   BOOST_TEST(found(expr("a.b[c.d[e.f]]")) == "a.b c.d e.f");
 }
 
-BOOST_AUTO_TEST_CASE(variables_of_for_are_no_references) {
+BOOST_AUTO_TEST_CASE(loop_variables_are_not_references) {
   BOOST_TEST(found(expr("[for s in aws_subnet.a : s.id + var.x if s.up]")) == "aws_subnet.a var.x");
   BOOST_TEST(found(expr("{ for k, v in k.v : k.x => v.x... if w.x }")) == "k.v w.x");
   BOOST_TEST(found(expr("[for s in [for t in s.a : t.b] : s.c]")) == "s.a");
@@ -65,7 +65,7 @@ BOOST_AUTO_TEST_CASE(incomplete_addresses_are_unknown_names) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(the_place_of_the_address_is_known) {
+BOOST_AUTO_TEST_CASE(reports_the_byte_range_of_the_address) {
   const Expr e = expr("1 + data.aws_ami.u[0].id");
   const std::vector<Reference> all = references(e);
   BOOST_REQUIRE(all.size() == 1U);
@@ -84,7 +84,7 @@ BOOST_AUTO_TEST_CASE(renaming_keeps_what_follows_the_address) {
   BOOST_TEST(rename(tmpl("n-{}", expr("aws_vpc.a.id")), vpc_a, vpc_b).view().is_template);
 }
 
-BOOST_AUTO_TEST_CASE(substitution_adds_the_parentheses_that_are_due) {
+BOOST_AUTO_TEST_CASE(substitution_adds_the_necessary_parentheses) {
   BOOST_TEST(to_native(substitute(expr("var.a * 2 + f(var.a)"), var_a, expr("1 + 2"))) ==
              "(1 + 2) * 2 + f(1 + 2)");
   BOOST_TEST(to_native(substitute(expr("var.a.b"), var_a, expr("local.x"))) == "local.x.b");
@@ -93,7 +93,7 @@ BOOST_AUTO_TEST_CASE(substitution_adds_the_parentheses_that_are_due) {
              "\"n-${\"m\\n${var.b}\"}\"");
 }
 
-BOOST_AUTO_TEST_CASE(substitution_refuses_to_let_a_variable_capture_a_name) {
+BOOST_AUTO_TEST_CASE(substitution_rejects_variable_capture) {
   BOOST_CHECK_EXCEPTION(
       static_cast<void>(substitute(expr("[for x in y.z : var.a + x]"), var_a, expr("x.b"))), Error,
       [](const Error& error) {

@@ -18,7 +18,7 @@ using namespace tfpp;
 const Expr x = expr("var.x");
 const Expr y = expr("a + b");
 
-/// The template as it stands in a JSON string.
+/// Returns the unquoted template.
 std::string text_of(const Expr& e) {
   BOOST_TEST(e.view().is_template);
   return std::string(e.view().text);
@@ -49,27 +49,27 @@ BOOST_AUTO_TEST_CASE(markers_in_the_format_are_text) {
   BOOST_TEST(text_of(tmpl("$${{a}}")) == "$$${a}");
 }
 
-BOOST_AUTO_TEST_CASE(arguments_that_are_text_stay_text) {
+BOOST_AUTO_TEST_CASE(string_arguments_stay_literal) {
   BOOST_TEST(text_of(tmpl("{}-{}", "${a}", x)) == "$${a}-${var.x}");
   BOOST_TEST(text_of(tmpl("{}", std::string("{}"))) == "{}");
   BOOST_TEST(text_of(tmpl("{}\n\"\\", "\t")) == "\t\n\"\\");
 }
 
-BOOST_AUTO_TEST_CASE(arguments_may_be_numbers_and_truth_values) {
+BOOST_AUTO_TEST_CASE(arguments_may_be_numbers_and_bools) {
   BOOST_TEST(text_of(tmpl("{}|{}|{}|{}", -1, 2.5, true, number("1e400"))) == "-1|2.5|true|1e400");
   BOOST_CHECK_THROW(static_cast<void>(tmpl("{}", std::numeric_limits<double>::quiet_NaN())), Error);
 }
 
-BOOST_AUTO_TEST_CASE(arguments_without_a_text_are_refused) {
-  const auto refused = [](const auto& argument, std::string_view what) {
+BOOST_AUTO_TEST_CASE(rejects_arguments_that_do_not_convert_to_strings) {
+  const auto rejected = [](const auto& argument, std::string_view what) {
     BOOST_CHECK_EXCEPTION(static_cast<void>(tmpl("a{}", argument)), Error, [&](const Error& error) {
       return std::string_view(error.what()).find(what) != std::string_view::npos;
     });
   };
-  refused(Value(nullptr), "null");
-  refused(std::optional<int>(), "empty optional");
-  refused(Value(List{1}), "a list");
-  refused(Value(Object{{"a", 1}}), "an object");
+  rejected(Value(nullptr), "null");
+  rejected(std::optional<int>(), "empty optional");
+  rejected(Value(List{1}), "a list");
+  rejected(Value(Object{{"a", 1}}), "an object");
 }
 
 BOOST_AUTO_TEST_CASE(text_must_be_utf8) {
@@ -81,7 +81,7 @@ BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE(pieces_that_meet)
 
-BOOST_AUTO_TEST_CASE(a_dollar_before_an_interpolation_is_put_into_one) {
+BOOST_AUTO_TEST_CASE(a_dollar_before_an_interpolation_is_interpolated_too) {
   BOOST_TEST(text_of(tmpl("${}", x)) == "${\"$\"}${var.x}");
   BOOST_TEST(text_of(tmpl("cost: $${}", x)) == "cost: ${\"$$\"}${var.x}");
   BOOST_TEST(text_of(tmpl("$$${}", x)) == "${\"$$$\"}${var.x}");
@@ -98,7 +98,7 @@ BOOST_AUTO_TEST_CASE(other_characters_before_an_interpolation_stay) {
   BOOST_TEST(text_of(tmpl("%${}", x)) == "%${\"$\"}${var.x}");
 }
 
-BOOST_AUTO_TEST_CASE(a_brace_behind_a_dollar_makes_no_marker) {
+BOOST_AUTO_TEST_CASE(a_brace_after_a_dollar_does_not_form_a_marker) {
   BOOST_TEST(text_of(tmpl("{}{}", "$", "{a}")) == "$${a}");
   BOOST_TEST(text_of(tmpl("{}{}", "$$", "{a}")) == "$$${a}");
   BOOST_TEST(text_of(tmpl("{}{}", "%", "{a}")) == "%%{a}");
@@ -106,7 +106,7 @@ BOOST_AUTO_TEST_CASE(a_brace_behind_a_dollar_makes_no_marker) {
   BOOST_TEST(text_of(tmpl("{}{{", "$")) == "$${");
 }
 
-BOOST_AUTO_TEST_CASE(empty_pieces_between_do_not_hide_it) {
+BOOST_AUTO_TEST_CASE(empty_parts_do_not_defeat_escaping) {
   BOOST_TEST(text_of(tmpl("${}{}", "", x)) == "${\"$\"}${var.x}");
   BOOST_TEST(text_of(tmpl("${}{}", "", "{a}")) == "$${a}");
 }
@@ -116,8 +116,8 @@ BOOST_AUTO_TEST_CASE(a_byte_order_mark_is_kept_where_terraform_would_drop_it) {
   BOOST_TEST(text_of(tmpl("\ufeffa")) == "${\"\\uFEFF\"}a");
 }
 
-BOOST_AUTO_TEST_CASE(a_byte_order_mark_behind_a_dollar_is_not_escaped_with_it) {
-  // Either form means the same two characters; an interpolation behind a bare dollar would not.
+BOOST_AUTO_TEST_CASE(a_byte_order_mark_after_a_dollar_is_not_escaped_with_it) {
+  // Both forms mean the same two characters. An interpolation after a bare `$` would not.
   const std::string text = text_of(tmpl("${}", "\ufeffa"));
   BOOST_TEST((text == "$\ufeffa" || text == "${\"$\"}${\"\\uFEFF\"}a"), text);
 }
@@ -126,7 +126,7 @@ BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE(nested)
 
-BOOST_AUTO_TEST_CASE(templates_become_part_of_the_outer_one) {
+BOOST_AUTO_TEST_CASE(nested_templates_are_spliced_in) {
   const Expr inner = tmpl("{}-b", x);
   BOOST_TEST(text_of(tmpl("a-{}-c", inner)) == "a-${var.x}-b-c");
   BOOST_TEST(text_of(tmpl("{}", inner)) == "${var.x}-b");
@@ -134,7 +134,7 @@ BOOST_AUTO_TEST_CASE(templates_become_part_of_the_outer_one) {
   BOOST_TEST(text_of(tmpl("{}", std::optional(inner))) == "${var.x}-b");
 }
 
-BOOST_AUTO_TEST_CASE(templates_meet_dollars_too) {
+BOOST_AUTO_TEST_CASE(a_dollar_does_not_escape_a_nested_template) {
   BOOST_TEST(text_of(tmpl("${}", tmpl("{}", x))) == "${\"$\"}${var.x}");
   BOOST_TEST(text_of(tmpl("${}", tmpl("{{a}}"))) == "$${a}");
   BOOST_TEST(text_of(tmpl("${}", tmpl("${{a}}"))) == "$$${a}");
@@ -166,7 +166,7 @@ BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE(pieces_at_run_time)
 
-BOOST_AUTO_TEST_CASE(are_put_together_in_order) {
+BOOST_AUTO_TEST_CASE(joins_parts_in_order) {
   Template text;
   text.literal("web-");
   for (int i = 0; i < 2; ++i) text.interpolate(x).literal("-").interpolate(i);
@@ -184,7 +184,7 @@ BOOST_AUTO_TEST_CASE(literal_text_is_literal_in_pieces_too) {
   BOOST_TEST(text_of(Template().literal("$").literal("${a}").expr()) == "$$${a}");
 }
 
-BOOST_AUTO_TEST_CASE(may_go_on_after_a_look) {
+BOOST_AUTO_TEST_CASE(building_can_continue_after_calling_expr) {
   Template text;
   text.literal("a");
   const Expr before = text.expr();
@@ -193,7 +193,7 @@ BOOST_AUTO_TEST_CASE(may_go_on_after_a_look) {
   BOOST_TEST(text_of(text.expr()) == "ab");
 }
 
-BOOST_AUTO_TEST_CASE(an_empty_optional_is_refused_with_its_placeholder) {
+BOOST_AUTO_TEST_CASE(an_empty_optional_is_rejected_with_its_placeholder) {
   const std::optional<int> none;
   BOOST_CHECK_EXCEPTION(static_cast<void>(tmpl("x-{}-{}", 1, none)), Error, [](const Error& e) {
     return std::string_view(e.what()) ==
@@ -203,7 +203,7 @@ BOOST_AUTO_TEST_CASE(an_empty_optional_is_refused_with_its_placeholder) {
   BOOST_TEST(text_of(tmpl("x-{}", std::optional(1))) == "x-1");
 }
 
-BOOST_AUTO_TEST_CASE(a_refused_piece_changes_nothing) {
+BOOST_AUTO_TEST_CASE(a_rejected_piece_changes_nothing) {
   Template text;
   text.literal("a");
   BOOST_CHECK_THROW(text.interpolate(Value(nullptr)), Error);

@@ -24,13 +24,13 @@ const auto sizes = var<types::map(types::number)>("sizes");
 const auto object = var<types::any_object>("object");
 const auto anything = var<types::any>("anything");
 
-/// An expression has this text and, for the C++ compiler, this type.
+/// Checks the text and the compile-time type of an expression.
 template <KnownType T, KnownType Is>
 void check(const Ref<Is>& expression, std::string_view native) {
   static_assert(Is == T);
   BOOST_TEST(to_native(expression) == native);
 }
-/// The compiler knows nothing about it.
+/// Checks that an expression has no compile-time type.
 template <class T>
 void check_untyped(const T& expression, std::string_view native) {
   static_assert(std::is_same_v<T, Expr>);
@@ -78,7 +78,7 @@ BOOST_AUTO_TEST_CASE(arithmetic_gives_numbers) {
   check<types::number>(size + std::optional<int>(1), "var.size + 1");
 }
 
-BOOST_AUTO_TEST_CASE(comparisons_and_logic_give_truth_values) {
+BOOST_AUTO_TEST_CASE(comparisons_and_logic_give_bools) {
   check<types::bool_>(size < 1, "var.size < 1");
   check<types::bool_>(size <= label, "var.size <= var.label");
   check<types::bool_>(1 > size, "1 > var.size");
@@ -123,7 +123,7 @@ BOOST_AUTO_TEST_CASE(conditionals_give_the_common_type) {
                            "\"true\" ? var.object : { a = 1 }");
 }
 
-BOOST_AUTO_TEST_CASE(steps_know_what_they_yield) {
+BOOST_AUTO_TEST_CASE(steps_have_result_types) {
   check<types::string>(names[0], "var.names[0]");
   check<types::string>(names[label], "var.names[var.label]");
   check<types::string>(names[var("i")], "var.names[var.i]");
@@ -137,7 +137,7 @@ BOOST_AUTO_TEST_CASE(steps_know_what_they_yield) {
   check<types::bool_>(nested["a"][0][1], "var.nested[\"a\"][0][1]");
 }
 
-BOOST_AUTO_TEST_CASE(splats_apply_what_follows_to_each_element) {
+BOOST_AUTO_TEST_CASE(splats_apply_later_steps_to_each_element) {
   const auto rows = var<types::list(types::map(types::number))>("rows");
   const Ref<types::list(types::number)> values = rows.splat("a");
   check<types::list(types::number)>(values, "var.rows[*].a");
@@ -152,7 +152,7 @@ BOOST_AUTO_TEST_CASE(splats_apply_what_follows_to_each_element) {
   check<types::list(types::string)>(all, "var.names[*]");
 }
 
-BOOST_AUTO_TEST_CASE(templates_take_what_has_a_text) {
+BOOST_AUTO_TEST_CASE(templates_accept_types_that_convert_to_string) {
   BOOST_TEST(tmpl("{}-{}-{}-{}", label, size, flag, anything).view().text ==
              "${var.label}-${var.size}-${var.flag}-${var.anything}");
   BOOST_TEST(Template().interpolate(sizes["a"]).expr().view().text == "${var.sizes[\"a\"]}");

@@ -25,14 +25,14 @@ std::string texts(std::string_view native, auto decide) {
 
 BOOST_AUTO_TEST_SUITE(expr_visit)
 
-BOOST_AUTO_TEST_CASE(parents_come_before_children_in_the_order_of_the_text) {
+BOOST_AUTO_TEST_CASE(visits_parents_before_children_in_source_order) {
   const auto inside = [](const SyntaxNode&) { return Visit::inside; };
   BOOST_TEST(texts("f(a.b, [1, g(2)], \"x\")", inside) == "[f][a][b][][1][g][2][x]");
   BOOST_TEST(texts("a", inside) == "[a]");
   BOOST_TEST(texts("\"p${x}q\"", inside) == "[][p][x][q]");
 }
 
-BOOST_AUTO_TEST_CASE(a_visitor_can_pass_children_by) {
+BOOST_AUTO_TEST_CASE(a_visitor_can_skip_children) {
   const auto past_calls = [](const SyntaxNode& node) {
     return node.kind() == SyntaxKind::call ? Visit::past : Visit::inside;
   };
@@ -48,7 +48,7 @@ BOOST_AUTO_TEST_CASE(a_visitor_can_stop) {
   BOOST_TEST(texts("b", until_b) == "[b]");
 }
 
-BOOST_AUTO_TEST_CASE(a_visitor_that_returns_nothing_sees_all) {
+BOOST_AUTO_TEST_CASE(a_void_visitor_sees_every_node) {
   std::size_t count = 0;
   const SyntaxTree tree = syntax(expr("a + b * -c"));
   visit(tree.root(), [&](const SyntaxNode&) { ++count; });
@@ -65,7 +65,7 @@ BOOST_AUTO_TEST_CASE(deep_trees_do_not_exhaust_the_stack) {
   BOOST_TEST(count == 100'001U);
 }
 
-BOOST_AUTO_TEST_CASE(text_that_is_no_expression_has_no_tree) {
+BOOST_AUTO_TEST_CASE(syntax_throws_for_invalid_source) {
   const Expr broken = Expr::from_native(detail::text::ShortText("a +"), Precedence::primary);
   BOOST_CHECK_THROW(static_cast<void>(syntax(broken)), Error);
 }

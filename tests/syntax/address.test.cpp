@@ -13,7 +13,7 @@ using tfpp::AddressKind;
 
 BOOST_AUTO_TEST_SUITE(expr_address)
 
-BOOST_AUTO_TEST_CASE(is_written_as_terraform_does) {
+BOOST_AUTO_TEST_CASE(prints_in_terraform_syntax) {
   const auto text = [](AddressKind kind, std::string type, std::string name) {
     return Address{kind, std::move(type), std::move(name)}.text();
   };
@@ -32,7 +32,7 @@ BOOST_AUTO_TEST_CASE(is_written_as_terraform_does) {
   BOOST_TEST(text(AddressKind::unknown, "", "x") == "x");
 }
 
-BOOST_AUTO_TEST_CASE(a_resource_type_that_looks_like_something_else_is_marked_as_one) {
+BOOST_AUTO_TEST_CASE(prefixes_a_resource_whose_type_is_reserved) {
   BOOST_TEST((Address{AddressKind::resource, "data", "x"}.text() == "resource.data.x"));
   BOOST_TEST((Address{AddressKind::resource, "database", "x"}.text() == "database.x"));
 }

@@ -90,7 +90,7 @@ BOOST_AUTO_TEST_CASE(knows_every_operator_and_bracket) {
   BOOST_TEST(tokens("<<=") == "< <=");
 }
 
-BOOST_AUTO_TEST_CASE(reads_numbers_as_far_as_they_could_go) {
+BOOST_AUTO_TEST_CASE(reads_the_longest_possible_number) {
   BOOST_TEST(tokens("0 1.5 1e5 1E+5 1.5e-10 01") ==
              "number<0> number<1.5> number<1e5> number<1E+5> number<1.5e-10> number<01>");
   BOOST_TEST(tokens("1.2.3") == "number<1.2.3>");
@@ -115,7 +115,7 @@ BOOST_AUTO_TEST_CASE(reads_identifiers_of_every_script) {
   BOOST_TEST(tokens("a\u00a0b") == "identifier<a> unknown<\u00a0> identifier<b>");
 }
 
-BOOST_AUTO_TEST_CASE(leaves_out_spaces_and_comments_that_hold_no_line_break) {
+BOOST_AUTO_TEST_CASE(skips_spaces_and_comments_without_a_line_break) {
   BOOST_TEST(tokens(" \ta /* b\n * / */ + /**/ c ") == "identifier<a> + identifier<c>");
   BOOST_TEST(tokens("a/*/*/b") == "identifier<a> identifier<b>");
   BOOST_TEST(tokens("a # b") == "identifier<a>");
@@ -127,13 +127,13 @@ BOOST_AUTO_TEST_CASE(leaves_out_spaces_and_comments_that_hold_no_line_break) {
   BOOST_TEST(tokens("\"# /* //\"") == "open_quote<\"> literal<# /* //> close_quote<\">");
 }
 
-BOOST_AUTO_TEST_CASE(reads_line_breaks_of_unix_and_windows) {
+BOOST_AUTO_TEST_CASE(reads_unix_and_windows_line_breaks) {
   BOOST_TEST(tokens("a\nb") == "identifier<a> line_break<\n> identifier<b>");
   BOOST_TEST(tokens("a\r\nb") == "identifier<a> line_break<\r\n> identifier<b>");
   BOOST_TEST(tokens("a\rb") == "identifier<a> unknown<\r> identifier<b>");
 }
 
-BOOST_AUTO_TEST_CASE(names_characters_that_belong_to_no_expression) {
+BOOST_AUTO_TEST_CASE(classifies_invalid_characters) {
   BOOST_TEST(tokens("& | ^ ~") == "bitwise<&> bitwise<|> bitwise<^> bitwise<~>");
   BOOST_TEST(tokens("`'") == "quote_character<`> quote_character<'>");
   BOOST_TEST(tokens(";") == "semicolon<;>");
@@ -142,7 +142,7 @@ BOOST_AUTO_TEST_CASE(names_characters_that_belong_to_no_expression) {
   BOOST_TEST(tokens("a\xFF\xC3") == "identifier<a> bad_encoding<\xFF> bad_encoding<\xC3>");
 }
 
-BOOST_AUTO_TEST_CASE(reads_quoted_strings_and_what_is_in_them) {
+BOOST_AUTO_TEST_CASE(reads_quoted_strings_and_their_contents) {
   BOOST_TEST(tokens(R"("")") == R"(open_quote<"> close_quote<">)");
   BOOST_TEST(tokens(R"("a\"b")") == R"(open_quote<"> literal<a\"b> close_quote<">)");
   BOOST_TEST(tokens(R"("a\\")") == R"(open_quote<"> literal<a\\> close_quote<">)");
@@ -192,7 +192,7 @@ BOOST_AUTO_TEST_CASE(reads_templates_without_quotes) {
   BOOST_TEST(template_tokens("${a}}") == "${ identifier<a> sequence_end<}> literal<}>");
 }
 
-BOOST_AUTO_TEST_CASE(behind_a_bare_carriage_return_all_of_a_template_is_literal) {
+BOOST_AUTO_TEST_CASE(a_template_is_literal_after_a_bare_carriage_return) {
   BOOST_TEST(template_tokens("a\r${b}\nc") == "literal<a> literal<\r${b}\nc>");
   BOOST_TEST(template_tokens("a\r\n${b}") == "literal<a\r\n> ${ identifier<b> sequence_end<}>");
 }
@@ -204,7 +204,7 @@ BOOST_AUTO_TEST_CASE(skips_a_byte_order_mark_at_the_start_only) {
   BOOST_TEST(template_tokens("a\ufeff") == "literal<a\ufeff>");
 }
 
-BOOST_AUTO_TEST_CASE(says_end_again_and_again) {
+BOOST_AUTO_TEST_CASE(keeps_returning_the_end_token) {
   Lexer lexer("a", Lexer::Start::expression);
   lexer.next();
   for (int i = 0; i < 3; ++i) {
@@ -215,7 +215,7 @@ BOOST_AUTO_TEST_CASE(says_end_again_and_again) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(runs_in_the_compiler) {
+BOOST_AUTO_TEST_CASE(runs_at_compile_time) {
   constexpr std::size_t count = [] {
     Lexer lexer("a + \"${b}\"", Lexer::Start::expression);
     std::size_t tokens = 0;

@@ -41,7 +41,7 @@ BOOST_AUTO_TEST_CASE(templates_become_native_strings) {
   BOOST_CHECK_THROW(quoted_template("${a"), Error);
 }
 
-BOOST_AUTO_TEST_CASE(parentheses_stand_where_an_operator_binds_looser_than_its_place) {
+BOOST_AUTO_TEST_CASE(parenthesizes_operands_of_lower_precedence) {
   BOOST_TEST(native("a + b", Precedence::additive, false, Precedence::multiplicative) == "(a + b)");
   BOOST_TEST(native("a + b", Precedence::additive, false, Precedence::additive) == "a + b");
   BOOST_TEST(native("a + b", Precedence::additive, false, Precedence::conditional) == "a + b");

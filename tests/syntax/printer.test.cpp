@@ -15,7 +15,7 @@ using tfpp_test::canonical;
 using tfpp_test::canonical_template;
 using tfpp_test::structure;
 
-/// Prints in canonical form, and reads back as the same.
+/// Checks that the source prints in canonical form and parses back to the same tree.
 void check(std::string_view text, std::string_view printed) {
   BOOST_TEST(canonical(text) == printed);
   BOOST_TEST(canonical(printed) == printed);
@@ -85,7 +85,7 @@ BOOST_AUTO_TEST_CASE(canonical_text_stays_as_it_is) {
     check(text, text);
 }
 
-BOOST_AUTO_TEST_CASE(parentheses_that_change_nothing_go) {
+BOOST_AUTO_TEST_CASE(drops_redundant_parentheses) {
   check("((a))", "a");
   check("(a + b) + c", "a + b + c");
   check("(a * b) + c", "a * b + c");
@@ -102,7 +102,7 @@ BOOST_AUTO_TEST_CASE(parentheses_that_change_nothing_go) {
   check("([a])[0]", "[a][0]");
 }
 
-BOOST_AUTO_TEST_CASE(parentheses_that_change_something_stay) {
+BOOST_AUTO_TEST_CASE(keeps_necessary_parentheses) {
   check("(a).b", "(a).b");
   check("(a.b).c", "(a.b).c");
   check("(a[*])[0]", "(a[*])[0]");
@@ -114,7 +114,7 @@ BOOST_AUTO_TEST_CASE(parentheses_that_change_something_stay) {
   check("{ (a) = 1 }", "{ (a) = 1 }");
 }
 
-BOOST_AUTO_TEST_CASE(old_spellings_become_new_ones) {
+BOOST_AUTO_TEST_CASE(modernizes_legacy_spellings) {
   check("a.0.b", "a[0].b");
   check("a.*.b", "a[*].b");
   check("a.*.b.0", "a[*].b[0]");
@@ -134,7 +134,7 @@ BOOST_AUTO_TEST_CASE(keys_are_quoted_where_they_must_be) {
   check("{ true = 1, null = 2 }", "{ \"true\" = 1, \"null\" = 2 }");
 }
 
-BOOST_AUTO_TEST_CASE(literals_are_escaped_for_their_place) {
+BOOST_AUTO_TEST_CASE(literals_are_escaped_for_their_context) {
   check(R"("\u0041\t\r\u0001")", R"("A\t\r\u0001")");
   check(R"("\u0024{a}")", R"("$${a}")");
   check(R"("\u0025{a}")", R"("%%{a}")");
@@ -158,7 +158,7 @@ BOOST_AUTO_TEST_CASE(a_carriage_return_does_not_end_the_template) {
   check_template("a\r\n${b}", "a\r\n${b}");
 }
 
-BOOST_AUTO_TEST_CASE(an_interpolation_that_must_be_a_string_stays_one) {
+BOOST_AUTO_TEST_CASE(preserves_a_forced_conversion_to_string) {
   check_template(" ${~ a}", " ${~ a}");
   check_template("${a ~} ", " ${~ a}");
   check_template("${a}", "${a}");
@@ -173,7 +173,7 @@ BOOST_AUTO_TEST_CASE(empty_branches_are_left_out) {
   check_template("%{if a}${\"\"}%{else}${\"\"}%{endif}", "%{ if a }%{ endif }");
 }
 
-BOOST_AUTO_TEST_CASE(appends_to_what_is_there) {
+BOOST_AUTO_TEST_CASE(appends_to_existing_output) {
   const ParsedSyntax parsed = parse_template("\ufeffx${a}");
   std::string out = "before ";
   detail::SyntaxPrinter<std::string>(out, parsed.tree()).print_template();

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
-// Random expressions, each written in two ways: both must be printed in the canonical one, which
-// reads back as the same tree.
+// Each random expression is spelled in two ways. Both must print in the canonical form, which must
+// parse back to the same tree.
 #include "support/random_syntax.hpp"
 #include "support/syntax.hpp"
 
@@ -29,7 +29,7 @@ void check(const TwoTexts& texts, const tfpp::ParsedSyntax& canonical, const std
   BOOST_TEST(structure(canonical) == structure(wild), about << ' ' << visible(texts.wild));
 }
 
-BOOST_AUTO_TEST_CASE(of_expressions_is_printed_in_one_form, *tfpp_test::random_test()) {
+BOOST_AUTO_TEST_CASE(expressions_print_in_one_form, *tfpp_test::random_test()) {
   Random random(1);
   for (const auto names : {RandomSyntax::Names::any, RandomSyntax::Names::closed}) {
     RandomSyntax syntax(random, names);
@@ -41,7 +41,7 @@ BOOST_AUTO_TEST_CASE(of_expressions_is_printed_in_one_form, *tfpp_test::random_t
   }
 }
 
-BOOST_AUTO_TEST_CASE(of_templates_is_printed_in_one_form, *tfpp_test::random_test()) {
+BOOST_AUTO_TEST_CASE(templates_print_in_one_form, *tfpp_test::random_test()) {
   Random random(2);
   for (const auto names : {RandomSyntax::Names::any, RandomSyntax::Names::closed}) {
     RandomSyntax syntax(random, names);
@@ -53,9 +53,8 @@ BOOST_AUTO_TEST_CASE(of_templates_is_printed_in_one_form, *tfpp_test::random_tes
   }
 }
 
-/// One parser for many texts, faulty ones among them: nothing of a text is left in the next.
-BOOST_AUTO_TEST_CASE(of_damaged_texts_is_read_by_a_used_parser_as_by_a_new_one,
-                     *tfpp_test::random_test()) {
+/// A reused parser must not carry state from one input to the next, even after errors.
+BOOST_AUTO_TEST_CASE(a_reused_parser_agrees_with_a_new_parser, *tfpp_test::random_test()) {
   constexpr std::string_view good[] = {"\"x-${a.b}-${c}y\"",
                                        "f(a, b...)",
                                        "[for k, v in m : k => v if v]",
@@ -99,8 +98,8 @@ BOOST_AUTO_TEST_CASE(of_damaged_texts_is_read_by_a_used_parser_as_by_a_new_one,
   }
 }
 
-/// Tokens in any order: most of it is refused, and what is not must be printed for good.
-BOOST_AUTO_TEST_CASE(of_any_tokens_is_refused_or_printed_for_good, *tfpp_test::random_test()) {
+/// Most random token sequences are rejected. The rest must print in a stable form.
+BOOST_AUTO_TEST_CASE(random_tokens_are_rejected_or_print_stably, *tfpp_test::random_test()) {
   constexpr std::string_view pieces[] = {
       "a",         "b",     "for",   "in",      "if",      "1",        "1.5",
       "true",      "null",  "\"x\"", "\"${",    "}\"",     "\"",       "${",

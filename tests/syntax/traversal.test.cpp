@@ -11,7 +11,7 @@ using namespace tfpp::detail;
 
 BOOST_AUTO_TEST_SUITE(expr_traversal)
 
-BOOST_AUTO_TEST_CASE(references_are_taken_apart) {
+BOOST_AUTO_TEST_CASE(counts_names_and_indexes) {
   const TraversalShape shape = traversal_shape("data.aws_ami.x[0].id");
   BOOST_TEST(shape.is_traversal);
   BOOST_TEST(shape.names == 4U);
@@ -25,7 +25,7 @@ BOOST_AUTO_TEST_CASE(names_and_constant_indexes_make_a_traversal) {
     BOOST_TEST(traversal_shape(text).is_traversal, text);
 }
 
-BOOST_AUTO_TEST_CASE(everything_else_does_not) {
+BOOST_AUTO_TEST_CASE(other_expressions_are_not_traversals) {
   for (const std::string_view text :
        {"",           "1",           ".a",           "a.",
         "a..b",       "a.0",         "a.*",          "a[*]",
@@ -40,7 +40,7 @@ BOOST_AUTO_TEST_CASE(everything_else_does_not) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(whole_objects_are_told_from_their_parts) {
+BOOST_AUTO_TEST_CASE(distinguishes_whole_objects_from_their_parts) {
   for (const std::string_view text :
        {"aws_instance.web", "data.aws_ami.x", "ephemeral.a.b", "module.net", "var.x", "local.x"})
     BOOST_TEST(is_whole_object(text), text);

@@ -18,7 +18,7 @@ std::string template_tree(std::string_view text) { return structure(parse_templa
 
 BOOST_AUTO_TEST_SUITE(expr_syntax)
 
-BOOST_AUTO_TEST_CASE(trees_say_what_an_expression_is) {
+BOOST_AUTO_TEST_CASE(trees_reflect_the_structure_of_an_expression) {
   BOOST_TEST(tree("null") == "null");
   BOOST_TEST(tree("true") == "boolean true");
   BOOST_TEST(tree("1.50") == "number 1.50");
@@ -105,7 +105,7 @@ BOOST_AUTO_TEST_CASE(an_empty_literal_makes_a_lone_interpolation_a_string) {
   BOOST_TEST(template_tree("${~ a ~}") == "reference a");
 }
 
-BOOST_AUTO_TEST_CASE(nodes_know_where_they_stood) {
+BOOST_AUTO_TEST_CASE(nodes_record_their_source_range) {
   const auto place = [](const SyntaxNode& node) {
     return std::to_string(node.begin_offset()) + '-' + std::to_string(node.end_offset());
   };

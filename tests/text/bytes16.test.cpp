@@ -13,7 +13,7 @@ using namespace tfpp::detail::text;
 
 BOOST_AUTO_TEST_SUITE(text_bytes16)
 
-BOOST_AUTO_TEST_CASE(takes_each_byte_for_itself) {
+BOOST_AUTO_TEST_CASE(compares_each_byte_independently) {
   for (unsigned byte = 0; byte < 256; ++byte) {
     for (unsigned at = 0; at < 16; ++at) {
       char text[16];

@@ -16,7 +16,7 @@ std::string encoded(std::uint32_t code) {
 
 BOOST_AUTO_TEST_SUITE(code_points)
 
-BOOST_AUTO_TEST_CASE(take_one_to_four_bytes) {
+BOOST_AUTO_TEST_CASE(encodes_to_between_one_and_four_bytes) {
   BOOST_TEST(encoded(0) == std::string(1, '\0'));
   BOOST_TEST(encoded(0x7F) == "\x7F");
   BOOST_TEST(encoded(0x80) == "\xC2\x80");

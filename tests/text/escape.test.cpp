@@ -18,7 +18,7 @@ using tfpp_test::visible;
 
 constexpr std::size_t npos = std::string_view::npos;
 
-/// `scan` one byte after the other.
+/// A byte-by-byte reference implementation of `scan`.
 unsigned needs_of(std::string_view text) {
   unsigned needs = nothing;
   for (const char c : text) {
@@ -27,7 +27,7 @@ unsigned needs_of(std::string_view text) {
   if (holds_joining_letter(text)) needs |= json_escape;
   if (text.find("${") != npos || text.find("%{") != npos || text.starts_with(byte_order_mark))
     needs |= template_escape;
-  // The letters of the hostile alphabet that join what follows.
+  // The Prepend characters in the hostile alphabet.
   for (const std::string_view letter : {"\u06DD", "\U000110BD"}) {
     if (text.find(letter) != npos) needs |= json_escape;
   }
@@ -58,7 +58,7 @@ std::string replaced(std::string text, std::string_view from, std::string_view t
   return text;
 }
 
-/// What Terraform makes of a template whose interpolations are quoted strings.
+/// Evaluates a template whose interpolations are all quoted strings, as Terraform would.
 std::string evaluated(std::string_view text) {
   std::string out;
   while (!text.empty()) {
@@ -86,7 +86,7 @@ BOOST_AUTO_TEST_SUITE(text_escape)
 
 BOOST_AUTO_TEST_SUITE(scanning)
 
-BOOST_AUTO_TEST_CASE(finds_every_byte_at_every_place_of_texts_of_every_length) {
+BOOST_AUTO_TEST_CASE(finds_every_byte_at_every_position_and_length) {
   for (std::size_t size = 1; size <= 36; ++size) {
     for (std::size_t at = 0; at < size; ++at) {
       for (int c = 0; c < 0x80; ++c) {
@@ -98,7 +98,7 @@ BOOST_AUTO_TEST_CASE(finds_every_byte_at_every_place_of_texts_of_every_length) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(finds_markers_at_every_place) {
+BOOST_AUTO_TEST_CASE(finds_markers_at_every_position) {
   for (const std::string_view marker : {"${", "%{", "$${", "$ {", "{$", "$%", "{${"}) {
     for (std::size_t before = 0; before < 20; ++before) {
       for (std::size_t after = 0; after < 10; ++after) {
@@ -110,7 +110,7 @@ BOOST_AUTO_TEST_CASE(finds_markers_at_every_place) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(agrees_with_a_plain_loop_on_random_texts, *tfpp_test::random_test()) {
+BOOST_AUTO_TEST_CASE(agrees_with_a_plain_loop_on_random_strings, *tfpp_test::random_test()) {
   tfpp_test::Random random(1);
   for (int i = 0; i < 20000; ++i) {
     const std::string text = tfpp_test::hostile_text(random, 12);
@@ -118,7 +118,7 @@ BOOST_AUTO_TEST_CASE(agrees_with_a_plain_loop_on_random_texts, *tfpp_test::rando
   }
 }
 
-BOOST_AUTO_TEST_CASE(copies_while_it_looks) {
+BOOST_AUTO_TEST_CASE(copies_while_it_scans) {
   for (std::size_t size = 0; size <= 70; ++size) {
     std::string text;
     for (std::size_t i = 0; i < size; ++i) text += static_cast<char>('A' + i % 26);
@@ -132,7 +132,7 @@ BOOST_AUTO_TEST_CASE(copies_while_it_looks) {
   BOOST_TEST(copy_scanned<json_escape>(copy.data(), "${a}") == nothing);
 }
 
-BOOST_AUTO_TEST_CASE(an_empty_text_needs_nothing) { BOOST_TEST(scan("") == nothing); }
+BOOST_AUTO_TEST_CASE(an_empty_string_needs_no_escaping) { BOOST_TEST(scan("") == nothing); }
 
 BOOST_AUTO_TEST_CASE(only_a_leading_byte_order_mark_counts) {
   BOOST_TEST(scan("\ufeff") == template_escape);
@@ -140,7 +140,7 @@ BOOST_AUTO_TEST_CASE(only_a_leading_byte_order_mark_counts) {
   BOOST_TEST(scan("text \ufeff") == nothing);
 }
 
-BOOST_AUTO_TEST_CASE(refuses_what_is_not_utf8_and_says_where) {
+BOOST_AUTO_TEST_CASE(rejects_invalid_utf8_and_reports_the_offset) {
   for (std::size_t before = 0; before < 20; ++before) {
     for (const std::size_t after : {0U, 1U, 7U, 8U, 20U}) {
       const std::string text = std::string(before, 'a') + '\xFF' + std::string(after, 'b');
@@ -158,7 +158,7 @@ BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE(json)
 
-BOOST_AUTO_TEST_CASE(escapes_what_must_be_and_nothing_else) {
+BOOST_AUTO_TEST_CASE(escapes_only_what_json_requires) {
   BOOST_TEST(json_escaped("a\"b\\c/d") == "a\\\"b\\\\c/d");
   BOOST_TEST(json_escaped("\b\f\n\r\t") == "\\b\\f\\n\\r\\t");
   BOOST_TEST(json_escaped(std::string_view("\0\x1f", 2)) == "\\u0000\\u001f");
@@ -176,7 +176,7 @@ BOOST_AUTO_TEST_CASE(escapes_letters_that_terraform_joins_with_the_next_characte
   }
 }
 
-BOOST_AUTO_TEST_CASE(is_read_back_as_it_was, *tfpp_test::random_test()) {
+BOOST_AUTO_TEST_CASE(escaped_json_round_trips, *tfpp_test::random_test()) {
   tfpp_test::Random random(2);
   for (int i = 0; i < 5000; ++i) {
     const std::string text = tfpp_test::hostile_text(random, 12);
@@ -189,7 +189,7 @@ BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE(templates)
 
-BOOST_AUTO_TEST_CASE(escape_markers_only) {
+BOOST_AUTO_TEST_CASE(templates_escape_only_markers) {
   BOOST_TEST(template_escaped("${a} %{b}") == "$${a} %%{b}");
   BOOST_TEST(template_escaped("$${a}") == "$$${a}");
   BOOST_TEST(template_escaped("$$ %% $ % { } $ {") == "$$ %% $ % { } $ {");
@@ -199,14 +199,14 @@ BOOST_AUTO_TEST_CASE(escape_markers_only) {
   BOOST_TEST(template_escaped("") == "");
 }
 
-BOOST_AUTO_TEST_CASE(keep_a_leading_byte_order_mark) {
+BOOST_AUTO_TEST_CASE(templates_keep_a_leading_byte_order_mark) {
   BOOST_TEST(template_escaped("\ufeff") == "${\"\\uFEFF\"}");
   BOOST_TEST(template_escaped("\ufeff\ufeff${") == "${\"\\uFEFF\"}\ufeff$${");
   BOOST_TEST(template_escaped("a\ufeff") == "a\ufeff");
 }
 
-BOOST_AUTO_TEST_CASE(put_a_carriage_return_alone_into_an_interpolation) {
-  // Terraform reads no markers behind it.
+BOOST_AUTO_TEST_CASE(moves_a_bare_carriage_return_into_an_interpolation) {
+  // Terraform recognizes no markers after a bare carriage return.
   BOOST_TEST(template_escaped("a\rb") == "a${\"\\r\"}b");
   BOOST_TEST(template_escaped("\r") == "${\"\\r\"}");
   BOOST_TEST(template_escaped("a\r\nb") == "a\r\nb");
@@ -214,7 +214,7 @@ BOOST_AUTO_TEST_CASE(put_a_carriage_return_alone_into_an_interpolation) {
   BOOST_TEST(template_escaped("a$$\r") == "a${\"$$\\r\"}");
 }
 
-BOOST_AUTO_TEST_CASE(evaluate_to_the_text, *tfpp_test::random_test()) {
+BOOST_AUTO_TEST_CASE(escaped_templates_evaluate_to_the_original, *tfpp_test::random_test()) {
   tfpp_test::Random random(3);
   for (int i = 0; i < 5000; ++i) {
     const std::string text = tfpp_test::hostile_text(random, 12);
@@ -227,7 +227,7 @@ BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE(native_strings)
 
-BOOST_AUTO_TEST_CASE(escape_backslashes_control_characters_and_markers) {
+BOOST_AUTO_TEST_CASE(quoting_escapes_backslashes_control_characters_and_markers) {
   BOOST_TEST(quoted("") == R"("")");
   BOOST_TEST(quoted("a\"b\\c") == R"("a\"b\\c")");
   BOOST_TEST(quoted("\n\r\t\b") == R"("\n\r\t\u0008")");
@@ -239,7 +239,7 @@ BOOST_AUTO_TEST_CASE(escape_backslashes_control_characters_and_markers) {
   BOOST_TEST(quoted("é😀\u2028") == "\"é😀\u2028\"");
 }
 
-BOOST_AUTO_TEST_CASE(hold_neither_a_bare_quote_nor_a_line_break, *tfpp_test::random_test()) {
+BOOST_AUTO_TEST_CASE(quoting_leaves_no_bare_quote_or_line_break, *tfpp_test::random_test()) {
   tfpp_test::Random random(4);
   for (int i = 0; i < 5000; ++i) {
     const std::string text = tfpp_test::hostile_text(random, 12);

@@ -11,7 +11,7 @@ namespace text_grapheme_tests {
 
 using namespace tfpp::detail::text;
 
-/// Unicode's grapheme break class Prepend, of all versions so far.
+/// The union of the grapheme break class Prepend over all Unicode versions so far.
 const std::set<std::uint32_t> prepend = {
     0x600,   0x601,   0x602,   0x603,   0x604,   0x605,   0x6DD,   0x70F,   0x890,   0x891,
     0x8E2,   0xD4E,   0x110BD, 0x110CD, 0x111C2, 0x111C3, 0x113D1, 0x1193F, 0x11941, 0x11A3A,
@@ -19,13 +19,13 @@ const std::set<std::uint32_t> prepend = {
 
 BOOST_AUTO_TEST_SUITE(text_grapheme)
 
-BOOST_AUTO_TEST_CASE(letters_that_join_what_follows) {
+BOOST_AUTO_TEST_CASE(recognizes_prepend_characters) {
   for (std::uint32_t code = 0; code <= 0x10FFFF; ++code) {
     if (joins_what_follows(code) != prepend.contains(code)) BOOST_ERROR("U+" << std::hex << code);
   }
 }
 
-BOOST_AUTO_TEST_CASE(are_found_wherever_they_stand) {
+BOOST_AUTO_TEST_CASE(finds_prepend_characters_at_any_position) {
   for (const std::string_view text :
        {"\u0600", "a\u06dd", "\u06dda", "é😀\U000110bd", "\u0d4e\u0d4e"})
     BOOST_TEST(holds_joining_letter(text), text);

@@ -12,7 +12,7 @@ namespace text_grapheme_cluster_tests {
 
 using namespace std::string_view_literals;
 
-/// The clusters of a text, joined with bars.
+/// Returns the clusters of a string, separated by bars.
 std::string cut(std::string_view text) {
   std::string out;
   for (std::size_t at = 0; at < text.size();) {
@@ -28,7 +28,7 @@ std::string cut(std::string_view text) {
 
 BOOST_AUTO_TEST_SUITE(text_grapheme_cluster)
 
-BOOST_AUTO_TEST_CASE(of_plain_text) {
+BOOST_AUTO_TEST_CASE(splits_plain_text_into_characters) {
   BOOST_TEST(cut("") == "");
   BOOST_TEST(cut("ab\"c") == "a|b|\"|c");
   BOOST_TEST(cut("é漢字é") == "é|漢|字|é");
@@ -36,7 +36,7 @@ BOOST_AUTO_TEST_CASE(of_plain_text) {
   BOOST_TEST(cut("\x01\x7f\t") == "\x01|\x7f|\t");
 }
 
-BOOST_AUTO_TEST_CASE(marks_belong_to_what_is_before_them) {
+BOOST_AUTO_TEST_CASE(marks_extend_the_previous_cluster) {
   BOOST_TEST(cut("e\u0301x") == "e\u0301|x");
   BOOST_TEST(cut("q\u0301\u0308\u200d\u0903x") == "q\u0301\u0308\u200d\u0903|x");
   BOOST_TEST(cut("\u0301a") == "\u0301|a");
@@ -44,46 +44,46 @@ BOOST_AUTO_TEST_CASE(marks_belong_to_what_is_before_them) {
   BOOST_TEST(cut("\n\u0301") == "\n|\u0301");
 }
 
-BOOST_AUTO_TEST_CASE(what_is_invisible_stands_alone) {
+BOOST_AUTO_TEST_CASE(control_characters_form_their_own_cluster) {
   BOOST_TEST(cut("a\u200bb\u0301") == "a|\u200b|b\u0301");
   BOOST_TEST(cut("\ufeff\u0301") == "\ufeff|\u0301");
   BOOST_TEST(cut("\ufffd\u0301a") == "\ufffd|\u0301|a");
 }
 
-BOOST_AUTO_TEST_CASE(some_letters_join_what_follows) {
+BOOST_AUTO_TEST_CASE(prepend_characters_join_the_next_character) {
   BOOST_TEST(cut("\u0600\"a") == "\u0600\"|a");
   BOOST_TEST(cut("\u0600\u06dd\U000110bd1\u0301\"") == "\u0600\u06dd\U000110bd1\u0301|\"");
   BOOST_TEST(cut("\u0600\n") == "\u0600|\n");
   BOOST_TEST(cut("\u0600\r\n") == "\u0600|\r\n");
   BOOST_TEST(cut("\u0600") == "\u0600");
-  // Of this class only since Unicode 16.
+  // This character has been in the class only since Unicode 16.
   BOOST_TEST(cut("\U000113d1\"") == "\U000113d1|\"");
 }
 
-BOOST_AUTO_TEST_CASE(emoji_and_flags) {
+BOOST_AUTO_TEST_CASE(joins_emoji_sequences_and_flags) {
   BOOST_TEST(cut("👩‍💻👩🏻x") == "👩‍💻|👩🏻|x");
   BOOST_TEST(cut("a‍💻") == "a‍|💻");
   BOOST_TEST(cut("🇩🇪🇯🇵🇩") == "🇩🇪|🇯🇵|🇩");
-  // What Unicode would not join.
+  // Unicode would not join these, but Terraform does.
   BOOST_TEST(cut("🇩🇪‍💻") == "🇩🇪‍💻");
   BOOST_TEST(cut("가‍💻") == "가‍💻");
 }
 
-BOOST_AUTO_TEST_CASE(hangul) {
+BOOST_AUTO_TEST_CASE(joins_hangul_syllables) {
   BOOST_TEST(cut("각가") == "각|가");
   BOOST_TEST(cut("\u1100\u1161\u11a8\u1100") == "\u1100\u1161\u11a8|\u1100");
   BOOST_TEST(cut("가\u11a8\u11a8가") == "가\u11a8\u11a8|가");
   BOOST_TEST(cut("각\u11a8\u1161") == "각\u11a8|\u1161");
   BOOST_TEST(cut("\u1100각\u11a8") == "\u1100각\u11a8");
-  // What Unicode would join.
+  // Unicode would join these, but Terraform does not.
   BOOST_TEST(cut("\u1100가\u11a8") == "\u1100가|\u11a8");
   BOOST_TEST(cut("\u1100\u11a8") == "\u1100|\u11a8");
 }
 
-BOOST_AUTO_TEST_CASE(what_is_not_utf8) {
+BOOST_AUTO_TEST_CASE(splits_invalid_utf8_like_terraform) {
   BOOST_TEST(cut("\xe9t\xe9\"") == "\xe9|t|\xe9|\"");
   BOOST_TEST(cut("\xff\x80\xc3") == "\xff|\x80|\xc3");
-  // Letters of Latin-1 that take what follows with them.
+  // Latin-1 letters that swallow the following bytes.
   BOOST_TEST(cut("No\xebl\"}") == "N|o|\xebl\"|}");
   BOOST_TEST(cut("\xeb\"\"\"") == "\xeb\"\"|\"");
   BOOST_TEST(cut("\xeb\"") == "\xeb|\"");

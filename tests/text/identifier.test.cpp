@@ -22,14 +22,14 @@ void check_all(bool (*holds)(std::string_view), bool expected,
 }
 
 bool identifier(std::string_view text) { return is_identifier(text); }
-/// The same with all bytes behind the text that are asked for.
+/// Calls `is_short_dotted_name` with the padding that it requires.
 bool dotted_name(std::string_view text) {
   std::string padded(text);
   padded.append(16, 'a');
   return is_short_dotted_name(std::string_view(padded).substr(0, text.size()));
 }
 
-/// What `is_short_dotted_name` is about, name by name.
+/// A reference implementation of `is_short_dotted_name` that checks one name at a time.
 bool is_dotted_name(std::string_view text) {
   while (true) {
     const std::size_t length = identifier_length(text);
@@ -46,7 +46,7 @@ BOOST_AUTO_TEST_SUITE(text_identifier)
 
 BOOST_AUTO_TEST_SUITE(identifiers)
 
-BOOST_AUTO_TEST_CASE(of_ascii) {
+BOOST_AUTO_TEST_CASE(recognizes_ascii_identifiers) {
   check_all(identifier, true,
             {"a", "Z", "_", "_1", "a-b", "a-", "a--b", "for", "null", "true", "x9"});
   check_all(identifier, false,
@@ -55,7 +55,7 @@ BOOST_AUTO_TEST_CASE(of_ascii) {
   BOOST_TEST(!is_identifier(std::string_view("a\0", 2)));
 }
 
-BOOST_AUTO_TEST_CASE(of_other_scripts) {
+BOOST_AUTO_TEST_CASE(recognizes_identifiers_in_other_scripts) {
   check_all(identifier, true,
             {"é", "ñandú", "日本語", "имя", "a٣", "e\u0301", "ⅷ", "℘", "\U00010400"});
   check_all(identifier, false,
@@ -65,11 +65,11 @@ BOOST_AUTO_TEST_CASE(of_other_scripts) {
              "a\u00a0", "\ufeffa", "a\u2028", "a·b€"});
 }
 
-BOOST_AUTO_TEST_CASE(of_nothing_that_is_not_utf8) {
+BOOST_AUTO_TEST_CASE(rejects_invalid_utf8) {
   check_all(identifier, false, {"\xFF", "a\xFF", "a\xC3", "\xED\xA0\x80"});
 }
 
-BOOST_AUTO_TEST_CASE(every_ascii_character_as_first_and_as_later_one) {
+BOOST_AUTO_TEST_CASE(classifies_every_ascii_character) {
   for (int c = 0; c < 0x80; ++c) {
     const bool letter = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_';
     const bool later = letter || (c >= '0' && c <= '9') || c == '-';
@@ -81,14 +81,14 @@ BOOST_AUTO_TEST_CASE(every_ascii_character_as_first_and_as_later_one) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(what_may_start_may_go_on) {
+BOOST_AUTO_TEST_CASE(every_start_character_can_also_continue) {
   for (std::uint32_t code = 0; code <= 0x10FFFF; ++code) {
     if (starts_identifier(code) && !continues_identifier(code))
       BOOST_ERROR("U+" << std::hex << code);
   }
 }
 
-BOOST_AUTO_TEST_CASE(length_at_the_start_of_a_text) {
+BOOST_AUTO_TEST_CASE(measures_the_leading_identifier) {
   BOOST_TEST(identifier_length("") == 0U);
   BOOST_TEST(identifier_length("1a") == 0U);
   BOOST_TEST(identifier_length("a.b") == 1U);
@@ -100,7 +100,7 @@ BOOST_AUTO_TEST_CASE(length_at_the_start_of_a_text) {
 BOOST_AUTO_TEST_SUITE_END()
 
 #ifdef __SSE2__
-BOOST_AUTO_TEST_CASE(short_names_with_dots) {
+BOOST_AUTO_TEST_CASE(recognizes_short_dotted_names) {
   check_all(dotted_name, true,
             {"a", "a.b", "_.x-1", "aws_vpc.main.id", "a234567890123456", "a234567890123456.b",
              "a23456789012345.b", "a2345678901234567890123456789012"});
@@ -108,12 +108,11 @@ BOOST_AUTO_TEST_CASE(short_names_with_dots) {
       dotted_name, false,
       {"", ".", "a.", ".a", "a..b", "1", "a.1", "a.-b", "a b", "a[0]", "a.b ", "a23456789012345.",
        "a234567890123456.", "a23456789012345.1", "a234567890123456789012345678901.", "\u00e9"});
-  // What is longer, is left to who looks closely.
+  // Longer names are left to the slow path.
   check_all(dotted_name, false, {"a23456789012345678901234567890123"});
 }
 
-BOOST_AUTO_TEST_CASE(short_names_with_dots_are_those_that_are_names_one_by_one,
-                     *tfpp_test::random_test()) {
+BOOST_AUTO_TEST_CASE(dotted_names_agree_with_checking_each_name, *tfpp_test::random_test()) {
   tfpp_test::Random random(10);
   BOOST_TEST_INFO_SCOPE("TFPP_TEST_SEED=" << tfpp_test::test_seed());
   const auto below = [&](std::size_t end) { return random.between<std::size_t>(0, end - 1); };
@@ -134,7 +133,7 @@ BOOST_AUTO_TEST_CASE(short_names_with_dots_are_those_that_are_names_one_by_one,
 }
 #endif
 
-BOOST_AUTO_TEST_CASE(local_names_of_providers) {
+BOOST_AUTO_TEST_CASE(recognizes_provider_local_names) {
   check_all(local_name, true, {"aws", "a", "9", "azure-rm", "null2", "a-1-b", "é"});
   check_all(local_name, false,
             {"", "AWS", "aWs", "-a", "a-", "a--b", "a_b", "a.b", "a b", "-", "\xFF", "a\xFF", "a/b",

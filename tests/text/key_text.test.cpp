@@ -13,7 +13,7 @@ using namespace tfpp::detail::text;
 
 BOOST_AUTO_TEST_SUITE(text_key_text)
 
-BOOST_AUTO_TEST_CASE(hashes_are_the_same_when_compiling_and_when_running){
+BOOST_AUTO_TEST_CASE(hashes_agree_at_compile_time_and_run_time){
 #define TFPP_TEST_SAME_HASH(literal)                                 \
   {                                                                  \
     constexpr auto compiled = tfpp::detail::text::hash(literal);     \
@@ -33,7 +33,7 @@ BOOST_AUTO_TEST_CASE(hashes_of_similar_names_differ) {
   BOOST_TEST(hashes.size() > 9990U);
 }
 
-BOOST_AUTO_TEST_CASE(a_literal_says_at_once_what_it_is) {
+BOOST_AUTO_TEST_CASE(classifies_a_literal_at_compile_time) {
   constexpr KeyText key = KeyText::from_literal("instance_type");
   BOOST_TEST(key.view() == "instance_type");
   BOOST_TEST(key.is_static());
@@ -42,7 +42,7 @@ BOOST_AUTO_TEST_CASE(a_literal_says_at_once_what_it_is) {
   BOOST_TEST(!KeyText::from_literal("a b").is_identifier());
 }
 
-BOOST_AUTO_TEST_CASE(a_text_of_run_time_is_looked_at_when_asked) {
+BOOST_AUTO_TEST_CASE(scans_a_run_time_string_on_demand) {
   const std::string text = "instance_type";
   const KeyText key = KeyText::from_text(text);
   BOOST_TEST(key.view() == text);
@@ -52,7 +52,7 @@ BOOST_AUTO_TEST_CASE(a_text_of_run_time_is_looked_at_when_asked) {
   BOOST_CHECK_THROW(static_cast<void>(KeyText::from_text("\xFF").needs()), tfpp::Error);
 }
 
-BOOST_AUTO_TEST_CASE(a_literal_needs_what_the_same_text_needs_at_run_time) {
+BOOST_AUTO_TEST_CASE(literals_and_run_time_strings_need_the_same_escaping) {
 #define TFPP_TEST_SAME_NEEDS(literal)                                    \
   BOOST_TEST(static_cast<int>(KeyText::from_literal(literal).needs()) == \
              static_cast<int>(scan(std::string_view(literal, sizeof(literal) - 1))))

@@ -28,7 +28,7 @@ BOOST_AUTO_TEST_SUITE(text_number)
 
 BOOST_AUTO_TEST_SUITE(integers)
 
-BOOST_AUTO_TEST_CASE(at_the_limits_of_every_type) {
+BOOST_AUTO_TEST_CASE(formats_the_limits_of_every_integer_type) {
   BOOST_TEST(text_of(std::numeric_limits<std::int64_t>::min()) == "-9223372036854775808");
   BOOST_TEST(text_of(std::numeric_limits<std::int64_t>::max()) == "9223372036854775807");
   BOOST_TEST(text_of(std::numeric_limits<std::uint64_t>::max()) == "18446744073709551615");
@@ -42,7 +42,7 @@ BOOST_AUTO_TEST_CASE(at_the_limits_of_every_type) {
   BOOST_TEST(text_of(-1LL) == "-1");
 }
 
-BOOST_AUTO_TEST_CASE(characters_and_truth_values_are_none) {
+BOOST_AUTO_TEST_CASE(characters_and_bools_are_not_integers) {
   using tfpp::detail::text::Integer;
   using tfpp::detail::text::Real;
   static_assert(Integer<short> && Integer<unsigned long long> && Integer<signed char> &&
@@ -56,7 +56,7 @@ BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE(reals)
 
-BOOST_AUTO_TEST_CASE(are_the_shortest_text_that_reads_back) {
+BOOST_AUTO_TEST_CASE(formats_the_shortest_string_that_round_trips) {
   BOOST_TEST(text_of(0.1) == "0.1");
   BOOST_TEST(text_of(0.1F) == "0.1");  // not 0.10000000149011612
   BOOST_TEST(text_of(1.0) == "1");
@@ -70,7 +70,7 @@ BOOST_AUTO_TEST_CASE(are_the_shortest_text_that_reads_back) {
   BOOST_TEST(text_of(-0.0) == "-0");
 }
 
-BOOST_AUTO_TEST_CASE(of_random_bits_read_back_equal, *tfpp_test::random_test()) {
+BOOST_AUTO_TEST_CASE(random_floating_point_numbers_round_trip, *tfpp_test::random_test()) {
   tfpp_test::Random random(1);
   for (int i = 0; i < 20000; ++i) {
     const auto value = std::bit_cast<double>(random.between<std::uint64_t>(0, UINT64_MAX));
@@ -89,7 +89,7 @@ BOOST_AUTO_TEST_CASE(of_random_bits_read_back_equal, *tfpp_test::random_test()) 
   }
 }
 
-BOOST_AUTO_TEST_CASE(that_json_does_not_have_are_refused) {
+BOOST_AUTO_TEST_CASE(rejects_nan_and_infinity) {
   const double doubles[] = {std::numeric_limits<double>::quiet_NaN(),
                             std::numeric_limits<double>::infinity(),
                             -std::numeric_limits<double>::infinity()};
@@ -122,7 +122,7 @@ constexpr std::string_view bad[] = {
     "1e+",   "1e-",   "e5",  "0x1F",     "1_0",       "1,0", " 1",   "1 ", "1\n",   "--1",     "1-",
     "1.2.3", "1e5.5", "NaN", "Infinity", "-Infinity", "inf", "true", "١",  "1e5e5", "1\\u0030"};
 
-BOOST_AUTO_TEST_CASE(is_told_from_other_text) {
+BOOST_AUTO_TEST_CASE(distinguishes_valid_from_invalid_syntax) {
   for (const std::string_view text : good) BOOST_TEST(is_json_number(text), text);
   for (const std::string_view text : bad) BOOST_TEST(!is_json_number(text), text);
   BOOST_TEST(!is_json_number(std::string_view("1\0", 2)));
@@ -132,7 +132,7 @@ BOOST_AUTO_TEST_CASE(keeps_every_digit) {
   for (const std::string_view text : good) BOOST_TEST(number(text).text() == text);
 }
 
-BOOST_AUTO_TEST_CASE(that_is_no_number_is_refused_with_the_text) {
+BOOST_AUTO_TEST_CASE(rejects_and_quotes_an_invalid_number) {
   for (const std::string_view text : bad) {
     BOOST_CHECK_EXCEPTION(number(text), Error, [&](const Error& error) {
       return std::string_view(error.what()).find('"' + std::string(text) + '"') !=
@@ -141,7 +141,7 @@ BOOST_AUTO_TEST_CASE(that_is_no_number_is_refused_with_the_text) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(is_equal_by_its_digits) {
+BOOST_AUTO_TEST_CASE(compares_numbers_by_their_digits) {
   BOOST_TEST((number("1.0") == number("1.0")));
   BOOST_TEST((number("1.0") != number("1")));
 }

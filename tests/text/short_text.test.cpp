@@ -25,7 +25,7 @@ std::string letters(std::size_t size) {
 
 BOOST_AUTO_TEST_SUITE(text_short_text)
 
-BOOST_AUTO_TEST_CASE(copies_texts_of_every_length_and_nothing_beyond) {
+BOOST_AUTO_TEST_CASE(copies_every_length_without_overrunning) {
   for (std::size_t size = 0; size <= 40; ++size) {
     const std::string from = letters(size);
     std::string to(size + 2, '.');
@@ -34,7 +34,7 @@ BOOST_AUTO_TEST_CASE(copies_texts_of_every_length_and_nothing_beyond) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(holds_texts_of_every_length) {
+BOOST_AUTO_TEST_CASE(stores_strings_of_every_length) {
   for (const std::size_t size : lengths) {
     const ShortText text{letters(size)};
     BOOST_TEST(text.view() == letters(size));
@@ -53,7 +53,7 @@ BOOST_AUTO_TEST_CASE(copies_and_moves_between_all_lengths) {
       ShortText three{letters(b)};
       three = std::move(two);
       BOOST_TEST(three.view() == letters(a));
-      two = ShortText(letters(b));  // what was moved from can be used again
+      two = ShortText(letters(b));  // a moved-from string can be reused
       two += "!";
       BOOST_TEST(two.view() == letters(b) + '!');
     }

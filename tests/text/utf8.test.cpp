@@ -15,7 +15,7 @@ using tfpp::detail::text::find_invalid_utf8;
 
 constexpr std::size_t npos = std::string_view::npos;
 
-/// The form that RFC 3629 gives a code point, without any check.
+/// Encodes a code point according to RFC 3629, without validating it.
 std::string encode(std::uint32_t code) {
   const auto byte = [](std::uint32_t value) { return static_cast<char>(value); };
   const auto tail = [&](int shift) { return byte(0x80 | (code >> shift & 0x3F)); };
@@ -29,7 +29,7 @@ BOOST_AUTO_TEST_SUITE(text_utf8)
 
 BOOST_AUTO_TEST_SUITE(decode)
 
-BOOST_AUTO_TEST_CASE(every_code_point_but_surrogates) {
+BOOST_AUTO_TEST_CASE(decodes_every_code_point_except_surrogates) {
   for (std::uint32_t code = 0; code <= 0x10FFFF; ++code) {
     const std::string text = encode(code);
     const auto decoded = decode_utf8(text, 0);
@@ -40,7 +40,7 @@ BOOST_AUTO_TEST_CASE(every_code_point_but_surrogates) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(no_sequence_of_two_bytes_that_is_none) {
+BOOST_AUTO_TEST_CASE(rejects_every_invalid_two_byte_sequence) {
   for (unsigned a = 0x80; a < 0x100; ++a) {
     for (unsigned b = 0; b < 0x100; ++b) {
       const char text[] = {static_cast<char>(a), static_cast<char>(b)};
@@ -51,7 +51,7 @@ BOOST_AUTO_TEST_CASE(no_sequence_of_two_bytes_that_is_none) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(only_what_lies_inside_the_text) {
+BOOST_AUTO_TEST_CASE(never_reads_past_the_end) {
   for (const std::string_view whole : {"\u00e9", "\u20ac", "\U0001F600"}) {
     for (std::size_t size = 1; size < whole.size(); ++size)
       BOOST_TEST(decode_utf8(whole.substr(0, size), 0).length == 0U);
@@ -83,7 +83,7 @@ BOOST_AUTO_TEST_CASE(names_the_first_bad_byte) {
   BOOST_TEST(find_invalid_utf8("\xE2\x82\xACz\xE2z\xFF") == 4U);  // the first of two
 }
 
-BOOST_AUTO_TEST_CASE(works_while_compiling) {
+BOOST_AUTO_TEST_CASE(works_at_compile_time) {
   static_assert(find_invalid_utf8("\u20ac") == npos);
   static_assert(find_invalid_utf8("a\xFF") == 1);
 }

@@ -36,12 +36,12 @@ constexpr std::string_view bad[] = {"V1.2",      "==1.2",     ">= 1.0 < 2.0",
 
 BOOST_AUTO_TEST_SUITE(text_version_constraint)
 
-BOOST_AUTO_TEST_CASE(is_told_from_other_text) {
+BOOST_AUTO_TEST_CASE(distinguishes_valid_from_invalid_syntax) {
   for (const std::string_view text : good) BOOST_TEST(is_version_constraint(text), text);
   for (const std::string_view text : bad) BOOST_TEST(!is_version_constraint(text), text);
 }
 
-BOOST_AUTO_TEST_CASE(takes_comparisons_apart) {
+BOOST_AUTO_TEST_CASE(splits_a_comparison_into_operator_and_version) {
   const auto apart = [](std::string_view text) {
     const tfpp::detail::text::VersionComparison comparison =
         tfpp::detail::text::version_comparison(text);
@@ -54,8 +54,8 @@ BOOST_AUTO_TEST_CASE(takes_comparisons_apart) {
   BOOST_TEST(apart("") == "=|");
 }
 
-BOOST_AUTO_TEST_CASE(terraform_tells_it_in_the_same_way, *tfpp_test::needs_terraform()) {
-  // One requirement a line, so that the line of a complaint tells which.
+BOOST_AUTO_TEST_CASE(agrees_with_terraform, *tfpp_test::needs_terraform()) {
+  // One requirement per line, so that a diagnostic's line identifies the requirement.
   std::string json = "{\"terraform\":{\"required_providers\":{\n";
   std::size_t line = 0;
   const auto add = [&](std::string_view text) {
@@ -66,14 +66,14 @@ BOOST_AUTO_TEST_CASE(terraform_tells_it_in_the_same_way, *tfpp_test::needs_terra
   for (const std::string_view text : good) add(text);
   for (const std::string_view text : bad) add(text);
   const auto verdict = tfpp_test::TerraformJudge::validate({{"main.tf.json", json + "}}}\n"}});
-  std::set<std::size_t> refused;
+  std::set<std::size_t> rejected;
   for (const auto& diagnostic : verdict.diagnostics) {
     BOOST_TEST_REQUIRE(diagnostic.line >= 2U, diagnostic.summary);
-    refused.insert(diagnostic.line - 2);
+    rejected.insert(diagnostic.line - 2);
   }
-  for (std::size_t i = 0; i < std::size(good); ++i) BOOST_TEST(!refused.contains(i), good[i]);
+  for (std::size_t i = 0; i < std::size(good); ++i) BOOST_TEST(!rejected.contains(i), good[i]);
   for (std::size_t i = 0; i < std::size(bad); ++i)
-    BOOST_TEST(refused.contains(std::size(good) + i), bad[i]);
+    BOOST_TEST(rejected.contains(std::size(good) + i), bad[i]);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

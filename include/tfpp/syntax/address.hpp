@@ -10,16 +10,20 @@
 namespace tfpp {
 inline namespace v1 {
 
-/// The name of an object of a module, as expressions refer to it.
+/// The address by which expressions refer to an object in a module.
+///
+///     Address{AddressKind::variable, "", "region"}.text()   // var.region
+///
+/// @see https://developer.hashicorp.com/terraform/language/expressions/references
 struct Address {
   AddressKind kind = AddressKind::unknown;
-  /// The type of a resource, data source, ephemeral resource or action; else empty.
+  /// The type of a resource, data source, ephemeral resource or action. Empty for other kinds.
   std::string type{};
-  /// The name of the object: `web` of `aws_instance.web`, `key` of `each.key`.
+  /// The name of the object: `web` in `aws_instance.web`, or `key` in `each.key`.
   std::string name{};
 
-  /// As Terraform writes it. A managed resource whose type looks like another kind of object gets
-  /// the prefix `resource.`.
+  /// Returns the address in Terraform's syntax. A managed resource gets the prefix `resource.` if
+  /// its type is a reserved root name such as `var`.
   [[nodiscard]] std::string text() const {
     std::string out(prefix());
     for (const std::string& part : {type, name}) {

@@ -10,7 +10,7 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// The layer of the parser that reads what stands in brackets: calls, tuples, objects and `for`.
+/// The part of the parser that reads bracketed constructs: calls, tuples, objects and `for`.
 class BracketReader : public TemplateReader {
  protected:
   using TemplateReader::TemplateReader;
@@ -20,8 +20,7 @@ class BracketReader : public TemplateReader {
     const LineBreaks ignored(*this, false);
     const SyntaxIndex node = expression();
     builder_[node].flags |= enclosed;
-    close(TokenType::close_parenthesis, "Unbalanced parentheses",
-          "a closing parenthesis is due here");
+    close(TokenType::close_parenthesis, "Unbalanced parentheses", "expected a closing parenthesis");
     return node;
   }
 
@@ -33,7 +32,7 @@ class BracketReader : public TemplateReader {
     while (type() == TokenType::double_colon) {
       read();
       if (type() != TokenType::identifier) {
-        return fail(peek(), "Missing function name", "the name of a function is due behind ::");
+        return fail(peek(), "Missing function name", "expected a function name after ::");
       }
       const Token part = read();
       append("::");
@@ -42,7 +41,7 @@ class BracketReader : public TemplateReader {
     }
     if (type() != TokenType::open_parenthesis) {
       return fail(peek(), "Missing open parenthesis",
-                  "the arguments of the function are due, in parentheses");
+                  "expected the function's arguments in parentheses");
     }
     const SyntaxIndex node = builder_.add(SyntaxKind::call, first.begin, 0);
     if (is_scoped) {
@@ -61,7 +60,8 @@ class BracketReader : public TemplateReader {
         builder_[node].flags = has_ellipsis;
         if (type() != TokenType::close_parenthesis) {
           fail(ellipsis, "Missing closing parenthesis",
-               "an argument with ... is the last, and the closing parenthesis is due behind it");
+               "expected a closing parenthesis after ..., because only the last argument can be "
+               "expanded");
         }
         break;
       }
@@ -69,11 +69,11 @@ class BracketReader : public TemplateReader {
       read();
     }
     if (type() == TokenType::end) {
-      fail(place(first.begin, name_end - first.begin), "Unterminated function call",
-           "the parenthesis of this call is not closed");
+      fail(range(first.begin, name_end - first.begin), "Unterminated function call",
+           "this call has no closing parenthesis");
     }
     close(TokenType::close_parenthesis, "Missing argument separator",
-          "a comma or the closing parenthesis is due here");
+          "expected a comma or a closing parenthesis");
     builder_[node].first_child = arguments.first();
     builder_[node].end = static_cast<std::uint32_t>(last_end_);
     return node;
@@ -91,10 +91,10 @@ class BracketReader : public TemplateReader {
       read();
     }
     if (type() == TokenType::end) {
-      fail(open, "Unterminated tuple constructor expression", "this bracket is not closed");
+      fail(open, "Unterminated tuple constructor expression", "this bracket is not closed; add ]");
     }
     close(TokenType::close_bracket, "Missing item separator",
-          "a comma or the closing bracket is due here");
+          "expected a comma or a closing bracket");
     builder_[node].first_child = elements.first();
     builder_[node].end = static_cast<std::uint32_t>(last_end_);
     return node;
@@ -117,12 +117,14 @@ class BracketReader : public TemplateReader {
       if (type() != TokenType::equals && type() != TokenType::colon) {
         const bool ends_item = type() == TokenType::line_break || type() == TokenType::comma;
         if (type() == TokenType::end) {
-          fail(open, "Unterminated object constructor expression", "this brace is not closed");
+          fail(open, "Unterminated object constructor expression",
+               "this brace is not closed; add }");
         } else if (ends_item) {
-          fail(peek(), "Missing attribute value", "the value of the attribute is due, behind =");
+          fail(peek(), "Missing attribute value",
+               "expected = and a value after the attribute name");
         } else {
           fail(peek(), "Missing key/value separator",
-               "= is due here; a key with dots or blanks goes into quotes");
+               "expected = after the key; quote the key if it contains dots or spaces");
         }
         break;
       }
@@ -132,9 +134,9 @@ class BracketReader : public TemplateReader {
       read();
     }
     if (type() == TokenType::end)
-      fail(open, "Unterminated object constructor expression", "this brace is not closed");
+      fail(open, "Unterminated object constructor expression", "this brace is not closed; add }");
     close(TokenType::close_brace, "Missing attribute separator",
-          "a comma, a line break or the closing brace is due here");
+          "expected a comma, a line break or a closing brace");
     builder_[node].first_child = items.first();
     builder_[node].end = static_cast<std::uint32_t>(last_end_);
     return node;
@@ -145,15 +147,17 @@ class BracketReader : public TemplateReader {
     for (const char c : text) builder_.append_text(c);
   }
 
-  /// A bare word is a name, even `true`; a longer reference must stand in parentheses.
+  /// Reads an object key. A bare word, even `true`, is a literal name. A longer traversal must be
+  /// parenthesized.
   constexpr SyntaxIndex object_key() {
     const Token start = peek();
     const SyntaxIndex key = expression();
     SyntaxNodeData& data = builder_[key];
     if (recovering_ || start.type != TokenType::identifier) return key;
     if (data.kind == SyntaxKind::reference && data.first_child != no_node && is_traversal(key)) {
-      note(place(data.begin, data.end - data.begin), "Ambiguous attribute key",
-           "a reference as a key goes into parentheses, a name with dots into quotes");
+      note(
+          range(data.begin, data.end - data.begin), "Ambiguous attribute key",
+          "put this key in parentheses if it is a reference, or in quotes if it is a literal name");
     }
     if ((data.kind == SyntaxKind::reference && data.first_child == no_node) ||
         data.kind == SyntaxKind::boolean || data.kind == SyntaxKind::null) {
@@ -162,7 +166,7 @@ class BracketReader : public TemplateReader {
     return key;
   }
 
-  /// Whether there are only attributes and constant indexes.
+  /// Returns whether all steps of `reference` are attributes or constant indexes.
   [[nodiscard]] constexpr bool is_traversal(SyntaxIndex reference) noexcept {
     for (SyntaxIndex i = builder_[reference].first_child; i != no_node; i = builder_[i].next) {
       const SyntaxKind kind = builder_[i].kind;
@@ -175,30 +179,31 @@ class BracketReader : public TemplateReader {
 
   constexpr SyntaxIndex for_expression(Token open, TokenType closer) {
     const LineBreaks ignored(*this, false);
-    const bool makes_object = closer == TokenType::close_brace;
+    const bool is_object = closer == TokenType::close_brace;
     const SyntaxIndex node =
-        builder_.add(makes_object ? SyntaxKind::for_object : SyntaxKind::for_tuple, open.begin, 0);
+        builder_.add(is_object ? SyntaxKind::for_object : SyntaxKind::for_tuple, open.begin, 0);
     ChildList parts;
     read();
     for_names(parts, "Invalid 'for' expression");
     if (!recovering_) parts.add(builder_, expression());
     if (!recovering_ && type() != TokenType::colon)
-      fail(peek(), "Invalid 'for' expression", "a colon is due behind the collection");
+      fail(peek(), "Invalid 'for' expression", "expected a colon after the collection");
     if (!recovering_) {
       read();
-      for_result(parts, node, makes_object);
+      for_result(parts, node, is_object);
     }
-    close(closer, "Invalid 'for' expression", "the closing bracket is due here");
+    close(closer, "Invalid 'for' expression",
+          "expected the closing bracket or brace of the for expression");
     builder_[node].first_child = parts.first();
     builder_[node].end = static_cast<std::uint32_t>(last_end_);
     return node;
   }
 
-  /// `value if condition` or `key => value... if condition`
-  constexpr void for_result(ChildList& parts, SyntaxIndex node, bool makes_object) {
+  /// Reads `value if condition` or `key => value... if condition`.
+  constexpr void for_result(ChildList& parts, SyntaxIndex node, bool is_object) {
     const Token start = peek();
     SyntaxIndex value = expression();
-    const Token value_place = place(start.begin, last_end_ - start.begin);
+    const Token value_range = range(start.begin, last_end_ - start.begin);
     bool has_key = false;
     if (!recovering_ && type() == TokenType::fat_arrow) {
       read();
@@ -219,12 +224,15 @@ class BracketReader : public TemplateReader {
       parts.add(builder_, expression());
       if (recovering_) return;
     }
-    if (makes_object && !has_key) {
-      note(value_place, "Invalid 'for' expression", "an object needs a key: key => value");
-    } else if (!makes_object && has_key) {
-      note(value_place, "Invalid 'for' expression", "a tuple has no keys; use braces");
-    } else if (!makes_object && ellipsis.end != 0) {
-      note(ellipsis, "Invalid 'for' expression", "only an object can group by key");
+    if (is_object && !has_key) {
+      note(value_range, "Invalid 'for' expression",
+           "a for expression in braces needs a key; write key => value");
+    } else if (!is_object && has_key) {
+      note(value_range, "Invalid 'for' expression",
+           "a for expression in brackets cannot have a key; use braces to build an object");
+    } else if (!is_object && ellipsis.end != 0) {
+      note(ellipsis, "Invalid 'for' expression",
+           "grouping with ... is allowed only in a for expression that builds an object");
     }
   }
 };

@@ -12,7 +12,7 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// The words of Terraform's expression language.
+/// The kinds of tokens in Terraform's expression language.
 enum class TokenType : std::uint8_t {
   end,
   number,
@@ -55,7 +55,7 @@ enum class TokenType : std::uint8_t {
   exclamation,
   line_break,
   line_comment,
-  // What follows is in no expression.
+  // The remaining kinds are never valid.
   bitwise,
   quote_character,
   semicolon,
@@ -66,15 +66,15 @@ enum class TokenType : std::uint8_t {
 
 struct Token {
   TokenType type = TokenType::end;
-  /// Of a literal: it is ASCII without escapes, so it means what it says.
+  /// Whether a literal is ASCII without escapes, and so needs no decoding or validation.
   bool is_plain = false;
   std::size_t begin = 0;
   std::size_t end = 0;
 };
 
-/// Cuts native syntax or the text of a template into tokens, as Terraform's scanner does, faults
-/// included: what a quote, brace or heredoc opens is known from the tokens alone, never from the
-/// grammar. Linear in all.
+/// Splits native syntax or a template into tokens, in linear time. Matches Terraform's scanner even
+/// on invalid input: quotes, braces and heredocs are tracked without help from the parser.
+/// @see https://github.com/hashicorp/hcl/blob/main/hclsyntax/scan_tokens.rl
 class Lexer {
  public:
   enum class Start : std::uint8_t { expression, template_text };
@@ -82,7 +82,7 @@ class Lexer {
   constexpr Lexer() = default;
   constexpr Lexer(std::string_view text, Start mode) { start(text, mode); }
 
-  /// Starts over with another text.
+  /// Resets the lexer to the beginning of `text`.
   constexpr void start(std::string_view text, Start mode) {
     text_ = text;
     at_ = text::byte_order_mark_length(text);
@@ -91,8 +91,8 @@ class Lexer {
     has_comment_end_ = true;
   }
 
-  /// The next token, without spaces and comments, but with line breaks and the comments that hold
-  /// one; again and again `end` at the end.
+  /// Advances to the next token and returns it. Skips spaces and block comments, but returns line
+  /// breaks and line comments. Keeps returning `end` once the input is exhausted.
   constexpr const Token& next() {
     switch (frame_.mode) {
       case Mode::expression:
@@ -106,28 +106,28 @@ class Lexer {
     return template_token();
   }
 
-  /// The token that `next` found. It stays where it is: a copy of what was just written piece by
-  /// piece makes processors wait.
+  /// Returns the current token by reference, because copying a freshly written token stalls on
+  /// store forwarding.
   [[nodiscard]] constexpr const Token& token() const noexcept { return token_; }
 
-  /// The text of a token.
+  /// Returns the source text of `token`.
   [[nodiscard]] constexpr std::string_view text(const Token& token) const noexcept {
-    // Not `substr`, which checks and throws: for that much, compilers call it.
+    // Avoid `substr`: its bounds check and throw keep compilers from inlining it.
     return {text_.data() + token.begin, token.end - token.begin};
   }
 
  private:
   enum class Mode : std::uint8_t { expression, quoted, heredoc, bare_template };
 
-  /// What is open at the position.
+  /// The state of one open expression, quoted string or heredoc.
   struct Frame {
     Mode mode = Mode::expression;
-    /// An expression inside a template ends at the brace that it did not open.
+    /// Whether this expression is inside a template, where it ends at the first unmatched `}`.
     bool in_template = false;
-    /// Only at the start of a line can a heredoc end.
+    /// A heredoc can end only at the start of a line.
     bool at_line_start = true;
     std::uint32_t open_braces = 0;
-    /// What ends a heredoc.
+    /// The position of the heredoc's delimiter in the source.
     std::uint32_t marker_begin = 0;
     std::uint32_t marker_size = 0;
   };
@@ -222,12 +222,12 @@ class Lexer {
         return take(TokenType::percent, 1);
       case ' ':
       case '\t':
-        skip_blanks();
+        skip_spaces();
         return expression_token();
       case '/':
         if (follows('/', 1)) return line_comment();
         if (!follows('*', 1) || !skip_comment()) return take(TokenType::slash, 1);
-        skip_blanks();
+        skip_spaces();
         return expression_token();
       case '#':
         return line_comment();
@@ -256,7 +256,7 @@ class Lexer {
 
   static constexpr bool is_digit(char c) noexcept { return c >= '0' && c <= '9'; }
 
-  /// As far as it could be a number; whether it is one, the parser says.
+  /// Returns the length of the longest prefix that looks like a number. The parser validates it.
   [[nodiscard]] constexpr std::size_t number_length() const noexcept {
     std::size_t end = 1;
     for (std::size_t i = 1;;) {
@@ -303,14 +303,14 @@ class Lexer {
     return take(TokenType::open_heredoc, length + 1);
   }
 
-  /// Steps over spaces and comments that end.
-  constexpr void skip_blanks() noexcept {
+  /// Skips spaces, tabs and terminated block comments.
+  constexpr void skip_spaces() noexcept {
     do {
       while (follows(' ', 0) || follows('\t', 0)) ++at_;
     } while (follows('/', 0) && follows('*', 1) && skip_comment());
   }
 
-  /// Steps over the comment that starts here, if it ends.
+  /// Skips the block comment at the current position. Returns false if it is unterminated.
   constexpr bool skip_comment() noexcept {
     if (!has_comment_end_) return false;
     const std::size_t end = text_.find("*/", at_ + 2);
@@ -328,7 +328,7 @@ class Lexer {
     return take(TokenType::line_comment, end + 1 - at_);
   }
 
-  /// Opens what `${` or `%{` opens.
+  /// Starts the interpolation or directive that `${` or `%{` introduces.
   constexpr const Token& sequence(TokenType type) {
     frame_.at_line_start = false;
     Frame frame{Mode::expression};
@@ -337,7 +337,8 @@ class Lexer {
     return take(type, follows('~', 2) ? 3 : 2);
   }
 
-  /// Length of the literal that a dollar or percent sign makes: itself or `$${`.
+  /// Returns the length of the literal token at a `$` or `%`: the sign alone, or an escape such as
+  /// `$${`.
   [[nodiscard]] constexpr std::size_t sign_length(char sign) const noexcept {
     if (!follows(sign, 1) || !follows('{', 2)) return 1;
     return follows('~', 3) ? 4 : 3;
@@ -381,7 +382,7 @@ class Lexer {
                       : take_literal(end, is_ascii(all_bits) && !has_escapes);
   }
 
-  /// In a heredoc or a template that is a text of its own: a line at most.
+  /// Reads a token in a heredoc or an unquoted template. A literal spans at most one line.
   constexpr const Token& template_token() {
     if (at_ == text_.size()) return take(TokenType::end, 0);
     const char c = text_[at_];
@@ -414,8 +415,8 @@ class Lexer {
     return c == '$' || c == '%' || c == '\n' || c == '\r';
   }
 
-  /// A carriage return without a line feed stops Terraform's scanner: what follows is literal in a
-  /// template, and a fault in a heredoc.
+  /// Handles a carriage return without a line feed, which stops Terraform's scanner. The rest of
+  /// the input is literal text in a template and an error in a heredoc.
   constexpr const Token& bare_return() noexcept {
     return frame_.mode == Mode::bare_template ? take_literal(text_.size(), false)
                                               : take_to(TokenType::unknown, text_.size());

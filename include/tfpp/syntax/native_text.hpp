@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+// Embeds the text of one expression in another, adding quotes and parentheses as needed.
+
 #include <tfpp/error.hpp>
 #include <tfpp/syntax/lexer.hpp>
 #include <tfpp/syntax/parser.hpp>
@@ -17,9 +19,9 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// The text of a template as a native quoted template: literal parts get their backslash escapes,
-/// interpolations and directives stay as they are.
-/// @throws Error when one of these is not closed.
+/// Appends template source as a native quoted template. Literal parts get backslash escapes;
+/// interpolations and directives are copied unchanged.
+/// @throws Error if an interpolation or directive is not closed.
 template <class Text>
 void append_quoted_template(Text& out, std::string_view text) {
   Lexer lexer(text, Lexer::Start::template_text);
@@ -42,9 +44,9 @@ void append_quoted_template(Text& out, std::string_view text) {
   out += '"';
 }
 
-/// Whether the canonical form of a template could be more than its text in quotes: it may be a
-/// value alone, hold text in an interpolation, or U+FEFF.
-constexpr bool may_be_written_otherwise(std::string_view text) noexcept {
+/// Returns whether the canonical form of a template might differ from its quoted source. That
+/// happens for a lone interpolation, an interpolated string literal, or U+FEFF.
+constexpr bool may_need_reprinting(std::string_view text) noexcept {
   return (text.starts_with("${") && text.ends_with('}')) ||
          text.find("${\"") != std::string_view::npos ||
          text.find(text::byte_order_mark) != std::string_view::npos;
@@ -52,12 +54,12 @@ constexpr bool may_be_written_otherwise(std::string_view text) noexcept {
 
 enum class TemplatePlace : std::uint8_t { operand, before_steps, key };
 
-/// Appends a template in canonical form, as `SyntaxPrinter` writes it, and returns how tightly that
-/// binds. Parses it only where its form could be another.
+/// Appends a template in the canonical form of `SyntaxPrinter` and returns its precedence. Parses
+/// the template only if quoting it might not be enough.
 template <class Text>
-Precedence append_template(Text& out, std::string_view text, Precedence least,
+Precedence append_template(Text& out, std::string_view text, Precedence minimum,
                            TemplatePlace place) {
-  if (!may_be_written_otherwise(text)) {
+  if (!may_need_reprinting(text)) {
     append_quoted_template(out, text);
     return Precedence::primary;
   }
@@ -74,7 +76,7 @@ Precedence append_template(Text& out, std::string_view text, Precedence least,
   const bool is_reference = kind == SyntaxKind::reference || kind == SyntaxKind::postfix;
   const Precedence own = precedence_of(tree.root());
   const bool in_parentheses =
-      own < least || (place == TemplatePlace::before_steps && (is_number || is_reference)) ||
+      own < minimum || (place == TemplatePlace::before_steps && (is_number || is_reference)) ||
       (place == TemplatePlace::key && !is_text && !is_number);
   if (in_parentheses) out += '(';
   SyntaxPrinter<Text> printer(out, tree);
@@ -83,17 +85,17 @@ Precedence append_template(Text& out, std::string_view text, Precedence least,
   return in_parentheses ? Precedence::primary : own;
 }
 
-/// Appends an expression where operators of at least precedence `least` may stand without
-/// parentheses; `primary` means that steps may follow. Returns how tightly what was appended binds.
+/// Appends an expression, in parentheses if its precedence is below `minimum`. Pass `primary` if
+/// traversal steps may follow. Returns the precedence of the appended text.
 template <class Text>
 Precedence append_native(Text& out, std::string_view text, Precedence precedence, bool is_template,
-                         Precedence least) {
+                         Precedence minimum) {
   if (is_template) {
     return append_template(
-        out, text, least,
-        least == Precedence::primary ? TemplatePlace::before_steps : TemplatePlace::operand);
+        out, text, minimum,
+        minimum == Precedence::primary ? TemplatePlace::before_steps : TemplatePlace::operand);
   }
-  if (precedence < least) {
+  if (precedence < minimum) {
     out += '(';
     out += text;
     out += ')';

@@ -1,6 +1,16 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+// The syntax layer: Terraform's native expression syntax.
+//
+//     source --Lexer--> tokens --Parser--> SyntaxTree --SyntaxPrinter--> canonical source
+//
+// It takes the source of one expression, template or type constraint, and produces a tree and a
+// list of syntax errors with Terraform's summaries and positions. It knows nothing about JSON or
+// documents, and it neither resolves references nor evaluates anything.
+//
+// See https://github.com/hashicorp/hcl/blob/main/hclsyntax/spec.md
+
 #include <tfpp/syntax/step_reader.hpp>
 
 #include <cstddef>
@@ -11,18 +21,18 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Reads native syntax or a template into a tree, with Terraform's summaries of faults. The same
-/// code runs in the C++ compiler for `"..."_tf`.
+/// Parses an expression or a template into a tree, in linear time. The same code runs at compile
+/// time for `"..."_tf`.
 ///
-/// Linear in the text. What nests by recursion is bounded by `max_depth`; chains (`a + b + c`,
-/// `a.b.c`, `!!a`, `a ? b : c ? d : e`) are read in loops and have no bound. A parser can be used
-/// again and again, and then hardly allocates.
+/// Recursion is limited to `max_depth` levels. Chains (`a + b + c`, `a.b.c`, `!!a`,
+/// `a ? b : c ? d : e`) are parsed iteratively and can have any length. Reusing a parser avoids
+/// almost all allocations.
 class Parser final : public StepReader {
  public:
   /// The parser fills `tree`, which must outlive it.
   constexpr explicit Parser(SyntaxTree& tree) noexcept : StepReader(tree) {}
 
-  // Compilers that put a whole parser into its only caller make it slower by a third.
+  // The entry points are noinline: inlining the whole parser into its caller slows it by a third.
 
   /// Reads an expression.
   [[gnu::noinline]] constexpr void read_expression(std::string_view text) {
@@ -30,12 +40,12 @@ class Parser final : public StepReader {
     const SyntaxIndex root = expression();
     if (!recovering_ && type() != TokenType::end) {
       fail(peek(), "Extra characters after expression",
-           "the expression is complete; an operator is missing, or this does not belong to it");
+           "expected the end of the expression; add an operator or remove the extra characters");
     }
     finish(root);
   }
 
-  /// Reads the text of a template.
+  /// Reads an unquoted template.
   [[gnu::noinline]] constexpr void read_template(std::string_view text) {
     start(text, Lexer::Start::template_text);
     finish(template_until(TokenType::end, lexer_.token(), false));
@@ -51,17 +61,17 @@ class Parser final : public StepReader {
     return node;
   }
 
-  /// A conditional that lacks its colon. Terraform goes on behind it, as if only the condition
-  /// were there.
-  [[gnu::cold]] constexpr SyntaxIndex without_end(SyntaxIndex condition) {
+  /// Reports a conditional that lacks its colon. Like Terraform, continues parsing as if only the
+  /// condition were present.
+  [[gnu::cold]] constexpr SyntaxIndex missing_colon(SyntaxIndex condition) {
     if (peek().type <= TokenType::line_comment) {
       note(peek(), "Missing false expression in conditional",
-           "a conditional is written condition ? yes : no; put a colon and the value for no here");
+           "expected a colon and the result for a false condition, as in condition ? a : b");
     }
     return builder_.add(SyntaxKind::null, builder_[condition].begin, last_end_);
   }
 
-  /// `a ? b : c ? d : e`, with `a` read.
+  /// Reads the rest of `a ? b : c ? d : e` after the first condition.
   constexpr SyntaxIndex conditional(SyntaxIndex condition) {
     const SyntaxIndex root = builder_.add(SyntaxKind::conditional, builder_[condition].begin, 0);
     SyntaxIndex node = root;
@@ -69,7 +79,7 @@ class Parser final : public StepReader {
       read();
       const SyntaxIndex yes = expression();
       if (recovering_) return root;
-      if (type() != TokenType::colon) return without_end(condition);
+      if (type() != TokenType::colon) return missing_colon(condition);
       read();
       const SyntaxIndex no = binary();
       builder_[node].first_child = condition;
@@ -126,7 +136,8 @@ class Parser final : public StepReader {
     return binary_operator(type()) == SyntaxOperator::none ? first : operators(first);
   }
 
-  /// Operands joined by operators; those that wait for their right side bind ever tighter.
+  /// Reads a chain of binary operators. The operators that still wait for a right operand have
+  /// strictly increasing precedence, which bounds the stack.
   constexpr SyntaxIndex operators(SyntaxIndex operand) {
     struct Waiting {
       SyntaxIndex left;
@@ -160,7 +171,7 @@ class Parser final : public StepReader {
     return is_plain ? postfix() : prefixed();
   }
 
-  /// `!a`, `-a`, `-!-a`
+  /// Reads an operand with unary operators: `!a`, `-a`, `-!-a`.
   constexpr SyntaxIndex prefixed() {
     SyntaxIndex root = no_node;
     SyntaxIndex inner = no_node;
@@ -207,9 +218,10 @@ class Parser final : public StepReader {
       case TokenType::open_brace:
         return object();
       case TokenType::end:
-        return fail(peek(), "Missing expression", "an expression is due here, and the text ends");
+        return fail(peek(), "Missing expression",
+                    "expected an expression, but found the end of the input");
       default:
-        return fail(peek(), "Invalid expression", "an expression is due here");
+        return fail(peek(), "Invalid expression", "expected an expression");
     }
   }
 

@@ -6,7 +6,8 @@
 namespace tfpp {
 inline namespace v1 {
 
-/// How tightly the outermost operator of an expression binds, loosest first.
+/// The precedence of an expression's outermost operator, from lowest to highest.
+/// @see https://developer.hashicorp.com/terraform/language/expressions/operators
 enum class Precedence : std::uint8_t {
   conditional,
   logical_or,

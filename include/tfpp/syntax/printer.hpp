@@ -15,7 +15,7 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// How tightly what a node prints as binds.
+/// Returns the precedence of `node` when it is printed without parentheses.
 constexpr Precedence precedence_of(const SyntaxNode& node) noexcept {
   const SyntaxKind kind = node.kind();
   if (kind == SyntaxKind::conditional) return Precedence::conditional;
@@ -23,24 +23,24 @@ constexpr Precedence precedence_of(const SyntaxNode& node) noexcept {
   return has_operator ? precedence(node.op()) : Precedence::primary;
 }
 
-/// Prints a tree in canonical form: on one line, spaced as `terraform fmt` does, with the
-/// parentheses that precedence demands and no others. Linear; does not recurse.
+/// Prints a tree in canonical form: on one line, spaced like `terraform fmt`, and with only the
+/// necessary parentheses. Takes linear time and does not recurse.
 ///
-/// `Text` is anything that `+=` appends text and characters to, with `size()`.
+/// `Text` must have `size()`, and `+=` for strings and characters.
 template <class Text>
 class SyntaxPrinter {
  public:
   SyntaxPrinter(Text& out, const SyntaxTree& tree) : out_(out), tree_(tree) {}
 
-  /// As native syntax.
+  /// Prints the tree as native syntax.
   void print() { print(tree_.root()); }
-  /// A part of the tree.
+  /// Prints a subtree as native syntax.
   void print(const SyntaxNode& part) {
     node(part, Precedence::conditional);
     run();
   }
 
-  /// As the text of a template, without quotes.
+  /// Prints the tree as an unquoted template.
   void print_template() {
     const SyntaxNode root = tree_.root();
     start_ = out_.size();
@@ -59,17 +59,16 @@ class SyntaxPrinter {
 
   struct Task {
     Job job = Job::word;
-    Precedence least{};
-    /// Of a literal: what comes next, `$` or `%`, if that is a marker.
+    Precedence minimum{};
+    /// For a literal, the first character of the marker that follows it (`$` or `%`), if any.
     char next_marker = '\0';
-    /// Whether literals stand in the text of a template, not between quotes.
+    /// Whether the enclosing template is unquoted.
     bool is_bare = false;
     SyntaxIndex node = no_node;
     std::string_view word{};
   };
 
-  /// What is scheduled while a node is expanded runs in the order it was scheduled, and before what
-  /// had been scheduled earlier.
+  /// Runs all tasks. The tasks that a node schedules run in order, before any older tasks.
   void run() {
     reverse_from(0);
     while (!tasks_.empty()) {
@@ -92,7 +91,7 @@ class SyntaxPrinter {
         out_ += task.word;
         break;
       case Job::node:
-        if (precedence_of(at) < task.least) {
+        if (precedence_of(at) < task.minimum) {
           word("(");
           expand(at);
           word(")");
@@ -115,8 +114,8 @@ class SyntaxPrinter {
       tasks_.push_back({.word = text});
     }
   }
-  void node(const SyntaxNode& which, Precedence least = Precedence::conditional) {
-    tasks_.push_back({.job = Job::node, .least = least, .node = which.index()});
+  void node(const SyntaxNode& which, Precedence minimum = Precedence::conditional) {
+    tasks_.push_back({.job = Job::node, .minimum = minimum, .node = which.index()});
   }
   void literal(const SyntaxNode& which, char next_marker, bool is_bare) {
     tasks_.push_back({.job = Job::literal,
@@ -170,7 +169,7 @@ class SyntaxPrinter {
       case SyntaxKind::attribute:
       case SyntaxKind::index:
       case SyntaxKind::splat:
-        return;  // printed with what they are part of
+        return;  // printed by the parent node
     }
   }
 
@@ -185,7 +184,7 @@ class SyntaxPrinter {
       } else if (at.kind() == SyntaxKind::splat) {
         word(is_dotted ? ".*" : "[*]");
       } else {
-        // `.0.1` would be one number.
+        // Without a space, `.0.1` would be lexed as a dot and the number 0.1.
         word(!is_dotted ? "[" : after_dotted_index ? " ." : ".");
         node(*at.begin());
         if (!is_dotted) word("]");
@@ -196,7 +195,7 @@ class SyntaxPrinter {
 
   void postfix(const SyntaxNode& at) {
     SyntaxNode::Iterator child = at.begin();
-    if (stands_in_parentheses(*child, at)) {
+    if (needs_parentheses(*child, at)) {
       parenthesized(*child);
     } else {
       node(*child);
@@ -250,20 +249,20 @@ class SyntaxPrinter {
     }
     word("]");
   }
-  /// Whether the first operand of `parent` is parenthesised.
-  static bool stands_in_parentheses(const SyntaxNode& first, const SyntaxNode& parent) {
+  /// Returns whether `first`, the first operand of `parent`, needs parentheses.
+  static bool needs_parentheses(const SyntaxNode& first, const SyntaxNode& parent) {
     if (parent.kind() == SyntaxKind::binary) return precedence_of(first) < precedence(parent.op());
     if (parent.kind() == SyntaxKind::conditional)
       return precedence_of(first) < Precedence::logical_or;
     return precedence_of(first) < Precedence::primary || first.kind() == SyntaxKind::reference ||
            first.kind() == SyntaxKind::postfix || first.kind() == SyntaxKind::number;
   }
-  /// `[for` would start a for expression.
+  /// Returns whether `node` starts with the word `for`, which would be misread after a `[`.
   static bool starts_with_for(SyntaxNode node) {
     while (node.kind() == SyntaxKind::binary || node.kind() == SyntaxKind::conditional ||
            node.kind() == SyntaxKind::postfix) {
       const SyntaxNode first = *node.begin();
-      if (stands_in_parentheses(first, node)) return false;
+      if (needs_parentheses(first, node)) return false;
       node = first;
     }
     const std::string_view name = node.text();
@@ -296,12 +295,12 @@ class SyntaxPrinter {
   }
 
   void for_expression(const SyntaxNode& at) {
-    const bool makes_object = at.kind() == SyntaxKind::for_object;
-    word(makes_object ? "{ for " : "[for ");
+    const bool is_object = at.kind() == SyntaxKind::for_object;
+    word(is_object ? "{ for " : "[for ");
     SyntaxNode::Iterator child = for_head(at.begin());
     word(" : ");
     node(*child);
-    if (makes_object) {
+    if (is_object) {
       word(" => ");
       node(*++child);
       if (at.groups()) word("...");
@@ -310,9 +309,9 @@ class SyntaxPrinter {
       word(" if ");
       node(*++child);
     }
-    word(makes_object ? " }" : "]");
+    word(is_object ? " }" : "]");
   }
-  /// `key, value in collection`; returns what comes behind.
+  /// Prints `key, value in collection` and returns the next child.
   SyntaxNode::Iterator for_head(SyntaxNode::Iterator child) {
     word((*child).text());
     if ((*++child).kind() == SyntaxKind::name) {
@@ -325,9 +324,10 @@ class SyntaxPrinter {
     return ++child;
   }
 
-  // ---- templates
+  // ---- Templates
 
-  /// The content of a template, which is followed by `end_marker` if that is not null.
+  /// Prints the parts of a template. `end_marker` is the first character of the marker that follows
+  /// the template, or 0.
   void parts(const SyntaxNode& at, char end_marker, bool is_bare) {
     for (SyntaxNode::Iterator child = at.begin(); child != at.end();) {
       const SyntaxNode part = *child;
@@ -349,10 +349,10 @@ class SyntaxPrinter {
     return at.kind() == SyntaxKind::template_if || at.kind() == SyntaxKind::template_for;
   }
 
-  /// An interpolation that is alone in its template, but must yield a string, is written beside a
-  /// blank that its marker removes.
-  void interpolation(const SyntaxNode& at, bool makes_string) {
-    word(makes_string ? " ${~ " : "${");
+  /// Prints an interpolation. A lone interpolation keeps the type of its value, so `forces_string`
+  /// adds a leading space and a `~` that strips the space again.
+  void interpolation(const SyntaxNode& at, bool forces_string) {
+    word(forces_string ? " ${~ " : "${");
     node(at);
     word("}");
   }
@@ -396,9 +396,9 @@ class SyntaxPrinter {
   Text& out_;
   const SyntaxTree& tree_;
   PlainArray<Task> tasks_{};
-  /// Where the tasks of the node that is being expanded start.
+  /// The index of the first task scheduled by the current node.
   std::size_t first_ = 0;
-  /// Where the text of a template starts.
+  /// The offset in `out_` at which an unquoted template starts.
   std::size_t start_ = 0;
 };
 

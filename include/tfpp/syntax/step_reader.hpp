@@ -11,16 +11,17 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// The layer of the parser that reads the steps behind an operand: attributes, indexes, splats.
+/// The part of the parser that reads traversal steps: attributes, indexes and splats.
 class StepReader : public BracketReader {
  protected:
   using BracketReader::BracketReader;
 
-  /// The steps that follow `operand`, as one node with it. `is_name`: the operand is a bare name.
+  /// Reads the steps after `operand` and returns a node for the whole traversal.
+  /// @param is_name whether the operand starts with an identifier
   constexpr SyntaxIndex with_steps(SyntaxIndex operand, bool is_name) {
     SyntaxIndex node = operand;
     Steps steps;
-    // `a.b` is one reference, `(a).b` is a step away from one.
+    // `a.b` is a single reference, whereas `(a).b` applies a step to the reference `a`.
     if (!is_name || builder_[operand].kind != SyntaxKind::reference) {
       node = builder_.add(SyntaxKind::postfix, builder_[operand].begin, 0);
       steps.children.add(builder_, operand);
@@ -36,7 +37,7 @@ class StepReader : public BracketReader {
     }
     builder_[node].first_child = steps.children.first();
     builder_[node].end = static_cast<std::uint32_t>(last_end_);
-    if (steps.has_dotted) settle_splats(node);
+    if (steps.has_dotted) normalize_splats(node);
     return node;
   }
 
@@ -55,7 +56,7 @@ class StepReader : public BracketReader {
       add_dotted(steps, builder_.add(SyntaxKind::splat, begin, star.end));
       return attribute_splat(steps, star);
     }
-    fail(peek(), "Invalid attribute name", "the name of an attribute is due behind a dot");
+    fail(peek(), "Invalid attribute name", "expected an attribute name after the dot");
   }
 
   constexpr void attribute(Steps& steps, std::size_t begin) {
@@ -70,14 +71,14 @@ class StepReader : public BracketReader {
     steps.has_dotted = true;
   }
 
-  /// The steps that belong to `.*`, after which another may not follow at once. Terraform finds
-  /// faults in them at the star.
+  /// Reads the steps of a `.*` splat, which must not include another `.*`. Terraform reports
+  /// invalid steps at the position of the star.
   constexpr void attribute_splat(Steps& steps, Token star) {
     while (!recovering_ && type() == TokenType::dot) {
       const std::size_t begin = read().begin;
       if (type() == TokenType::star) {
         fail(peek(), "Nested splat expression not allowed",
-             "a splat cannot follow .* at once; write [*]");
+             "a .* splat cannot contain another .* splat; write [*] instead");
         return;
       }
       if (type() == TokenType::number) {
@@ -85,19 +86,19 @@ class StepReader : public BracketReader {
         continue;
       }
       if (type() != TokenType::identifier) {
-        fail(star, "Invalid attribute name", "the name of an attribute is due behind a dot");
+        fail(star, "Invalid attribute name", "expected an attribute name after the dot");
         return;
       }
       attribute(steps, begin);
     }
   }
 
-  /// `.0`
-  constexpr void legacy_index(Steps& steps, std::size_t begin, Token fault_place) {
+  /// Reads a legacy index such as `.0`.
+  constexpr void legacy_index(Steps& steps, std::size_t begin, Token error_token) {
     const Token token = read();
     if (lexer_.text(token).find('.') != std::string_view::npos) {
-      note(fault_place, "Invalid legacy index syntax",
-           "only one index in a row can be written with a dot; write [0][1]");
+      note(error_token, "Invalid legacy index syntax",
+           "consecutive indexes cannot be written with dots; use brackets, as in [0][1]");
     }
     const SyntaxIndex step = builder_.add(SyntaxKind::index, begin, token.end);
     const SyntaxIndex key = number(token);
@@ -105,7 +106,7 @@ class StepReader : public BracketReader {
     add_dotted(steps, step);
   }
 
-  /// `[key]` or `[*]`
+  /// Reads `[key]` or `[*]`.
   constexpr void bracket_step(Steps& steps) {
     const std::size_t begin = read().begin;
     SyntaxIndex step = no_node;
@@ -113,22 +114,22 @@ class StepReader : public BracketReader {
       read();
       step = builder_.add(SyntaxKind::splat, begin, 0);
       close(TokenType::close_bracket, "Missing close bracket on splat index",
-            "[*] must be closed at once");
+            "expected a closing bracket after [*");
     } else {
       const LineBreaks ignored(*this, false);
       const SyntaxIndex key = expression();
       step = builder_.add(SyntaxKind::index, begin, 0);
       builder_[step].first_child = key;
       close(TokenType::close_bracket, "Missing close bracket on index",
-            "an index ends with a closing bracket");
+            "expected a closing bracket after the index");
     }
     builder_[step].end = static_cast<std::uint32_t>(last_end_);
     steps.children.add(builder_, step);
   }
 
-  /// Spells `.*` as `[*]` and `.0` as `[0]` unless a bracket comes behind, to which the one must
-  /// not extend.
-  constexpr void settle_splats(SyntaxIndex node) noexcept {
+  /// Rewrites `.*` as `[*]` and `.0` as `[0]` where that preserves the meaning. A `.*` must stay if
+  /// a bracket follows, because `[*]` would apply that bracket to each element.
+  constexpr void normalize_splats(SyntaxIndex node) noexcept {
     SyntaxIndex last_bracket = no_node;
     bool has_dotted = false;
     for (SyntaxIndex i = builder_[node].first_child; i != no_node; i = builder_[i].next) {
@@ -141,18 +142,18 @@ class StepReader : public BracketReader {
     }
     if (!has_dotted) return;
     bool in_splat = false;
-    bool behind = last_bracket == no_node;
+    bool past_brackets = last_bracket == no_node;
     for (SyntaxIndex i = builder_[node].first_child; i != no_node; i = builder_[i].next) {
       SyntaxNodeData& step = builder_[i];
       if ((step.flags & dotted) == 0) {
         if (step.kind == SyntaxKind::index || step.kind == SyntaxKind::splat) in_splat = false;
       } else if (step.kind == SyntaxKind::splat) {
-        in_splat = !behind;
-        if (behind) step.flags = 0;
+        in_splat = !past_brackets;
+        if (past_brackets) step.flags = 0;
       } else if (!in_splat) {
         step.flags = 0;
       }
-      if (i == last_bracket) behind = true;
+      if (i == last_bracket) past_brackets = true;
     }
   }
 };

@@ -9,8 +9,8 @@
 #include <cstdint>
 #include <string_view>
 
-/// What a template is made of before directives are matched: literals, with white space taken away
-/// as its markers say, interpolations and directives in a row.
+/// The flat form of a template, before its directives are matched: a sequence of literals,
+/// interpolations and directives. Escapes and whitespace stripping are handled at this stage.
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
@@ -27,19 +27,19 @@ struct TemplatePart {
   };
   Type type{};
   SyntaxIndex node = no_node;
-  /// Of a directive: where it stands.
+  /// The source range of a directive.
   std::uint32_t begin = 0;
   std::uint32_t end = 0;
 };
 
-/// A backslash and what belongs to it.
+/// A decoded backslash escape.
 struct Escape {
   std::uint32_t code = 0;
   std::size_t length = 0;
   bool is_valid = false;
 };
 
-/// Reads the escape at `at` (a backslash) of the text of a quoted literal.
+/// Decodes the escape sequence whose backslash is at offset `at` in a quoted literal.
 constexpr Escape read_escape(std::string_view text, std::size_t at) noexcept {
   if (at + 1 == text.size()) return {0, 1, false};
   std::size_t digits = 0;
@@ -78,7 +78,7 @@ constexpr Escape read_escape(std::string_view text, std::size_t at) noexcept {
   return {code, end - at, end == at + 2 + digits && is_character};
 }
 
-/// The node of one literal token: its characters, escapes resolved.
+/// Adds a node for one literal token, with its escapes decoded.
 constexpr SyntaxIndex literal(SyntaxBuilder& builder, std::string_view text, std::size_t begin,
                               bool has_escapes) {
   const std::size_t end = begin + text.size();
@@ -104,14 +104,14 @@ constexpr SyntaxIndex literal(SyntaxBuilder& builder, std::string_view text, std
   return node;
 }
 
-/// White space as Unicode has it.
+/// Returns whether `code` has the Unicode property White_Space.
 constexpr bool is_white_space(std::uint32_t code) noexcept {
   return (code >= 0x09 && code <= 0x0D) || code == 0x20 || code == 0x85 || code == 0xA0 ||
          code == 0x1680 || (code >= 0x2000 && code <= 0x200A) || code == 0x2028 || code == 0x2029 ||
          code == 0x202F || code == 0x205F || code == 0x3000;
 }
 
-/// Length in bytes of the white space that `text` starts with, of at most `limit` characters.
+/// Returns the length in bytes of the leading whitespace, counting at most `limit` characters.
 constexpr std::size_t leading_space(std::string_view text,
                                     std::size_t limit = std::string_view::npos) noexcept {
   std::size_t at = 0;
@@ -145,12 +145,11 @@ constexpr void trim_end(SyntaxBuilder& builder, SyntaxIndex node) noexcept {
   builder[node].text_size = static_cast<std::uint32_t>(kept);
 }
 
-/// Takes the smallest indentation of the lines of a heredoc that started with `<<-` away from all.
-/// Blank lines do not count.
+/// Removes the common indentation from the lines of a `<<-` heredoc. Ignores blank lines.
 constexpr void remove_indentation(SyntaxBuilder& builder, PlainArray<TemplatePart>& parts,
                                   std::size_t first) {
   std::size_t smallest = std::string_view::npos;
-  // For the two passes: which parts start a line, and how far each is indented.
+  // Calls `use` for the first part of each non-blank line. Shared by both passes.
   const auto each_line = [&](auto&& use) {
     bool starts_line = true;
     for (std::size_t i = first; i < parts.size(); ++i) {
@@ -174,19 +173,19 @@ constexpr void remove_indentation(SyntaxBuilder& builder, PlainArray<TemplatePar
   });
 }
 
-/// Joins a literal with those that follow it; interpolated text is literal too. Returns the last
-/// part that went into it.
-constexpr std::size_t meld_literals(SyntaxBuilder& builder, const PlainArray<TemplatePart>& parts,
-                                    std::size_t at) {
-  const auto goes_on = [&] {
+/// Merges the literal at index `at` with the literals that follow it, including interpolated string
+/// literals. Returns the index of the last merged part.
+constexpr std::size_t merge_literals(SyntaxBuilder& builder, const PlainArray<TemplatePart>& parts,
+                                     std::size_t at) {
+  const auto next_is_literal = [&] {
     return at + 1 != parts.size() && parts[at + 1].type <= TemplatePart::Type::interpolation &&
            builder[parts[at + 1].node].kind == SyntaxKind::text;
   };
-  if (!goes_on()) return at;
+  if (!next_is_literal()) return at;
   const SyntaxIndex node = parts[at].node;
   const std::size_t start = builder.text_end();
   builder.append_text_of(node);
-  while (goes_on()) builder.append_text_of(parts[++at].node);
+  while (next_is_literal()) builder.append_text_of(parts[++at].node);
   builder.set_text(node, start, builder.text_end());
   builder[node].end = builder[parts[at].node].end;
   return at;
@@ -208,7 +207,7 @@ struct TemplateBody {
     ++count;
   }
 
-  /// A branch is always a template.
+  /// Creates the node for a directive's branch, which is always a `template_text`.
   constexpr SyntaxIndex finish_branch(SyntaxBuilder& builder, std::size_t end) const {
     const SyntaxIndex first = children.first();
     const SyntaxIndex node =
@@ -217,8 +216,8 @@ struct TemplateBody {
     return node;
   }
 
-  /// A template of one literal is that text. An empty literal beside a lone interpolation is kept,
-  /// since it makes the whole a string.
+  /// Creates the node for a whole template. A single literal becomes a plain string. An empty
+  /// literal next to a lone interpolation is kept, because it forces conversion to a string.
   constexpr SyntaxIndex finish(SyntaxBuilder& builder, std::size_t begin, std::size_t end) const {
     if (count == 0) {
       const SyntaxIndex node = builder.add(SyntaxKind::text, begin, end);

@@ -11,12 +11,12 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// The layer of the parser that reads templates: quoted, heredocs, and texts of their own.
+/// The part of the parser that reads templates: quoted strings, heredocs and unquoted templates.
 class TemplateReader : public TokenReader {
  protected:
   using TokenReader::TokenReader;
 
-  /// Reads a template behind what opened it, to `closer`.
+  /// Reads a template from just after the token `open` through the token `closer`.
   constexpr SyntaxIndex template_until(TokenType closer, Token open, bool is_indented) {
     if (depth_ == max_depth) return fail_depth();
     ++depth_;
@@ -38,12 +38,12 @@ class TemplateReader : public TokenReader {
   }
 
  private:
-  /// Returns where the template ends, in front of its closer.
+  /// Appends the template's parts to `parts_` and returns the offset of its closing token.
   constexpr std::size_t read_parts(TokenType closer) {
     const Token first = lexer_.token();
     const bool is_quoted = closer == TokenType::close_quote;
-    bool trims = false;       // white space at the start of the next literal is dropped
-    bool is_literal = false;  // the last part can be trimmed at its end
+    bool trims = false;       // strip the leading whitespace of the next literal
+    bool is_literal = false;  // the previous part is a literal, which `~` can strip
     while (true) {
       const TokenType type = lexer_.token().type;
       if (type == closer) {
@@ -78,15 +78,15 @@ class TemplateReader : public TokenReader {
         parts_.push_back({TemplatePart::Type::interpolation, value});
         if (lexer_.token().type != TokenType::sequence_end) fail_interpolation(first, closer);
         trims = close_sequence("Extra characters after interpolation expression",
-                               "the closing brace is due here; literal ${ is written $${");
+                               "expected a closing brace; to write a literal ${, use $${");
       } else {
         const std::string_view extra = directive(start);
-        trims = close_sequence(extra, "the closing brace of the directive is due here");
+        trims = close_sequence(extra, "expected the closing brace of the directive");
       }
     }
   }
 
-  /// What is wrong with the text that starts at `first` if an interpolation in it is not closed.
+  /// Reports an unclosed interpolation at `first`, the first token of its template.
   constexpr void fail_interpolation(Token first, TokenType closer) {
     const bool is_unclosed =
         type() == TokenType::end ||
@@ -94,7 +94,7 @@ class TemplateReader : public TokenReader {
          (type() == TokenType::close_quote || type() == TokenType::open_quote));
     if (is_unclosed) {
       fail(first, "Unclosed template interpolation sequence",
-           "an interpolation in this text is not closed; add }");
+           "an interpolation in this string is not closed; add }");
     }
   }
 
@@ -110,12 +110,13 @@ class TemplateReader : public TokenReader {
     return false;
   }
 
-  /// Reads a directive up to its closing brace; returns what a fault there is called.
+  /// Reads a directive up to its closing brace. Returns the summary to report if the brace is
+  /// missing.
   constexpr std::string_view directive(Token start) {
     using Type = TemplatePart::Type;
     if (type() != TokenType::identifier) {
       fail(lexer_.token(), "Invalid template directive",
-           "if, else, endif, for or endfor is due here; literal %{ is written %%{");
+           "expected if, else, endif, for or endfor; to write a literal %{, use %%{");
       return {};
     }
     const Token keyword = read();
@@ -142,32 +143,31 @@ class TemplateReader : public TokenReader {
     if (word == "else") return end(Type::if_else, no_node, "Extra characters in else marker");
     if (word == "endif") return end(Type::if_end, no_node, "Extra characters in endif marker");
     if (word == "endfor") return end(Type::for_end, no_node, "Extra characters in endfor marker");
-    fail(keyword, "Invalid template control keyword",
-         "the directives are if, else, endif, for and endfor");
+    fail(keyword, "Invalid template control keyword", "expected if, else, endif, for or endfor");
     return {};
   }
 
-  /// Looks for what is no UTF-8, then for what is no escape.
+  /// Reports invalid UTF-8 and invalid escape sequences in the current literal.
   constexpr void report_bad_literal(bool is_quoted) {
     const std::string_view text = lexer_.text(lexer_.token());
     const std::size_t begin = lexer_.token().begin;
     const std::size_t bad_byte = text::find_invalid_utf8(text);
     if (bad_byte != std::string_view::npos) {
-      add_problem(place(begin + bad_byte, 1), "Invalid character encoding",
-                  "the text is not UTF-8");
+      add_problem(range(begin + bad_byte, 1), "Invalid character encoding",
+                  "the input is not valid UTF-8");
     }
     if (!is_quoted) return;
     for (std::size_t at = text.find('\\'); at != std::string_view::npos;) {
       const Escape escape = read_escape(text, at);
       if (!escape.is_valid) {
-        add_problem(place(begin + at, escape.length), "Invalid escape sequence",
-                    "a backslash is followed by n, r, t, \", \\, uXXXX or UXXXXXXXX");
+        add_problem(range(begin + at, escape.length), "Invalid escape sequence",
+                    "a backslash must be followed by n, r, t, \", \\, uXXXX or UXXXXXXXX");
       }
       at = text.find('\\', at + escape.length);
     }
   }
 
-  /// Turns the parts from `first_part` on into one node, and takes them off the list.
+  /// Pops the parts from index `first_part` onward and combines them into one node.
   constexpr SyntaxIndex build_template(std::size_t first_part, std::size_t begin,
                                        std::size_t content_end) {
     using Type = TemplatePart::Type;
@@ -178,7 +178,7 @@ class TemplateReader : public TokenReader {
       switch (part.type) {
         case Type::literal:
         case Type::interpolation:
-          if (builder_[part.node].kind == SyntaxKind::text) i = meld_literals(builder_, parts_, i);
+          if (builder_[part.node].kind == SyntaxKind::text) i = merge_literals(builder_, parts_, i);
           body.add(builder_, part.node);
           break;
         case Type::if_start:
@@ -192,10 +192,10 @@ class TemplateReader : public TokenReader {
         case Type::if_end:
         case Type::for_end:
           if (open_.size() == first_open || !accepts(open_.back().type, part.type)) {
-            // A fault later in the text does not hide this one.
-            if (!recovering_ || has_problem_behind(part.begin)) {
-              add_problem(place(part.begin, part.end - part.begin), unexpected(part.type),
-                          "the directives do not match up");
+            // An error later in the source must not hide this error.
+            if (!recovering_ || has_problem_after(part.begin)) {
+              add_problem(range(part.begin, part.end - part.begin), unexpected(part.type),
+                          "this directive has no matching if or for directive");
             }
             break;
           }
@@ -203,7 +203,7 @@ class TemplateReader : public TokenReader {
       }
     }
     if (open_.size() != first_open) {
-      note(place(content_end, 0), "Unexpected end of template",
+      note(range(content_end, 0), "Unexpected end of template",
            open_.back().type == Type::for_start ? "a for directive has no endfor"
                                                 : "an if directive has no endif");
       open_.truncate(first_open);
@@ -224,7 +224,7 @@ class TemplateReader : public TokenReader {
     return type == Type::if_end ? "Unexpected endif directive" : "Unexpected endfor directive";
   }
 
-  /// Closes what stands between two directives.
+  /// Finishes the branch that the directive `part` ends.
   constexpr void end_branch(TemplateBody& body, const TemplatePart& part) {
     using Type = TemplatePart::Type;
     OpenDirective& open = open_.back();
@@ -243,7 +243,7 @@ class TemplateReader : public TokenReader {
 
   constexpr void append_child(SyntaxIndex node, SyntaxIndex child) noexcept {
     SyntaxIndex last = builder_[node].first_child;
-    // A faulty directive may have none.
+    // An invalid directive may have no children.
     if (last == no_node) {
       if (node != no_node) builder_[node].first_child = child;
       return;
@@ -258,7 +258,7 @@ class TemplateReader : public TokenReader {
     TemplateBody body{};
   };
 
-  /// The parts of all templates that are being read; an inner one's lie behind the outer's.
+  /// A stack with the parts of all open templates, innermost last.
   PlainArray<TemplatePart> parts_{};
   PlainArray<OpenDirective> open_{};
 };

@@ -12,21 +12,20 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// The first layer of the parser: one token ahead, faults, and how to go on after one. The layers
-/// above read one kind of thing each; what nests comes back to `expression`.
+/// The base of the parser: one token of lookahead, error reporting and error recovery. Each derived
+/// class reads one group of constructs and calls `expression` for nested expressions.
 class TokenReader {
  public:
-  /// How deep brackets, templates and conditionals may be nested, so that no text exhausts the
-  /// stack.
+  /// The maximum nesting depth of brackets, templates and conditionals. Prevents stack overflow.
   static constexpr std::size_t max_depth = 256;
-  /// The summary of the fault of what is nested deeper; Terraform may well take it.
+  /// The summary reported beyond `max_depth`. Terraform itself may accept such an expression.
   static constexpr std::string_view too_deep = "Expression nested too deeply";
   static constexpr std::size_t max_problems = 20;
 
   TokenReader(const TokenReader&) = delete;
   TokenReader& operator=(const TokenReader&) = delete;
 
-  /// What is wrong, in the order of the text.
+  /// Returns the syntax errors in source order.
   [[nodiscard]] constexpr std::vector<SyntaxProblem>& problems() noexcept { return problems_; }
 
  protected:
@@ -71,7 +70,8 @@ class TokenReader {
     return type() == TokenType::identifier && lexer_.text(lexer_.token()) == word;
   }
 
-  /// Whether line breaks separate, as they do between the items of an object constructor.
+  /// A scope guard that sets whether line breaks are significant, as they are between the items of
+  /// an object constructor.
   class LineBreaks {
    public:
     constexpr LineBreaks(TokenReader& reader, bool count) noexcept
@@ -87,52 +87,53 @@ class TokenReader {
     bool before_;
   };
 
-  // ---- Faults
+  // ---- Errors
 
-  // Tokens are passed as values: one whose address is taken must lie in memory, and what was just
-  // written there piece by piece makes processors wait when it is copied.
+  // Tokens are passed by value. Taking a token's address forces it into memory, and copying it from
+  // there right after writing it stalls on store forwarding.
 
-  /// Notes a fault that what follows can be read in spite of.
-  constexpr void note(Token place, std::string_view summary, std::string_view detail) {
-    // What is wrong in front of a failure comes of it: a bracket is not closed if a fault behind it
-    // took its closer.
-    if (!recovering_ && place.begin >= last_failure_) add_problem(place, summary, detail);
+  /// Reports an error that does not prevent parsing from continuing.
+  constexpr void note(Token range, std::string_view summary, std::string_view detail) {
+    // An error located before the last failure is a side effect of that failure. For example, a
+    // bracket looks unclosed if recovery consumed its closing bracket.
+    if (!recovering_ && range.begin >= last_failure_) add_problem(range, summary, detail);
   }
 
-  /// Notes a fault; nothing more is said until `recover` has found a closing bracket.
-  [[gnu::cold]] constexpr SyntaxIndex fail(Token place, std::string_view summary,
+  /// Reports an error and suppresses further errors until `recover` finds a closing bracket.
+  [[gnu::cold]] constexpr SyntaxIndex fail(Token range, std::string_view summary,
                                            std::string_view detail) {
-    // What does not belong to the language has been reported.
-    if (place.type <= TokenType::line_comment) note(place, summary, detail);
-    if (!recovering_) last_failure_ = place.begin;
+    // Invalid tokens were already reported when they were fetched.
+    if (range.type <= TokenType::line_comment) note(range, summary, detail);
+    if (!recovering_) last_failure_ = range.begin;
     recovering_ = true;
-    return builder_.add(SyntaxKind::null, place.begin, place.end);
+    return builder_.add(SyntaxKind::null, range.begin, range.end);
   }
 
   constexpr SyntaxIndex fail_depth() {
     static_assert(max_depth == 256);
-    return fail(peek(), too_deep, "brackets, templates and conditionals may be nested 256 deep");
+    return fail(peek(), too_deep,
+                "brackets, templates and conditionals cannot be nested more than 256 levels deep");
   }
 
-  [[nodiscard]] constexpr bool has_problem_behind(std::size_t offset) const noexcept {
+  [[nodiscard]] constexpr bool has_problem_after(std::size_t offset) const noexcept {
     for (const SyntaxProblem& problem : problems_) {
       if (problem.offset > offset) return true;
     }
     return false;
   }
 
-  /// A place within a token.
-  static constexpr Token place(std::size_t begin, std::size_t size) noexcept {
+  /// Returns a pseudo-token that marks a source range for an error.
+  static constexpr Token range(std::size_t begin, std::size_t size) noexcept {
     return {TokenType::end, false, begin, begin + size};
   }
 
-  [[gnu::cold]] constexpr void add_problem(Token place, std::string_view summary,
+  [[gnu::cold]] constexpr void add_problem(Token range, std::string_view summary,
                                            std::string_view detail) {
     if (problems_.size() == max_problems) return;
-    problems_.push_back({place.begin, 1, 1, place.end - place.begin, summary, detail});
+    problems_.push_back({range.begin, 1, 1, range.end - range.begin, summary, detail});
   }
 
-  /// Skips to behind the bracket that closes what is being read.
+  /// Skips past the bracket that closes the current construct.
   constexpr void recover(TokenType closer) {
     recovering_ = true;
     std::size_t open = 0;
@@ -149,7 +150,7 @@ class TokenReader {
     }
   }
 
-  /// Reads the bracket that is due, or finds it.
+  /// Consumes the expected closing bracket, or reports an error and recovers.
   constexpr void close(TokenType closer, std::string_view summary, std::string_view detail) {
     if (!recovering_ && type() == closer) {
       read();
@@ -163,10 +164,10 @@ class TokenReader {
     builder_.set_root(root);
     if (problems_.empty()) return;
     while (lexer_.token().type != TokenType::end) fetch();
-    settle_problems(problems_, source_);
+    sort_and_locate(problems_, source_);
   }
 
-  // ---- What several layers read
+  // ---- Constructs shared by the derived classes
 
   constexpr SyntaxIndex number(Token token) {
     const std::string_view digits = lexer_.text(token);
@@ -185,15 +186,16 @@ class TokenReader {
       skip_digits();
     }
     if (at != digits.size())
-      note(token, "Invalid number literal", "a number has one point and one exponent at most");
+      note(token, "Invalid number literal",
+           "a number can have at most one decimal point and one exponent");
     return builder_.add_named(SyntaxKind::number, token.begin, token.end);
   }
 
-  /// `key, value in`
+  /// Reads `value in` or `key, value in`.
   constexpr void for_names(ChildList& parts, std::string_view summary) {
     for (bool more = true; more;) {
       if (type() != TokenType::identifier) {
-        fail(peek(), summary, "the name of a variable is due here");
+        fail(peek(), summary, "expected the name of a loop variable");
         return;
       }
       const Token name = read();
@@ -202,7 +204,7 @@ class TokenReader {
       if (more) read();
     }
     if (!at_word("in")) {
-      fail(peek(), summary, "`in` is due behind the names");
+      fail(peek(), summary, "expected `in` after the loop variables");
       return;
     }
     read();
@@ -221,7 +223,7 @@ class TokenReader {
     if (lexer_.next().type >= TokenType::line_break) fetch_further();
   }
 
-  /// Goes on behind a line break or from what is in no expression.
+  /// The slow path of `fetch`: skips line breaks and reports invalid tokens.
   [[gnu::cold]] constexpr void fetch_further() {
     do {
       if (lexer_.token().type > TokenType::line_comment) return report_stray_token();
@@ -240,22 +242,24 @@ class TokenReader {
   constexpr void report_stray_token() {
     switch (lexer_.token().type) {
       case TokenType::bitwise:
-        return add_problem(lexer_.token(), "Unsupported operator",
-                           "there are no bitwise operators; and, or, not are &&, ||, !");
+        return add_problem(
+            lexer_.token(), "Unsupported operator",
+            "bitwise operators are not supported; the logical operators are &&, || and !");
       case TokenType::quote_character:
         return add_problem(lexer_.token(), "Invalid character",
-                           "strings are written in double quotes");
+                           "strings must be enclosed in double quotes");
       case TokenType::semicolon:
         return add_problem(lexer_.token(), "Invalid character",
-                           "items are separated by commas, not by semicolons");
+                           "separate items with commas, not semicolons");
       case TokenType::quoted_line_break:
         return add_problem(lexer_.token(), "Invalid multi-line string",
-                           "a quoted string must not hold a line break; write \\n");
+                           "a quoted string cannot contain a line break; write \\n");
       case TokenType::bad_encoding:
-        return add_problem(lexer_.token(), "Invalid character encoding", "the text is not UTF-8");
+        return add_problem(lexer_.token(), "Invalid character encoding",
+                           "the input is not valid UTF-8");
       default:
         return add_problem(lexer_.token(), "Invalid character",
-                           "this character does not belong to the language");
+                           "this character is not valid in an expression");
     }
   }
 
@@ -265,7 +269,7 @@ class TokenReader {
     return static_cast<int>(type) + 1 == static_cast<int>(closer);
   }
 
-  /// The first line break between the token before and this one.
+  /// The first line break between the previous token and the current token.
   Token line_break_{};
   bool has_line_break_ = false;
   bool line_breaks_count_ = false;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+// Recognizes static traversals without building a syntax tree.
+
 #include <tfpp/syntax/native_text.hpp>
 
 #include <cstddef>
@@ -10,7 +12,7 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// A reference taken apart: `data.aws_ami.x[0].id` has 4 names and 1 index.
+/// A summary of a traversal: `data.aws_ami.x[0].id` has 4 names and 1 index.
 struct TraversalShape {
   bool is_traversal = false;
   std::size_t names = 0;
@@ -18,7 +20,8 @@ struct TraversalShape {
   std::string_view root{};
 };
 
-/// Length of the quoted string that `text` starts with; 0 if it is not closed or no literal.
+/// Returns the length of the quoted string at the start of `text`, or 0 if the string is
+/// unterminated or contains an interpolation or directive.
 inline std::size_t quoted_literal_length(std::string_view text) {
   Lexer lexer(text, Lexer::Start::expression);
   Token token = lexer.next();
@@ -28,8 +31,8 @@ inline std::size_t quoted_literal_length(std::string_view text) {
   return token.type == TokenType::close_quote ? token.end : 0;
 }
 
-/// Reads names, `.name`, `[number]` and `["text"]` without interpolations; anything else is no
-/// traversal.
+/// Scans a name followed by `.name`, `[number]` and `["literal"]` steps. `is_traversal` is false
+/// for any other input.
 inline TraversalShape traversal_shape(std::string_view text) {
   TraversalShape shape;
   std::size_t at = text::identifier_length(text);
@@ -62,8 +65,8 @@ inline TraversalShape traversal_shape(std::string_view text) {
   return shape;
 }
 
-/// Whether the reference names a whole object: `aws_instance.web`, `data.aws_ami.x`, `module.net`,
-/// `var.x`.
+/// Returns whether `text` refers to a whole object, such as `aws_instance.web`, `data.aws_ami.x`,
+/// `module.net` or `var.x`.
 inline bool is_whole_object(std::string_view text) {
   const TraversalShape shape = traversal_shape(text);
   const bool long_root =

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+// The syntax tree of an expression, and the builder that the parser uses to fill it.
+
 #include <tfpp/base/plain_array.hpp>
 #include <tfpp/syntax/precedence.hpp>
 #include <tfpp/text/utf8.hpp>
@@ -13,32 +15,32 @@
 namespace tfpp {
 inline namespace v1 {
 
-/// What a node of an expression's tree is, and which children it has.
+/// The kind of a syntax node, which determines the meaning of its text and children.
 enum class SyntaxKind : std::uint8_t {
   null,
   boolean,        ///< text: `true` or `false`
   number,         ///< text: its digits as written
-  text,           ///< text: its characters, without escapes
+  text,           ///< text: the string, with escapes decoded
   reference,      ///< text: the first name; children: steps
   postfix,        ///< children: any expression, then steps
   attribute,      ///< a step; text: its name
   index,          ///< a step; child: the key
-  splat,          ///< a step that the steps behind it are applied to element by element
+  splat,          ///< a step that applies the subsequent steps to each element
   unary,          ///< op; child: the operand
   binary,         ///< op; children: left, right
   conditional,    ///< children: condition, yes, no
-  call,           ///< text: the function; children: arguments; may `expands()`
+  call,           ///< text: the function name; children: arguments; see `expands()`
   tuple,          ///< children: elements
   object,         ///< children: key, value, key, value, ...; a bare key is a `text`
-  for_tuple,      ///< children: `name`s (1 or 2), collection, value, condition if there is one
-  for_object,     ///< children: as for_tuple, with the key before the value; may `groups()`
-  name,           ///< text: a variable of `for`
+  for_tuple,      ///< children: `name`s (1 or 2), collection, value, optional condition
+  for_object,     ///< children: like for_tuple, with the key before the value; see `groups()`
+  name,           ///< text: the name of a `for` variable
   template_text,  ///< children: `text`s, directives, interpolated expressions
-  template_if,    ///< children: condition, `template_text` (twice)
+  template_if,    ///< children: condition, then a `template_text` for each of the two branches
   template_for,   ///< children: `name`s (1 or 2), collection, `template_text`
 };
 
-/// The operators, with their spelling in `spelling`.
+/// The unary and binary operators.
 enum class SyntaxOperator : std::uint8_t {
   none,
   logical_or,
@@ -58,14 +60,18 @@ enum class SyntaxOperator : std::uint8_t {
   logical_not,
 };
 
-/// How an operator is written: `&&`.
+/// Returns the symbol of an operator.
+///
+///     spelling(SyntaxOperator::logical_and)   // &&
 constexpr std::string_view spelling(SyntaxOperator op) noexcept {
   constexpr std::string_view spellings[] = {"",   "||", "&&", "==", "!=", "<", "<=", ">",
                                             ">=", "+",  "-",  "*",  "/",  "%", "-",  "!"};
   return spellings[static_cast<std::size_t>(op)];
 }
 
-/// How tightly an operator binds.
+/// Returns the precedence of an operator.
+///
+///     precedence(SyntaxOperator::multiply) > precedence(SyntaxOperator::add)   // true
 constexpr Precedence precedence(SyntaxOperator op) noexcept {
   using enum SyntaxOperator;
   if (op == logical_or) return Precedence::logical_or;
@@ -77,20 +83,20 @@ constexpr Precedence precedence(SyntaxOperator op) noexcept {
   return Precedence::unary;
 }
 
-/// One fault in native syntax: where, what Terraform calls it, and what it means.
+/// A syntax error: its position, Terraform's summary for it, and an explanation.
 struct SyntaxProblem {
-  std::size_t offset = 0;  ///< in bytes, from 0
-  std::size_t line = 1;    ///< from 1
-  std::size_t column = 1;  ///< in characters, from 1
-  std::size_t length = 0;  ///< of the text at fault, in bytes
+  std::size_t offset = 0;  ///< In bytes, zero-based.
+  std::size_t line = 1;    ///< One-based.
+  std::size_t column = 1;  ///< In code points, one-based.
+  std::size_t length = 0;  ///< The length of the offending source, in bytes.
   std::string_view summary{};
   std::string_view detail{};
 };
 
 namespace detail {
 
-/// Puts problems in the order of `text`, and finds their lines and columns. Linear.
-constexpr void settle_problems(std::vector<SyntaxProblem>& problems, std::string_view text) {
+/// Sorts `problems` by offset and computes their lines and columns in `text`.
+constexpr void sort_and_locate(std::vector<SyntaxProblem>& problems, std::string_view text) {
   for (std::size_t i = 1; i < problems.size(); ++i) {
     for (std::size_t j = i; j > 0 && problems[j].offset < problems[j - 1].offset; --j) {
       const SyntaxProblem earlier = problems[j];
@@ -115,17 +121,17 @@ constexpr void settle_problems(std::vector<SyntaxProblem>& problems, std::string
   }
 }
 
-/// A node's place in its tree.
+/// The index of a node in its tree.
 using SyntaxIndex = std::uint32_t;
 inline constexpr SyntaxIndex no_node = 0;
 
-/// What is true of some nodes.
+/// Properties that apply only to some kinds of nodes.
 enum SyntaxFlags : std::uint8_t {
-  /// call: `...` behind the last argument; for_object: `...` behind the value.
+  /// call: `...` follows the last argument. for_object: `...` follows the value.
   has_ellipsis = 1,
-  /// for_tuple, for_object: there is an `if`.
+  /// for_tuple, for_object: the expression has an `if` clause.
   has_condition_flag = 2,
-  /// splat, index: written with a dot, `.*` and `.0`, because only that ends where it must.
+  /// splat, index: must be printed as `.*` or `.0`, because brackets would change the meaning.
   dotted = 4,
   /// Written in parentheses, or alone in a template: `(a)`, `"${a}"`.
   enclosed = 8,
@@ -149,7 +155,12 @@ class SyntaxBuilder;
 
 class SyntaxTree;
 
-/// A look at one node of a `SyntaxTree`, which must outlive it.
+/// A non-owning view of one node. The `SyntaxTree` must outlive it.
+///
+///     const SyntaxTree tree = syntax(expr("max(1, 2)"));
+///     tree.root().kind() == SyntaxKind::call   // true
+///     tree.root().text()                       // max
+///     (*tree.root().begin()).text()            // 1
 class SyntaxNode {
  public:
   class Iterator {
@@ -173,35 +184,35 @@ class SyntaxNode {
 
   [[nodiscard]] constexpr SyntaxKind kind() const noexcept { return data().kind; }
   [[nodiscard]] constexpr SyntaxOperator op() const noexcept { return data().op; }
-  /// The name, digits or characters; see `SyntaxKind`.
+  /// Returns the node's name or literal value; see `SyntaxKind`.
   [[nodiscard]] constexpr std::string_view text() const noexcept;
-  /// Of a call: the last argument is followed by `...`.
+  /// Returns whether this is a call whose last argument is followed by `...`.
   [[nodiscard]] constexpr bool expands() const noexcept {
     return kind() == SyntaxKind::call && has(detail::has_ellipsis);
   }
-  /// Of a for_object: the value is followed by `...`.
+  /// Returns whether this is a `for_object` whose value is followed by `...`.
   [[nodiscard]] constexpr bool groups() const noexcept {
     return kind() == SyntaxKind::for_object && has(detail::has_ellipsis);
   }
-  /// Of a for_tuple, for_object: there is an `if`.
+  /// Returns whether this is a `for` expression with an `if` clause.
   [[nodiscard]] constexpr bool has_condition() const noexcept {
     return has(detail::has_condition_flag);
   }
-  /// Of a splat: it ends before the next `[`, as `x.*.id[0]`.
+  /// Returns whether this is a legacy splat that ends at the next `[`, as in `x.*.id[0]`.
   [[nodiscard]] constexpr bool is_attribute_only() const noexcept {
     return kind() == SyntaxKind::splat && has(detail::dotted);
   }
 
-  /// Where it stands in the text that was parsed, in bytes.
+  /// Returns the start of the node's byte range in the source. `end_offset` returns the end.
   [[nodiscard]] constexpr std::size_t begin_offset() const noexcept { return data().begin; }
   [[nodiscard]] constexpr std::size_t end_offset() const noexcept { return data().end; }
 
-  /// Children in order.
+  /// Iterates over the children in source order.
   [[nodiscard]] constexpr Iterator begin() const noexcept { return {tree_, data().first_child}; }
   [[nodiscard]] constexpr Iterator end() const noexcept { return {tree_, detail::no_node}; }
   [[nodiscard]] constexpr bool empty() const noexcept { return begin() == end(); }
 
-  /// What else is true of the node, for comparing.
+  /// Returns the flags that matter when nodes are compared.
   [[nodiscard]] constexpr std::uint8_t flags() const noexcept {
     return static_cast<std::uint8_t>(data().flags & ~detail::enclosed);
   }
@@ -218,16 +229,19 @@ class SyntaxNode {
   detail::SyntaxIndex index_;
 };
 
-/// The tree of an expression: what it means, without spaces, comments, superfluous parentheses and
-/// the choice among equal spellings. A heredoc is a template like any other, `x.0` is `x[0]`,
-/// `"${x}"` is `x`.
+/// The abstract syntax tree of an expression. It omits spaces, comments and redundant parentheses,
+/// and normalizes equivalent spellings: a heredoc becomes an ordinary template, `x.0` becomes
+/// `x[0]`, and `"${x}"` becomes `x`.
 ///
-/// A value: it owns its text, copies and moves. Nodes lie in one buffer.
+/// Created by `syntax`, `parse_expression` and `parse_template`. A tree owns a copy of its source
+/// and can be copied and moved. All nodes are stored in one buffer.
+/// @see https://github.com/hashicorp/hcl/blob/main/hclsyntax/spec.md
 class SyntaxTree {
  public:
   constexpr SyntaxTree() : nodes_(1, detail::SyntaxNodeData{}) {}
 
-  /// @pre The tree came from text without problems.
+  /// Returns the root node.
+  /// @pre The source had no syntax errors.
   [[nodiscard]] constexpr SyntaxNode root() const noexcept { return {*this, root_}; }
 
  private:
@@ -236,7 +250,7 @@ class SyntaxTree {
   friend class detail::SyntaxBuilder;
 
   detail::PlainArray<detail::SyntaxNodeData> nodes_;
-  /// The parsed text, and behind it what is not spelled out there.
+  /// The source, followed by derived strings such as decoded literals.
   detail::PlainArray<char> text_{};
   detail::SyntaxIndex root_ = detail::no_node;
 };
@@ -256,12 +270,12 @@ constexpr SyntaxNode::Iterator& SyntaxNode::Iterator::operator++() noexcept {
 
 namespace detail {
 
-/// Puts a tree together.
+/// Gives the parser write access to a `SyntaxTree`.
 class SyntaxBuilder {
  public:
   constexpr explicit SyntaxBuilder(SyntaxTree& tree) noexcept : tree_(tree) {}
 
-  /// Empties the tree for what is parsed from `text`.
+  /// Clears the tree and copies the source `text` into it.
   constexpr void start(std::string_view text) {
     tree_.nodes_.truncate(1);
     tree_.nodes_[no_node] = {};
@@ -282,7 +296,7 @@ class SyntaxBuilder {
                             static_cast<std::uint32_t>(text_end - text_begin), no_node, no_node});
     return node;
   }
-  /// Adds a node whose text is that of its place.
+  /// Adds a node whose text is its own source range.
   constexpr SyntaxIndex add_named(SyntaxKind kind, std::size_t begin, std::size_t end) {
     return add(kind, begin, end, begin, end);
   }
@@ -294,7 +308,7 @@ class SyntaxBuilder {
     return SyntaxNode(tree_, node).text();
   }
 
-  /// Text that stands nowhere in what was parsed.
+  /// Returns the offset at which `append_text` stores the next derived string.
   [[nodiscard]] constexpr std::size_t text_end() const noexcept { return tree_.text_.size(); }
   constexpr void append_text(char c) { tree_.text_.push_back(c); }
   constexpr void append_text_of(SyntaxIndex node) {
@@ -309,7 +323,7 @@ class SyntaxBuilder {
   SyntaxTree& tree_;
 };
 
-/// Children in the order they come.
+/// Links nodes into a list of siblings, in the order in which they are added.
 class ChildList {
  public:
   constexpr void add(SyntaxBuilder& builder, SyntaxIndex node) noexcept {

@@ -16,35 +16,36 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Whether this is a bare word, as `string`.
+/// Returns whether the node is a bare keyword, such as `string`.
 inline bool is_type_word(const SyntaxNode& at) noexcept {
   const SyntaxKind kind = at.kind();
   return !at.has(enclosed) && ((kind == SyntaxKind::reference && at.empty()) ||
                                kind == SyntaxKind::boolean || kind == SyntaxKind::null);
 }
-/// `list` and `map` alone mean `list(any)` and `map(any)`, though only where nothing is around
-/// them.
+/// Returns whether `root` is a bare `list` or `map`. These mean `list(any)` and `map(any)`, but
+/// only at the top level of a type.
 inline bool is_legacy_type(const SyntaxNode& root) noexcept {
   const grammar::TypeKeyword word = grammar::type_keyword(root.text());
   return is_type_word(root) &&
          (word == grammar::TypeKeyword::list || word == grammar::TypeKeyword::map);
 }
 
-/// Holds an expression to the rules of type constraints, with Terraform's summaries of faults.
-/// Recurses only as deep as the parser did.
+/// Checks that an expression is a valid type constraint, and reports errors with Terraform's
+/// summaries. Recurses no deeper than the parser did.
 ///
-/// `Tree` is `SyntaxTree`; only who parses types makes the compiler read on.
+/// `Tree` is always `SyntaxTree`. The class is a template so that it is compiled only when used.
+/// @see https://github.com/hashicorp/hcl/tree/main/ext/typeexpr
 template <class Tree>
 class TypeChecker {
  public:
-  /// @param source what `tree` was parsed from, without faults
+  /// @param source the source of `tree`, which must have no syntax errors
   TypeChecker(const Tree& tree, std::string_view source, std::vector<SyntaxProblem>& problems)
       : tree_(tree), source_(source), problems_(problems) {}
 
   void check() {
     const SyntaxNode root = tree_.root();
     if (!is_legacy_type(root)) type(root);
-    settle_problems(problems_, source_);
+    sort_and_locate(problems_, source_);
   }
 
  private:
@@ -70,23 +71,23 @@ class TypeChecker {
     if (is_type_word(at)) return keyword(at);
     if (is_call(at)) return constructor(at);
     fail(at,
-         "a type is string, number, bool or any, or a call of list, set, map, tuple or object; it "
-         "stands neither in quotes nor in parentheses");
+         "expected string, number, bool, any, list(...), set(...), map(...), tuple(...) or "
+         "object(...), without enclosing quotes or parentheses");
   }
 
   void keyword(const SyntaxNode& at) {
     const grammar::TypeKeyword word = grammar::type_keyword(at.text());
     if (grammar::is_complete_type(word)) return;
     if (grammar::is_collection(word)) {
-      fail(at, "a list, set or map says what it holds, as list(string)");
+      fail(at, "a list, set or map needs an element type, as in list(string)");
     } else if (word == grammar::TypeKeyword::object) {
-      fail(at, "an object says what its attributes are, as object({ name = string })");
+      fail(at, "an object needs attribute types, as in object({ name = string })");
     } else if (word == grammar::TypeKeyword::tuple) {
-      fail(at, "a tuple says what its elements are, as tuple([string, number])");
+      fail(at, "a tuple needs element types, as in tuple([string, number])");
     } else {
       fail(at,
-           "there is no such type; a type is string, number, bool or any, or a call of list, set, "
-           "map, tuple or object");
+           "unknown type; expected string, number, bool, any, list(...), set(...), map(...), "
+           "tuple(...) or object(...)");
     }
   }
 
@@ -94,10 +95,10 @@ class TypeChecker {
     const grammar::TypeKeyword word = grammar::type_keyword(at.text());
     if (grammar::is_complete_type(word)) return fail(at, "this type takes no arguments");
     if (word == grammar::TypeKeyword::optional)
-      return fail(at, "optional is for the attributes of an object type only");
+      return fail(at, "optional is allowed only for the attributes of an object type");
     if (!grammar::is_collection(word) && word != grammar::TypeKeyword::object &&
         word != grammar::TypeKeyword::tuple) {
-      return fail(at, "there is no such type; list, set, map, tuple and object take arguments");
+      return fail(at, "unknown type constructor; expected list, set, map, tuple or object");
     }
     if (at.empty()) return fail(at, missing_argument(word));
     SyntaxNode::Iterator argument = at.begin();
@@ -113,29 +114,28 @@ class TypeChecker {
   }
   static std::string_view missing_argument(grammar::TypeKeyword word) noexcept {
     if (word == grammar::TypeKeyword::object)
-      return "object takes one argument, its attributes in braces";
+      return "object takes one argument: its attributes in braces";
     if (word == grammar::TypeKeyword::tuple)
-      return "tuple takes one argument, the types of its elements in brackets";
-    return "list, set and map take one argument, the type of their elements";
+      return "tuple takes one argument: its element types in brackets";
+    return "list, set and map take one argument: the element type";
   }
 
   void tuple(const SyntaxNode& elements) {
     if (elements.kind() != SyntaxKind::tuple || elements.has(enclosed))
-      return fail(elements, "a tuple takes the types of its elements in brackets: tuple([string])");
+      return fail(elements, "expected the element types in brackets, as in tuple([string])");
     for (const SyntaxNode element : elements) type(element);
   }
 
   void object(const SyntaxNode& attributes) {
     if (attributes.kind() != SyntaxKind::object || attributes.has(enclosed)) {
-      return fail(attributes,
-                  "an object takes its attributes in braces: object({ name = string })");
+      return fail(attributes, "expected the attributes in braces, as in object({ name = string })");
     }
     PlainArray<Name> names;
     for (SyntaxNode::Iterator item = attributes.begin(); item != attributes.end(); ++item) {
       const SyntaxNode name = *item;
       const SyntaxNode value = *++item;
       if (!is_bare_name(name)) {
-        fail(name, "the name of an attribute is an identifier, without quotes or parentheses");
+        fail(name, "an attribute name must be an identifier, without quotes or parentheses");
         continue;
       }
       names.push_back({name.text(), name.index()});
@@ -144,7 +144,7 @@ class TypeChecker {
     sort(names, [](const Name& a, const Name& b) { return a.text < b.text; });
     for (std::size_t i = 1; i < names.size(); ++i) {
       if (names[i].text == names[i - 1].text)
-        fail({tree_, names[i].node}, "the object has two attributes of this name");
+        fail({tree_, names[i].node}, "the object type already has an attribute with this name");
     }
   }
   [[nodiscard]] bool is_bare_name(const SyntaxNode& name) const noexcept {
@@ -156,7 +156,8 @@ class TypeChecker {
     if (!is_call(value) || grammar::type_keyword(value.text()) != grammar::TypeKeyword::optional)
       return type(value);
     if (value.empty()) {
-      return fail(value, "optional takes the type of the attribute, and a default if there is one");
+      return fail(value,
+                  "optional takes one or two arguments: the attribute's type and its default");
     }
     const std::size_t before = problems_.size();
     SyntaxNode::Iterator argument = value.begin();
@@ -165,7 +166,8 @@ class TypeChecker {
     if (++argument == value.end()) return;
     const SyntaxNode default_value = *argument;
     if (++argument != value.end()) {
-      return fail(value, "optional takes the type of the attribute, and a default if there is one");
+      return fail(value,
+                  "optional takes one or two arguments: the attribute's type and its default");
     }
     constant(default_value);
     if (problems_.size() != before || DefaultFit<Tree>(tree_).fits(inner, default_value)) return;
@@ -173,25 +175,25 @@ class TypeChecker {
          "the default does not convert to the type of the attribute");
   }
 
-  // ---- defaults
+  // ---- Defaults
 
   struct Task {
-    enum class Job : std::uint8_t { look, enter, leave };
-    Job job = Job::look;
+    enum class Job : std::uint8_t { inspect, enter, leave };
+    Job job = Job::inspect;
     SyntaxIndex node = no_node;
     std::size_t names = 0;
   };
 
-  /// A default is calculated without functions and without variables but those of its own `for`.
+  /// Checks that a default calls no functions and uses no variables except its own `for` variables.
   void constant(const SyntaxNode& value) {
-    std::vector<Task> tasks{{Task::Job::look, value.index(), 0}};
+    std::vector<Task> tasks{{Task::Job::inspect, value.index(), 0}};
     std::vector<Name> names;
     while (!tasks.empty()) {
       const Task task = tasks.back();
       tasks.pop_back();
       const SyntaxNode at(tree_, task.node);
-      if (task.job == Task::Job::look) {
-        look(at, tasks, names);
+      if (task.job == Task::Job::inspect) {
+        inspect(at, tasks, names);
       } else if (task.job == Task::Job::leave) {
         names.resize(task.names);
       } else {
@@ -202,34 +204,37 @@ class TypeChecker {
     }
   }
 
-  static bool holds(const std::vector<Name>& names, std::string_view text) noexcept {
+  static bool has_name(const std::vector<Name>& names, std::string_view text) noexcept {
     for (const Name& name : names) {
       if (name.text == text) return true;
     }
     return false;
   }
 
-  void look(const SyntaxNode& at, std::vector<Task>& tasks, const std::vector<Name>& names) {
+  void inspect(const SyntaxNode& at, std::vector<Task>& tasks, const std::vector<Name>& names) {
     const SyntaxKind kind = at.kind();
     if (kind == SyntaxKind::call)
-      return note(at, "Function calls not allowed", "the default of an attribute is a constant");
-    if (kind == SyntaxKind::reference && !holds(names, at.text())) {
-      return note(at, "Variables not allowed", "the default of an attribute is a constant");
+      return note(at, "Function calls not allowed",
+                  "the default of an optional attribute must be a constant");
+    if (kind == SyntaxKind::reference && !has_name(names, at.text())) {
+      return note(at, "Variables not allowed",
+                  "the default of an optional attribute must be a constant");
     }
     const bool has_names = kind == SyntaxKind::for_tuple || kind == SyntaxKind::for_object ||
                            kind == SyntaxKind::template_for;
     if (!has_names) {
-      for (const SyntaxNode child : at) tasks.push_back({Task::Job::look, child.index(), 0});
+      for (const SyntaxNode child : at) tasks.push_back({Task::Job::inspect, child.index(), 0});
       return;
     }
-    // The collection is calculated outside; what is scheduled last comes first.
+    // The collection is outside the variables' scope. It is pushed last so that it is visited
+    // first.
     SyntaxNode::Iterator child = at.begin();
     while ((*child).kind() == SyntaxKind::name) ++child;
     const SyntaxIndex collection = (*child).index();
     tasks.push_back({Task::Job::leave, at.index(), names.size()});
-    while (++child != at.end()) tasks.push_back({Task::Job::look, (*child).index(), 0});
+    while (++child != at.end()) tasks.push_back({Task::Job::inspect, (*child).index(), 0});
     tasks.push_back({Task::Job::enter, at.index(), 0});
-    tasks.push_back({Task::Job::look, collection, 0});
+    tasks.push_back({Task::Job::inspect, collection, 0});
   }
 
   const Tree& tree_;

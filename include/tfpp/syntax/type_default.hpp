@@ -20,8 +20,8 @@ inline bool is_optional_call(const SyntaxNode& node) noexcept {
          grammar::type_keyword(node.text()) == grammar::TypeKeyword::optional;
 }
 
-/// Whether Terraform reads `text` as a number where one is due: decimal digits, not hexadecimal
-/// ones, and `inf`.
+/// Returns whether Terraform can convert the string `text` to a number. Accepts decimal notation
+/// and `inf`, but not hexadecimal notation.
 inline bool is_number_text(std::string_view text) noexcept {
   if (text.starts_with('+') || text.starts_with('-')) text.remove_prefix(1);
   if (text == "inf" || text == "Inf") return true;
@@ -46,17 +46,17 @@ inline bool is_number_text(std::string_view text) noexcept {
   return at == text.size();
 }
 
-/// Whether the default of an optional attribute suits the attribute's type. What would have to be
-/// calculated (`1 + x`, `[for ...]`) is held to suit as far as its outermost operation allows.
+/// Decides whether the default of an optional attribute converts to the attribute's type. For an
+/// expression that needs evaluation (`1 + x`, `[for ...]`), only the result type of the outermost
+/// operation is checked.
 ///
-/// `Tree` is `SyntaxTree`; only who parses types makes the compiler read on.
+/// `Tree` is always `SyntaxTree`. The class is a template so that it is compiled only when used.
 template <class Tree>
 class DefaultFit {
  public:
   explicit DefaultFit(const Tree& tree) noexcept : tree_(tree) {}
 
-  /// @pre `type` is a type without faults.
-  /// Linear, but for the sorting of attributes.
+  /// Returns whether `value` converts to `type`, which must be a valid type constraint.
   [[nodiscard]] bool fits(const SyntaxNode& type, const SyntaxNode& value) const {
     const Shape shape = shape_of(value);
     const grammar::TypeKeyword word = grammar::type_keyword(type.text());
@@ -83,7 +83,7 @@ class DefaultFit {
     boolean,
     number,
     text,
-    some_text,  ///< text that is not known
+    some_text,  ///< `some_` means that the contents are unknown.
     tuple,
     some_tuple,
     object,
@@ -127,7 +127,7 @@ class DefaultFit {
     }
   }
 
-  /// `list(any)` becomes a list of what all elements convert to, if there is such a type.
+  /// Tracks whether the elements of a collection have a common type, as `list(any)` requires.
   class CommonType {
    public:
     void add(Shape shape) noexcept {
@@ -210,7 +210,7 @@ class DefaultFit {
   };
   struct Members {
     PlainArray<Member> list{};
-    /// No key has to be calculated.
+    /// Whether every key is a literal.
     bool are_all_known = true;
 
     [[nodiscard]] SyntaxIndex find(std::string_view name) const noexcept {
@@ -229,7 +229,7 @@ class DefaultFit {
     }
   };
 
-  /// Sorted by key; of those with the same key the last counts.
+  /// Returns the members sorted by key. If a key is repeated, the last value wins.
   static Members members(const SyntaxNode& object) {
     Members out;
     PlainArray<Member> all;

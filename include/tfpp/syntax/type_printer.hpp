@@ -13,11 +13,11 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// In which order the attributes of object types are printed.
+/// The order in which the attributes of an object type are printed.
 enum class AttributeOrder : std::uint8_t { as_written, by_name };
 
 /// Prints a type in canonical form: `object({ a = optional(list(string), ["x"]) })`.
-/// @pre `TypeChecker` finds nothing wrong with the tree.
+/// @pre `TypeChecker` has accepted the tree.
 template <class Text>
 class TypePrinter {
  public:
