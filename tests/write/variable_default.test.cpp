@@ -27,8 +27,8 @@ BOOST_AUTO_TEST_CASE(detects_mismatched_primitive_types) {
   BOOST_TEST(expected(types::number, List{1}) == "a number");
   BOOST_TEST(expected(types::bool_, "yes") == "true or false");
   BOOST_TEST(expected(types::bool_, 1) == "true or false");
-  BOOST_TEST(expected(types::string, List{"a"}) == "text");
-  BOOST_TEST(expected(types::string, {{"a", 1}}) == "text");
+  BOOST_TEST(expected(types::string, List{"a"}) == "a string");
+  BOOST_TEST(expected(types::string, {{"a", 1}}) == "a string");
 }
 
 BOOST_AUTO_TEST_CASE(detects_mismatched_collections_and_elements) {
