@@ -207,11 +207,13 @@ BOOST_AUTO_TEST_CASE(a_value_of_another_kind_is_refused_with_its_place) {
   BOOST_TEST(refuses(
       [&] { return r.get("e").as_string(); },
       {"resource \"a\" \"b\" (access.test.cpp:", ", e: ", "the expression `var.x`", "as_expr()"}));
-  BOOST_TEST(refuses([&] { return r.get("h").as_string(); }, {"h: this is a number, not text"}));
-  BOOST_TEST(refuses([&] { return r.get("h").as_int(); }, {"1.5 is no integer"}));
-  BOOST_TEST(refuses([&] { return r.get("big").as_double(); }, {"does not fit a double"}));
+  BOOST_TEST(refuses([&] { return r.get("h").as_string(); },
+                     {"h: expected a string, but found a number"}));
+  BOOST_TEST(refuses([&] { return r.get("h").as_int(); }, {"1.5 is not an integer"}));
+  BOOST_TEST(refuses([&] { return r.get("big").as_double(); }, {"is out of range for a double"}));
   BOOST_TEST(refuses([&] { return r.get("x").as_bool(); }, {"is not set", "value_or"}));
-  BOOST_TEST(refuses([&] { return r.get("h").as<std::vector<int>>().size(); }, {"not a list"}));
+  BOOST_TEST(
+      refuses([&] { return r.get("h").as<std::vector<int>>().size(); }, {"expected a list"}));
   BOOST_TEST(refuses([&] { return r.get("h").as<std::uint8_t>(); }, {"from 0 to 255"}));
 }
 
@@ -224,7 +226,7 @@ BOOST_AUTO_TEST_CASE(absent_values_have_defaults) {
   BOOST_TEST(r.get("i").try_as<int>().value() == 5);
   BOOST_TEST(!r.get("s").try_as<int>().has_value());
   BOOST_TEST(!r.get("x").try_as<int>().has_value());
-  BOOST_TEST(refuses([&] { return r.get("s").value_or(1); }, {"not a number"}));
+  BOOST_TEST(refuses([&] { return r.get("s").value_or(1); }, {"expected a number"}));
 }
 
 BOOST_AUTO_TEST_CASE(anything_is_an_expression) {
@@ -338,7 +340,8 @@ BOOST_AUTO_TEST_CASE(every_class_takes_blocks_of_its_type_only) {
                      {"aws_instance", "is not of the type"}));
   BOOST_TEST(refuses([&] { return at("var.env").copy<Resource>(); }, {"variable \"env\""}));
   BOOST_TEST(refuses([&] { return at("moved").copy<Removed>(); }, {"moved", ", removed"}));
-  BOOST_TEST(refuses([&] { return BlockView().copy<Block>(); }, {"no block to copy"}));
+  BOOST_TEST(refuses([&] { return BlockView().copy<Block>(); },
+                     {"cannot copy a block that does not exist"}));
 }
 
 BOOST_AUTO_TEST_CASE(visitors_see_every_value_with_its_path) {

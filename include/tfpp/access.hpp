@@ -15,21 +15,29 @@
 #include <utility>
 #include <vector>
 
-/// Reading documents: iteration, lookup, values, who refers to whom.
+/// Reads documents: finds blocks, iterates over values and lists references.
 ///
 ///     for (const BlockView web : doc.resources("aws_*", "web*"))
 ///       std::cout << web.address() << ": " << web.get("ami").value_or("none") << '\n';
-///     if (const BlockView env = doc.find("var.env")) env.get("default");
 ///     doc.at("aws_instance.web").block("lifecycle").get("prevent_destroy").value_or(false);
 ///
-/// Blocks are addressed as Terraform addresses them: `aws_instance.web`, `data.aws_ami.x`,
-/// `ephemeral.random_password.p`, `var.env`, `local.x` (the `locals` block that declares it),
-/// `module.m`, `output.ip`, `check.c`; provider configurations by `provider.aws` and
-/// `provider.aws.west`, as `mock_provider.aws.west`; all others by type and labels, those without
-/// labels (`terraform`) standing for the first. A resource whose type is a word of the language has
-/// the prefix `resource.`.
+/// Lookups, diagnostics and diffs use the same addresses, which extend Terraform's:
 ///
-/// Views are good until the document changes.
+///     aws_instance.web        a resource; `resource.run.x` if its type is a reserved word
+///     var.env                 a variable
+///     local.x                 the `locals` block that declares `x`
+///     data.aws_ami.x          any other labeled block: `module.m`, `output.ip`, `run.first`
+///     output["a b"]           a label that is not an identifier
+///     provider.aws.west       a provider configuration; `provider.aws` is the default
+///     moved.aws_instance.old  `moved` and `removed` by `from`, `import` by `to`,
+///                             `override_resource` and the like by `target`
+///     terraform               an unlabeled block
+///
+/// If several blocks share an address, as `locals` and `terraform` blocks do, a lookup returns the
+/// first. Functions that return several results take linear time and preserve the document's order.
+/// Modifying a document invalidates all its views.
+///
+/// @see https://developer.hashicorp.com/terraform/cli/state/resource-addressing
 namespace tfpp {
 inline namespace v1 {
 
@@ -37,7 +45,7 @@ namespace detail {
 
 struct AccessHeader {};  // See base/included.hpp.
 
-/// The blocks for which `matches(block)` holds, in order.
+/// Returns the blocks for which `matches(block)` is true.
 template <class Matches>
 std::vector<BlockView> blocks_where(const Document& document, const Matches& matches) {
   std::vector<BlockView> out;
@@ -48,7 +56,8 @@ std::vector<BlockView> blocks_where(const Document& document, const Matches& mat
   return out;
 }
 
-/// The blocks of a row whose labels match patterns. Of one label, only the first pattern counts.
+/// Returns the blocks of a grammar row whose labels match the patterns. `second` must be `*` if the
+/// row has only one label.
 inline std::vector<BlockView> blocks_of(const Document& document, const grammar::BlockType& row,
                                         std::string_view first, std::string_view second = "*") {
   return blocks_where(document, [&](const char* block) {
@@ -61,53 +70,65 @@ inline std::vector<BlockView> blocks_of(const Document& document, const grammar:
 
 }  // namespace detail
 
-/// All blocks in order. Linear, as are all functions that return several blocks.
+/// Returns all top-level blocks.
 template <detail::Included>
 std::vector<BlockView> Document::blocks() const {
   return detail::blocks_where(*this, [](const char*) { return true; });
 }
 
-/// The blocks of a type in order: `doc.blocks("moved")`.
+/// Returns the top-level blocks of one type.
+///
+///     for (const BlockView moved : doc.blocks("moved")) std::cout << moved.get("to");
 template <detail::Included>
 std::vector<BlockView> Document::blocks(std::string_view type) const {
   return detail::blocks_where(*this,
                               [&](const char* block) { return detail::is_block_of(block, type); });
 }
 
-/// Managed resources whose type and name match patterns with `*` (any text) and `?` (one byte):
-/// `doc.resources("aws_*", "web?")`.
+/// Returns the managed resources whose type and name match the patterns. `*` matches any sequence
+/// of bytes, and `?` matches one byte.
+///
+///     doc.resources("aws_*", "web?");  // aws_instance.web1, aws_eip.web2
 template <detail::Included>
 std::vector<BlockView> Document::resources(std::string_view type, std::string_view name) const {
   return detail::blocks_of(*this, grammar::resource_block, type, name);
 }
 
-/// As `resources`. Data sources inside `check` blocks are nested blocks of these.
+/// Returns the matching data sources, except those nested in `check` blocks; see `resources`.
 template <detail::Included>
 std::vector<BlockView> Document::data_sources(std::string_view type, std::string_view name) const {
   return detail::blocks_of(*this, grammar::data_block, type, name);
 }
 
+/// Returns the matching ephemeral resources; see `resources`.
 template <detail::Included>
 std::vector<BlockView> Document::ephemerals(std::string_view type, std::string_view name) const {
   return detail::blocks_of(*this, grammar::ephemeral_block, type, name);
 }
 
+/// Returns the variables whose name matches the pattern.
+///
+///     doc.variables("db_*");  // var.db_name, var.db_port
 template <detail::Included>
 std::vector<BlockView> Document::variables(std::string_view name) const {
   return detail::blocks_of(*this, grammar::variable_block, name);
 }
 
+/// Returns the outputs whose name matches the pattern.
 template <detail::Included>
 std::vector<BlockView> Document::outputs(std::string_view name) const {
   return detail::blocks_of(*this, grammar::output_block, name);
 }
 
+/// Returns the module calls whose name matches the pattern.
 template <detail::Included>
 std::vector<BlockView> Document::modules(std::string_view name) const {
   return detail::blocks_of(*this, grammar::module_block, name);
 }
 
-/// Provider configurations by local name, whatever their aliases.
+/// Returns the provider configurations whose local name matches the pattern, with any alias.
+///
+///     doc.providers("aws");  // provider.aws, provider.aws.west
 template <detail::Included>
 std::vector<BlockView> Document::providers(std::string_view name) const {
   return detail::blocks_where(*this, [&](const char* block) {
@@ -118,7 +139,7 @@ std::vector<BlockView> Document::providers(std::string_view name) const {
   });
 }
 
-/// The local values of all `locals` blocks, in order.
+/// Returns the local values of all `locals` blocks.
 template <detail::Included>
 std::vector<ArgumentView> Document::locals() const {
   std::vector<ArgumentView> out;
@@ -127,36 +148,48 @@ std::vector<ArgumentView> Document::locals() const {
   return out;
 }
 
-/// The value of a local; one that does not exist if there is none of that name. Constant time on
-/// average, plus the size of its block.
+/// Returns a local value, or an absent reader. Takes time linear in the size of its block.
+///
+///     doc.local("size").as_int();  // 3
 template <detail::Included>
 ValueReader Document::local(std::string_view name) const {
   const detail::BlockFinder finder(*this);
   return finder.view(finder.find_local(name)).get(name);
 }
 
-/// The block at an address; one that does not exist if there is none. Constant time on average.
-/// @throws Error when the text cannot be an address.
+/// Returns the block at `address`, or an absent view. Takes constant time on average for blocks
+/// that are identified by their labels.
+///
+///     if (const BlockView env = doc.find("var.env")) std::cout << env.get("default");
+///
+/// @throws Error if `address` is malformed or names an instance.
 template <detail::Included>
 BlockView Document::find(std::string_view address) const {
   const detail::BlockFinder finder(*this);
   return finder.view(finder.find(detail::BlockAddress::parse(address)));
 }
 
+/// Returns the managed resource with exactly this type and name, or an absent view.
+///
+///     doc.find_resource("aws_instance", "web");  // same as doc.find("aws_instance.web")
 template <detail::Included>
 BlockView Document::find_resource(std::string_view type, std::string_view name) const {
   const detail::BlockFinder finder(*this);
   return finder.view(finder.find("resource", {type, name}));
 }
 
+/// Returns the data source with exactly this type and name, or an absent view.
 template <detail::Included>
 BlockView Document::find_data_source(std::string_view type, std::string_view name) const {
   const detail::BlockFinder finder(*this);
   return finder.view(finder.find("data", {type, name}));
 }
 
-/// The block at an address.
-/// @throws Error when there is none, naming the address that may be meant.
+/// Returns the block at `address`, which must exist.
+///
+///     const BlockView culprit = doc.at(diagnostic.address);
+///
+/// @throws Error if there is no such block. The message suggests a similar address.
 template <detail::Included>
 BlockView Document::at(std::string_view address) const {
   const BlockView block = find(address);
@@ -164,18 +197,17 @@ BlockView Document::at(std::string_view address) const {
   return block;
 }
 
-/// The comments on the file that stand before all blocks.
+/// Returns the file-level comments that precede the first block.
 template <detail::Included>
 std::vector<std::string> Document::comments() const {
   return detail::DocumentAccess::header(*this).view().comments();
 }
 
-/// Calls `visitor(const ValuePosition&)` with every value of every block, in order: arguments, the
-/// elements and members within, those of nested blocks. Linear.
+/// Calls `visitor(const ValuePosition&)` for every argument, list element and object member in
+/// every block, including nested blocks.
 ///
 ///     doc.for_each_value([](const ValuePosition& at) {
-///       std::cout << at.block.address() << " " << at.path << '\n';    // aws_instance.web
-///       tags.Name
+///       std::cout << at.block.address() << " " << at.path;  // aws_instance.web tags.Name
 ///     });
 template <class Visitor, detail::Included>
 void Document::for_each_value(Visitor&& visitor) const {
@@ -185,9 +217,12 @@ void Document::for_each_value(Visitor&& visitor) const {
     });
 }
 
-/// Calls `visitor(const ExpressionPosition&)` with every expression, also those in keys of objects,
-/// in raw text, and references such as those in `depends_on`. Text that does not parse is left out.
-/// Linear.
+/// Calls `visitor(const ExpressionPosition&)` for every expression, including those in object keys,
+/// raw strings and meta-arguments such as `depends_on`. Skips text that does not parse.
+///
+///     doc.for_each_expression([&](const ExpressionPosition& at) {
+///       all.push_back(at.expression);
+///     });
 template <class Visitor, detail::Included>
 void Document::for_each_expression(Visitor&& visitor) const {
   for (const BlockView& block : blocks()) {
@@ -198,7 +233,10 @@ void Document::for_each_expression(Visitor&& visitor) const {
   }
 }
 
-/// Every reference from a block to another object of the module, in order. Linear.
+/// Returns every reference from a block to an object in the module.
+///
+///     for (const BlockReference& edge : doc.references())
+///       std::cout << edge.from << " -> " << edge.to;  // aws_instance.web -> var.env
 template <detail::Included>
 std::vector<BlockReference> Document::references() const {
   std::vector<BlockReference> out;
@@ -206,8 +244,9 @@ std::vector<BlockReference> Document::references() const {
   return out;
 }
 
-/// The references to the object at an address, which need not be in the document:
-/// `doc.references_to("var.env")`. Linear.
+/// Returns the references to `address`, which need not be declared in this document.
+///
+///     if (doc.references_to("var.env").empty()) doc.erase("var.env");
 template <detail::Included>
 std::vector<BlockReference> Document::references_to(std::string_view address) const {
   std::vector<BlockReference> out;

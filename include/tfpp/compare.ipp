@@ -5,13 +5,14 @@
 #include <tfpp/compare.hpp>
 #include <tfpp/compare/document_comparison.hpp>
 
+/// Defines the functions declared in <tfpp/compare.hpp>.
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
 TFPP_INLINE bool equal_documents(const Document& a, const Document& b, bool with_comments) {
-  NoListener nobody;
-  return DocumentComparison<NoListener>(with_comments, nobody).documents(a, b);
+  NoListener silent;
+  return DocumentComparison<NoListener>(with_comments, silent).documents(a, b);
 }
 
 TFPP_INLINE bool equal_bodies(const BodyStore& a, const BodyStore& b, bool with_comments) {
@@ -21,13 +22,13 @@ TFPP_INLINE bool equal_bodies(const BodyStore& a, const BodyStore& b, bool with_
   BodyParts y(with_comments);
   x.add_items(a.tape().at(a.items()), a.tape().at(a.tape().size()), a.row());
   y.add_items(b.tape().at(b.items()), b.tape().at(b.tape().size()), b.row());
-  NoListener nobody;
-  return BodyComparison<NoListener>(with_comments, nobody).bodies(x, y, a.row());
+  NoListener silent;
+  return BodyComparison<NoListener>(with_comments, silent).bodies(x, y, a.row());
 }
 
 TFPP_INLINE bool equal_values(const StoredValue& a, const StoredValue& b) {
-  NoListener nobody;
-  return ValueComparison<NoListener>(nobody).values(a.node(), b.node(),
+  NoListener silent;
+  return ValueComparison<NoListener>(silent).values(a.node(), b.node(),
                                                     grammar::Reading::expression);
 }
 

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-/// What differs between two documents. Not part of <tfpp/tfpp.hpp>: tests and tools need it,
-/// programs that write configurations do not.
+/// Lists the differences between two documents. It is meant for tests and tools, so it is not part
+/// of <tfpp/tfpp.hpp>.
+///
+/// @see <tfpp/compare.hpp> for what counts as a difference
 
 #include <tfpp/base/output.hpp>
 #include <tfpp/compare.hpp>
@@ -18,10 +20,10 @@
 namespace tfpp {
 inline namespace v1 {
 
-/// What counts as a difference.
+/// Options for `diff`, which are the same as those for `equal`.
 using DiffOptions = CompareOptions;
 
-/// What `diff` yields for documents that are equal:
+/// Compares equal to an empty `Difference`, so that a failing test prints the changes.
 ///
 ///     BOOST_TEST(diff(doc, *loaded) == no_changes);
 struct NoChanges {
@@ -32,7 +34,9 @@ struct NoChanges {
 };
 inline constexpr NoChanges no_changes{};
 
-/// The differences between two documents, by address.
+/// The changes between two documents, grouped by address.
+///
+///     for (const Change& change : diff(before, after)) std::cout << change.address << '\n';
 class Difference {
  public:
   explicit Difference(std::vector<Change> changes) : changes_(std::move(changes)) {}
@@ -42,18 +46,16 @@ class Difference {
   }
   [[nodiscard]] std::vector<Change>::const_iterator end() const noexcept { return changes_.end(); }
   [[nodiscard]] const Change& operator[](std::size_t i) const noexcept { return changes_[i]; }
-  /// Whether the documents are equal.
+  /// Returns whether the documents are equal.
   [[nodiscard]] bool empty() const noexcept { return changes_.empty(); }
   [[nodiscard]] std::size_t size() const noexcept { return changes_.size(); }
 
-  /// For people:
+  /// Returns a human-readable report, or `no changes`. Every line ends with a newline.
   ///
   ///     ~ aws_instance.web
   ///         ~ instance_type: "t3.micro" -> "m5.large"
   ///         + tags.Owner: "ops"
   ///     - output.ip
-  ///
-  /// Each line ends with a line break. `no changes` if there are none.
   [[nodiscard]] std::string text() const {
     if (empty()) return "no changes\n";
     std::string out;
@@ -86,8 +88,8 @@ class Difference {
 
  private:
   static void append_line(std::string& out, std::string_view indentation, const Change& change,
-                          std::string_view what) {
-    ((out += indentation) += detail::change_line(change, what)) += '\n';
+                          std::string_view subject) {
+    ((out += indentation) += detail::change_line(change, subject)) += '\n';
   }
 
   std::vector<Change> changes_;
@@ -97,15 +99,16 @@ namespace detail {
 Difference difference_between(const Document& before, const Document& after, bool with_comments);
 }  // namespace detail
 
-/// What must be done to one document to make the other of it. Empty exactly when the documents are
-/// `equal`, with the same options.
+/// Returns the changes that turn `before` into `after`. The result is empty exactly when `equal`
+/// returns true with the same options.
 ///
-///     std::cerr << diff(before, after);
+///     std::cerr << diff(before, after);  // + var.env
 ///
-/// Changes come in the order of their addresses, within a block in that of the names. Blocks are
-/// paired by address; those that Terraform has no address for by what tells them apart (`from` of a
-/// `moved`). Elements of lists and nested blocks are paired by place, after what both lists begin
-/// and end with is left out. n log n in the size.
+/// Blocks are paired by address. List elements and nested blocks are paired by position, after
+/// skipping any common prefix and suffix. Changes are sorted by address and then by name; a change
+/// in the order of `run` blocks comes last.
+///
+/// Takes O(n log n) time. Throws only `std::bad_alloc`.
 template <std::derived_from<Document> T>
 [[nodiscard]] Difference diff(const T& before, const Document& after,
                               const DiffOptions& options = {}) {

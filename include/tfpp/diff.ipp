@@ -5,6 +5,7 @@
 #include <tfpp/compare/document_comparison.hpp>
 #include <tfpp/diff.hpp>
 
+/// Defines the function declared in <tfpp/diff.hpp>.
 namespace tfpp {
 inline namespace v1 {
 namespace detail {

@@ -133,7 +133,7 @@ Document& Document::add_or_replace(const B& block) {
   using grammar::Uniqueness;
   const Uniqueness uniqueness = detail::top_level_row(kind(), block).uniqueness;
   if (uniqueness == Uniqueness::labels || uniqueness == Uniqueness::labels_and_identity) {
-    const auto address = detail::BlockAddress::of(block.view().node());
+    const auto address = detail::BlockAddress::parse(block.view().address());
     const std::uint32_t entry = detail::BlockFinder(*this).find(address);
     if (entry != detail::BlockTree::none) {
       detail::DocumentEditor(*this).replace(entry, block);

@@ -9,16 +9,17 @@
 #include <string_view>
 #include <unordered_set>
 
+/// Derives `required_providers` entries from a document. Not part of <tfpp/tfpp.hpp>.
 namespace tfpp {
 inline namespace v1 {
 
 namespace detail {
 
-/// Gathers the providers that a document names without an entry in `required_providers`.
+/// Collects the providers that a document uses but does not list in `required_providers`.
 class ImpliedProviders {
  public:
   explicit ImpliedProviders(const Document& document) {
-    // It is built in.
+    // The built-in provider needs no entry.
     known_.insert("terraform");
     for (const BlockView& settings : document.blocks(grammar::terraform_block.name)) {
       for (const BlockView& required : settings.blocks(grammar::required_providers_block.name))
@@ -44,7 +45,7 @@ class ImpliedProviders {
       if (role == TextRole::data) return;
       const std::string_view text = text_of(position.value.node());
       if (role == TextRole::provider) {
-        // The keys of a module's providers are names in that module.
+        // The keys of `providers` are names in the child module.
         if (!position.is_key) add(provider_name(text).name);
       } else if (text.find("provider::") != std::string_view::npos) {
         add_functions(role == TextRole::template_text ? parse_template(text)
@@ -53,7 +54,7 @@ class ImpliedProviders {
     });
   }
 
-  /// The provider of a block without `provider`: the first word of its type.
+  /// Adds a block's default provider, which is named by the first word of the resource type.
   void add_type(const BlockView& block) {
     const grammar::BlockType* row = &block.row();
     if (row == &grammar::provider_block) return add(block.label(0));
@@ -65,7 +66,7 @@ class ImpliedProviders {
     add(type.substr(0, type.find('_')));
   }
 
-  /// `provider::aws::arn_parse(...)`
+  /// Adds the providers of calls such as `provider::aws::arn_parse(...)`.
   void add_functions(const ParsedSyntax& parsed) {
     constexpr std::string_view prefix = "provider::";
     if (!parsed.ok()) return;
@@ -82,15 +83,16 @@ class ImpliedProviders {
 
 }  // namespace detail
 
-/// What Terraform assumes of the providers that a document uses without requiring them, as entries
-/// of `required_providers`: each is the one of HashiCorp's with that name.
+/// Returns a `required_providers` entry for each provider that the document uses but does not
+/// declare. Like Terraform, it assumes the source `hashicorp/NAME`.
 ///
 ///     doc.add(Terraform().block("required_providers", implied_providers(doc)));
+///     // "terraform": { "required_providers": { "aws": { "source": "hashicorp/aws" } } }
 ///
-///     "terraform": { "required_providers": { "aws": { "source": "hashicorp/aws" } } }
+/// The names come from resource types, `provider` blocks and meta-arguments, and provider
+/// functions, in document order. Invalid provider names are skipped. Takes linear time.
 ///
-/// Names come from the types of resources, `provider` blocks and arguments, and provider functions,
-/// in the order of the document. Linear. Not part of <tfpp/tfpp.hpp>.
+/// @see https://developer.hashicorp.com/terraform/language/providers/requirements
 [[nodiscard]] inline Body implied_providers(const Document& document) {
   return detail::ImpliedProviders(document).requirements();
 }

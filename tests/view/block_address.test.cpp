@@ -20,6 +20,7 @@ std::string address(const detail::BodyStore& block) {
   std::string text = BlockAddress::of(document.tape().data()).text();
   BOOST_TEST(BlockAddress::parse(text).text() == text);
   BOOST_TEST(document.find(text).exists(), text);
+  BOOST_TEST(block.view().address() == text);
   return text;
 }
 

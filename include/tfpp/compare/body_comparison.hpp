@@ -12,19 +12,19 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Compares bodies, and tells a listener what differs, as `ValueComparison` does.
+/// Compares bodies and reports their differences to a listener, like `ValueComparison`.
 ///
-/// Bodies are compared by name, whatever their order; blocks of one type in their order. Where the
-/// content is a provider's, nobody knows whether an argument is one: a nested block on one side
-/// makes a block of the value on the other.
+/// Items are matched by name in any order, but blocks of one type are compared in order. In a body
+/// defined by a provider, an argument may really be a nested block. If one side has a block, the
+/// value on the other side is therefore read as a block too.
 template <class Listener>
 class BodyComparison : public ValueComparison<Listener> {
  public:
   BodyComparison(bool with_comments, Listener& listener) noexcept
       : ValueComparison<Listener>(listener), with_comments_(with_comments) {}
 
-  /// n log n in the number of items. Recurses as deep as blocks are nested.
-  /// @param row the row of the body
+  /// Compares two bodies of the grammar row `row`. Takes O(n log n) time in the number of items and
+  /// recurses once per level of nesting.
   bool bodies(BodyParts& a, BodyParts& b, const grammar::BlockType& row) {
     bool all_same = comments(a.comments(), b.comments());
     if (!all_same && !Listener::listens) return false;
@@ -43,9 +43,9 @@ class BodyComparison : public ValueComparison<Listener> {
 
   bool comments(const CommentLines& a, const CommentLines& b) {
     if (are_same_lines(a, b)) return true;
-    const std::size_t place = this->listener().enter("//");
-    const Said before{.kind = Said::Kind::comments, .comments = &a};
-    const Said after{.kind = Said::Kind::comments, .comments = &b};
+    const std::size_t mark = this->listener().enter("//");
+    const Fragment before{.kind = Fragment::Kind::comments, .comments = &a};
+    const Fragment after{.kind = Fragment::Kind::comments, .comments = &b};
     if (a.empty()) {
       this->listener().added(after);
     } else if (b.empty()) {
@@ -53,7 +53,7 @@ class BodyComparison : public ValueComparison<Listener> {
     } else {
       this->listener().changed(before, after);
     }
-    this->listener().leave(place);
+    this->listener().leave(mark);
     return false;
   }
 
@@ -62,7 +62,7 @@ class BodyComparison : public ValueComparison<Listener> {
  private:
   using Kind = BodyPart::Kind;
 
-  /// Parts of one name.
+  /// A range of parts.
   struct Parts {
     const BodyPart* first = nullptr;
     const BodyPart* last = nullptr;
@@ -80,7 +80,7 @@ class BodyComparison : public ValueComparison<Listener> {
     }
   };
 
-  /// Takes the parts of the first name.
+  /// Removes and returns the leading parts that share a name.
   static Parts take(Parts& parts) noexcept {
     const BodyPart* first = parts.first;
     while (!parts.empty() && parts.first->name == first->name) ++parts.first;
@@ -93,15 +93,15 @@ class BodyComparison : public ValueComparison<Listener> {
       const CommentLines::Line& x = a.lines()[i];
       const CommentLines::Line& y = b.lines()[i];
       if ((x.value == nullptr) != (y.value == nullptr) || x.text != y.text) return false;
-      NoListener nobody;
-      if (x.value != nullptr && !ValueComparison<NoListener>(nobody).values(
+      NoListener silent;
+      if (x.value != nullptr && !ValueComparison<NoListener>(silent).values(
                                     x.value, y.value, grammar::Reading::literal_data))
         return false;
     }
     return true;
   }
 
-  // What the sides say under one name.
+  // Comparing the parts that share a name.
 
   bool named(const Parts& a, const Parts& b, const grammar::BlockType& row) {
     const std::string_view name = (a.empty() ? b : a).first->name;
@@ -115,7 +115,7 @@ class BodyComparison : public ValueComparison<Listener> {
       BodyElements x(*nested, labels);
       BodyElements y(*nested, labels);
       if (collect(x, a) && collect(y, b)) {
-        // No blocks are as good as none, where it is known that they are blocks.
+        // For a known block type, an empty list of blocks is the same as omitting it.
         const bool both_empty = x.elements().empty() && y.elements().empty();
         if (both_empty && listed != nullptr) return true;
         if (!a.empty() && !b.empty()) return elements(name, x, y);
@@ -125,22 +125,22 @@ class BodyComparison : public ValueComparison<Listener> {
     return repeated(a, b, row);
   }
 
-  /// Tells of all that is said under a name on one side only.
+  /// Reports the parts of a name that appears on only one side.
   bool one_sided(const Parts& parts, bool is_removed) {
     if constexpr (Listener::listens) {
       const bool lone = parts.last - parts.first == 1;
       for (const BodyPart& part : parts) {
-        const std::size_t place =
+        const std::size_t mark =
             enter_element(part.name, part.generates(), lone ? npos : index_of(part, parts));
-        Said said{.kind = Said::Kind::value, .reading = part.reading, .at = part.at};
+        Fragment fragment{.kind = Fragment::Kind::value, .reading = part.reading, .at = part.at};
         if (part.kind == Kind::block || part.kind == Kind::generator) {
-          said.kind = Said::Kind::block;
+          fragment.kind = Fragment::Kind::block;
           if (part.kind == Kind::block) enter_labels(part.at);
         }
         if (is_removed) {
-          this->tell_removed(place, said);
+          this->report_removed(mark, fragment);
         } else {
-          this->tell_added(place, said);
+          this->report_added(mark, fragment);
         }
       }
     }
@@ -156,14 +156,14 @@ class BodyComparison : public ValueComparison<Listener> {
       const grammar::Argument* listed = grammar::find_argument(row, a.name);
       is_ordered = listed != nullptr && listed->ordered;
     }
-    const std::size_t place = this->listener().enter(a.name);
+    const std::size_t mark = this->listener().enter(a.name);
     const bool same = this->values(a.at, b.at, a.reading, is_ordered);
-    this->listener().leave(place);
+    this->listener().leave(mark);
     return same;
   }
 
-  /// Compares what stands several times under a name, one by one. Several constraints on a version
-  /// are one: all of them hold.
+  /// Compares the parts of a repeated name pairwise. Repeated version constraints all apply, so
+  /// they are first compared as one combined constraint.
   bool repeated(const Parts& a, const Parts& b, const grammar::BlockType& row) {
     std::string x;
     std::string y;
@@ -171,8 +171,8 @@ class BodyComparison : public ValueComparison<Listener> {
     return this->sequences(
         static_cast<std::size_t>(a.last - a.first), static_cast<std::size_t>(b.last - b.first),
         [&](std::size_t i, std::size_t j) {
-          NoListener nobody;
-          return BodyComparison<NoListener>(with_comments_, nobody)
+          NoListener silent;
+          return BodyComparison<NoListener>(with_comments_, silent)
               .one_by_one(a.first[i], b.first[j], row);
         },
         [&](std::size_t i, std::size_t j) { return one_by_one(a.first[i], b.first[j], row); },
@@ -193,16 +193,16 @@ class BodyComparison : public ValueComparison<Listener> {
     BodyElements y(nested, labels);
     if (collect(x, before) && collect(y, after)) return elements(a.name, x, y);
     if (a.kind == Kind::generator_value && b.kind == Kind::generator_value) {
-      // No blocks, whatever Terraform will say of that.
-      const std::size_t place = enter_element(a.name, true, npos);
+      // These values do not have the shape of blocks, so compare them as plain values.
+      const std::size_t mark = enter_element(a.name, true, npos);
       const bool same = this->values(a.at, b.at, grammar::Reading::expression);
-      this->listener().leave(place);
+      this->listener().leave(mark);
       return same;
     }
     one_sided(before, true);
     return one_sided(after, false);
   }
-  /// The row of the blocks that a part stands for which is no argument.
+  /// Returns the grammar row of a part that is not an argument.
   static const grammar::BlockType& row_of(const BodyPart& part) noexcept {
     return part.kind == Kind::block ? *read_head(part.at).row : grammar::provider_nested_block;
   }
@@ -239,7 +239,7 @@ class BodyComparison : public ValueComparison<Listener> {
     return true;
   }
 
-  /// Elements with the same labels, or all that are ordered.
+  /// The elements that share their labels, or all elements of an ordered block type.
   struct Run {
     const BodyElement* first = nullptr;
     const BodyElement* last = nullptr;
@@ -276,35 +276,37 @@ class BodyComparison : public ValueComparison<Listener> {
   bool run(std::string_view name, const Run& a, const Run& b) {
     const bool lone = a.size() <= 1 && b.size() <= 1;
     const auto enter = [&](const BodyElement& element, std::size_t index) {
-      const std::size_t place = enter_element(name, lone && element.generates, npos);
+      const std::size_t mark = enter_element(name, lone && element.generates, npos);
       if (!element.row->ordered) {
         for (std::size_t i = 0; i < element.label_count; ++i)
           static_cast<void>(this->listener().enter(text_of(element.labels[i])));
       }
       if (!lone) static_cast<void>(this->listener().enter_index(index));
-      return place;
+      return mark;
     };
     return this->sequences(
         a.size(), b.size(),
         [&](std::size_t i, std::size_t j) {
-          NoListener nobody;
-          return BodyComparison<NoListener>(with_comments_, nobody).element(a.first[i], b.first[j]);
+          NoListener silent;
+          return BodyComparison<NoListener>(with_comments_, silent).element(a.first[i], b.first[j]);
         },
         [&](std::size_t i, std::size_t j) {
           const BodyElement& before = a.first[i];
           const BodyElement& after = b.first[j];
           if (are_alike(before, after)) {
-            const std::size_t place = enter(before, i);
+            const std::size_t mark = enter(before, i);
             const bool same = element(before, after);
-            this->listener().leave(place);
+            this->listener().leave(mark);
             return same;
           }
-          this->tell_removed(enter(before, i), said(before));
-          this->tell_added(enter(after, j), said(after));
+          this->report_removed(enter(before, i), fragment_of(before));
+          this->report_added(enter(after, j), fragment_of(after));
           return false;
         },
-        [&](std::size_t i) { this->tell_added(enter(b.first[i], i), said(b.first[i])); },
-        [&](std::size_t i) { this->tell_removed(enter(a.first[i], i), said(a.first[i])); });
+        [&](std::size_t i) { this->report_added(enter(b.first[i], i), fragment_of(b.first[i])); },
+        [&](std::size_t i) {
+          this->report_removed(enter(a.first[i], i), fragment_of(a.first[i]));
+        });
   }
 
   static bool are_alike(const BodyElement& a, const BodyElement& b) noexcept {
@@ -320,26 +322,27 @@ class BodyComparison : public ValueComparison<Listener> {
     return bodies(x, y, a.is_block ? *a.row : *b.row);
   }
 
-  static Said said(const BodyElement& element) noexcept {
+  static Fragment fragment_of(const BodyElement& element) noexcept {
     const bool labels_count = element.row->ordered && element.label_count != 0;
-    const Said::Kind block = labels_count ? Said::Kind::labelled_block : Said::Kind::block;
-    return {.kind = element.is_block ? block : Said::Kind::value, .at = element.at};
+    const Fragment::Kind block =
+        labels_count ? Fragment::Kind::labeled_block : Fragment::Kind::block;
+    return {.kind = element.is_block ? block : Fragment::Kind::value, .at = element.at};
   }
 
-  // Places.
+  // Tracking the listener's path.
 
   static constexpr std::size_t npos = static_cast<std::size_t>(-1);
 
   std::size_t enter_element(std::string_view name, bool generates, std::size_t index) {
-    std::size_t place = 0;
+    std::size_t mark = 0;
     if (generates) {
-      place = this->listener().enter(grammar::dynamic_block.name);
+      mark = this->listener().enter(grammar::dynamic_block.name);
       static_cast<void>(this->listener().enter(name));
     } else {
-      place = this->listener().enter(name);
+      mark = this->listener().enter(name);
     }
     if (index != npos) static_cast<void>(this->listener().enter_index(index));
-    return place;
+    return mark;
   }
   void enter_labels(const char* block) {
     const char* label = type_of_block(block);

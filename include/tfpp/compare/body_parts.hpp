@@ -10,37 +10,38 @@
 #include <string>
 #include <string_view>
 
+/// Presents a body as named parts, whether its nested blocks are stored as blocks or as values.
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// One thing that a body says under a name.
+/// A named item of a body.
 struct BodyPart {
   enum class Kind : std::uint8_t {
-    value,            ///< an argument, or a member of an object that may stand for a body
+    value,            ///< an argument, or a member of an object that may represent a body
     block,            ///< a nested block of that type
     generator,        ///< a `dynamic` block that generates such blocks
-    generator_value,  ///< the same as a value
+    generator_value,  ///< a `dynamic` block that is stored as a value
   };
 
   std::string_view name{};
   Kind kind{};
   grammar::Reading reading{};
-  /// The value node or block.
+  /// The value node or block node.
   const char* at = nullptr;
 
   [[nodiscard]] bool generates() const noexcept { return kind >= Kind::generator; }
 };
 
-/// What a body says: its comments, and its arguments and nested blocks. The body is one of a block,
-/// or a value in the form in which a provider's block comes out of JSON: an object, or a list of
-/// objects that follow each other.
+/// The comments, arguments and nested blocks of a body. The body may come from a block, or from the
+/// value that a provider's nested block is loaded as: an object, or a list of objects to
+/// concatenate.
 class BodyParts {
  public:
-  /// @param with_comments whether comments are looked at
+  /// Ignores comments unless `with_comments` is true.
   explicit BodyParts(bool with_comments) noexcept : with_comments_(with_comments) {}
 
-  /// Adds what the items from `item` to `end` of a body with this row say.
+  /// Adds the items in `[item, end)`, which belong to a body of the given row.
   void add_items(const char* item, const char* end, const grammar::BlockType& row) {
     for (; item != end; item = after_item(item)) {
       const Node node = read_node(item);
@@ -62,7 +63,7 @@ class BodyParts {
     add_items(block + head.items, after_item(block), *head.row);
   }
 
-  /// Adds what a value says that stands for a body of this row.
+  /// Adds the members of a value that represents a body of the given row.
   void add_value(const char* value, const grammar::BlockType& row) {
     const Node node = read_node(value);
     if (node.tag == Tag::list) {
@@ -78,10 +79,10 @@ class BodyParts {
   }
 
   [[nodiscard]] const CommentLines& comments() const noexcept { return comments_; }
-  /// Sorted by name by `sort`; parts of one name in their order.
+  /// Returns the parts. After `sort()`, they are stably sorted by name.
   [[nodiscard]] const PlainArray<BodyPart>& parts() const noexcept { return parts_; }
   [[nodiscard]] bool empty() const noexcept { return parts_.empty() && comments_.empty(); }
-  // A template, as all that sorts here: compilers read on when something is compared.
+  // A template, so that the sort is compiled only where it is used.
   template <class Part = BodyPart>
   void sort() {
     detail::sort(parts_, [](const Part& a, const Part& b) { return a.name < b.name; });
@@ -102,7 +103,7 @@ class BodyParts {
     parts_.push_back({name, BodyPart::Kind::value, reading, value});
   }
 
-  /// Adds the blocks of the member `dynamic`: an object by generated type.
+  /// Adds the blocks in a `dynamic` member, which is an object keyed by the generated block type.
   void add_generators(const char* value) {
     const Node node = read_node(value);
     if (node.tag == Tag::list) {
@@ -124,16 +125,16 @@ class BodyParts {
   bool with_comments_;
 };
 
-/// One block among those of a type in a body.
+/// A nested block, in either of its stored forms.
 struct BodyElement {
-  /// A block, or a value that stands for its body.
+  /// The block node, or the value that represents the block's body.
   const char* at = nullptr;
-  /// The row that the body follows.
+  /// The grammar row of the block.
   const grammar::BlockType* row = nullptr;
   bool is_block = false;
   bool generates = false;
   std::uint8_t label_count = 0;
-  /// Text nodes.
+  /// The string nodes of the labels.
   const char* labels[max_labels] = {};
 
   void add_to(BodyParts& parts) const {
@@ -145,8 +146,8 @@ struct BodyElement {
   }
 };
 
-/// A label as it stands in JSON. That of a block means itself; where a value stands for blocks, the
-/// key in its place was taken for a template.
+/// Returns a label as it is written in JSON. A block's label is literal, but an object key that
+/// acts as a label was stored as a template and must be converted back.
 inline std::string written_label(const BodyElement& element, std::size_t label) {
   const Node node = read_node(element.labels[label]);
   const std::string_view text = text_of(element.labels[label], node);
@@ -161,7 +162,7 @@ inline std::string written_label(const BodyElement& element, std::size_t label) 
   return out;
 }
 
-/// Compares labels one by one: less than, equal to or greater than 0.
+/// Compares labels lexicographically and returns a negative, zero or positive number.
 inline int compare_labels(const BodyElement& a, const BodyElement& b) {
   const auto is_plain = [](const char* label) {
     const Node node = read_node(label);
@@ -176,19 +177,19 @@ inline int compare_labels(const BodyElement& a, const BodyElement& b) {
   return int{a.label_count} - int{b.label_count};
 }
 
-/// The blocks that the parts of one name stand for, in order.
+/// Expands the parts that share a name into the sequence of blocks that they represent.
 class BodyElements {
  public:
-  /// @param row the row of blocks of that name
-  /// @param labels how many labels they have
+  /// @param row the grammar row of the blocks
+  /// @param labels the number of labels per block
   BodyElements(const grammar::BlockType& row, std::size_t labels) : row_(&row), labels_(labels) {}
 
-  /// Adds the blocks of a part; returns false for a value that is no block.
+  /// Adds the blocks of a part. Returns false if the part is a value that cannot represent blocks.
   bool add(const BodyPart& part) {
     BodyElement element{.row = row_};
     switch (part.kind) {
       case BodyPart::Kind::value:
-        return add_labelled(part.at, element);
+        return add_labeled(part.at, element);
       case BodyPart::Kind::generator_value:
         element.row = &grammar::dynamic_block;
         element.generates = true;
@@ -211,7 +212,7 @@ class BodyElements {
   }
 
   [[nodiscard]] const PlainArray<BodyElement>& elements() const noexcept { return elements_; }
-  /// Groups elements by their labels, unless order counts across labels.
+  /// Groups the elements by label, unless their order matters across labels.
   template <class Element = BodyElement>
   void sort() {
     if (row_->ordered) return;
@@ -220,29 +221,29 @@ class BodyElements {
   }
 
  private:
-  bool add_labelled(const char* value, const BodyElement& element) {
+  bool add_labeled(const char* value, const BodyElement& element) {
     const Node node = read_node(value);
     if (element.label_count == labels_) return add_bodies(value, element);
     if (node.tag == Tag::list) {
       for (const char* p = value + sizeof node; p != after_value(value); p = after_value(p)) {
-        if (read_node(p).tag != Tag::object || !add_labelled(p, element)) return false;
+        if (read_node(p).tag != Tag::object || !add_labeled(p, element)) return false;
       }
       return true;
     }
     if (node.tag != Tag::object) return false;
     for (const char* key = value + sizeof node; key != after_value(value);) {
       const char* member = after_value(key);
-      BodyElement labelled = element;
-      labelled.labels[labelled.label_count++] = key;
+      BodyElement labeled = element;
+      labeled.labels[labeled.label_count++] = key;
       if (row_ == &grammar::provisioner_block)
-        labelled.row = &grammar::provisioner_block_of(text_of(key));
-      if (!add_labelled(member, labelled)) return false;
+        labeled.row = &grammar::provisioner_block_of(text_of(key));
+      if (!add_labeled(member, labeled)) return false;
       key = after_value(member);
     }
     return true;
   }
 
-  /// Adds one body, a list of bodies, or none.
+  /// Adds a single body or a list of bodies. Null adds nothing.
   bool add_bodies(const char* value, BodyElement element) {
     const Node node = read_node(value);
     if (node.tag == Tag::null) return true;
@@ -262,7 +263,7 @@ class BodyElements {
     elements_.push_back(element);
   }
 
-  /// Whether an element of a list stands for a body: null for an empty one.
+  /// Returns whether a list element can represent a body. Null represents an empty body.
   static bool is_body(const char* value) noexcept {
     const Node node = read_node(value);
     if (node.tag != Tag::list) return node.tag == Tag::object || node.tag == Tag::null;

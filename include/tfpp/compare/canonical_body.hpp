@@ -11,12 +11,12 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// What a block says, as bytes. Blocks with the same bytes mean the same; so may others, where a
-/// provider's block stands on one side and its form as a value on the other.
+/// Encodes a block as canonical bytes. Blocks with the same bytes are equal. The converse does not
+/// hold, because a provider's nested block and the equivalent value have different encodings.
 template <class Tree = SyntaxTree>
 class CanonicalBody {
  public:
-  /// n log n in the number of items. Recurses as deep as blocks are nested.
+  /// Appends the encoding. Takes O(n log n) time and recurses once per level of nesting.
   static void append(std::string& out, const char* block, bool with_comments) {
     BodyParts parts(with_comments);
     parts.add_block(block);

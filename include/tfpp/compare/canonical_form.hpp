@@ -16,27 +16,28 @@
 #include <string>
 #include <string_view>
 
+/// Decides which spellings of a value Terraform treats as the same.
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// A member of an object, under the name that its key means.
+/// An object member together with the canonical name of its key.
 struct KeyedMember {
   std::string_view name{};
   const char* key = nullptr;
   const char* value = nullptr;
 
-  /// Whether the key is written as what it means.
+  /// Returns whether the key is spelled exactly like its canonical name.
   [[nodiscard]] bool is_literal() const noexcept { return name.data() == text_of(key).data(); }
-  /// The order of names. Keys that mean the same name, such as "x" and "${"x"}", have that of their
-  /// texts, so that theirs in the object does not matter.
+  /// Orders by name. Ties, such as between "x" and "${"x"}", are broken by spelling so that the
+  /// result does not depend on the order of the members.
   friend bool operator<(const KeyedMember& a, const KeyedMember& b) noexcept {
     const int order = a.name.compare(b.name);
     return order != 0 ? order < 0 : text_of(a.key) < text_of(b.key);
   }
 };
 
-/// How elements of a list are read whose argument is read so.
+/// Returns the reading of the elements of a list with the given reading.
 constexpr grammar::Reading element_reading(grammar::Reading reading) noexcept {
   using grammar::Reading;
   switch (reading) {
@@ -52,13 +53,14 @@ constexpr grammar::Reading element_reading(grammar::Reading reading) noexcept {
   }
 }
 
-/// Whether Terraform takes lists of that reading for sets, unless the argument is `ordered`.
+/// Returns whether Terraform treats a list with this reading as a set. `Argument::ordered` marks
+/// the exceptions.
 constexpr bool reads_sets(grammar::Reading reading) noexcept {
   return element_reading(reading) != reading;
 }
 
-/// How the members of an entry of `required_providers` are read; those of other objects are read as
-/// the whole.
+/// Returns the reading of an object member. Members inherit the object's reading, except in an
+/// entry of `required_providers`.
 constexpr grammar::Reading member_reading(grammar::Reading reading, std::string_view key) noexcept {
   if (reading != grammar::Reading::provider_requirement) return reading;
   const grammar::Argument* listed =
@@ -66,7 +68,7 @@ constexpr grammar::Reading member_reading(grammar::Reading reading, std::string_
   return listed != nullptr ? listed->reading : grammar::Reading::literal_data;
 }
 
-/// Whether some versions read templates there and others literal text.
+/// Returns whether the product and version decide if a string is a template or a literal.
 constexpr bool is_gated(grammar::Reading reading) noexcept {
   using grammar::Reading;
   return reading == Reading::module_address || reading == Reading::module_version ||
@@ -74,18 +76,18 @@ constexpr bool is_gated(grammar::Reading reading) noexcept {
          reading == Reading::mock_data;
 }
 
-/// What values mean at their position, as bytes: the same for two values exactly when Terraform
-/// sees no difference. The bytes are never part of any output.
+/// Encodes values as canonical bytes. Two values at the same position have the same bytes exactly
+/// when Terraform treats them as the same. The bytes never appear in any output.
 ///
-/// A template, so that only who compares makes the compiler read on.
+/// This is a template so that it is compiled only where something is compared.
 template <class Tree = SyntaxTree>
 class CanonicalForm {
  public:
   using Reading = grammar::Reading;
 
-  /// Appends the meaning of any value. Linear, but for sorting; recurses as deep as the value is
-  /// nested.
-  /// @param is_ordered whether a list counts as such even where `reads_sets`
+  /// Appends the canonical form of a value. Takes linear time apart from sorting, and recurses once
+  /// per level of nesting.
+  /// @param is_ordered whether the order of a list matters even if `reads_sets(reading)` is true
   static void append(std::string& out, const char* value, Reading reading,
                      bool is_ordered = false) {
     const Node node = read_node(value);
@@ -98,7 +100,7 @@ class CanonicalForm {
     out += ']';
   }
 
-  /// Whether two values that are neither lists nor objects mean the same.
+  /// Returns whether two values are equal. Neither may be a list or an object.
   static bool same_single(const char* a, const char* b, Reading reading) {
     const Node x = read_node(a);
     const Node y = read_node(b);
@@ -109,7 +111,7 @@ class CanonicalForm {
     if (x.tag == Tag::text && y.tag == Tag::text) {
       const bool plain = is_plain(text_of(a, x), x.flags) && is_plain(text_of(b, y), y.flags);
       const bool same_text = text_of(a, x) == text_of(b, y);
-      // Where it is not known who reads, the characters decide.
+      // The target version is unknown here, so compare the strings character by character.
       if (is_gated(reading) && same_text) return true;
       if (reading == Reading::module_address || reading == Reading::backend_argument ||
           reading == Reading::mock_data || (plain && reading == Reading::expression))
@@ -122,42 +124,42 @@ class CanonicalForm {
     return form_a == form_b;
   }
 
-  /// The members of an object, sorted by name.
+  /// Returns the members of an object, sorted by name.
   static PlainArray<KeyedMember> sorted_members(const char* object, Reading reading,
-                                                StringArena& texts) {
-    PlainArray<KeyedMember> members = members_of(object, reading, texts);
+                                                StringArena& strings) {
+    PlainArray<KeyedMember> members = members_of(object, reading, strings);
     sort(members, [](const KeyedMember& a, const KeyedMember& b) { return a < b; });
     return members;
   }
-  /// The members of an object in its order.
+  /// Returns the members of an object in their stored order.
   static PlainArray<KeyedMember> members_of(const char* object, Reading reading,
-                                            StringArena& texts) {
+                                            StringArena& strings) {
     PlainArray<KeyedMember> members;
     for (const char* key = object + sizeof(Node); key != after_value(object);) {
       const char* value = after_value(key);
-      members.push_back({name_of(key, reading, texts), key, value});
+      members.push_back({name_of(key, reading, strings), key, value});
       key = after_value(value);
     }
     return members;
   }
 
-  /// Elements of a list that is a set, as their meanings: sorted, each once.
+  /// Returns the canonical forms of a list's elements, sorted and without duplicates.
   static PlainArray<std::string_view> set_of(const char* list, Reading element,
-                                             StringArena& texts) {
-    PlainArray<std::string_view> meanings;
-    std::string meaning;
+                                             StringArena& strings) {
+    PlainArray<std::string_view> forms;
+    std::string form;
     for (const char* p = list + sizeof(Node); p != after_value(list); p = after_value(p)) {
-      meaning.clear();
-      append(meaning, p, element);
-      meanings.push_back(texts.keep(meaning));
+      form.clear();
+      append(form, p, element);
+      forms.push_back(strings.keep(form));
     }
-    sort(meanings, [](std::string_view a, std::string_view b) { return a < b; });
+    sort(forms, [](std::string_view a, std::string_view b) { return a < b; });
     std::size_t kept = 0;
-    for (const std::string_view& each : meanings) {
-      if (kept == 0 || meanings[kept - 1] != each) meanings[kept++] = each;
+    for (const std::string_view& each : forms) {
+      if (kept == 0 || forms[kept - 1] != each) forms[kept++] = each;
     }
-    meanings.truncate(kept);
-    return meanings;
+    forms.truncate(kept);
+    return forms;
   }
 
   static void append_sized(std::string& out, std::string_view text) {
@@ -167,7 +169,7 @@ class CanonicalForm {
     out.append(bytes, sizeof size).append(text);
   }
 
-  /// Text in canonical form where it parses as a native expression, else as it stands.
+  /// Returns a native expression in canonical form, or the trimmed text if it does not parse.
   static std::string native_text(std::string_view text) {
     if (text.size() < largest_parsed) {
       const ParsedSyntax parsed = parse_expression(text);
@@ -177,17 +179,17 @@ class CanonicalForm {
   }
 
  private:
-  /// What parses at all.
+  /// The parser accepts only text shorter than this.
   static constexpr std::size_t largest_parsed = 0x40000000U;
 
   static constexpr std::string_view trimmed(std::string_view text) noexcept {
-    constexpr std::string_view blanks = " \t\r\n";
-    const std::size_t first = text.find_first_not_of(blanks);
+    constexpr std::string_view whitespace = " \t\r\n";
+    const std::size_t first = text.find_first_not_of(whitespace);
     if (first == std::string_view::npos) return {};
-    return text.substr(first, text.find_last_not_of(blanks) - first + 1);
+    return text.substr(first, text.find_last_not_of(whitespace) - first + 1);
   }
 
-  /// Whether a text means its characters where templates are read.
+  /// Returns whether a string evaluates to itself when it is read as a template.
   static bool is_plain(std::string_view text, std::uint8_t flags) noexcept {
     return (flags & verbatim) == 0 ||
            (text.find('{') == std::string_view::npos && !text.starts_with(text::byte_order_mark));
@@ -221,7 +223,7 @@ class CanonicalForm {
     append_read_text(out, text_of(value, node), reading);
   }
 
-  /// A number or truth value where another kind of value may be due.
+  /// Appends a number or bool, converted to a string if Terraform expects a string.
   static void append_converted(std::string& out, const char* value, Node node, Reading reading) {
     const bool is_boolean = node.tag == Tag::boolean;
     const bool truth = (node.flags & is_true) != 0;
@@ -239,7 +241,7 @@ class CanonicalForm {
     }
   }
 
-  /// Text at a position that is no template in any version.
+  /// Appends a string that no version reads as a template.
   static void append_read_text(std::string& out, std::string_view text, Reading reading) {
     switch (reading) {
       case Reading::literal_bool:
@@ -315,7 +317,7 @@ class CanonicalForm {
     append_expression(out, value, node);
   }
 
-  /// What a text means that is parsed; one that does not parse means itself.
+  /// Parses and appends `text`. Text with a syntax error is equal only to itself.
   static void append_parsed(std::string& out, std::string_view text, Lexer::Start start) {
     if (text.size() < largest_parsed) {
       const ParsedSyntax parsed = parse(text, start);
@@ -326,7 +328,7 @@ class CanonicalForm {
     append_sized(out, is_native ? joined({"${", trimmed(text), "}"}) : text);
   }
 
-  /// Constants mean the same whether they are calculated or not.
+  /// Appends a syntax tree. A constant such as `${1}` gets the same form as the literal `1`.
   static void append_tree(std::string& out, const SyntaxTree& tree) {
     const SyntaxNode root = tree.root();
     switch (root.kind()) {
@@ -364,38 +366,39 @@ class CanonicalForm {
   }
 
   static void append_set(std::string& out, const char* list, Reading element) {
-    StringArena texts;
+    StringArena strings;
     out += '(';
-    for (const std::string_view meaning : set_of(list, element, texts)) out += meaning;
+    for (const std::string_view form : set_of(list, element, strings)) out += form;
     out += ')';
   }
 
   static void append_object(std::string& out, const char* object, Reading reading) {
-    StringArena texts;
+    StringArena strings;
     out += '{';
-    for (const KeyedMember& member : sorted_members(object, reading, texts)) {
+    for (const KeyedMember& member : sorted_members(object, reading, strings)) {
       append_sized(out, member.name);
       append(out, member.value, member_reading(reading, member.name));
     }
     out += '}';
   }
 
-  /// What a key means: its text, or that of an expression behind a byte that no text has.
-  static std::string_view name_of(const char* key, Reading reading, StringArena& texts) {
+  /// Returns the canonical name of a key. For an expression, this is its canonical form prefixed
+  /// with a byte that cannot occur in UTF-8.
+  static std::string_view name_of(const char* key, Reading reading, StringArena& strings) {
     const Node node = read_node(key);
     const std::string_view text = text_of(key, node);
     const bool native = reading == Reading::provider_references && !text::is_identifier(text);
     const bool live = reading == Reading::expression || is_gated(reading);
     const bool plain = node.tag == Tag::text && is_plain(text, node.flags);
     if (!native && (!live || plain)) return text;
-    std::string meaning(1, '\xff');
+    std::string form(1, '\xff');
     if (native) {
-      append_parsed(meaning, text, Lexer::Start::expression);
+      append_parsed(form, text, Lexer::Start::expression);
     } else {
-      append_expression(meaning, key, node);
+      append_expression(form, key, node);
     }
     constexpr std::size_t text_start = 2 + sizeof(std::uint32_t);
-    const std::string_view kept = texts.keep(meaning);
+    const std::string_view kept = strings.keep(form);
     return kept[1] == 't' ? kept.substr(text_start) : kept;
   }
 };

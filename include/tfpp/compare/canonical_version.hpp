@@ -10,17 +10,18 @@
 #include <string>
 #include <string_view>
 
+/// Canonical forms of version constraints and of numbers that are used as strings.
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Appends a number as Terraform converts it to text: plain decimal. Returns false, and appends
-/// nothing, for one whose text would be mostly zeros.
+/// Appends a number in plain decimal notation, as Terraform does when converting it to a string.
+/// Returns false and appends nothing if the exponent is too large to spell out.
 inline bool append_decimal(std::string& out, const SignificantDigits& number) {
-  constexpr std::int64_t most = 512;
+  constexpr std::int64_t max_exponent = 512;
   const std::string_view digits = number.digits();
   const std::int64_t point = number.point();
-  if (point > most || point < -most) return false;
+  if (point > max_exponent || point < -max_exponent) return false;
   if (digits.empty()) {
     out += '0';
     return true;
@@ -37,11 +38,11 @@ inline bool append_decimal(std::string& out, const SignificantDigits& number) {
   return true;
 }
 
-/// What version constraints mean together: all their comparisons must hold, so order, spacing and
-/// repetition make no difference. The texts must outlive it.
+/// Combines version constraints. All their comparisons must hold, so order, spacing and repetition
+/// are irrelevant. The added strings must outlive this object.
 class CanonicalVersion {
  public:
-  /// Adds the comparisons of a constraint: `>= 1.5, < 2.0`.
+  /// Adds the comparisons of a constraint such as `>= 1.5, < 2.0`.
   void add(std::string_view text) {
     while (true) {
       const std::size_t comma = text.find(',');
@@ -51,8 +52,8 @@ class CanonicalVersion {
     }
   }
 
-  /// Appends bytes that are the same for the same set of comparisons. A template, so that compilers
-  /// read on when something is compared.
+  /// Appends bytes that identify the set of comparisons. This is a template so that it is compiled
+  /// only where it is used.
   template <class Text>
   void append_to(Text& out) {
     sort(comparisons_, [](const auto& a, const auto& b) {

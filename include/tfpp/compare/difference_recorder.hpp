@@ -12,6 +12,7 @@
 #include <utility>
 #include <vector>
 
+/// Turns the differences that a comparison reports into `Change` records.
 namespace tfpp {
 inline namespace v1 {
 
@@ -20,15 +21,15 @@ enum class ChangeKind : std::uint8_t { added, removed, changed };
 /// One difference between two documents.
 struct Change {
   ChangeKind kind{};
-  /// The block: `aws_instance.web`, `var.env`, `provider.aws.west`, `terraform`; a local value:
-  /// `local.x`. Empty for the file itself.
+  /// The block or local value, such as `aws_instance.web` or `local.x`, in the form that
+  /// `Document::at` accepts. Empty for a change to the file itself.
   std::string address{};
-  /// What within it: `tags.Name`, `ebs_block_device[1].volume_size`, `//` for its comments. Empty
-  /// for the whole.
+  /// The path within it, such as `tags.Name` or `ebs_block_device[1].volume_size`, or `//` for
+  /// comments. Empty if the whole block or local value is affected.
   std::string path{};
-  /// The value as compact JSON; empty for what was added.
+  /// The old value as compact JSON. Empty for an addition.
   std::string before{};
-  /// Empty for what was removed.
+  /// The new value as compact JSON. Empty for a removal.
   std::string after{};
 
   friend bool operator==(const Change&, const Change&) = default;
@@ -36,12 +37,12 @@ struct Change {
 
 namespace detail {
 
-/// A change as a line without its end; `what` names the place.
-inline std::string change_line(const Change& change, std::string_view what) {
+/// Formats a change as one line without a newline, using `subject` to name the changed item.
+inline std::string change_line(const Change& change, std::string_view subject) {
   constexpr std::string_view signs[] = {"+ ", "- ", "~ "};
   std::string out(signs[static_cast<std::size_t>(change.kind)]);
-  out += what;
-  // Whole blocks would fill the screen; a local value is no block.
+  out += subject;
+  // Omit the contents of whole blocks, which would fill the screen.
   const bool is_block = change.path.empty() && !change.address.starts_with("local.") &&
                         !change.address.starts_with("local[");
   if (!is_block || change.kind == ChangeKind::changed) {
@@ -54,48 +55,48 @@ inline std::string change_line(const Change& change, std::string_view what) {
 
 }  // namespace detail
 
-/// `added`
+/// Prints `added`, `removed` or `changed`.
 template <detail::TextStream Stream>
 Stream& operator<<(Stream& stream, ChangeKind kind) {
   constexpr std::string_view words[] = {"added", "removed", "changed"};
   return detail::write_text(stream, words[static_cast<std::size_t>(kind)]);
 }
-/// Its line in the text of a `Difference`: `~ aws_instance.web, tags.Name: "a" -> "b"`
+/// Prints a line such as `~ aws_instance.web, tags.Name: "a" -> "b"`.
 template <detail::TextStream Stream>
 Stream& operator<<(Stream& stream, const Change& change) {
-  std::string what = change.address.empty() ? "file" : change.address;
-  if (!change.path.empty()) (what += ", ") += change.path;
-  return detail::write_text(stream, detail::change_line(change, what));
+  std::string subject = change.address.empty() ? "file" : change.address;
+  if (!change.path.empty()) (subject += ", ") += change.path;
+  return detail::write_text(stream, detail::change_line(change, subject));
 }
 
 namespace detail {
 
-/// Pieces of a document as compact JSON.
+/// Formats parts of a document as compact JSON.
 class CompactText {
  public:
-  static std::string of(const Said& said) {
+  static std::string of(const Fragment& fragment) {
     StringOutput out(64);
     Writer writer(out);
-    switch (said.kind) {
-      case Said::Kind::value:
-        writer.write_read(said.at, said.reading);
+    switch (fragment.kind) {
+      case Fragment::Kind::value:
+        writer.write_read(fragment.at, fragment.reading);
         break;
-      case Said::Kind::block:
-        writer.write_one(said.at);
+      case Fragment::Kind::block:
+        writer.write_one(fragment.at);
         break;
-      case Said::Kind::labelled_block:
-        writer.write_labelled(said.at);
+      case Fragment::Kind::labeled_block:
+        writer.write_labelled(fragment.at);
         break;
-      case Said::Kind::comments:
-        writer.write_lines(*said.comments);
+      case Fragment::Kind::comments:
+        writer.write_lines(*fragment.comments);
         break;
     }
     return out.take();
   }
 
-  static std::string of(const PlainArray<std::string_view>& texts) {
+  static std::string of(const PlainArray<std::string_view>& strings) {
     StringOutput out(64);
-    Writer(out).write_texts(texts);
+    Writer(out).write_texts(strings);
     return out.take();
   }
 
@@ -104,7 +105,7 @@ class CompactText {
    public:
     explicit Writer(Output& out)
         : JsonWriter(out, {.layout = Layout::compact, .override_file = true}) {
-      // Nothing is written for anybody to read but people.
+      // The text is only displayed, so version-dependent strings need not be rejected.
       read_undecided_as(Form::live);
     }
     void write_read(const char* value, grammar::Reading reading) {
@@ -121,13 +122,13 @@ class CompactText {
       }
       close(']', !lines.empty());
     }
-    void write_texts(const PlainArray<std::string_view>& texts) {
+    void write_texts(const PlainArray<std::string_view>& strings) {
       open('[');
-      for (std::size_t i = 0; i < texts.size(); ++i) {
+      for (std::size_t i = 0; i < strings.size(); ++i) {
         next(i == 0);
-        quote(texts[i]);
+        quote(strings[i]);
       }
-      close(']', !texts.empty());
+      close(']', !strings.empty());
     }
 
    private:
@@ -138,14 +139,14 @@ class CompactText {
   };
 };
 
-/// Notes the differences that a comparison tells of.
+/// A comparison listener that records each difference with its address and path.
 class DifferenceRecorder {
  public:
   static constexpr bool listens = true;
 
   [[nodiscard]] std::vector<Change> take() noexcept { return std::move(changes_); }
 
-  /// What follows is about the block with this address.
+  /// Sets the address of the changes that follow.
   void begin(std::string_view address) {
     address_ = address;
     path_.clear();
@@ -153,44 +154,46 @@ class DifferenceRecorder {
   }
 
   std::size_t enter(std::string_view name) {
-    const std::size_t place = path_.size();
+    const std::size_t mark = path_.size();
     if (name == "//") {
-      if (place != 0) path_ += '.';
+      if (mark != 0) path_ += '.';
       path_ += name;
     } else {
       append_step(path_, name);
     }
-    if (place == 0) {
+    if (mark == 0) {
       first_name_ = name;
       first_step_ = path_.size();
     }
-    return place;
+    return mark;
   }
   std::size_t enter_key(const char* key) {
     const Node node = read_node(key);
     if (node.tag == Tag::text) return enter(text_of(key, node));
-    const std::size_t place = path_.size();
+    const std::size_t mark = path_.size();
     const bool is_whole = (node.flags & is_template) == 0;
     path_ += is_whole ? "[${" : "[\"";
     path_ += text_of(key, node);
     path_ += is_whole ? "}]" : "\"]";
-    return place;
+    return mark;
   }
   std::size_t enter_index(std::size_t index) {
-    const std::size_t place = path_.size();
+    const std::size_t mark = path_.size();
     path_ += '[';
     path_ += std::to_string(index);
     path_ += ']';
-    return place;
+    return mark;
   }
-  void leave(std::size_t place) { path_.resize(place); }
+  void leave(std::size_t mark) { path_.resize(mark); }
 
-  void added(const Said& what) { record(ChangeKind::added, {}, CompactText::of(what)); }
-  void removed(const Said& what) { record(ChangeKind::removed, CompactText::of(what), {}); }
-  void changed(const Said& before, const Said& after) {
+  void added(const Fragment& fragment) { record(ChangeKind::added, {}, CompactText::of(fragment)); }
+  void removed(const Fragment& fragment) {
+    record(ChangeKind::removed, CompactText::of(fragment), {});
+  }
+  void changed(const Fragment& before, const Fragment& after) {
     record(ChangeKind::changed, CompactText::of(before), CompactText::of(after));
   }
-  /// The files are of different kinds.
+  /// Records that the documents have different file kinds.
   void changed_kind(std::string_view before, std::string_view after) {
     path_ = "kind";
     record(ChangeKind::changed, std::string(before), std::string(after));

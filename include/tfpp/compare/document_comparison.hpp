@@ -15,10 +15,10 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Compares documents, and tells a listener what differs. Blocks are known by their address; those
-/// that share one, by what they say. n log n in the number of blocks.
+/// Compares documents and reports their differences to a listener. Blocks are paired by address, or
+/// by content if several share an address. Takes O(n log n) time in the number of blocks.
 ///
-/// The listener is told of the block that is compared: `begin(address)`.
+/// The listener's `begin(address)` is called before each block is compared.
 template <class Listener>
 class DocumentComparison {
  public:
@@ -48,16 +48,16 @@ class DocumentComparison {
   }
 
  private:
-  /// A block at the top of a document, under what is to be found in the other one.
+  /// A top-level block and the key that pairs it with a block in the other document.
   struct TopBlock {
     std::string_view key{};
-    /// The first part of the key.
+    /// A prefix of `key`.
     std::string_view address{};
     const char* block = nullptr;
     std::size_t number = 0;
   };
 
-  /// Blocks with one key.
+  /// A range of blocks, usually those that share a key.
   struct Run {
     const TopBlock* first = nullptr;
     const TopBlock* last = nullptr;
@@ -75,8 +75,7 @@ class DocumentComparison {
     return {first, rest.first};
   }
 
-  /// What belongs to the files themselves: comments before and between all blocks, and values of
-  /// variables.
+  /// Compares the items outside of any block: file-level comments and variable values.
   bool files(const Document& a, const Document& b) {
     BodyParts x(bodies_.with_comments());
     BodyParts y(bodies_.with_comments());
@@ -103,9 +102,9 @@ class DocumentComparison {
       const char* block = document.tape().at(entry.block);
       std::string key = BlockAddress::of(block).text();
       const std::size_t address_size = key.size();
-      // Blocks of different types may have one address.
+      // A resource and a block of an unknown type can have the same address.
       key.append(1, '\0').append(text_of(type_of_block(block)));
-      const std::string_view kept = texts_.keep(key);
+      const std::string_view kept = strings_.keep(key);
       blocks.push_back({kept, kept.substr(0, address_size), block, blocks.size()});
     }
     sort(blocks, [](const TopBlock& a, const TopBlock& b) { return a.key < b.key; });
@@ -141,41 +140,41 @@ class DocumentComparison {
   }
 
   void report(const char* block, bool is_removed) {
-    const Said said{.kind = Said::Kind::block, .at = block};
+    const Fragment fragment{.kind = Fragment::Kind::block, .at = block};
     if (is_removed) {
-      listener_.removed(said);
+      listener_.removed(fragment);
     } else {
-      listener_.added(said);
+      listener_.added(fragment);
     }
   }
 
-  /// A block by what it says.
-  struct Meant {
-    std::string_view meaning{};
+  /// A block with its canonical form.
+  struct CanonicalBlock {
+    std::string_view form{};
     const TopBlock* block = nullptr;
   };
 
-  PlainArray<Meant> meanings_of(const Run& run) {
-    PlainArray<Meant> meanings;
-    std::string meaning;
+  PlainArray<CanonicalBlock> forms_of(const Run& run) {
+    PlainArray<CanonicalBlock> forms;
+    std::string form;
     for (const TopBlock& block : run) {
-      meaning.clear();
-      CanonicalBody<>::append(meaning, block.block, bodies_.with_comments());
-      meanings.push_back({texts_.keep(meaning), &block});
+      form.clear();
+      CanonicalBody<>::append(form, block.block, bodies_.with_comments());
+      forms.push_back({strings_.keep(form), &block});
     }
-    return meanings;
+    return forms;
   }
 
-  /// Compares blocks with one address: those that say the same in any order, what is left one after
-  /// the other.
+  /// Compares blocks that share an address. Equal blocks are paired first, in any order, and the
+  /// rest are paired by position.
   bool several(const Run& a, const Run& b, const grammar::BlockType& row) {
     if (a.empty() || b.empty()) {
       for (const TopBlock& block : a) report(block.block, true);
       for (const TopBlock& block : b) report(block.block, false);
       return false;
     }
-    PlainArray<Meant> x = meanings_of(a);
-    PlainArray<Meant> y = meanings_of(b);
+    PlainArray<CanonicalBlock> x = forms_of(a);
+    PlainArray<CanonicalBlock> y = forms_of(b);
     if (!row.ordered) drop_equal(x, y);
     bool all_same = x.size() == y.size();
     std::size_t i = 0;
@@ -186,25 +185,25 @@ class DocumentComparison {
     return all_same;
   }
 
-  /// Takes out pairs of the same meaning; the others stay in their order.
-  static void drop_equal(PlainArray<Meant>& a, PlainArray<Meant>& b) {
-    const auto by_canonical_form = [](const Meant& x, const Meant& y) {
-      return x.meaning < y.meaning;
+  /// Removes pairs of equal blocks and keeps the rest in order.
+  static void drop_equal(PlainArray<CanonicalBlock>& a, PlainArray<CanonicalBlock>& b) {
+    const auto by_canonical_form = [](const CanonicalBlock& x, const CanonicalBlock& y) {
+      return x.form < y.form;
     };
     sort(a, by_canonical_form);
     sort(b, by_canonical_form);
-    PlainArray<Meant> left_a;
-    PlainArray<Meant> left_b;
+    PlainArray<CanonicalBlock> left_a;
+    PlainArray<CanonicalBlock> left_b;
     std::size_t i = 0;
     std::size_t j = 0;
     while (i < a.size() || j < b.size()) {
-      const int order = i == a.size() ? 1 : j == b.size() ? -1 : a[i].meaning.compare(b[j].meaning);
+      const int order = i == a.size() ? 1 : j == b.size() ? -1 : a[i].form.compare(b[j].form);
       if (order < 0) left_a.push_back(a[i]);
       if (order > 0) left_b.push_back(b[j]);
       if (order <= 0) ++i;
       if (order >= 0) ++j;
     }
-    const auto by_number = [](const Meant& x, const Meant& y) {
+    const auto by_number = [](const CanonicalBlock& x, const CanonicalBlock& y) {
       return x.block->number < y.block->number;
     };
     sort(left_a, by_number);
@@ -213,7 +212,7 @@ class DocumentComparison {
     b.swap(left_b);
   }
 
-  /// A block of a type whose order counts, and where it stands on both sides.
+  /// A block whose order matters, with its position in each document.
   struct Ordered {
     std::string_view address{};
     std::string_view type{};
@@ -221,7 +220,7 @@ class DocumentComparison {
     std::size_t after = 0;
   };
 
-  /// Whether blocks that both sides have come in the same order, as far as order counts.
+  /// Returns whether the ordered blocks that both documents contain appear in the same order.
   bool are_in_order() {
     sort(ordered_, [](const Ordered& a, const Ordered& b) { return a.before < b.before; });
     bool in_order = true;
@@ -243,7 +242,7 @@ class DocumentComparison {
 
   BodyComparison<Listener> bodies_;
   Listener& listener_;
-  StringArena texts_{};
+  StringArena strings_{};
   PlainArray<Ordered> ordered_{};
 };
 

@@ -9,35 +9,39 @@
 #include <string>
 #include <string_view>
 
+/// Compares values, and defines the listener interface that all comparisons report to.
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// What one side has at a place, for who is told of differences.
-struct Said {
-  enum class Kind : std::uint8_t { value, block, labelled_block, comments };
+/// The part of one document that a listener receives when it was added, removed or changed.
+struct Fragment {
+  enum class Kind : std::uint8_t { value, block, labeled_block, comments };
   Kind kind{};
-  /// How a value is read.
+  /// The reading, if the fragment is a value.
   grammar::Reading reading{};
-  /// The value node or block.
+  /// The value node or block node.
   const char* at = nullptr;
   const CommentLines* comments = nullptr;
 };
 
-/// Told of no difference: the first one ends the comparison.
+/// A listener that ignores everything, which lets a comparison stop at the first difference.
+///
+/// In a real listener, each `enter` function extends the current path and returns a mark. Passing
+/// that mark to `leave` restores the path.
 struct NoListener {
   static constexpr bool listens = false;
   [[nodiscard]] static std::size_t enter(std::string_view /*name*/) noexcept { return 0; }
   [[nodiscard]] static std::size_t enter_key(const char* /*key*/) noexcept { return 0; }
   [[nodiscard]] static std::size_t enter_index(std::size_t /*index*/) noexcept { return 0; }
-  static void leave(std::size_t /*place*/) noexcept {}
-  static void added(const Said& /*what*/) noexcept {}
-  static void removed(const Said& /*what*/) noexcept {}
-  static void changed(const Said& /*before*/, const Said& /*after*/) noexcept {}
+  static void leave(std::size_t /*mark*/) noexcept {}
+  static void added(const Fragment& /*fragment*/) noexcept {}
+  static void removed(const Fragment& /*fragment*/) noexcept {}
+  static void changed(const Fragment& /*before*/, const Fragment& /*after*/) noexcept {}
 };
 
-/// Compares values, and tells a listener what differs. All functions return whether the two sides
-/// mean the same; a listener is told of something exactly when they do not.
+/// Compares values and reports their differences to a listener. Each comparison returns whether the
+/// two sides are equal, and reports at least one difference exactly when they are not.
 template <class Listener>
 class ValueComparison {
  public:
@@ -45,8 +49,8 @@ class ValueComparison {
 
   explicit ValueComparison(Listener& listener) noexcept : listener_(listener) {}
 
-  /// Linear, but for sorting members whose order differs.
-  /// @param is_ordered whether a list counts as such even where Terraform reads sets
+  /// Compares two values. Takes linear time, apart from sorting object members.
+  /// @param is_ordered whether the order of a list matters even if `reads_sets(reading)` is true
   bool values(const char* a, const char* b, Reading reading, bool is_ordered = false) {
     if (are_identical(a, b)) return true;
     const Tag x = read_node(a).tag;
@@ -65,11 +69,11 @@ class ValueComparison {
     return false;
   }
 
-  /// Compares two sequences: by place when they are of one length, else without what they begin and
-  /// end with alike.
-  /// @param same whether an element of one side means the same as one of the other
-  /// @param compare the same, telling the listener
-  /// @param added, removed tell the listener
+  /// Compares sequences of lengths `a` and `b` by index. If the lengths differ, their common prefix
+  /// and suffix are skipped first.
+  /// @param same compares two elements silently
+  /// @param compare compares two elements and reports their differences
+  /// @param added, removed report an element that only one side has
   template <class Same, class Compare, class Added, class Removed>
   bool sequences(std::size_t a, std::size_t b, const Same& same, const Compare& compare,
                  const Added& added, const Removed& removed) {
@@ -94,18 +98,18 @@ class ValueComparison {
   }
 
  protected:
-  [[nodiscard]] static Said value(const char* at, Reading reading) noexcept {
-    return {.kind = Said::Kind::value, .reading = reading, .at = at};
+  [[nodiscard]] static Fragment value(const char* at, Reading reading) noexcept {
+    return {.kind = Fragment::Kind::value, .reading = reading, .at = at};
   }
 
-  // Who keeps `place` leaves it again.
-  void tell_added(std::size_t place, const Said& what) {
-    listener_.added(what);
-    listener_.leave(place);
+  // These report a fragment and then restore the listener's path to `mark`.
+  void report_added(std::size_t mark, const Fragment& fragment) {
+    listener_.added(fragment);
+    listener_.leave(mark);
   }
-  void tell_removed(std::size_t place, const Said& what) {
-    listener_.removed(what);
-    listener_.leave(place);
+  void report_removed(std::size_t mark, const Fragment& fragment) {
+    listener_.removed(fragment);
+    listener_.leave(mark);
   }
 
   [[nodiscard]] Listener& listener() noexcept { return listener_; }
@@ -117,9 +121,9 @@ class ValueComparison {
   }
 
   static bool are_same_sets(const char* a, const char* b, Reading element) {
-    StringArena texts;
-    const PlainArray<std::string_view> x = CanonicalForm<>::set_of(a, element, texts);
-    const PlainArray<std::string_view> y = CanonicalForm<>::set_of(b, element, texts);
+    StringArena strings;
+    const PlainArray<std::string_view> x = CanonicalForm<>::set_of(a, element, strings);
+    const PlainArray<std::string_view> y = CanonicalForm<>::set_of(b, element, strings);
     if (x.size() != y.size()) return false;
     for (std::size_t i = 0; i < x.size(); ++i) {
       if (x[i] != y[i]) return false;
@@ -127,7 +131,7 @@ class ValueComparison {
     return true;
   }
 
-  /// A bare version constraint is as good as an object that has just that.
+  /// Returns whether one side is a version constraint and the other is `{"version": constraint}`.
   static bool is_same_requirement(const char* a, const char* b) {
     if (read_node(a).tag == Tag::object) return is_same_requirement(b, a);
     if (read_node(b).tag != Tag::object || read_node(a).tag != Tag::text) return false;
@@ -138,28 +142,29 @@ class ValueComparison {
            CanonicalForm<>::same_single(a, version, Reading::version_constraint);
   }
 
-  /// Whether two objects differ in where `dynamic` stands beside a member of a type that it
-  /// generates: should they be bodies, the order of the blocks is another.
+  /// Returns whether two objects order `dynamic` differently relative to a member that it also
+  /// generates. If the objects are bodies, their nested blocks are then in a different order.
   static bool orders_generated_blocks(const char* a, const char* b, Reading reading) {
     if (reading != Reading::expression) return false;
     const char* generators_a = generators_of(a);
     const char* generators_b = generators_a == nullptr ? nullptr : generators_of(b);
     if (generators_b == nullptr) return false;
-    StringArena texts;
+    StringArena strings;
     const auto generated =
-        CanonicalForm<>::sorted_members(after_value(generators_a), Reading::literal_data, texts);
-    return comes_first(a, generators_a, generated) != comes_first(b, generators_b, generated);
+        CanonicalForm<>::sorted_members(after_value(generators_a), Reading::literal_data, strings);
+    return hash_of_preceding(a, generators_a, generated) !=
+           hash_of_preceding(b, generators_b, generated);
   }
-  /// The members before `end` of those that are generated too, as a hash of their names.
-  static std::size_t comes_first(const char* object, const char* end,
-                                 const PlainArray<KeyedMember>& generated) {
+  /// Returns a hash of the names that precede `end` and also appear in `generated`.
+  static std::size_t hash_of_preceding(const char* object, const char* end,
+                                       const PlainArray<KeyedMember>& generated) {
     std::size_t sum = 0;
     for (const char* key = object + sizeof(Node); key != end; key = after_value(after_value(key))) {
-      if (holds(generated, text_of(key))) sum += text::hash(text_of(key)) + std::size_t{1};
+      if (contains(generated, text_of(key))) sum += text::hash(text_of(key)) + std::size_t{1};
     }
     return sum;
   }
-  static bool holds(const PlainArray<KeyedMember>& sorted, std::string_view name) {
+  static bool contains(const PlainArray<KeyedMember>& sorted, std::string_view name) {
     std::size_t first = 0;
     for (std::size_t size = sorted.size(); size != 0;) {
       const std::size_t half = size / 2;
@@ -182,12 +187,12 @@ class ValueComparison {
   }
 
   bool objects(const char* a, const char* b, Reading reading) {
-    StringArena texts;
-    PlainArray<KeyedMember> x = CanonicalForm<>::members_of(a, reading, texts);
-    PlainArray<KeyedMember> y = CanonicalForm<>::members_of(b, reading, texts);
+    StringArena strings;
+    PlainArray<KeyedMember> x = CanonicalForm<>::members_of(a, reading, strings);
+    PlainArray<KeyedMember> y = CanonicalForm<>::members_of(b, reading, strings);
     if (!Listener::listens && x.size() != y.size()) return false;
-    // Whoever listens hears of members in one order, that of their names.
-    // Only where keys are written as what they mean, it is certain that no two mean one name.
+    // Listeners always receive members in name order. Otherwise, sorting can be skipped if the
+    // names already line up and all keys are literal, which rules out duplicate names.
     if (Listener::listens || !have_same_names(x, y) || !are_literal(x) || !are_literal(y)) {
       const auto by_name = [](const KeyedMember& m, const KeyedMember& n) { return m < n; };
       sort(x, by_name);
@@ -211,7 +216,7 @@ class ValueComparison {
     }
     return true;
   }
-  /// Compares members, by name if they are sorted, else by place.
+  /// Compares members by name if they are sorted, and by position otherwise.
   bool members(const PlainArray<KeyedMember>& a, const PlainArray<KeyedMember>& b, Reading reading,
                bool are_sorted) {
     bool all_same = true;
@@ -224,7 +229,7 @@ class ValueComparison {
                                         : 0;
       const KeyedMember& member = order <= 0 ? a[i] : b[j];
       const Reading own = member_reading(reading, member.name);
-      const std::size_t place = listener_.enter_key(member.key);
+      const std::size_t mark = listener_.enter_key(member.key);
       if (order == 0) {
         all_same = values(a[i++].value, b[j++].value, own) && all_same;
       } else {
@@ -235,7 +240,7 @@ class ValueComparison {
           listener_.added(value(b[j++].value, own));
         }
       }
-      listener_.leave(place);
+      listener_.leave(mark);
     }
     return all_same;
   }
@@ -252,17 +257,17 @@ class ValueComparison {
     return sequences(
         x.size(), y.size(),
         [&](std::size_t i, std::size_t j) {
-          NoListener nobody;
-          return ValueComparison<NoListener>(nobody).values(x[i], y[j], reading);
+          NoListener silent;
+          return ValueComparison<NoListener>(silent).values(x[i], y[j], reading);
         },
         [&](std::size_t i, std::size_t j) {
-          const std::size_t place = listener_.enter_index(i);
+          const std::size_t mark = listener_.enter_index(i);
           const bool same = values(x[i], y[j], reading);
-          listener_.leave(place);
+          listener_.leave(mark);
           return same;
         },
-        [&](std::size_t i) { tell_added(listener_.enter_index(i), value(y[i], reading)); },
-        [&](std::size_t i) { tell_removed(listener_.enter_index(i), value(x[i], reading)); });
+        [&](std::size_t i) { report_added(listener_.enter_index(i), value(y[i], reading)); },
+        [&](std::size_t i) { report_removed(listener_.enter_index(i), value(x[i], reading)); });
   }
 
   Listener& listener_;

@@ -115,11 +115,11 @@ class Place {
     if (!exists()) return "nothing";
     if (value_ != nullptr)
       return shortened(
-          CompactText::of({.kind = Said::Kind::value, .reading = reading_, .at = value_}));
+          CompactText::of({.kind = Fragment::Kind::value, .reading = reading_, .at = value_}));
     std::string out;
     for (const BlockView& block : blocks_) {
       out += out.empty() ? "" : ", ";
-      out += CompactText::of({.kind = Said::Kind::block, .at = block.node()});
+      out += CompactText::of({.kind = Fragment::Kind::block, .at = block.node()});
       if (out.size() > 200) break;
     }
     return shortened(blocks_.size() == 1 ? out : joined({"[", out, "]"}));

@@ -35,16 +35,16 @@ class ExpectationListener {
   }
   void leave(std::size_t place) { recorder_.leave(place); }
 
-  void added(const Said& what) {
+  void added(const Fragment& what) {
     if (ignores_additions_) return;
     has_differences_ = true;
     recorder_.added(what);
   }
-  void removed(const Said& what) {
+  void removed(const Fragment& what) {
     has_differences_ = true;
     recorder_.removed(what);
   }
-  void changed(const Said& before, const Said& after) {
+  void changed(const Fragment& before, const Fragment& after) {
     has_differences_ = true;
     recorder_.changed(before, after);
   }
@@ -80,7 +80,7 @@ class ValueRule final : public MatcherRule {
 
  private:
   static std::string text_of_value(const char* value) {
-    return shortened(CompactText::of({.kind = Said::Kind::value, .at = value}));
+    return shortened(CompactText::of({.kind = Fragment::Kind::value, .at = value}));
   }
 
   static void compare(const char* expected, const Place& place, MatchRecord& record) {

@@ -3,6 +3,7 @@
 
 #include <tfpp/expr/native.hpp>
 #include <tfpp/grammar.hpp>
+#include <tfpp/grammar/address_words.hpp>
 #include <tfpp/model/block_node.hpp>
 #include <tfpp/syntax/address.hpp>
 #include <tfpp/text/identifier.hpp>
@@ -42,7 +43,11 @@ struct BlockAddress {
   /// The name of the local value, unless the address is that of a whole block.
   std::optional<std::string> local{};
 
-  [[nodiscard]] static BlockAddress of(const char* block);
+  /// Returns the address of a block in a document.
+  [[nodiscard]] static BlockAddress of(const char* block) { return of(block, after_item(block)); }
+  /// Returns the address of a block whose items end at `end`. The node of a standalone block does
+  /// not record its size.
+  [[nodiscard]] static BlockAddress of(const char* block, const char* end);
   [[nodiscard]] static BlockAddress of_local(std::string_view name) {
     return {.type = "locals", .local = std::string(name)};
   }
@@ -74,16 +79,20 @@ inline const char* argument_of(const char* block, std::string_view name) {
 }
 
 /// Returns the text of a block's argument, or an empty view if it is absent or a collection.
-inline std::string_view argument_text_of(const char* block, std::string_view name) noexcept {
-  const char* value = argument_of(block, name);
-  if (value == nullptr) return {};
-  const Tag tag = read_node(value).tag;
-  return tag == Tag::list || tag == Tag::object ? std::string_view() : text_of(value);
+inline std::string_view argument_text_of(const char* block, const char* end,
+                                         std::string_view name) noexcept {
+  for (const char* item = block + read_head(block).items; item != end; item = after_item(item)) {
+    if (read_node(item).tag != Tag::argument || text_of(item) != name) continue;
+    const char* value = value_of_argument(item);
+    const Tag tag = read_node(value).tag;
+    return tag == Tag::list || tag == Tag::object ? std::string_view() : text_of(value);
+  }
+  return {};
 }
 
 /// Returns the alias of a provider configuration, which is empty for the default configuration.
 inline std::string_view alias_of(const char* block) noexcept {
-  return argument_text_of(block, grammar::provider_block.identity);
+  return argument_text_of(block, after_item(block), grammar::provider_block.identity);
 }
 
 /// Returns a reference in canonical form, or an empty string if it does not parse.
@@ -103,10 +112,10 @@ inline std::string canonical_reference(std::string_view reference) {
 }
 
 /// Returns the `BlockAddress::identity` of a block.
-inline std::string identity_of(const char* block) {
+inline std::string identity_of(const char* block, const char* end) {
   const grammar::BlockType& row = *read_head(block).row;
   if (row.identity.empty()) return {};
-  const std::string_view value = argument_text_of(block, row.identity);
+  const std::string_view value = argument_text_of(block, end, row.identity);
   return row.labels.empty() ? canonical_reference(value) : std::string(value);
 }
 
@@ -137,9 +146,9 @@ inline std::vector<std::string> split_address(std::string_view address) {
   return names;
 }
 
-inline BlockAddress BlockAddress::of(const char* block) {
+inline BlockAddress BlockAddress::of(const char* block, const char* end) {
   const char* name = type_of_block(block);
-  BlockAddress address{.type = std::string(text_of(name)), .identity = identity_of(block)};
+  BlockAddress address{.type = std::string(text_of(name)), .identity = identity_of(block, end)};
   address.labels.resize(read_node(block).aux);
   for (std::string& label : address.labels) {
     name = after_value(name);
@@ -151,8 +160,9 @@ inline BlockAddress BlockAddress::of(const char* block) {
 inline BlockAddress BlockAddress::parse(std::string_view address) {
   std::string_view rest = address;
   const std::string_view word = take_name(rest);
-  const grammar::BlockType* row =
-      word == "var" && !rest.empty() ? &grammar::variable_block : find_top_level(word);
+  const grammar::BlockType* row = root_kind(word) == AddressKind::variable && !rest.empty()
+                                      ? &grammar::variable_block
+                                      : find_top_level(word);
   if (row != nullptr && row->labels.empty() && !row->identity.empty() && take_char(rest, '.')) {
     std::string subject = canonical_reference(rest);
     if (subject.empty()) fail_malformed_address(address);
@@ -161,7 +171,7 @@ inline BlockAddress BlockAddress::parse(std::string_view address) {
 
   std::vector<std::string> names = split_address(address);
   if (row == nullptr && names.size() == 2) {
-    if (word == "local") return of_local(names[1]);
+    if (root_kind(word) == AddressKind::local) return of_local(names[1]);
     return {.type = "resource", .labels = std::move(names)};
   }
   BlockAddress parsed{.type = names.front(), .labels = {names.begin() + 1, names.end()}};
@@ -183,7 +193,7 @@ inline BlockAddress BlockAddress::parse(std::string_view address) {
 inline std::string BlockAddress::text() const {
   std::string out;
   if (local) {
-    out = "local";
+    out = root_word(AddressKind::local);
     append_step(out, *local);
     return out;
   }
@@ -191,7 +201,7 @@ inline std::string BlockAddress::text() const {
                                find_address_root(labels[0]) == nullptr &&
                                find_top_level(labels[0]) == nullptr;
   if (type == grammar::variable_block.name) {
-    out = "var";
+    out = root_word(AddressKind::variable);
   } else if (!is_type_implied) {
     append_step(out, type);
   }
@@ -204,15 +214,12 @@ inline std::string BlockAddress::text() const {
 
 inline std::optional<Address> BlockAddress::reference() const {
   if (local) return Address{AddressKind::local, "", *local};
-  if (type == "resource") return Address{AddressKind::resource, labels[0], labels[1]};
-  if (type == "data") return Address{AddressKind::data, labels[0], labels[1]};
-  if (type == "ephemeral") return Address{AddressKind::ephemeral, labels[0], labels[1]};
-  if (type == "action") return Address{AddressKind::action, labels[0], labels[1]};
-  if (type == "variable") return Address{AddressKind::variable, "", labels[0]};
-  if (type == "module") return Address{AddressKind::module, "", labels[0]};
   // In an expression, `run.x` parses as a resource of type `run`.
-  if (type == "run") return Address{AddressKind::resource, type, labels[0]};
-  return std::nullopt;
+  if (type == grammar::run_block.name) return Address{AddressKind::resource, type, labels[0]};
+  const grammar::BlockType* row = find_top_level(type);
+  const AddressRoot* root = row == nullptr ? nullptr : find_address_root(*row);
+  if (root == nullptr || labels.size() != root->names) return std::nullopt;
+  return Address{root->kind, labels.size() == 2 ? labels.front() : "", labels.back()};
 }
 
 }  // namespace detail

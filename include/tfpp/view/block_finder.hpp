@@ -94,7 +94,8 @@ class BlockFinder {
     if (at == BlockTree::none) return at;
     const std::uint32_t first = tree_.node(at).first_entry;
     for (std::uint32_t entry = first; entry != BlockTree::none; entry = tree_.entry(entry).next) {
-      if (has_labels(block(entry), labels) && identity_of(block(entry)) == identity) return entry;
+      const char* node = block(entry);
+      if (has_labels(node, labels) && identity_of(node, after_item(node)) == identity) return entry;
     }
     // A bare `moved` is short for the first `moved` block.
     return labels.empty() && identity.empty() ? first : BlockTree::none;

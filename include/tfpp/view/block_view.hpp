@@ -15,6 +15,16 @@
 #include <utility>
 #include <vector>
 
+/// The view layer: read-only access to blocks and values.
+///
+/// In: a document or a standalone block, either built or loaded. Out: non-owning views of its
+/// blocks (`BlockView`) and values (`ValueReader`), their addresses and paths, and the references
+/// between them. A view is a pointer into the tape, so creating one copies nothing.
+///
+/// This layer never modifies a document or evaluates an expression. It knows nothing about source
+/// text or provider schemas.
+///
+/// @see https://developer.hashicorp.com/terraform/language/syntax/json
 namespace tfpp {
 inline namespace v1 {
 
@@ -22,29 +32,32 @@ namespace detail {
 struct ViewHeader {};  // See base/included.hpp.
 }  // namespace detail
 
-/// An argument of a body: its name and its value.
+/// The name and value of an argument.
 struct ArgumentView {
   std::string_view name{};
   ValueReader value{};
 };
 
-/// A look at one block of a document, a nested block, or a block that was built by itself. It owns
-/// nothing: it is good until the document or block changes or is gone. `copy` keeps it.
+/// A non-owning view of a top-level, nested or standalone block.
+///
+/// A view is valid until its document or block is modified or destroyed; use `copy` to keep the
+/// contents longer. A failed lookup returns an *absent* view, which converts to `false` and acts
+/// like an empty block, so lookups can be chained.
 ///
 ///     for (const BlockView web : doc.resources("aws_*"))
 ///       std::cout << web.address() << " " << web.get("ami").value_or("none") << '\n';
 ///
-/// Where a provider decides what a body holds, nobody can tell from a file alone whether
-/// `"ebs_block_device": {...}` is an argument or a nested block. A loaded document holds it as an
-/// argument, a program that called `.block(...)` as a block; `blocks(type)` finds both.
+/// Only the provider's schema says whether `"ebs_block_device": {...}` is an argument or a nested
+/// block. The loader stores it as an argument, whereas `.block(...)` stores a block. `blocks(type)`
+/// finds both forms.
 class BlockView {
  public:
   BlockView() = default;
-  /// For the library: the block node at `block`, whose items end at `end`.
+  /// Internal. Views the block node at `block`, whose items end at `end`.
   BlockView(const char* block, const char* end) noexcept
       : node_(block), end_(end), row_(detail::read_head(block).row) {}
   explicit BlockView(const char* block) noexcept : BlockView(block, detail::after_item(block)) {}
-  /// A view of a block or body that was built by itself.
+  /// Views a block or body that is not part of a document.
   BlockView(const detail::BodyStore& body) noexcept  // NOLINT(google-explicit-constructor)
       : node_(body.tape().data()),
         end_(body.tape().at(body.tape().size())),
@@ -54,14 +67,17 @@ class BlockView {
     if (node_ == nullptr) node_ = end_ = no_items;
   }
 
-  /// Whether there is a block.
+  /// Returns false if the view is absent.
   [[nodiscard]] bool exists() const noexcept { return node_ != nullptr; }
   explicit operator bool() const noexcept { return exists(); }
 
-  /// `resource`, `lifecycle`, `ebs_block_device`; empty for a body without block.
+  /// Returns the block type, such as `resource` or `lifecycle`. A plain `Body` has an empty type.
   [[nodiscard]] std::string_view type() const noexcept {
     return form_ == Form::block && exists() ? detail::text_of(detail::type_of_block(node_)) : name_;
   }
+  /// Returns the labels in order.
+  ///
+  ///     doc.at("aws_instance.web").labels();  // {"aws_instance", "web"}
   [[nodiscard]] std::vector<std::string_view> labels() const {
     std::vector<std::string_view> out;
     for (std::size_t i = 0; i < label_count(); ++i) out.push_back(label(i));
@@ -70,7 +86,7 @@ class BlockView {
   [[nodiscard]] std::size_t label_count() const noexcept {
     return form_ == Form::block && exists() ? detail::read_node(node_).aux : 0U;
   }
-  /// The label with this index, empty if there are fewer: `aws_instance` and `web` of a resource.
+  /// Returns the label at `index`, or an empty string if `index` is out of range.
   [[nodiscard]] std::string_view label(std::size_t index) const noexcept {
     if (index >= label_count()) return {};
     const char* text = detail::type_of_block(node_);
@@ -78,23 +94,28 @@ class BlockView {
     return detail::text_of(text);
   }
 
-  /// How `Document::at` finds it: `aws_instance.web`, `var.env`, `provider.aws.west`. Of a nested
-  /// block type and labels, separated by dots; it is no address in the document.
+  /// Returns the address that `Document::at` accepts for this block.
+  ///
+  ///     doc.variables("env").at(0).address();  // "var.env"
+  ///
+  /// For a nested block, the result is its type and labels, which `Document::at` cannot resolve.
   [[nodiscard]] std::string address() const {
-    return form_ == Form::block && exists() ? detail::BlockAddress::of(node_).text()
+    return form_ == Form::block && exists() ? detail::BlockAddress::of(node_, end_).text()
                                             : std::string(type());
   }
 
-  /// What the grammar says of blocks like this one.
+  /// Returns the grammar's description of this block type.
   [[nodiscard]] const grammar::BlockType& row() const noexcept { return *row_; }
-  /// The C++ line that made the block.
+  /// Returns the C++ source location where the block was built.
   [[nodiscard]] std::source_location where() const noexcept {
     return form_ == Form::block && exists() ? detail::read_head(node_).where
                                             : std::source_location();
   }
 
-  /// The value of an argument; one that does not exist if it is not set. Linear in the items of the
-  /// body; for a block that was built by itself, `BodyStore::get` is constant time on average.
+  /// Returns the value of an argument, or an absent reader if it is not set. Takes time linear in
+  /// the number of items in the body.
+  ///
+  ///     web.get("monitoring").value_or(false);  // false if it is not set
   [[nodiscard]] ValueReader get(std::string_view name) const {
     ValueReader found;
     for_each_argument([&](std::string_view argument, const ValueReader& value) {
@@ -102,10 +123,16 @@ class BlockView {
     });
     return found;
   }
-  /// @throws Error naming the block, and what the name may be a misspelling of, if it is not set.
+  /// Returns the value of an argument that must be set.
+  ///
+  ///     web.at("ami").as_string();  // "ami-123"
+  ///
+  /// @throws Error if it is not set. The message names the block and suggests a similar argument.
   [[nodiscard]] ValueReader at(std::string_view name) const;
 
-  /// All arguments in order. Linear.
+  /// Returns all arguments in order.
+  ///
+  ///     for (const auto& [name, value] : web.arguments()) std::cout << name << " = " << value;
   [[nodiscard]] std::vector<ArgumentView> arguments() const {
     std::vector<ArgumentView> out;
     for_each_argument([&](std::string_view name, const ValueReader& value) {
@@ -114,41 +141,46 @@ class BlockView {
     return out;
   }
 
-  /// The nested blocks in order, without arguments that may be blocks for a provider. Linear.
+  /// Returns all nested blocks in order, excluding arguments that a provider might read as blocks.
   [[nodiscard]] std::vector<BlockView> blocks() const {
     std::vector<BlockView> out;
     for_each_block([&](const char* block) { out.emplace_back(block); });
     return out;
   }
-  /// The nested blocks of that type in order. Where a provider or backend decides what the body
-  /// holds, an argument of that name counts if its value is an object, or a list of objects: each
-  /// is the body of a block, whose members are its arguments. Linear.
+  /// Returns the nested blocks of one type in order.
   ///
-  ///     for (const BlockView disk : web.blocks("ebs_block_device")) disk.get("volume_size");
+  /// In a body defined by a provider or backend, an argument of that name also counts if its value
+  /// is an object or a list of objects. Each object is then viewed as a block.
+  ///
+  ///     for (const BlockView disk : web.blocks("ebs_block_device")) std::cout << disk.get("iops");
   [[nodiscard]] std::vector<BlockView> blocks(std::string_view type) const;
-  /// The first of `blocks(type)`; one that does not exist if there is none.
+  /// Returns the first element of `blocks(type)`, or an absent view.
+  ///
+  ///     web.block("lifecycle").get("prevent_destroy").value_or(false);
   [[nodiscard]] BlockView block(std::string_view type) const {
     const std::vector<BlockView> found = blocks(type);
     return found.empty() ? BlockView() : found.front();
   }
 
-  /// The comments of this body in order; of one that is not text, its JSON. Linear.
+  /// Returns the body's comments in order. A comment that is not a string is returned as JSON.
   [[nodiscard]] std::vector<std::string> comments() const;
 
-  /// A block of its own, as one of tfpp's classes or one derived from them: `copy<Resource>()`.
-  /// Linear.
-  /// @throws Error when the block is of another type.
+  /// Returns an independent copy as `B`, which is a block class or a class derived from one.
+  ///
+  ///     Resource web = doc.at("aws_instance.web").copy<Resource>();
+  ///
+  /// @throws Error if the view is absent or the block's type does not match `B`.
   template <class B>
   [[nodiscard]] B copy() const {
-    if (!exists()) throw Error("there is no block to copy");
+    if (!exists()) throw Error("cannot copy a block that does not exist");
     return detail::typed_block<B>(store());
   }
 
-  /// For the library: the block as a store of its own.
+  /// Internal. Returns an untyped copy of the block.
   [[nodiscard]] detail::BodyStore store() const;
-  /// For the library: the block node; null for a body without block.
+  /// Internal. Returns the block node, or null if the view has no block head.
   [[nodiscard]] const char* node() const noexcept { return form_ == Form::block ? node_ : nullptr; }
-  /// Calls `f` with each item, if this is a block.
+  /// Internal. Calls `f` with each item node. An object viewed as a block has no item nodes.
   template <class F>
   void for_each_item(const F& f) const {
     if (!exists() || form_ > Form::items) return;
@@ -165,10 +197,10 @@ class BlockView {
     value,
   };
 
-  BlockView(const char* value, std::string_view name, const BlockView& around) noexcept
+  BlockView(const char* value, std::string_view name, const BlockView& parent) noexcept
       : node_(value),
         end_(detail::after_value(value)),
-        row_(grammar::unlisted_block(*around.row_)),
+        row_(grammar::unlisted_block(*parent.row_)),
         name_(name),
         form_(Form::value) {}
 
@@ -192,7 +224,7 @@ class BlockView {
       key = detail::after_value(value);
     }
   }
-  /// Members of all objects that make up this body.
+  /// Calls `f(key, value)` for the members of every object that makes up this body.
   template <class F>
   void for_each_member(const F& f) const {
     if (detail::read_node(node_).tag == detail::Tag::object) return for_each_member(node_, f);
@@ -222,7 +254,7 @@ class BlockView {
   static bool is_object(const char* value) noexcept {
     return detail::read_node(value).tag == detail::Tag::object;
   }
-  /// A list whose elements are all objects; an empty one is none.
+  /// Returns whether `value` is a non-empty list that contains only objects.
   static bool is_list_of_objects(const char* value) noexcept {
     const char* end = detail::after_value(value);
     const char* element = value + sizeof(detail::Node);

@@ -8,21 +8,23 @@
 #include <string_view>
 #include <vector>
 
+/// Collects the references from a block to other objects in its module.
 namespace tfpp {
 inline namespace v1 {
 
-/// One place where a block refers to an object of the module.
+/// A reference from a block to an object in the same module.
+/// @see https://developer.hashicorp.com/terraform/language/expressions/references
 struct BlockReference {
-  /// The address of the block: `aws_instance.web`.
+  /// The address of the referring block, such as `aws_instance.web`.
   std::string from{};
-  /// Where in the block: `tags.Name`, `depends_on[0]`.
+  /// The path within that block, such as `tags.Name` or `depends_on[0]`.
   std::string path{};
-  /// The address of the object: `var.env`, `module.net`, `provider.aws.west`.
+  /// The address of the target, such as `var.env`, `module.net` or `provider.aws.west`.
   std::string to{};
-  /// The C++ line that made the block.
+  /// The C++ source location where the referring block was built.
   std::source_location where{};
 
-  /// Where they were made does not count.
+  /// Compares all members except `where`.
   friend bool operator==(const BlockReference& a, const BlockReference& b) {
     return a.from == b.from && a.path == b.path && a.to == b.to;
   }
@@ -30,10 +32,10 @@ struct BlockReference {
 
 namespace detail {
 
-/// Whether an address names something that the module declares.
+/// Returns whether objects of this kind are declared by the module rather than built in.
 constexpr bool is_declared(AddressKind kind) noexcept { return kind <= AddressKind::module; }
 
-/// Calls `found(Address or provider's name, position)` for the references at a position.
+/// Calls `found(address)` with the target of each reference at `position`.
 template <class Found>
 void find_references(const ValuePosition& position, const Found& found) {
   const TextRole role = role_at(position);

@@ -12,28 +12,28 @@
 #include <utility>
 #include <vector>
 
-/// What a text or expression on a tape means at its position.
+/// Decides how Terraform interprets a stored string or expression at its position.
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
 enum class TextRole : std::uint8_t {
-  /// Text that stands for itself, or a word of the language.
+  /// A literal string or a keyword.
   data,
   /// An expression in native syntax.
   native,
-  /// The text of a template.
+  /// The source of a template.
   template_text,
   /// The name of a provider configuration: `aws.west`.
   provider,
 };
 
-/// Whether text at a position of this reading is a template, for the newest Terraform.
+/// Returns whether the latest Terraform evaluates a string with this reading as a template.
 constexpr bool is_live(grammar::Reading reading) noexcept {
   return grammar::reading_for(reading, {}) == grammar::Reading::expression;
 }
 
-/// Whether text at a position of this reading is native syntax, without `${ }`.
+/// Returns whether a string with this reading is native syntax, written without `${ }`.
 constexpr bool is_native(grammar::Reading reading) noexcept {
   using grammar::Reading;
   return reading == Reading::traversal || reading == Reading::traversal_list ||
@@ -45,14 +45,13 @@ constexpr bool is_provider(grammar::Reading reading) noexcept {
          reading == grammar::Reading::provider_references;
 }
 
-/// What the text or expression node means that stands as a value, or as a key, of an argument with
-/// this reading.
+/// Returns the role of a string or expression node within an argument with this reading.
 inline TextRole role_of(Node node, grammar::Reading reading, bool is_key) noexcept {
   if (is_provider(reading)) return is_key ? TextRole::data : TextRole::provider;
   if (is_native(reading)) return is_key ? TextRole::data : TextRole::native;
   if (node.tag == Tag::expression)
     return (node.flags & is_template) != 0 ? TextRole::template_text : TextRole::native;
-  // Its sources and versions; what is literal there never has markers.
+  // A literal source or version never contains template markers, so markers indicate a template.
   const bool is_requirement = reading == grammar::Reading::provider_requirement;
   if (is_requirement && !is_key && (node.flags & text::template_escape) != 0)
     return TextRole::template_text;
@@ -60,11 +59,11 @@ inline TextRole role_of(Node node, grammar::Reading reading, bool is_key) noexce
   return is_raw && is_live(reading) ? TextRole::template_text : TextRole::data;
 }
 
-/// The references in a text of that role; none if it does not parse.
+/// Returns the references in `text`. Text that does not parse has no references.
 inline std::vector<Reference> references_in(std::string_view text, TextRole role,
                                             std::span<const std::string_view> local_names) {
   if (role == TextRole::data) return {};
-  // A provider's name is no reference to an object, but what chooses one of its instances may be.
+  // A provider name is not a reference, but its instance key may contain references.
   if (role == TextRole::provider && text.find('[') == std::string_view::npos) return {};
   const ParsedSyntax parsed =
       role == TextRole::template_text ? parse_template(text) : parse_expression(text);
@@ -79,7 +78,7 @@ inline std::vector<Reference> references_in(std::string_view text, TextRole role
   return found;
 }
 
-/// A provider configuration as `provider` names it: local name and alias.
+/// The local name and alias in a `provider` meta-argument.
 struct ProviderName {
   std::string_view name;
   /// Empty for the default configuration.

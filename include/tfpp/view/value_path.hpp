@@ -12,14 +12,15 @@
 #include <utility>
 #include <vector>
 
+/// Builds the path of a value during a traversal of its block.
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Numbers the nested blocks of a body: each among those alike.
+/// Numbers the nested blocks of a body, counting each combination of type and labels separately.
 class BlockNumbers {
  public:
-  /// The number of the block at `block`, the next of the body. Linear in the kinds of blocks.
+  /// Returns the index of the body's next block. Takes time linear in the number of combinations.
   std::size_t next(const char* block) {
     for (auto& [first, count] : counts_) {
       if (same_labels(first, block)) return count++;
@@ -32,13 +33,13 @@ class BlockNumbers {
   std::vector<std::pair<const char*, std::size_t>> counts_{};
 };
 
-/// How people find a value in a block: `ebs_block_device[1].tags.Name`.
+/// A human-readable path within a block, such as `ebs_block_device[1].tags.Name`.
 class ValuePath {
  public:
-  /// A nested block. One that may stand there several times gets its number.
-  /// @param around what may stand in the block that it is in
-  /// @param numbers of the blocks before it
-  void append_block(const grammar::BlockType& around, const char* block, BlockNumbers& numbers) {
+  /// Appends a nested block, with an index if the block may be repeated.
+  /// @param parent the grammar row of the enclosing block
+  /// @param numbers the counts of the preceding sibling blocks
+  void append_block(const grammar::BlockType& parent, const char* block, BlockNumbers& numbers) {
     append_name(text_of(type_of_block(block)));
     const char* label = type_of_block(block);
     for (int labels = read_node(block).aux; labels > 0; --labels) {
@@ -46,10 +47,10 @@ class ValuePath {
       append_key(text_of(label));
     }
     const grammar::NestedBlock* place =
-        grammar::find_nested_block(around, text_of(type_of_block(block)));
+        grammar::find_nested_block(parent, text_of(type_of_block(block)));
     if (place == nullptr || !is_single(*place)) append_index(numbers.next(block));
   }
-  /// An argument, or a member of an object.
+  /// Appends the name of an argument or object member.
   void append_name(std::string_view name) {
     if (!text::is_identifier(name)) return append_key(name);
     if (!text_.empty()) text_ += '.';
@@ -59,7 +60,7 @@ class ValuePath {
   void append_index(std::size_t index) { text_.append("[").append(std::to_string(index)) += ']'; }
 
   [[nodiscard]] const std::string& text() const noexcept { return text_; }
-  /// Back to what the path was when its text had this size.
+  /// Truncates the path to an earlier length.
   void cut(std::size_t size) { text_.resize(size); }
 
  private:

@@ -21,6 +21,7 @@
 #include <utility>
 #include <vector>
 
+/// Reads stored values as C++ types.
 namespace tfpp {
 inline namespace v1 {
 
@@ -28,11 +29,11 @@ struct ObjectMember;
 
 namespace detail {
 
-/// Where a value stands: what messages name, and how Terraform reads it.
+/// The position of a value. It determines how Terraform reads the value and how errors name it.
 struct ValuePlace {
-  /// The block, if it is one.
+  /// The enclosing block, or null in a plain body.
   const char* block = nullptr;
-  /// The argument.
+  /// The name of the enclosing argument.
   std::string_view name{};
   grammar::Reading reading = grammar::Reading::expression;
 
@@ -42,18 +43,18 @@ struct ValuePlace {
   }
 };
 
-/// `std::map` and its kin, with text as keys.
+/// A container with string keys, such as `std::map`.
 template <class T>
 concept GrowingMap = requires(T map, std::string key, typename T::mapped_type value) {
   map.emplace(std::move(key), std::move(value));
 };
-/// `std::vector`, `std::set` and their kin.
+/// A container that supports insertion at the end, such as `std::vector` or `std::set`.
 template <class T>
 concept GrowingList = requires(T list, typename T::value_type element) {
   list.insert(list.end(), std::move(element));
 };
 
-/// Writes one value.
+/// Exposes the part of the JSON writer that writes a single value.
 class ValueTextWriter : public JsonValueWriter {
  public:
   using JsonValueWriter::JsonValueWriter;
@@ -62,29 +63,35 @@ class ValueTextWriter : public JsonValueWriter {
 
 }  // namespace detail
 
-/// A look at one value of a block or document. It owns nothing: it is good until the block or
-/// document changes or is gone.
+/// A non-owning view of a value. It is valid until its block or document is modified or destroyed.
 ///
 ///     const ValueReader ami = doc.at("aws_instance.web").get("ami");
 ///     if (ami) std::cout << ami.as_string();
 ///
-/// One for an argument that is not there converts to `false`; `value_or` and `try_as` take it, the
-/// `as_` functions throw. What a text means is decided by its position alone, as Terraform does:
-/// where a template is due, raw text with `${` in it is an expression.
+/// A failed lookup returns an *absent* reader, which converts to `false`. `value_or` and `try_as`
+/// accept an absent reader; the `as` functions throw. Errors name the block and the argument.
+///
+/// As in Terraform, the position of a string determines its meaning. Where Terraform expects a
+/// template, a raw string that contains `${` is an expression.
+///
+/// @see https://developer.hashicorp.com/terraform/language/syntax/json#expression-mapping
 class ValueReader {
  public:
   class Iterator;
 
   ValueReader() = default;
-  /// For the library: the value at `node`.
+  /// Internal. Views the value at `node`.
   ValueReader(const char* node, const detail::ValuePlace& place) noexcept
       : node_(node), place_(place) {}
 
-  /// Whether there is a value; null is one.
+  /// Returns false if the reader is absent. An explicit `null` exists.
   [[nodiscard]] bool exists() const noexcept { return node_ != nullptr; }
   explicit operator bool() const noexcept { return exists(); }
 
-  /// What it is; null if it is not there. Constant time, but for raw text with template markers.
+  /// Returns the kind of the value, or `null` if it is absent. Takes constant time except for raw
+  /// strings, which may have to be parsed.
+  ///
+  ///     web.get("tags").kind();  // ValueKind::object
   [[nodiscard]] ValueKind kind() const {
     if (node_ == nullptr) return ValueKind::null;
     const detail::Node node = detail::read_node(node_);
@@ -99,9 +106,12 @@ class ValueReader {
   [[nodiscard]] bool is_list() const { return kind() == ValueKind::list; }
   [[nodiscard]] bool is_object() const { return kind() == ValueKind::object; }
 
-  /// Text that is known without evaluating anything. Where Terraform reads references, keywords or
-  /// types, their text.
-  /// @throws Error for an expression and for other kinds, naming block and argument.
+  /// Returns a string that is known without evaluation. Where Terraform reads a reference, keyword
+  /// or type, returns its source text.
+  ///
+  ///     web.get("depends_on")[0].as_string();  // "aws_vpc.main"
+  ///
+  /// @throws Error if the value is an expression or is not a string.
   [[nodiscard]] std::string as_string() const {
     using namespace detail;
     const Node node = node_of();
@@ -113,14 +123,18 @@ class ValueReader {
     if (node.tag == Tag::expression && is_bare && (node.flags & is_template) == 0)
       return std::string(text_of(node_, node));
     if (place_.reading == grammar::Reading::literal_string) {
-      // Terraform converts these here.
+      // Terraform converts numbers and bools to strings in this position.
       if (node.tag == Tag::number) return std::string(text_of(node_, node));
       if (node.tag == Tag::boolean) return (node.flags & is_true) != 0 ? "true" : "false";
     }
-    fail_kind("text");
+    fail_kind("a string");
   }
 
-  /// @throws Error unless it is `true` or `false`, or their text where Terraform takes that.
+  /// Returns a bool. Also accepts strings such as `"true"` in literal positions, as Terraform does.
+  ///
+  ///     web.get("monitoring").as_bool();  // true
+  ///
+  /// @throws Error if the value is not a bool.
   [[nodiscard]] bool as_bool() const {
     using namespace detail;
     const Node node = node_of();
@@ -131,38 +145,40 @@ class ValueReader {
       if (grammar::converts_to_true(text)) return true;
       if (grammar::converts_to_false(text)) return false;
     }
-    fail_kind("a truth value");
+    fail_kind("a bool");
   }
 
-  /// The digits of a number, exactly as they stand.
-  /// @throws Error for other kinds.
+  /// Returns a number exactly as it is spelled, such as `1.50`.
+  /// @throws Error if the value is not a number.
   [[nodiscard]] std::string_view as_number_text() const {
     const detail::Node node = node_of();
     if (node.tag != detail::Tag::number) fail_kind("a number");
     return detail::text_of(node_, node);
   }
 
-  /// @throws Error for other kinds, for numbers that are no integers, and for those that do not
-  /// fit.
+  /// Returns an integer.
+  ///
+  ///     web.get("count").as_int();  // 3
+  ///
+  /// @throws Error if the value is not an integer or is out of range.
   [[nodiscard]] std::int64_t as_int() const { return as_integer<std::int64_t>(); }
 
-  /// The nearest `double`.
-  /// @throws Error for other kinds, and for numbers that are too large.
+  /// Returns the nearest `double`.
+  /// @throws Error if the value is not a number or is out of range.
   [[nodiscard]] double as_double() const {
     const std::string_view digits = as_number_text();
     double value = 0;
     const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), value);
     if (error != std::errc() || end != digits.data() + digits.size())
-      fail({"the number ", digits, " does not fit a double; as_number_text() gives its digits"});
+      fail({"the number ", digits, " is out of range for a double; read it with as_number_text()"});
     return value;
   }
 
-  /// The value as an expression: what `${ }` would hold. Text becomes a quoted string, lists and
-  /// objects their native syntax.
+  /// Returns the value as an expression in native syntax, as it would appear inside `${ }`.
   ///
   ///     "${var.a}" -> var.a      "web" -> "web"      [1, "${var.a}"] -> [1, var.a]
   ///
-  /// @throws Error if it is not there, or is text that does not parse as Terraform reads it.
+  /// @throws Error if the value is absent or has a syntax error.
   [[nodiscard]] Expr as_expr() const {
     using namespace detail;
     const Node node = node_of();
@@ -183,26 +199,37 @@ class ValueReader {
     return Expr::from_native(std::move(out), Precedence::primary);
   }
 
-  /// A type constraint: `list(string)`.
-  /// @throws Error unless it is text that is one.
+  /// Returns a type constraint.
+  ///
+  ///     doc.at("var.zones").get("type").as_type();  // list(string)
+  ///
+  /// @throws Error if the value is not a valid type constraint.
   [[nodiscard]] Type as_type() const { return type(as_string()); }
 
-  /// As one of: `bool`, integers, `float`, `double`, `std::string`, `Expr`, `Value`, `Object`,
-  /// `List<>`, `Type`, a container of these, a map from text to these.
-  /// @throws Error if it is of another kind.
+  /// Converts the value to `T`: `bool`, an integer or floating-point type, `std::string`, `Expr`,
+  /// `Value`, `Object`, `List<>`, `Type`, or a container or string-keyed map of these.
+  ///
+  ///     web.get("tags").as<std::map<std::string, std::string>>();  // {{"Name", "web"}}
+  ///
+  /// @throws Error if the value cannot be converted.
   template <class T>
   [[nodiscard]] T as() const;
-  /// As `as`, but nothing instead of an error.
+  /// Converts like `as`, but returns `nullopt` instead of throwing.
+  ///
+  ///     web.get("count").try_as<int>();  // nullopt for "${var.n}"
   template <class T>
   [[nodiscard]] std::optional<T> try_as() const {
     try {
       if (exists()) return as<T>();
-    } catch (const Error&) {  // NOLINT(bugprone-empty-catch): that is the answer
+    } catch (const Error&) {  // NOLINT(bugprone-empty-catch): reported as nullopt
     }
     return std::nullopt;
   }
-  /// The value, or `otherwise` if it is not there or null.
-  /// @throws Error if it is of another kind.
+  /// Returns the value as a `T`, or `otherwise` if it is absent or null.
+  ///
+  ///     web.get("count").value_or(1);
+  ///
+  /// @throws Error if the value cannot be converted.
   template <class T>
   [[nodiscard]] T value_or(T otherwise) const {
     return is_null() ? std::move(otherwise) : as<T>();
@@ -211,38 +238,48 @@ class ValueReader {
     return value_or(std::string(otherwise));
   }
 
-  /// Elements of a list or members of an object; 0 for other kinds. Linear.
+  /// Returns the number of list elements or object members, or 0 for other kinds. Takes linear
+  /// time.
   [[nodiscard]] std::size_t size() const noexcept;
   [[nodiscard]] bool empty() const noexcept { return size() == 0; }
 
-  /// The elements of a list; none for other kinds.
+  /// Iterates over the elements of a list. The range is empty for other kinds.
+  ///
+  ///     for (const ValueReader zone : doc.local("zones")) std::cout << zone.as_string();
   [[nodiscard]] Iterator begin() const noexcept;
   [[nodiscard]] Iterator end() const noexcept;
 
-  /// The members of an object, in order; none for other kinds.
+  /// Returns the members of an object in order. The result is empty for other kinds.
+  ///
+  ///     for (const ObjectMember& tag : web.get("tags").members()) std::cout << tag.name;
   [[nodiscard]] std::vector<ObjectMember> members() const;
 
-  /// An element of a list; one that does not exist if there are fewer. Linear.
+  /// Returns a list element, or an absent reader if `index` is out of range. Takes linear time.
   [[nodiscard]] ValueReader operator[](std::size_t index) const noexcept;
-  /// A member of an object; one that does not exist if there is none of that name. Linear.
+  /// Returns an object member, or an absent reader if there is no such key. Takes linear time.
+  ///
+  ///     web.get("tags")["Name"].as_string();  // "web"
   [[nodiscard]] ValueReader operator[](std::string_view name) const noexcept;
   [[nodiscard]] ValueReader operator[](const char* name) const noexcept {
     return (*this)[std::string_view(name)];
   }
-  /// For index 0, which would convert to a name as well.
+  /// Disambiguates the literal 0, which also converts to `const char*`.
   [[nodiscard]] ValueReader operator[](int index) const noexcept {
     return (*this)[static_cast<std::size_t>(index)];
   }
 
-  /// A copy that does not depend on the document.
-  /// @throws Error if it is not there.
+  /// Returns a copy that can outlive the document.
+  /// @throws Error if the value is absent.
   [[nodiscard]] Value to_value() const {
     static_cast<void>(node_of());
     return detail::Stored{node_};
   }
 
-  /// The value as JSON text, as it stands in a file for the newest Terraform.
-  /// @throws Error if it is not there.
+  /// Returns the value as JSON, as it would be written for the latest Terraform.
+  ///
+  ///     web.get("tags").json();  // {"Name":"web"}
+  ///
+  /// @throws Error if the value is absent.
   [[nodiscard]] std::string json(Layout layout = Layout::compact) const {
     const detail::Node node = node_of();
     WriteOptions options;
@@ -254,7 +291,9 @@ class ValueReader {
     return out.take();
   }
 
-  /// A reader is a value itself, absent if there is none: `other.set("ami", web.get("ami"))`.
+  /// Lets a reader be passed wherever a value is expected.
+  ///
+  ///     other.set("ami", web.get("ami"));
   friend void emit_value(ValueSink& sink, const ValueReader& value) {
     if (!value.exists()) return sink.null();
     emit_stored(sink, value.node_);
@@ -263,19 +302,19 @@ class ValueReader {
     if (!sink.stored_node(node)) detail::emit_node(sink, node);
   }
 
-  /// Prints the value as compact JSON; nothing if there is none.
+  /// Prints the value as compact JSON. An absent value prints nothing.
   template <detail::TextStream Stream>
   friend Stream& operator<<(Stream& stream, const ValueReader& value) {
     return detail::write_text(stream, value ? value.json() : std::string());
   }
 
-  /// For the library: the node, or null.
+  /// Internal. Returns the node, or null if the value is absent.
   [[nodiscard]] const char* node() const noexcept { return node_; }
   [[nodiscard]] const detail::ValuePlace& place() const noexcept { return place_; }
 
  private:
   [[nodiscard]] detail::Node node_of() const {
-    if (node_ == nullptr) fail({"the value is not set; value_or() gives another one instead"});
+    if (node_ == nullptr) fail({"the value is not set; use value_or() to supply a default"});
     return detail::read_node(node_);
   }
 
@@ -285,7 +324,7 @@ class ValueReader {
            detail::role_of(node, place_.reading, false) == detail::TextRole::template_text;
   }
 
-  /// What raw text yields where it is a template, unless that has to be evaluated.
+  /// Returns the result of a raw template, or `nullopt` if it requires evaluation.
   [[nodiscard]] std::optional<std::string> raw_literal() const {
     const std::string_view text = detail::text_of(node_);
     if (text.find("${") == std::string_view::npos && text.find("%{") == std::string_view::npos)
@@ -302,20 +341,20 @@ class ValueReader {
     T value{};
     const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), value);
     if (error != std::errc() || end != digits.data() + digits.size()) {
-      fail({"the number ", digits, " is no integer from ",
+      fail({"the number ", digits, " is not an integer from ",
             std::to_string(std::numeric_limits<T>::min()), " to ",
-            std::to_string(std::numeric_limits<T>::max()), "; as_number_text() gives its digits"});
+            std::to_string(std::numeric_limits<T>::max()), "; read it with as_number_text()"});
     }
     return value;
   }
 
-  [[noreturn]] void fail_kind(std::string_view due) const {
+  [[noreturn]] void fail_kind(std::string_view expected) const {
     const ValueKind found = kind();
     if (found == ValueKind::expression) {
-      fail({"this is the expression `", detail::text_of(node_), "`, not ", due,
-            "; as_expr() reads it"});
+      fail({"expected ", expected, ", but found the expression `", detail::text_of(node_),
+            "`; read it with as_expr()"});
     }
-    fail({"this is ", detail::name_of(found), ", not ", due});
+    fail({"expected ", expected, ", but found ", detail::name_of(found)});
   }
   [[noreturn]] void fail(std::initializer_list<std::string_view> parts) const {
     const std::string block =
@@ -330,14 +369,14 @@ class ValueReader {
 
 /// A member of an object.
 struct ObjectMember {
-  /// The text of the key; of an expression, its native or template text.
+  /// The key as a string. For an expression, this is its source text.
   std::string_view name{};
-  /// The key: text or an expression.
+  /// The key, which is a string or an expression.
   ValueReader key{};
   ValueReader value{};
 };
 
-/// Walks over the elements of a list.
+/// An input iterator over the elements of a list.
 class ValueReader::Iterator {
  public:
   using value_type = ValueReader;

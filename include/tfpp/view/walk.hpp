@@ -12,27 +12,27 @@
 #include <utility>
 #include <vector>
 
+/// Visits every value in a block, together with its path and enclosing blocks.
 namespace tfpp {
 inline namespace v1 {
 
-/// One value of a block, as visitors see it. Good for the time of the call.
+/// A value and its position, as passed to a visitor. It is valid only during the call.
 struct ValuePosition {
-  /// The block at the top of the file.
+  /// The enclosing top-level block.
   BlockView block{};
-  /// Where in the block: `ami`, `tags.Name`, `lifecycle.precondition[0].condition`,
-  /// `setting["a"].value`.
+  /// The path within the block, such as `tags.Name` or `lifecycle.precondition[0].condition`.
   std::string_view path{};
-  /// The value; the key itself when `is_key`.
+  /// The value, or the key if `is_key` is true.
   ValueReader value{};
-  /// It is the key of a member of an object.
+  /// Whether this is the key of an object member.
   bool is_key = false;
-  /// Names that the `dynamic` blocks around it define: they are no references.
+  /// The iterators of the enclosing `dynamic` blocks. These names are not references.
   std::span<const std::string_view> local_names{};
-  /// The nested blocks around it, outermost first.
+  /// The enclosing nested blocks, outermost first.
   std::span<const BlockView> nested{};
 };
 
-/// One expression of a block, as visitors see it. Good for the time of the call.
+/// An expression and its position, as passed to a visitor. It is valid only during the call.
 struct ExpressionPosition {
   ValuePosition position{};
   Expr expression;
@@ -40,19 +40,19 @@ struct ExpressionPosition {
 
 namespace detail {
 
-/// The name under which the content of a `dynamic` block sees its element.
+/// Returns the name of a `dynamic` block's iterator.
 inline std::string_view iterator_of(const char* dynamic) noexcept {
   const char* named = argument_of(dynamic, "iterator");
   return named != nullptr ? text_of(named) : text_of(after_value(type_of_block(dynamic)));
 }
 
-/// Whether a nested block sees the iterator of the `dynamic` block around it.
-inline bool sees_iterator(const char* around, const char* nested) noexcept {
-  return read_head(around).row == &grammar::dynamic_block &&
+/// Returns whether `parent` is a `dynamic` block whose iterator is in scope in `nested`.
+inline bool sees_iterator(const char* parent, const char* nested) noexcept {
+  return read_head(parent).row == &grammar::dynamic_block &&
          read_head(nested).row == &grammar::dynamic_content_block;
 }
 
-/// Walks over a block and keeps track of where it is.
+/// Traverses a block depth-first and tracks the current position.
 template <class Visitor>
 class BlockWalk {
  public:
@@ -71,7 +71,7 @@ class BlockWalk {
         const std::string_view name = text_of(item, node);
         path_.append_name(name);
         const auto reading = static_cast<grammar::Reading>(node.aux & 0xFFU);
-        // The labels of generated blocks are made for each of them.
+        // `labels` is evaluated once per generated block, so it can use the iterator.
         const bool iterates =
             reading == grammar::Reading::expression &&
             read_head(block).row == &grammar::dynamic_block &&
@@ -120,15 +120,15 @@ class BlockWalk {
     }
   }
 
-  /// Whether the value is an argument for the reader that may be a nested block for a provider.
+  /// Returns whether a provider might read this argument as a nested block.
   static bool may_be_block(const ValuePlace& place) noexcept {
     if (place.block == nullptr) return false;
     const grammar::BlockType& row = *read_head(place.block).row;
     return row.content == grammar::Content::provider_schema &&
            grammar::find_argument(row, place.name) == nullptr;
   }
-  /// What the `dynamic` blocks define that an object, or a list of them, may stand for. Seen a
-  /// little too far, since nobody but the provider knows whether they are blocks.
+  /// Adds the iterators that a `dynamic` member would define if it were a block. Only the provider
+  /// knows whether it is one, so this overestimates the names in scope.
   void add_iterators(const char* labels) {
     for_each_object(labels, [&](const char* object) {
       for_each_member(object, [&](const char* label, const char* bodies) {
@@ -142,7 +142,7 @@ class BlockWalk {
       });
     });
   }
-  /// The value itself if it is an object, or the objects in it if it is a list.
+  /// Calls `f` with `value` if it is an object, or with each object in it if it is a list.
   template <class F>
   static void for_each_object(const char* value, const F& f) {
     const Tag tag = read_node(value).tag;
@@ -180,14 +180,14 @@ void walk_block(const char* block, Visitor&& visitor) {
   BlockWalk<std::remove_reference_t<Visitor>>(block, visitor).walk();
 }
 
-/// What the value at a position means, if it is text or an expression.
+/// Returns the role of the value at `position`. Only strings and expressions can be more than data.
 inline TextRole role_at(const ValuePosition& position) noexcept {
   const Node node = read_node(position.value.node());
   if (node.tag != Tag::text && node.tag != Tag::expression) return TextRole::data;
   return role_of(node, position.value.place().reading, position.is_key);
 }
 
-/// The expression at a position, if there is one that parses.
+/// Returns the expression at `position`, or `nullopt` for plain data and for syntax errors.
 inline std::optional<Expr> expression_at(const ValuePosition& position) {
   const TextRole role = role_at(position);
   if (role == TextRole::data || role == TextRole::provider) return std::nullopt;
