@@ -192,7 +192,7 @@ BOOST_AUTO_TEST_CASE(an_exception_changes_nothing) {
                      {"did you mean t.a?"}));
   BOOST_TEST(refuses(
       [&] { return doc.edit<Resource>("t.a", [](Resource& r) { r = Resource("t", "b"); }).size(); },
-      {"has other labels", "rename()"}));
+      {"changed its type or labels", "rename()"}));
   BOOST_TEST(same_document(doc, before));
 }
 
@@ -372,11 +372,12 @@ BOOST_AUTO_TEST_CASE(what_cannot_be_renamed_is_refused) {
                           const RenameOptions& options = {}) {
     return refusal([&] { return renamed(doc, from, to, options).size(); });
   };
-  BOOST_TEST(says(rename("t.a", "t.b"), {"cannot rename t.a to t.b", "one of that name, made at"}));
-  BOOST_TEST(says(rename("data.t.c", "data.t.d"), {"one of that name"}));
-  BOOST_TEST(says(rename("t.a", "u.a"), {"another type"}));
+  BOOST_TEST(
+      says(rename("t.a", "t.b"), {"cannot rename t.a to t.b", "already used by the block at"}));
+  BOOST_TEST(says(rename("data.t.c", "data.t.d"), {"name is already used"}));
+  BOOST_TEST(says(rename("t.a", "u.a"), {"type must stay the same"}));
   BOOST_TEST(says(rename("t.a", "var.a"), {"different kinds"}));
-  BOOST_TEST(says(rename("t.a", "t.1"), {"no identifier"}));
+  BOOST_TEST(says(rename("t.a", "t.1"), {"not a valid identifier"}));
   BOOST_TEST(says(rename("var.v", "var.count"), {"refuses"}));
   BOOST_TEST(says(rename("provider.p", "provider.p.r"), {"different kinds"}));
   BOOST_TEST(says(rename("provider.p.q", "provider.r.q"), {"only the alias"}));

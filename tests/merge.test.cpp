@@ -68,7 +68,7 @@ BOOST_AUTO_TEST_CASE(what_is_declared_twice_is_reported_and_not_added) {
       document_of(Variable("a"), Variable("b"), Provider("p").alias("q").set("x", 1));
   const std::vector<MergeConflict> conflicts = merge(all, more);
   BOOST_REQUIRE(conflicts.size() == 2U);
-  BOOST_TEST(conflicts[0].what == "variable \"a\"");
+  BOOST_TEST(conflicts[0].declaration == "variable \"a\"");
   BOOST_TEST(conflicts[0].address == "var.a");
   BOOST_TEST(conflicts[0].identical);
   BOOST_TEST(says(conflicts[1].message(), {"provider \"p\" with alias \"q\" is declared twice, at ",
@@ -86,11 +86,11 @@ BOOST_AUTO_TEST_CASE(locals_and_settings_lose_only_what_is_there) {
        merge(all, document_of(Locals({{"x", 3}}), Terraform().cloud(Cloud().organization("o")))))
     conflicts.push_back(conflict);
   BOOST_REQUIRE(conflicts.size() == 4U);
-  BOOST_TEST(conflicts[0].what == "locals value \"x\"");
+  BOOST_TEST(conflicts[0].declaration == "locals value \"x\"");
   BOOST_TEST(conflicts[0].identical);
-  BOOST_TEST(conflicts[1].what == "backend");
+  BOOST_TEST(conflicts[1].declaration == "backend");
   BOOST_TEST(conflicts[1].identical);
-  BOOST_TEST(conflicts[2].what == "locals value \"x\"");
+  BOOST_TEST(conflicts[2].declaration == "locals value \"x\"");
   BOOST_TEST(!conflicts[2].identical);
   BOOST_TEST(says(conflicts[3].message(), {"cloud, at ", "cannot be combined with backend, at "}));
   BOOST_TEST(text_of(all) == R"({"locals":[{"x":1},{"y":2}],"terraform":[{"backend":)"

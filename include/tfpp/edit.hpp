@@ -17,15 +17,19 @@
 #include <type_traits>
 #include <utility>
 
-/// Changing documents, built or loaded.
+/// The edit layer: modifies built or loaded documents in place.
 ///
 ///     doc.edit<Resource>("aws_instance.web", [](Resource& web) { web.set("monitoring", true); });
 ///     doc.rename("aws_instance.web", "aws_instance.frontend", {.moved = true});
 ///     doc.erase("var.unused");
 ///
-/// The order of blocks and comments stays, and so does what is not changed, byte for byte. Each
-/// function either does all that it is asked for or throws and leaves the document as it was.
-/// Views of a document are good until one of these is called.
+/// In: a document, an address (see <tfpp/access.hpp>) and a change. Out: the modified document,
+/// with its blocks and comments in the same order and everything else untouched. If a function
+/// throws, the document is unchanged. Every edit invalidates the document's views.
+///
+/// This layer knows nothing about source text; <tfpp/rewrite.hpp> preserves a file's formatting.
+///
+/// @see https://developer.hashicorp.com/terraform/language/modules/develop/refactoring
 namespace tfpp {
 inline namespace v1 {
 
@@ -33,19 +37,21 @@ namespace detail {
 struct EditHeader {};  // See base/included.hpp.
 }  // namespace detail
 
-/// Lets `edit` change the block at an address, as an object of class `B`: `Resource`, `Variable`,
-/// ..., a class derived from one of these, or `Block` for any. Its place in the file, the line that
-/// made it and where it was loaded from stay. Its type and labels must stay too.
+/// Calls `edit(B&)` to modify the block at `address`. `B` is a block class such as `Resource`, a
+/// class derived from one, or `Block` for any type.
 ///
 ///     doc.edit<Locals>("local.zones", [](Locals& all) { all.set("zones", List{"a", "b"}); });
 ///
-/// Linear in the size of the block on average, however many there are.
-/// @param edit must not touch the document
-/// @throws Error when nothing is at the address, when it is a block of another type, and when
-///   Terraform would refuse the changed block beside the others; and whatever `edit` throws.
+/// The block keeps its position and its source locations. Takes amortized time linear in the size
+/// of the block, regardless of the size of the document.
+///
+/// @param edit must not access the document or change the block's type or labels
+/// @throws Error if there is no such block, if its type does not match `B`, or if the result
+///   conflicts with another block. Exceptions from `edit` propagate.
 template <class B, class F, detail::Included>
 Document& Document::edit(std::string_view address, F&& edit) {
-  static_assert(std::invocable<F, B&>, "edit takes a function of the block: [](Resource& r) {...}");
+  static_assert(std::invocable<F, B&>,
+                "edit expects a function that takes the block: [](Resource& r) {...}");
   static_assert(!detail::takes_copy<std::remove_reference_t<F>, B>(),
                 "take the block by reference: [](Resource& r) {...}");
   detail::DocumentEditor editor(*this);
@@ -54,20 +60,25 @@ Document& Document::edit(std::string_view address, F&& edit) {
   auto block = BlockView(before).copy<B>();
   edit(block);
   if (!block.is_block()) {
-    detail::fail({detail::describe_with_place(before), " was moved from while it was edited"});
+    detail::fail({detail::describe_with_place(before),
+                  " was moved from during edit(); copy the block instead"});
   }
   if (!detail::same_labels(before, block.tape().data())) {
     detail::fail({detail::describe_with_place(before),
-                  " has other labels after it was edited; rename() changes its name and what "
-                  "refers to it, erase() and add() put another block in its place"});
+                  " changed its type or labels during edit(); use rename() to rename a block, or "
+                  "erase() and add() to replace it"});
   }
   editor.replace(entry, block);
   return *this;
 }
 
-/// Removes the block at an address; of `local.x` the one value, and its block with the last one.
-/// Linear in the size of the document: `erase_if` removes many at once.
-/// @throws Error when nothing is there. What refers to it stays: see `references_to`.
+/// Removes the block at `address`, but not the references to it (see `references_to`). Takes time
+/// linear in the size of the document, so prefer `erase_if` for many blocks.
+///
+///     doc.erase("output.ip");
+///     doc.erase("local.x");  // removes only x, and its block if that becomes empty
+///
+/// @throws Error if there is no such block.
 template <detail::Included>
 Document& Document::erase(std::string_view address) {
   using namespace detail;
@@ -82,12 +93,13 @@ Document& Document::erase(std::string_view address) {
     }
   }
   editor.rebuild([&](const char*, std::uint32_t id, Tape&) {
-    return id == entry ? DocumentEditor::Fate::goes : DocumentEditor::Fate::stays;
+    return id == entry ? DocumentEditor::Fate::dropped : DocumentEditor::Fate::kept;
   });
   return *this;
 }
 
-/// Removes all blocks for which `condition(BlockView)` holds; returns how many. Linear.
+/// Removes the blocks for which `condition(BlockView)` is true and returns their number. Takes
+/// linear time. Exceptions from `condition` propagate.
 ///
 ///     doc.erase_if([](const BlockView& block) { return block.type() == "output"; });
 template <class Condition, detail::Included>
@@ -95,29 +107,28 @@ std::size_t Document::erase_if(Condition&& condition) {
   using namespace detail;
   const std::size_t before = size();
   DocumentEditor(*this).rebuild([&](const char* block, std::uint32_t, Tape&) {
-    return condition(BlockView(block)) ? DocumentEditor::Fate::goes : DocumentEditor::Fate::stays;
+    return condition(BlockView(block)) ? DocumentEditor::Fate::dropped : DocumentEditor::Fate::kept;
   });
   return before - size();
 }
 
-/// Gives a block another name, and changes all references to it in this document: in expressions,
-/// templates, keys of objects and raw text, in `depends_on`, `provider`, `providers`,
-/// `replace_triggered_by`, and in `moved`, `import` and `removed` blocks. Variables of `for` and
-/// iterators of `dynamic` blocks with the same name are left alone.
+/// Renames a block, local value or provider alias and updates all references in this document.
 ///
 ///     doc.rename("aws_vpc.a", "aws_vpc.main", {.moved = true});
-///     doc.rename("var.env", "var.environment");
+///     doc.rename("var.env", "var.stage");  // "${var.env}-db" becomes "${var.stage}-db"
 ///     doc.rename("provider.aws.west", "provider.aws.us_west_2");
 ///
-/// Only the name itself is written anew; all other text stays byte for byte. References from other
-/// documents are not seen: callers of a module name its variables and outputs, tests its blocks.
-/// Linear.
-/// @throws Error when `from` is not there, when `to` is or cannot be its name, when they are of
-///   different types, and for the default configuration of a provider, which nobody names.
+/// This covers expressions, templates, object keys, raw strings, meta-arguments such as
+/// `depends_on` and `provider`, and `moved`, `import` and `removed` blocks. Only the name itself is
+/// replaced. A `for` variable or `dynamic` iterator with the same name is left alone. Other
+/// documents, such as the module's callers and tests, are not updated. Takes linear time.
+///
+/// @throws Error if `from` does not exist or is a default provider configuration, if `to` is taken
+///   or invalid, or if the addresses differ in more than the last name.
 template <detail::Included>
 Document& Document::rename(std::string_view from, std::string_view to,
                            const RenameOptions& options) {
-  detail::Renaming(*this, from, to, options).run();
+  detail::Renamer(*this, from, to, options).run();
   return *this;
 }
 template <detail::Included>
@@ -125,9 +136,12 @@ Document& Document::rename(std::string_view from, std::string_view to) {
   return rename(from, to, {});
 }
 
-/// Puts a block in the place of the one with its address, or adds it if there is none. Blocks that
-/// Terraform accepts several times (`moved`, `locals`, `terraform`) are always added.
-/// @throws Error as `add` does; nothing has changed then.
+/// Replaces the block that has the same address, or adds `block` if there is no such block.
+/// Unlabeled blocks such as `moved`, `locals` and `terraform` are always added.
+///
+///     doc.add_or_replace(Variable("env").description("The stage to deploy."));
+///
+/// @throws Error under the same conditions as `add`, except for a duplicate address.
 template <detail::AnyBlock B, detail::Included>
 Document& Document::add_or_replace(const B& block) {
   using grammar::Uniqueness;
@@ -143,9 +157,13 @@ Document& Document::add_or_replace(const B& block) {
   return add(block);
 }
 
-/// Moves the block at an address to the end of another document. Linear in the size of the first.
-/// @throws Error when nothing is there, and when Terraform would refuse it beside the blocks of the
-///   other document; neither has changed then.
+/// Moves a block or local value to the end of another document. Takes time linear in the size of
+/// `from`.
+///
+///     move_block(main, "output.ip", outputs);
+///
+/// @throws Error if there is no such block or if `to` rejects it. Both documents are then
+///   unchanged.
 inline void move_block(Document& from, std::string_view address, Document& to) {
   const BlockView block = from.at(address);
   if (&from == &to) return;

@@ -14,35 +14,41 @@
 #include <utility>
 #include <vector>
 
+/// Combines documents the way Terraform combines the files of a module. Provides `merge` for
+/// ordinary files and `apply_override` for override files.
+///
+/// @see https://developer.hashicorp.com/terraform/language/files
 namespace tfpp {
 inline namespace v1 {
 
-/// Something that two documents declare and a module may declare once.
+/// A declaration that `merge` skipped because the destination already has a conflicting one.
 struct MergeConflict {
-  /// `resource "aws_instance" "web"`, `locals value "x"`, `backend`
-  std::string what{};
-  /// What it cannot be combined with (`cloud`); empty if it is declared twice.
-  std::string beside{};
-  /// The address of the block that holds it, in the document that was to be merged in.
+  /// The skipped declaration, such as `resource "aws_instance" "web"` or `locals value "x"`.
+  std::string declaration{};
+  /// The declaration that excludes it, such as `cloud` for `backend`. Empty for a duplicate.
+  std::string conflicts_with{};
+  /// The address of the block that contains the declaration in the source document.
   std::string address{};
-  /// The lines that made the block which is there, and the one which was not added.
-  std::source_location there{};
-  std::source_location here{};
-  /// Both say the same, so nothing is lost.
+  /// The C++ source locations of the block that was kept and of the block that was skipped.
+  std::source_location existing{};
+  std::source_location incoming{};
+  /// Whether the two declarations are equal, in which case nothing was lost.
   bool identical = false;
 
-  /// In a sentence, with both places.
+  /// Describes the conflict in one sentence.
+  ///
+  ///     variable "env" is declared twice, at main.cpp:12 and at network.cpp:7
   [[nodiscard]] std::string message() const {
-    const std::string first = detail::to_text(there);
-    const std::string second = detail::to_text(here);
-    if (beside.empty())
-      return detail::joined({what, " is declared twice, at ", first, " and at ", second});
-    return detail::joined({what, ", at ", second, ", cannot be combined with ", beside, ", at ",
-                           first, "; Terraform takes only one of them"});
+    const std::string first = detail::to_text(existing);
+    const std::string second = detail::to_text(incoming);
+    if (conflicts_with.empty())
+      return detail::joined({declaration, " is declared twice, at ", first, " and at ", second});
+    return detail::joined({declaration, ", at ", second, ", cannot be combined with ",
+                           conflicts_with, ", at ", first, "; Terraform allows only one of them"});
   }
 };
 
-/// Its message.
+/// Prints `conflict.message()`.
 template <detail::TextStream Stream>
 Stream& operator<<(Stream& stream, const MergeConflict& conflict) {
   return detail::write_text(stream, conflict.message());
@@ -51,16 +57,16 @@ Stream& operator<<(Stream& stream, const MergeConflict& conflict) {
 namespace detail {
 
 /// Adds the blocks of one document to another.
-class Merging {
+class Merger {
  public:
-  explicit Merging(Document& into) noexcept : into_(into) {}
+  explicit Merger(Document& into) noexcept : into_(into) {}
 
   void add(const char* block) {
     const BodyStore store = BlockView(block).store();
     std::vector<MergeConflict> conflicts = conflicts_of(block, block);
     if (conflicts.empty()) return append(store);
     const grammar::BlockType& row = store.row();
-    // What merges with other blocks of its type loses only what is there already.
+    // Terraform combines blocks of these types, so skip only the conflicting items.
     const bool merges =
         row.uniqueness == grammar::Uniqueness::arguments || &row == &grammar::terraform_block;
     if (merges) {
@@ -92,14 +98,14 @@ class Merging {
   [[nodiscard]] std::vector<MergeConflict> conflicts() && { return std::move(found_); }
 
  private:
-  /// The conflicts of a block; `original` is where it comes from.
+  /// Returns the conflicts of `block`, attributed to `original`.
   [[nodiscard]] std::vector<MergeConflict> conflicts_of(const char* block,
                                                         const char* original) const {
     std::vector<MergeConflict> out;
     const char* base = into_.tape().data();
     DocumentAccess::declarations(std::as_const(into_))
         .check(into_.tree(), base, block, [&](const Collision& collision) {
-          // A block may declare the same thing twice by itself.
+          // A block can also conflict with itself.
           const bool is_own = collision.earlier == into_.tree().entries().size();
           const BlockView earlier(is_own ? block
                                          : base + into_.tree().entry(collision.earlier).block);
@@ -110,7 +116,7 @@ class Merging {
     return out;
   }
 
-  /// The conflicts that a block would have with this item alone.
+  /// Returns the conflicts that `block` would have if it contained only `item`.
   [[nodiscard]] std::vector<MergeConflict> item_conflicts(const BodyStore& block,
                                                           const char* item) const {
     const BodyStore single = with_items(block, [&](const char* other) { return other == item; });
@@ -119,7 +125,7 @@ class Merging {
     return conflicts_of(tape.data(), tape.data());
   }
 
-  /// Whether an earlier block says all that the later one does.
+  /// Returns whether `earlier` already contains everything that `later` declares.
   static bool same(const BlockView& earlier, const BlockView& later) {
     if (earlier.row().uniqueness != grammar::Uniqueness::arguments &&
         &earlier.row() != &grammar::terraform_block)
@@ -155,39 +161,39 @@ class Merging {
 
 }  // namespace detail
 
-/// Adds the blocks of `from` to `into`, in order, with their comments. What a module may declare
-/// once and `into` declares already is left out and reported: the whole block, or of `locals` and
-/// `terraform` the value or the nested block.
+/// Appends the blocks and comments of `from` to `into` and returns the conflicts.
 ///
 ///     for (const MergeConflict& conflict : merge(all, network))
 ///       if (!conflict.identical) std::cerr << conflict.message() << '\n';
 ///
-/// Both are files of one module; for override files see `apply_override`. Linear in the size of
-/// `from` on average.
-/// @throws Error when they are of different kinds, or hold values of variables.
+/// A block that conflicts with a declaration in `into` is skipped. In `locals` and `terraform`
+/// blocks, only the conflicting item is skipped. For override files, use `apply_override` instead.
+/// On average, takes time linear in the size of `from`.
+///
+/// @throws Error if the file kinds differ, or if the files contain values instead of blocks.
 [[nodiscard]] inline std::vector<MergeConflict> merge(Document& into, const Document& from) {
   using namespace detail;
   if (&into == &from) return merge(into, Document(from));
   if (into.kind() != from.kind() || holds_values(into.kind())) {
     fail({file_row(from.kind()).name, " cannot be merged into ", file_row(into.kind()).name,
-          "; both must be files with blocks, and of one kind"});
+          "; merging requires two files of the same kind that contain blocks"});
   }
-  Merging merging(into);
-  merging.add_header(from);
+  Merger merger(into);
+  merger.add_header(from);
   const BlockTree& tree = from.tree();
   const char* base = from.tape().data();
   std::uint32_t comment = tree.root().first_child;
   const auto add_comments_before = [&](std::uint32_t end) {
     for (; comment < end; comment = tree.node(comment).next_sibling)
-      if (tree.node(comment).is_comment) merging.add_comment(base + tree.node(comment).key);
+      if (tree.node(comment).is_comment) merger.add_comment(base + tree.node(comment).key);
   };
   for (const BlockTree::Entry& entry : tree.entries()) {
     const std::string_view type = text_of(type_of_block(base + entry.block));
     add_comments_before(tree.find_child(base, 0, detail::text::hash(type), type));
-    merging.add(base + entry.block);
+    merger.add(base + entry.block);
   }
   add_comments_before(BlockTree::none);
-  return std::move(merging).conflicts();
+  return std::move(merger).conflicts();
 }
 
 }  // namespace v1

@@ -62,13 +62,13 @@ BOOST_AUTO_TEST_CASE(refuses_paths_that_lead_nowhere) {
   Resource web = thing().set("e", var("x")).set("l", List{1}).block("b", {{"a", 1}});
   const std::string before = items(web);
   BOOST_TEST(message_of([&] { web.set_in("e.a", 1); }) ==
-             "cannot set e.a: expected an object on the way, but found an expression");
+             "cannot set e.a: expected an object along the path, but found an expression");
   BOOST_TEST(message_of([&] { web.set_in("l[1]", 1); }) ==
              "cannot set l[1]: the list has no element [1]");
   BOOST_TEST(message_of([&] { web.set_in("l.a", 1); }) ==
-             "cannot set l.a: expected an object on the way, but found a list");
+             "cannot set l.a: expected an object along the path, but found a list");
   BOOST_TEST(message_of([&] { web.set_in("no[0]", 1); }) ==
-             "cannot set no[0]: expected a list on the way, but found nothing");
+             "cannot set no[0]: expected a list along the path, but found nothing");
   BOOST_TEST(message_of([&] { web.set_in("b.a", 1); }).find("edit_blocks(\"b\"") !=
              std::string::npos);
   BOOST_TEST(!message_of([&] { web.set_in("", 1); }).empty());

@@ -13,13 +13,14 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Changes the blocks of a document. The order of blocks and comments stays, and the origin of
-/// blocks.
+/// Replaces and removes the top-level blocks of a document. It preserves the order of blocks and
+/// comments, and each block's origin in the loaded text.
 class DocumentEditor {
  public:
   explicit DocumentEditor(Document& document) noexcept : document_(document) {}
 
-  /// The entry of the block at an address. @throws Error when there is none.
+  /// Returns the tree entry of the block at `address`.
+  /// @throws Error if there is no such block.
   [[nodiscard]] std::uint32_t entry_at(std::string_view address) const {
     const BlockFinder finder(document_);
     const std::uint32_t entry = finder.find(BlockAddress::parse(address));
@@ -31,9 +32,10 @@ class DocumentEditor {
     return document_.tape().at(document_.tree().entry(entry).block);
   }
 
-  /// Puts a block with the same type and labels in the place of another. Amortised constant time,
-  /// plus the size of both. @throws Error when Terraform would refuse it in such a file or beside
-  /// the others; nothing has changed then.
+  /// Replaces a block with another that has the same type and labels. Takes amortized time linear
+  /// in the size of the two blocks.
+  /// @throws Error if the block is not allowed in this file kind or conflicts with another block.
+  ///   The document is then unchanged.
   void replace(std::uint32_t entry, const BodyStore& block) {
     const grammar::BlockType& row = top_level_row(document_.kind(), block);
     Tape& tape = DocumentAccess::tape(document_);
@@ -54,15 +56,15 @@ class DocumentEditor {
     std::size_t& unused = DocumentAccess::unused(document_);
     unused += static_cast<std::size_t>(after_item(tape.at(before)) - tape.at(before));
     if (unused > tape.size() / 2)
-      rebuild([](const char*, std::uint32_t, Tape&) { return Fate::stays; });
+      rebuild([](const char*, std::uint32_t, Tape&) { return Fate::kept; });
   }
 
-  /// What becomes of a block.
-  enum class Fate : std::uint8_t { stays, goes, was_rewritten };
+  /// The decision about one block during `rebuild`.
+  enum class Fate : std::uint8_t { kept, dropped, rewritten };
 
-  /// Makes the document anew of what `decide(block, entry, tape)` says of each block: that it stays
-  /// or goes, or that it was appended to the tape in another form. Linear. Nothing has changed if
-  /// it throws.
+  /// Rebuilds the document in linear time. For each block, `decide(block, entry, tape)` either
+  /// keeps it, drops it or appends a rewritten copy to `tape`. If `decide` throws, the document is
+  /// unchanged.
   template <class Decide>
   void rebuild(const Decide& decide) {
     Tape tape;
@@ -74,21 +76,21 @@ class DocumentEditor {
         append_item(tape, document_.tape().at(old.node(comment).key));
     };
     for (std::uint32_t id = 0; id < old.entries().size(); ++id) {
-      // Nodes at the root have their numbers in the order of the file.
+      // The children of the root are numbered in file order.
       append_comments(group_of(block(id)));
       const Fate fate = decide(block(id), id, tape);
-      if (fate == Fate::stays) append_item(tape, block(id));
-      if (fate != Fate::goes) origins.push_back(old.entry(id).origin);
+      if (fate == Fate::kept) append_item(tape, block(id));
+      if (fate != Fate::dropped) origins.push_back(old.entry(id).origin);
     }
     append_comments(BlockTree::none);
     enter_all(tape, origins);
   }
 
-  /// Appends a copy of a block as a document holds it.
+  /// Appends a copy of a block in the form that a document stores.
   static void append_block(Tape& tape, const BodyStore& block) {
     append_top_level(tape, block, block.row());
   }
-  /// The block from `at` to the end of the tape is complete.
+  /// Records the size of the block that extends from `at` to the end of the tape.
   static void finish_block(Tape& tape, std::size_t at) {
     Node node = read_node(tape.at(at));
     node.size = node_size(tape.size() - at - sizeof node);
@@ -102,7 +104,7 @@ class DocumentEditor {
     return id;
   }
 
-  /// The node of a block's type.
+  /// Returns the tree node that groups the blocks of this block's type.
   [[nodiscard]] std::uint32_t group_of(const char* block) const {
     const std::string_view type = text_of(type_of_block(block));
     return document_.tree().find_child(document_.tape().data(), 0, text::hash(type), type);
@@ -112,7 +114,7 @@ class DocumentEditor {
     tape.append(item, static_cast<std::size_t>(after_item(item) - item));
   }
 
-  /// Makes the blocks and comments of a tape those of the document.
+  /// Indexes the blocks and comments on `tape` and moves them into the document.
   void enter_all(Tape& tape, const PlainArray<std::uint32_t>& origins) {
     BlockTree tree;
     Declarations declarations;

@@ -6,12 +6,12 @@
 #include <cstddef>
 #include <string_view>
 
-/// Blocks with some of their items left out.
+/// Copies a block without some of its items.
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// The block with those items for which `keep(item)` holds. Linear.
+/// Returns a copy of `block` with only the items for which `keep(item)` is true.
 template <class Keep>
 BodyStore with_items(const BodyStore& block, const Keep& keep) {
   Tape tape;
@@ -23,7 +23,7 @@ BodyStore with_items(const BodyStore& block, const Keep& keep) {
   return block.with_items_of(tape);
 }
 
-/// The block without its nested blocks of a type.
+/// Returns a copy of `block` without its nested blocks of one type.
 inline BodyStore without_blocks(const BodyStore& block, std::string_view type) {
   return with_items(block, [&](const char* item) { return !is_block_of(item, type); });
 }

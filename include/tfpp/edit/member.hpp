@@ -11,20 +11,20 @@
 #include <string_view>
 #include <vector>
 
-/// Changing one member of an argument that is an object.
+/// Defines `set_in`, which changes a value nested inside an argument.
 namespace tfpp {
 inline namespace v1 {
 
 namespace detail {
 
-/// Puts a value at a path within another value.
+/// Copies a value and replaces the part that a path selects.
 class MemberSetter {
  public:
   MemberSetter(std::string_view path, const std::vector<PathStep>& steps, const ValueView& value)
       : path_(path), steps_(steps), value_(value) {}
 
-  /// What becomes of the value that the first `depth` steps lead to. Linear in its size.
-  /// @throws Error where a step leads nowhere.
+  /// Returns the updated copy of `before`, the value selected by the first `depth` steps.
+  /// @throws Error if the remaining steps cannot be followed.
   [[nodiscard]] Value apply(const ValueReader& before, std::size_t depth) const {
     const PathStep& step = steps_[depth];
     return step.is_index ? Value(with_element(before, depth)) : Value(with_member(before, depth));
@@ -69,7 +69,7 @@ class MemberSetter {
   }
 
   [[noreturn]] void fail_kind(std::string_view expected, const ValueReader& found) const {
-    fail({"cannot set ", path_, ": expected ", expected, " on the way, but found ",
+    fail({"cannot set ", path_, ": expected ", expected, " along the path, but found ",
           found ? name_of(found.kind()) : "nothing"});
   }
 
@@ -78,7 +78,7 @@ class MemberSetter {
   const ValueView& value_;
 };
 
-/// The value of an argument after the change of what is within it.
+/// Returns the new value of the argument that `path` starts with.
 inline Value with_value_at(const BodyStore& body, std::string_view path,
                            const std::vector<PathStep>& steps, const ValueView& value) {
   const std::string& name = steps.front().name;
@@ -92,14 +92,16 @@ inline Value with_value_at(const BodyStore& body, std::string_view path,
 
 }  // namespace detail
 
-/// Sets one member of an argument that is an object, or one element of a list, and leaves the
-/// others as they are. Objects that are not there yet are made; an empty optional removes the
-/// member. Linear in the size of the argument.
+/// Sets one object member or list element inside an argument and keeps the rest. Missing objects
+/// along the path are created. An empty optional removes the member or element. Takes time linear
+/// in the size of the argument.
 ///
-///     r.set_in("tags.Name", "web").set_in("rule[0].ports", List{80}).set_in("tags[\"a.b\"]", 1);
+///     r.set_in("tags.Name", "web");      // "tags": {"Name": "web"}
+///     r.set_in("tags[\"a.b\"]", 1);      // "tags": {"Name": "web", "a.b": 1}
+///     r.set_in("rule[0].ports", List{80});
 ///
-/// @throws Error when the path cannot be followed: through an expression, a nested block, or an
-///   element that the list does not have.
+/// @throws Error if the path is malformed, or leads through an expression, a nested block or a
+///   missing list element.
 template <class Derived>
 template <detail::Included>
 Derived& FluentBody<Derived>::set_in(std::string_view path, const ValueView& value) {

@@ -11,13 +11,13 @@
 #include <utility>
 #include <vector>
 
-/// Changing the nested blocks of a block, whether it was built or loaded.
+/// Defines `erase_blocks` and `edit_blocks`, which work on both built and loaded nested blocks.
 namespace tfpp {
 inline namespace v1 {
 
 namespace detail {
 
-/// A list of the objects that stand for bodies in JSON.
+/// Emits bodies as a list of JSON objects.
 struct BodyObjects {
   const std::vector<Body>& bodies;
   friend void emit_value(ValueSink& sink, const BodyObjects& list) {
@@ -27,7 +27,7 @@ struct BodyObjects {
   }
 };
 
-/// The block with each nested block of a type as `edit` leaves it.
+/// Returns a copy of `block` with `edit` applied to each nested block of one type.
 template <class F>
 BodyStore with_edited_blocks(const BodyStore& block, std::string_view type, const F& edit) {
   Tape tape;
@@ -49,7 +49,7 @@ BodyStore with_edited_blocks(const BodyStore& block, std::string_view type, cons
   return block.with_items_of(tape);
 }
 
-/// Lets `edit` change the bodies that an argument stands for.
+/// Applies `edit` to each body that an argument represents.
 template <class F>
 void edit_bodies(BodyStore& block, std::string_view name, const F& edit) {
   const ValueReader value = block.get(name);
@@ -63,8 +63,8 @@ void edit_bodies(BodyStore& block, std::string_view name, const F& edit) {
   }
 }
 
-/// Whether an argument is what `BlockView::blocks` takes for blocks.
-inline bool stands_for_blocks(const BodyStore& block, std::string_view name) {
+/// Returns whether `BlockView::blocks` reads the argument as nested blocks.
+inline bool represents_blocks(const BodyStore& block, std::string_view name) {
   if (!block.get(name)) return false;
   for (const BlockView& found : block.blocks(name))
     if (found.node() == nullptr) return true;
@@ -73,32 +73,33 @@ inline bool stands_for_blocks(const BodyStore& block, std::string_view name) {
 
 }  // namespace detail
 
-/// Removes the nested blocks of a type, with an argument that stands for such blocks in a loaded
-/// document (see `BlockView::blocks`). Linear.
+/// Removes any nested blocks of one type, including those that a loaded document stores as an
+/// argument (see `BlockView::blocks`). Takes linear time.
 ///
 ///     doc.edit<Resource>("aws_instance.web", [](Resource& r) { r.erase_blocks("timeouts"); });
 template <class Derived>
 template <detail::Included>
 Derived& FluentBody<Derived>::erase_blocks(std::string_view type) {
-  if (detail::stands_for_blocks(*this, type)) BodyStore::erase(Name(type));
+  if (detail::represents_blocks(*this, type)) BodyStore::erase(Name(type));
   static_cast<BodyStore&>(*this) = detail::without_blocks(*this, type);
   return self();
 }
 
-/// Lets `edit(Body&)` change each nested block of a type, also those that an argument stands for in
-/// a loaded document. Their places, labels and lines stay. Linear.
+/// Calls `edit(Body&)` for each nested block of one type, including those that a loaded document
+/// stores as an argument. The blocks keep their positions, labels and source locations. Takes
+/// linear time.
 ///
 ///     r.edit_blocks("ebs_block_device", [](Body& disk) { disk.set("encrypted", true); });
 ///
-/// @throws Error when the grammar refuses what became of a block, and whatever `edit` throws; the
-///   block is as it was then.
+/// @throws Error if an edited block is invalid. Exceptions from `edit` propagate. In both cases the
+///   enclosing block is unchanged.
 template <class Derived>
 template <detail::BodyFunction F, detail::Included>
 Derived& FluentBody<Derived>::edit_blocks(std::string_view type, const F& edit) {
   static_assert(!detail::takes_copy<F, Body>(),
                 "take the body by reference: [](Body& body) { ... }");
   detail::BodyStore edited = detail::with_edited_blocks(*this, type, edit);
-  if (detail::stands_for_blocks(edited, type)) detail::edit_bodies(edited, type, edit);
+  if (detail::represents_blocks(edited, type)) detail::edit_bodies(edited, type, edit);
   static_cast<BodyStore&>(*this) = std::move(edited);
   return self();
 }

@@ -76,9 +76,9 @@ class OverriddenBody {
     const auto stays = [&](const char* item) {
       const Node node = read_node(item);
       if (node.tag == Tag::block) return !is_open(item) || type_made(item) != type;
-      const bool stands_for_blocks = argument_too && node.tag == Tag::argument &&
+      const bool represents_blocks = argument_too && node.tag == Tag::argument &&
                                      text_of(item, node) == type && !is_listed(type);
-      return !stands_for_blocks;
+      return !represents_blocks;
     };
     body_ = with_items(body_, stays);
     if (escape_.is_block()) escape_ = with_items(escape_, stays);

@@ -15,26 +15,27 @@
 #include <utility>
 #include <vector>
 
+/// Implements `Document::rename`.
 namespace tfpp {
 inline namespace v1 {
 
-/// How `Document::rename` renames.
+/// Options for `Document::rename`.
 struct RenameOptions {
-  /// Adds a `moved` block, so that Terraform moves the objects that exist to the new address
-  /// instead of replacing them. For resources and modules. `moved` blocks that are there stay as
-  /// they are then: the new one goes on from them.
+  /// Whether to add a `moved` block, so that Terraform keeps the existing objects instead of
+  /// replacing them. Valid only for resources and modules. Existing `moved` blocks are then left
+  /// unchanged, and the new block extends their chain.
   bool moved = false;
-  /// The C++ line that the `moved` block is said to come from.
+  /// The C++ source location to record for the `moved` block.
   std::source_location where = std::source_location::current();
 };
 
 namespace detail {
 
-/// One renaming in one document.
-class Renaming {
+/// Validates and performs a single rename.
+class Renamer {
  public:
-  Renaming(Document& document, std::string_view from, std::string_view to,
-           const RenameOptions& options)
+  Renamer(Document& document, std::string_view from, std::string_view to,
+          const RenameOptions& options)
       : document_(document),
         from_text_(from),
         to_text_(to),
@@ -53,7 +54,7 @@ class Renaming {
       return replacement(text, role, names);
     };
     editor.rebuild([&](const char* block, std::uint32_t entry, Tape& tape) {
-      if (entry != entry_ && !may_mention(block)) return DocumentEditor::Fate::stays;
+      if (entry != entry_ && !may_mention(block)) return DocumentEditor::Fate::kept;
       const std::size_t at = tape.size();
       NewNames names;
       if (entry == entry_) {
@@ -65,7 +66,7 @@ class Renaming {
       }
       BlockRewriter(tape, replace).write(block, names);
       if (entry == entry_ && !from_.identity.empty()) set_alias(tape, at);
-      return DocumentEditor::Fate::was_rewritten;
+      return DocumentEditor::Fate::rewritten;
     });
     if (options_.moved) document_.add(Moved(from_text_, to_text_, options_.where));
   }
@@ -73,43 +74,43 @@ class Renaming {
  private:
   void check() const {
     const BlockFinder finder(document_);
-    const auto refuse = [&](std::initializer_list<std::string_view> reason) {
+    const auto reject = [&](std::initializer_list<std::string_view> reason) {
       fail({"cannot rename ", from_text_, " to ", to_text_, ": ", joined(reason)});
     };
     const bool same_kind = from_.type == to_.type && from_.labels.size() == to_.labels.size() &&
                            from_.local.has_value() == to_.local.has_value() &&
                            from_.identity.empty() == to_.identity.empty();
     const bool is_provider = from_.type == "provider";
-    // All but the last name stay.
+    // Only the last name may change.
     const std::size_t fixed = from_.local   ? 0
                               : is_provider ? from_.labels.size()
                                             : from_.labels.size() - 1;
-    if (from_.labels.empty() && !from_.local) refuse({"such blocks have no name"});
-    if (!same_kind) refuse({"they are of different kinds"});
+    if (from_.labels.empty() && !from_.local) reject({"blocks of this type have no name"});
+    if (!same_kind) reject({"the addresses name different kinds of objects"});
     for (std::size_t i = 0; i < fixed; ++i) {
       if (from_.labels[i] == to_.labels[i]) continue;
-      refuse({is_provider ? "a provider's local name stands for its source; only the alias of a "
+      reject({is_provider ? "a provider's local name determines its source; only the alias of a "
                             "configuration can be renamed"
-                          : "a block of another type is another object"});
+                          : "the type must stay the same; only the name can change"});
     }
     if (is_provider && from_.identity.empty())
-      refuse({"what uses the default configuration does not name it; only aliases can be renamed"});
+      reject({"the default configuration is used implicitly; only aliases can be renamed"});
     const std::string_view name = last_name(to_);
-    if (!text::is_identifier(name)) refuse({"\"", name, "\" is no identifier"});
+    if (!text::is_identifier(name)) reject({"\"", name, "\" is not a valid identifier"});
     const char* block = finder.block(entry_);
     if (!from_.local && from_.identity.empty())
       check_labels(*read_head(block).row, from_.type, {new_labels_.data(), new_labels_.size()});
-    std::uint32_t there = finder.find(to_);
-    // Data sources of checks are declared in them.
-    if (there == BlockTree::none && from_.type == "data")
-      there = DocumentAccess::declarations(document_).find(
+    std::uint32_t existing = finder.find(to_);
+    // The name may also be taken by a data source inside a `check` block.
+    if (existing == BlockTree::none && from_.type == "data")
+      existing = DocumentAccess::declarations(document_).find(
           joined({"data \"", to_.labels[0], "\" \"", to_.labels[1], "\""}));
-    if (there != BlockTree::none && from_text_ != to_text_) {
-      refuse(
-          {"there is one of that name, made at ", to_text(read_head(finder.block(there)).where)});
+    if (existing != BlockTree::none && from_text_ != to_text_) {
+      reject({"that name is already used by the block at ",
+              to_text(read_head(finder.block(existing)).where)});
     }
     if (options_.moved && from_.type != "resource" && from_.type != "module")
-      refuse({"Terraform moves resources and modules only; leave out RenameOptions::moved"});
+      reject({"moved blocks apply to resources and modules only; do not set RenameOptions::moved"});
   }
 
   static std::string_view last_name(const BlockAddress& address) noexcept {
@@ -117,7 +118,7 @@ class Renaming {
     return address.identity.empty() ? address.labels.back() : address.identity;
   }
 
-  /// Whether the old name stands anywhere in a block; most blocks need no closer look.
+  /// Returns whether the old name occurs in the block's bytes. This avoids parsing most blocks.
   [[nodiscard]] bool may_mention(const char* block) const {
     const grammar::BlockType* row = read_head(block).row;
     if (options_.moved && row == &grammar::moved_block) return false;
@@ -147,7 +148,7 @@ class Renaming {
     return out.append(text.substr(done));
   }
 
-  /// Gives the provider configuration at the end of the tape its new alias.
+  /// Sets the new alias on the provider configuration at the end of the tape.
   void set_alias(Tape& tape, std::size_t at) const {
     BodyStore provider = BodyStore::copy_of(tape.at(at), tape.at(tape.size()));
     provider.set("alias", to_.identity);

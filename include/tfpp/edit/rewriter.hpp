@@ -12,34 +12,35 @@
 #include <string_view>
 #include <vector>
 
+/// Copies blocks while replacing names and references in them.
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// What else becomes of a block on its way.
+/// The names to replace while a block is copied.
 struct NewNames {
-  /// Its labels, unless null.
+  /// The new labels, or null to keep the labels.
   const std::vector<std::string_view>* labels = nullptr;
-  /// The name of one of its own arguments, and the new one.
+  /// The old and new name of one of the block's direct arguments.
   std::string_view argument{};
   std::string_view new_argument{};
 };
 
-/// Copies blocks to another tape with some of their texts replaced. Whatever is not replaced is
-/// copied byte for byte.
+/// Copies blocks to another tape and replaces some of their strings and expressions. Everything
+/// else is copied byte for byte.
 ///
-/// `replace(text, role, names)` gives the new text of a text or expression node, or
-/// nothing; `names` are those that the `dynamic` blocks around it define.
+/// `replace(text, role, names)` returns a node's new text, or `nullopt` to keep it. `names` lists
+/// the iterators of the enclosing `dynamic` blocks.
 template <class Replace>
 class BlockRewriter {
  public:
   BlockRewriter(Tape& tape, const Replace& replace) : tape_(tape), replace_(replace) {}
 
-  /// Copies a block.
+  /// Appends the rewritten copy of `block` to the tape.
   void write(const char* block, const NewNames& names = {}) {
     const std::size_t at = tape_.size();
     write_head(block, names.labels);
-    std::size_t before = 0;  // the block before, if there is one
+    std::size_t before = 0;  // offset of the previous nested block, or 0
     const char* end = after_item(block);
     for (const char* item = block + read_head(block).items; item != end; item = after_item(item)) {
       const std::size_t place = tape_.size();

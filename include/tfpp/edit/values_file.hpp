@@ -14,41 +14,49 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// A file of names and literal values, without blocks: what `VariableValues` and `BackendConfig`
-/// share. `Kind` is the kind of the file.
+/// The base of `VariableValues` and `BackendConfig`: a file of named literal values without blocks.
+/// @see
+///   https://developer.hashicorp.com/terraform/language/values/variables#variable-definitions-tfvars-files
 template <class Derived, FileKind Kind>
 class ValuesFile : public Document {
  public:
-  /// Sets a value; one that is set already keeps its place. An empty optional removes it. Constant
-  /// time on average, plus the size of the value.
-  /// @throws Error unless `name` is an identifier, and for text that is not UTF-8, duplicate keys,
-  ///   NaN and infinity.
+  /// Sets a value. An existing value keeps its position, and an empty optional removes it. On
+  /// average, takes time linear in the size of the value.
+  ///
+  ///     values.set("region", "eu-west-1");  // "region": "eu-west-1"
+  ///
+  /// @throws Error if `name` is not an identifier, or if the value contains invalid UTF-8,
+  ///   duplicate keys, NaN or infinity.
   Derived& set(const Name& name, const LiteralView& value) TFPP_LIFETIMEBOUND {
     if (value.is_absent()) return erase(name);
     DocumentAccess::header(*this).set(name, Literal(value));
     return derived();
   }
-  /// Removes a value, if it is set.
+  /// Removes a value. Does nothing if it is not set.
   Derived& erase(const Name& name) TFPP_LIFETIMEBOUND {
     DocumentAccess::header(*this).erase(name);
     return derived();
   }
-  /// Adds a comment about the whole file; it is written at the top as `"//"`.
+  /// Adds a comment at the top of the file.
+  ///
+  ///     values.comment("Generated.");  // "//": "Generated."
   Derived& comment(std::string_view text) TFPP_LIFETIMEBOUND {
     Document::comment(text);
     return derived();
   }
 
-  /// The value of that name; one that does not exist if it is not set.
+  /// Returns a value, or an absent reader if it is not set.
+  ///
+  ///     values.get("region").as_string();  // "eu-west-1"
   [[nodiscard]] ValueReader get(std::string_view name) const {
     return DocumentAccess::header(*this).get(name);
   }
-  /// All values, in order.
+  /// Returns all names and values in order.
   [[nodiscard]] std::vector<ArgumentView> values() const {
     return DocumentAccess::header(*this).arguments();
   }
 
-  /// Such files have no blocks.
+  /// Deleted, because these files cannot contain blocks.
   template <class... Blocks>
   Derived& add(const Blocks&... blocks) = delete;
 

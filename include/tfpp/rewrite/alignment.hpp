@@ -5,20 +5,20 @@
 #include <cstdint>
 #include <vector>
 
-/// Which parts of a sequence became which parts of a changed one.
+/// Matches the elements of a changed sequence with those of the original.
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// For each part of the changed sequence the number of the part that it was, or `unmatched`.
+/// For each element of the changed sequence, its index in the original or `unmatched`.
 using Matches = std::vector<std::uint32_t>;
 inline constexpr std::uint32_t unmatched = UINT32_MAX;
 
-/// Matches what is the same at the beginning and the end and, unless that is too dear, in between;
-/// then pairs what is left between two matches, part by part.
+/// Aligns two sequences. It matches their common prefix and suffix, then the longest common
+/// subsequence of the middle if that is short enough, and finally pairs the rest by position.
 class Alignment {
  public:
-  /// @param same(i, j) whether part `i` of `before` and part `j` of `after` are the same
+  /// Aligns sequences of lengths `before` and `after`. `same(i, j)` compares their elements.
   template <class Same>
   static Matches align(std::size_t before, std::size_t after, const Same& same) {
     Matches matches(after, unmatched);
@@ -35,16 +35,15 @@ class Alignment {
     const std::size_t rows = before - first;
     const std::size_t columns = after - first;
     if (rows > 1 || columns > 1) {
-      if (rows * columns <= most_compared) match_longest(matches, first, rows, columns, same);
+      if (rows * columns <= max_comparisons) match_longest(matches, first, rows, columns, same);
     }
     pair_rest(matches, first, before, after);
     return matches;
   }
 
-  /// For each part of the changed sequence whether it may stay where it was when as many as
-  /// possible do; parts without a match do not.
+  /// Marks the largest set of matched elements that are still in their original order.
   static std::vector<bool> staying(const Matches& matches) {
-    // The longest increasing subsequence: `tails[n]` ends the best one of n + 1 parts so far.
+    // Longest increasing subsequence: `tails[n]` ends the best subsequence of length n + 1 so far.
     std::vector<std::size_t> tails;
     std::vector<std::size_t> before(matches.size(), matches.size());
     for (std::size_t at = 0; at < matches.size(); ++at) {
@@ -73,8 +72,8 @@ class Alignment {
   }
 
  private:
-  /// Longer sequences are not compared part with part.
-  static constexpr std::size_t most_compared = std::size_t{1} << 14U;
+  /// The limit on the size of the quadratic table in `match_longest`.
+  static constexpr std::size_t max_comparisons = std::size_t{1} << 14U;
 
   template <class Same>
   static void match_longest(Matches& matches, std::size_t first, std::size_t rows,

@@ -17,13 +17,13 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Puts new blocks of a body into its text: beside the block with which they have the most of type
-/// and labels in common.
+/// Inserts new blocks into the text of a body. A block's keys are its type and labels. Each new
+/// block goes next to the existing block with which it shares the most leading keys.
 class BlockInsertion {
  public:
   using Id = JsonLayout::Id;
 
-  /// @param after what has no match is new
+  /// @param after the body's current items; the unmatched items are new
   BlockInsertion(const JsonLayout& layout, JsonEditor& editor, const std::vector<ItemPlace>& before,
                  const std::vector<ChangedItem>& after)
       : layout_(layout), editor_(editor), before_(before), after_(after) {
@@ -35,33 +35,33 @@ class BlockInsertion {
     }
   }
 
-  /// The item is not new.
+  /// Advances past an existing item, which becomes a possible neighbor for later blocks.
   void pass(std::uint32_t j) {
     if (is_block(j)) note(last_, j, false);
   }
 
-  /// Inserts a new block, with those that belong together with it. Where nothing has its type,
-  /// returns the JSON of a property, or else an empty string.
+  /// Inserts a new block together with the rest of its group, and returns an empty string. If no
+  /// existing block has its type, returns a JSON property for the caller to insert instead.
   std::string insert(std::uint32_t j) {
     const int common = common_keys(j);
     if (common == keys(j)) {
-      insert_beside({j}, find_neighbour(j, common));
+      insert_next_to({j}, find_neighbor(j, common));
       return {};
     }
     const std::vector<std::uint32_t> group = std::exchange(groups_[group_of(j)], {});
     if (group.empty()) return {};
     if (common == 0) return written(group, 0);
-    insert_beside(group, find_neighbour(j, common));
+    insert_next_to(group, find_neighbor(j, common));
     return {};
   }
 
  private:
   using Paths = std::unordered_map<std::string, std::uint32_t>;
 
-  struct Neighbour {
+  struct Neighbor {
     bool is_found = false;
-    /// It stands behind the new block.
-    bool is_behind = false;
+    /// Whether the neighbor comes after the new block.
+    bool follows = false;
     std::uint32_t number = 0;
   };
 
@@ -76,7 +76,8 @@ class BlockInsertion {
     return read_head(block(j)).row->ordered;
   }
   [[nodiscard]] int labels(std::uint32_t j) const noexcept { return read_node(block(j)).aux; }
-  /// How many keys tell where a block may stand. Of ordered ones the type alone.
+  /// Returns the number of keys that determine a block's position. Ordered blocks use only the
+  /// type.
   [[nodiscard]] int keys(std::uint32_t j) const noexcept {
     return is_ordered(j) ? 1 : labels(j) + 1;
   }
@@ -88,19 +89,19 @@ class BlockInsertion {
     }
   }
 
-  /// How many keys of a block some block has that stays.
+  /// Returns the largest number of leading keys that a block shares with an existing block.
   [[nodiscard]] int common_keys(std::uint32_t j) const {
     int count = keys(j);
     while (count > 0 && !first_.contains(matching_key(block(j), count - 1))) --count;
     return count;
   }
-  /// New blocks with the same key are written together.
+  /// Returns a string that is the same for new blocks that must be written together.
   [[nodiscard]] std::string group_of(std::uint32_t j) const {
     const int common = common_keys(j);
     return matching_key(block(j), common < labels(j) ? common : labels(j));
   }
 
-  [[nodiscard]] Neighbour find_neighbour(std::uint32_t j, int common) const {
+  [[nodiscard]] Neighbor find_neighbor(std::uint32_t j, int common) const {
     const std::string path = matching_key(block(j), common - 1);
     if (const auto last = last_.find(path); last != last_.end()) return {true, false, last->second};
     if (const auto first = first_.find(path); first != first_.end())
@@ -111,7 +112,7 @@ class BlockInsertion {
   [[nodiscard]] std::string written(const std::vector<std::uint32_t>& group, int level) const {
     PlainArray<const char*> blocks;
     for (const std::uint32_t j : group) blocks.push_back(block(j));
-    // Those with the same labels together.
+    // Make blocks with the same labels adjacent.
     if (!is_ordered(group.front())) {
       std::unordered_map<std::string_view, std::size_t> seen;
       for (int label = labels(group.front()); label > level; --label) {
@@ -127,43 +128,43 @@ class BlockInsertion {
     return PieceWriter::blocks(blocks.begin(), blocks.end(), level);
   }
 
-  void insert_beside(const std::vector<std::uint32_t>& group, const Neighbour& neighbour) {
+  void insert_next_to(const std::vector<std::uint32_t>& group, const Neighbor& neighbor) {
     const std::uint32_t j = group.front();
-    const Id body = before_[after_[neighbour.number].match].value;
+    const Id body = before_[after_[neighbor.number].match].value;
     int level = 0;
-    while (level <= labels(j) && has_same_key(j, neighbour.number, level)) ++level;
-    // Behind what was put here before.
+    while (level <= labels(j) && has_same_key(j, neighbor.number, level)) ++level;
+    // Nesting deeper than an earlier insertion here would put this block ahead of it.
     if (is_ordered(j))
-      level = lower(levels_.try_emplace(neighbour.number, level).first->second, level);
-    if (level > labels(j)) return insert_elements(group, body, neighbour.is_behind);
+      level = lower(levels_.try_emplace(neighbor.number, level).first->second, level);
+    if (level > labels(j)) return insert_elements(group, body, neighbor.follows);
     const Id member = member_of_block(layout_, body, labels(j), level);
     const Id object = layout_.parent(member);
     const bool is_at_edge =
-        (neighbour.is_behind ? layout_.previous(member) : layout_.next(member)) == JsonLayout::none;
-    // A label that comes again is lost on other readers of JSON.
+        (neighbor.follows ? layout_.previous(member) : layout_.next(member)) == JsonLayout::none;
+    // Avoid duplicate keys, because other JSON parsers drop them.
     const bool repeats = is_ordered(j) && is_at_edge && has_member(object, j, level);
     const bool is_element = layout_.is_array(layout_.parent(object));
     std::string text = written(group, level);
     if (is_element && (repeats || editor_.is_alone(member))) {
-      return insert_item(object, "{" + text + "}", neighbour.is_behind);
+      return insert_item(object, "{" + text + "}", neighbor.follows);
     }
-    if (repeats) return editor_.pair_up(object, "{" + text + "}", neighbour.is_behind);
-    insert_item(member, std::move(text), neighbour.is_behind);
+    if (repeats) return editor_.pair_up(object, "{" + text + "}", neighbor.follows);
+    insert_item(member, std::move(text), neighbor.follows);
   }
 
-  /// Lowers a level.
+  /// Sets `level` to the minimum of both arguments and returns it.
   static int lower(int& level, int to) noexcept { return level = level < to ? level : to; }
 
-  /// Blocks with the type and labels of the one whose body is given.
+  /// Inserts blocks that have the same type and labels as the block whose body is `body`.
   void insert_elements(const std::vector<std::uint32_t>& group, Id body, bool is_before) {
-    const Id around = layout_.parent(body);
-    const bool is_element = layout_.is_array(around);
-    // Each with its label in an object of its own?
+    const Id parent = layout_.parent(body);
+    const bool is_element = layout_.is_array(parent);
+    // Follow the existing style if it wraps each labeled block in its own object.
     const bool is_single = !is_element && labels(group.front()) != 0 && editor_.is_alone(body) &&
-                           layout_.is_array(layout_.parent(around));
+                           layout_.is_array(layout_.parent(parent));
     for (const std::uint32_t j : group) {
       if (is_single) {
-        insert_item(around, "{" + written({j}, labels(j)) + "}", is_before);
+        insert_item(parent, "{" + written({j}, labels(j)) + "}", is_before);
       } else if (is_element) {
         insert_item(body, PieceWriter::element(block(j)), is_before);
       } else {
@@ -172,8 +173,8 @@ class BlockInsertion {
     }
   }
 
-  void insert_item(Id beside, std::string text, bool is_before) {
-    editor_.insert(layout_.parent(beside), is_before ? layout_.previous(beside) : beside,
+  void insert_item(Id sibling, std::string text, bool is_before) {
+    editor_.insert(layout_.parent(sibling), is_before ? layout_.previous(sibling) : sibling,
                    std::move(text));
   }
 
@@ -194,11 +195,11 @@ class BlockInsertion {
   JsonEditor& editor_;
   const std::vector<ItemPlace>& before_;
   const std::vector<ChangedItem>& after_;
-  /// The first block that stays, and the last one that has been passed, by type and labels.
+  /// For each prefix of keys, the first existing block and the most recently passed block.
   Paths first_{};
   Paths last_{};
   std::unordered_map<std::string, std::vector<std::uint32_t>> groups_{};
-  /// How far blocks whose order counts are like the one beside which they were put.
+  /// For each neighbor, the shallowest level at which an ordered block was inserted next to it.
   std::unordered_map<std::uint32_t, int> levels_{};
 };
 

@@ -18,17 +18,17 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Changes the text of bodies and values that have changed, and no more of it than needed.
+/// Turns the differences between two versions of a body into small edits of its JSON text.
 class BodyRewriter {
  public:
   using Id = JsonLayout::Id;
 
-  /// @param keeps_order whether arguments and members of objects must come in their new order; or
-  /// else they stay where they were
+  /// @param keeps_order whether arguments and object members must appear in their new order instead
+  ///   of staying in place
   BodyRewriter(const JsonLayout& layout, JsonEditor& editor, bool keeps_order)
       : layout_(layout), editor_(editor), keeps_order_(keeps_order) {}
 
-  /// A block was `before`, and is `after`, with the same labels.
+  /// Updates `body`, the text of the block `before`, to match the block `after`.
   void rewrite_block(const char* before, const char* after, Id body) {
     const BodyItems items = items_of(before);
     const BodyPlaces places(layout_, body, items);
@@ -39,8 +39,8 @@ class BodyRewriter {
     rewrite_items(places, std::move(changed));
   }
 
-  /// What a body holds has changed. Items of `after` that have a match already keep it, if they can
-  /// do with another label in its place.
+  /// Updates the text of a body to contain the items `after`. An item that already has a match
+  /// keeps it, unless its labels changed and cannot be renamed in place.
   void rewrite_items(const BodyPlaces& places, std::vector<ChangedItem> after) {
     const std::vector<ItemPlace>& before = places.places();
     ItemMatching(before, after, keeps_order_);
@@ -58,7 +58,7 @@ class BodyRewriter {
     insert_new(places, after);
   }
 
-  /// The value at `place` was `before`, and is `after`.
+  /// Updates `place`, the text of the value `before`, to match the value `after`.
   void rewrite_value(const char* before, const char* after, Id place, Form form) {
     if (spells_same(before, after)) return;
     const Node x = read_node(before);
@@ -120,7 +120,7 @@ class BodyRewriter {
     }
   }
 
-  /// Changes a comment that stands there as a list of lines; returns whether it does.
+  /// Updates a comment line by line. Returns false if it is not written as a list of lines.
   bool rewrite_lines(std::string_view before, std::string_view after, Id place) {
     const std::vector<std::string_view> old = lines_of(before);
     const std::vector<std::string_view> now = lines_of(after);
@@ -136,7 +136,8 @@ class BodyRewriter {
     return true;
   }
 
-  /// Gives a block other labels, if no other block has them from the same names.
+  /// Renames a block's labels in place. Returns false if another block shares one of the affected
+  /// JSON keys or if a new key already exists.
   bool rename_block(const ItemPlace& before, const char* after) {
     if (same_labels(before.item, after)) return true;
     const int labels = read_node(after).aux;
@@ -161,7 +162,7 @@ class BodyRewriter {
 
   void insert_new(const BodyPlaces& places, const std::vector<ChangedItem>& after) {
     std::optional<BlockInsertion> blocks;
-    // The property behind which the next one goes.
+    // The next new property is inserted after this one.
     Id property = none;
     for (std::uint32_t j = 0; j < after.size(); ++j) {
       const ChangedItem& changed = after[j];
@@ -191,7 +192,7 @@ class BodyRewriter {
     }
   }
 
-  /// The property that holds an item, or the block that it is.
+  /// Returns the property of the body that contains an item.
   [[nodiscard]] Id property_of(const ItemPlace& place) const {
     if (read_node(place.item).tag != Tag::block) return place.value;
     return member_of_block(layout_, place.value, read_node(place.item).aux, 0);
@@ -257,7 +258,7 @@ class BodyRewriter {
         [&](std::size_t j) { return PieceWriter::member(now[j], form); });
   }
 
-  /// A text with what tells keys of the same text apart.
+  /// Returns a string that identifies a key by both its kind and its text.
   static std::string key_of(const char* key) {
     const Node node = read_node(key);
     std::string out(1, static_cast<char>(node.tag));

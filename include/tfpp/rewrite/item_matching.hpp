@@ -13,23 +13,23 @@
 #include <utility>
 #include <vector>
 
-/// Which items of a changed body were which items before.
+/// Matches the items of a changed body with the items that it was loaded with.
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// An item of a body after it was changed.
+/// An item of the changed body.
 struct ChangedItem {
   const char* item = nullptr;
-  /// The number of the item that it was, or `unmatched`.
+  /// The index of the original item, or `unmatched`.
   std::uint32_t match = unmatched;
-  /// It is known to be the same as that.
+  /// Whether the item is already known to be identical to the original.
   bool is_same = false;
-  /// The text of a comment, which may be part of the item's.
+  /// For a comment, the part of the item's text that this entry covers.
   std::string_view comment{};
 };
 
-/// The key by which an argument or block is found again: its name, or type and labels.
+/// Returns the key for matching an item: an argument's name, or a block's type and first labels.
 inline std::string matching_key(const char* item, int labels) {
   std::string out;
   if (read_node(item).tag != Tag::block) {
@@ -50,7 +50,7 @@ inline std::string matching_key(const char* item) {
   return matching_key(item, read_node(item).tag == Tag::block ? read_node(item).aux : 0);
 }
 
-/// Matches parts that have the same key, in their order. `keys` are sorted on the way.
+/// Groups the elements of two sequences by key and aligns each group.
 class KeyMatching {
  public:
   void add_before(std::string key, std::uint32_t number) {
@@ -60,7 +60,7 @@ class KeyMatching {
     after_.push_back({std::move(key), number});
   }
 
-  /// Calls `match(i, j)` for each pair. @param same(i, j) whether two parts are the same
+  /// Calls `match(i, j)` for each matched pair. `same(i, j)` compares two elements.
   template <class Same, class Match>
   void run(const Same& same, const Match& match) const {
     const PlainArray<const Keyed*> before = sorted(before_);
@@ -105,10 +105,10 @@ class KeyMatching {
   std::vector<Keyed> after_{};
 };
 
-/// Matches the items of a body.
+/// Fills in `ChangedItem::match` for the items of a body.
 class ItemMatching {
  public:
-  /// Items of `after` that have a match already keep it.
+  /// Runs the matching. Existing matches in `after` are kept unless the item has to move.
   ItemMatching(const std::vector<ItemPlace>& before, std::vector<ChangedItem>& after,
                bool keeps_order)
       : before_(before), after_(after) {
@@ -127,7 +127,7 @@ class ItemMatching {
  private:
   static bool is_comment(const char* item) noexcept { return read_node(item).tag == Tag::comment; }
 
-  /// Comments that follow each other may have become one, line by line.
+  /// Matches comments. Adjacent comments may have been joined into one, which is split again here.
   void match_comments() {
     std::vector<std::uint32_t> old;
     for (std::uint32_t i = 0; i < before_.size(); ++i) {
@@ -135,7 +135,7 @@ class ItemMatching {
     }
     std::vector<ChangedItem> out;
     std::size_t next = 0;
-    std::size_t settled = 0;
+    std::size_t first_unmatched = 0;
     for (ChangedItem& changed : after_) {
       if (!is_comment(changed.item)) {
         out.push_back(changed);
@@ -149,16 +149,16 @@ class ItemMatching {
       } else {
         split_comment(changed, old, next, out);
       }
-      if (next != matched) settled = out.size() - (out.back().match == unmatched ? 1 : 0);
+      if (next != matched) first_unmatched = out.size() - (out.back().match == unmatched ? 1 : 0);
     }
     after_ = std::move(out);
-    match_other_comments(old, next, settled);
+    match_other_comments(old, next, first_unmatched);
   }
 
   void split_comment(const ChangedItem& changed, const std::vector<std::uint32_t>& old,
                      std::size_t& next, std::vector<ChangedItem>& out) const {
     const std::string_view all = text_of(changed.item);
-    // Where the last part that was found begins, and the rest.
+    // The offsets of the last matched part and of the unmatched remainder.
     std::size_t last = all.size();
     std::size_t at = 0;
     while (next < old.size() && !is_value_comment(before_[old[next]].item)) {
@@ -171,11 +171,11 @@ class ItemMatching {
       last = at;
       at += text.size() + 1;
     }
-    // Only what stood together can have become one.
+    // Only adjacent comments can have been joined.
     const bool is_end = next == old.size() || (next != 0 && old[next] != old[next - 1] + 1) ||
                         is_value_comment(before_[old[next]].item);
     if (last < at && is_end) {
-      // More lines of the last comment.
+      // The remainder continues the last comment.
       out.back().is_same = false;
       out.back().comment = all.substr(last);
     } else {
@@ -183,11 +183,11 @@ class ItemMatching {
     }
   }
 
-  /// Comments behind the last that was found.
+  /// Aligns the comments that follow the last exact match.
   void match_other_comments(const std::vector<std::uint32_t>& old, std::size_t next,
-                            std::size_t settled) {
+                            std::size_t first_unmatched) {
     std::vector<std::size_t> left;
-    for (std::size_t j = settled; j < after_.size(); ++j) {
+    for (std::size_t j = first_unmatched; j < after_.size(); ++j) {
       if (is_comment(after_[j].item)) left.push_back(j);
     }
     const Matches matches =
@@ -223,8 +223,8 @@ class ItemMatching {
                  [&](std::uint32_t i, std::uint32_t j) { after_[j].match = i; });
   }
 
-  /// Items whose order counts and has changed are new ones. @param kind_of what an item must keep
-  /// its order with; empty if its order does not count
+  /// Unmatches items that moved although their order matters, so that they are inserted again.
+  /// @param kind_of returns the group within which an item's order matters, or an empty string
   template <class KindOf>
   void release_moved(const KindOf& kind_of) {
     std::vector<std::string_view> kinds;

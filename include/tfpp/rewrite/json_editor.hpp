@@ -16,8 +16,8 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Changes single values of a JSON text. All else stays as it is, and what is new is laid out like
-/// what stands beside it. New JSON comes without white space.
+/// Edits individual values in JSON text and leaves the rest untouched. New JSON is passed in
+/// compact form and formatted like its neighbors.
 class JsonEditor {
  public:
   using Id = JsonLayout::Id;
@@ -27,43 +27,43 @@ class JsonEditor {
     for (Id id = 0; id < layout.size(); ++id) states_[id].children = layout.children(id);
   }
 
-  /// Puts another value in the place of one.
+  /// Replaces a value.
   void replace(Id value, std::string_view compact) {
     changes_.replace(layout_.begin(value), layout_.end(value),
                      JsonRestyler(styles_.instead_of(value, compact.size()), indentation(value))
                          .restyle(compact));
   }
-  /// Gives a member another name, which comes in quotes.
+  /// Renames a member. `name` includes the quotes.
   void rename(Id member, std::string_view name) {
     changes_.replace(layout_.name(member).begin, layout_.name(member).end, std::string(name));
   }
-  /// Removes a member or element. A list or object that is left with nothing goes, too, unless
+  /// Removes a member or element. A container that becomes empty is removed too, unless
   /// `keep_empty` was called for it.
   void remove(Id item) { removed_.push_back(item); }
-  /// Puts a member or element into a list or object: behind `after`, or as the first.
+  /// Inserts a member or element following `after`, or at the front if `after` is `none`.
   void insert(Id container, Id after, std::string compact) {
     ++states_[container].inserted;
     insertions_.push_back({container, after, std::move(compact)});
   }
-  /// Makes a value the element of a list, and puts another element before or behind it.
+  /// Wraps a value in a list and adds another element before or after it.
   void pair_up(Id value, std::string compact, bool is_before = false) {
     pairings_.push_back({value, is_before, std::move(compact)});
   }
 
-  /// A list or object that stays when it is empty.
+  /// Keeps a container even if it becomes empty.
   void keep_empty(Id container) { states_[container].stays_empty = true; }
-  /// A list of objects of which some stay, but not those that are left with nothing.
+  /// Lets a list drop objects that become empty despite `keep_empty`, as long as one remains.
   void keep_some(Id list) { states_[list].keeps_some = true; }
 
-  /// Writes the changed text. No more changes must come.
+  /// Writes the edited text. The editor must not be used afterward.
   void write(Output& out) {
-    settle_removed();
+    apply_removals();
     pair_all();
     change_items();
     changes_.write(layout_.text(), out);
   }
 
-  /// Whether a member or element would be the only one of its list or object.
+  /// Returns whether an item is the only child of its container in the original text.
   [[nodiscard]] bool is_alone(Id item) const noexcept {
     return layout_.children(layout_.parent(item)) == 1;
   }
@@ -73,13 +73,13 @@ class JsonEditor {
   static constexpr Id none = JsonLayout::none;
 
   struct State {
-    /// Those that stay.
+    /// The number of original children that remain.
     std::uint32_t children = 0;
     std::uint32_t inserted = 0;
     bool is_removed = false;
     bool stays_empty = false;
     bool keeps_some = false;
-    /// What it holds is changed.
+    /// Whether the container is listed in `noted_` because its children changed.
     bool is_noted = false;
   };
   struct Insertion {
@@ -97,14 +97,14 @@ class JsonEditor {
     return layout_.indentation(layout_.item_begin(item));
   }
 
-  // What is removed.
+  // Removals.
 
-  void settle_removed() {
+  void apply_removals() {
     for (Id item : removed_) {
       while (drop(item)) item = layout_.parent(item);
     }
   }
-  /// Returns whether what held it is to go, too.
+  /// Marks an item as removed and returns whether its container must be removed too.
   bool drop(Id item) {
     if (std::exchange(states_[item].is_removed, true)) return false;
     const Id container = layout_.parent(item);
@@ -137,9 +137,9 @@ class JsonEditor {
     });
     for (std::size_t i = 0; i < order.size();) {
       const Id value = pairings_[order[i]].value;
-      const JsonStyle style = styles_.beside(value, pairings_[order[i]].text.size());
+      const JsonStyle style = styles_.next_to(value, pairings_[order[i]].text.size());
       std::string before = "[";
-      std::string behind;
+      std::string trailing;
       before += style.is_tall ? std::string_view() : style.bracket_space;
       for (; i < order.size() && pairings_[order[i]].value == value; ++i) {
         const Pairing& pairing = pairings_[order[i]];
@@ -147,17 +147,17 @@ class JsonEditor {
         if (pairing.is_before) {
           before.append(text).append(style.comma);
         } else {
-          behind.append(style.comma).append(text);
+          trailing.append(style.comma).append(text);
         }
       }
-      behind += style.is_tall ? std::string_view() : style.bracket_space;
-      behind += ']';
+      trailing += style.is_tall ? std::string_view() : style.bracket_space;
+      trailing += ']';
       changes_.insert(layout_.begin(value), std::move(before), Rank::opening);
-      changes_.insert(layout_.end(value), std::move(behind), Rank::closing);
+      changes_.insert(layout_.end(value), std::move(trailing), Rank::closing);
     }
   }
 
-  // Members and elements that come and go.
+  // Turning insertions and removals into text changes.
 
   void change_items() {
     for (const Insertion& insertion : insertions_) note(insertion.container);
@@ -165,7 +165,7 @@ class JsonEditor {
     for (std::uint32_t i = 0; i < insertions_.size(); ++i) order.push_back(i);
     const auto place = [this](std::uint32_t i) {
       const Insertion& insertion = insertions_[i];
-      // `none` comes before all, when one more is counted.
+      // Adding 1 wraps `none` around to 0, so that it sorts first.
       return std::uint64_t{insertion.container} << 32U | static_cast<Id>(insertion.after + 1);
     };
     sort(order, [&](std::uint32_t a, std::uint32_t b) { return place(a) < place(b); });
@@ -180,9 +180,9 @@ class JsonEditor {
     }
   }
 
-  /// What goes and what comes between two items that stay.
+  /// The removals and insertions between two surviving items.
   struct Gap {
-    /// The last item that stays before it.
+    /// The surviving item before the gap.
     Id before = none;
     std::vector<Id> removed{};
     std::vector<const std::string*> inserted{};
@@ -246,7 +246,7 @@ class JsonEditor {
                     std::move(text));
   }
 
-  /// The first items of a list or object.
+  /// Inserts items into an empty container.
   void fill(Id container, const Gap& gap) {
     JsonStyle style = styles_.usual();
     style.unit = styles_.unit_at(layout_.parent(container));
@@ -264,12 +264,12 @@ class JsonEditor {
   }
 
   [[nodiscard]] std::string laid_out(Id sibling, std::string_view compact) const {
-    return JsonRestyler(styles_.beside(sibling, compact.size()), indentation(sibling))
+    return JsonRestyler(styles_.next_to(sibling, compact.size()), indentation(sibling))
         .restyle(compact);
   }
 
-  /// What separates items beside this one. Of blank lines there are as few as there are anywhere
-  /// beside it.
+  /// Returns the separator to use next to `sibling`. Prefers the shorter of its existing
+  /// separators, to avoid adding blank lines.
   [[nodiscard]] std::string separator(Id sibling) const {
     const Id previous = layout_.previous(sibling);
     const Id next = layout_.next(sibling);

@@ -8,38 +8,38 @@
 #include <string_view>
 #include <vector>
 
-/// How a text is laid out, and the layout of what is put into it.
+/// Detects the formatting of JSON text and applies it to new JSON.
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// How some JSON is laid out.
+/// A set of formatting conventions.
 struct JsonStyle {
-  /// Whether members and elements have lines of their own.
+  /// Whether each member or element is on its own line.
   bool is_tall = true;
   std::string_view line_end = "\n";
-  /// What each level of brackets adds to the indentation.
+  /// One level of indentation.
   std::string_view unit = "  ";
-  /// Between name and value.
+  /// The separator between a name and its value.
   std::string_view colon = ": ";
-  /// Between what stands on one line.
+  /// The separator between items on the same line.
   std::string_view comma = ", ";
-  /// Inside of brackets on one line.
+  /// The padding inside single-line objects and lists.
   std::string_view brace_space{};
   std::string_view bracket_space{};
-  /// Lists of plain values stand on one line.
+  /// Whether lists of scalars are kept on one line.
   bool flat_lists = false;
-  /// The brackets of lists of objects stand beside the braces: `[{`.
+  /// Whether a list of objects starts with `[{` on one line.
   bool tight_lists = false;
 };
 
-/// Lays out JSON that was written without white space: a value, or a member.
+/// Formats a compact JSON value or member in a given style.
 class JsonRestyler {
  public:
   JsonRestyler(const JsonStyle& style, std::string_view indentation)
       : style_(style), indentation_(indentation) {}
 
-  /// Linear.
+  /// Returns the formatted text. Takes linear time.
   std::string restyle(std::string_view compact) && {
     for (std::size_t at = 0; at < compact.size(); ++at) {
       switch (compact[at]) {
@@ -77,7 +77,7 @@ class JsonRestyler {
  private:
   enum class Kind : unsigned char { flat_object, flat_list, tight_list, tall };
 
-  /// Behind the quote that ends the string at `at`.
+  /// Returns the offset just past the closing quote of the string that starts at `at`.
   static std::size_t string_end(std::string_view text, std::size_t at) noexcept {
     for (++at; text[at] != '"'; ++at) at += text[at] == '\\' ? 1U : 0U;
     return at + 1;
@@ -136,16 +136,16 @@ class JsonRestyler {
   std::string out_{};
 };
 
-/// Finds how a text is laid out: as a whole, and at a place.
+/// Infers the style of JSON text, both overall and at a given position.
 class JsonStyleFinder {
  public:
   using Id = JsonLayout::Id;
 
-  /// Linear.
+  /// Infers the overall style. Takes linear time.
   explicit JsonStyleFinder(const JsonLayout& layout) : layout_(layout) {
     usual_.line_end = layout.line_end();
     usual_.is_tall = layout.is_tall(0);
-    const Found found = look_around();
+    const Found found = sample();
     usual_.colon = found.colon.data() == nullptr ? (usual_.is_tall ? ": " : ":") : found.colon;
     const bool is_loose = usual_.is_tall || usual_.colon.ends_with(' ');
     usual_.comma = found.comma.data() == nullptr ? (is_loose ? ", " : ",") : found.comma;
@@ -156,26 +156,26 @@ class JsonStyleFinder {
     usual_.tight_lists = found.tight_lists;
   }
 
-  /// The style of most of the text.
+  /// Returns the overall style.
   [[nodiscard]] const JsonStyle& usual() const noexcept { return usual_; }
 
-  /// The style of what is put beside `sibling` in its list or object, and takes `size` bytes when
-  /// it is written without white space.
-  [[nodiscard]] JsonStyle beside(Id sibling, std::size_t size) const {
+  /// Returns the style for a new item next to `sibling`. `size` is the item's compact length.
+  [[nodiscard]] JsonStyle next_to(Id sibling, std::size_t size) const {
     JsonStyle style = usual_;
     const Id container = layout_.parent(sibling);
     const bool has_room =
         container == JsonLayout::none || has_lines(container) || layout_.is_tall(sibling);
-    const bool is_flat_too = is_filled(sibling) && !layout_.is_tall(sibling) && size <= most_flat;
+    const bool is_flat_too =
+        is_filled(sibling) && !layout_.is_tall(sibling) && size <= max_flat_size;
     style.is_tall = usual_.is_tall && has_room && !is_flat_too;
     style.unit = unit_at(container == JsonLayout::none ? sibling : container);
     if (layout_.is_member(sibling)) style.colon = colon_of(sibling);
     return style;
   }
 
-  /// The style of what takes the place of a value.
+  /// Returns the style for a replacement of `value`.
   [[nodiscard]] JsonStyle instead_of(Id value, std::size_t size) const {
-    JsonStyle style = beside(value, size);
+    JsonStyle style = next_to(value, size);
     if (!is_filled(value)) return style;
     const Id first = layout_.first(value);
     const bool is_list = layout_.is_array(value);
@@ -189,14 +189,14 @@ class JsonStyleFinder {
     return style;
   }
 
-  /// Whether what a list or object holds begins on lines of its own.
+  /// Returns whether a container's first item starts on a new line.
   [[nodiscard]] bool has_lines(Id container) const {
     const Id first = layout_.first(container);
     return first != JsonLayout::none &&
            layout_.is_broken(layout_.begin(container), layout_.item_begin(first));
   }
 
-  /// What brackets add to the indentation, in a list or object or around it.
+  /// Returns the indentation unit of a container, or of its nearest indented ancestor.
   [[nodiscard]] std::string_view unit_at(Id container) const {
     for (; container != JsonLayout::none; container = layout_.parent(container)) {
       const std::string_view unit = own_unit(container);
@@ -216,11 +216,11 @@ class JsonStyleFinder {
     bool tight_lists = false;
   };
 
-  /// What stands on one line beside other such does not if it is longer than this.
-  static constexpr std::size_t most_flat = 80;
+  /// A longer item is spread over several lines even if its sibling fits on one line.
+  static constexpr std::size_t max_flat_size = 80;
 
-  /// The beginning of a large text is enough to know its style.
-  static constexpr Id most_seen = 5000;
+  /// The number of values to sample. The start of a large file is enough to infer its style.
+  static constexpr Id max_sampled = 5000;
 
   [[nodiscard]] bool is_filled(Id value) const noexcept {
     return layout_.is_container(value) && layout_.children(value) != 0;
@@ -235,30 +235,30 @@ class JsonStyleFinder {
                                                                    : std::string_view();
   }
 
-  /// Between name and value; what only aligns values does not count.
+  /// Returns the separator between a member's name and value, without any alignment padding.
   [[nodiscard]] std::string_view colon_of(Id member) const {
     std::string_view colon = layout_.slice(layout_.name(member).end, layout_.begin(member));
     const std::size_t at = colon.find(':');
     if (at > 1) colon.remove_prefix(at - 1);
-    const std::size_t behind = colon.size() - colon.find(':') - 1;
-    if (behind > 1) colon.remove_suffix(behind - 1);
+    const std::size_t trailing = colon.size() - colon.find(':') - 1;
+    if (trailing > 1) colon.remove_suffix(trailing - 1);
     return colon.find_first_of("\r\n\t") == std::string_view::npos ? colon : ": ";
   }
 
-  /// What comes first in the text decides.
-  [[nodiscard]] Found look_around() const {
+  /// Samples the text. The first example of each convention wins.
+  [[nodiscard]] Found sample() const {
     Found found;
     bool any_flat_object = false;
     bool any_plain_list = false;
     bool any_list_of_objects = false;
-    for (Id id = 0; id < layout_.size() && id < most_seen; ++id) {
+    for (Id id = 0; id < layout_.size() && id < max_sampled; ++id) {
       if (found.colon.data() == nullptr && layout_.is_member(id)) found.colon = colon_of(id);
       const Id first = layout_.is_container(id) ? layout_.first(id) : JsonLayout::none;
       if (first == JsonLayout::none) continue;
       const bool is_flat = !has_lines(id);
       const std::string_view space =
           layout_.slice(layout_.inner_begin(id), layout_.item_begin(first));
-      if (is_flat && !layout_.is_tall(id)) look_at_flat(id, found);
+      if (is_flat && !layout_.is_tall(id)) sample_comma(id, found);
       if (layout_.is_object(id)) {
         if (is_flat && !any_flat_object) found.brace_space = space;
         any_flat_object = any_flat_object || is_flat;
@@ -275,7 +275,7 @@ class JsonStyleFinder {
     return found;
   }
 
-  void look_at_flat(Id container, Found& found) const {
+  void sample_comma(Id container, Found& found) const {
     const Id first = layout_.first(container);
     const Id second = layout_.next(first);
     if (found.comma.data() != nullptr || second == JsonLayout::none) return;

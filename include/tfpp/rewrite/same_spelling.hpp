@@ -8,13 +8,13 @@
 #include <cstdint>
 #include <cstring>
 
-/// Whether parts of documents would be written alike: in the same order, with numbers spelled the
-/// same. Bodies and values that are equal otherwise are not.
+/// Checks whether two parts of a document would be written identically. This is stricter than
+/// equality, because order and the spelling of numbers matter.
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Whether values, keys or names at `a` and `b` are the same. Linear.
+/// Returns whether two values, keys or names are spelled the same. Takes linear time.
 inline bool spells_same(const char* a, const char* b) {
   const Node x = read_node(a);
   const Node y = read_node(b);
@@ -33,7 +33,7 @@ inline bool spells_same(const char* a, const char* b) {
   return a == a_end && b == b_end;
 }
 
-/// Whether items of bodies are the same. Linear.
+/// Returns whether two arguments, comments or blocks are spelled the same. Takes linear time.
 inline bool spells_same_item(const char* a, const char* b) {
   const Node x = read_node(a);
   const Node y = read_node(b);

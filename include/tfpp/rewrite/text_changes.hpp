@@ -15,10 +15,10 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Stretches of a text that others take the place of. They do not overlap.
+/// A set of non-overlapping replacements to apply to a string.
 class TextChanges {
  public:
-  /// What comes first of that which is put in at one place.
+  /// The order of several insertions at the same offset.
   enum class Rank : std::uint8_t { closing, item, opening };
 
   void replace(std::size_t begin, std::size_t end, std::string text, Rank rank = Rank::item) {
@@ -28,7 +28,7 @@ class TextChanges {
     replace(at, at, std::move(text), rank);
   }
 
-  /// Writes the text with all changes. Linear, but for sorting them.
+  /// Writes `text` with all changes applied. Takes linear time, apart from sorting the changes.
   void write(std::string_view text, Output& out) const {
     PlainArray<std::uint32_t> order;
     for (std::uint32_t i = 0; i < changes_.size(); ++i) order.push_back(i);
@@ -57,10 +57,11 @@ class TextChanges {
     std::string text{};
   };
 
-  /// In pieces, so that an output with a buffer needs no larger one.
+  /// Appends in chunks, so that a buffered output does not have to grow.
   static void append(Output& out, std::string_view text) {
-    constexpr std::size_t most = std::size_t{1} << 15U;
-    for (; text.size() > most; text.remove_prefix(most)) out.append(text.substr(0, most));
+    constexpr std::size_t chunk_size = std::size_t{1} << 15U;
+    for (; text.size() > chunk_size; text.remove_prefix(chunk_size))
+      out.append(text.substr(0, chunk_size));
     out.append(text);
   }
 

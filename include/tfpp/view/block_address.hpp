@@ -72,12 +72,6 @@ inline const grammar::BlockType* find_top_level(std::string_view type) noexcept 
   return nullptr;
 }
 
-/// Returns the value of a block's argument, or null. Takes linear time.
-inline const char* argument_of(const char* block, std::string_view name) {
-  const char* item = argument_item_of(block, name);
-  return item == nullptr ? nullptr : value_of_argument(item);
-}
-
 /// Returns the text of a block's argument, or an empty view if it is absent or a collection.
 inline std::string_view argument_text_of(const char* block, const char* end,
                                          std::string_view name) noexcept {

@@ -42,8 +42,9 @@ namespace detail {
 
 /// Returns the name of a `dynamic` block's iterator.
 inline std::string_view iterator_of(const char* dynamic) noexcept {
-  const char* named = argument_of(dynamic, "iterator");
-  return named != nullptr ? text_of(named) : text_of(after_value(type_of_block(dynamic)));
+  const char* named = argument_item_of(dynamic, "iterator");
+  return named != nullptr ? text_of(value_of_argument(named))
+                          : text_of(after_value(type_of_block(dynamic)));
 }
 
 /// Returns whether `parent` is a `dynamic` block whose iterator is in scope in `nested`.
