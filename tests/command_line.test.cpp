@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-// The program `tfpp`, as a user meets it.
+// End-to-end tests of the `tfpp` executable.
 #include "support/process.hpp"
 #include "support/temporary_directory.hpp"
 
@@ -24,7 +24,7 @@ ProcessResult tfpp(std::vector<std::string> arguments) {
   return tfpp_test::run_process(arguments, tfpp_test::environment_without("NO_COLOR"));
 }
 
-/// With a text as the standard input.
+/// Runs the tool with `text` as its standard input.
 ProcessResult tfpp_with_input(const std::string& arguments, const std::string& text) {
   const tfpp_test::TemporaryDirectory folder;
   folder.write({{"input", text}});
@@ -37,7 +37,7 @@ bool has(std::string_view text, std::string_view part) {
   return text.find(part) != std::string_view::npos;
 }
 
-/// A folder with files.
+/// A temporary directory with the given files.
 struct Folder {
   tfpp_test::TemporaryDirectory directory{};
   explicit Folder(const Files& files) { directory.write(files); }
@@ -55,7 +55,7 @@ constexpr const char* faulty = R"({"output": {"o": {"value": "${var.x}"}}})";
 
 BOOST_AUTO_TEST_SUITE(command_line)
 
-BOOST_AUTO_TEST_CASE(check_of_a_sound_module_says_nothing) {
+BOOST_AUTO_TEST_CASE(check_prints_nothing_for_a_valid_module) {
   const Folder folder(Files{{"main.tf.json", unformatted}});
   const ProcessResult result = tfpp({"check", folder.path()});
   BOOST_TEST(result.status == 0);
@@ -63,7 +63,7 @@ BOOST_AUTO_TEST_CASE(check_of_a_sound_module_says_nothing) {
   BOOST_TEST(result.err == "");
 }
 
-BOOST_AUTO_TEST_CASE(check_tells_file_line_and_rule) {
+BOOST_AUTO_TEST_CASE(check_reports_file_line_and_rule) {
   const Folder folder(Files{{"main.tf.json", faulty}});
   const ProcessResult result = tfpp({"check", folder.path()});
   BOOST_TEST(result.status == 1);
@@ -71,10 +71,10 @@ BOOST_AUTO_TEST_CASE(check_tells_file_line_and_rule) {
                                  ":1:31: error: Reference to undeclared input variable "
                                  "[undeclared-variable]\n  in output.o, value\n"));
   BOOST_TEST(has(result.out, "\n1 error, 0 warnings\n"));
-  BOOST_TEST(!has(result.out, "\033"), "no colours but on a terminal");
+  BOOST_TEST(!has(result.out, "\033"), "expected colors only on a terminal");
 }
 
-BOOST_AUTO_TEST_CASE(check_of_a_file_knows_the_rest_of_its_folder) {
+BOOST_AUTO_TEST_CASE(check_of_a_file_sees_the_rest_of_its_module) {
   const Folder folder(Files{{"main.tf.json", faulty},
                             {"other.tf.json", R"({"variable": {"x": {}}})"},
                             {"bad.tf.json", R"({"output": {"p": {"value": "${local.y}"}}})"}});
@@ -82,7 +82,7 @@ BOOST_AUTO_TEST_CASE(check_of_a_file_knows_the_rest_of_its_folder) {
   BOOST_TEST(tfpp({"check", folder.path("bad.tf.json")}).status == 1);
 }
 
-BOOST_AUTO_TEST_CASE(check_goes_through_folders_below) {
+BOOST_AUTO_TEST_CASE(check_recurses_into_subdirectories) {
   const Folder folder(Files{{"a/main.tf.json", faulty}, {"b/c/main.tf.json", unformatted}});
   BOOST_TEST(tfpp({"check", folder.path()}).status == 2);
   const ProcessResult result = tfpp({"check", "-r", folder.path()});
@@ -141,7 +141,7 @@ BOOST_AUTO_TEST_CASE(check_lists_the_rules) {
     BOOST_TEST(has(result.out, part), "no " << part);
 }
 
-BOOST_AUTO_TEST_CASE(check_keeps_to_a_target) {
+BOOST_AUTO_TEST_CASE(check_respects_the_target) {
   const Folder folder(Files{{"main.tf.json", R"({"ephemeral": {"random_password": {"p": {}}}})"}});
   BOOST_TEST(tfpp({"check", "--target", "terraform:1.11", folder.path()}).status == 0);
   BOOST_TEST(tfpp({"check", "--target", "terraform:1.5", folder.path()}).status == 1);
@@ -176,7 +176,7 @@ BOOST_AUTO_TEST_CASE(fmt_filters_the_standard_input) {
   BOOST_TEST(result.out == formatted_text);
 }
 
-BOOST_AUTO_TEST_CASE(fmt_leaves_faulty_files_alone_and_formats_the_others) {
+BOOST_AUTO_TEST_CASE(fmt_skips_invalid_files_and_formats_the_others) {
   const Folder folder(Files{{"bad.tf.json", "{\"output\": }"}, {"main.tf.json", unformatted}});
   const ProcessResult result = tfpp({"fmt", folder.path()});
   BOOST_TEST(result.status == 2);
@@ -185,7 +185,7 @@ BOOST_AUTO_TEST_CASE(fmt_leaves_faulty_files_alone_and_formats_the_others) {
   BOOST_TEST(tfpp_test::read_file(folder.path("main.tf.json")) == formatted_text);
 }
 
-BOOST_AUTO_TEST_CASE(diff_looks_at_meaning) {
+BOOST_AUTO_TEST_CASE(diff_ignores_formatting) {
   const Folder folder(
       {{"a.tf.json", unformatted}, {"b.tf.json", formatted_text}, {"c.tf.json", faulty}});
   BOOST_TEST(tfpp({"diff", folder.path("a.tf.json"), folder.path("b.tf.json")}).status == 0);
@@ -194,13 +194,13 @@ BOOST_AUTO_TEST_CASE(diff_looks_at_meaning) {
   BOOST_TEST(result.out == "- var.x\n");
 }
 
-BOOST_AUTO_TEST_CASE(diff_takes_folders_and_the_standard_input) {
+BOOST_AUTO_TEST_CASE(diff_accepts_directories_and_standard_input) {
   const Folder folder(Files{{"main.tf.json", unformatted}});
   BOOST_TEST(tfpp_with_input("diff - " + folder.path(), formatted_text).status == 0);
   BOOST_TEST(tfpp({"diff", "-", "-"}).status == 2);
 }
 
-BOOST_AUTO_TEST_CASE(graph_writes_who_refers_to_whom) {
+BOOST_AUTO_TEST_CASE(graph_prints_an_edge_for_each_reference) {
   const Folder folder(Files{{"main.tf.json", R"({
     "variable": {"x": {}}, "locals": {"a": "${var.x}"},
     "output": {"o": {"value": "${local.a}"}}})"}});
@@ -210,7 +210,7 @@ BOOST_AUTO_TEST_CASE(graph_writes_who_refers_to_whom) {
   BOOST_TEST(has(result.out, "  \"local.a\" -> \"var.x\";\n  \"output.o\" -> \"local.a\";\n"));
 }
 
-BOOST_AUTO_TEST_CASE(graph_has_no_edge_where_a_block_may_see_itself) {
+BOOST_AUTO_TEST_CASE(graph_omits_permitted_self_references) {
   const Folder folder(Files{{"main.tf.json", R"({
     "variable": {"v": {"validation": {"condition": "${var.v > 1}", "error_message": "m"}}},
     "resource": {"terraform_data": {
@@ -225,11 +225,11 @@ BOOST_AUTO_TEST_CASE(graph_has_no_edge_where_a_block_may_see_itself) {
   BOOST_TEST(!has(result.out, "\"terraform_data.a\" -> \"terraform_data.a\""));
   BOOST_TEST(!has(result.out, "\"var.v\" -> \"var.v\""));
   BOOST_TEST(has(result.out, "\"terraform_data.a\" -> \"var.v\""));
-  // Which Terraform refuses.
+  // An invalid self-reference is still drawn.
   BOOST_TEST(has(result.out, "\"terraform_data.wrong\" -> \"terraform_data.wrong\""));
 }
 
-BOOST_AUTO_TEST_CASE(graph_does_not_call_undeclared_what_other_files_may_declare) {
+BOOST_AUTO_TEST_CASE(graph_grays_out_objects_that_other_files_may_declare) {
   const std::string main = R"({"output": {"o": {"value": "${var.x}"}}})";
   const auto drawn = [](const ProcessResult& result, bool in_red) {
     BOOST_TEST(result.status == 0);
@@ -264,13 +264,13 @@ BOOST_AUTO_TEST_CASE(graph_draws_with_graphviz) {
   BOOST_TEST(has(result.out, "output.o"));
 }
 
-BOOST_AUTO_TEST_CASE(wrong_use_is_told_and_exits_with_2) {
+BOOST_AUTO_TEST_CASE(invalid_usage_exits_with_2) {
   BOOST_TEST(tfpp({}).status == 2);
   BOOST_TEST(tfpp({"chek"}).status == 2);
   BOOST_TEST(tfpp({"check", "--format", "xml"}).status == 2);
   const ProcessResult missing = tfpp({"check", "/no/such/folder"});
   BOOST_TEST(missing.status == 2);
-  BOOST_TEST(missing.err == "tfpp: there is no /no/such/folder\n");
+  BOOST_TEST(missing.err == "tfpp: no such file or directory: /no/such/folder\n");
 }
 
 BOOST_AUTO_TEST_CASE(help_and_version_exit_with_0) {
@@ -281,7 +281,7 @@ BOOST_AUTO_TEST_CASE(help_and_version_exit_with_0) {
   BOOST_TEST(has(tfpp({"--version"}).out, "tfpp "));
 }
 
-BOOST_AUTO_TEST_CASE(completion_scripts_are_sound_and_know_all_commands) {
+BOOST_AUTO_TEST_CASE(completion_scripts_work_and_cover_all_commands) {
   const Folder folder(Files{{"tfpp.bash", tfpp({"completion", "bash"}).out}});
   const std::string check =
       "source " + folder.path("tfpp.bash") +
@@ -293,7 +293,7 @@ BOOST_AUTO_TEST_CASE(completion_scripts_are_sound_and_know_all_commands) {
   for (const char* shell : {"bash", "zsh", "fish"}) {
     const std::string script = tfpp({"completion", shell}).out;
     for (const char* command : {"check", "fmt", "diff", "graph", "completion"})
-      BOOST_TEST(has(script, command), shell << " knows no " << command);
+      BOOST_TEST(has(script, command), shell << " lacks " << command);
   }
 }
 
@@ -304,7 +304,7 @@ BOOST_AUTO_TEST_CASE(manual_page_has_commands_options_and_exit_codes) {
     BOOST_TEST(has(page, part), "no " << part);
 }
 
-BOOST_AUTO_TEST_CASE(check_takes_rules_for_errors) {
+BOOST_AUTO_TEST_CASE(check_promotes_rules_to_errors) {
   const Folder folder(Files{{"main.tf.json", R"({"variable": {"x": {}}})"}});
   BOOST_TEST(tfpp({"check", "--lint", folder.path()}).status == 0);
   BOOST_TEST(tfpp({"check", "--lint", "--error", "unused-variable", folder.path()}).status == 1);

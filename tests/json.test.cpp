@@ -34,7 +34,7 @@ std::string back(const ValueView& value) {
 
 BOOST_AUTO_TEST_SUITE(boost_json)
 
-BOOST_AUTO_TEST_CASE(values_are_arguments) {
+BOOST_AUTO_TEST_CASE(values_can_be_used_as_arguments) {
   const auto tags =
       json(R"({"z": [1, -2, true, false, null, "t", [], {}], "a": {"b": 1.5, "c": 1e30}})");
   BOOST_TEST(compact(tags) == R"({"locals":{"x":{"z":[1,-2,true,false,null,"t",[],{}],)"
@@ -58,13 +58,13 @@ BOOST_AUTO_TEST_CASE(integers_keep_all_digits) {
   BOOST_CHECK_THROW(compact(boost::json::value(std::numeric_limits<double>::infinity())), Error);
 }
 
-BOOST_AUTO_TEST_CASE(strings_are_text_without_templates) {
+BOOST_AUTO_TEST_CASE(strings_are_literal) {
   BOOST_TEST(compact(json(R"({"${a}": "%{if}${b}"})")) ==
              R"({"locals":{"x":{"$${a}":"%%{if}$${b}"}}})");
   BOOST_TEST(back("${a}") == R"("${a}")");
 }
 
-BOOST_AUTO_TEST_CASE(come_back_as_they_were) {
+BOOST_AUTO_TEST_CASE(values_round_trip) {
   for (const std::string_view text :
        {"null", "true", "-1", "18446744073709551615", "1.5E0", R"("${a}")", "[]", "{}",
         R"({"b":[1,[2,{"c":null}],"t"],"a":{"${k}":false}})"}) {
@@ -77,7 +77,7 @@ BOOST_AUTO_TEST_CASE(come_back_as_they_were) {
              R"({"n":1.8446744073709552E19,"t":"a"})");
 }
 
-BOOST_AUTO_TEST_CASE(expressions_do_not_come_back) {
+BOOST_AUTO_TEST_CASE(rejects_values_that_boost_json_cannot_represent) {
   const auto fails = [](const ValueView& value, std::string_view message) {
     try {
       static_cast<void>(to_boost_json(value));

@@ -1,16 +1,20 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-/// Running a real Terraform or OpenTofu:
+/// Runs an installed Terraform or OpenTofu.
 ///
 ///     WorkingDirectory directory(TerraformProgram(), "out");
 ///     directory.save("main.tf.json", doc);
-///     if (const ValidateResult said = directory.validate(); !said) std::cerr << said.diagnostics;
+///     if (const auto result = directory.validate(); !result) std::cerr << result.diagnostics;
 ///
-/// and, for tests, `accepted_by_terraform(doc)` and `plans_in_terraform(doc)`.
+/// Options become command-line flags, and the program's output becomes typed results. This layer
+/// knows none of the language's rules: every verdict is Terraform's own. For unit tests, see
+/// `testing::accepted_by_terraform` and `testing::plans_in_terraform`.
 ///
-/// Link `tfpp::terraform`. Without CMake, compile `src/terraform/run_program.cpp`, or include it
-/// in one of your files: it alone needs Boost.Process. POSIX systems only.
+/// Link `tfpp::terraform`. Without CMake, compile `src/terraform/run_program.cpp`, the only file
+/// that needs Boost.Process. POSIX only.
+///
+/// @see https://developer.hashicorp.com/terraform/cli/commands
 
 #include <tfpp/terraform/error.hpp>
 #include <tfpp/terraform/options.hpp>

@@ -155,7 +155,7 @@ class ProgramRun {
     });
     {
       const std::stop_callback on_stop(
-          call_.stop, [this] { asio::post(context_, [this] { stop(ProgramEnd::cancelled); }); });
+          call_.stop, [this] { asio::post(context_, [this] { stop(ProgramEnd::canceled); }); });
       if (call_.timeout) {
         deadline_.expires_after(*call_.timeout);
         deadline_.async_wait([this](const boost::system::error_code& error) {
@@ -220,7 +220,7 @@ class ProgramRun {
         call_.on_line(line, stream.is_error_stream);
       } catch (...) {
         thrown_ = std::current_exception();
-        stop(ProgramEnd::cancelled);
+        stop(ProgramEnd::canceled);
       }
     }
   }

@@ -15,16 +15,17 @@ void take(TestEvents& events, std::initializer_list<std::string_view> lines) {
 BOOST_AUTO_TEST_SUITE(terraform_events)
 
 BOOST_AUTO_TEST_CASE(counts_events_and_keeps_diagnostics) {
-  ToldEvents told;
-  told.take(*read_json(R"({"type":"version"})"));
-  told.take(*read_json(R"({"type":"diagnostic","diagnostic":{"severity":"error","summary":"S"}})"));
-  told.take(*read_json("[1]"));
-  BOOST_TEST(told.count == 2U);
-  BOOST_REQUIRE(told.diagnostics.size() == 1U);
-  BOOST_TEST(told.diagnostics[0].summary == "S");
+  EventLog reported;
+  reported.take(*read_json(R"({"type":"version"})"));
+  reported.take(
+      *read_json(R"({"type":"diagnostic","diagnostic":{"severity":"error","summary":"S"}})"));
+  reported.take(*read_json("[1]"));
+  BOOST_TEST(reported.count == 2U);
+  BOOST_REQUIRE(reported.diagnostics.size() == 1U);
+  BOOST_TEST(reported.diagnostics[0].summary == "S");
 }
 
-BOOST_AUTO_TEST_CASE(takes_what_was_done_not_what_was_planned) {
+BOOST_AUTO_TEST_CASE(counts_applied_changes_and_ignores_planned_changes) {
   ApplyResult result;
   take_apply_event(result, *read_json(R"({"type":"change_summary",
     "changes":{"add":9,"change":9,"import":9,"remove":9,"operation":"plan"}})"));
@@ -37,7 +38,7 @@ BOOST_AUTO_TEST_CASE(takes_what_was_done_not_what_was_planned) {
   BOOST_TEST(result.destroyed == 4U);
 }
 
-BOOST_AUTO_TEST_CASE(puts_test_files_and_runs_together) {
+BOOST_AUTO_TEST_CASE(groups_runs_by_test_file) {
   TestResult result;
   TestEvents events(result);
   take(events,

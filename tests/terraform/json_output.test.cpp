@@ -20,19 +20,19 @@ boost::json::value json(std::string_view text) {
 
 BOOST_AUTO_TEST_SUITE(terraform_json)
 
-BOOST_AUTO_TEST_CASE(reads_deep_json_and_refuses_other_text) {
+BOOST_AUTO_TEST_CASE(reads_deep_json_and_rejects_other_text) {
   BOOST_TEST(read_json(std::string(900, '[') + std::string(900, ']')).has_value());
   BOOST_TEST(!read_json("").has_value());
   BOOST_TEST(!read_json("{").has_value());
   BOOST_TEST(!read_json("garbage").has_value());
 }
 
-BOOST_AUTO_TEST_CASE(finds_the_json_between_words) {
+BOOST_AUTO_TEST_CASE(finds_json_surrounded_by_text) {
   BOOST_TEST(json_in("{\"a\":1}\n") == "{\"a\":1}");
   BOOST_TEST(json_in("{\"a\":\n{\n}\n}\nWarning: old {x}\n{ no\n") == "{\"a\":\n{\n}\n}");
   BOOST_TEST(json_in("Warning: x\n\n{\"a\":\"}\"} \n") == "{\"a\":\"}\"}");
   BOOST_TEST(json_in("{ broken\n{}\nwords") == "{}");
-  // Nobody knows which of two is the answer.
+  // Two objects are ambiguous.
   BOOST_TEST(json_in("{}\n{}\n") == "{}\n{}\n");
   BOOST_TEST(json_in("words {}") == "words {}");
   BOOST_TEST(json_in("") == "");
@@ -54,7 +54,7 @@ BOOST_AUTO_TEST_CASE(keeps_all_digits_next_to_the_nearest_double) {
   BOOST_TEST(outputs.at("o").value.at("k").at(1).as_double() == 123456789012345678901234567890.);
   BOOST_TEST((outputs.at("n").exact.kind() == ValueKind::null));
   BOOST_TEST(outputs.at("l").exact.text() == std::string(400, '9'));
-  // As an argument, it is data as well.
+  // The value stays literal when it is used as an argument.
   Document doc;
   doc.add(tfpp::Output("o").value(value));
   BOOST_TEST(to_json(doc).find(R"("$${x}")") != std::string::npos);
@@ -85,7 +85,7 @@ BOOST_AUTO_TEST_CASE(plans_and_states_keep_all_digits) {
   BOOST_TEST(state.outputs.at("o").exact.text() == big);
 }
 
-BOOST_AUTO_TEST_CASE(what_is_missing_or_of_another_kind_is_empty) {
+BOOST_AUTO_TEST_CASE(treats_missing_and_mistyped_members_as_empty) {
   BOOST_TEST(member(json("[]"), "a").is_null());
   BOOST_TEST(text_member(json(R"({"a":1})"), "a").empty());
   BOOST_TEST(count_member(json(R"({"a":-1})"), "a") == 0U);
@@ -114,7 +114,7 @@ BOOST_AUTO_TEST_CASE(reads_a_diagnostic) {
   BOOST_TEST(one.snippet_offset == 9U);
 }
 
-BOOST_AUTO_TEST_CASE(knows_what_a_plan_does) {
+BOOST_AUTO_TEST_CASE(reads_planned_actions) {
   PlanResult plan;
   take_plan(plan, json(R"({"resource_changes": [
     {"address": "x.new", "type": "x", "name": "new",
@@ -144,7 +144,7 @@ BOOST_AUTO_TEST_CASE(knows_what_a_plan_does) {
   BOOST_TEST(plan.outputs[1].after_unknown);
 }
 
-BOOST_AUTO_TEST_CASE(a_state_has_the_resources_of_modules) {
+BOOST_AUTO_TEST_CASE(state_includes_resources_of_child_modules) {
   const State state = state_from(json(R"({"values": {
     "outputs": {"o": {"value": [1], "type": ["list", "number"], "sensitive": true}},
     "root_module": {

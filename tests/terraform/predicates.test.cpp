@@ -25,39 +25,39 @@ Document good() {
 
 BOOST_AUTO_TEST_SUITE(terraform_predicates)
 
-BOOST_AUTO_TEST_CASE(terraform_accepts_and_plans_what_is_right, *needs_terraform()) {
+BOOST_AUTO_TEST_CASE(a_valid_document_validates_and_plans, *needs_terraform()) {
   AcceptOptions options = clean();
   options.variables = {{"v", "x"}};
   BOOST_TEST(accepted_by_terraform(good(), options));
   BOOST_TEST(plans_in_terraform(good(), options));
-  BOOST_TEST(accepted_by_terraform(good(), options).message() == "terraform validate succeeds");
+  BOOST_TEST(accepted_by_terraform(good(), options).message() == "terraform validate succeeded");
 }
 
-BOOST_AUTO_TEST_CASE(what_is_wrong_is_told, *needs_terraform()) {
+BOOST_AUTO_TEST_CASE(reports_terraform_diagnostics, *needs_terraform()) {
   Document doc;
   doc.add(Resource("terraform_data", "a"), Output("o").value(expr("local.no")));
-  for (const TerraformVerdict& said :
+  for (const TerraformVerdict& outcome :
        {accepted_by_terraform(doc, clean()), plans_in_terraform(doc, clean())}) {
-    BOOST_TEST(!said);
-    BOOST_TEST(!said.skipped());
-    BOOST_TEST(said.message().find("output.o, value") != std::string::npos, said);
-    BOOST_TEST(said.message().find("the block was made here") != std::string::npos, said);
+    BOOST_TEST(!outcome);
+    BOOST_TEST(!outcome.skipped());
+    BOOST_TEST(outcome.message().find("output.o, value") != std::string::npos, outcome);
+    BOOST_TEST(outcome.message().find("the block was made here") != std::string::npos, outcome);
   }
 }
 
-BOOST_AUTO_TEST_CASE(what_only_a_plan_finds_is_valid, *needs_terraform()) {
+BOOST_AUTO_TEST_CASE(a_plan_time_error_passes_validation, *needs_terraform()) {
   Document doc;
   doc.add(Variable("v").type(types::string),
           Resource("terraform_data", "a").set("input", expr("tonumber(var.v)")));
   AcceptOptions options = clean();
   options.variables = {{"v", "x"}};
   BOOST_TEST(accepted_by_terraform(doc, options));
-  const TerraformVerdict said = plans_in_terraform(doc, options);
-  BOOST_TEST(!said);
-  BOOST_TEST(said.message().find("Invalid function argument") != std::string::npos, said);
+  const TerraformVerdict outcome = plans_in_terraform(doc, options);
+  BOOST_TEST(!outcome);
+  BOOST_TEST(outcome.message().find("Invalid function argument") != std::string::npos, outcome);
 }
 
-BOOST_AUTO_TEST_CASE(no_backend_is_asked, *needs_terraform()) {
+BOOST_AUTO_TEST_CASE(does_not_contact_the_backend, *needs_terraform()) {
   Document doc;
   doc.add(Terraform().backend("s3", {{"bucket", "b"}, {"key", "k"}, {"region", "r"}}),
           Resource("terraform_data", "a"));
@@ -65,38 +65,39 @@ BOOST_AUTO_TEST_CASE(no_backend_is_asked, *needs_terraform()) {
   BOOST_TEST(plans_in_terraform(doc, clean()));
 }
 
-BOOST_AUTO_TEST_CASE(a_missing_variable_keeps_a_plan_from_succeeding, *needs_terraform()) {
-  const TerraformVerdict said = plans_in_terraform(good(), clean());
-  BOOST_TEST(!said);
-  BOOST_TEST(said.message().find("No value for required variable") != std::string::npos, said);
+BOOST_AUTO_TEST_CASE(a_missing_variable_fails_the_plan, *needs_terraform()) {
+  const TerraformVerdict outcome = plans_in_terraform(good(), clean());
+  BOOST_TEST(!outcome);
+  BOOST_TEST(outcome.message().find("No value for required variable") != std::string::npos,
+             outcome);
 }
 
-BOOST_AUTO_TEST_CASE(other_programs_may_judge) {
+BOOST_AUTO_TEST_CASE(accepts_a_custom_program) {
   const tfpp_test::FakeProgram program("echo '{\"valid\": true}'");
   BOOST_TEST(
       accepted_by_terraform(good(), {.program = TerraformProgram(program.path())}).message() ==
-      "terraform validate succeeds");
+      "terraform validate succeeded");
 }
 
-BOOST_AUTO_TEST_CASE(without_terraform_they_are_skipped) {
+BOOST_AUTO_TEST_CASE(skips_without_terraform) {
   const std::string path = std::getenv("PATH");
   const char* named = std::getenv("TFPP_TERRAFORM");
   const std::string before = named == nullptr ? "" : named;
   ::setenv("PATH", "/nowhere", 1);
   ::unsetenv("TFPP_TERRAFORM");
   const bool is_available = terraform_is_available();
-  const TerraformVerdict said = accepted_by_terraform(good());
+  const TerraformVerdict outcome = accepted_by_terraform(good());
   const TerraformVerdict planned = plans_in_terraform(good());
   ::setenv("PATH", path.c_str(), 1);
   if (named != nullptr) ::setenv("TFPP_TERRAFORM", before.c_str(), 1);
   BOOST_TEST(!is_available);
-  BOOST_TEST(!said);
-  BOOST_TEST(said.skipped());
+  BOOST_TEST(!outcome);
+  BOOST_TEST(outcome.skipped());
   BOOST_TEST(planned.skipped());
-  BOOST_TEST(said.message().starts_with("skipped: there is neither a terraform"));
+  BOOST_TEST(outcome.message().starts_with("skipped: found neither terraform"));
 }
 
-BOOST_AUTO_TEST_CASE(boost_test_takes_the_condition,
+BOOST_AUTO_TEST_CASE(works_as_a_boost_test_precondition,
                      *boost::unit_test::precondition(terraform_is_available)) {
   BOOST_TEST(terraform_is_available());
 }

@@ -15,7 +15,7 @@ using namespace std::chrono_literals;
 using namespace tfpp;
 using tfpp_test::FakeProgram;
 
-/// An environment variable as long as this lives.
+/// Sets an environment variable for the lifetime of the object.
 class ScopedVariable {
  public:
   ScopedVariable(std::string name, const std::string& value) : name_(std::move(name)) {
@@ -46,7 +46,7 @@ auto fails_with(TerraformFailure failure, std::string_view what) {
   };
 }
 
-/// Something that calls itself Terraform.
+/// A script that imitates the `version` command.
 constexpr const char* says_version =
     "[ \"$2\" = -json ] && echo '{\"terraform_version\": \"1.2.3\", \"platform\": \"p\"}' || "
     "echo 'OpenTofu v1.2.3'";
@@ -60,32 +60,32 @@ BOOST_AUTO_TEST_CASE(is_found_by_path_and_on_path) {
   BOOST_TEST(TerraformProgram(program.path()).path() == program.path());
 }
 
-BOOST_AUTO_TEST_CASE(says_what_is_wrong_with_a_program) {
+BOOST_AUTO_TEST_CASE(explains_why_a_program_cannot_be_used) {
   const FakeProgram program("");
   BOOST_CHECK_EXCEPTION(
       TerraformProgram("no-such-program"), TerraformError,
-      fails_with(TerraformFailure::not_found, "there is no program no-such-program on PATH"));
+      fails_with(TerraformFailure::not_found, "cannot find the program no-such-program on PATH"));
   BOOST_CHECK_EXCEPTION(
       TerraformProgram("/no/such/program"), TerraformError,
-      fails_with(TerraformFailure::not_found, "there is no program /no/such/program"));
+      fails_with(TerraformFailure::not_found, "cannot find the program /no/such/program"));
   BOOST_CHECK_EXCEPTION(TerraformProgram(program.folder()), TerraformError,
                         fails_with(TerraformFailure::cannot_start, "is not an executable file"));
 }
 
-BOOST_AUTO_TEST_CASE(the_variable_comes_before_path) {
+BOOST_AUTO_TEST_CASE(the_environment_variable_overrides_path) {
   const FakeProgram program(says_version);
   const ScopedVariable named("TFPP_TERRAFORM", program.path().string());
   BOOST_TEST(find_terraform()->path() == program.path());
   BOOST_TEST(TerraformProgram().path() == program.path());
 }
 
-BOOST_AUTO_TEST_CASE(a_wrong_variable_is_an_error_not_an_absence) {
+BOOST_AUTO_TEST_CASE(an_invalid_environment_variable_is_an_error) {
   const ScopedVariable named("TFPP_TERRAFORM", "/no/such/program");
   BOOST_CHECK_EXCEPTION(static_cast<void>(find_terraform()), TerraformError,
-                        fails_with(TerraformFailure::not_found, "TFPP_TERRAFORM is wrong: there"));
+                        fails_with(TerraformFailure::not_found, "invalid TFPP_TERRAFORM: cannot"));
 }
 
-BOOST_AUTO_TEST_CASE(without_a_program_there_is_none_and_the_error_says_what_to_do) {
+BOOST_AUTO_TEST_CASE(explains_what_to_do_if_no_program_is_found) {
   const ScopedVariable named("TFPP_TERRAFORM", "");
   const ScopedVariable path("PATH", "/nowhere");
   BOOST_TEST(!find_terraform().has_value());
@@ -93,7 +93,7 @@ BOOST_AUTO_TEST_CASE(without_a_program_there_is_none_and_the_error_says_what_to_
                         fails_with(TerraformFailure::not_found, "TFPP_TERRAFORM"));
 }
 
-BOOST_AUTO_TEST_CASE(tofu_will_do) {
+BOOST_AUTO_TEST_CASE(falls_back_to_tofu) {
   const FakeProgram program(says_version);
   std::filesystem::rename(program.path(), program.folder() / "tofu");
   const ScopedVariable named("TFPP_TERRAFORM", "");
@@ -106,20 +106,20 @@ BOOST_AUTO_TEST_CASE(tofu_will_do) {
   BOOST_TEST(version.platform == "p");
 }
 
-BOOST_AUTO_TEST_CASE(what_is_no_terraform_is_refused_with_what_it_printed) {
+BOOST_AUTO_TEST_CASE(rejects_other_programs_and_quotes_their_output) {
   const FakeProgram program("echo garbage; echo why >&2");
   BOOST_CHECK_EXCEPTION(
       static_cast<void>(TerraformProgram(program.path()).version()), TerraformError,
       [](const TerraformError& error) {
         BOOST_TEST(error.what() ==
-                   "program version ended with status 0 and printed \"garbage\", which is not what "
-                   "Terraform prints; is it Terraform? Its errors: \"why\"");
+                   "program version exited with status 0 and printed \"garbage\", which is not "
+                   "Terraform's output format; check the program path. Standard error: \"why\"");
         return error.failure() == TerraformFailure::unreadable && error.out() == "garbage\n" &&
                error.err() == "why\n";
       });
 }
 
-BOOST_AUTO_TEST_CASE(runs_any_command_with_arguments_before_and_behind) {
+BOOST_AUTO_TEST_CASE(runs_a_command_with_leading_and_trailing_arguments) {
   const FakeProgram program("echo \"$@\"; pwd; exit 9");
   const TerraformProgram terraform(program.path(), {"-schemas", "x"});
   const CommandOutput output =
@@ -129,7 +129,7 @@ BOOST_AUTO_TEST_CASE(runs_any_command_with_arguments_before_and_behind) {
                                std::filesystem::canonical(program.folder()).string() + "\n");
 }
 
-BOOST_AUTO_TEST_CASE(sets_what_automation_needs_unless_told_otherwise) {
+BOOST_AUTO_TEST_CASE(sets_automation_variables_unless_overridden) {
   const FakeProgram program("echo $TF_IN_AUTOMATION,$CHECKPOINT_DISABLE");
   const TerraformProgram terraform(program.path());
   BOOST_TEST(terraform.run({}).out == "1,1\n");
@@ -137,42 +137,42 @@ BOOST_AUTO_TEST_CASE(sets_what_automation_needs_unless_told_otherwise) {
   BOOST_TEST(terraform.run({}, ".", other).out == "no,\n");
 }
 
-BOOST_AUTO_TEST_CASE(tells_events_and_other_lines) {
+BOOST_AUTO_TEST_CASE(reports_events_and_plain_lines) {
   const FakeProgram program(
       "echo '{\"type\":\"version\",\"@message\":\"Hello\"}'; echo '{broken'; echo warned >&2");
-  std::vector<std::string> told;
+  std::vector<std::string> reported;
   RunOptions options;
   options.on_progress = [&](const ProgressEvent& event) {
     const bool is_json = event.json.is_object();
     std::string one(event.type);
     ((one += '/') += event.message) += is_json ? "/json" : "/text";
     if (event.is_error_stream) one += "/error";
-    told.push_back(std::move(one));
+    reported.push_back(std::move(one));
   };
   TerraformProgram(program.path()).run({}, ".", options);
-  std::sort(told.begin(), told.end());
+  std::sort(reported.begin(), reported.end());
   const std::vector<std::string> expected{"/warned/text/error", "/{broken/text",
                                           "version/Hello/json"};
-  BOOST_TEST(told == expected, boost::test_tools::per_element());
+  BOOST_TEST(reported == expected, boost::test_tools::per_element());
 }
 
-BOOST_AUTO_TEST_CASE(a_program_that_was_stopped_is_an_error_with_what_it_had_printed) {
+BOOST_AUTO_TEST_CASE(a_stopped_program_throws_with_its_partial_output) {
   const FakeProgram program("echo began; exec sleep 100");
   const TerraformProgram terraform(program.path());
   BOOST_CHECK_EXCEPTION(
       terraform.run({"plan"}, ".", {.timeout = 200ms}), TerraformError,
       [](const TerraformError& error) {
-        BOOST_TEST(error.what() == "program plan took longer than 200 ms, and was stopped");
+        BOOST_TEST(error.what() == "program plan took longer than 200 ms and was stopped");
         return error.failure() == TerraformFailure::timed_out && error.out() == "began\n";
       });
   std::stop_source source;
   RunOptions options{.stop = source.get_token()};
   options.on_progress = [&](const ProgressEvent&) { source.request_stop(); };
   BOOST_CHECK_EXCEPTION(terraform.run({"plan"}, ".", options), TerraformError,
-                        fails_with(TerraformFailure::cancelled, "program plan was stopped"));
+                        fails_with(TerraformFailure::canceled, "program plan was stopped"));
   const FakeProgram killed("kill -KILL $$");
   BOOST_CHECK_EXCEPTION(TerraformProgram(killed.path()).run({}), TerraformError,
-                        fails_with(TerraformFailure::killed, "was ended by signal 9"));
+                        fails_with(TerraformFailure::killed, "was killed by signal 9"));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

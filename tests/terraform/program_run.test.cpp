@@ -35,8 +35,7 @@ ProgramCall call_of(const FakeProgram& program) {
 
 ProgramOutcome run(const std::string& script) { return run_program(call_of(FakeProgram(script))); }
 
-/// Waits for a process to end, which is somebody else's child. A dead one that nobody waits for may
-/// stay for a while.
+/// Waits for a process that is not our child to exit. A zombie counts as exited.
 bool has_ended(const std::string& process) {
   for (int attempt = 0; attempt < 500; ++attempt) {
     std::ifstream status("/proc/" + process + "/stat");
@@ -51,7 +50,7 @@ bool has_ended(const std::string& process) {
 
 BOOST_AUTO_TEST_SUITE(program_run)
 
-BOOST_AUTO_TEST_CASE(gives_what_was_printed_and_the_status) {
+BOOST_AUTO_TEST_CASE(returns_output_and_exit_status) {
   const ProgramOutcome outcome = run("echo out; echo err >&2; exit 3");
   BOOST_TEST((outcome.end == ProgramEnd::exited));
   BOOST_TEST(outcome.status == 3);
@@ -59,7 +58,7 @@ BOOST_AUTO_TEST_CASE(gives_what_was_printed_and_the_status) {
   BOOST_TEST(outcome.err == "err\n");
 }
 
-BOOST_AUTO_TEST_CASE(arguments_reach_the_program_as_they_are) {
+BOOST_AUTO_TEST_CASE(passes_arguments_unchanged) {
   const FakeProgram program("for one; do echo \"<$one>\"; done");
   ProgramCall call = call_of(program);
   call.arguments = {"$HOME", "a b", "", "*", "\"'`;|\n"};
@@ -75,7 +74,7 @@ BOOST_AUTO_TEST_CASE(reads_ten_megabytes_on_both_streams_at_once) {
   BOOST_TEST(outcome.err.substr(0, 8) == "err\nerr\n");
 }
 
-BOOST_AUTO_TEST_CASE(tells_lines_as_they_come) {
+BOOST_AUTO_TEST_CASE(reports_lines_as_they_arrive) {
   const FakeProgram program(
       "echo one; echo two >&2; printf 'three\\r\\n\\n'; while [ ! -e go ]; do sleep 0.01; done; "
       "printf 'no end'");
@@ -84,7 +83,7 @@ BOOST_AUTO_TEST_CASE(tells_lines_as_they_come) {
   std::string err;
   call.on_line = [&](std::string_view line, bool is_error_stream) {
     ((is_error_stream ? err : out) += line) += '|';
-    // It goes on only once its lines were told.
+    // The script continues only after its lines have been reported.
     if (out == "one|three||") std::ofstream(program.folder() / "go") << "go";
   };
   const ProgramOutcome outcome = run_program(call);
@@ -93,7 +92,7 @@ BOOST_AUTO_TEST_CASE(tells_lines_as_they_come) {
   BOOST_TEST(outcome.out == "one\nthree\r\n\nno end");
 }
 
-BOOST_AUTO_TEST_CASE(what_a_listener_throws_stops_the_program_and_is_passed_on) {
+BOOST_AUTO_TEST_CASE(a_listener_exception_stops_the_program_and_propagates) {
   const FakeProgram program("echo line; exec sleep 100");
   ProgramCall call = call_of(program);
   call.on_line = [](std::string_view, bool) { throw std::runtime_error("enough"); };
@@ -104,7 +103,7 @@ BOOST_AUTO_TEST_CASE(what_a_listener_throws_stops_the_program_and_is_passed_on) 
   BOOST_TEST((watch.elapsed() < 9s));
 }
 
-BOOST_AUTO_TEST_CASE(a_program_that_takes_too_long_may_end_in_good_order) {
+BOOST_AUTO_TEST_CASE(allows_a_graceful_exit_after_a_timeout) {
   const FakeProgram program("trap 'echo saved; exit 5' INT; while :; do sleep 0.01; done");
   ProgramCall call = call_of(program);
   call.timeout = 300ms;
@@ -114,7 +113,7 @@ BOOST_AUTO_TEST_CASE(a_program_that_takes_too_long_may_end_in_good_order) {
   BOOST_TEST(outcome.out == "saved\n");
 }
 
-BOOST_AUTO_TEST_CASE(one_that_ignores_the_request_is_killed_with_all_that_it_started) {
+BOOST_AUTO_TEST_CASE(kills_a_program_that_ignores_sigint_and_its_children) {
   const FakeProgram program("trap '' INT; sleep 100 & echo $!; wait; sleep 100");
   ProgramCall call = call_of(program);
   call.timeout = 300ms;
@@ -128,8 +127,8 @@ BOOST_AUTO_TEST_CASE(one_that_ignores_the_request_is_killed_with_all_that_it_sta
   BOOST_TEST(has_ended(outcome.out.substr(0, outcome.out.find('\n'))));
 }
 
-BOOST_AUTO_TEST_CASE(what_it_started_ends_with_it_when_it_must_stop) {
-  // The child ignores the request, and its parent does not.
+BOOST_AUTO_TEST_CASE(stopping_a_program_stops_its_children) {
+  // The child ignores SIGINT, but its parent does not.
   const FakeProgram program("(trap '' INT; exec sleep 100) & echo $!; wait");
   ProgramCall call = call_of(program);
   call.timeout = 300ms;
@@ -137,7 +136,7 @@ BOOST_AUTO_TEST_CASE(what_it_started_ends_with_it_when_it_must_stop) {
   BOOST_TEST(has_ended(outcome.out.substr(0, outcome.out.find('\n'))));
 }
 
-BOOST_AUTO_TEST_CASE(stops_when_another_thread_asks_for_it) {
+BOOST_AUTO_TEST_CASE(can_be_canceled_from_another_thread) {
   const FakeProgram program("echo started; exec sleep 100");
   std::stop_source source;
   ProgramCall call = call_of(program);
@@ -148,21 +147,21 @@ BOOST_AUTO_TEST_CASE(stops_when_another_thread_asks_for_it) {
   };
   const Stopwatch watch;
   const ProgramOutcome outcome = run_program(call);
-  BOOST_TEST((outcome.end == ProgramEnd::cancelled));
+  BOOST_TEST((outcome.end == ProgramEnd::canceled));
   BOOST_TEST(outcome.status == SIGINT);
   BOOST_TEST((watch.elapsed() < 9s));
 }
 
-BOOST_AUTO_TEST_CASE(stops_when_that_was_asked_for_before) {
+BOOST_AUTO_TEST_CASE(stops_if_already_canceled) {
   const FakeProgram program("exec sleep 100");
   std::stop_source source;
   source.request_stop();
   ProgramCall call = call_of(program);
   call.stop = source.get_token();
-  BOOST_TEST((run_program(call).end == ProgramEnd::cancelled));
+  BOOST_TEST((run_program(call).end == ProgramEnd::canceled));
 }
 
-BOOST_AUTO_TEST_CASE(signals_reach_it_even_if_this_process_blocks_them) {
+BOOST_AUTO_TEST_CASE(does_not_inherit_blocked_signals) {
   sigset_t interrupt;
   sigset_t before;
   sigemptyset(&interrupt);
@@ -176,26 +175,26 @@ BOOST_AUTO_TEST_CASE(signals_reach_it_even_if_this_process_blocks_them) {
   BOOST_TEST(outcome.status == SIGINT);
 }
 
-BOOST_AUTO_TEST_CASE(says_which_signal_ended_it) {
+BOOST_AUTO_TEST_CASE(reports_the_terminating_signal) {
   const ProgramOutcome outcome = run("kill -TERM $$");
   BOOST_TEST((outcome.end == ProgramEnd::killed));
   BOOST_TEST(outcome.status == SIGTERM);
 }
 
-BOOST_AUTO_TEST_CASE(does_not_wait_for_what_it_leaves_behind) {
+BOOST_AUTO_TEST_CASE(does_not_wait_for_background_processes) {
   const Stopwatch watch;
   const ProgramOutcome outcome = run("sleep 30 & echo done");
   BOOST_TEST(outcome.out == "done\n");
   BOOST_TEST((watch.elapsed() < 20s));
 }
 
-BOOST_AUTO_TEST_CASE(has_nothing_to_read_and_no_terminal) {
+BOOST_AUTO_TEST_CASE(provides_no_input_and_no_terminal) {
   const ProgramOutcome outcome = run("cat; (: </dev/tty) 2>/dev/null && echo terminal; exit 0");
   BOOST_TEST(outcome.out.empty());
   BOOST_TEST(outcome.status == 0);
 }
 
-BOOST_AUTO_TEST_CASE(its_environment_is_this_one_with_changes) {
+BOOST_AUTO_TEST_CASE(inherits_and_modifies_the_environment) {
   ::setenv("TFPP_TEST_KEPT", "kept", 1);
   ::setenv("TFPP_TEST_CHANGED", "before", 1);
   ::setenv("TFPP_TEST_REMOVED", "there", 1);
@@ -210,7 +209,7 @@ BOOST_AUTO_TEST_CASE(its_environment_is_this_one_with_changes) {
   BOOST_TEST(run_program(call).out == "kept,a:b=c d,,new\n");
 }
 
-BOOST_AUTO_TEST_CASE(its_environment_may_be_another_one) {
+BOOST_AUTO_TEST_CASE(can_replace_the_environment) {
   const FakeProgram program("echo $TFPP_TEST_KEPT,$ONLY");
   ::setenv("TFPP_TEST_KEPT", "kept", 1);
   ProgramCall call = call_of(program);
@@ -219,7 +218,7 @@ BOOST_AUTO_TEST_CASE(its_environment_may_be_another_one) {
   BOOST_TEST(run_program(call).out == ",this\n");
 }
 
-BOOST_AUTO_TEST_CASE(says_why_it_cannot_start) {
+BOOST_AUTO_TEST_CASE(explains_why_a_program_cannot_start) {
   const auto says = [](std::string_view what) {
     return [what](const tfpp::TerraformError& error) {
       BOOST_TEST_MESSAGE(error.what());
@@ -242,7 +241,7 @@ BOOST_AUTO_TEST_CASE(many_threads_may_run_programs) {
   const Stopwatch watch;
   std::vector<ProgramOutcome> outcomes(8);
   {
-    // If it held the pipes of the others, they would not end before it.
+    // If this process inherited the other processes' pipes, their runs would wait for it.
     const FakeProgram slow("exec sleep 100");
     std::stop_source source;
     const std::jthread slow_one([&] {

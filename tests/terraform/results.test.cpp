@@ -28,7 +28,7 @@ Diagnostics one_error() {
 
 BOOST_AUTO_TEST_SUITE(terraform_results)
 
-BOOST_AUTO_TEST_CASE(are_compared_and_printed_by_test_frameworks) {
+BOOST_AUTO_TEST_CASE(work_in_test_assertions) {
   BOOST_TEST(ResourceChange().action == ChangeAction::no_op);
   BOOST_TEST(TestRunResult().status == TestStatus::pending);
   BOOST_TEST(TerraformError(TerraformFailure::killed, "x").failure() == TerraformFailure::killed);
@@ -50,23 +50,23 @@ BOOST_AUTO_TEST_CASE(actions_and_states_are_printed_as_words) {
   BOOST_TEST(printed(TerraformFailure::unreadable) == "unreadable");
 }
 
-BOOST_AUTO_TEST_CASE(of_commands_are_printed_with_their_diagnostics) {
+BOOST_AUTO_TEST_CASE(command_results_print_their_diagnostics) {
   BOOST_TEST(printed(TerraformVersion{.version = "1.11.4", .platform = "linux_amd64"}) ==
              "Terraform 1.11.4 on linux_amd64");
   BOOST_TEST(printed(TerraformVersion{.product = grammar::Product::opentofu, .version = "1.9.0"}) ==
              "OpenTofu 1.9.0");
-  BOOST_TEST(printed(InitResult{.ok = true}) == "init succeeds");
-  BOOST_TEST(printed(InitResult{.diagnostics = one_error()}) == "init fails\nerror: No\n");
+  BOOST_TEST(printed(InitResult{.ok = true}) == "init succeeded");
+  BOOST_TEST(printed(InitResult{.diagnostics = one_error()}) == "init failed\nerror: No\n");
   BOOST_TEST(printed(ValidateResult{.valid = true}) == "valid");
   BOOST_TEST(printed(ValidateResult{.diagnostics = one_error()}) == "not valid\nerror: No\n");
   BOOST_TEST(printed(ApplyResult{.ok = true, .added = 1, .changed = 2, .destroyed = 3}) ==
              "1 added, 2 changed, 3 destroyed");
   BOOST_TEST(printed(ApplyResult{.added = 1, .diagnostics = one_error()}) ==
-             "1 added, 0 changed, 0 destroyed, then it fails\nerror: No\n");
+             "1 added, 0 changed, 0 destroyed, then failed\nerror: No\n");
   BOOST_TEST(printed(FormatResult{.ok = true, .files = {"a.tf", "b.tf"}}) == "a.tf\nb.tf\n");
 }
 
-BOOST_AUTO_TEST_CASE(of_a_plan_are_printed_as_changes) {
+BOOST_AUTO_TEST_CASE(a_plan_prints_its_changes) {
   PlanResult plan{.ok = true};
   BOOST_TEST(printed(plan) == "no changes\n");
   plan.has_changes = true;
@@ -75,10 +75,10 @@ BOOST_AUTO_TEST_CASE(of_a_plan_are_printed_as_changes) {
   plan.changes.push_back({.address = "a.new", .previous_address = "a.old"});
   plan.outputs.push_back({.name = "ip", .action = ChangeAction::update});
   BOOST_TEST(printed(plan) == "a.b: create\na.new (was a.old): no-op\noutput.ip: update\n");
-  BOOST_TEST(printed(PlanResult{.diagnostics = one_error()}) == "plan fails\nerror: No\n");
+  BOOST_TEST(printed(PlanResult{.diagnostics = one_error()}) == "plan failed\nerror: No\n");
 }
 
-BOOST_AUTO_TEST_CASE(of_a_state_are_printed_by_address) {
+BOOST_AUTO_TEST_CASE(a_state_prints_its_addresses) {
   State state;
   state.resources.push_back({.address = "a.b[0]"});
   state.outputs["ip"].exact = List{"10.0.0.1"};
@@ -86,7 +86,7 @@ BOOST_AUTO_TEST_CASE(of_a_state_are_printed_by_address) {
   BOOST_TEST(printed(state) == "a.b[0]\noutput.ip: [\"10.0.0.1\"]\noutput.key: (sensitive)\n");
 }
 
-BOOST_AUTO_TEST_CASE(of_tests_are_printed_by_run) {
+BOOST_AUTO_TEST_CASE(test_results_print_each_run) {
   TestFileResult file{.path = "a.tftest.json", .status = TestStatus::failed};
   file.runs.push_back({.name = "one", .status = TestStatus::passed});
   file.runs.push_back({.name = "two", .status = TestStatus::failed, .diagnostics = one_error()});

@@ -11,7 +11,7 @@ using tfpp::detail::TerraformText;
 
 BOOST_AUTO_TEST_SUITE(terraform_text)
 
-BOOST_AUTO_TEST_CASE(reads_summary_place_and_detail) {
+BOOST_AUTO_TEST_CASE(reads_summary_location_and_detail) {
   const Diagnostics found = TerraformText::diagnostics(
       "Some news\n"
       "\n"
@@ -36,7 +36,7 @@ BOOST_AUTO_TEST_CASE(reads_summary_place_and_detail) {
   BOOST_TEST(found[1].range.start.column == 0U);
 }
 
-BOOST_AUTO_TEST_CASE(reads_through_colours_and_frames) {
+BOOST_AUTO_TEST_CASE(ignores_colors_and_frames) {
   const Diagnostics found = TerraformText::diagnostics(
       "\x1b[31m╷\x1b[0m\x1b[0m\n"
       "\x1b[31m│\x1b[0m \x1b[0m\x1b[1m\x1b[31mError: \x1b[0m\x1b[0m\x1b[1mFailed to parse "
@@ -50,7 +50,7 @@ BOOST_AUTO_TEST_CASE(reads_through_colours_and_frames) {
   BOOST_TEST(found[0].range.file.empty());
 }
 
-BOOST_AUTO_TEST_CASE(other_text_holds_no_diagnostics) {
+BOOST_AUTO_TEST_CASE(finds_no_diagnostics_in_other_text) {
   BOOST_TEST(TerraformText::diagnostics("").empty());
   BOOST_TEST(TerraformText::diagnostics("\x1b[\n  on x line 1:\nAn Error: x\n│").empty());
 }

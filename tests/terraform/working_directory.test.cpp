@@ -24,7 +24,7 @@ using tfpp_test::FakeProgram;
 using tfpp_test::needs_terraform;
 using tfpp_test::Stopwatch;
 
-/// A working directory that goes away, where the developer's settings count for nothing.
+/// A temporary working directory that ignores the developer's Terraform settings.
 class Fixture {
  public:
   WorkingDirectory& operator*() noexcept { return directory_; }
@@ -74,13 +74,13 @@ BOOST_AUTO_TEST_SUITE(working_directory)
 BOOST_AUTO_TEST_CASE(a_valid_configuration_is_valid, *needs_terraform()) {
   Fixture directory;
   directory->save("main.tf.json", small_module());
-  const ValidateResult said = directory->validate({.run = directory.run()});
-  BOOST_TEST(said.valid, said.diagnostics.text());
-  BOOST_TEST(said.diagnostics.empty());
-  BOOST_TEST(said.json.at("valid").as_bool());
+  const ValidateResult outcome = directory->validate({.run = directory.run()});
+  BOOST_TEST(outcome.valid, outcome.diagnostics.text());
+  BOOST_TEST(outcome.diagnostics.empty());
+  BOOST_TEST(outcome.json.at("valid").as_bool());
 }
 
-BOOST_AUTO_TEST_CASE(diagnostics_name_block_path_and_the_line_that_made_it, *needs_terraform()) {
+BOOST_AUTO_TEST_CASE(diagnostics_name_the_block_the_path_and_the_cpp_line, *needs_terraform()) {
   Fixture directory;
   Document doc;
   doc.add(Resource("terraform_data", "a").set("input", "é"));
@@ -91,10 +91,10 @@ BOOST_AUTO_TEST_CASE(diagnostics_name_block_path_and_the_line_that_made_it, *nee
   doc.add(web);
   doc.add(Locals().set("one", 1), Locals().set("two", expr("var.no")));
   directory->save("main.tf.json", doc);
-  const ValidateResult said = directory->validate({.run = directory.run()});
-  BOOST_TEST(!said.valid);
-  BOOST_TEST(said.diagnostics.size() >= 3U, said.diagnostics.text());
-  const auto& found = said.diagnostics;
+  const ValidateResult outcome = directory->validate({.run = directory.run()});
+  BOOST_TEST(!outcome.valid);
+  BOOST_TEST(outcome.diagnostics.size() >= 3U, outcome.diagnostics.text());
+  const auto& found = outcome.diagnostics;
 
   const auto with_path = [&](std::string_view path) {
     for (const Diagnostic& one : found) {
@@ -120,18 +120,18 @@ BOOST_AUTO_TEST_CASE(diagnostics_name_block_path_and_the_line_that_made_it, *nee
   BOOST_TEST(local.built_at->start.line == made + 4);
 }
 
-BOOST_AUTO_TEST_CASE(diagnostics_about_other_files_stay_as_they_are, *needs_terraform()) {
+BOOST_AUTO_TEST_CASE(diagnostics_about_other_files_are_unchanged, *needs_terraform()) {
   Fixture directory;
   directory->save("main.tf.json", small_module());
   directory.write("other.tf.json", R"({"output": {"o": {"value": "${var.no}"}}})");
-  const ValidateResult said = directory->validate({.run = directory.run()});
-  BOOST_TEST_REQUIRE(said.diagnostics.size() == 1U);
-  BOOST_TEST(said.diagnostics[0].range.file == "other.tf.json");
-  BOOST_TEST(said.diagnostics[0].range.start.offset == 30U);
-  BOOST_TEST(!said.diagnostics[0].built_at.has_value());
+  const ValidateResult outcome = directory->validate({.run = directory.run()});
+  BOOST_TEST_REQUIRE(outcome.diagnostics.size() == 1U);
+  BOOST_TEST(outcome.diagnostics[0].range.file == "other.tf.json");
+  BOOST_TEST(outcome.diagnostics[0].range.start.offset == 30U);
+  BOOST_TEST(!outcome.diagnostics[0].built_at.has_value());
 }
 
-BOOST_AUTO_TEST_CASE(a_whole_life, *needs_terraform()) {
+BOOST_AUTO_TEST_CASE(runs_the_full_resource_lifecycle, *needs_terraform()) {
   Fixture directory;
   directory->save("main.tf.json", small_module());
   const InitResult init = directory->init({.run = directory.run()});
@@ -140,7 +140,7 @@ BOOST_AUTO_TEST_CASE(a_whole_life, *needs_terraform()) {
   std::vector<std::string> types;
   RunOptions watched = directory.run();
   watched.on_progress = [&](const ProgressEvent& event) { types.emplace_back(event.type); };
-  // What looks like a template is a value.
+  // Template markers in variables are literal.
   const Object variables{{"env", "${x} \"q\" é"}, {"zones", List{"a", 1, nullptr, {{"k", true}}}}};
   const PlanResult plan = directory->plan({.variables = variables, .out = "kept", .run = watched});
   BOOST_TEST(plan.ok, plan.diagnostics.text());
@@ -176,7 +176,7 @@ BOOST_AUTO_TEST_CASE(a_whole_life, *needs_terraform()) {
   const PlanResult other = directory->plan(
       {.variables = {{"env", "prod"}}, .targets = {"terraform_data.web"}, .run = directory.run()});
   BOOST_TEST((other.find("terraform_data.web")->action == ChangeAction::update));
-  BOOST_TEST(other.diagnostics.warning_count() == 1U);  // that targets are for emergencies
+  BOOST_TEST(other.diagnostics.warning_count() == 1U);  // Terraform warns about -target.
   const PlanResult anew = directory->plan({.variables = variables,
                                            .replace = {"terraform_data.web"},
                                            .refresh = false,
@@ -189,7 +189,7 @@ BOOST_AUTO_TEST_CASE(a_whole_life, *needs_terraform()) {
   BOOST_TEST(directory->show(directory.run()).resources.empty());
 }
 
-BOOST_AUTO_TEST_CASE(variables_may_come_from_files_and_are_no_expressions, *needs_terraform()) {
+BOOST_AUTO_TEST_CASE(reads_variable_files_and_rejects_expressions, *needs_terraform()) {
   Fixture directory;
   directory->save("main.tf.json", small_module());
   directory.write("prod.tfvars", "env = \"prod\"\n");
@@ -201,7 +201,7 @@ BOOST_AUTO_TEST_CASE(variables_may_come_from_files_and_are_no_expressions, *need
                     Error);
 }
 
-BOOST_AUTO_TEST_CASE(what_does_not_plan_is_a_result, *needs_terraform()) {
+BOOST_AUTO_TEST_CASE(a_failed_plan_returns_a_result, *needs_terraform()) {
   Fixture directory;
   Document doc;
   doc.add(Resource("terraform_data", "a").set("input", expr("tonumber(\"x\")")));
@@ -219,7 +219,7 @@ BOOST_AUTO_TEST_CASE(what_does_not_plan_is_a_result, *needs_terraform()) {
   BOOST_TEST(apply.diagnostics.has_errors());
 }
 
-BOOST_AUTO_TEST_CASE(flags_that_terraform_does_not_know_are_told_too, *needs_terraform()) {
+BOOST_AUTO_TEST_CASE(reports_unknown_flags, *needs_terraform()) {
   Fixture directory;
   RunOptions run = directory.run();
   run.arguments = {"-no-such-flag"};
@@ -228,10 +228,10 @@ BOOST_AUTO_TEST_CASE(flags_that_terraform_does_not_know_are_told_too, *needs_ter
   BOOST_TEST(plan.diagnostics.text().find("-no-such-flag") != std::string::npos,
              plan.diagnostics.text());
   BOOST_CHECK_EXCEPTION(static_cast<void>(directory->output(run)), TerraformError,
-                        fails_with(TerraformFailure::refused, "-no-such-flag"));
+                        fails_with(TerraformFailure::rejected, "-no-such-flag"));
 }
 
-BOOST_AUTO_TEST_CASE(init_tells_what_is_missing, *needs_terraform()) {
+BOOST_AUTO_TEST_CASE(init_reports_a_missing_module, *needs_terraform()) {
   Fixture directory;
   Document doc;
   doc.add(Module("m").source("./nowhere"));
@@ -242,8 +242,8 @@ BOOST_AUTO_TEST_CASE(init_tells_what_is_missing, *needs_terraform()) {
              init.diagnostics.text());
 }
 
-BOOST_AUTO_TEST_CASE(init_of_older_versions_talks_to_people) {
-  // That is what they print for a flag that they do not know.
+BOOST_AUTO_TEST_CASE(init_falls_back_to_text_output_for_older_versions) {
+  // Older versions print their usage for an unknown flag.
   const std::string no_json =
       "for one; do [ \"$one\" != -json ] || { echo 'Usage: terraform init' >&2; exit 1; }; done; ";
   const FakeProgram fine(no_json + "echo Initialized");
@@ -298,7 +298,7 @@ BOOST_AUTO_TEST_CASE(options_become_flags) {
   BOOST_TEST(tfpp_test::read_file(program.folder() / "calls") == expected);
 }
 
-BOOST_AUTO_TEST_CASE(a_file_of_backend_settings_has_no_equals_sign_in_its_name) {
+BOOST_AUTO_TEST_CASE(rejects_a_backend_config_path_with_an_equals_sign) {
   const FakeProgram program("echo '{}'");
   BOOST_CHECK_EXCEPTION(directory_of(program).init({.backend_config_files = {"a=b.json"}}), Error,
                         [](const Error& error) {
@@ -363,7 +363,7 @@ BOOST_AUTO_TEST_CASE(configuration_for_imports_is_generated, *needs_terraform())
              std::string::npos);
 }
 
-BOOST_AUTO_TEST_CASE(words_around_the_json_are_left_out) {
+BOOST_AUTO_TEST_CASE(ignores_text_around_the_json) {
   const FakeProgram after("echo '{\"o\":{\"value\":12345678901234567890123}}'; echo 'Warning: x'");
   const OutputValues outputs = directory_of(after).output();
   BOOST_TEST(outputs.at("o").exact.text() == "12345678901234567890123");
@@ -435,7 +435,7 @@ BOOST_AUTO_TEST_CASE(formats_native_syntax, *needs_terraform()) {
   BOOST_TEST(broken.diagnostics[0].range.start.line == 3U);
 }
 
-BOOST_AUTO_TEST_CASE(terraform_is_there_with_a_version, *needs_terraform()) {
+BOOST_AUTO_TEST_CASE(reports_the_terraform_version, *needs_terraform()) {
   Fixture directory;
   const TerraformVersion version = directory->program().version(directory.run());
   BOOST_TEST((version.product == grammar::Product::terraform));
@@ -443,7 +443,7 @@ BOOST_AUTO_TEST_CASE(terraform_is_there_with_a_version, *needs_terraform()) {
   BOOST_TEST(!version.platform.empty());
 }
 
-BOOST_AUTO_TEST_CASE(an_apply_that_takes_too_long_ends_with_what_it_started, *needs_terraform()) {
+BOOST_AUTO_TEST_CASE(a_timeout_stops_apply_and_its_children, *needs_terraform()) {
   Fixture directory;
   Document doc;
   doc.add(Resource("terraform_data", "slow")
@@ -455,11 +455,11 @@ BOOST_AUTO_TEST_CASE(an_apply_that_takes_too_long_ends_with_what_it_started, *ne
   BOOST_CHECK_EXCEPTION(directory->apply({.run = run}), TerraformError,
                         fails_with(TerraformFailure::timed_out, "took longer than 2000 ms"));
   BOOST_TEST((watch.elapsed() < 50s));
-  // The lock on the state is gone with the program.
+  // The state lock has been released.
   BOOST_TEST(directory->destroy({.run = directory.run()}).ok);
 }
 
-BOOST_AUTO_TEST_CASE(an_apply_can_be_cancelled_in_its_course, *needs_terraform()) {
+BOOST_AUTO_TEST_CASE(a_running_apply_can_be_canceled, *needs_terraform()) {
   Fixture directory;
   Document doc;
   doc.add(Resource("terraform_data", "slow")
@@ -473,11 +473,11 @@ BOOST_AUTO_TEST_CASE(an_apply_can_be_cancelled_in_its_course, *needs_terraform()
   };
   const Stopwatch watch;
   BOOST_CHECK_EXCEPTION(directory->apply({.run = run}), TerraformError,
-                        fails_with(TerraformFailure::cancelled));
+                        fails_with(TerraformFailure::canceled));
   BOOST_TEST((watch.elapsed() < 50s));
 }
 
-BOOST_AUTO_TEST_CASE(what_prints_garbage_is_no_terraform) {
+BOOST_AUTO_TEST_CASE(unrecognized_output_is_an_error) {
   const FakeProgram program("echo garbage; echo rubbish >&2");
   const WorkingDirectory directory = directory_of(program);
   const auto unreadable = fails_with(TerraformFailure::unreadable, "\"garbage\"");
@@ -490,7 +490,7 @@ BOOST_AUTO_TEST_CASE(what_prints_garbage_is_no_terraform) {
   BOOST_CHECK_EXCEPTION(directory.test(), TerraformError, unreadable);
 }
 
-BOOST_AUTO_TEST_CASE(what_fails_without_a_word_is_no_terraform) {
+BOOST_AUTO_TEST_CASE(a_silent_failure_is_an_error) {
   const FakeProgram program("exit 1");
   const WorkingDirectory directory = directory_of(program);
   const auto unreadable = fails_with(TerraformFailure::unreadable, "status 1 and printed nothing");

@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: BSL-1.0
-# The command line. What it needs beside tfpp: CLI11 and dtl.
+# The tfpp command-line tool. Requires CLI11 and dtl.
 find_package(CLI11 QUIET CONFIG)
 find_path(DTL_INCLUDE_DIR dtl/dtl.hpp)
 if(NOT (CLI11_FOUND AND DTL_INCLUDE_DIR))
-  message(STATUS "The command line tfpp is left out: it needs CLI11 and dtl "
+  message(STATUS "Skipping the tfpp tool, which requires CLI11 and dtl "
     "(Debian: libcli11-dev libdtl-dev)")
   return()
 endif()
@@ -18,7 +18,7 @@ target_link_libraries(tfpp_command
 set_target_properties(tfpp_command PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)
 target_precompile_headers(tfpp_command PRIVATE <CLI/CLI.hpp> <tfpp/load_directory.hpp>)
 
-# What the program says of itself.
+# The tool generates its own manual page and completion scripts.
 set(documentation)
 foreach(entry IN ITEMS "man:tfpp.1" "completion bash:tfpp.bash" "completion zsh:_tfpp"
                        "completion fish:tfpp.fish")
@@ -33,10 +33,10 @@ endforeach()
 add_custom_target(tfpp_command_documentation ALL DEPENDS ${documentation})
 
 if(TFPP_INSTALL)
-  # Headers can be installed without a build, so a command line that is not built is left out.
+  # The headers can be installed without a build, so the tool is optional.
   set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME tfpp_command)
   install(CODE "if(NOT EXISTS \"$<TARGET_FILE:tfpp_command>\")
-  message(STATUS \"The command line tfpp is not built, and is not installed\")
+  message(STATUS \"The tfpp tool is not built, so it is not installed\")
 endif()")
   install(TARGETS tfpp_command RUNTIME OPTIONAL)
   install(FILES ${CMAKE_CURRENT_BINARY_DIR}/tfpp.1 DESTINATION ${CMAKE_INSTALL_MANDIR}/man1 OPTIONAL)

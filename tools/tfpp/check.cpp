@@ -18,36 +18,38 @@ namespace {
 
 namespace files = std::filesystem;
 
-/// A module that is to be checked.
+/// A module to check.
 struct Request {
-  std::string folder;
-  /// Of these files only what is wrong is told; empty for all of the module.
+  std::string directory;
+  /// The files to report on. Empty means all files of the module.
   std::set<std::string> only{};
 };
 
-/// A file is checked as part of its folder, since it refers to what the others declare.
+/// Groups the paths by module. A file is checked with its directory, because it can refer to
+/// declarations in other files.
 std::vector<Request> requests_of(const CheckArguments& arguments) {
   std::vector<Request> out;
-  std::map<std::string, std::size_t> by_folder;
+  std::map<std::string, std::size_t> by_directory;
   for (const std::string& path : arguments.paths) {
     if (path == "-") continue;
     std::error_code error;
     if (files::is_directory(path, error)) {
-      for (std::string& folder : module_folders(path, arguments.recursive))
-        out.push_back({std::move(folder)});
+      for (std::string& directory : module_directories(path, arguments.recursive))
+        out.push_back({std::move(directory)});
       continue;
     }
-    if (!files::exists(path, error)) throw Trouble("there is no " + path);
+    if (!files::exists(path, error)) throw CommandError("no such file or directory: " + path);
     if (!is_configuration_file(path)) {
-      throw Trouble(path +
-                    " is no file of Terraform's JSON syntax: its name must end in .tf.json, "
-                    ".tftest.json, .tfvars.json, ...");
+      throw CommandError(path +
+                         " is not a Terraform JSON file: its name must end in .tf.json, "
+                         ".tftest.json, .tfvars.json, ...");
     }
     const files::path parent = files::path(path).parent_path();
-    const std::string folder = parent.empty() ? "." : parent.string();
-    const auto [place, is_new] = by_folder.try_emplace(folder, out.size());
-    if (is_new) out.push_back({folder});
-    out[place->second].only.insert((files::path(folder) / files::path(path).filename()).string());
+    const std::string directory = parent.empty() ? "." : parent.string();
+    const auto [place, is_new] = by_directory.try_emplace(directory, out.size());
+    if (is_new) out.push_back({directory});
+    out[place->second].only.insert(
+        (files::path(directory) / files::path(path).filename()).string());
   }
   return out;
 }
@@ -55,14 +57,14 @@ std::vector<Request> requests_of(const CheckArguments& arguments) {
 tfpp::Diagnostics check_module(const Request& request, const tfpp::CheckOptions& options) {
   tfpp::LoadOptions load_options;
   load_options.target = options.target;
-  const tfpp::LoadedDirectory loaded = tfpp::load_directory(request.folder, load_options);
+  const tfpp::LoadedDirectory loaded = tfpp::load_directory(request.directory, load_options);
   if (loaded && loaded.files().empty() && loaded.diagnostics().empty())
-    throw Trouble("there is no configuration in " + request.folder);
+    throw CommandError("no configuration files found in " + request.directory);
   tfpp::Diagnostics found = tfpp::check(loaded, options);
   if (request.only.empty()) return found;
   tfpp::Diagnostics out;
-  for (const tfpp::Diagnostic& one : found)
-    if (request.only.contains(one.range.file)) out.add(one);
+  for (const tfpp::Diagnostic& diagnostic : found)
+    if (request.only.contains(diagnostic.range.file)) out.add(diagnostic);
   return out;
 }
 
@@ -70,7 +72,7 @@ std::string plural(std::size_t count, std::string_view what) {
   return std::to_string(count) + ' ' + std::string(what) + (count == 1 ? "" : "s");
 }
 
-/// In the commands that GitHub's workflows take from the output of a step.
+/// Prints diagnostics as GitHub Actions workflow commands.
 void print_github(std::ostream& out, const tfpp::Diagnostics& diagnostics) {
   const auto escaped = [](std::string_view text, bool is_property) {
     std::string result;
@@ -91,15 +93,17 @@ void print_github(std::ostream& out, const tfpp::Diagnostics& diagnostics) {
     }
     return result;
   };
-  for (const tfpp::Diagnostic& one : diagnostics) {
-    out << (one.severity == tfpp::Severity::error ? "::error " : "::warning ");
-    if (!one.range.file.empty()) {
-      out << "file=" << escaped(one.range.file, true) << ",line=" << one.range.start.line;
-      if (one.range.start.column != 0) out << ",col=" << one.range.start.column;
+  for (const tfpp::Diagnostic& diagnostic : diagnostics) {
+    out << (diagnostic.severity == tfpp::Severity::error ? "::error " : "::warning ");
+    if (!diagnostic.range.file.empty()) {
+      out << "file=" << escaped(diagnostic.range.file, true)
+          << ",line=" << diagnostic.range.start.line;
+      if (diagnostic.range.start.column != 0) out << ",col=" << diagnostic.range.start.column;
       out << ',';
     }
-    out << "title=" << escaped(one.summary + " [" + one.rule + "]", true)
-        << "::" << escaped(one.detail.empty() ? one.summary : one.detail, false) << '\n';
+    out << "title=" << escaped(diagnostic.summary + " [" + diagnostic.rule + "]", true) << "::"
+        << escaped(diagnostic.detail.empty() ? diagnostic.summary : diagnostic.detail, false)
+        << '\n';
   }
 }
 
@@ -116,7 +120,7 @@ std::string_view level_name(tfpp::RuleLevel level) {
   return "";
 }
 
-/// All rules by name, one a line.
+/// Prints all rules sorted by id, one per line.
 void print_rules(std::ostream& out) {
   std::vector<tfpp::Rule> rules(std::begin(tfpp::all_rules), std::end(tfpp::all_rules));
   std::ranges::sort(rules, {}, &tfpp::Rule::id);
@@ -151,7 +155,7 @@ Exit check(const CheckArguments& arguments) {
   {
     Progress progress("checking", requests.size());
     for (const Request& request : requests) {
-      progress.next(request.folder);
+      progress.next(request.directory);
       found.add(check_module(request, options));
     }
   }

@@ -25,18 +25,18 @@ struct CheckArguments {
   std::vector<std::string> disabled{};
   std::vector<std::string> errors{};
 };
-/// Tells what is wrong with modules, or what the rules are.
+/// Checks modules, or lists the rules.
 [[nodiscard]] Exit check(const CheckArguments& arguments);
 
 struct FormatArguments {
   std::vector<std::string> paths{"."};
-  std::string order = "as-set";
+  std::string order = "insertion";
   std::string target{};
   bool check = false;
   bool diff = false;
   bool recursive = false;
 };
-/// Brings files into tfpp's layout.
+/// Rewrites files in tfpp's layout.
 [[nodiscard]] Exit format(const FormatArguments& arguments);
 
 struct DiffArguments {
@@ -44,7 +44,7 @@ struct DiffArguments {
   std::string after{};
   bool without_comments = false;
 };
-/// Tells what differs between two files or folders.
+/// Prints the differences between two files or directories.
 [[nodiscard]] Exit diff(const DiffArguments& arguments);
 
 struct GraphArguments {
@@ -52,16 +52,17 @@ struct GraphArguments {
   std::string output{};
   bool svg = false;
 };
-/// Draws who refers to whom.
+/// Prints a module's reference graph.
 [[nodiscard]] Exit graph(const GraphArguments& arguments);
 
-/// `terraform:1.9`, `opentofu:1.8`, or a product alone for its newest version; nothing for no text.
-/// @throws Trouble for other text
+/// Parses `terraform:1.9`, `opentofu:1.8`, or a product name alone, which means its latest version.
+/// Returns `std::nullopt` for an empty string.
+/// @throws CommandError for any other input.
 [[nodiscard]] std::optional<tfpp::Target> parse_target(std::string_view text);
 
-/// A script that completes commands and options: for `bash`, `zsh` or `fish`.
+/// Returns the completion script for `bash`, `zsh` or `fish`.
 [[nodiscard]] std::string completion_script(const CLI::App& app, std::string_view shell);
-/// The manual page, in troff.
+/// Returns the manual page in troff format.
 [[nodiscard]] std::string manual_page(const CLI::App& app);
 
 }  // namespace tfpp_command

@@ -17,21 +17,21 @@ tfpp::Document document_of(const std::string& path) {
     tfpp::LoadedDirectory loaded = tfpp::load_directory(path);
     if (loaded) return *std::move(loaded);
     print(std::cerr, loaded.diagnostics());
-    throw Trouble(path + " has errors");
+    throw CommandError(path + " has errors");
   }
   tfpp::LoadOptions options;
   options.name = path == "-" ? "<stdin>" : path;
   tfpp::Loaded loaded = tfpp::load(read_text(path), options);
   if (loaded) return *std::move(loaded);
   print(std::cerr, loaded.diagnostics());
-  throw Trouble(options.name + " has errors");
+  throw CommandError(options.name + " has errors");
 }
 
 }  // namespace
 
 Exit diff(const DiffArguments& arguments) {
   if (arguments.before == "-" && arguments.after == "-")
-    throw Trouble("only one of the two can be read from the standard input");
+    throw CommandError("only one of the two paths can be - (standard input)");
   const tfpp::Document before = document_of(arguments.before);
   const tfpp::Document after = document_of(arguments.after);
   const tfpp::Difference difference =

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-// What is made of the commands and options: scripts for shells, the manual page.
+// Generates the completion scripts and the manual page from the option definitions.
 #include "commands.hpp"
 #include <tfpp/version.hpp>
 
@@ -10,7 +10,7 @@ namespace tfpp_command {
 
 namespace {
 
-/// The names of an option: `-r`, `--recursive`; none for an argument.
+/// Returns an option's names (`-r`, `--recursive`). A positional argument has no names.
 std::vector<std::string> names_of(const CLI::Option& option) {
   std::vector<std::string> out;
   for (const std::string& name : option.get_snames()) out.push_back("-" + name);
@@ -41,7 +41,7 @@ std::string joined_commands(const CLI::App& app) {
 
 std::string bash_script(const CLI::App& app) {
   std::string out =
-      "# bash completion of tfpp\n"
+      "# bash completion for tfpp\n"
       "_tfpp() {\n"
       "  local word=${COMP_WORDS[COMP_CWORD]} words=\n"
       "  case ${COMP_WORDS[1]} in\n";
@@ -64,7 +64,7 @@ std::string bash_script(const CLI::App& app) {
   return out;
 }
 
-/// Text between single quotes, for zsh and fish.
+/// Wraps `text` in single quotes for zsh and fish.
 std::string shell_quoted(std::string_view text) {
   std::string out = "'";
   for (const char c : text) {
@@ -91,7 +91,7 @@ std::string zsh_script(const CLI::App& app) {
           if (c == '[' || c == ']' || c == ':') what += '\\';
           what += c;
         }
-        // Not " " + ..., which g++ 12 takes for an overflow where it optimises.
+        // " " + ... triggers a false overflow warning in optimized g++ 12 builds.
         out += ' ';
         out += shell_quoted(name + "[" + what + "]" + (takes_value(*option) ? ":value:" : ""));
       }
@@ -119,7 +119,7 @@ std::string fish_script(const CLI::App& app) {
   return out;
 }
 
-/// Text in which troff sees no requests.
+/// Escapes `text` for troff.
 std::string troff(std::string_view text) {
   std::string out;
   for (const char c : text) {
@@ -156,7 +156,7 @@ std::string manual_page(const CLI::App& app) {
       ".TH TFPP 1 \"\" \"tfpp " + std::string(tfpp::version) + "\" \"User Commands\"\n";
   out += ".SH NAME\ntfpp \\- " +
          troff(
-             "checks, formats, compares and draws Terraform "
+             "checks, formats, compares and graphs Terraform "
              "configurations in JSON syntax") +
          "\n";
   out += ".SH SYNOPSIS\n";
@@ -172,7 +172,7 @@ std::string manual_page(const CLI::App& app) {
     out += ".SS \"tfpp " + command->get_name() + "\"\n" + troff(command->get_description()) + ".\n";
     for (const CLI::Option* option : command->get_options()) out += option_entry(*option);
   }
-  out += ".SH \"EXIT CODES, COLOURS, STANDARD INPUT\"\n.nf\n" + troff(app.get_footer()) + "\n.fi\n";
+  out += ".SH \"EXIT CODES, COLORS, STANDARD INPUT\"\n.nf\n" + troff(app.get_footer()) + "\n.fi\n";
   return out;
 }
 

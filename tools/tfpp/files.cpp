@@ -20,10 +20,10 @@ std::string read_text(const std::string& path) {
   std::ifstream file(path, std::ios::binary);
   if (!file) {
     const std::error_code error(errno, std::generic_category());
-    throw Trouble("cannot read " + path + ": " + error.message());
+    throw CommandError("cannot read " + path + ": " + error.message());
   }
   std::string text{std::istreambuf_iterator<char>(file), {}};
-  if (file.bad() || files::is_directory(path)) throw Trouble("cannot read " + path);
+  if (file.bad() || files::is_directory(path)) throw CommandError("cannot read " + path);
   return text;
 }
 
@@ -34,12 +34,12 @@ bool is_configuration_file(std::string_view name) noexcept {
   return std::ranges::any_of(endings, [&](std::string_view end) { return name.ends_with(end); });
 }
 
-std::vector<std::string> module_folders(const std::string& folder, bool recursive) {
-  std::vector<std::string> out{folder};
+std::vector<std::string> module_directories(const std::string& directory, bool recursive) {
+  std::vector<std::string> out{directory};
   if (!recursive) return out;
   std::error_code error;
   auto at = files::recursive_directory_iterator(
-      folder, files::directory_options::skip_permission_denied, error);
+      directory, files::directory_options::skip_permission_denied, error);
   for (const files::recursive_directory_iterator end; !error && at != end; at.increment(error)) {
     const files::path& path = at->path();
     if (!at->is_directory(error)) {
@@ -50,11 +50,11 @@ std::vector<std::string> module_folders(const std::string& folder, bool recursiv
       at.disable_recursion_pending();
     }
   }
-  if (error) throw Trouble("cannot read " + folder + ": " + error.message());
-  // The folder itself counts only if it has files, when others have.
+  if (error) throw CommandError("cannot read " + directory + ": " + error.message());
+  // The initial entry is only a fallback for a tree without configuration files.
   std::sort(out.begin() + 1, out.end());
   out.erase(std::unique(out.begin() + 1, out.end()), out.end());
-  const bool has_files = std::find(out.begin() + 1, out.end(), folder) != out.end();
+  const bool has_files = std::find(out.begin() + 1, out.end(), directory) != out.end();
   if (has_files || out.size() > 1) out.erase(out.begin());
   return out;
 }

@@ -5,17 +5,19 @@
 #include <string_view>
 #include <vector>
 
-/// What the commands read.
+/// Finds and reads input files.
 namespace tfpp_command {
 
-/// All of a file; `-` is the standard input. @throws Trouble
+/// Reads a whole file, or standard input for `-`.
+/// @throws CommandError if the file cannot be read.
 [[nodiscard]] std::string read_text(const std::string& path);
 
-/// The folders that are meant: this one and, if wanted, those below that have configuration files.
-/// Hidden folders are left out.
-[[nodiscard]] std::vector<std::string> module_folders(const std::string& folder, bool recursive);
+/// Returns `directory` or, if `recursive`, all directories in its tree that contain configuration
+/// files. Skips hidden directories.
+[[nodiscard]] std::vector<std::string> module_directories(const std::string& directory,
+                                                          bool recursive);
 
-/// Whether the file is one that tfpp reads.
+/// Returns true if `name` has an extension that tfpp reads.
 [[nodiscard]] bool is_configuration_file(std::string_view name) noexcept;
 
 }  // namespace tfpp_command

@@ -26,15 +26,15 @@ std::vector<std::string> files_of(const FormatArguments& arguments) {
       out.push_back(path);
       continue;
     }
-    for (const std::string& folder : module_folders(path, arguments.recursive)) {
+    for (const std::string& directory : module_directories(path, arguments.recursive)) {
       std::vector<std::string> names;
-      for (const auto& entry : files::directory_iterator(folder)) {
+      for (const auto& entry : files::directory_iterator(directory)) {
         const std::string name = entry.path().filename().string();
         if (entry.is_regular_file() && !name.starts_with('.') && is_configuration_file(name))
           names.push_back(name);
       }
       std::ranges::sort(names);
-      for (const std::string& name : names) out.push_back((files::path(folder) / name).string());
+      for (const std::string& name : names) out.push_back((files::path(directory) / name).string());
     }
   }
   return out;
@@ -67,7 +67,8 @@ void print_diff(const std::string& name, const std::string& before, const std::s
   print_changes(std::cout, text.str());
 }
 
-/// The text in tfpp's layout. @throws Trouble when it has errors, or would not mean the same.
+/// Returns `text` in tfpp's layout.
+/// @throws CommandError if it has errors, or if formatting would change its meaning.
 std::string formatted(const std::string& name, const std::string& text,
                       const tfpp::WriteOptions& options) {
   tfpp::LoadOptions load_options;
@@ -76,12 +77,12 @@ std::string formatted(const std::string& name, const std::string& text,
   const tfpp::Loaded loaded = tfpp::load(text, load_options);
   if (!loaded) {
     print(std::cerr, loaded.diagnostics());
-    throw Trouble(load_options.name + " has errors and was not formatted");
+    throw CommandError(load_options.name + " has errors and was not formatted");
   }
   std::string out = tfpp::to_json(*loaded, options);
   const tfpp::Loaded again = tfpp::load(out, load_options);
   if (!again || !tfpp::diff(*loaded, *again).empty())
-    throw Trouble(load_options.name + " cannot be formatted without changing its meaning");
+    throw CommandError(load_options.name + " cannot be formatted without changing its meaning");
   return out;
 }
 
@@ -97,7 +98,7 @@ Exit format(const FormatArguments& arguments) {
   const tfpp::WriteOptions options = write_options(arguments);
   const std::vector<std::string> paths = files_of(arguments);
   bool has_changes = false;
-  bool has_trouble = false;
+  bool has_failure = false;
   Progress progress("formatting", paths.size());
   for (const std::string& path : paths) {
     progress.next(path);
@@ -114,12 +115,12 @@ Exit format(const FormatArguments& arguments) {
       }
       if (path != "-" && is_changed && !arguments.check && !arguments.diff) replace(path, after);
     } catch (const std::exception& error) {
-      // The other files are formatted all the same.
+      // Continue with the remaining files.
       std::cerr << "tfpp: " << error.what() << '\n';
-      has_trouble = true;
+      has_failure = true;
     }
   }
-  if (has_trouble) return Exit::trouble;
+  if (has_failure) return Exit::failure;
   return has_changes && (arguments.check || arguments.diff) ? Exit::found : Exit::clean;
 }
 

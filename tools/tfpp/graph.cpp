@@ -21,7 +21,7 @@ namespace {
 /// The objects of a module, and the references between them.
 class ReferenceGraph {
  public:
-  /// @param is_whole whether the document has all that the module declares
+  /// @param is_whole whether the document contains all of the module's declarations
   ReferenceGraph(const tfpp::Document& module, bool is_whole) : is_whole_(is_whole) {
     for (const tfpp::BlockView& block : module.blocks()) {
       if (block.type() == "locals") {
@@ -33,14 +33,14 @@ class ReferenceGraph {
     }
     for (const tfpp::BlockReference& reference : module.references()) {
       const std::string from = origin(reference);
-      if (from == reference.to && may_see_itself(reference.path)) continue;
+      if (from == reference.to && allows_self_reference(reference.path)) continue;
       add(from, "");
       add(reference.to, "");
       edges_.emplace(from, reference.to);
     }
   }
 
-  /// What is referred to and not declared in the files that were read.
+  /// Returns the referenced objects that the loaded files do not declare.
   [[nodiscard]] std::vector<std::string> missing() const {
     std::vector<std::string> out;
     for (const auto& [name, type] : nodes_)
@@ -64,16 +64,16 @@ class ReferenceGraph {
     if (known.empty()) known = type;
   }
 
-  /// A local value is an object by itself, though many stand in one block.
+  /// Returns the source node of a reference. Each local value is a separate node.
   static std::string origin(const tfpp::BlockReference& reference) {
     if (reference.from != "locals") return reference.from;
     const std::string_view path = reference.path;
     return std::string("local.").append(path.substr(0, path.find_first_of(".[")));
   }
 
-  /// Whether a block may refer to its own object there, which is then no dependency: in the
-  /// conditions of a variable, and where a resource is there already.
-  static bool may_see_itself(std::string_view path) noexcept {
+  /// Returns true if a self-reference at `path` creates no dependency: in a variable's validation,
+  /// or in parts of a resource that are evaluated after it exists.
+  static bool allows_self_reference(std::string_view path) noexcept {
     const std::string_view part = path.substr(0, path.find_first_of(".["));
     return part == "validation" || part == "provisioner" || part == "connection" ||
            part == "lifecycle";
@@ -86,7 +86,7 @@ class ReferenceGraph {
     if (type == "module") return " [shape=folder]";
     if (type == "provider") return " [shape=component]";
     if (!type.empty()) return "";
-    // Referred to, and declared nowhere, or in a file that was not read.
+    // The object is undeclared (red), or may be declared in a file that was not read (gray).
     return is_whole_ ? " [color=red]" : " [color=gray, fontcolor=gray]";
   }
 
@@ -99,24 +99,24 @@ class ReferenceGraph {
     return out += '"';
   }
 
-  /// With the types of their blocks; empty for what is not declared.
+  /// Maps each address to its block type, which is empty for an undeclared object.
   std::map<std::string, std::string> nodes_{};
   std::set<std::pair<std::string, std::string>> edges_{};
   bool is_whole_;
 };
 
-/// Whether Terraform takes a file of this name for a part of the configuration.
+/// Returns true if Terraform loads a file with this name as configuration.
 bool is_configuration(std::string_view name) {
   for (const std::string_view ending : {".tf", ".tf.json", ".tofu", ".tofu.json"})
     if (name.ends_with(ending)) return !name.starts_with('.');
   return false;
 }
 
-/// Whether the module of a file has other files.
+/// Returns true if the file's module has other files.
 bool has_siblings(const std::filesystem::path& file) {
   std::error_code error;
-  const std::filesystem::path folder = file.parent_path().empty() ? "." : file.parent_path();
-  for (const auto& entry : std::filesystem::directory_iterator(folder, error)) {
+  const std::filesystem::path directory = file.parent_path().empty() ? "." : file.parent_path();
+  for (const auto& entry : std::filesystem::directory_iterator(directory, error)) {
     if (entry.path().filename() != file.filename() &&
         is_configuration(entry.path().filename().string()))
       return true;
@@ -124,10 +124,10 @@ bool has_siblings(const std::filesystem::path& file) {
   return false;
 }
 
-/// What is drawn.
+/// The module to draw.
 struct DrawnModule {
   tfpp::Document document{};
-  /// Whether it has all that the module declares.
+  /// Whether the document contains all of the module's declarations.
   bool is_whole = true;
 };
 
@@ -137,8 +137,8 @@ DrawnModule module_at(const std::string& path) {
     tfpp::LoadedDirectory loaded = tfpp::load_directory(path);
     if (!loaded) print(std::cerr, loaded.diagnostics());
     bool is_whole = loaded.operator bool();
-    for (const tfpp::Diagnostic& one : loaded.diagnostics())
-      is_whole = is_whole && one.rule != "native-file";
+    for (const tfpp::Diagnostic& diagnostic : loaded.diagnostics())
+      is_whole = is_whole && diagnostic.rule != "native-file";
     return {*std::move(loaded), is_whole};
   }
   tfpp::LoadOptions options;
@@ -149,33 +149,33 @@ DrawnModule module_at(const std::string& path) {
   return {*std::move(loaded), is_whole};
 }
 
-/// Says which objects are drawn without being known.
+/// Explains the gray nodes.
 void print_note(const std::vector<std::string>& missing) {
-  std::cerr << "note: not declared in the files that were read, and drawn in gray:";
+  std::cerr << "note: these objects are drawn in gray because no declaration was found:";
   for (const std::string& name : missing) std::cerr << ' ' << name;
-  std::cerr << "\n  The module has other files (in native syntax, which tfpp does not read, not "
-               "named in the command, or with errors), which may declare them.\n";
+  std::cerr << "\n  They may be declared in files that were not read: files in native syntax, "
+               "files with errors, or files not named on the command line.\n";
 }
 
 void write_text(const std::string& path, const std::string& text) {
   std::ofstream file(path, std::ios::binary);
   file << text << std::flush;
-  if (!file) throw Trouble("cannot write " + path);
+  if (!file) throw CommandError("cannot write " + path);
 }
 
-/// What Graphviz draws of it. @throws Trouble if it is not installed, or refuses.
-std::string drawn(const std::string& dot) {
+/// Renders the graph as SVG.
+/// @throws CommandError if Graphviz is not installed or fails.
+std::string render_svg(const std::string& dot) {
   tfpp::detail::ProgramCall call;
   call.program = tfpp::detail::find_on_path("dot");
-  if (call.program.empty())
-    throw Trouble("--svg needs Graphviz: there is no program named dot on PATH");
-  const tfpp::TemporaryDirectory folder;
-  write_text((folder.path() / "graph.dot").string(), dot);
-  call.directory = folder.path();
+  if (call.program.empty()) throw CommandError("--svg needs Graphviz: cannot find dot on PATH");
+  const tfpp::TemporaryDirectory directory;
+  write_text((directory.path() / "graph.dot").string(), dot);
+  call.directory = directory.path();
   call.arguments = {"-Tsvg", "graph.dot"};
   const tfpp::detail::ProgramOutcome outcome = tfpp::detail::run_program(call);
   if (outcome.end != tfpp::detail::ProgramEnd::exited || outcome.status != 0)
-    throw Trouble("dot failed: " + outcome.err);
+    throw CommandError("dot failed: " + outcome.err);
   return outcome.out;
 }
 
@@ -187,7 +187,7 @@ Exit graph(const GraphArguments& arguments) {
   if (const auto missing = graph.missing(); !module.is_whole && !missing.empty())
     print_note(missing);
   std::string text = graph.dot();
-  if (arguments.svg) text = drawn(text);
+  if (arguments.svg) text = render_svg(text);
   if (arguments.output.empty()) {
     std::cout << text;
     return Exit::clean;

@@ -5,15 +5,15 @@
 
 namespace tfpp_command {
 
-/// How a command ends.
+/// The process exit code.
 enum class Exit : int {
-  clean = 0,    ///< done, nothing to tell
-  found = 1,    ///< errors, differences, files that are not formatted
-  trouble = 2,  ///< wrong use, or a file that cannot be read or written
+  clean = 0,    ///< Success.
+  found = 1,    ///< Errors, differences or unformatted files were found.
+  failure = 2,  ///< Invalid usage, or a file could not be read or written.
 };
 
-/// What keeps a command from doing its work.
-struct Trouble : std::runtime_error {
+/// An error that prevents a command from running.
+struct CommandError : std::runtime_error {
   using std::runtime_error::runtime_error;
 };
 

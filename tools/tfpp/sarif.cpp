@@ -20,7 +20,7 @@ namespace json = boost::json;
 json::object position(const tfpp::SourceRange& range) {
   json::object out;
   out["startLine"] = range.start.line;
-  // SARIF counts columns from 1, and a region's end is behind it.
+  // SARIF columns start at 1, and the end of a region is exclusive.
   if (range.start.column != 0) {
     out["startColumn"] = range.start.column;
     out["endLine"] = range.end.line;
@@ -39,31 +39,32 @@ json::object location(const tfpp::SourceRange& range) {
 json::object rule_entry(const std::string& id) {
   json::object out{{"id", id}};
   const tfpp::Rule* rule = tfpp::find_rule(id);
-  // A rule with many summaries has none to show.
+  // Omit the description for a rule whose summary varies.
   if (rule != nullptr && rule->summary != "...")
     out["shortDescription"] = json::object{{"text", rule->summary}};
   return out;
 }
 
-json::object result(const tfpp::Diagnostic& one, std::size_t rule) {
+json::object result(const tfpp::Diagnostic& diagnostic, std::size_t rule) {
   json::object out;
-  out["ruleId"] = one.rule;
+  out["ruleId"] = diagnostic.rule;
   out["ruleIndex"] = rule;
-  out["level"] = one.severity == tfpp::Severity::error ? "error" : "warning";
-  std::string message = one.summary;
-  if (!one.detail.empty()) message.append(". ").append(one.detail);
+  out["level"] = diagnostic.severity == tfpp::Severity::error ? "error" : "warning";
+  std::string message = diagnostic.summary;
+  if (!diagnostic.detail.empty()) message.append(". ").append(diagnostic.detail);
   out["message"] = json::object{{"text", message}};
   json::array locations;
-  if (!one.range.file.empty()) {
-    json::object place = location(one.range);
-    if (!one.address.empty())
-      place["logicalLocations"] = json::array{json::object{{"fullyQualifiedName", one.address}}};
+  if (!diagnostic.range.file.empty()) {
+    json::object place = location(diagnostic.range);
+    if (!diagnostic.address.empty())
+      place["logicalLocations"] =
+          json::array{json::object{{"fullyQualifiedName", diagnostic.address}}};
     locations.push_back(std::move(place));
   }
   out["locations"] = std::move(locations);
-  if (one.related && !one.related->file.empty()) {
-    json::object place = location(*one.related);
-    place["message"] = json::object{{"text", one.related_note}};
+  if (diagnostic.related && !diagnostic.related->file.empty()) {
+    json::object place = location(*diagnostic.related);
+    place["message"] = json::object{{"text", diagnostic.related_note}};
     out["relatedLocations"] = json::array{std::move(place)};
   }
   return out;
@@ -75,10 +76,10 @@ std::string sarif(const tfpp::Diagnostics& diagnostics) {
   std::map<std::string, std::size_t> numbers;
   json::array rules;
   json::array results;
-  for (const tfpp::Diagnostic& one : diagnostics) {
-    const auto [rule, is_new] = numbers.try_emplace(one.rule, numbers.size());
-    if (is_new) rules.push_back(rule_entry(one.rule));
-    results.push_back(result(one, rule->second));
+  for (const tfpp::Diagnostic& diagnostic : diagnostics) {
+    const auto [rule, is_new] = numbers.try_emplace(diagnostic.rule, numbers.size());
+    if (is_new) rules.push_back(rule_entry(diagnostic.rule));
+    results.push_back(result(diagnostic, rule->second));
   }
   json::object driver{{"name", "tfpp"}, {"version", tfpp::version}, {"rules", std::move(rules)}};
   json::object run;

@@ -7,7 +7,7 @@
 
 namespace tfpp_command {
 
-/// Diagnostics in SARIF 2.1.0, which code scanning services and editors read.
+/// Formats diagnostics as SARIF 2.1.0, for code scanning services and editors.
 [[nodiscard]] std::string sarif(const tfpp::Diagnostics& diagnostics);
 
 }  // namespace tfpp_command

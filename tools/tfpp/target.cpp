@@ -9,8 +9,8 @@ std::optional<tfpp::Target> parse_target(std::string_view text) {
   const std::size_t colon = text.find(':');
   const std::string_view name = text.substr(0, colon);
   if (name != "terraform" && name != "opentofu") {
-    throw Trouble("unknown target " + std::string(text) +
-                  "; write terraform:1.9, opentofu:1.8, or the product alone");
+    throw CommandError("unknown target " + std::string(text) +
+                       "; write terraform:1.9, opentofu:1.8, or just the product name");
   }
   const tfpp::Product product =
       name == "opentofu" ? tfpp::Product::opentofu : tfpp::Product::terraform;
@@ -18,7 +18,7 @@ std::optional<tfpp::Target> parse_target(std::string_view text) {
   try {
     return tfpp::target(product, text.substr(colon + 1));
   } catch (const tfpp::Error& error) {
-    throw Trouble("unknown target " + std::string(text) + ": " + error.what());
+    throw CommandError("unknown target " + std::string(text) + ": " + error.what());
   }
 }
 

@@ -17,10 +17,10 @@ constexpr std::string_view yellow = "\033[33m";
 constexpr std::string_view bold = "\033[1m";
 constexpr std::string_view plain = "\033[0m";
 
-/// A diagnostic's text with its first line and its carets marked.
-std::string coloured(const tfpp::Diagnostic& diagnostic) {
+/// Returns the diagnostic's text with the first line and the carets highlighted.
+std::string colored(const tfpp::Diagnostic& diagnostic) {
   const bool is_error = diagnostic.severity == tfpp::Severity::error;
-  const std::string_view colour = is_error ? red : yellow;
+  const std::string_view color = is_error ? red : yellow;
   const std::string_view word = is_error ? "error: " : "warning: ";
   std::istringstream lines(diagnostic.text());
   std::string out;
@@ -31,10 +31,10 @@ std::string coloured(const tfpp::Diagnostic& diagnostic) {
     const bool is_caret_line =
         bar != std::string::npos && line.find_first_not_of(" ^", bar + 1) == std::string::npos;
     if (is_first && at != std::string::npos) {
-      ((out += bold).append(line, 0, at) += colour) += word;
+      ((out += bold).append(line, 0, at) += color) += word;
       ((out += plain) += bold).append(line, at + word.size()) += plain;
     } else if (is_caret_line) {
-      (out.append(line, 0, bar + 1) += colour).append(line, bar + 1) += plain;
+      (out.append(line, 0, bar + 1) += color).append(line, bar + 1) += plain;
     } else {
       out += line;
     }
@@ -50,7 +50,7 @@ int descriptor_of(const std::ostream& stream) {
 
 }  // namespace
 
-bool has_colours(const std::ostream& stream) {
+bool supports_color(const std::ostream& stream) {
   const char* none = std::getenv("NO_COLOR");
   if (none != nullptr && *none != '\0') return false;
   const int descriptor = descriptor_of(stream);
@@ -58,31 +58,31 @@ bool has_colours(const std::ostream& stream) {
 }
 
 void print(std::ostream& out, const tfpp::Diagnostics& diagnostics) {
-  if (!has_colours(out)) {
+  if (!supports_color(out)) {
     out << diagnostics.text();
     return;
   }
-  for (const tfpp::Diagnostic& one : diagnostics) out << coloured(one);
+  for (const tfpp::Diagnostic& diagnostic : diagnostics) out << colored(diagnostic);
 }
 
 void print_changes(std::ostream& out, std::string_view text) {
-  const bool has_colour = has_colours(out);
+  const bool use_color = supports_color(out);
   std::istringstream lines{std::string(text)};
   for (std::string line; std::getline(lines, line);) {
     const std::size_t first = line.find_first_not_of(' ');
     const char sign = first == std::string::npos ? ' ' : line[first];
-    const std::string_view colour = sign == '+' ? green : sign == '-' ? red : yellow;
+    const std::string_view color = sign == '+' ? green : sign == '-' ? red : yellow;
     const bool is_marked = sign == '+' || sign == '-' || sign == '~' || sign == '@';
-    if (has_colour && is_marked) {
-      out << colour << line << plain << '\n';
+    if (use_color && is_marked) {
+      out << color << line << plain << '\n';
     } else {
       out << line << '\n';
     }
   }
 }
 
-Progress::Progress(std::string_view doing, std::size_t count)
-    : doing_(doing), count_(count), shown_(count > 1 && ::isatty(STDERR_FILENO) != 0) {}
+Progress::Progress(std::string_view activity, std::size_t count)
+    : activity_(activity), count_(count), shown_(count > 1 && ::isatty(STDERR_FILENO) != 0) {}
 
 Progress::~Progress() {
   if (shown_) std::cerr << "\r\033[K" << std::flush;
@@ -91,7 +91,8 @@ Progress::~Progress() {
 void Progress::next(std::string_view what) {
   ++done_;
   if (shown_)
-    std::cerr << "\r\033[K" << doing_ << ' ' << done_ << '/' << count_ << ' ' << what << std::flush;
+    std::cerr << "\r\033[K" << activity_ << ' ' << done_ << '/' << count_ << ' ' << what
+              << std::flush;
 }
 
 }  // namespace tfpp_command

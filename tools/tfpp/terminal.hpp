@@ -8,21 +8,21 @@
 #include <string>
 #include <string_view>
 
-/// What the commands show to people.
+/// Human-readable output.
 namespace tfpp_command {
 
-/// Whether text for people may have colours: on a terminal, unless NO_COLOR is set.
-[[nodiscard]] bool has_colours(const std::ostream& stream);
+/// Returns true if the stream is a terminal and NO_COLOR is not set.
+[[nodiscard]] bool supports_color(const std::ostream& stream);
 
-/// Writes diagnostics for people.
+/// Prints diagnostics, in color where supported.
 void print(std::ostream& out, const tfpp::Diagnostics& diagnostics);
-/// Writes a unified diff or the text of a `Difference`, with colours for what is added and removed.
+/// Prints a unified diff or a `Difference`, highlighting additions and removals.
 void print_changes(std::ostream& out, std::string_view text);
 
-/// Shows on a terminal how far long work is; nothing elsewhere.
+/// Shows a progress line if standard error is a terminal.
 class Progress {
  public:
-  Progress(std::string_view doing, std::size_t count);
+  Progress(std::string_view activity, std::size_t count);
   ~Progress();
   Progress(const Progress&) = delete;
   Progress& operator=(const Progress&) = delete;
@@ -30,7 +30,7 @@ class Progress {
   void next(std::string_view what);
 
  private:
-  std::string doing_;
+  std::string activity_;
   std::size_t count_;
   std::size_t done_ = 0;
   bool shown_;

@@ -28,12 +28,11 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// The way from a place in a file to the block that a program built, and to what in it stands
-/// there.
+/// Maps a position in a saved file back to the block and the C++ line that built it.
 class BuiltBlockLocator {
  public:
-  /// @param built the document that was written to the file
-  /// @param text  the file
+  /// @param built the document that was saved
+  /// @param text the content of the saved file
   BuiltBlockLocator(const Document& built, const std::string& name, std::string text)
       : loaded_(load(std::move(text), {.name = name})),
         places_(*loaded_),
@@ -41,7 +40,7 @@ class BuiltBlockLocator {
   BuiltBlockLocator(const BuiltBlockLocator&) = delete;
   BuiltBlockLocator& operator=(const BuiltBlockLocator&) = delete;
 
-  /// Adds the address of the block, the path in it, and the C++ line. Linear in the block.
+  /// Fills in the diagnostic's address, path and C++ location. Linear in the size of the block.
   void locate(Diagnostic& diagnostic) const {
     const std::size_t offset = offset_of(diagnostic.range.start);
     const std::uint32_t entry = places_.entry_at(offset);
@@ -56,7 +55,7 @@ class BuiltBlockLocator {
   }
 
  private:
-  /// Where only the line is known, its first character.
+  /// Returns the byte offset. If the column is unknown, uses the line's first non-space character.
   [[nodiscard]] std::size_t offset_of(const SourcePosition& position) const {
     if (position.column != 0) return position.offset;
     const std::string_view text = places_.source().text();
@@ -71,27 +70,27 @@ class BuiltBlockLocator {
   std::vector<std::source_location> lines_;
 };
 
-/// Documents by the names of the files that they were written to.
+/// Saved documents, keyed by file name.
 using SavedDocuments = std::map<std::string, Document, std::less<>>;
 
-/// Adds to diagnostics about files in a folder what the documents that were written there tell of
-/// the places. Linear in the files that are named and, for each diagnostic, in its block.
-inline Diagnostics with_places(const Diagnostics& diagnostics, const SavedDocuments& documents,
-                               const std::filesystem::path& folder) {
-  std::map<std::string_view, std::unique_ptr<BuiltBlockLocator>> known;
+/// Returns the diagnostics, adding block addresses and C++ locations to those in saved documents.
+/// Loads each affected file once.
+inline Diagnostics with_locations(const Diagnostics& diagnostics, const SavedDocuments& documents,
+                                  const std::filesystem::path& directory) {
+  std::map<std::string_view, std::unique_ptr<BuiltBlockLocator>> locators;
   Diagnostics out;
-  for (Diagnostic one : diagnostics) {
-    if (const auto saved = documents.find(one.range.file); saved != documents.end()) {
+  for (Diagnostic diagnostic : diagnostics) {
+    if (const auto saved = documents.find(diagnostic.range.file); saved != documents.end()) {
       const auto& [file, document] = *saved;
-      std::unique_ptr<BuiltBlockLocator>& places = known[file];
+      std::unique_ptr<BuiltBlockLocator>& places = locators[file];
       if (places == nullptr) {
-        std::ifstream in(folder / file, std::ios::binary);
+        std::ifstream in(directory / file, std::ios::binary);
         places = std::make_unique<BuiltBlockLocator>(
             document, file, std::string(std::istreambuf_iterator<char>(in), {}));
       }
-      places->locate(one);
+      places->locate(diagnostic);
     }
-    out.add(std::move(one));
+    out.add(std::move(diagnostic));
   }
   return out;
 }

@@ -18,6 +18,7 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
+/// Calls `f` for each non-empty line.
 template <class F>
 void for_each_line(std::string_view text, const F& f) {
   while (!text.empty()) {
@@ -27,7 +28,7 @@ void for_each_line(std::string_view text, const F& f) {
   }
 }
 
-/// Writes a value whose texts are taken as they stand.
+/// Writes a value without escaping template markers in its strings.
 class LiteralWriter : JsonValueWriter {
  public:
   explicit LiteralWriter(Output& out) : JsonValueWriter(out, {.layout = Layout::compact}) {}
@@ -36,10 +37,10 @@ class LiteralWriter : JsonValueWriter {
   }
 };
 
-/// Writes values of input variables as a `.tfvars.json` file, where no text is a template.
+/// Writes input variables to a `.tfvars.json` file, where strings are literal.
 inline void save_variables(const Object& variables, const std::filesystem::path& file) {
   if (variables.holds_expression())
-    throw Error("a variable's value in the options is an expression; Terraform takes values there");
+    throw Error("the variables option contains an expression; pass literal values instead");
   StringOutput out(256);
   LiteralWriter(out).write(variables);
   const std::string text = out.take();
@@ -48,7 +49,7 @@ inline void save_variables(const Object& variables, const std::filesystem::path&
   written.commit();
 }
 
-/// The arguments of a command, put together from options.
+/// Builds the argument list of a Terraform command.
 class CommandLine {
  public:
   explicit CommandLine(std::string command) : flags_{std::move(command), "-no-color"} {}
@@ -63,25 +64,25 @@ class CommandLine {
   void paths(std::string_view flag, const std::vector<std::filesystem::path>& paths) {
     for (const std::filesystem::path& path : paths) flags_.push_back(joined({flag, path.native()}));
   }
-  /// What stands behind all flags: a file or folder, even if its name looks like a flag.
+  /// Adds a path after all flags. Prefixes `./` if the path looks like a flag.
   void last(const std::filesystem::path& path) {
     operands_.push_back(path.native().starts_with('-') ? "./" + path.native() : path.native());
   }
 
-  /// @param folder where a file with the values may be put
+  /// Adds the `-var-file` flags. Inline values are written to a file in `directory`.
   template <class Options>
-  void variables(const Options& options, const std::filesystem::path& folder) {
+  void variables(const Options& options, const std::filesystem::path& directory) {
     paths("-var-file=", options.variable_files);
     if (options.variables.size() == 0) return;
-    const std::filesystem::path file = folder / "variables.tfvars.json";
+    const std::filesystem::path file = directory / "variables.tfvars.json";
     save_variables(options.variables, file);
     paths("-var-file=", {file});
   }
 
-  /// What `plan` and `apply` have in common.
+  /// Adds the flags that `plan` and `apply` share.
   template <class Options>
-  void planning(const Options& options, const std::filesystem::path& folder) {
-    variables(options, folder);
+  void planning(const Options& options, const std::filesystem::path& directory) {
+    variables(options, directory);
     for (const std::string& address : options.targets) flag("-target=" + address);
     for (const std::string& address : options.exclude) flag("-exclude=" + address);
     for (const std::string& address : options.replace) flag("-replace=" + address);

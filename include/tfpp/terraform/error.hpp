@@ -13,27 +13,27 @@
 namespace tfpp {
 inline namespace v1 {
 
-/// Why there is no answer from Terraform.
+/// The reason why a Terraform command produced no result.
 enum class TerraformFailure : std::uint8_t {
-  not_found,     ///< There is no such program.
-  cannot_start,  ///< The system refuses to start it: not executable, no such folder.
-  timed_out,     ///< It took longer than `RunOptions::timeout`, and was stopped.
-  cancelled,     ///< `RunOptions::stop` asked for it, and it was stopped.
-  killed,        ///< A signal ended it that was not ours.
-  refused,       ///< It would not do what was asked, and says why: there is no state to show.
-  unreadable     ///< What it printed is not what Terraform prints.
+  not_found,     ///< The program does not exist.
+  cannot_start,  ///< The program is not executable, or the directory does not exist.
+  timed_out,     ///< The command exceeded `RunOptions::timeout` and was stopped.
+  canceled,      ///< The command was stopped through `RunOptions::stop`.
+  killed,        ///< An external signal terminated the command.
+  rejected,      ///< Terraform reported an error instead of a result.
+  unreadable     ///< The output is not in Terraform's format.
 };
 
-/// `timed out`
+/// Prints the failure in words: `timed out`.
 template <detail::TextStream Stream>
 Stream& operator<<(Stream& stream, TerraformFailure failure) {
-  constexpr std::string_view words[] = {"not found", "cannot start", "timed out", "cancelled",
-                                        "killed",    "refused",      "unreadable"};
+  constexpr std::string_view words[] = {"not found", "cannot start", "timed out", "canceled",
+                                        "killed",    "rejected",     "unreadable"};
   return detail::write_text(stream, words[static_cast<std::size_t>(failure)]);
 }
 
-/// Thrown when Terraform could not be asked. What Terraform says about a configuration is a result,
-/// not an error, however bad it is.
+/// Thrown when a command cannot run or produces no result. Errors in the configuration are not
+/// thrown; they are returned as diagnostics.
 class TerraformError : public Error {
  public:
   TerraformError(TerraformFailure failure, const std::string& message, std::string out = {},
@@ -41,9 +41,9 @@ class TerraformError : public Error {
       : Error(message), failure_(failure), out_(std::move(out)), err_(std::move(err)) {}
 
   [[nodiscard]] TerraformFailure failure() const noexcept { return failure_; }
-  /// What the program had printed to its standard output until then.
+  /// Returns the standard output captured before the failure.
   [[nodiscard]] const std::string& out() const noexcept { return out_; }
-  /// What it had printed to its standard error.
+  /// Returns the standard error captured before the failure.
   [[nodiscard]] const std::string& err() const noexcept { return err_; }
 
  private:

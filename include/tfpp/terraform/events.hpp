@@ -10,14 +10,15 @@
 #include <string_view>
 #include <vector>
 
-/// What `init`, `plan`, `apply` and `test` tell with `-json`: an object a line.
+/// Reads the events that `init`, `plan`, `apply` and `test` print with `-json`, entry per line.
+/// @see https://developer.hashicorp.com/terraform/internals/machine-readable-ui
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// What was told so far.
-struct ToldEvents {
-  /// Lines that were objects.
+/// Counts a command's events and collects their diagnostics.
+struct EventLog {
+  /// The number of lines that were JSON objects.
   std::size_t count = 0;
   Diagnostics diagnostics{};
 
@@ -29,7 +30,7 @@ struct ToldEvents {
   }
 };
 
-/// `"changes":{"add":1,"change":0,"import":0,"remove":0,"operation":"apply"}`
+/// Reads the resource counts from the `change_summary` event of an apply.
 inline void take_apply_event(ApplyResult& result, const boost::json::value& event) {
   const boost::json::value& changes = member(event, "changes");
   if (text_member(event, "type") != "change_summary" || text_member(changes, "operation") == "plan")
@@ -47,7 +48,7 @@ inline TestStatus test_status_from(std::string_view text) noexcept {
   return text == "skip" ? TestStatus::skipped : TestStatus::pending;
 }
 
-/// Puts together what `terraform test -json` tells of files and runs.
+/// Assembles a `TestResult` from the events of `terraform test -json`.
 class TestEvents {
  public:
   explicit TestEvents(TestResult& result) : result_(result) {}
@@ -57,11 +58,11 @@ class TestEvents {
     if (type == "test_abstract") return take_abstract(member(event, "test_abstract"));
     if (type == "test_summary") return take_summary(member(event, "test_summary"));
     if (type == "test_file") {
-      const boost::json::value& told = member(event, "test_file");
-      take_status(file(text_member(told, "path")).status, told);
+      const boost::json::value& payload = member(event, "test_file");
+      take_status(file(text_member(payload, "path")).status, payload);
     } else if (type == "test_run") {
-      const boost::json::value& told = member(event, "test_run");
-      take_status(run(text_member(told, "path"), text_member(told, "run")).status, told);
+      const boost::json::value& payload = member(event, "test_run");
+      take_status(run(text_member(payload, "path"), text_member(payload, "run")).status, payload);
     } else if (type == "diagnostic" && !text_member(event, "@testrun").empty()) {
       run(text_member(event, "@testfile"), text_member(event, "@testrun"))
           .diagnostics.add(diagnostic_from(member(event, "diagnostic")));
@@ -69,29 +70,29 @@ class TestEvents {
   }
 
  private:
-  void take_abstract(const boost::json::value& told) {
-    for_each_member(told, [&](std::string_view path, const boost::json::value& runs) {
-      TestFileResult& one = file(path);
+  void take_abstract(const boost::json::value& payload) {
+    for_each_member(payload, [&](std::string_view path, const boost::json::value& runs) {
+      TestFileResult& entry = file(path);
       for_each_element(runs, [&](const boost::json::value& name) {
         if (const boost::json::string* text = name.if_string())
-          one.runs.push_back({{text->data(), text->size()}, {}, {}});
+          entry.runs.push_back({{text->data(), text->size()}, {}, {}});
       });
     });
   }
 
-  void take_summary(const boost::json::value& told) {
-    result_.passed = count_member(told, "passed");
-    result_.failed = count_member(told, "failed");
-    result_.errored = count_member(told, "errored");
-    result_.skipped = count_member(told, "skipped");
+  void take_summary(const boost::json::value& payload) {
+    result_.passed = count_member(payload, "passed");
+    result_.failed = count_member(payload, "failed");
+    result_.errored = count_member(payload, "errored");
+    result_.skipped = count_member(payload, "skipped");
   }
 
-  static void take_status(TestStatus& status, const boost::json::value& told) {
-    if (text_member(told, "progress") == "complete")
-      status = test_status_from(text_member(told, "status"));
+  static void take_status(TestStatus& status, const boost::json::value& payload) {
+    if (text_member(payload, "progress") == "complete")
+      status = test_status_from(text_member(payload, "status"));
   }
 
-  // Lines about a file come together, and what is looked for was mostly looked for before.
+  // Events for the same file are consecutive, so try the previous hit first.
   TestFileResult& file(std::string_view path) {
     if (file_ < result_.files.size() && result_.files[file_].path == path)
       return result_.files[file_];
@@ -104,7 +105,7 @@ class TestEvents {
 
   TestRunResult& run(std::string_view path, std::string_view name) {
     std::vector<TestRunResult>& runs = file(path).runs;
-    // They are told in order.
+    // Runs are reported in order, so resume from the previous hit.
     for (; run_ < runs.size(); ++run_) {
       if (runs[run_].name == name) return runs[run_];
     }

@@ -22,8 +22,9 @@
 #include <string_view>
 #include <utility>
 
-/// Reading what Terraform prints for programs. A member that is missing or of another kind than
-/// documented counts as empty: later versions may leave out what nobody needs.
+/// Reads Terraform's JSON output. For compatibility with later versions, a member that is missing
+/// or has an unexpected type counts as empty.
+/// @see https://developer.hashicorp.com/terraform/internals/json-format
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
@@ -34,7 +35,7 @@ inline boost::json::parse_options json_options() {
   return options;
 }
 
-/// The JSON value that a text is, or nothing.
+/// Parses `text`, or returns `std::nullopt` if it is not valid JSON.
 inline std::optional<boost::json::value> read_json(std::string_view text) {
   const boost::json::parse_options options = json_options();
   boost::system::error_code error;
@@ -43,20 +44,20 @@ inline std::optional<boost::json::value> read_json(std::string_view text) {
   return value;
 }
 
-/// Where the JSON object ends that a text begins with; 0 if it begins with none.
+/// Returns the length of the JSON object at the start of `text`, or 0 if there is no such object.
 inline std::size_t end_of_json(std::string_view text) {
   if (!text.starts_with('{')) return 0;
   boost::json::stream_parser parser({}, json_options());
   boost::system::error_code error;
   const std::size_t end = parser.write_some(text.data(), text.size(), error);
   if (error || !parser.done()) return 0;
-  // White space behind it was taken, too.
+  // The parser also consumes trailing whitespace.
   return text.rfind('}', end - 1) + 1;
 }
 
-/// The one JSON object in what a command printed: it begins a line, and may have text for people
-/// before and after it, such as a warning of a program that starts Terraform. All of it if there is
-/// no such object, or if there are several. Linear, but for lines that begin with a brace.
+/// Extracts the JSON object from a command's output, skipping surrounding lines such as a wrapper
+/// script's warnings. The object must start a line. Returns all of `out` unless there is exactly
+/// one object. Linear, except that every line that starts with a brace triggers a parse.
 inline std::string_view json_in(std::string_view out) {
   std::string_view found;
   for (std::size_t at = 0; at < out.size();) {
@@ -72,40 +73,40 @@ inline std::string_view json_in(std::string_view out) {
   return found.empty() ? out : found;
 }
 
-/// What a command printed, with all digits of its numbers.
+/// A command's JSON output, loaded without rounding its numbers.
 class ExactJson {
  public:
   /// @param text a JSON value
   explicit ExactJson(std::string_view text)
       : document_(*load(joined({R"({"json":)", text, "}"}), {.kind = FileKind::variables})) {}
 
-  /// Lives as long as this object.
+  /// Returns a reader that is valid for the lifetime of this object.
   [[nodiscard]] ValueReader root() const { return DocumentAccess::header(document_).get("json"); }
 
  private:
   Document document_;
 };
 
-/// A copy of what a reader looks at; null if it is not there.
+/// Returns a copy of the value, or null if it does not exist.
 inline Value exact_value(const ValueReader& at) {
   return at.exists() ? at.to_value() : Value(nullptr);
 }
 
-/// Calls `f` for each element of a list, with the same element of the exact list.
+/// Calls `f` with each element of `list` and the corresponding element of `exact`.
 template <class F>
 void for_each_element(const boost::json::value& list, const ValueReader& exact, const F& f) {
   auto at = exact.begin();
   const auto end = exact.end();
   if (const boost::json::array* elements = list.if_array()) {
     for (const boost::json::value& element : *elements) {
-      const bool is_there = !(at == end);
-      f(element, is_there ? *at : ValueReader());
-      if (is_there) ++at;
+      const bool has_exact = !(at == end);
+      f(element, has_exact ? *at : ValueReader());
+      if (has_exact) ++at;
     }
   }
 }
 
-/// A member of an object; null if there is none.
+/// Returns the named member, or a null value if it is missing.
 inline const boost::json::value& member(const boost::json::value& object, std::string_view name) {
   static const boost::json::value null;
   const boost::json::object* members = object.if_object();
@@ -151,7 +152,7 @@ inline SourcePosition position_from(const boost::json::value& json) {
   return {count_member(json, "byte"), count_member(json, "line"), count_member(json, "column")};
 }
 
-/// One of Terraform's diagnostics.
+/// Converts a diagnostic from Terraform's JSON format.
 inline Diagnostic diagnostic_from(const boost::json::value& json) {
   Diagnostic out;
   out.severity = text_member(json, "severity") == "warning" ? Severity::warning : Severity::error;
@@ -174,11 +175,11 @@ inline Diagnostic diagnostic_from(const boost::json::value& json) {
 
 inline Diagnostics diagnostics_from(const boost::json::value& list) {
   Diagnostics out;
-  for_each_element(list, [&](const boost::json::value& one) { out.add(diagnostic_from(one)); });
+  for_each_element(list, [&](const boost::json::value& entry) { out.add(diagnostic_from(entry)); });
   return out;
 }
 
-/// `["delete", "create"]`
+/// Converts a plan's action list, such as `["delete", "create"]`.
 inline ChangeAction action_from(const boost::json::value& actions) {
   const boost::json::array* list = actions.if_array();
   if (list == nullptr || list->empty()) return ChangeAction::other;
@@ -196,37 +197,37 @@ inline ChangeAction action_from(const boost::json::value& actions) {
   return ChangeAction::other;
 }
 
-/// Takes a plan, as `terraform show -json` prints it, into the result.
+/// Fills `result` from the output of `terraform show -json PLAN`.
 inline void take_plan(PlanResult& result, boost::json::value plan, const ValueReader& exact = {}) {
   const auto take_change = [&](const boost::json::value& json, const ValueReader& exact_json) {
     const boost::json::value& change = member(json, "change");
     const ValueReader exact_change = exact_json["change"];
-    ResourceChange& one = result.changes.emplace_back();
-    one.address = text_member(json, "address");
-    one.previous_address = text_member(json, "previous_address");
-    one.type = text_member(json, "type");
-    one.name = text_member(json, "name");
-    one.action = action_from(member(change, "actions"));
-    one.before = member(change, "before");
-    one.after = member(change, "after");
-    one.exact_before = exact_value(exact_change["before"]);
-    one.exact_after = exact_value(exact_change["after"]);
-    one.json = json;
+    ResourceChange& entry = result.changes.emplace_back();
+    entry.address = text_member(json, "address");
+    entry.previous_address = text_member(json, "previous_address");
+    entry.type = text_member(json, "type");
+    entry.name = text_member(json, "name");
+    entry.action = action_from(member(change, "actions"));
+    entry.before = member(change, "before");
+    entry.after = member(change, "after");
+    entry.exact_before = exact_value(exact_change["before"]);
+    entry.exact_after = exact_value(exact_change["after"]);
+    entry.json = json;
   };
   for_each_element(member(plan, "resource_changes"), exact["resource_changes"], take_change);
-  for_each_member(member(plan, "output_changes"),
-                  [&](std::string_view name, const boost::json::value& json) {
-                    OutputChange& one = result.outputs.emplace_back();
-                    one.name = name;
-                    one.action = action_from(member(json, "actions"));
-                    one.sensitive = member(json, "after_sensitive") != boost::json::value(false);
-                    one.before = member(json, "before");
-                    one.after = member(json, "after");
-                    const ValueReader exact_change = exact["output_changes"][name];
-                    one.exact_before = exact_value(exact_change["before"]);
-                    one.exact_after = exact_value(exact_change["after"]);
-                    one.after_unknown = member(json, "after_unknown") != boost::json::value(false);
-                  });
+  for_each_member(
+      member(plan, "output_changes"), [&](std::string_view name, const boost::json::value& json) {
+        OutputChange& entry = result.outputs.emplace_back();
+        entry.name = name;
+        entry.action = action_from(member(json, "actions"));
+        entry.sensitive = member(json, "after_sensitive") != boost::json::value(false);
+        entry.before = member(json, "before");
+        entry.after = member(json, "after");
+        const ValueReader exact_change = exact["output_changes"][name];
+        entry.exact_before = exact_value(exact_change["before"]);
+        entry.exact_after = exact_value(exact_change["after"]);
+        entry.after_unknown = member(json, "after_unknown") != boost::json::value(false);
+      });
   result.json = std::move(plan);
 }
 
@@ -240,16 +241,16 @@ inline OutputValues outputs_from(const boost::json::value& json, const ValueRead
   return out;
 }
 
-/// The resources of a module and of those below it.
+/// Adds the resources of a module and its descendants to `state`.
 inline void take_module(State& state, const boost::json::value& module, const ValueReader& exact) {
   const auto take_resource = [&](const boost::json::value& json, const ValueReader& exact_json) {
-    StateResource& one = state.resources.emplace_back();
-    one.address = text_member(json, "address");
-    one.is_data = text_member(json, "mode") == "data";
-    one.type = text_member(json, "type");
-    one.name = text_member(json, "name");
-    one.values = member(json, "values");
-    one.exact = exact_value(exact_json["values"]);
+    StateResource& entry = state.resources.emplace_back();
+    entry.address = text_member(json, "address");
+    entry.is_data = text_member(json, "mode") == "data";
+    entry.type = text_member(json, "type");
+    entry.name = text_member(json, "name");
+    entry.values = member(json, "values");
+    entry.exact = exact_value(exact_json["values"]);
   };
   for_each_element(member(module, "resources"), exact["resources"], take_resource);
   for_each_element(member(module, "child_modules"), exact["child_modules"],

@@ -18,92 +18,99 @@
 namespace tfpp {
 inline namespace v1 {
 
-/// A line that Terraform printed while it worked.
+/// A line of output from a running command. Valid only during the `on_progress` call.
 struct ProgressEvent {
-  /// As it was printed.
+  /// The raw line.
   std::string_view line{};
-  /// Whether it came on the standard error.
+  /// Whether the line was written to standard error.
   bool is_error_stream = false;
-  /// What the line is about, such as `apply_start` or `planned_change`; empty if it is not JSON.
+  /// The event type, such as `apply_start` or `planned_change`. Empty if the line is not JSON.
   std::string_view type{};
-  /// The line for people.
+  /// The human-readable message.
   std::string_view message{};
-  /// The line as JSON; null if it is none.
+  /// The parsed line, or null if the line is not JSON.
   const boost::json::value& json;
 };
 
-/// An environment variable of the program. Without a value it is taken away.
+/// An environment variable for the program. Omit the value to unset the variable.
 struct EnvironmentVariable {
   std::string name{};
   std::optional<std::string> value{};
 };
 
-/// How a program is run: part of the options of every command.
+/// Process options that all commands accept.
+///
+///     directory.apply({.run = {.timeout = std::chrono::minutes(30)}});
 struct RunOptions {
-  /// How long it may take; at most a hundred years. Without it, as long as it needs.
+  /// The time limit, capped at 100 years. Unlimited by default.
   std::optional<std::chrono::milliseconds> timeout{};
-  /// Ends it from another thread: `std::stop_source::request_stop`.
+  /// Lets another thread cancel the command through `std::stop_source::request_stop`.
   std::stop_token stop{};
-  /// A program that must end is asked to, as by Ctrl-C, so that Terraform can save its state and
-  /// release its lock. So long after that, it is killed with all that it started.
+  /// The time that Terraform has after SIGINT to save its state and release its lock. After that,
+  /// it is killed together with its child processes.
   std::chrono::milliseconds grace = std::chrono::seconds(10);
-  /// On top of this process's environment, or instead of it. The program sees `TF_IN_AUTOMATION=1`
-  /// and `CHECKPOINT_DISABLE=1` too, unless these variables are named here.
+  /// Variables to set or unset. `TF_IN_AUTOMATION=1` and `CHECKPOINT_DISABLE=1` are set by default.
   std::vector<EnvironmentVariable> environment{};
+  /// Whether to start from this process's environment.
   bool inherit_environment = true;
-  /// Gets each line as it comes, on the thread that asked; of `validate`, `output` and `show`,
-  /// which have a single answer, none. What it throws stops the program, and reaches the caller.
+  /// Called on the calling thread for each line of output, except by `validate`, `output` and
+  /// `show`. An exception stops the program and propagates to the caller.
   std::function<void(const ProgressEvent&)> on_progress{};
-  /// Flags that tfpp has no word for, `-parallelism=3`; they stand behind its own.
+  /// Extra flags, such as `-parallelism=3`. They follow the flags that tfpp generates.
   std::vector<std::string> arguments{};
 };
 
+/// @see https://developer.hashicorp.com/terraform/cli/commands/init
 struct InitOptions {
-  /// Without backend, configurations can be validated and not much more.
+  /// Whether to initialize the backend. `validate` does not need it.
   bool backend = true;
-  /// Files with settings of the backend, as `BackendConfig` saves them; a later file goes before an
-  /// earlier one. A name must not contain `=`, which Terraform takes for a name and a value.
+  /// Backend settings files, as saved by `BackendConfig`. Later files take precedence. A path must
+  /// not contain `=`, because Terraform would read it as `key=value`.
   std::vector<std::filesystem::path> backend_config_files{};
-  /// Names and values for the backend, in place of those of the configuration and the files.
+  /// Backend settings that override the configuration and the files.
   std::vector<std::pair<std::string, std::string>> backend_config{};
   bool upgrade = false;
   bool reconfigure = false;
-  /// Folders to take providers from; nothing is fetched then.
+  /// Directories to install providers from, instead of downloading them.
   std::vector<std::filesystem::path> plugin_directories{};
   RunOptions run{};
 };
 
+/// @see https://developer.hashicorp.com/terraform/cli/commands/validate
 struct ValidateOptions {
   RunOptions run{};
 };
 
+/// @see https://developer.hashicorp.com/terraform/cli/commands/plan
 struct PlanOptions {
-  /// Values of input variables, of any type: `{{"env", "prod"}, {"zones", List{"a", "b"}}}`. They
-  /// go through a file that only this user can read.
+  /// Input variables: `{{"env", "prod"}, {"zones", List{"a", "b"}}}`. They are passed in a
+  /// temporary file that only the current user can read, and must not contain expressions.
   Object variables{};
   std::vector<std::filesystem::path> variable_files{};
-  /// Addresses of what to plan for; all if empty.
+  /// Limits the plan to these addresses, unless empty.
   std::vector<std::string> targets{};
-  /// Addresses of what to leave out (OpenTofu 1.9); not together with `targets`.
+  /// Addresses to exclude (OpenTofu 1.9). Cannot be combined with `targets`.
   std::vector<std::string> exclude{};
-  /// Addresses of what to make anew.
+  /// Addresses of resources to replace.
   std::vector<std::string> replace{};
-  /// Whether to plan the end of everything.
+  /// Whether to plan the destruction of all resources.
   bool destroy = false;
-  /// Whether to look at what is there first.
+  /// Whether to refresh the state before planning.
   bool refresh = true;
-  /// Whether to take over what was changed elsewhere, and do nothing else.
+  /// Whether to only update the state to match changes made outside Terraform.
   bool refresh_only = false;
-  /// Where to leave the plan for `apply`. Without it, the plan is not kept.
+  /// The file to save the plan to, for `ApplyOptions::plan_file`. By default the plan is discarded.
   std::filesystem::path out{};
-  /// A file that does not exist yet, for the configuration of `import` blocks whose target is not
-  /// declared (Terraform 1.5, OpenTofu 1.6). It is written in native syntax.
+  /// A new file for generated configuration, in native syntax, for undeclared `import` targets
+  /// (Terraform 1.5, OpenTofu 1.6).
   std::filesystem::path generate_config_out{};
   RunOptions run{};
 };
 
+/// The planning options have the same meaning as in `PlanOptions`.
+/// @see https://developer.hashicorp.com/terraform/cli/commands/apply
 struct ApplyOptions {
-  /// A plan that `plan` left. It holds all the rest but `run`.
+  /// A saved plan to apply. It already includes the planning options, so leave those unset.
   std::filesystem::path plan_file{};
   Object variables{};
   std::vector<std::filesystem::path> variable_files{};
@@ -116,20 +123,22 @@ struct ApplyOptions {
   RunOptions run{};
 };
 
+/// @see https://developer.hashicorp.com/terraform/cli/commands/test
 struct TestOptions {
   Object variables{};
   std::vector<std::filesystem::path> variable_files{};
-  /// Test files to run; all if empty.
+  /// Limits the run to these test files, unless empty.
   std::vector<std::string> filter{};
-  /// The folder with the test files, besides the directory itself; without it, `tests`.
+  /// Where to find test files, in addition to the working directory. Defaults to `tests`.
   std::filesystem::path test_directory{};
   RunOptions run{};
 };
 
+/// @see https://developer.hashicorp.com/terraform/cli/commands/fmt
 struct FormatOptions {
-  /// Files and folders; the directory itself if empty.
+  /// The files and directories to format. Defaults to the working directory.
   std::vector<std::filesystem::path> paths{};
-  /// Whether to change files; otherwise they are only named.
+  /// Whether to rewrite the files or only list them.
   bool write = true;
   bool recursive = false;
   RunOptions run{};

@@ -14,20 +14,19 @@
 #include <string>
 #include <utility>
 
-/// For tests: whether Terraform takes what a program generates.
+/// Test predicates that run Terraform on a document.
 namespace tfpp {
 inline namespace v1 {
 
 namespace testing {
 
-/// What Terraform said of a document, or that there is no Terraform to ask: then it does not hold,
-/// and is `skipped`.
+/// A verdict from Terraform. If Terraform is not installed, the verdict fails and is `skipped`.
 class [[nodiscard]] TerraformVerdict : public Verdict {
  public:
-  TerraformVerdict(bool holds, std::string message, bool is_skipped = false)
-      : Verdict(holds, std::move(message)), skipped_(is_skipped) {}
+  TerraformVerdict(bool passed, std::string message, bool is_skipped = false)
+      : Verdict(passed, std::move(message)), skipped_(is_skipped) {}
 
-  /// Whether nobody could be asked. `if (said.skipped()) GTEST_SKIP() << said;`
+  /// Returns true if no program was found: `if (verdict.skipped()) GTEST_SKIP() << verdict;`
   [[nodiscard]] bool skipped() const noexcept { return skipped_; }
 
  private:
@@ -38,7 +37,7 @@ class [[nodiscard]] TerraformVerdict : public Verdict {
 
 namespace detail {
 
-/// Whether there is a Terraform: a function, and a condition for Boost.Test.
+/// Ignores its arguments so that it also works as a Boost.Test precondition.
 struct TerraformIsAvailable {
   template <class... Ignored>
   bool operator()(const Ignored&...) const {
@@ -50,20 +49,21 @@ struct TerraformIsAvailable {
 
 namespace testing {
 
-/// Whether `find_terraform` finds a program.
+/// Returns true if `find_terraform` finds a program.
 ///
 ///     BOOST_AUTO_TEST_CASE(network, *boost::unit_test::precondition(terraform_is_available)) ...
 ///
-/// @throws TerraformError when `TFPP_TERRAFORM` names what is not there.
+/// @throws TerraformError if `TFPP_TERRAFORM` does not name an executable.
 inline constexpr detail::TerraformIsAvailable terraform_is_available{};
 
+/// Options for `accepted_by_terraform` and `plans_in_terraform`.
 struct AcceptOptions {
-  /// Without it, what `find_terraform` finds.
+  /// Defaults to the result of `find_terraform`.
   std::optional<TerraformProgram> program{};
-  /// The name of the file, which tells Terraform what it is for.
+  /// The file name. Terraform infers the kind of file from it.
   std::string file = "main.tf.json";
   SaveOptions save{};
-  /// Values of input variables, for `plans_in_terraform`.
+  /// Input variables for `plans_in_terraform`.
   Object variables{};
   RunOptions run{};
 };
@@ -72,19 +72,19 @@ struct AcceptOptions {
 
 namespace detail {
 
-/// A document in a folder of its own, before Terraform.
+/// Saves a document to a temporary working directory and runs Terraform there.
 class TerraformTrial {
  public:
   TerraformTrial(const Document& document, const testing::AcceptOptions& options,
                  const TerraformProgram& program)
-      : run_(options.run), directory_(program, folder_.path()) {
+      : run_(options.run), directory_(program, temporary_.path()) {
     directory_.save(options.file, document, options.save);
   }
 
   [[nodiscard]] WorkingDirectory& directory() noexcept { return directory_; }
 
-  /// Puts a local backend in place of what the document names.
-  void keep_state_here(const Document& document) {
+  /// Overrides the document's backend, if it has one, with a local backend.
+  void use_local_backend(const Document& document) {
     bool has_backend = false;
     for (const BlockView& terraform : document.blocks("terraform"))
       has_backend |= terraform.block("backend").exists() || terraform.block("cloud").exists();
@@ -94,26 +94,28 @@ class TerraformTrial {
     directory_.save("tfpp_override.tf.json", local, {.override_file = true});
   }
 
-  /// Asks; and again after `init`, if that is what was missing: modules and providers.
-  template <class Ask>
-  testing::TerraformVerdict verdict(const char* command, bool backend, const Ask& ask) {
-    auto said = ask();
-    if (!said) {
+  /// Runs the command. On failure, runs `init` in case modules or providers are missing, and
+  /// retries.
+  template <class Execute>
+  testing::TerraformVerdict verdict(const char* command, bool backend, const Execute& execute) {
+    auto result = execute();
+    if (!result) {
       const InitResult init = directory_.init({.backend = backend, .run = run_});
       if (init) {
-        said = ask();
+        result = execute();
       } else {
-        said.diagnostics.add(init.diagnostics);
+        result.diagnostics.add(init.diagnostics);
       }
     }
-    std::string message = joined({"terraform ", command, said ? " succeeds" : " fails"});
-    if (const std::string told = said.diagnostics.text(); !told.empty()) (message += ":\n") += told;
+    std::string message = joined({"terraform ", command, result ? " succeeded" : " failed"});
+    if (const std::string report = result.diagnostics.text(); !report.empty())
+      (message += ":\n") += report;
     while (message.ends_with('\n')) message.pop_back();
-    return {static_cast<bool>(said), std::move(message)};
+    return {static_cast<bool>(result), std::move(message)};
   }
 
  private:
-  TemporaryDirectory folder_{};
+  TemporaryDirectory temporary_{};
   RunOptions run_;
   WorkingDirectory directory_;
 };
@@ -126,8 +128,8 @@ testing::TerraformVerdict try_in_terraform(const Document& document,
   if (!program) program = find_terraform();
   if (!program) {
     return {false,
-            "skipped: there is neither a terraform nor a tofu on PATH; tests that need one ask "
-            "terraform_is_available() first",
+            "skipped: found neither terraform nor tofu on PATH; guard the test with "
+            "terraform_is_available()",
             true};
   }
   TerraformTrial trial(document, options, *program);
@@ -138,14 +140,14 @@ testing::TerraformVerdict try_in_terraform(const Document& document,
 
 namespace testing {
 
-/// Whether `terraform validate` accepts the document as a module of its own. It is written to a
-/// temporary folder; `init -backend=false` gets modules and providers if they are missing.
+/// Passes if `terraform validate` accepts the document as a complete module. Runs in a temporary
+/// directory, with `init -backend=false` if modules or providers are missing.
 ///
 ///     BOOST_TEST(accepted_by_terraform(doc));
 ///
-/// The message of one that does not hold has Terraform's diagnostics, with the C++ lines that made
-/// the blocks. @throws TerraformError when Terraform cannot be asked, Error when the document
-/// cannot be written.
+/// The failure message shows Terraform's diagnostics and the C++ lines that built the blocks.
+/// @throws TerraformError if Terraform cannot be run.
+/// @throws Error if the document cannot be written.
 inline TerraformVerdict accepted_by_terraform(const Document& document,
                                               const AcceptOptions& options = {}) {
   return detail::try_in_terraform(document, options, [&](detail::TerraformTrial& trial) {
@@ -154,12 +156,14 @@ inline TerraformVerdict accepted_by_terraform(const Document& document,
   });
 }
 
-/// Whether `terraform plan` succeeds, with nothing there yet. The state is a local file, whatever
-/// backend the document names. As `accepted_by_terraform` otherwise.
+/// Passes if `terraform plan` succeeds from an empty local state. The document's backend is
+/// ignored. Reports failures and throws like `accepted_by_terraform`.
+///
+///     BOOST_TEST(plans_in_terraform(doc, {.variables = {{"env", "prod"}}}));
 inline TerraformVerdict plans_in_terraform(const Document& document,
                                            const AcceptOptions& options = {}) {
   return detail::try_in_terraform(document, options, [&](detail::TerraformTrial& trial) {
-    trial.keep_state_here(document);
+    trial.use_local_backend(document);
     return trial.verdict("plan", true, [&] {
       return trial.directory().plan({.variables = options.variables, .run = options.run});
     });

@@ -24,7 +24,7 @@
 namespace tfpp {
 inline namespace v1 {
 
-/// What a command printed, and the status that it ended with.
+/// A command's exit status and captured output.
 struct CommandOutput {
   int status = 0;
   std::string out{};
@@ -35,24 +35,24 @@ namespace detail {
 
 inline bool is_executable(const std::filesystem::path& file) {
   std::error_code ignored;
-  // A folder may be "executable" too.
+  // X_OK also succeeds for directories.
   return std::filesystem::is_regular_file(file, ignored) && ::access(file.c_str(), X_OK) == 0;
 }
 
-/// The program with this name on PATH; empty if there is none.
+/// Searches PATH for a program. Returns an empty path if it is not found.
 inline std::filesystem::path find_on_path(std::string_view name) {
   const char* variable = std::getenv("PATH");  // NOLINT(concurrency-mt-unsafe)
-  std::string_view folders = variable == nullptr ? "" : variable;
-  while (!folders.empty()) {
-    const std::size_t end = std::min(folders.find(':'), folders.size());
-    const std::filesystem::path file = std::filesystem::path(folders.substr(0, end)) / name;
+  std::string_view directories = variable == nullptr ? "" : variable;
+  while (!directories.empty()) {
+    const std::size_t end = std::min(directories.find(':'), directories.size());
+    const std::filesystem::path file = std::filesystem::path(directories.substr(0, end)) / name;
     if (is_executable(file)) return std::filesystem::absolute(file);
-    folders.remove_prefix(std::min(end + 1, folders.size()));
+    directories.remove_prefix(std::min(end + 1, directories.size()));
   }
   return {};
 }
 
-/// `terraform plan`, for messages.
+/// Returns a name such as `terraform plan`, for messages.
 inline std::string command_name(const std::filesystem::path& program,
                                 const std::vector<std::string>& arguments) {
   std::string name = program.filename().native();
@@ -60,7 +60,7 @@ inline std::string command_name(const std::filesystem::path& program,
   return name;
 }
 
-/// The first line that says something, at most 200 bytes of it.
+/// Quotes the first non-empty line, truncated to 200 bytes.
 inline std::string beginning_of(std::string_view text) {
   const std::size_t begin = text.find_first_not_of(" \r\n\t");
   if (begin == std::string_view::npos) return "nothing";
@@ -69,49 +69,51 @@ inline std::string beginning_of(std::string_view text) {
   return joined({"\"", plain_line(text), "\""});
 }
 
-/// The part of what a program printed that messages show: where it begins with JSON that cannot be
-/// used because of other text, the text after the JSON.
+/// Returns the part of the output to quote in an error. If the output is JSON followed by other
+/// text, that text is the more useful part.
 inline std::string_view shown_part_of(std::string_view out) {
   const std::size_t end = end_of_json(out);
   const std::string_view rest = out.substr(end);
   return rest.find_first_not_of(" \r\n\t") == std::string_view::npos ? out : rest;
 }
 
-/// Throws the error that what a program printed makes no sense.
+/// Throws an error for output that is not in Terraform's format.
 [[noreturn]] inline void fail_unreadable(const std::string& command, CommandOutput output) {
-  std::string message = joined({command, " ended with status ", std::to_string(output.status),
-                                " and printed ", beginning_of(shown_part_of(output.out)),
-                                ", which is not what Terraform prints; is it Terraform?"});
-  if (!output.err.empty()) (message += " Its errors: ") += beginning_of(output.err);
+  std::string message =
+      joined({command, " exited with status ", std::to_string(output.status), " and printed ",
+              beginning_of(shown_part_of(output.out)),
+              ", which is not Terraform's output format; check the program path."});
+  if (!output.err.empty()) (message += " Standard error: ") += beginning_of(output.err);
   throw TerraformError(TerraformFailure::unreadable, message, std::move(output.out),
                        std::move(output.err));
 }
 
-/// Throws what the program gives as its reason not to do what was asked.
-[[noreturn]] inline void fail_refused(const std::string& command, CommandOutput output) {
+/// Throws the errors that the command wrote to standard error.
+[[noreturn]] inline void fail_rejected(const std::string& command, CommandOutput output) {
   const Diagnostics reasons = TerraformText::diagnostics(output.err);
   if (!reasons.has_errors()) fail_unreadable(command, std::move(output));
-  throw TerraformError(TerraformFailure::refused, joined({command, ": ", reasons.text()}),
+  throw TerraformError(TerraformFailure::rejected, joined({command, ": ", reasons.text()}),
                        std::move(output.out), std::move(output.err));
 }
 
 }  // namespace detail
 
-/// A Terraform or an OpenTofu that is installed here.
+/// An installed Terraform or OpenTofu executable.
 ///
-///     const TerraformProgram terraform;               // found, or an error that says what to do
-///     const TerraformProgram tofu("tofu");            // on PATH
-///     std::cout << terraform.version().version;       // 1.11.4
+///     const TerraformProgram program;            // see find_terraform
+///     const TerraformProgram tofu("tofu");       // searches PATH
+///     std::cout << program.version().version;    // 1.11.4
+///
+/// @see https://developer.hashicorp.com/terraform/cli/commands
 class TerraformProgram {
  public:
-  /// What `find_terraform` finds.
-  /// @throws TerraformError `not_found` when it finds nothing.
+  /// Uses the program that `find_terraform` finds.
+  /// @throws TerraformError (`not_found`) if no program is installed.
   TerraformProgram();
 
-  /// @param program a path, relative to the current folder, or the name of a program on PATH
-  /// @param arguments what stands before the command, if the program is one that starts Terraform
-  /// @throws TerraformError `not_found` when there is no such file, `cannot_start` when it cannot
-  /// be executed.
+  /// @param program a path, or a name to search for on PATH
+  /// @param arguments inserted before every command; useful if `program` is a wrapper
+  /// @throws TerraformError (`not_found`, `cannot_start`) if the file is missing or not executable.
   explicit TerraformProgram(const std::filesystem::path& program,
                             std::vector<std::string> arguments = {})
       : arguments_(std::move(arguments)) {
@@ -125,16 +127,16 @@ class TerraformProgram {
     }
     throw TerraformError(
         TerraformFailure::not_found,
-        detail::joined({"there is no program ", program.native(), is_path ? "" : " on PATH"}));
+        detail::joined({"cannot find the program ", program.native(), is_path ? "" : " on PATH"}));
   }
 
-  /// Absolute.
+  /// Returns the absolute path of the executable.
   [[nodiscard]] const std::filesystem::path& path() const noexcept { return path_; }
 
-  /// Asks for product and version.
-  /// @throws TerraformError when the program cannot be asked, or is no Terraform.
+  /// Runs `terraform version` and returns the product and its version.
+  /// @throws TerraformError if the program cannot be run, or is not Terraform or OpenTofu.
   [[nodiscard]] TerraformVersion version(const RunOptions& options = {}) const {
-    // The JSON names no product, and the text is for people; so it takes both.
+    // Only the text output names the product, so both formats are needed.
     CommandOutput text = run({"version"}, ".", options);
     TerraformVersion result;
     if (text.out.starts_with("OpenTofu v")) {
@@ -151,11 +153,12 @@ class TerraformProgram {
     return result;
   }
 
-  /// Runs any command, such as `{"state", "list"}`, to its end. Its arguments reach the program as
-  /// they are; no shell reads them. It reads nothing, and has no terminal to ask questions.
+  /// Runs any command and returns its output, whatever the exit status. No shell interprets the
+  /// arguments. The program has no standard input and no terminal, so it cannot prompt.
   ///
-  /// @return what it printed, whatever its status
-  /// @throws TerraformError when it cannot be started, takes too long, or is ended by a signal.
+  ///     program.run({"state", "list"}, "out").out    // "aws_instance.web\n"
+  ///
+  /// @throws TerraformError if the program cannot start, times out, is canceled or is killed.
   CommandOutput run(const std::vector<std::string>& arguments,
                     const std::filesystem::path& directory = ".",
                     const RunOptions& options = {}) const {
@@ -183,7 +186,7 @@ class TerraformProgram {
     return {outcome.status, std::move(outcome.out), std::move(outcome.err)};
   }
 
-  /// For messages: `terraform plan`.
+  /// Returns a name such as `terraform plan`, for messages.
   [[nodiscard]] std::string name_of(std::string_view command) const {
     return detail::command_name(path_, {std::string(command)});
   }
@@ -201,14 +204,14 @@ class TerraformProgram {
   [[noreturn]] static void fail_stopped(const std::string& command, const RunOptions& options,
                                         detail::ProgramOutcome outcome) {
     TerraformFailure failure = TerraformFailure::killed;
-    std::string what = " was ended by signal " + std::to_string(outcome.status);
+    std::string what = " was killed by signal " + std::to_string(outcome.status);
     if (outcome.end == detail::ProgramEnd::timed_out) {
       failure = TerraformFailure::timed_out;
       what = detail::joined(
-          {" took longer than ", std::to_string(options.timeout->count()), " ms, and was stopped"});
-    } else if (outcome.end == detail::ProgramEnd::cancelled) {
-      failure = TerraformFailure::cancelled;
-      what = " was stopped, as was asked for";
+          {" took longer than ", std::to_string(options.timeout->count()), " ms and was stopped"});
+    } else if (outcome.end == detail::ProgramEnd::canceled) {
+      failure = TerraformFailure::canceled;
+      what = " was stopped on request";
     }
     throw TerraformError(failure, command + what, std::move(outcome.out), std::move(outcome.err));
   }
@@ -217,9 +220,12 @@ class TerraformProgram {
   std::vector<std::string> arguments_{};
 };
 
-/// The program that the environment variable `TFPP_TERRAFORM` names, by path or by a name on PATH;
-/// else `terraform` on PATH, else `tofu`.
-/// @throws TerraformError when `TFPP_TERRAFORM` names what is not there, or cannot be executed.
+/// Returns the program named by the environment variable `TFPP_TERRAFORM`, or else `terraform` or
+/// `tofu` from PATH, in that order. Returns `std::nullopt` if neither is installed.
+///
+///     if (const auto program = find_terraform()) std::cout << program->version();
+///
+/// @throws TerraformError if `TFPP_TERRAFORM` does not name an executable.
 [[nodiscard]] inline std::optional<TerraformProgram> find_terraform() {
   const char* wanted = std::getenv("TFPP_TERRAFORM");  // NOLINT(concurrency-mt-unsafe)
   if (wanted != nullptr && *wanted != '\0') {
@@ -227,7 +233,7 @@ class TerraformProgram {
       return TerraformProgram(std::filesystem::path(wanted));
     } catch (const TerraformError& error) {
       throw TerraformError(error.failure(),
-                           detail::joined({"TFPP_TERRAFORM is wrong: ", error.what()}));
+                           detail::joined({"invalid TFPP_TERRAFORM: ", error.what()}));
     }
   }
   for (const char* name : {"terraform", "tofu"}) {
@@ -240,9 +246,9 @@ class TerraformProgram {
 inline TerraformProgram::TerraformProgram() {
   std::optional<TerraformProgram> found = find_terraform();
   if (!found) {
-    throw TerraformError(TerraformFailure::not_found,
-                         "there is neither a terraform nor a tofu on PATH; install one, or name it "
-                         "with TFPP_TERRAFORM");
+    throw TerraformError(
+        TerraformFailure::not_found,
+        "found neither terraform nor tofu on PATH; install one of them, or set TFPP_TERRAFORM");
   }
   *this = *std::move(found);
 }

@@ -16,40 +16,39 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// A program to run, and how.
+/// Describes a child process to run.
 struct ProgramCall {
-  /// An absolute path: nothing is looked for on PATH.
+  /// An absolute path; PATH is not searched.
   std::filesystem::path program{};
   std::vector<std::string> arguments{};
   std::filesystem::path directory{};
-  /// Whether the program sees the environment of this process, below `environment`.
+  /// Whether to start from this process's environment.
   bool inherit_environment = true;
-  /// Names and values; no value takes the variable away.
+  /// Variables to set. An entry without a value unsets the variable.
   std::vector<std::pair<std::string, std::optional<std::string>>> environment{};
   std::optional<std::chrono::milliseconds> timeout{};
-  /// How long the program may take to end after SIGINT, before it is killed.
+  /// The time between SIGINT and SIGKILL.
   std::chrono::milliseconds grace{};
   std::stop_token stop{};
-  /// Gets each line as it comes, without what ends it. If it throws, the program is stopped.
+  /// Receives each line without its line ending. An exception stops the program.
   std::function<void(std::string_view line, bool is_error_stream)> on_line{};
 };
 
-enum class ProgramEnd : std::uint8_t { exited, killed, timed_out, cancelled };
+enum class ProgramEnd : std::uint8_t { exited, killed, timed_out, canceled };
 
 struct ProgramOutcome {
   ProgramEnd end = ProgramEnd::exited;
-  /// The exit status; of a program that was killed, the number of the signal.
+  /// The exit status, or the signal number if the program was killed.
   int status = 0;
   std::string out{};
   std::string err{};
 };
 
-/// Runs a program to its end, and with it, should it have to be stopped, all that it started. It
-/// reads nothing, has no terminal, and no shell sees its arguments. May be called by several
-/// threads at once.
+/// Runs a program and waits for it. Stopping the program also stops its child processes. It has no
+/// standard input and no terminal, and no shell interprets its arguments. Thread-safe.
 ///
-/// Defined in terraform/run_program.cpp, the only file that includes Boost.Process.
-/// @throws TerraformError `cannot_start` when the system refuses.
+/// Defined in src/terraform/run_program.cpp, the only file that includes Boost.Process.
+/// @throws TerraformError (`cannot_start`) if the process cannot be created.
 ProgramOutcome run_program(const ProgramCall& call);
 
 }  // namespace detail

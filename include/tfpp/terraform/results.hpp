@@ -19,16 +19,19 @@
 #include <string_view>
 #include <vector>
 
-/// What Terraform answers; `<<` prints each in words. Each result holds the JSON that its members
-/// were taken from, too.
+/// The results of Terraform commands. All can be printed with `<<`. A `json` member holds
+/// Terraform's original output.
 ///
-/// Numbers in `boost::json::value` are the nearest `double` where no integer holds them. Members
-/// named `exact` have the same values with all digits, as text in the form that every argument and
-/// `variables` take: `outputs.at("big").exact.text()` is `123456789012345678901234567890`.
+/// `boost::json::value` rounds large numbers to the nearest `double`. The `exact` members keep all
+/// digits and can be passed back as arguments or variables:
+///
+///     outputs.at("big").exact.text()    // 123456789012345678901234567890
+///
+/// @see https://developer.hashicorp.com/terraform/internals/json-format
 namespace tfpp {
 inline namespace v1 {
 
-/// What program it is.
+/// The result of `terraform version`.
 struct TerraformVersion {
   grammar::Product product = grammar::Product::terraform;
   /// `1.11.4`
@@ -39,7 +42,7 @@ struct TerraformVersion {
   boost::json::value json{};
 };
 
-/// `Terraform 1.11.4 on linux_amd64`
+/// Prints, for example, `Terraform 1.11.4 on linux_amd64`.
 template <detail::TextStream Stream>
 Stream& operator<<(Stream& stream, const TerraformVersion& program) {
   return detail::write_text(
@@ -49,14 +52,14 @@ Stream& operator<<(Stream& stream, const TerraformVersion& program) {
 
 namespace detail {
 
-/// How a command ended, in a line, and what it reported.
+/// Returns a summary line followed by the diagnostics.
 inline std::string result_text(std::string_view line, const Diagnostics& diagnostics) {
   return joined({line, diagnostics.empty() ? "" : "\n", diagnostics.text()});
 }
 
 }  // namespace detail
 
-/// Of `init`.
+/// The result of `terraform init`.
 struct InitResult {
   bool ok = false;
   Diagnostics diagnostics{};
@@ -64,14 +67,15 @@ struct InitResult {
   explicit operator bool() const noexcept { return ok; }
 };
 
-/// `init succeeds`, or `init fails`; then its diagnostics.
+/// Prints `init succeeded` or `init failed`, followed by the diagnostics.
 template <detail::TextStream Stream>
 Stream& operator<<(Stream& stream, const InitResult& result) {
   return detail::write_text(
-      stream, detail::result_text(result.ok ? "init succeeds" : "init fails", result.diagnostics));
+      stream,
+      detail::result_text(result.ok ? "init succeeded" : "init failed", result.diagnostics));
 }
 
-/// Of `validate`.
+/// The result of `terraform validate`.
 struct ValidateResult {
   bool valid = false;
   Diagnostics diagnostics{};
@@ -81,27 +85,27 @@ struct ValidateResult {
   explicit operator bool() const noexcept { return valid; }
 };
 
-/// `valid`, or `not valid`; then its diagnostics.
+/// Prints `valid` or `not valid`, followed by the diagnostics.
 template <detail::TextStream Stream>
 Stream& operator<<(Stream& stream, const ValidateResult& result) {
   return detail::write_text(
       stream, detail::result_text(result.valid ? "valid" : "not valid", result.diagnostics));
 }
 
-/// What happens to a resource, data source or output.
+/// The planned action for a resource, data source or output.
 enum class ChangeAction : std::uint8_t {
   no_op,
   create,
   read,
   update,
   destroy,
-  /// `destroy` and `create`, in this order or, with `create_before_destroy`, the other.
+  /// Destroy and then create, or the reverse with `create_before_destroy`.
   replace,
-  forget,  ///< It leaves the state and stays where it is.
-  other    ///< Something that this release does not know; see the JSON.
+  forget,  ///< Remove from the state without destroying.
+  other    ///< An action that this version of tfpp does not know; see the JSON.
 };
 
-/// `create`
+/// Prints the name of the action: `create`.
 template <detail::TextStream Stream>
 Stream& operator<<(Stream& stream, ChangeAction action) {
   constexpr std::string_view words[] = {"no-op",   "create",  "read",   "update",
@@ -113,23 +117,23 @@ Stream& operator<<(Stream& stream, ChangeAction action) {
 struct ResourceChange {
   /// `module.network.aws_subnet.a[0]`
   std::string address{};
-  /// Where it was before, if it moves.
+  /// The old address, if the resource is being moved.
   std::string previous_address{};
   std::string type{};
   std::string name{};
   ChangeAction action = ChangeAction::no_op;
-  /// Its arguments and attributes; null where it is not there. What is not known before `apply` is
-  /// missing from `after`.
+  /// The attributes before and after the change, or null if the resource does not exist. `after`
+  /// omits values that are unknown until apply.
   boost::json::value before{};
   boost::json::value after{};
-  /// The same with all digits of numbers.
+  /// `before` and `after` with unrounded numbers.
   Value exact_before = nullptr;
   Value exact_after = nullptr;
-  /// Its member of `resource_changes`.
+  /// The corresponding element of `resource_changes`.
   boost::json::value json{};
 };
 
-/// `aws_instance.web: create`
+/// Prints, for example, `aws_instance.web: create`.
 template <detail::TextStream Stream>
 Stream& operator<<(Stream& stream, const ResourceChange& change) {
   detail::write_text(stream, change.address);
@@ -145,35 +149,35 @@ struct OutputChange {
   bool sensitive = false;
   boost::json::value before{};
   boost::json::value after{};
-  /// The same with all digits of numbers.
+  /// `before` and `after` with unrounded numbers.
   Value exact_before = nullptr;
   Value exact_after = nullptr;
-  /// Whether `after` is not known yet.
+  /// Whether `after` is unknown until apply.
   bool after_unknown = false;
 };
 
-/// `output.ip: update`
+/// Prints, for example, `output.ip: update`.
 template <detail::TextStream Stream>
 Stream& operator<<(Stream& stream, const OutputChange& change) {
   return detail::write_text(stream, detail::joined({"output.", change.name, ": "}))
          << change.action;
 }
 
-/// Of `plan`.
+/// The result of `terraform plan`.
 struct PlanResult {
   bool ok = false;
   /// Whether there is anything to apply.
   bool has_changes = false;
-  /// All resources and data sources that the plan names, with or without a change.
+  /// All resources and data sources in the plan, including unchanged ones.
   std::vector<ResourceChange> changes{};
   std::vector<OutputChange> outputs{};
   Diagnostics diagnostics{};
-  /// `terraform show -json` of the plan; null unless `ok`
+  /// The output of `terraform show -json PLAN`. Null if planning failed.
   boost::json::value json{};
 
   explicit operator bool() const noexcept { return ok; }
 
-  /// The change of the resource or data source with this address, or null. Linear.
+  /// Returns the change for `address`, or null: `plan.find("aws_instance.web")`. Linear.
   [[nodiscard]] const ResourceChange* find(std::string_view address) const noexcept {
     for (const ResourceChange& change : changes) {
       if (change.address == address) return &change;
@@ -182,11 +186,11 @@ struct PlanResult {
   }
 };
 
-/// What changes, a line each, or `no changes`; then its diagnostics.
+/// Prints one line per change, or `no changes`, followed by the diagnostics.
 template <detail::TextStream Stream>
 Stream& operator<<(Stream& stream, const PlanResult& result) {
   if (!result.ok)
-    return detail::write_text(stream, detail::result_text("plan fails", result.diagnostics));
+    return detail::write_text(stream, detail::result_text("plan failed", result.diagnostics));
   if (!result.has_changes) detail::write_text(stream, "no changes\n");
   for (const ResourceChange& change : result.changes) {
     if (change.action != ChangeAction::no_op || !change.previous_address.empty())
@@ -198,7 +202,7 @@ Stream& operator<<(Stream& stream, const PlanResult& result) {
   return stream << result.diagnostics;
 }
 
-/// Of `apply` and `destroy`.
+/// The result of `terraform apply` or `terraform destroy`.
 struct ApplyResult {
   bool ok = false;
   std::size_t added = 0;
@@ -210,25 +214,26 @@ struct ApplyResult {
   explicit operator bool() const noexcept { return ok; }
 };
 
-/// `1 added, 0 changed, 2 destroyed`; then its diagnostics.
+/// Prints, for example, `1 added, 0 changed, 2 destroyed`, followed by the diagnostics.
 template <detail::TextStream Stream>
 Stream& operator<<(Stream& stream, const ApplyResult& result) {
   const std::string counts = detail::joined(
       {std::to_string(result.added), " added, ", std::to_string(result.changed), " changed, ",
-       std::to_string(result.destroyed), " destroyed", result.ok ? "" : ", then it fails"});
+       std::to_string(result.destroyed), " destroyed", result.ok ? "" : ", then failed"});
   return detail::write_text(stream, detail::result_text(counts, result.diagnostics));
 }
 
+/// An output value in the state.
 struct OutputValue {
   boost::json::value value{};
-  /// The type as Terraform writes types in JSON: `"string"`, `["list", "string"]`.
+  /// The type in Terraform's JSON notation: `"string"`, `["list", "string"]`.
   boost::json::value type{};
   bool sensitive = false;
-  /// The value with all digits of numbers.
+  /// `value` with unrounded numbers.
   Value exact = nullptr;
 };
 
-/// The value in native syntax; `(sensitive)` for one that is.
+/// Prints the value in native syntax, or `(sensitive)`.
 template <detail::TextStream Stream>
 Stream& operator<<(Stream& stream, const OutputValue& output) {
   return detail::write_text(stream, output.sensitive ? "(sensitive)" : to_native(output.exact));
@@ -236,34 +241,34 @@ Stream& operator<<(Stream& stream, const OutputValue& output) {
 
 using OutputValues = std::map<std::string, OutputValue, std::less<>>;
 
-/// A resource or data source that is there.
+/// A resource or data source in the state.
 struct StateResource {
   std::string address{};
-  /// Whether it is a data source.
+  /// True for a data source, false for a managed resource.
   bool is_data = false;
   std::string type{};
   std::string name{};
-  /// Its arguments and attributes.
+  /// The resource's attributes.
   boost::json::value values{};
-  /// The same with all digits of numbers.
+  /// `values` with unrounded numbers.
   Value exact = nullptr;
 };
 
-/// Its address.
+/// Prints the address.
 template <detail::TextStream Stream>
 Stream& operator<<(Stream& stream, const StateResource& resource) {
   return detail::write_text(stream, resource.address);
 }
 
-/// What is there, as `show` tells.
+/// The result of `terraform show`: the current state.
 struct State {
-  /// Those of modules too.
+  /// All resources, including those in child modules.
   std::vector<StateResource> resources{};
   OutputValues outputs{};
   /// `terraform show -json`
   boost::json::value json{};
 
-  /// The resource or data source with this address, or null. Linear.
+  /// Returns the resource at `address`, or null: `state.find("aws_instance.web")`. Linear.
   [[nodiscard]] const StateResource* find(std::string_view address) const noexcept {
     for (const StateResource& resource : resources) {
       if (resource.address == address) return &resource;
@@ -272,7 +277,7 @@ struct State {
   }
 };
 
-/// The addresses of the resources, then the outputs, a line each.
+/// Prints the resource addresses and then the outputs, one per line.
 template <detail::TextStream Stream>
 Stream& operator<<(Stream& stream, const State& state) {
   for (const StateResource& resource : state.resources)
@@ -286,21 +291,21 @@ Stream& operator<<(Stream& stream, const State& state) {
 
 enum class TestStatus : std::uint8_t { pending, skipped, passed, failed, errored };
 
-/// `passed`
+/// Prints the name of the status: `passed`.
 template <detail::TextStream Stream>
 Stream& operator<<(Stream& stream, TestStatus status) {
   constexpr std::string_view words[] = {"pending", "skipped", "passed", "failed", "errored"};
   return detail::write_text(stream, words[static_cast<std::size_t>(status)]);
 }
 
-/// A `run` block, or a test file as a whole.
+/// The result of one `run` block.
 struct TestRunResult {
   std::string name{};
   TestStatus status = TestStatus::pending;
   Diagnostics diagnostics{};
 };
 
-/// `name_of_the_run: failed`; then its diagnostics.
+/// Prints, for example, `setup: failed`, followed by the diagnostics.
 template <detail::TextStream Stream>
 Stream& operator<<(Stream& stream, const TestRunResult& run) {
   detail::write_text(stream, run.name);
@@ -309,13 +314,14 @@ Stream& operator<<(Stream& stream, const TestRunResult& run) {
   return stream << run.diagnostics;
 }
 
+/// The result of one test file.
 struct TestFileResult {
   std::string path{};
   TestStatus status = TestStatus::pending;
   std::vector<TestRunResult> runs{};
 };
 
-/// `main.tftest.json: passed`; then its runs, a line each.
+/// Prints, for example, `main.tftest.json: passed`, followed by one line per run.
 template <detail::TextStream Stream>
 Stream& operator<<(Stream& stream, const TestFileResult& file) {
   detail::write_text(stream, file.path);
@@ -324,7 +330,7 @@ Stream& operator<<(Stream& stream, const TestFileResult& file) {
   return stream;
 }
 
-/// Of `test`.
+/// The result of `terraform test`.
 struct TestResult {
   bool ok = false;
   std::size_t passed = 0;
@@ -332,13 +338,13 @@ struct TestResult {
   std::size_t errored = 0;
   std::size_t skipped = 0;
   std::vector<TestFileResult> files{};
-  /// All of them, those of the runs too.
+  /// All diagnostics, including those of individual runs.
   Diagnostics diagnostics{};
 
   explicit operator bool() const noexcept { return ok; }
 };
 
-/// `2 passed, 1 failed, 0 errored, 0 skipped`; then its diagnostics.
+/// Prints, for example, `2 passed, 1 failed, 0 errored, 0 skipped`, followed by the diagnostics.
 template <detail::TextStream Stream>
 Stream& operator<<(Stream& stream, const TestResult& result) {
   const std::string counts = detail::joined(
@@ -347,18 +353,18 @@ Stream& operator<<(Stream& stream, const TestResult& result) {
   return detail::write_text(stream, detail::result_text(counts, result.diagnostics));
 }
 
-/// Of `fmt`.
+/// The result of `terraform fmt`.
 struct FormatResult {
   bool ok = false;
   /// The files that were, or would be, changed.
   std::vector<std::string> files{};
-  /// Why a file could not be read.
+  /// Errors for files that could not be parsed.
   Diagnostics diagnostics{};
 
   explicit operator bool() const noexcept { return ok; }
 };
 
-/// The files, a line each; then its diagnostics.
+/// Prints one file name per line, followed by the diagnostics.
 template <detail::TextStream Stream>
 Stream& operator<<(Stream& stream, const FormatResult& result) {
   for (const std::string& file : result.files)

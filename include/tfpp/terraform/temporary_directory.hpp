@@ -13,19 +13,19 @@
 namespace tfpp {
 inline namespace v1 {
 
-/// A new folder, which only this user can read, and which goes away with this object, whatever was
-/// put into it.
+/// Creates a directory that only the current user can access. The destructor deletes it and its
+/// contents.
 ///
-///     TemporaryDirectory folder;
-///     doc.save(folder.path() / "main.tf.json");
+///     TemporaryDirectory directory;
+///     doc.save(directory.path() / "main.tf.json");
 class TemporaryDirectory {
  public:
-  /// @throws Error when the system refuses.
+  /// @throws Error if the directory cannot be created.
   TemporaryDirectory() {
     std::error_code error;
     std::string pattern = (std::filesystem::temp_directory_path(error) / "tfpp-XXXXXX").native();
     if (error || ::mkdtemp(pattern.data()) == nullptr)
-      detail::fail_file("make the folder", pattern, error ? error.value() : errno);
+      detail::fail_file("create the directory", pattern, error ? error.value() : errno);
     path_ = pattern;
   }
   TemporaryDirectory(TemporaryDirectory&& other) noexcept
@@ -35,7 +35,7 @@ class TemporaryDirectory {
     return *this;
   }
   ~TemporaryDirectory() {
-    std::error_code ignored;  // What stays behind in /tmp is no reason to end a program.
+    std::error_code ignored;  // A failed cleanup must not terminate the program.
     if (!path_.empty()) std::filesystem::remove_all(path_, ignored);
   }
 

@@ -11,13 +11,13 @@
 #include <system_error>
 #include <utility>
 
-/// What Terraform prints for people, where it has no JSON: when it cannot read its own arguments,
-/// or for commands that know no `-json`.
+/// Reads Terraform's human-readable output, which it uses for invalid flags and for commands that
+/// have no `-json` option.
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// A line without colours, and without the frame around it.
+/// Strips color codes and the box-drawing frame from a line.
 inline std::string plain_line(std::string_view line) {
   std::string out;
   for (std::size_t at = 0; at < line.size(); ++at) {
@@ -37,7 +37,7 @@ inline std::string plain_line(std::string_view line) {
   return out;
 }
 
-/// Reads what Terraform prints for people:
+/// Parses diagnostics of this form:
 ///
 ///     Error: Missing newline after argument
 ///
@@ -47,7 +47,7 @@ inline std::string plain_line(std::string_view line) {
 ///     An argument definition must end with a newline.
 class TerraformText {
  public:
-  /// Linear.
+  /// Returns all diagnostics in `text`. Linear.
   static Diagnostics diagnostics(std::string_view text) {
     TerraformText reader;
     while (!text.empty()) {
@@ -64,46 +64,46 @@ class TerraformText {
     if (line.starts_with("Error: ")) return begin(Severity::error, line.substr(7));
     if (line.starts_with("Warning: ")) return begin(Severity::warning, line.substr(9));
     if (!is_open_) return;
-    if (one_.detail.empty() && one_.range.file.empty() && take_place(line)) return;
-    // Below the place, the lines of the file.
-    if (one_.detail.empty() && (line.empty() || line.starts_with("  "))) return;
-    (one_.detail += line) += '\n';
+    if (current_.detail.empty() && current_.range.file.empty() && take_location(line)) return;
+    // Skip the source excerpt that follows the location.
+    if (current_.detail.empty() && (line.empty() || line.starts_with("  "))) return;
+    (current_.detail += line) += '\n';
   }
 
   void begin(Severity severity, std::string summary) {
     finish();
     is_open_ = true;
-    one_.severity = severity;
-    one_.summary = std::move(summary);
+    current_.severity = severity;
+    current_.summary = std::move(summary);
   }
 
-  /// `  on x.tf line 1, in resource "a" "b":`
-  bool take_place(std::string_view line) {
+  /// Parses a location line: `  on x.tf line 1, in resource "a" "b":`.
+  bool take_location(std::string_view line) {
     constexpr std::string_view before = "  on ";
     constexpr std::string_view between = " line ";
     const std::size_t at = line.find(between);
     if (!line.starts_with(before) || at == std::string_view::npos || at < before.size())
       return false;
     const std::string_view number = line.substr(at + between.size());
-    if (std::from_chars(number.data(), number.data() + number.size(), one_.range.start.line).ec !=
-        std::errc())
+    if (std::from_chars(number.data(), number.data() + number.size(), current_.range.start.line)
+            .ec != std::errc())
       return false;
-    one_.range.file = line.substr(before.size(), at - before.size());
-    one_.range.start.column = 0;
-    one_.range.end = one_.range.start;
+    current_.range.file = line.substr(before.size(), at - before.size());
+    current_.range.start.column = 0;
+    current_.range.end = current_.range.start;
     return true;
   }
 
   void finish() {
     if (!is_open_) return;
-    while (one_.detail.ends_with('\n')) one_.detail.pop_back();
-    found_.add(std::move(one_));
-    one_ = {};
+    while (current_.detail.ends_with('\n')) current_.detail.pop_back();
+    found_.add(std::move(current_));
+    current_ = {};
     is_open_ = false;
   }
 
   Diagnostics found_{};
-  Diagnostic one_{};
+  Diagnostic current_{};
   bool is_open_ = false;
 };
 

@@ -19,48 +19,56 @@
 namespace tfpp {
 inline namespace v1 {
 
-/// A working directory of Terraform: a folder with a configuration, its state and its providers.
+/// Runs Terraform commands in a directory that holds a configuration, its state and its providers.
 ///
 ///     WorkingDirectory directory(TerraformProgram(), "out");
 ///     directory.save("main.tf.json", doc);
-///     if (!directory.init()) ...
+///     directory.init();
 ///     const PlanResult plan = directory.plan({.variables = {{"env", "prod"}}});
-///     if (!plan) std::cerr << plan.diagnostics;         // with the C++ lines that made the blocks
+///     if (!plan) std::cerr << plan.diagnostics;    // includes C++ source locations
 ///     if (plan.has_changes) directory.apply();
 ///
-/// What Terraform says of a configuration is a result, with `Diagnostics` where it complains; what
-/// keeps us from asking is thrown as `TerraformError`. Each call waits for a program of its own.
-/// Relative paths among the options begin in this directory.
+/// Each command starts a process and waits for it. Errors in the configuration are returned as
+/// diagnostics. Every command throws `TerraformError` if the program cannot start, is stopped, or
+/// prints unrecognized output. Relative paths in options are resolved against this directory.
+///
+/// @see https://developer.hashicorp.com/terraform/cli/init
 class WorkingDirectory {
  public:
-  /// @param path a folder that exists
+  /// @param path an existing directory
   WorkingDirectory(TerraformProgram program, const std::filesystem::path& path)
       : program_(std::move(program)), path_(std::filesystem::absolute(path)) {}
 
   [[nodiscard]] const TerraformProgram& program() const noexcept { return program_; }
-  /// Absolute.
+  /// Returns the absolute path of the directory.
   [[nodiscard]] const std::filesystem::path& path() const noexcept { return path_; }
 
-  /// Writes a document into the folder, as `tfpp::save` does, and keeps a copy: diagnostics about
-  /// the file then name the block, and the C++ line that made it.
-  /// @param file its name, below the directory
-  /// @return whether the file has changed
+  /// Saves a document and keeps a copy, so that diagnostics about the file can name the block and
+  /// the C++ line that built it.
+  /// @param file a path relative to this directory
+  /// @return whether the file changed
+  /// @throws Error like `Document::save`.
   bool save(const std::string& file, const Document& document, const SaveOptions& options = {}) {
     const bool has_changed = document.save((path_ / file).native(), options);
     documents_.insert_or_assign(file, document);
     return has_changed;
   }
 
-  /// `terraform init`: modules, providers, backend. Needed once before all but `fmt`, and
-  /// `validate` of what has neither modules nor providers.
+  /// Runs `terraform init` to set up modules, providers and the backend. Call it before other
+  /// commands; only `fmt`, and `validate` without modules or providers, work without it.
+  ///
+  ///     directory.init({.backend_config = {{"bucket", "state"}}});
+  ///
+  /// @throws Error if a path in `backend_config_files` contains `=`.
   InitResult init(const InitOptions& options = {}) const {
     detail::CommandLine line("init");
     line.flag("-input=false");
     line.flag_if(!options.backend, "-backend=false");
     for (const std::filesystem::path& file : options.backend_config_files) {
       if (file.native().find('=') != std::string::npos) {
-        throw Error(detail::joined({"init: the name of the backend's file ", file.native(),
-                                    " contains =, which Terraform takes for a name and a value"}));
+        throw Error(detail::joined(
+            {"init: the backend configuration path ", file.native(),
+             " contains =, so Terraform would read it as key=value; rename the file"}));
       }
     }
     line.paths("-backend-config=", options.backend_config_files);
@@ -72,26 +80,27 @@ class WorkingDirectory {
 
     detail::CommandLine with_events = line;
     with_events.flag("-json");
-    detail::ToldEvents told;
-    CommandOutput output = run(with_events, options.run, told);
-    if (output.status != 0 && told.count == 0) {
-      // Some versions talk to people only, and know no -json here.
-      output = run(line, options.run, told);
-      told.diagnostics = detail::TerraformText::diagnostics(output.err);
-      if (output.status == 0) ++told.count;
+    detail::EventLog log;
+    CommandOutput output = run(with_events, options.run, log);
+    if (output.status != 0 && log.count == 0) {
+      // Older versions do not support `init -json`.
+      output = run(line, options.run, log);
+      log.diagnostics = detail::TerraformText::diagnostics(output.err);
+      if (output.status == 0) ++log.count;
     }
     InitResult result{output.status == 0};
-    return settled(std::move(result), "init", std::move(output), told);
+    return with_diagnostics(std::move(result), "init", std::move(output), log);
   }
 
-  /// `terraform validate`. Diagnostics about files that `save` wrote name the block and where it
-  /// was made.
+  /// Runs `terraform validate`.
+  ///
+  ///     std::cout << directory.validate();    // valid
   [[nodiscard]] ValidateResult validate(const ValidateOptions& options = {}) const {
     CommandOutput output =
         program_.run({"validate", "-json", "-no-color"}, path_, quiet(options.run));
     std::optional<boost::json::value> json = detail::read_json(detail::json_in(output.out));
     if (!json || detail::member(*json, "valid").if_bool() == nullptr)
-      detail::fail_refused(program_.name_of("validate"), std::move(output));
+      detail::fail_rejected(program_.name_of("validate"), std::move(output));
     ValidateResult result;
     result.valid = detail::true_member(*json, "valid");
     result.diagnostics = located(detail::diagnostics_from(detail::member(*json, "diagnostics")));
@@ -99,35 +108,40 @@ class WorkingDirectory {
     return result;
   }
 
-  /// `terraform plan`, and what the plan holds.
+  /// Runs `terraform plan` and returns the planned changes.
+  ///
+  ///     std::cout << directory.plan({.out = "tfplan"});    // aws_instance.web: create
+  ///
+  /// @throws Error if `variables` contains an expression.
   [[nodiscard]] PlanResult plan(const PlanOptions& options = {}) const {
-    const TemporaryDirectory folder;
-    const std::filesystem::path file = options.out.empty() ? folder.path() / "plan" : options.out;
+    const TemporaryDirectory scratch;
+    const std::filesystem::path file = options.out.empty() ? scratch.path() / "plan" : options.out;
     detail::CommandLine line("plan");
     line.flag("-json").flag("-input=false").flag("-detailed-exitcode");
     line.flag("-out=" + file.native());
     if (!options.generate_config_out.empty())
       line.flag("-generate-config-out=" + options.generate_config_out.native());
-    line.planning(options, folder.path());
-    detail::ToldEvents told;
-    CommandOutput output = run(line, options.run, told);
+    line.planning(options, scratch.path());
+    detail::EventLog log;
+    CommandOutput output = run(line, options.run, log);
     PlanResult result;
     result.ok = output.status == 0 || output.status == 2;
     const bool has_changes = output.status == 2;
-    result = settled(std::move(result), "plan", std::move(output), told);
+    result = with_diagnostics(std::move(result), "plan", std::move(output), log);
     if (!result.ok) return result;
     RunOptions show = options.run;
-    show.arguments.clear();  // they are for plan
-    take_plan(result, shown(file, show));
+    show.arguments.clear();  // The extra flags apply only to `plan`.
+    take_plan(result, run_show(file, show));
     result.has_changes = has_changes;
     return result;
   }
 
-  /// What a plan holds that `plan` left in a file.
+  /// Reads a plan that was saved with `PlanOptions::out`: `directory.show_plan("tfplan")`.
+  /// @throws TerraformError (`rejected`) if Terraform cannot read the file.
   [[nodiscard]] PlanResult show_plan(const std::filesystem::path& file,
                                      const RunOptions& options = {}) const {
     PlanResult result;
-    take_plan(result, shown(file, options));
+    take_plan(result, run_show(file, options));
     result.ok = !detail::true_member(result.json, "errored");
     for (const ResourceChange& change : result.changes)
       result.has_changes |= change.action != ChangeAction::no_op;
@@ -136,64 +150,77 @@ class WorkingDirectory {
     return result;
   }
 
-  /// `terraform apply`, without asking.
+  /// Runs `terraform apply` without asking for approval.
+  ///
+  ///     std::cout << directory.apply();    // 1 added, 0 changed, 0 destroyed
+  ///
+  /// @throws Error if `variables` contains an expression.
   ApplyResult apply(const ApplyOptions& options = {}) const {
-    const TemporaryDirectory folder;
+    const TemporaryDirectory scratch;
     detail::CommandLine line("apply");
     line.flag("-json").flag("-input=false");
     if (options.plan_file.empty()) line.flag("-auto-approve");
-    line.planning(options, folder.path());
+    line.planning(options, scratch.path());
     if (!options.plan_file.empty()) line.last(options.plan_file);
-    detail::ToldEvents told;
+    detail::EventLog log;
     ApplyResult result;
-    CommandOutput output = run(line, options.run, told, [&](const boost::json::value& event) {
+    CommandOutput output = run(line, options.run, log, [&](const boost::json::value& event) {
       detail::take_apply_event(result, event);
     });
     result.ok = output.status == 0;
-    return settled(std::move(result), "apply", std::move(output), told);
+    return with_diagnostics(std::move(result), "apply", std::move(output), log);
   }
 
-  /// `terraform apply -destroy`, without asking: the end of everything that the state knows.
+  /// Like `apply` with `-destroy`: destroys all managed resources without asking for approval.
   ApplyResult destroy(ApplyOptions options = {}) const {
     options.destroy = true;
     return apply(options);
   }
 
-  /// `terraform output`: the values, sensitive ones too, after the last `apply`.
-  /// @throws TerraformError `refused` with Terraform's reason when there is no state to read.
+  /// Runs `terraform output` and returns all output values, including sensitive ones.
+  ///
+  ///     directory.output().at("ip").value    // "10.0.0.1"
+  ///
+  /// @throws TerraformError (`rejected`) if Terraform cannot read the state.
   [[nodiscard]] OutputValues output(const RunOptions& options = {}) const {
-    const Answer said = answer({"output", "-json", "-no-color"}, options);
-    return detail::outputs_from(said.json, said.exact.root());
+    const JsonOutput parsed = run_for_json({"output", "-json", "-no-color"}, options);
+    return detail::outputs_from(parsed.json, parsed.exact.root());
   }
 
-  /// `terraform show`: what is there.
-  /// @throws TerraformError `refused` with Terraform's reason when there is no state to read.
+  /// Runs `terraform show` and returns the state: `directory.show().find("aws_instance.web")`.
+  /// @throws TerraformError (`rejected`) if Terraform cannot read the state.
   [[nodiscard]] State show(const RunOptions& options = {}) const {
-    Answer said = shown({}, options);
-    return detail::state_from(std::move(said.json), said.exact.root());
+    JsonOutput parsed = run_show({}, options);
+    return detail::state_from(std::move(parsed.json), parsed.exact.root());
   }
 
-  /// `terraform test`: runs `.tftest.json` and `.tftest.hcl`.
+  /// Runs `terraform test` on the `.tftest.json` and `.tftest.hcl` files.
+  ///
+  ///     std::cout << directory.test();    // 2 passed, 0 failed, 0 errored, 0 skipped
+  ///
+  /// @throws Error if `variables` contains an expression.
   TestResult test(const TestOptions& options = {}) const {
-    const TemporaryDirectory folder;
+    const TemporaryDirectory scratch;
     detail::CommandLine line("test");
-    line.flag("-json").variables(options, folder.path());
+    line.flag("-json").variables(options, scratch.path());
     for (const std::string& file : options.filter) line.flag("-filter=" + file);
     if (!options.test_directory.empty())
       line.flag("-test-directory=" + options.test_directory.native());
-    detail::ToldEvents told;
+    detail::EventLog log;
     TestResult result;
     detail::TestEvents events(result);
     CommandOutput output =
-        run(line, options.run, told, [&](const boost::json::value& event) { events.take(event); });
+        run(line, options.run, log, [&](const boost::json::value& event) { events.take(event); });
     result.ok = output.status == 0;
     for (TestFileResult& file : result.files) {
-      for (TestRunResult& one : file.runs) one.diagnostics = located(one.diagnostics);
+      for (TestRunResult& entry : file.runs) entry.diagnostics = located(entry.diagnostics);
     }
-    return settled(std::move(result), "test", std::move(output), told);
+    return with_diagnostics(std::move(result), "test", std::move(output), log);
   }
 
-  /// `terraform fmt`: files in native syntax in their usual layout. It leaves JSON alone.
+  /// Runs `terraform fmt`, which formats native-syntax files and ignores JSON files.
+  ///
+  ///     directory.fmt({.write = false}).files    // the files that need formatting
   FormatResult fmt(const FormatOptions& options = {}) const {
     detail::CommandLine line("fmt");
     line.flag("-list=true");
@@ -212,14 +239,14 @@ class WorkingDirectory {
   }
 
  private:
-  /// Runs a command that tells events.
+  /// Runs a command that prints JSON events, and passes each event to `take`.
   template <class Take>
-  CommandOutput run(const detail::CommandLine& line, RunOptions options, detail::ToldEvents& told,
+  CommandOutput run(const detail::CommandLine& line, RunOptions options, detail::EventLog& log,
                     const Take& take) const {
     const std::function<void(const ProgressEvent&)> listener = std::move(options.on_progress);
     options.on_progress = [&](const ProgressEvent& event) {
       if (!event.is_error_stream) {
-        told.take(event.json);
+        log.take(event.json);
         take(event.json);
       }
       if (listener) listener(event);
@@ -227,39 +254,39 @@ class WorkingDirectory {
     return program_.run(line.take(), path_, options);
   }
   CommandOutput run(const detail::CommandLine& line, const RunOptions& options,
-                    detail::ToldEvents& told) const {
-    return run(line, options, told, [](const boost::json::value&) {});
+                    detail::EventLog& log) const {
+    return run(line, options, log, [](const boost::json::value&) {});
   }
 
-  /// The result with what was told about it. Before it has read its arguments, Terraform talks to
-  /// people.
+  /// Adds the diagnostics to `result`. Falls back to standard error, because Terraform reports
+  /// invalid flags as plain text.
   template <class Result>
-  Result settled(Result result, std::string_view command, CommandOutput output,
-                 detail::ToldEvents& told) const {
-    result.diagnostics = std::move(told.diagnostics);
+  Result with_diagnostics(Result result, std::string_view command, CommandOutput output,
+                          detail::EventLog& log) const {
+    result.diagnostics = std::move(log.diagnostics);
     if (!result.ok && !result.diagnostics.has_errors())
       result.diagnostics.add(detail::TerraformText::diagnostics(output.err));
-    if (told.count == 0 && !result.diagnostics.has_errors())
+    if (log.count == 0 && !result.diagnostics.has_errors())
       detail::fail_unreadable(program_.name_of(command), std::move(output));
     result.diagnostics = located(result.diagnostics);
     return result;
   }
 
-  /// The one JSON text that a command prints.
-  struct Answer {
+  /// The output of a command that prints a single JSON document.
+  struct JsonOutput {
     boost::json::value json;
     detail::ExactJson exact;
   };
 
-  static void take_plan(PlanResult& result, Answer said) {
-    detail::take_plan(result, std::move(said.json), said.exact.root());
+  static void take_plan(PlanResult& result, JsonOutput parsed) {
+    detail::take_plan(result, std::move(parsed.json), parsed.exact.root());
   }
 
-  [[nodiscard]] Answer answer(const std::vector<std::string>& arguments,
-                              const RunOptions& options) const {
+  [[nodiscard]] JsonOutput run_for_json(const std::vector<std::string>& arguments,
+                                        const RunOptions& options) const {
     CommandOutput output = program_.run(arguments, path_, quiet(options));
     if (output.status != 0)
-      detail::fail_refused(program_.name_of(arguments.front()), std::move(output));
+      detail::fail_rejected(program_.name_of(arguments.front()), std::move(output));
     const std::string_view text = detail::json_in(output.out);
     std::optional<boost::json::value> json = detail::read_json(text);
     if (!json || !json->is_object())
@@ -267,26 +294,26 @@ class WorkingDirectory {
     return {*std::move(json), detail::ExactJson(text)};
   }
 
-  [[nodiscard]] Answer shown(const std::filesystem::path& file, const RunOptions& options) const {
+  [[nodiscard]] JsonOutput run_show(const std::filesystem::path& file,
+                                    const RunOptions& options) const {
     std::vector<std::string> arguments{"show", "-json", "-no-color"};
     if (!file.empty()) arguments.push_back(file.native());
-    return answer(arguments, options);
+    return run_for_json(arguments, options);
   }
 
-  /// For commands whose lines are no events, but one document together.
+  /// Disables progress callbacks, for commands that do not print events.
   static RunOptions quiet(RunOptions options) {
     options.on_progress = nullptr;
     return options;
   }
 
-  /// Adds to diagnostics about files that were saved here what those documents know of the places.
+  /// Adds block addresses and C++ locations to diagnostics about saved documents.
   [[nodiscard]] Diagnostics located(const Diagnostics& diagnostics) const {
-    return detail::with_places(diagnostics, documents_, path_);
+    return detail::with_locations(diagnostics, documents_, path_);
   }
 
   TerraformProgram program_;
   std::filesystem::path path_;
-  /// What was saved, by the name of the file.
   detail::SavedDocuments documents_{};
 };
 
