@@ -24,8 +24,6 @@ class Language : public FluentBody<Language> {
   /// Constrains the OpenTofu versions that may run the module.
   ///
   ///     .compatible_with("~> 1.12")  // "compatible_with": {"opentofu": "~> 1.12"}
-  ///
-  /// @throws Error if there is already a `compatible_with` block.
   Language& compatible_with(std::string_view opentofu_versions,
                             const std::source_location& where = std::source_location::current())
       TFPP_LIFETIMEBOUND {

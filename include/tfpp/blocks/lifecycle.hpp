@@ -157,7 +157,7 @@ class Lifecycle : public FluentBody<Lifecycle>, public WithPreconditions<Lifecyc
   ///
   ///     .replace_triggered_by(db.attr("id"))  // "replace_triggered_by": ["aws_db_instance.db.id"]
   ///
-  /// @throws Error if an argument is not a reference.
+  /// @throws Error if an argument is not a block, an `Expr` or a string in native syntax.
   template <class... References>
   Lifecycle& replace_triggered_by(const References&... references) TFPP_LIFETIMEBOUND {
     add_to_list("replace_triggered_by", {ValueView(references)...});

@@ -368,7 +368,8 @@ class JsonValueWriter {
 
   [[noreturn]] void fail_undecided(std::string_view text) const {
     fail("the meaning of `", text,
-         "` depends on product and version, because only some read a template here; use a plain "
+         "` depends on product and version, because only some versions read a template here; use a "
+         "plain "
          "string without ${ and %{, or set WriteOptions::target");
   }
 
