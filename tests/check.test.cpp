@@ -23,7 +23,7 @@ using namespace tfpp_test;
 
 BOOST_AUTO_TEST_SUITE(checking)
 
-BOOST_AUTO_TEST_CASE(of_blocks_that_were_built_the_cpp_line_is_named) {
+BOOST_AUTO_TEST_CASE(names_the_cpp_line_of_a_built_block) {
   Document doc;
   doc.add(Variable("image"));
   const Resource web = Resource("t", "web").set("ami", var("imagee"));
@@ -36,7 +36,7 @@ BOOST_AUTO_TEST_CASE(of_blocks_that_were_built_the_cpp_line_is_named) {
   BOOST_REQUIRE(found[0].built_at.has_value());
   BOOST_TEST(found[0].built_at->start.line == web.where().line());
   BOOST_TEST(found[0].built_at->file == web.where().file_name());
-  // The text that is shown is the one that would be written.
+  // The snippet comes from the text that would be written.
   BOOST_TEST(found[0].snippet.find("\"ami\": \"${var.imagee}\"") != std::string::npos);
 }
 
@@ -67,7 +67,7 @@ BOOST_AUTO_TEST_CASE(documents_are_checked_as_files_of_one_module) {
   BOOST_TEST(same[0].range.file == "a.tf.json");
 }
 
-BOOST_AUTO_TEST_CASE(files_of_a_module_in_memory_are_what_files_of_a_folder_are) {
+BOOST_AUTO_TEST_CASE(treats_files_in_memory_like_files_in_a_directory) {
   Document one;
   one.add(Variable("a").type(types::string), Output("o").value(var("a")));
   // Declared twice, in two files.
@@ -77,13 +77,13 @@ BOOST_AUTO_TEST_CASE(files_of_a_module_in_memory_are_what_files_of_a_folder_are)
   BOOST_TEST(twice[0].range.file == "y.tf.json");
   BOOST_REQUIRE(twice[0].related.has_value());
   BOOST_TEST(twice[0].related->file == "x.tf.json");
-  // The name says what overrides.
+  // The file name identifies an override file.
   BOOST_TEST(tfpp::check({{"x.tf.json", &one}, {"x_override.tf.json", &one}}).text() == "");
-  // Tests and values of variables belong to the module, too.
+  // Test files and variable definitions files are part of the module too.
   TestFile tests;
   tests.add(Run("r").assert_(output("none") == 1, "m"));
   BOOST_TEST(tfpp::check({&one, &tests}).size() == 1U);
-  // A text that does not load.
+  // A file that fails to load.
   const Loaded broken = load("{", {.name = "b.tf.json"});
   const Diagnostics syntax = tfpp::check({&one, &*broken});
   BOOST_REQUIRE(!syntax.empty());
@@ -91,7 +91,7 @@ BOOST_AUTO_TEST_CASE(files_of_a_module_in_memory_are_what_files_of_a_folder_are)
   BOOST_TEST(syntax[0].range.file == "b.tf.json");
 }
 
-BOOST_AUTO_TEST_CASE(files_of_a_module_have_names_of_their_own) {
+BOOST_AUTO_TEST_CASE(requires_unique_file_names) {
   const Document one;
   BOOST_TEST(refuses(
       [&] {
@@ -103,7 +103,7 @@ BOOST_AUTO_TEST_CASE(files_of_a_module_have_names_of_their_own) {
   BOOST_TEST(tfpp::check({&one, &one}).empty());
 }
 
-BOOST_AUTO_TEST_CASE(blocks_alike_are_told_apart_by_their_order) {
+BOOST_AUTO_TEST_CASE(distinguishes_identical_blocks_by_their_order) {
   Document doc;
   const Moved first = Moved("t.a", "t.b");
   doc.add(first);
@@ -119,7 +119,7 @@ BOOST_AUTO_TEST_CASE(blocks_alike_are_told_apart_by_their_order) {
   BOOST_TEST(is_named);
 }
 
-BOOST_AUTO_TEST_CASE(of_blocks_that_were_loaded_the_place_is_named) {
+BOOST_AUTO_TEST_CASE(names_the_location_of_a_loaded_block) {
   const Loaded loaded =
       load("{\n\"output\": {\"o\": {\"value\": \"${var.x}\"}}\n}", {.name = "main.tf.json"});
   const Diagnostics found = tfpp::check(loaded);
@@ -144,12 +144,12 @@ BOOST_AUTO_TEST_CASE(an_edited_document_is_checked_as_it_would_be_written) {
   BOOST_TEST(more[1].built_at.has_value());
 }
 
-BOOST_AUTO_TEST_CASE(a_block_with_an_error_of_loading_is_not_checked_further) {
+BOOST_AUTO_TEST_CASE(skips_a_block_with_a_load_error) {
   BOOST_TEST(broken_rules(R"({"output":{"o":{"value":"${var.x}","x":1}}})") == "unknown-property");
   BOOST_TEST(broken_rules(R"({"locals":{"a":1,}})") == "json-syntax");
 }
 
-BOOST_AUTO_TEST_CASE(errors_of_loading_come_first_and_hide_no_other_block) {
+BOOST_AUTO_TEST_CASE(lists_load_errors_first_and_still_checks_other_blocks) {
   BOOST_TEST(checked({{"a.tf.json", R"({"output":{"o":{}}})"},
                       {"b.tf.json", R"({"output":{"p":{"value":"${var.x}"}}})"}}) ==
              "a.tf.json:1:17 missing-argument: Missing required argument\n"
@@ -157,17 +157,17 @@ BOOST_AUTO_TEST_CASE(errors_of_loading_come_first_and_hide_no_other_block) {
   BOOST_TEST(broken_rules(R"({"output":{"p":{"value":"${var.x}"}},"resource":{"terraform_data":{"a":
       {"provisioner":{"local-exec":{"command":"x","connection":{}}}}}}})") ==
              "missing-argument undeclared-variable");
-  // What is broken is declared all the same.
+  // An invalid block still counts as declared.
   BOOST_TEST(broken_rules(R"({"variable":{"v":{"x":1}},"locals":{"a":"${"},
       "output":{"p":{"value":"${var.v}${local.a}"}}})") == "unknown-property template-syntax");
-  // What was not read may declare anything.
+  // A skipped part may declare anything.
   BOOST_TEST(broken_rules(R"({"variable":{"v":1},"output":{"p":{"value":"${var.v}"}}})") ==
              "wrong-json-type");
   BOOST_TEST(broken_rules(R"({"locals":{"a":1,"b":"${local.a +}"}})", {.lint = true}) ==
              "template-syntax");
 }
 
-BOOST_AUTO_TEST_CASE(what_terraform_reports_of_a_block_comes_first) {
+BOOST_AUTO_TEST_CASE(lists_the_errors_that_terraform_reports_first) {
   const auto of_output = [](const std::string& value) {
     return broken_rules(R"({"output":{"o":{"value":")" + value + R"("}}})");
   };
@@ -177,7 +177,7 @@ BOOST_AUTO_TEST_CASE(what_terraform_reports_of_a_block_comes_first) {
   BOOST_TEST(of_output("${local.nope}${module.nope.x}${nofunc(1)}") ==
              "undeclared-module undeclared-local unknown-function");
   BOOST_TEST(of_output("${var.nope}${each.nope}") == "undeclared-variable invalid-each");
-  // All arguments of a resource that its provider knows are looked at together, the others alone.
+  // A resource's provider-defined arguments are evaluated together, the others separately.
   BOOST_TEST(broken_rules(R"({"resource":{"terraform_data":{"a":{"count":"${var.nope}",
       "input":"${local.nope}","triggers_replace":["${terraform_data.nope.id}"]}}}})") ==
              "undeclared-variable undeclared-resource undeclared-local");
@@ -187,7 +187,7 @@ BOOST_AUTO_TEST_CASE(what_terraform_reports_of_a_block_comes_first) {
       "error_message":"${terraform_data.no.x}"}}}})") == "undeclared-resource undeclared-variable");
 }
 
-BOOST_AUTO_TEST_CASE(the_limit_hides_no_first_fault_and_is_named_last) {
+BOOST_AUTO_TEST_CASE(keeps_the_earliest_errors_and_reports_the_limit_last) {
   std::string text = R"({"locals":{"first":"${nofunc(1)}")";
   for (int i = 0; i < 1500; ++i)
     text += ",\"b" + std::to_string(i) + "\":\"${var.x" + std::to_string(i) + "}\"";
@@ -201,7 +201,7 @@ BOOST_AUTO_TEST_CASE(the_severity_of_a_rule_can_be_raised) {
   const std::string text = R"({"variable":{"v":{}}})";
   BOOST_TEST(!tfpp::check(load(text), {.lint = true}).has_errors());
   BOOST_TEST(tfpp::check(load(text), {.lint = true, .errors = {"unused-variable"}}).has_errors());
-  // A rule that is not asked for finds nothing.
+  // Promoting a lint rule does not enable it.
   BOOST_TEST(tfpp::check(load(text), {.errors = {"unused-variable"}}).empty());
   BOOST_CHECK_EXCEPTION(
       static_cast<void>(tfpp::check(load(text), {.errors = {"unused-varable"}})), Error,
@@ -226,7 +226,7 @@ BOOST_AUTO_TEST_CASE(a_comment_in_a_block_silences_a_rule_there) {
              "undeclared-variable unknown-function undeclared-variable");
 }
 
-BOOST_AUTO_TEST_CASE(a_document_that_cannot_be_written_is_told) {
+BOOST_AUTO_TEST_CASE(reports_a_document_that_cannot_be_written) {
   Document doc;
   doc.add(Module("m").source("./${x}"));
   const Diagnostics found = tfpp::check(doc);
@@ -235,7 +235,7 @@ BOOST_AUTO_TEST_CASE(a_document_that_cannot_be_written_is_told) {
   BOOST_TEST(says(found[0].detail, {"source"}));
 }
 
-BOOST_AUTO_TEST_CASE(rules_of_ones_own_see_each_file_and_report_where_they_like) {
+BOOST_AUTO_TEST_CASE(custom_rules_see_each_file_and_can_report_any_location) {
   const CheckRule tagged{"tagged", [](const Document& doc, RuleReport& report) {
                            for (const BlockView block : doc.resources("aws_*"))
                              if (!block.get("tags"))
@@ -268,10 +268,10 @@ BOOST_AUTO_TEST_CASE(a_rule_can_be_about_the_document_as_a_whole) {
   BOOST_TEST(found[0].text() == "error: No version [pinned]\n  Require one.\n");
 }
 
-BOOST_AUTO_TEST_CASE(rules_can_be_switched_off_of_whatever_kind_they_are) {
+BOOST_AUTO_TEST_CASE(disables_rules_of_any_kind) {
   const std::string text = R"({"output":{"o":{"value":"${var.x + local.y}"}}})";
   BOOST_TEST(broken_rules(text, {.disabled = {"undeclared-variable"}}) == "undeclared-local");
-  // Without what was wrong with the text, the rest is looked at.
+  // With the load error disabled, the rest is checked.
   BOOST_TEST(broken_rules(R"({"output":{"o":{"value":"${var.x}","x":1}}})",
                           {.disabled = {"unknown-property"}}) == "undeclared-variable");
   const CheckRule own{"own", [](const Document& doc, RuleReport& report) {
@@ -283,13 +283,14 @@ BOOST_AUTO_TEST_CASE(rules_can_be_switched_off_of_whatever_kind_they_are) {
              "what stands in a.tf is not known all the same");
 }
 
-BOOST_AUTO_TEST_CASE(a_rule_that_there_is_not_cannot_be_switched_off) {
+BOOST_AUTO_TEST_CASE(throws_when_disabling_an_unknown_rule) {
   const Document doc;
-  BOOST_TEST(refuses([&] { return tfpp::check(doc, {.disabled = {"undeclared-variabel"}}); },
-                     {"no rule is called \"undeclared-variabel\"", "undeclared-variable"}));
+  BOOST_TEST(
+      refuses([&] { return tfpp::check(doc, {.disabled = {"undeclared-variabel"}}); },
+              {"cannot disable unknown rule \"undeclared-variabel\"", "undeclared-variable"}));
 }
 
-BOOST_AUTO_TEST_CASE(broken_text_does_no_harm_when_its_rules_are_off) {
+BOOST_AUTO_TEST_CASE(tolerates_invalid_text_when_its_rules_are_disabled) {
   const std::string text =
       R"({"variable":{"v":{"type":"list("}},"output":{"o":{"value":["${var.x}",{"a":"${local.y}"}]}}})";
   const CheckOptions options{
@@ -307,7 +308,7 @@ BOOST_AUTO_TEST_CASE(broken_text_does_no_harm_when_its_rules_are_off) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(of_too_many_problems_the_first_are_told_in_time) {
+BOOST_AUTO_TEST_CASE(reports_the_first_of_very_many_problems_quickly) {
   std::string text = R"({"locals":{"a":0)";
   for (int i = 0; i < 100'000; ++i)
     text += ",\"b" + std::to_string(i) + "\":\"${var.x" + std::to_string(i) + "}\"";

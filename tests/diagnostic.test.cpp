@@ -15,7 +15,7 @@ namespace diagnostic_tests {
 
 using namespace tfpp;
 
-/// About a part of a line, the twelfth of a file.
+/// Returns a diagnostic for a range on line 12 of a file.
 Diagnostic about(std::string line, std::size_t begin, std::size_t end) {
   Diagnostic one;
   one.summary = "Wrong";
@@ -25,7 +25,7 @@ Diagnostic about(std::string line, std::size_t begin, std::size_t end) {
   return one;
 }
 
-/// The two lines of the text that show the snippet, without what is before them.
+/// Returns the snippet line and the caret line, without the gutter.
 std::string shown(const Diagnostic& one) {
   std::string text = one.text();
   text.erase(0, text.find('\n') + 1);
@@ -56,7 +56,7 @@ constexpr bool takes_diagnostics = requires(Stream& stream, Diagnostics& list) {
 
 BOOST_AUTO_TEST_SUITE(diagnostic_text)
 
-BOOST_AUTO_TEST_CASE(of_everything) {
+BOOST_AUTO_TEST_CASE(prints_all_fields) {
   BOOST_TEST(full().text() ==
              "main.tf.json:12:16: error: Unsuitable value type [literal-bool]\n"
              "  in aws_instance.web\n"
@@ -67,7 +67,7 @@ BOOST_AUTO_TEST_CASE(of_everything) {
              "  main.tf.json:3:5: first declared here\n");
 }
 
-BOOST_AUTO_TEST_CASE(of_little) {
+BOOST_AUTO_TEST_CASE(omits_empty_fields) {
   Diagnostic one;
   one.summary = "Nothing to do";
   BOOST_TEST(one.text() == "error: Nothing to do\n");
@@ -80,25 +80,25 @@ BOOST_AUTO_TEST_CASE(of_little) {
   BOOST_TEST(one.text() == "main.cpp:7: warning: Nothing to do\n  <text>:1:3: see also\n");
 }
 
-BOOST_AUTO_TEST_CASE(carets) {
+BOOST_AUTO_TEST_CASE(underlines_the_range) {
   BOOST_TEST(shown(about("abc", 0, 1)) == "abc\n^\n");
   BOOST_TEST(shown(about("abc", 1, 3)) == "abc\n ^^\n");
   // An empty range, one at the end of the line, one beyond it.
   BOOST_TEST(shown(about("abc", 1, 1)) == "abc\n ^\n");
   BOOST_TEST(shown(about("abc", 3, 3)) == "abc\n   ^\n");
   BOOST_TEST(shown(about("abc", 9, 12)) == "abc\n   ^\n");
-  // Of several lines the first.
+  // Only the first of several lines is shown.
   BOOST_TEST(shown(about("ab{", 2, 90)) == "ab{\n  ^\n");
   BOOST_TEST(shown(about("ab{\r\n}", 2, 6)) == "ab{\n  ^\n");
 }
 
-BOOST_AUTO_TEST_CASE(what_is_wide_or_not_to_be_seen) {
+BOOST_AUTO_TEST_CASE(handles_wide_and_invisible_characters) {
   BOOST_TEST(shown(about("\t\t\"a\"", 2, 5)) == "    \"a\"\n    ^^^\n");
   BOOST_TEST(shown(about("\"漢字\": e\u0301x", 13, 14)) == "\"漢字\": e\u0301x\n         ^\n");
   BOOST_TEST(shown(about("\"漢字\"", 1, 4)) == "\"漢字\"\n ^^\n");
   BOOST_TEST(shown(about("👩‍💻x", 0, 11)) == "👩‍💻x\n^^\n");
   BOOST_TEST(shown(about("❤️x", 6, 7)) == "❤️x\n  ^\n");
-  // Nothing that a terminal would obey.
+  // Control sequences must not reach the terminal.
   BOOST_TEST(shown(about("\x1b[1m\xffz\u202e", 5, 6)) == "\ufffd[1m\ufffdz\ufffd\n     ^\n");
 }
 
@@ -115,7 +115,7 @@ BOOST_AUTO_TEST_CASE(long_lines_are_cut) {
   BOOST_TEST(shown(about(before, 200, 200)) ==
              "..." + std::string(120, 'a') + "\n" + std::string(123, ' ') + "^\n");
   BOOST_TEST(shown(about(std::string(120, 'a'), 0, 1)) == std::string(120, 'a') + "\n^\n");
-  // However long it is.
+  // Extremely long lines are trimmed too.
   const std::string huge(10'000'000, 'a');
   BOOST_TEST(shown(about(huge, 5'000'000, 9'000'000)).size() < 300);
 }
@@ -146,7 +146,7 @@ BOOST_AUTO_TEST_CASE(is_a_list) {
   BOOST_TEST((more[3] == full()));
 }
 
-BOOST_AUTO_TEST_CASE(settles_by_file_and_place) {
+BOOST_AUTO_TEST_CASE(sorts_by_file_and_position) {
   Diagnostics list;
   int number = 0;
   for (const auto& [file, offset] :
@@ -163,7 +163,7 @@ BOOST_AUTO_TEST_CASE(settles_by_file_and_place) {
   BOOST_TEST(order == "41320");
 }
 
-BOOST_AUTO_TEST_CASE(goes_to_streams) {
+BOOST_AUTO_TEST_CASE(prints_to_streams) {
   Diagnostics list;
   list.add(full());
   list.add(full());
@@ -175,7 +175,7 @@ BOOST_AUTO_TEST_CASE(goes_to_streams) {
   static_assert(!takes_diagnostics<int>);
 }
 
-BOOST_AUTO_TEST_CASE(as_json) {
+BOOST_AUTO_TEST_CASE(writes_terraforms_json_format) {
   Diagnostics list;
   list.add(full());
   list.add(Diagnostic{.severity = Severity::warning, .summary = "A\t\"\xff\""});
@@ -226,7 +226,7 @@ BOOST_AUTO_TEST_CASE(as_json) {
              "  \"warning_count\": 0,\n  \"diagnostics\": []\n}\n");
 }
 
-BOOST_AUTO_TEST_CASE(json_of_empty_ranges_and_odd_text) {
+BOOST_AUTO_TEST_CASE(writes_empty_ranges_and_unusual_text_as_json) {
   Diagnostics list;
   list.add(about("\xff\u06dd\"z", 3, 3));
   const boost::json::value said = boost::json::parse(list.json());
@@ -238,7 +238,7 @@ BOOST_AUTO_TEST_CASE(json_of_empty_ranges_and_odd_text) {
   BOOST_TEST(one.at("snippet").at("highlight_start_offset").as_int64() == 5);
   BOOST_TEST(one.at("snippet").at("highlight_end_offset").as_int64() == 6);
 
-  // A range that ends within a letter.
+  // A range that ends inside a character.
   Diagnostics split;
   split.add(about("{\u00a0}", 1, 2));
   const boost::json::value report = boost::json::parse(split.json());
@@ -247,7 +247,7 @@ BOOST_AUTO_TEST_CASE(json_of_empty_ranges_and_odd_text) {
   BOOST_TEST(snippet.at("highlight_end_offset").as_int64() == 3);
 }
 
-BOOST_AUTO_TEST_CASE(prints_severities_and_places) {
+BOOST_AUTO_TEST_CASE(prints_severities_and_locations) {
   const auto printed = [](const auto& value) {
     std::ostringstream text;
     text << value;

@@ -17,7 +17,7 @@ std::string least(const std::string& text, Product product = terraform) {
 
 BOOST_AUTO_TEST_SUITE(minimum_versions)
 
-BOOST_AUTO_TEST_CASE(are_those_of_the_newest_thing_in_use) {
+BOOST_AUTO_TEST_CASE(are_determined_by_the_newest_feature_used) {
   BOOST_TEST(least("{}") == "0.12");
   BOOST_TEST(least("{}", opentofu) == "1.6");
   BOOST_TEST(least(R"({"resource":{"terraform_data":{"a":{}}}})") == "1.4");
@@ -29,7 +29,7 @@ BOOST_AUTO_TEST_CASE(are_those_of_the_newest_thing_in_use) {
   BOOST_TEST(least(calculated, opentofu) == "1.12");
 }
 
-BOOST_AUTO_TEST_CASE(do_not_depend_on_other_errors_and_on_required_version) {
+BOOST_AUTO_TEST_CASE(ignore_other_errors_and_required_version) {
   BOOST_TEST(least(R"({"terraform":{"required_version":">= 1.9"},
                        "output":{"o":{"value":"${startswith(var.x, \"b\")}"}}})") == "1.3");
 }
@@ -43,12 +43,12 @@ BOOST_AUTO_TEST_CASE(are_found_for_documents_that_are_built) {
   BOOST_TEST(minimum_version({&network, &data}) == "1.4");
 }
 
-BOOST_AUTO_TEST_CASE(do_not_exist_for_what_a_product_lacks) {
+BOOST_AUTO_TEST_CASE(throw_if_the_product_lacks_a_feature) {
   const std::string text = R"({"output":{"o":{"value":"${urldecode(\"a\")}"}}})";
   BOOST_TEST(least(text, opentofu) == "1.7");
   BOOST_CHECK_EXCEPTION(least(text), Error, [](const Error& error) {
     const std::string what = error.what();
-    return what.find("no version of Terraform takes the configuration") != std::string::npos &&
+    return what.find("no version of Terraform supports the configuration") != std::string::npos &&
            what.find("urldecode") != std::string::npos;
   });
 }

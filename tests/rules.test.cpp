@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
-// The pages in docs/rules: each rule has one, which says what Terraform says; what it says is
-// refused or warned of is, for that reason alone, and what it says is accepted is. Nothing else has
-// a page. `TFPP_UPDATE_GOLDEN=1` writes their index anew.
+// Checks the catalog against docs/rules. Each rule has exactly one page, which quotes its summary.
+// The page's invalid example must violate only that rule, and its valid example must pass.
+// `TFPP_UPDATE_GOLDEN=1` regenerates the index.
 #include "support/checked.hpp"
 #include "support/temporary_directory.hpp"
 #include <tfpp/grammar/version_text.hpp>
@@ -28,14 +28,14 @@ using tfpp_test::Files;
 
 const std::filesystem::path pages = std::filesystem::path(TFPP_DOCS) / "rules";
 
-/// What cannot be shown in a few lines of JSON.
+/// Rules that cannot be demonstrated in a few lines of JSON.
 constexpr std::string_view without_example[] = {"json-limit",      "not-writable",
                                                 "too-deep",        "too-many-problems",
                                                 "unreadable-file", "unreadable-folder"};
 
-/// The files of an example: the blocks of code from a line that begins with `word` on, up to one
-/// that begins with `until`. A line that is a file name in backticks names the block below it; a
-/// block without a name is `main.tf.json`.
+/// An example from a page: the code blocks between a line that begins with `word` and a line that
+/// begins with `until`. A file name in backticks names the block below it; the default is
+/// `main.tf.json`.
 struct Example {
   Files files{};
   std::optional<Target> target{};
@@ -71,15 +71,14 @@ Example example(const std::string& page, std::string_view word, std::string_view
   return out;
 }
 
-/// Whether a summary is one of those that a rule gives: `...` stands for anything.
+/// Returns whether a summary matches a rule's pattern, in which `...` is a wildcard.
 bool is_summary_of(std::string_view summary, std::string_view pattern) {
   const std::size_t gap = pattern.find("...");
   if (gap == std::string_view::npos) return summary == pattern;
   return summary.starts_with(pattern.substr(0, gap)) && summary.ends_with(pattern.substr(gap + 3));
 }
 
-/// What is wrong with an example on the page about a rule. Of the rules of lint, only that rule is
-/// asked.
+/// Checks an example, ignoring lint rules other than `about`.
 std::vector<Diagnostic> found(const Example& example, const Rule& about) {
   const tfpp_test::TemporaryDirectory folder;
   folder.write(example.files);
@@ -102,21 +101,21 @@ BOOST_AUTO_TEST_CASE(is_in_order_without_duplicates) {
   for (const Rule& rule : all_rules) BOOST_TEST(ids.insert(rule.id).second, rule.id);
 }
 
-BOOST_AUTO_TEST_CASE(evaluation_rules_are_told_apart_by_their_summaries) {
+BOOST_AUTO_TEST_CASE(evaluation_rules_have_distinct_summaries) {
   std::set<std::string_view> summaries;
   for (const Rule& rule : all_rules)
     if (rule.stage == RuleStage::evaluation)
       BOOST_TEST(summaries.insert(rule.summary).second, rule.id);
 }
 
-BOOST_AUTO_TEST_CASE(rules_are_found_by_name_in_all_tables) {
+BOOST_AUTO_TEST_CASE(finds_rules_of_every_stage_by_id) {
   BOOST_TEST(find_rule("json-syntax") == &*std::ranges::find(all_rules, "json-syntax", &Rule::id));
   BOOST_TEST(find_rule("undeclared-variable")->summary == "Reference to undeclared input variable");
   BOOST_TEST(find_rule("unknown-function")->summary == "Call to unknown function");
   BOOST_TEST(find_rule("no-such-rule") == nullptr);
 }
 
-BOOST_AUTO_TEST_CASE(each_rule_has_a_page_that_says_what_terraform_says) {
+BOOST_AUTO_TEST_CASE(each_rule_has_a_page_that_quotes_its_summary) {
   for (const Rule& rule : all_rules) {
     BOOST_TEST_CONTEXT(rule.id) {
       const std::filesystem::path file = pages / (std::string(rule.id) + ".md");
@@ -131,7 +130,7 @@ BOOST_AUTO_TEST_CASE(each_rule_has_a_page_that_says_what_terraform_says) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(examples_on_pages_are_as_the_page_says) {
+BOOST_AUTO_TEST_CASE(examples_behave_as_documented) {
   for (const Rule& rule : all_rules) {
     BOOST_TEST_CONTEXT(rule.id) {
       const std::string page = tfpp_test::read_file(pages / (std::string(rule.id) + ".md"));
@@ -144,9 +143,9 @@ BOOST_AUTO_TEST_CASE(examples_on_pages_are_as_the_page_says) {
       }
       BOOST_TEST(!wrong.files.empty());
       BOOST_TEST(!accepted.files.empty());
-      const std::vector<Diagnostic> told = found(wrong, rule);
-      BOOST_TEST(!told.empty());
-      for (const Diagnostic& one : told) {
+      const std::vector<Diagnostic> reported = found(wrong, rule);
+      BOOST_TEST(!reported.empty());
+      for (const Diagnostic& one : reported) {
         BOOST_TEST(one.rule == rule.id);
         BOOST_TEST(is_summary_of(one.summary, rule.summary), one.summary);
         BOOST_TEST((one.severity == Severity::warning) == is_warning);
@@ -158,7 +157,7 @@ BOOST_AUTO_TEST_CASE(examples_on_pages_are_as_the_page_says) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(no_page_is_without_a_rule) {
+BOOST_AUTO_TEST_CASE(each_page_has_a_rule) {
   for (const auto& entry : std::filesystem::directory_iterator(pages)) {
     const std::string id = entry.path().stem().string();
     BOOST_TEST((id == "README" || find_rule(id) != nullptr), id);
@@ -175,8 +174,8 @@ void append_index(std::string& out, std::string_view title, RuleStage stage, boo
 
 BOOST_AUTO_TEST_CASE(the_index_lists_every_rule) {
   std::string index =
-      "# Rules\n\nWhat tfpp holds configurations to: the names that diagnostics carry, and what "
-      "Terraform says of\nthe same. `...` stands for what depends on the configuration.\n";
+      "# Rules\n\nThe rules that tfpp checks, with the id that appears in diagnostics and the "
+      "summary that Terraform\nprints. `...` marks a part that depends on the configuration.\n";
   append_index(index, "Found by `load` and `load_directory`", RuleStage::load);
   append_index(index, "Found by `check`", RuleStage::check);
   append_index(index, "Found by `check` when it evaluates expressions", RuleStage::evaluation);

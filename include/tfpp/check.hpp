@@ -1,6 +1,17 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+// Validates configurations without running Terraform.
+//
+// In: a document, the files of a module, or a loaded directory, together with `CheckOptions`.
+// Out: `Diagnostics` with Terraform's summaries, located in the JSON text and in the C++ source.
+//
+// This layer runs the rules in check/rules/ over the model in check/module/, then orders and
+// locates their findings. It knows nothing about provider schemas, state or remote modules.
+//
+// See docs/architecture/check.md and
+// https://developer.hashicorp.com/terraform/cli/commands/validate
+
 #include <tfpp/check/module_files.hpp>
 #include <tfpp/check/options.hpp>
 #include <tfpp/load_directory.hpp>
@@ -8,9 +19,9 @@
 namespace tfpp {
 inline namespace v1 {
 
-/// Holds a document to the rules that Terraform applies before it asks any provider: whether names
-/// that are referred to are declared, where `each`, `count` and `self` may stand, and the others in
-/// the table of rules. The document is taken for a whole module.
+/// Checks a document against the rules that Terraform applies without consulting a provider: that
+/// references are declared, that `each`, `count` and `self` are in scope, and the rest of
+/// docs/rules. The document is treated as a complete module.
 ///
 ///     if (const Diagnostics found = check(doc); found.has_errors()) std::cerr << found;
 ///
@@ -20,32 +31,40 @@ inline namespace v1 {
 ///           |                   ^^^^^^^^^^
 ///       There is no variable "imagee" in the module. Did you mean "image"?
 ///
-/// The document is written and loaded again first. What is wrong with the text comes first; blocks
-/// without such errors are checked all the same. Diagnostics are in the order of the text, but
-/// within a block those come first that Terraform reports. They name the place in the text, and of
-/// blocks that this program built the C++ line. What Terraform does not evaluate, such as a
-/// configuration of a provider that nothing uses, has warnings only. Linear, but for the number of
-/// diagnostics.
-/// @throws Error for a name in `disabled` or `errors` that no rule has; what rules of your own
-/// throw
+/// The document is serialized and loaded again first. Load errors are listed first, and blocks
+/// without load errors are still checked. Diagnostics are in source order, except that within a
+/// block those that Terraform would report come first. Each has a location in the JSON text and,
+/// for a block built by this program, the C++ line. Problems in parts that Terraform does not
+/// evaluate, such as an unused provider configuration, are warnings. Linear, apart from sorting and
+/// locating the diagnostics.
+/// @throws Error if `disabled` or `errors` names an unknown rule. Exceptions from custom rules
+/// propagate.
 [[nodiscard]] Diagnostics check(const Document& document, const CheckOptions& options = {});
 
-/// As for a document; of a text that is not JSON, what is wrong with it.
+/// Checks a loaded file. If the text is not valid JSON, returns only the load errors.
+///
+///     check(load(R"({"output": {"o": {"value": "${var.x}"}}})"))[0].rule  // "undeclared-variable"
+///
+/// @throws Error under the same conditions as `check(const Document&)`.
 [[nodiscard]] Diagnostics check(const Loaded& loaded, const CheckOptions& options = {});
 
-/// The same for a module: all files of a folder together. The modules that it calls from folders
-/// are checked with it, each once, and its calls are held to them.
+/// Checks all files in a directory as one module. Each local module that it calls is checked once,
+/// and each call is checked against the called module.
+///
+///     std::cerr << check(load_directory("infra"), {.lint = true});
+///
+/// @throws Error under the same conditions as `check(const Document&)`.
 [[nodiscard]] Diagnostics check(const LoadedDirectory& directory, const CheckOptions& options = {});
 
-/// The same for documents that are the files of one module together, as a folder's files are: each
-/// may refer to what the others declare. Diagnostics name the file, and the C++ line of blocks that
-/// this program built.
+/// Checks several documents as the files of one module, so each may refer to declarations in the
+/// others. Diagnostics name the file and, for a block built by this program, the C++ line.
 ///
 ///     check({&network, &services})
 ///     check({{"network.tf.json", &network}, {"services.tf.json", &services}})
 ///     check(files)        // a std::map<std::string, Document>
 ///
-/// @throws Error also for two files of one name and for a document that is null
+/// @throws Error if two files have the same name, a document is null, or the options name an
+/// unknown rule.
 [[nodiscard]] Diagnostics check(const ModuleFiles& files, const CheckOptions& options = {});
 
 }  // namespace v1

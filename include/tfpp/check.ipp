@@ -24,7 +24,7 @@ inline namespace v1 {
 
 namespace detail {
 
-/// What errors of loading leave to check: the blocks that have none.
+/// Decides how much of a module can still be checked after load errors.
 class LoadErrors {
  public:
   explicit LoadErrors(const Diagnostics& loaded) {
@@ -37,12 +37,12 @@ class LoadErrors {
     }
   }
 
-  /// Whether too little of the files was read to check anything.
+  /// Returns whether too little was loaded to check anything.
   [[nodiscard]] bool are_fatal() const noexcept { return is_fatal_; }
-  /// Whether there may be blocks in the files that were not read.
+  /// Returns whether the loader may have skipped entire blocks.
   [[nodiscard]] bool may_lack_blocks() const noexcept { return may_lack_blocks_; }
 
-  /// What to check for when there are errors: what is unused may be used in what was not read.
+  /// Disables the `unused-*` rules after load errors, because a skipped part may contain the use.
   [[nodiscard]] CheckOptions adapted(CheckOptions options) const {
     if (has_any_) {
       for (const Rule& rule : {rules::unused_data, rules::unused_local, rules::unused_variable})
@@ -51,7 +51,7 @@ class LoadErrors {
     return options;
   }
 
-  /// What was found in blocks without errors of loading.
+  /// Drops the diagnostics for blocks that have load errors.
   [[nodiscard]] Diagnostics elsewhere(Diagnostics found) const {
     if (!has_any_) return found;
     Diagnostics out;
@@ -75,21 +75,21 @@ class LoadErrors {
   std::unordered_set<std::string> blocks_{};
 };
 
-/// That a document cannot be written.
+/// Returns the diagnostic for a document that cannot be serialized.
 inline Diagnostic not_writable(const Error& error, const std::string& file) {
   Diagnostic diagnostic = to_diagnostic({rules::not_writable, error.what()});
   diagnostic.range.file = file;
   return diagnostic;
 }
 
-/// The C++ lines of the blocks that this program built, for diagnostics about the text.
+/// Maps diagnostics in the serialized text back to the C++ lines that built the blocks.
 class BuiltLines {
  public:
   /// @param loaded the same document, written and loaded again
   BuiltLines(const Document& built, const Document& loaded)
       : lines_(SourceLineFinder(built).lines(loaded)), places_(loaded) {}
 
-  /// @param diagnostic about this document
+  /// Sets `built_at` in a diagnostic for this document.
   void add_to(Diagnostic& diagnostic) const {
     const std::uint32_t entry = places_.entry_at(diagnostic.range.start.offset);
     if (entry != BlockTree::none) diagnostic.built_at = range_of(lines_[entry]);
@@ -114,7 +114,7 @@ class DocumentCheck {
       return check_text(to_json(
           document_, {.layout = Layout::as_loaded, .target = target_, .override_file = true}));
     } catch (const Error& error) {
-      // The text that it was loaded from is no JSON.
+      // The document was loaded from invalid JSON, so check the original text.
       if (!source_.text.empty()) return check_text(source_.text);
       Diagnostics out;
       out.add(not_writable(error, {}));
@@ -148,7 +148,7 @@ class DocumentCheck {
     return with_lines(std::move(found), *loaded);
   }
 
-  /// Names the C++ lines of blocks that this program built.
+  /// Adds the C++ line for each block that this program built.
   [[nodiscard]] Diagnostics with_lines(Diagnostics found, const Document& loaded) const {
     if (found.empty()) return found;
     const BuiltLines lines(document_, loaded);
@@ -173,14 +173,14 @@ class ModuleFilesCheck {
       : files_(files.files()), options_(std::move(options)) {
     for (std::size_t i = 0; i < files_.size(); ++i) {
       ModuleFile& file = files_[i];
-      if (file.document == nullptr) throw Error("check: a document of the module is null");
+      if (file.document == nullptr) throw Error("check: one of the module's documents is null");
       const Source& source = DocumentAccess::source(*file.document);
       if (file.name.empty()) file.name = source.name;
       if (file.name.empty())
         file.name = joined({std::to_string(i + 1), file_row(file.document->kind()).ending});
       if (!options_.target) options_.target = source.target;
     }
-    // As Terraform reads them.
+    // Terraform reads files in name order.
     std::sort(files_.begin(), files_.end(),
               [](const ModuleFile& a, const ModuleFile& b) { return a.name < b.name; });
     for (std::size_t i = 1; i < files_.size(); ++i) {
@@ -202,12 +202,12 @@ class ModuleFilesCheck {
         if (text.empty()) {
           unwritable.add(not_writable(error, file.name));
         } else {
-          // The text that it was loaded from is no JSON.
+          // The document was loaded from invalid JSON, so check the original text.
           texts.push_back({file.name, file.document->kind(), text});
         }
       }
     }
-    // What the others refer to may be in it.
+    // Stop here, because the other files may refer to declarations in an unwritable file.
     if (!unwritable.empty()) return unwritable;
     LoadOptions load;
     load.target = options_.target;
@@ -216,7 +216,7 @@ class ModuleFilesCheck {
   }
 
  private:
-  /// Names the C++ lines of blocks that this program built.
+  /// Adds the C++ line for each block that this program built.
   [[nodiscard]] Diagnostics with_lines(const Diagnostics& found,
                                        const LoadedDirectory& module) const {
     if (found.empty()) return found;
@@ -252,7 +252,7 @@ TFPP_INLINE Diagnostics check(const Document& document, const CheckOptions& opti
 TFPP_INLINE Diagnostics check(const Loaded& loaded, const CheckOptions& options) {
   detail::check_names(options);
   Diagnostics found = detail::enabled(loaded.diagnostics(), options);
-  // The text is read again, with the same problems.
+  // Checking the document loads its text again, which reproduces the load errors.
   return detail::LoadErrors(found).are_fatal() ? found : check(*loaded, options);
 }
 

@@ -1,6 +1,17 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+// Errors and warnings as users see them.
+//
+// In: a `Finding` (a violated `Rule` and its message) and the location that a higher layer
+// computed for it.
+// Out: compiler-style text, or the JSON format of `terraform validate -json`.
+//
+// This layer knows nothing about documents, expressions or how rules are checked.
+//
+// See docs/architecture/diagnostic.md and
+// https://developer.hashicorp.com/terraform/cli/commands/validate
+
 #include <tfpp/base/output.hpp>
 #include <tfpp/diagnostic/finding.hpp>
 #include <tfpp/diagnostic/json_report.hpp>
@@ -18,22 +29,22 @@
 namespace tfpp {
 inline namespace v1 {
 
-/// A place in a text.
+/// A position in source text.
 struct SourcePosition {
-  /// Bytes before it.
+  /// The zero-based byte offset.
   std::size_t offset = 0;
-  /// From 1.
+  /// The one-based line number.
   std::size_t line = 1;
-  /// From 1, as Terraform counts in JSON: what a reader takes for one letter (a grapheme cluster)
-  /// is one column, a tab two, a carriage return none. 0: only the line is known.
+  /// The one-based column, or 0 if only the line is known. As in Terraform's JSON parser, a
+  /// grapheme cluster counts as one column, a tab as two and a carriage return as zero.
   std::size_t column = 1;
 
   friend bool operator==(const SourcePosition&, const SourcePosition&) = default;
 };
 
-/// A part of a text: from `start` up to `end`, which is behind it.
+/// The half-open range [`start`, `end`) in a source file.
 struct SourceRange {
-  /// Empty: a text that was passed as such, or nothing is known of the place.
+  /// Empty if the text has no file name or the location is unknown.
   std::string file{};
   SourcePosition start{};
   SourcePosition end{};
@@ -41,30 +52,29 @@ struct SourceRange {
   friend bool operator==(const SourceRange&, const SourceRange&) = default;
 };
 
-/// One thing that is wrong, or looks wrong: what, where, and what to do about it.
+/// An error or warning, with its location and advice on how to fix it.
 struct Diagnostic {
   Severity severity = Severity::error;
-  /// A short name of the rule that was broken, `literal-bool`; the same in every release.
+  /// The id of the violated rule, such as `undeclared-variable`. Ids are stable across releases.
   std::string rule{};
-  /// One line. For what Terraform finds too, its words.
+  /// One line, in Terraform's words if Terraform reports the same problem.
   std::string summary{};
-  /// Sentences that say what is wrong here and name the remedy; may have several lines.
+  /// Says what is wrong and how to fix it. May span several lines.
   std::string detail{};
-  /// The block that it is about, such as `aws_instance.web`; empty for none.
+  /// The address of the affected block, such as `aws_instance.web`; empty if there is no block.
   std::string address{};
-  /// Where in the block, such as `tags.Name`; empty for all of it, or if nobody has said.
+  /// The path within the block, such as `tags.Name`; empty for the whole block or if unknown.
   std::string path{};
   SourceRange range{};
-  /// The C++ line that made the block, if it was built by this program; its column is 0.
+  /// The C++ line that built the block, if this program built it. The column is 0.
   std::optional<SourceRange> built_at{};
-  /// The other place, such as that of the first of two declarations.
+  /// A second location, such as the first of two conflicting declarations.
   std::optional<SourceRange> related{};
-  /// What to call the other place.
+  /// The caption for `related`.
   std::string related_note = "first declared here";
-  /// The line at `range.start`, or what is near that place if the line is very long; or several
-  /// lines. Empty: there is none to show.
+  /// The source line or lines at `range.start`, shortened if very long; empty if unavailable.
   std::string snippet{};
-  /// Bytes of the text before the snippet.
+  /// The byte offset of `snippet` in the source text.
   std::size_t snippet_offset = 0;
 
   /// Returns whether this reports a violation of any of the given rules.
@@ -75,27 +85,29 @@ struct Diagnostic {
     return ((rule == candidates.id) || ...);
   }
 
-  /// The diagnostic for people, as compilers print theirs; several lines, the last of which ends
-  /// too. Linear.
+  /// Formats the diagnostic like a compiler message, ending with a newline. Linear.
   ///
-  ///     main.tf.json:12:7: error: Unsuitable value type [literal-bool]
-  ///       in aws_instance.web
-  ///         12 |       "count": "x",
-  ///            |                ^^^
-  ///       A boolean is due here: write true or false, without quotes.
-  ///       main.tf.json:3:5: first declared here
+  ///     main.tf.json:12:19: error: Invalid count argument [invalid-count-argument]
+  ///       in aws_instance.web, count
+  ///         12 |          "count": -1,
+  ///            |                   ^^
+  ///       count is negative; it must be 0 or more.
   ///
-  /// A block that this program built is told by the C++ line that made it: first if the text has no
-  /// name, else at the end. Tabs are shown as two blanks, long lines only near the place, control
-  /// characters and what is not UTF-8 as U+FFFD. The range is underlined to the end of its first
-  /// line.
+  /// If `built_at` is set, it is printed last, or as the main location if the text has no file
+  /// name. In the snippet, tabs become two spaces, control characters and invalid UTF-8 become
+  /// U+FFFD, and long lines are trimmed around the range. Only the range's first line is
+  /// underlined.
   [[nodiscard]] std::string text() const;
 
   friend bool operator==(const Diagnostic&, const Diagnostic&) = default;
 };
 
-/// What was found in a text or a document, in the order it was found or, once settled, in the order
-/// it stands there.
+/// A list of diagnostics, in insertion order until `sort` is called. Its members throw only if
+/// memory runs out.
+///
+///     const Diagnostics found = check(doc);
+///     for (const Diagnostic& diagnostic : found) std::cout << diagnostic.rule << '\n';
+///     return found.has_errors() ? 1 : 0;
 class Diagnostics {
  public:
   using value_type = Diagnostic;
@@ -103,36 +115,36 @@ class Diagnostics {
 
   Diagnostics() = default;
 
-  /// Appends; the rest stays where it is. Amortised constant.
+  /// Appends a diagnostic. Amortized constant time.
   void add(Diagnostic diagnostic) { list_.push_back(std::move(diagnostic)); }
-  /// Appends all of another list.
+  /// Appends all diagnostics from another list.
   void add(Diagnostics others) {
     if (list_.empty()) {
       list_ = std::move(others.list_);
       return;
     }
-    for (Diagnostic& one : others.list_) list_.push_back(std::move(one));
+    for (Diagnostic& diagnostic : others.list_) list_.push_back(std::move(diagnostic));
   }
 
   [[nodiscard]] const_iterator begin() const noexcept { return list_.begin(); }
   [[nodiscard]] const_iterator end() const noexcept { return list_.end(); }
   [[nodiscard]] std::size_t size() const noexcept { return list_.size(); }
   [[nodiscard]] bool empty() const noexcept { return list_.empty(); }
-  /// @param index must be below `size()`
+  /// @pre `index < size()`
   [[nodiscard]] const Diagnostic& operator[](std::size_t index) const noexcept {
     return list_[index];
   }
 
-  /// Linear.
+  /// Returns whether any diagnostic is an error. Linear.
   [[nodiscard]] bool has_errors() const noexcept { return std::any_of(begin(), end(), is_error); }
-  /// Linear.
+  /// Returns the number of errors. Linear.
   [[nodiscard]] std::size_t error_count() const noexcept {
     return static_cast<std::size_t>(std::count_if(begin(), end(), is_error));
   }
-  /// Linear.
+  /// Returns the number of warnings. Linear.
   [[nodiscard]] std::size_t warning_count() const noexcept { return size() - error_count(); }
 
-  /// Sorts by file and place; what has the same place keeps its order. n log n.
+  /// Sorts stably by file and position. O(n log n).
   void sort() {
     std::stable_sort(list_.begin(), list_.end(), [](const Diagnostic& a, const Diagnostic& b) {
       const int order = a.range.file.compare(b.range.file);
@@ -140,17 +152,21 @@ class Diagnostics {
     });
   }
 
-  /// For people: one behind the other. Linear.
+  /// Returns the concatenated `text()` of all diagnostics. Linear.
   [[nodiscard]] std::string text() const;
 
-  /// For programs: what `terraform validate -json` prints, in format 1.0, with more members of each
-  /// diagnostic: `rule`, `path`, and `built_at`, the C++ line. Linear.
+  /// Returns the diagnostics in format 1.0 of `terraform validate -json`. Diagnostics have two
+  /// additional properties: `rule` and, if known, `built_at`. Linear.
+  ///
+  ///     Diagnostics().json()   // {"format_version": "1.0", "valid": true, "error_count": 0, ...}
   [[nodiscard]] std::string json() const;
 
   friend bool operator==(const Diagnostics&, const Diagnostics&) = default;
 
  private:
-  static bool is_error(const Diagnostic& one) noexcept { return one.severity == Severity::error; }
+  static bool is_error(const Diagnostic& diagnostic) noexcept {
+    return diagnostic.severity == Severity::error;
+  }
 
   std::vector<Diagnostic> list_{};
 };
@@ -175,24 +191,24 @@ inline std::string text_of(const SourcePosition& position) {
 
 }  // namespace detail
 
-/// `error`
+/// Prints `error` or `warning`.
 template <detail::TextStream Stream>
 Stream& operator<<(Stream& stream, Severity severity) {
   return detail::write_text(stream, detail::word_of(severity));
 }
-/// `12:7 (byte 120)`
+/// Prints a position as `12:7 (byte 120)`.
 template <detail::TextStream Stream>
 Stream& operator<<(Stream& stream, const SourcePosition& position) {
   return detail::write_text(stream, detail::text_of(position));
 }
-/// `main.tf.json:12:7 (byte 120) to 12:9 (byte 122)`
+/// Prints a range as `main.tf.json:12:7 (byte 120) to 12:9 (byte 122)`.
 template <detail::TextStream Stream>
 Stream& operator<<(Stream& stream, const SourceRange& range) {
   if (!range.file.empty()) detail::write_text(detail::write_text(stream, range.file), ":");
   return detail::write_text(stream,
                             detail::text_of(range.start) + " to " + detail::text_of(range.end));
 }
-/// `std::cerr << diagnostics`: its text.
+/// Prints `text()`, as in `std::cerr << check(doc)`.
 template <detail::TextStream Stream>
 Stream& operator<<(Stream& stream, const Diagnostic& diagnostic) {
   return detail::write_text(stream, diagnostic.text());
@@ -204,13 +220,14 @@ Stream& operator<<(Stream& stream, const Diagnostics& diagnostics) {
 
 namespace detail {
 
-/// Whether anything is known of the place.
-inline bool has_place(const Diagnostic& one) noexcept {
-  return !one.range.file.empty() || !one.snippet.empty() || one.range.end.offset != 0;
+/// Returns whether the diagnostic has a location.
+inline bool has_location(const Diagnostic& diagnostic) noexcept {
+  return !diagnostic.range.file.empty() || !diagnostic.snippet.empty() ||
+         diagnostic.range.end.offset != 0;
 }
 
-/// `main.tf.json:12:7: `
-inline void append_place(std::string& out, const SourceRange& range) {
+/// Appends a prefix such as `main.tf.json:12:7: `.
+inline void append_location(std::string& out, const SourceRange& range) {
   out += range.file.empty() ? std::string_view("<text>") : std::string_view(range.file);
   out += ':';
   out += std::to_string(range.start.line);
@@ -218,7 +235,7 @@ inline void append_place(std::string& out, const SourceRange& range) {
   out += ": ";
 }
 
-/// Each line of a text, indented.
+/// Appends each line of `text`, indented.
 inline void append_lines(std::string& out, std::string_view text) {
   while (!text.empty()) {
     const std::size_t end = std::min(text.find('\n'), text.size());
@@ -227,22 +244,22 @@ inline void append_lines(std::string& out, std::string_view text) {
   }
 }
 
-/// The first line of the snippet, with carets below the range.
-inline void append_snippet(std::string& out, const Diagnostic& one) {
-  std::string_view line = one.snippet;
+/// Appends the first line of the snippet, with carets below the range.
+inline void append_snippet(std::string& out, const Diagnostic& diagnostic) {
+  std::string_view line = diagnostic.snippet;
   line = line.substr(0, line.find('\n'));
   if (line.ends_with('\r')) line.remove_suffix(1);
   const auto in_line = [&](const SourcePosition& position) {
-    return position.offset - std::min(position.offset, one.snippet_offset);
+    return position.offset - std::min(position.offset, diagnostic.snippet_offset);
   };
-  const ShownLine shown(line, in_line(one.range.start), in_line(one.range.end));
-  const std::string number = std::to_string(one.range.start.line);
+  const ShownLine shown(line, in_line(diagnostic.range.start), in_line(diagnostic.range.end));
+  const std::string number = std::to_string(diagnostic.range.start.line);
   (((out += "    ") += number) += " | ") += shown.text();
   (out += "\n    ").append(number.size(), ' ') += " | ";
   (out += shown.marks()) += '\n';
 }
 
-inline void append_json_range(JsonReport& report, const Diagnostic& one) {
+inline void append_json_range(JsonReport& report, const Diagnostic& diagnostic) {
   const auto append_position = [&](std::string_view name, const SourcePosition& position,
                                    std::size_t shift) {
     report.key(name);
@@ -252,12 +269,12 @@ inline void append_json_range(JsonReport& report, const Diagnostic& one) {
     report.member("byte", position.offset + shift);
     report.end_object();
   };
-  const SourceRange& range = one.range;
+  const SourceRange& range = diagnostic.range;
   report.key("range");
   report.begin_object();
   report.member("filename", range.file);
   append_position("start", range.start, 0);
-  // As Terraform has it: no range is empty.
+  // Like Terraform, widen an empty range to one byte.
   if (range.end.offset > range.start.offset)
     append_position("end", range.end, 0);
   else
@@ -265,45 +282,45 @@ inline void append_json_range(JsonReport& report, const Diagnostic& one) {
   report.end_object();
 }
 
-inline void append_json_snippet(JsonReport& report, const Diagnostic& one) {
+inline void append_json_snippet(JsonReport& report, const Diagnostic& diagnostic) {
   const auto in_code = [&](std::size_t offset) {
-    return utf8_size(one.snippet, offset - std::min(offset, one.snippet_offset));
+    return utf8_size(diagnostic.snippet, offset - std::min(offset, diagnostic.snippet_offset));
   };
   report.key("snippet");
   report.begin_object();
   report.key("context");
-  if (one.address.empty())
+  if (diagnostic.address.empty())
     report.null();
   else
-    report.value(one.address);
-  report.member("code", one.snippet);
-  report.member("start_line", one.range.start.line);
-  report.member("highlight_start_offset", in_code(one.range.start.offset));
+    report.value(diagnostic.address);
+  report.member("code", diagnostic.snippet);
+  report.member("start_line", diagnostic.range.start.line);
+  report.member("highlight_start_offset", in_code(diagnostic.range.start.offset));
   report.member("highlight_end_offset",
-                in_code(std::max(one.range.end.offset, one.range.start.offset + 1)));
+                in_code(std::max(diagnostic.range.end.offset, diagnostic.range.start.offset + 1)));
   report.key("values");
   report.begin_array();
   report.end_array();
   report.end_object();
 }
 
-/// The same for programs.
-inline void append_json(JsonReport& report, const Diagnostic& one) {
+/// Appends one element of the `diagnostics` array.
+inline void append_json(JsonReport& report, const Diagnostic& diagnostic) {
   report.begin_object();
-  report.member("severity", word_of(one.severity));
-  report.member("summary", one.summary);
-  report.member("detail", one.detail);
-  if (!one.address.empty()) report.member("address", one.address);
-  if (!one.rule.empty()) report.member("rule", one.rule);
-  if (one.built_at) {
+  report.member("severity", word_of(diagnostic.severity));
+  report.member("summary", diagnostic.summary);
+  report.member("detail", diagnostic.detail);
+  if (!diagnostic.address.empty()) report.member("address", diagnostic.address);
+  if (!diagnostic.rule.empty()) report.member("rule", diagnostic.rule);
+  if (diagnostic.built_at) {
     report.key("built_at");
     report.begin_object();
-    report.member("filename", one.built_at->file);
-    report.member("line", one.built_at->start.line);
+    report.member("filename", diagnostic.built_at->file);
+    report.member("line", diagnostic.built_at->start.line);
     report.end_object();
   }
-  if (has_place(one)) append_json_range(report, one);
-  if (!one.snippet.empty()) append_json_snippet(report, one);
+  if (has_location(diagnostic)) append_json_range(report, diagnostic);
+  if (!diagnostic.snippet.empty()) append_json_snippet(report, diagnostic);
   report.end_object();
 }
 
@@ -313,9 +330,9 @@ inline std::string Diagnostic::text() const {
   std::string out;
   const bool is_nameless = built_at && range.file.empty();
   if (is_nameless) {
-    detail::append_place(out, *built_at);
-  } else if (detail::has_place(*this)) {
-    detail::append_place(out, range);
+    detail::append_location(out, *built_at);
+  } else if (detail::has_location(*this)) {
+    detail::append_location(out, range);
   }
   ((out += detail::word_of(severity)) += ": ") += summary;
   if (!rule.empty()) ((out += " [") += rule) += ']';
@@ -328,19 +345,19 @@ inline std::string Diagnostic::text() const {
   if (!snippet.empty()) detail::append_snippet(out, *this);
   detail::append_lines(out, detail);
   if (related) {
-    detail::append_place(out += "  ", *related);
+    detail::append_location(out += "  ", *related);
     (out += related_note) += '\n';
   }
   if (built_at && !is_nameless) {
-    detail::append_place(out += "  ", *built_at);
-    out += "the block was made here\n";
+    detail::append_location(out += "  ", *built_at);
+    out += "the block was built here\n";
   }
   return out;
 }
 
 inline std::string Diagnostics::text() const {
   std::string out;
-  for (const Diagnostic& one : list_) out += one.text();
+  for (const Diagnostic& diagnostic : list_) out += diagnostic.text();
   return out;
 }
 
@@ -353,7 +370,7 @@ inline std::string Diagnostics::json() const {
   report.member("warning_count", warning_count());
   report.key("diagnostics");
   report.begin_array();
-  for (const Diagnostic& one : list_) detail::append_json(report, one);
+  for (const Diagnostic& diagnostic : list_) detail::append_json(report, diagnostic);
   report.end_array();
   report.end_object();
   return std::move(report).text();

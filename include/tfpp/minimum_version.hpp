@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+// Finds the oldest Terraform or OpenTofu version that supports a configuration.
+
 #include <tfpp/check.hpp>
 #include <tfpp/grammar/version_text.hpp>
 
@@ -16,22 +18,22 @@ inline namespace v1 {
 
 namespace detail {
 
-/// Searches for the first version of a product for which nothing is wrong that is right for others.
-/// @tparam Check  `Diagnostics(const CheckOptions&)`
+/// Finds the oldest version of a product that reports no version-specific errors.
+/// @tparam Check `Diagnostics(const CheckOptions&)`
 template <class Check>
 class MinimumVersionSearch {
  public:
   MinimumVersionSearch(Product product, const Check& check) : product_(product), check_(check) {
-    always_ = faults(std::nullopt);
-    // Some texts can only be written for a target.
-    if (!is_writable_) always_ = faults(grammar::latest);
+    always_ = errors(std::nullopt);
+    // Some strings can be written only when the target is known.
+    if (!is_writable_) always_ = errors(grammar::latest);
   }
 
-  /// @throws Error if no version has all that is needed.
+  /// @throws Error if no version supports the configuration.
   [[nodiscard]] std::string run() {
     if (!has_all(grammar::latest)) {
       fail({"no version of ", grammar::product_name(product_),
-            " takes the configuration: ", missing_});
+            " supports the configuration: ", missing_});
     }
     const std::vector<grammar::Version> versions = all_versions();
     const auto first =
@@ -41,10 +43,10 @@ class MinimumVersionSearch {
   }
 
  private:
-  /// What is wrong, by block, rule and summary, with the details.
-  using Faults = std::map<std::string, std::string>;
+  /// Maps each error's address, rule and summary to its detail.
+  using Errors = std::map<std::string, std::string>;
 
-  /// The versions that there are, and some that will be.
+  /// Returns all released minor versions, followed by enough future ones.
   [[nodiscard]] std::vector<grammar::Version> all_versions() const {
     std::vector<grammar::Version> out;
     const bool is_terraform = product_ == Product::terraform;
@@ -53,24 +55,25 @@ class MinimumVersionSearch {
     return out;
   }
 
-  Faults faults(std::optional<grammar::Version> version) {
+  Errors errors(std::optional<grammar::Version> version) {
     CheckOptions options;
-    // What the configuration asks for itself is not what it needs.
+    // The version that a configuration declares may differ from the version it needs.
     options.disabled = {std::string(rules::required_version.id)};
     if (version) options.target = Target{product_, *version};
-    Faults out;
+    Errors out;
     is_writable_ = true;
-    for (const Diagnostic& one : check_(options)) {
-      if (one.violates(rules::not_writable)) is_writable_ = false;
-      if (one.severity == Severity::error || one.violates(rules::newer_feature))
-        out.emplace(joined({one.address, "\n", one.rule, "\n", one.summary}), one.detail);
+    for (const Diagnostic& diagnostic : check_(options)) {
+      if (diagnostic.violates(rules::not_writable)) is_writable_ = false;
+      if (diagnostic.severity == Severity::error || diagnostic.violates(rules::newer_feature))
+        out.emplace(joined({diagnostic.address, "\n", diagnostic.rule, "\n", diagnostic.summary}),
+                    diagnostic.detail);
     }
     return out;
   }
 
   bool has_all(grammar::Version version) {
-    for (const auto& [fault, detail] : faults(version)) {
-      if (always_.contains(fault)) continue;
+    for (const auto& [key, detail] : errors(version)) {
+      if (always_.contains(key)) continue;
       missing_ = detail;
       return false;
     }
@@ -79,31 +82,33 @@ class MinimumVersionSearch {
 
   Product product_;
   const Check& check_;
-  Faults always_{};
+  Errors always_{};
   bool is_writable_ = true;
   std::string missing_{};
 };
 
 }  // namespace detail
 
-/// The oldest version of Terraform, or of OpenTofu, that has all that a document uses: blocks,
-/// arguments, functions, expressions in places that were literal once. For `required_version`, or
-/// as a target.
+/// Returns the oldest version of Terraform or OpenTofu that supports every block, argument,
+/// function and expression in a document. Use the result for `required_version` or as a target.
 ///
 ///     const std::string version = minimum_version(doc);                  // "1.5"
 ///     doc.add(Terraform().required_version(">= " + version));
 ///     check(doc, {.target = target(terraform, version)})
 ///
-/// Providers may need newer versions. What the document requires itself does not count. Takes as
-/// long as a few calls of `check`.
-/// @throws Error if no version of the product has all of it; the message says what is missing
+/// The document's own `required_version` is ignored, and providers may need a newer version. Costs
+/// a few calls to `check`.
+/// @throws Error if no version of the product is sufficient. The message names the missing feature.
+/// @see https://developer.hashicorp.com/terraform/language/expressions/version-constraints
 [[nodiscard]] inline std::string minimum_version(const Document& document,
                                                  Product product = terraform) {
   const auto check_document = [&](const CheckOptions& options) { return check(document, options); };
   return detail::MinimumVersionSearch(product, check_document).run();
 }
 
-/// The same for documents that are the files of one module.
+/// Returns the oldest version that supports all files of a module.
+///
+///     minimum_version({&network, &services}, opentofu)
 [[nodiscard]] inline std::string minimum_version(const ModuleFiles& files,
                                                  Product product = terraform) {
   const auto check_files = [&](const CheckOptions& options) { return check(files, options); };

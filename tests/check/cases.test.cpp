@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
-// Every case whose verdict by Terraform was recorded (tools/record_cases.py), checked as a module:
-// what Terraform refuses without asking a provider is refused in the same words at the same line,
-// and what it accepts has no errors. `TFPP_SHOW_AGREEMENT=1` prints the figure.
+// Compares `check` with Terraform's recorded verdicts (tools/record_cases.py). Errors that need no
+// provider must have the same summary and line, and valid cases must have no errors.
+// `TFPP_SHOW_AGREEMENT=1` prints the agreement rate.
 #include "known_differences.hpp"
 #include "support/checked.hpp"
 #include "support/temporary_directory.hpp"
@@ -30,7 +30,7 @@ namespace json = boost::json;
 
 const std::filesystem::path cases_folder = TFPP_TEST_CASES;
 
-/// What only a provider, a backend or an installed plugin can tell.
+/// Errors that only a provider, a backend or an installed plugin can detect.
 constexpr std::string_view needs_provider[] = {
     "433", "437", "455", "463", "465", "467", "469", "470", "474", "475", "479",
     "480", "482", "826", "908", "909", "910", "911", "912", "913", "915", "919",
@@ -78,7 +78,7 @@ Findings found(const Diagnostics& diagnostics, const std::filesystem::path& fold
   return out;
 }
 
-/// Whether both have a fault in common. Terraform gives no place for some.
+/// Returns whether both sets share an error. Some of Terraform's errors have no location.
 bool agree(const Findings& own, const Findings& terraform) {
   return std::ranges::any_of(terraform, [&](const Finding& theirs) {
     return std::ranges::any_of(own, [&](const Finding& ours) {
@@ -88,7 +88,7 @@ bool agree(const Findings& own, const Findings& terraform) {
   });
 }
 
-/// The case as a folder.
+/// Treats the case as a module directory.
 class CaseFolder {
  public:
   CaseFolder(const std::string& name, const json::value& verdict) {
@@ -115,7 +115,7 @@ class CaseFolder {
 
 BOOST_AUTO_TEST_SUITE(check_cases)
 
-BOOST_AUTO_TEST_CASE(agree_with_terraform_in_words_and_lines) {
+BOOST_AUTO_TEST_CASE(agree_with_terraform_on_summaries_and_lines) {
   const json::value verdicts =
       json::parse(tfpp_test::read_file(cases_folder / "verdicts.json"), {}, {.max_depth = 100});
   std::size_t judged = 0;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
-// Configurations that others wrote, each taken for a module: what Terraform finds valid has no
-// errors, and what it refuses without asking a provider is refused in the same words at the same
-// line. `TFPP_SHOW_AGREEMENT=1` prints the figure.
+// Checks third-party configurations, each as its own module. Errors that need no provider must have
+// Terraform's summary and line, and valid files must have no errors. `TFPP_SHOW_AGREEMENT=1` prints
+// the agreement rate.
 #include "support/checked.hpp"
 #include "support/collected_files.hpp"
 #include "support/temporary_directory.hpp"
@@ -24,34 +24,34 @@ using tfpp_test::CollectedFile;
 
 constexpr Target terraform_1_11 = target(terraform, "1.11");
 
-/// What only a provider or a backend can tell.
+/// Errors that only a provider or a backend can detect.
 constexpr std::string_view needs_more[] = {
     "Invalid backend configuration",
     "Invalid backend type",
     "Missing region value",
 };
 
-/// Files that Terraform was seen to load without asking providers, and that are wrong all the same.
+/// Invalid files that Terraform nevertheless loads when it has no providers.
 constexpr std::string_view wrong_beyond_loading[] = {
     // An argument in `dynamic`, which Terraform reads when it knows the schema.
     "evilfactorylabs__area13__config.tf.json",
     // An attribute of a resource with `count`.
     "opentofu__opentofu__oldfix__basic@91a3405e.tf.json",
     "opentofu__opentofu__oldfix__basic@fa175113.tf.json",
-    // A version of Terraform that is not the one asked.
+    // Requires a Terraform version other than the recorded one.
     "gruberdev__provider-vultr__terraform__main.tf.json",
-    // An expression for `for_each` that lacks its `${}`, and so is text.
+    // The `for_each` expression lacks `${}`, so it is a string.
     "hashicorp__terraform__cfg__valid-files__import-for-each.tf.json",
     "petros-marko__tie-policies-to-code__terraform__main.tf.json",
 };
 
-/// Whether it is something that a file breaks if the others of its module are missing.
+/// Returns whether the error can be caused by the absence of the module's other files.
 bool needs_other_files(const tfpp::Diagnostic& one) {
   return one.rule.starts_with("undeclared-") || one.rule == "unreadable-module" ||
          one.rule == "import-target" || one.detail.find("there is no file") != std::string::npos;
 }
 
-/// Terraform goes on with what it has of broken JSON; its first error may be one of that.
+/// Terraform continues after invalid JSON, so its first error may be a follow-up error.
 bool is_broken(const Diagnostics& own) {
   return std::ranges::any_of(own,
                              [](const tfpp::Diagnostic& one) { return one.rule == "json-syntax"; });
@@ -59,7 +59,7 @@ bool is_broken(const Diagnostics& own) {
 
 Diagnostics errors_of(const CollectedFile& file) {
   const tfpp_test::TemporaryDirectory folder;
-  // The verdicts are of Terraform, which reads no `.tofu.json`.
+  // The verdicts come from Terraform, which ignores `.tofu.json` files.
   std::string name = file.name;
   if (constexpr std::string_view tofu = ".tofu.json"; name.ends_with(tofu))
     name.replace(name.size() - tofu.size(), tofu.size(), ".tf.json");
@@ -71,7 +71,7 @@ Diagnostics errors_of(const CollectedFile& file) {
   return errors;
 }
 
-/// Whether one of the errors is the first that Terraform gave: `Summary (line 12, in block): ...`.
+/// Returns whether any error matches Terraform's first: `Summary (line 12, in block): ...`.
 bool agree(const Diagnostics& own, std::string_view terraform_error) {
   return std::ranges::any_of(own, [&](const tfpp::Diagnostic& one) {
     const std::string line = std::to_string(one.range.start.line);
@@ -86,14 +86,14 @@ bool starts_with_any(std::string_view text, const auto& summaries) {
                              [&](std::string_view summary) { return text.starts_with(summary); });
 }
 
-/// Whether it is known what Terraform says of all that it can tell without providers.
+/// Returns whether the recorded verdict covers everything Terraform checks without providers.
 bool has_verdict(const CollectedFile& file) {
   return file.validate == "valid" || !file.first_error.empty();
 }
 
 BOOST_AUTO_TEST_SUITE(check_corpus)
 
-BOOST_AUTO_TEST_CASE(agrees_with_terraform_in_words_and_lines,
+BOOST_AUTO_TEST_CASE(agrees_with_terraform_on_summaries_and_lines,
                      *tfpp_test::needs_collected_configurations()) {
   std::size_t judged = 0;
   std::size_t agreed = 0;
@@ -117,7 +117,7 @@ BOOST_AUTO_TEST_CASE(agrees_with_terraform_in_words_and_lines,
   }
 }
 
-BOOST_AUTO_TEST_CASE(a_file_of_a_larger_module_lacks_nothing_but_the_others,
+BOOST_AUTO_TEST_CASE(reports_only_missing_declarations_in_a_partial_module,
                      *tfpp_test::needs_collected_configurations()) {
   std::size_t judged = 0;
   for (const CollectedFile& file : tfpp_test::collected_files()) {

@@ -15,18 +15,18 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Checks a root module and the modules that it calls from folders.
+/// Checks a root module and all local modules that it calls, directly or indirectly.
 class ConfigurationCheck {
  public:
   ConfigurationCheck(const CheckOptions& options, std::optional<Target> target)
       : options_(options), custom_rules_(options.rules), folders_(target) {}
 
-  /// @param documents what the module was loaded from
+  /// @param documents the files of the root module
   [[nodiscard]] Diagnostics run(const CheckedModule& root, std::vector<const Document*> documents) {
     documents_ = std::move(documents);
     check(root, root);
     Diagnostics out;
-    // More are found on the way.
+    // Checking a module can append to `folders_`.
     for (std::size_t i = 0; i < folders_.size(); ++i) {
       const ModuleFolder& folder = folders_[i];
       if (is_same_folder(folder.directory().path(), root.folder())) continue;

@@ -22,10 +22,10 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// When Terraform looks for a fault in an expression or in the body of a block: it reports those of
-/// the first phase that finds any, and stops.
+/// The phases in which Terraform validates an expression or block body. It stops after the first
+/// phase that finds errors.
 enum class CheckPhase : std::uint8_t {
-  /// It is found whatever else is wrong.
+  /// The problem is reported regardless of other errors.
   any,
   /// References to resources and modules are looked up.
   objects,
@@ -50,15 +50,15 @@ inline CheckPhase phase_of(const Finding& finding) noexcept {
   return CheckPhase::any;
 }
 
-/// Makes diagnostics of problems in loaded documents.
+/// Converts problems to diagnostics: filters, locates and sorts them.
 class CheckDiagnostics {
  public:
   explicit CheckDiagnostics(std::vector<const Document*> documents)
       : documents_(std::move(documents)), places_(documents_.size()) {}
 
-  /// The diagnostics in the order of files and places. Within a block, what Terraform reports comes
-  /// first, then what it would find next. Linear in the documents that have problems and, for each
-  /// problem, in its block.
+  /// Returns the diagnostics sorted by file and position. Within a block, those that Terraform
+  /// would report come first. Linear in the size of the affected documents, plus the size of the
+  /// enclosing block for each problem.
   [[nodiscard]] Diagnostics report(std::vector<CheckProblem>& problems) {
     std::vector<Found> found;
     found.reserve(problems.size());
@@ -83,17 +83,17 @@ class CheckDiagnostics {
  private:
   static constexpr std::size_t most = 1000;
 
-  /// A problem and where it is.
+  /// A problem together with its sort keys.
   struct Found {
     CheckProblem* problem = nullptr;
     std::string_view file{};
-    /// Of the document: the block at its top.
+    /// The enclosing top-level block.
     const char* block = nullptr;
     std::uint32_t entry = 0;
-    /// What Terraform evaluates at once.
+    /// Identifies the values that Terraform evaluates together.
     const char* group = nullptr;
     CheckPhase phase = CheckPhase::any;
-    /// Terraform reports another problem, and not this one.
+    /// Whether Terraform would stop at an earlier problem.
     bool is_late = false;
     Diagnostic diagnostic{};
 
@@ -121,8 +121,7 @@ class CheckDiagnostics {
     return out;
   }
 
-  /// Whether a comment in a block says not to report what breaks a rule: `tfpp:ignore RULE`, with
-  /// more rules after it if need be.
+  /// Returns whether the block has a `tfpp:ignore RULE...` comment that names the rule.
   bool is_silenced(const char* block, std::string_view rule) {
     const auto [known, is_new] = silenced_.try_emplace(block);
     std::vector<std::string>& rules = known->second;
@@ -139,7 +138,7 @@ class CheckDiagnostics {
   }
   static void add_ignored(std::string_view comment, std::vector<std::string>& rules) {
     constexpr std::string_view mark = "tfpp:ignore";
-    constexpr std::string_view blanks = " \t,";
+    constexpr std::string_view separators = " \t,";
     while (!comment.empty()) {
       std::string_view line = comment.substr(0, comment.find('\n'));
       comment.remove_prefix(std::min(line.size() + 1, comment.size()));
@@ -147,8 +146,8 @@ class CheckDiagnostics {
       if (at == std::string_view::npos) continue;
       line.remove_prefix(at + mark.size());
       while (true) {
-        line.remove_prefix(std::min(line.find_first_not_of(blanks), line.size()));
-        const std::string_view rule = line.substr(0, line.find_first_of(blanks));
+        line.remove_prefix(std::min(line.find_first_not_of(separators), line.size()));
+        const std::string_view rule = line.substr(0, line.find_first_of(separators));
         if (rule.empty()) break;
         rules.emplace_back(rule);
         line.remove_prefix(rule.size());
@@ -167,7 +166,7 @@ class CheckDiagnostics {
     for (Found& one : found) one.is_late = one.group != nullptr && first.at(one.group) < one.phase;
   }
 
-  /// The node that stands for all that Terraform evaluates together with a value.
+  /// Returns a node that identifies the group of values Terraform evaluates together with `node`.
   static const char* group_of(const char* block, const char* node) {
     const grammar::BlockType& row = *read_head(block).row;
     const char* end = after_item(block);
@@ -228,8 +227,8 @@ class CheckDiagnostics {
     }
   }
 
-  /// Where in its block a node stands: `tags.Name`; empty if it is no value. Problems come block by
-  /// block, so the paths of one are kept.
+  /// Returns the path of a node in its block, such as `tags.Name`, or "" if it is not a value.
+  /// Problems arrive grouped by block, so the paths of the latest block are cached.
   [[nodiscard]] std::string path_within(const char* block, const char* node) {
     if (block != block_) {
       block_ = block;

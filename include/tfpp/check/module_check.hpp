@@ -42,8 +42,8 @@ namespace detail {
 /// Runs all rules over a module.
 class ModuleCheck {
  public:
-  /// @param folders where the modules that it calls are loaded to
-  /// @param root the module in whose folder Terraform runs
+  /// @param folders the cache of called modules
+  /// @param root the module in whose directory Terraform runs
   ModuleCheck(const CheckedModule& module, const CheckOptions& options,
               const CustomRules& custom_rules, ModuleFolders& folders, const CheckedModule& root)
       : module_(module),
@@ -123,14 +123,14 @@ class ModuleCheck {
       const std::string_view text = text_of(position.value.node());
       const ParsedSyntax parsed =
           role == TextRole::template_text ? parse_template(text) : parse_expression(text);
-      // What does not parse was told when it was loaded.
+      // The loader has already reported syntax errors.
       if (parsed.ok()) check_expression({position, role, parsed.tree()});
     });
   }
 
   void check_expression(const CheckedExpression& expression) {
     if (overrides_.replace(expression.position)) {
-      // Terraform looks at these before it merges files.
+      // Terraform applies these rules before it merges override files.
       references_.check_replaced(expression);
       return meta_arguments_.check(expression);
     }
@@ -166,7 +166,7 @@ class ModuleCheck {
   FeatureCheck features_{module_, problems_};
   LintCheck lint_{problems_};
   ComputedKeyCheck computed_keys_{module_, problems_};
-  /// Only if such things are looked for.
+  /// Set only if linting is enabled.
   std::optional<SlipCheck> slips_{};
   UnusedCheck unused_{module_, problems_};
   ChildModuleCheck child_modules_;

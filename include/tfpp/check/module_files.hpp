@@ -14,10 +14,10 @@
 namespace tfpp {
 inline namespace v1 {
 
-/// A file of a module that a program holds.
+/// An in-memory file of a module.
 struct ModuleFile {
-  /// The name of the file: messages name it, and `x_override.tf.json` overrides the others. Without
-  /// one, that which the document was loaded from, or a number.
+  /// The file name used in diagnostics. A name such as `x_override.tf.json` makes this an override
+  /// file. Defaults to the name the document was loaded from, or else to a number.
   std::string name{};
   const Document* document = nullptr;
 };
@@ -32,20 +32,20 @@ concept DocumentByName = requires(const T& pair) {
 
 }  // namespace detail
 
-/// The files of a module that a program holds: what `check` and `checks_clean` take for documents
-/// that refer to each other. It does not own the documents.
+/// The in-memory files of a module. Pass this to `check` or `checks_clean` when documents refer to
+/// each other. It does not own the documents.
 ///
 ///     check({&network, &services})
 ///     check({{"network.tf.json", &network}, {"services.tf.json", &services}})
 ///     std::map<std::string, Document> files = ...;        check(files)
 class ModuleFiles {
  public:
-  // NOLINTBEGIN(google-explicit-constructor): being made implicitly is what this type is for.
+  // NOLINTBEGIN(google-explicit-constructor): this parameter type converts implicitly by design.
   ModuleFiles(std::initializer_list<const Document*> documents) {
     for (const Document* document : documents) files_.push_back({{}, document});
   }
   ModuleFiles(std::initializer_list<ModuleFile> files) : files_(files) {}
-  /// Names and documents: a map, or a vector of pairs.
+  /// Accepts a range of (name, document) pairs, such as a map.
   template <std::ranges::input_range Files>
   requires detail::DocumentByName<std::ranges::range_value_t<Files>> ModuleFiles(
       const Files& files) {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+// Options for `check`, including custom rules.
+
 #include <tfpp/check/module/module.hpp>
 #include <tfpp/check/module/report.hpp>
 #include <tfpp/rules.hpp>
@@ -17,32 +19,35 @@
 namespace tfpp {
 inline namespace v1 {
 
-/// Takes what a rule of your own finds.
+/// Collects the findings of a custom rule. See `CheckRule` for an example.
 class RuleReport {
  public:
-  /// For the library.
+  /// For internal use.
   RuleReport(const Document& module, const Rule& rule, detail::CheckProblems& problems)
       : module_(module), rule_(rule), problems_(problems) {}
 
-  /// The module as Terraform sees it: all files together, with overrides applied.
+  /// Returns the module as Terraform sees it: all files merged, with overrides applied.
   [[nodiscard]] const Document& module() const noexcept { return module_; }
 
-  /// Something that must not be. `where` is what it is about: a `BlockView`, a `ValueReader`, a
-  /// `ValuePosition`, or the `Document` as a whole, which has no place in a text.
-  /// @param summary  one line
-  /// @param detail   sentences that say what is wrong and what to do about it
+  /// Reports an error.
+  ///
+  ///     report.error(block.get("acl"), "Public bucket", "Set acl to \"private\".");
+  ///
+  /// @param where a `BlockView`, `ValueReader` or `ValuePosition`, or the whole `Document`
+  /// @param summary one line
+  /// @param detail sentences that say what is wrong and how to fix it
   template <class Where>
   void error(const Where& where, std::string_view summary, std::string_view detail = {}) {
     add(Severity::error, node_of(where), summary, detail);
   }
-  /// Something that looks wrong.
+  /// Reports a warning. The parameters are the same as for `error`.
   template <class Where>
   void warning(const Where& where, std::string_view summary, std::string_view detail = {}) {
     add(Severity::warning, node_of(where), summary, detail);
   }
 
  private:
-  /// The document as a whole has no place in its text.
+  /// A finding about the whole document has no location.
   static const char* node_of(const Document&) noexcept { return nullptr; }
   static const char* node_of(const BlockView& block) noexcept { return block.node(); }
   static const char* node_of(const ValueReader& value) noexcept { return value.node(); }
@@ -59,35 +64,36 @@ class RuleReport {
   detail::CheckProblems& problems_;
 };
 
-/// A rule of your own: what must hold in your configurations beyond what Terraform asks for.
+/// A custom rule, for requirements that go beyond Terraform's. Pass it in `CheckOptions::rules`.
 ///
 ///     const CheckRule tagged{"tagged", [](const Document& doc, RuleReport& report) {
 ///       for (const BlockView block : doc.resources("aws_*"))
 ///         if (!block.get("tags")) report.error(block, "Resource without tags", "Set its tags.");
 ///     }};
 struct CheckRule {
-  /// A short name, which diagnostics carry: `tagged`.
+  /// The rule's name in diagnostics, such as `tagged`.
   std::string id{};
-  /// Looks at one file of the module: its blocks, `for_each_value`, `for_each_expression`.
+  /// Called once for each configuration file.
   std::function<void(const Document&, RuleReport&)> check{};
 };
 
+/// Selects the target version and the rules for `check`.
+///
+///     check(doc, {.target = target(terraform, "1.5"), .lint = true, .disabled = {"unused-data"}})
 struct CheckOptions {
-  /// The product and version whose language the configuration must keep to. Without it, what any
-  /// version knows is taken.
+  /// The product and version to check against. If unset, features of any version are accepted.
   std::optional<Target> target{};
-  /// Rules to hold the configuration to beside Terraform's own.
+  /// Custom rules to apply in addition to the built-in rules.
   std::vector<CheckRule> rules{};
-  /// The folder that the document belongs to, where its local modules are found; empty: they are
-  /// not looked at. Of what was loaded from a folder, that folder counts.
+  /// The document's directory, used to find local modules. If empty, local modules are not checked.
+  /// A `LoadedDirectory` uses its own path instead.
   std::string directory{};
-  /// Whether to tell what Terraform takes and what looks like a mistake all the same, as warnings.
+  /// Whether to warn about likely mistakes that Terraform accepts.
   bool lint = false;
-  /// Rules that are not told, by their names in diagnostics: those of loading, of `check`, your
-  /// own.
+  /// The ids of built-in or custom rules to disable. To silence a rule in a single block, add the
+  /// comment `"//": "tfpp:ignore RULE"` to that block instead.
   std::vector<std::string> disabled{};
-  /// Rules whose findings are errors, even where Terraform would only warn, by the same names. One
-  /// finding is silenced by a comment in its block instead: `"//": "tfpp:ignore RULE"`.
+  /// The ids of rules whose warnings are promoted to errors.
   std::vector<std::string> errors{};
 };
 
@@ -114,28 +120,27 @@ class CustomRules {
 
 /// @throws Error if the options name an unknown rule.
 inline void check_names(const CheckOptions& options) {
-  const auto check = [&](const std::string& id, std::string_view consequence) {
+  const auto check = [&](const std::string& id, std::string_view action) {
     const auto is_own = [&](const CheckRule& rule) { return rule.id == id; };
     if (find_rule(id) != nullptr || std::any_of(options.rules.begin(), options.rules.end(), is_own))
       return;
     const std::string near = CheckedModule::suggestion(id, [](const auto& consider) {
       for (const Rule& rule : all_rules) consider(rule.id);
     });
-    fail({"no rule is called \"", id, "\", so it cannot be ", consequence, ".", near});
+    fail({"cannot ", action, " unknown rule \"", id, "\".", near});
   };
-  for (const std::string& id : options.disabled) check(id, "switched off");
-  for (const std::string& id : options.errors) check(id, "an error");
+  for (const std::string& id : options.disabled) check(id, "disable");
+  for (const std::string& id : options.errors) check(id, "raise the severity of");
 }
 
-/// Diagnostics as the options want them: without those of rules that are switched off, and with the
-/// severity of their rules.
+/// Applies `options.disabled` and `options.errors` to the diagnostics.
 inline Diagnostics enabled(Diagnostics found, const CheckOptions& options) {
   if (options.disabled.empty() && options.errors.empty()) return found;
   Diagnostics out;
-  for (Diagnostic one : found) {
-    if (is_one_of(options.disabled, one.rule)) continue;
-    if (is_one_of(options.errors, one.rule)) one.severity = Severity::error;
-    out.add(std::move(one));
+  for (Diagnostic diagnostic : found) {
+    if (is_one_of(options.disabled, diagnostic.rule)) continue;
+    if (is_one_of(options.errors, diagnostic.rule)) diagnostic.severity = Severity::error;
+    out.add(std::move(diagnostic));
   }
   return out;
 }

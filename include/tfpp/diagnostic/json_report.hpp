@@ -14,7 +14,7 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Writes JSON for programs that read reports, indented as Terraform's own.
+/// Writes machine-readable JSON reports, indented like Terraform's.
 class JsonReport {
  public:
   void begin_object() { begin('{'); }
@@ -26,7 +26,7 @@ class JsonReport {
     start();
     append_string(name);
     text_ += ": ";
-    behind_key_ = true;
+    after_key_ = true;
   }
   void value(std::string_view text) {
     start();
@@ -52,7 +52,7 @@ class JsonReport {
     value(content);
   }
 
-  /// All of it, with a line break at the end.
+  /// Returns the finished report, ending with a newline.
   [[nodiscard]] std::string text() && { return std::move(text_ += '\n'); }
 
  private:
@@ -68,9 +68,9 @@ class JsonReport {
     text_ += bracket;
     is_empty_ = false;
   }
-  /// What goes before a key, or a value without one.
+  /// Writes the separator and indentation before a key or an array element.
   void start() {
-    if (!std::exchange(behind_key_, false) && depth_ != 0) {
+    if (!std::exchange(after_key_, false) && depth_ != 0) {
       if (!is_empty_) text_ += ',';
       break_line();
     }
@@ -92,7 +92,7 @@ class JsonReport {
   std::string text_{};
   std::size_t depth_ = 0;
   bool is_empty_ = false;
-  bool behind_key_ = false;
+  bool after_key_ = false;
 };
 
 }  // namespace detail

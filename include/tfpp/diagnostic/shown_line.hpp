@@ -15,31 +15,32 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-inline constexpr std::string_view replacement_letter = "\xEF\xBF\xBD";
+inline constexpr std::string_view replacement_character = "\xEF\xBF\xBD";
 
-/// The text with U+FFFD for every byte that is not UTF-8.
+/// Returns `text` with each invalid UTF-8 byte replaced by U+FFFD.
 inline std::string as_utf8(std::string_view text) {
   std::string out;
   for (std::size_t at = 0; at < text.size();) {
     const std::size_t length = text::decode_utf8(text, at).length;
-    out += length == 0 ? replacement_letter : text.substr(at, length);
+    out += length == 0 ? replacement_character : text.substr(at, length);
     at += length == 0 ? 1 : length;
   }
   return out;
 }
 
-/// The size of the letters that start before byte `end`, once the text is UTF-8.
+/// Maps the byte offset `end` in `text` to an offset in `as_utf8(text)`, rounding up to a whole
+/// character.
 inline std::size_t utf8_size(std::string_view text, std::size_t end) noexcept {
   std::size_t size = 0;
   for (std::size_t at = 0; at < end && at < text.size();) {
     const std::size_t length = text::decode_utf8(text, at).length;
-    size += length == 0 ? replacement_letter.size() : length;
+    size += length == 0 ? replacement_character.size() : length;
     at += length == 0 ? 1 : length;
   }
   return size;
 }
 
-/// Whether terminals give a letter two columns: those of East Asia, and emoji.
+/// Returns whether a character takes two terminal columns, as East Asian characters and emoji do.
 constexpr bool is_wide(std::uint32_t code) noexcept {
   struct Range {
     std::uint32_t first;
@@ -59,15 +60,15 @@ constexpr bool is_wide(std::uint32_t code) noexcept {
   });
 }
 
-/// A line of a text as a terminal can show it, and what marks a part of it. Long lines are cut
-/// around the part.
+/// A source line prepared for a terminal, with carets that highlight a range. Long lines are
+/// trimmed around the range.
 class ShownLine {
  public:
-  /// @param begin,end  the part: bytes of the line; what is behind the line does not count
+  /// @param begin,end the byte range to highlight, which is clamped to the line
   ShownLine(std::string_view line, std::size_t begin, std::size_t end) {
     begin = std::min(begin, line.size());
     end = std::clamp(end, begin, line.size());
-    // What is far away will not be shown; no need to look at it.
+    // Skip text that is too far away to be shown.
     constexpr std::size_t near_bytes = 1024;
     const std::size_t first = begin > near_bytes ? begin - near_bytes : 0;
     const std::size_t last = std::min(line.size(), begin + near_bytes);
@@ -82,11 +83,11 @@ class ShownLine {
   }
 
   [[nodiscard]] const std::string& text() const noexcept { return text_; }
-  /// Blanks and carets that go below the text.
+  /// Returns the spaces and carets to print below the text.
   [[nodiscard]] const std::string& marks() const noexcept { return marks_; }
 
  private:
-  static constexpr std::size_t most_columns = 120;
+  static constexpr std::size_t max_columns = 120;
 
   struct Cell {
     std::string text{};
@@ -98,8 +99,8 @@ class ShownLine {
     const text::CodePoint code = text::decode_utf8(cluster, 0);
     if (code.length == 0 || text::letter_at(cluster, 0).type == Class::control ||
         cluster.front() == '\r' || cluster.front() == '\n')
-      return {std::string(replacement_letter), 1};
-    // An emoji that this selector makes one is as wide as those that need none.
+      return {std::string(replacement_character), 1};
+    // Variation selector 16 turns a character into a double-width emoji.
     const bool wide = is_wide(code.value) || cluster.find("\xEF\xB8\x8F") != std::string_view::npos;
     return {as_utf8(cluster), wide ? 2U : 1U};
   }
@@ -110,12 +111,12 @@ class ShownLine {
     return sum;
   }
 
-  /// Chooses the cells that are shown, and writes them.
-  void cut(bool more_before, bool more_behind) {
+  /// Selects the visible cells and renders them.
+  void cut(bool more_before, bool more_after) {
     std::size_t from = 0;
     std::size_t to = cells_.size();
-    if (width(from, to) > most_columns || more_before || more_behind) {
-      // Half of the room before the part, unless there is less before it, or behind it.
+    if (width(from, to) > max_columns || more_before || more_after) {
+      // Center the start of the range, then give any unused width to the other side.
       from = to = start_;
       std::size_t used = 0;
       const auto grow = [&](bool back, std::size_t most) {
@@ -126,14 +127,14 @@ class ShownLine {
           back ? --from : ++to;
         }
       };
-      grow(true, most_columns / 2);
-      grow(false, most_columns);
-      grow(true, most_columns);
+      grow(true, max_columns / 2);
+      grow(false, max_columns);
+      grow(true, max_columns);
     }
     const bool cut_before = from > 0 || more_before;
     if (cut_before) text_ = "...";
     for (std::size_t i = from; i < to; ++i) text_ += cells_[i].text;
-    if (to < cells_.size() || more_behind) text_ += "...";
+    if (to < cells_.size() || more_after) text_ += "...";
     marks_.assign((cut_before ? 3 : 0) + width(from, start_), ' ');
     marks_.append(std::max<std::size_t>(1, width(start_, std::clamp(stop_, start_, to))), '^');
   }
@@ -141,7 +142,7 @@ class ShownLine {
   using Class = text::LetterClass;
 
   std::vector<Cell> cells_{};
-  /// The first cell of the part, and that behind it.
+  /// The highlighted cells are [start_, stop_).
   std::size_t start_ = 0;
   std::size_t stop_ = 0;
   std::string text_{};

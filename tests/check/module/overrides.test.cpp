@@ -10,7 +10,7 @@ namespace check_overrides_tests {
 
 using namespace tfpp_test;
 
-/// What is wrong with a file that another overrides: `file:column rule` of each.
+/// Checks a file with its override and returns `file:column rule` for each diagnostic.
 std::string merged(const std::string& base, const std::string& over, const Files& others = {}) {
   Files files = others;
   files["main.tf.json"] = base;
@@ -25,14 +25,14 @@ std::string merged(const std::string& base, const std::string& over, const Files
   }
   return out;
 }
-/// The same of a resource.
+/// Checks an overridden resource.
 std::string resource(const std::string& base, const std::string& over) {
   const auto around = [](const std::string& members) {
     return R"({"resource":{"terraform_data":{"a":{)" + members + "}}}}";
   };
   return merged(around(base), around(over));
 }
-/// The same of a variable.
+/// Checks an overridden variable.
 std::string variable(const std::string& base, const std::string& over) {
   const auto around = [](const std::string& members) {
     return R"({"variable":{"a":{)" + members + "}}}";
@@ -42,7 +42,7 @@ std::string variable(const std::string& base, const std::string& over) {
 
 BOOST_AUTO_TEST_SUITE(check_overrides)
 
-BOOST_AUTO_TEST_CASE(what_is_replaced_is_not_evaluated) {
+BOOST_AUTO_TEST_CASE(skips_replaced_values) {
   BOOST_TEST(merged(R"({"output":{"a":{"value":"${var.gone}"}}})",
                     R"({"output":{"a":{"value":1}}})") == "");
   BOOST_TEST(merged(R"({"output":{"a":{"value":"${nofunc(1)}"}}})",
@@ -68,7 +68,7 @@ BOOST_AUTO_TEST_CASE(what_is_replaced_is_not_evaluated) {
                       R"("connection":{"host":"x"})") == "");
 }
 
-BOOST_AUTO_TEST_CASE(what_is_replaced_in_a_call_is_not_evaluated) {
+BOOST_AUTO_TEST_CASE(skips_replaced_module_arguments) {
   const Files child = {{"c/main.tf.json", R"({"variable":{"x":{}}})"}};
   BOOST_TEST(merged(R"({"module":{"m":{"source":"./c","x":"${var.gone}"}}})",
                     R"({"module":{"m":{"x":1}}})", child) == "");
@@ -78,7 +78,7 @@ BOOST_AUTO_TEST_CASE(what_is_replaced_in_a_call_is_not_evaluated) {
                     R"({"module":{"m":{"count":1}}})", child) == "");
 }
 
-BOOST_AUTO_TEST_CASE(what_is_not_replaced_is_evaluated) {
+BOOST_AUTO_TEST_CASE(evaluates_values_that_are_not_replaced) {
   BOOST_TEST(merged(R"({"output":{"a":{"value":"${var.gone}"}}})",
                     R"({"output":{"a":{"description":"x"}}})") == "main:28 undeclared-variable; ");
   BOOST_TEST(resource(R"("input":"${var.gone}")", R"("input":"${var.lost}")") ==
@@ -87,7 +87,7 @@ BOOST_AUTO_TEST_CASE(what_is_not_replaced_is_evaluated) {
                       R"("connection":{"host":"x"})") == "main:79 undeclared-variable; ");
 }
 
-BOOST_AUTO_TEST_CASE(what_terraform_checks_before_it_merges_is_checked_all_the_same) {
+BOOST_AUTO_TEST_CASE(still_applies_the_rules_that_terraform_checks_before_merging) {
   // Terraform keeps dependencies and conditions of all files.
   BOOST_TEST(resource(R"("depends_on":["terraform_data.gone"])", R"("depends_on":[])") ==
              "main:52 undeclared-resource; ");
@@ -107,7 +107,7 @@ BOOST_AUTO_TEST_CASE(what_terraform_checks_before_it_merges_is_checked_all_the_s
                     R"({"variable":{"a":{"default":1}}})") == "");
 }
 
-BOOST_AUTO_TEST_CASE(a_default_is_held_to_its_own_file_and_to_all_together) {
+BOOST_AUTO_TEST_CASE(checks_a_default_in_its_own_file_and_after_merging) {
   const std::string base = R"("type":"number","default":"x")";
   BOOST_TEST(variable(base, R"("default":3)") == "main:45 invalid-default; ");
   BOOST_TEST(variable(base, R"("type":"string")") == "main:45 invalid-default; ");

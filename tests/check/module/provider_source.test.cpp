@@ -29,7 +29,7 @@ BOOST_AUTO_TEST_CASE(have_up_to_three_parts) {
     BOOST_TEST(error_summary(text) == "", text);
 }
 
-BOOST_AUTO_TEST_CASE(say_what_is_wrong_with_them) {
+BOOST_AUTO_TEST_CASE(report_which_part_is_invalid) {
   for (const std::string_view text : {"", "a//b", "/a", "a/", "a/b/c/d", "////////"})
     BOOST_TEST(error_summary(text) == "Invalid provider source string", text);
   for (const std::string_view text : {"${y}", "a/b_c", "a/b--c", "a/b-", "a/terraform-foo",

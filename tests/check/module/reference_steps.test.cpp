@@ -28,7 +28,7 @@ BOOST_AUTO_TEST_CASE(are_names_and_constant_keys) {
   BOOST_TEST(text.substr(0, steps.end(3)) == R"(data.t.a["k"])");
 }
 
-BOOST_AUTO_TEST_CASE(end_before_what_is_calculated) {
+BOOST_AUTO_TEST_CASE(end_before_the_first_computed_step) {
   for (const std::string_view text : {"t.a[var.x].b", "t.a[*].b", "t.a[1 + 1]"}) {
     const ParsedSyntax parsed = parse_expression(text);
     const ReferenceSteps steps(parsed.tree().root());
@@ -37,7 +37,7 @@ BOOST_AUTO_TEST_CASE(end_before_what_is_calculated) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(that_are_not_there_are_nothing) {
+BOOST_AUTO_TEST_CASE(are_empty_when_out_of_range) {
   const ParsedSyntax parsed = parse_expression("a");
   const ReferenceSteps steps(parsed.tree().root());
   BOOST_TEST(!steps.is_name(1));

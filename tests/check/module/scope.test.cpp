@@ -15,14 +15,14 @@ namespace check_module_scope_tests {
 using namespace tfpp;
 using namespace tfpp_test;
 
-/// A module that is one text, and its scope.
+/// A single-file module and its scope.
 class Scope {
  public:
   explicit Scope(std::string text)
       : loaded_(load(std::move(text))), module_(*loaded_, {{&*loaded_}}, {}) {}
 
   detail::ModuleScope& operator*() noexcept { return scope_; }
-  /// What the local value `v` yields.
+  /// Evaluates the local value `v`.
   EvaluatedValue value() { return scope_.local("v")->value; }
 
  private:
@@ -54,7 +54,7 @@ BOOST_AUTO_TEST_CASE(variables_have_their_type_and_marks) {
   BOOST_TEST(value_of("var.absent", declarations).type().is_dynamic());
 }
 
-BOOST_AUTO_TEST_CASE(words_of_the_language_have_their_types) {
+BOOST_AUTO_TEST_CASE(built_in_references_have_their_types) {
   BOOST_TEST((value_of("path.module", "").type() == EvaluatedType::string()));
   BOOST_TEST((value_of("terraform.workspace", "").type() == EvaluatedType::string()));
   BOOST_TEST((value_of("terraform.applying", "").marks() == EvaluatedMarks::ephemeral));
@@ -70,7 +70,7 @@ BOOST_AUTO_TEST_CASE(ephemeral_resources_are_marked_if_they_are_declared) {
   BOOST_TEST((value_of("ephemeral.t.b.id", declarations).marks() == EvaluatedMarks::none));
 }
 
-BOOST_AUTO_TEST_CASE(local_values_are_evaluated_once_with_their_faults) {
+BOOST_AUTO_TEST_CASE(caches_local_values_and_their_errors) {
   Scope scope(R"({"locals": {"a": "${[1][1]}", "v": ["${local.a}", "${local.a}", "${local.b}"],
                              "b": {"c": 7}, "e": "${local.b.c + 1}"}})");
   BOOST_TEST((*scope).local("v")->ok());
@@ -83,19 +83,19 @@ BOOST_AUTO_TEST_CASE(local_values_are_evaluated_once_with_their_faults) {
              "invalid-index");
 }
 
-BOOST_AUTO_TEST_CASE(the_last_file_decides_about_a_local_value) {
+BOOST_AUTO_TEST_CASE(the_last_definition_of_a_local_value_wins) {
   BOOST_TEST(check_folder({{"main.tf.json", R"({"locals": {"a": [1], "b": "${local.a[1]}"}})"},
                            {"x_override.tf.json", R"({"locals": {"a": [1, 2]}})"}}) == Findings());
 }
 
-BOOST_AUTO_TEST_CASE(circles_of_local_values_are_unknown) {
+BOOST_AUTO_TEST_CASE(local_values_in_a_cycle_are_unknown) {
   Scope scope(
       R"({"locals": {"v": "${local.a}", "a": "${local.b}", "b": "${[local.v, local.a]}"}})");
   BOOST_TEST(!scope.value().is_wholly_known());
   BOOST_TEST(!Scope(R"({"locals": {"v": "${local.v}"}})").value().is_known());
 }
 
-/// `l0` is a list of one element; each local value after is the one before it.
+/// `l0` is a one-element list, and each later local value refers to its predecessor.
 std::string chain(std::size_t size, std::string_view last) {
   std::string text = R"({"locals": {)";
   for (std::size_t i = size; i > 0; --i)
@@ -110,7 +110,7 @@ BOOST_AUTO_TEST_CASE(very_long_chains_of_local_values_are_evaluated) {
   BOOST_TEST(broken_rules(chain(many, "[1]")) == "invalid-index");
 }
 
-BOOST_AUTO_TEST_CASE(what_takes_too_much_work_is_unknown) {
+BOOST_AUTO_TEST_CASE(values_that_exceed_the_budget_are_unknown) {
   std::string loops = "[1]";
   for (int i = 0; i < 12; ++i)
     loops = "[for x" + std::to_string(i) + " in local.l : " + loops + "]";
@@ -119,7 +119,7 @@ BOOST_AUTO_TEST_CASE(what_takes_too_much_work_is_unknown) {
   BOOST_TEST(Scope("{" + ten + R"([for x in local.l : [1]]}"}})").value().is_wholly_known());
 }
 
-BOOST_AUTO_TEST_CASE(functions_that_some_version_has_may_be_there) {
+BOOST_AUTO_TEST_CASE(accepts_functions_from_any_version) {
   BOOST_TEST(broken_rules(R"({"locals": {"v": "${urldecode(\"a\")}"}})") == "");
   BOOST_TEST(broken_rules(R"({"locals": {"v": "${urldecode(\"a\")}"}})", for_terraform(11)) ==
              "newer-feature");

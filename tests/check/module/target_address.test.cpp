@@ -13,7 +13,7 @@ namespace check_target_address_tests {
 using namespace tfpp;
 using namespace tfpp::detail;
 
-/// `kind call type name key`, or the rule that is broken and the text up to the step at fault.
+/// Returns `kind call type name key`, or the violated rule and the text up to the invalid step.
 std::string read(std::string_view text, bool takes_instances,
                  const std::optional<Target>& target = {}) {
   const Document nothing;
@@ -24,7 +24,8 @@ std::string read(std::string_view text, bool takes_instances,
   const std::optional<TargetAddress> address =
       takes_instances ? reader.read_instance() : reader.read_whole();
   if (!address) {
-    return joined({reader.fault().rule->id, " ", text.substr(0, steps.end(reader.fault().step))});
+    return joined(
+        {reader.problem().rule->id, " ", text.substr(0, steps.end(reader.problem().step))});
   }
   return joined({std::to_string(static_cast<int>(address->kind)), " ", address->call, " ",
                  address->type, " ", address->name, " ",
@@ -47,7 +48,7 @@ BOOST_AUTO_TEST_CASE(name_instances_of_modules_and_resources) {
              kind(AddressKind::resource) + " m t a ");
 }
 
-BOOST_AUTO_TEST_CASE(of_instances_end_at_their_key) {
+BOOST_AUTO_TEST_CASE(end_at_the_instance_key) {
   BOOST_TEST(instance("t.a.id") == "invalid-address t.a.id");
   BOOST_TEST(instance("t.a[0].id") == "invalid-address t.a[0].id");
   BOOST_TEST(instance("t.a[0][1]") == "invalid-address t.a[0][1]");
@@ -63,7 +64,7 @@ BOOST_AUTO_TEST_CASE(have_type_and_name) {
     BOOST_TEST(instance(text).starts_with("invalid-address-operator "), text);
 }
 
-BOOST_AUTO_TEST_CASE(of_what_is_removed_have_no_keys) {
+BOOST_AUTO_TEST_CASE(have_no_keys_in_removed_blocks) {
   BOOST_TEST(whole("t.a") == kind(AddressKind::resource) + "  t a ");
   BOOST_TEST(whole("module.m.module.n") == kind(AddressKind::module) + " m   ");
   BOOST_TEST(whole("module.m.t.a") == kind(AddressKind::resource) + " m t a ");
@@ -76,7 +77,7 @@ BOOST_AUTO_TEST_CASE(of_what_is_removed_have_no_keys) {
   BOOST_TEST(whole("module") == "invalid-address-operator module");
 }
 
-BOOST_AUTO_TEST_CASE(of_list_resources_have_a_prefix_since_1_14) {
+BOOST_AUTO_TEST_CASE(accept_the_list_prefix_since_1_14) {
   BOOST_TEST(read("list.t.a", true, Target{Product::terraform, {1, 14}}) ==
              kind(AddressKind::unknown) + "  t a ");
   BOOST_TEST(read("list.t.a", true, Target{Product::terraform, {1, 11}}) ==

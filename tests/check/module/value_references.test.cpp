@@ -12,7 +12,7 @@ namespace check_value_references_tests {
 
 using namespace tfpp;
 
-/// The first names of what the value of an output refers to.
+/// Returns the root names of the references in an output's value.
 std::string references(const std::string& value) {
   const Loaded loaded = load(R"({"output": {"o": {"value": )" + value + "}}}");
   std::string out;
@@ -25,7 +25,7 @@ std::string references(const std::string& value) {
 
 BOOST_AUTO_TEST_SUITE(check_value_references)
 
-BOOST_AUTO_TEST_CASE(are_found_in_all_texts_and_keys) {
+BOOST_AUTO_TEST_CASE(are_found_in_all_strings_and_keys) {
   BOOST_TEST(references(R"("${var.a}")") == "var");
   BOOST_TEST(references(R"([1, "${local.a}", {"${each.key}": ["x${path.cwd}"]}])") ==
              "local each path");
@@ -33,7 +33,7 @@ BOOST_AUTO_TEST_CASE(are_found_in_all_texts_and_keys) {
   BOOST_TEST(references("null") == "");
 }
 
-BOOST_AUTO_TEST_CASE(variables_of_loops_are_none) {
+BOOST_AUTO_TEST_CASE(exclude_loop_variables) {
   BOOST_TEST(references(R"("${[for var in local.a : var.b]}")") == "local");
 }
 

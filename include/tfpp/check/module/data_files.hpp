@@ -18,14 +18,14 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Where a module is, for `path.module` and for functions that read files.
+/// The location of a module, for `path.module` and for functions that read files.
 struct ModulePlace {
-  /// Seen from the root module, which is `.`; empty if that is not known.
+  /// Relative to the root module, which is `.`; empty if unknown.
   std::string path{};
-  /// The folder of the root module, where Terraform runs; empty if there is none.
+  /// The root module's directory, where Terraform runs; empty for documents in memory.
   std::string root{};
 
-  /// @param folder of the module
+  /// Returns the location of the module in `folder`.
   static ModulePlace of(const std::string& folder, const std::string& root) {
     if (folder == root) return {".", root};
     std::filesystem::path path = std::filesystem::path(folder).lexically_normal();
@@ -35,20 +35,19 @@ struct ModulePlace {
   }
 };
 
-/// The files next to a configuration that its functions read: `file("motd.txt")`. Each is read
-/// once.
+/// Reads and caches the files named in calls such as `file("motd.txt")`.
 class ModuleDataFiles {
  public:
-  /// Of larger files only the kind is known.
+  /// The content of larger files is treated as unknown.
   static constexpr std::size_t max_size = 1U << 20U;
-  /// The same for files that come after so many bytes.
+  /// Once this many bytes have been read, the content of further files is treated as unknown.
   static constexpr std::size_t max_total_size = 1U << 24U;
 
-  /// @param root the folder in which Terraform runs; without one, nothing is read
+  /// @param root the directory in which Terraform runs; if empty, no files are read
   explicit ModuleDataFiles(std::string root) : root_(std::move(root)) {}
 
-  /// What is at a path. That is unknown for paths that mean something else on another machine, and
-  /// for what `terraform init` puts there.
+  /// Looks up a path. The result is unknown for machine-dependent paths and for files that
+  /// `terraform init` creates.
   ReferencedFile find(std::string_view path) {
     if (root_.empty() || !is_distributed(path)) return {};
     const auto [at, is_new] = known_.try_emplace(std::string(path));
@@ -65,13 +64,13 @@ class ModuleDataFiles {
 
   ReferencedFile look_at(std::string_view path) {
     using enum ReferencedFile::Kind;
-    // As Terraform does, `a/../b` is `b` though there is no `a`.
+    // Like Terraform, resolve `a/../b` to `b` even if `a` does not exist.
     std::filesystem::path wanted = std::filesystem::path(path).lexically_normal();
     if (!wanted.has_filename()) wanted = wanted.parent_path();
     wanted = std::filesystem::path(root_) / wanted;
     std::error_code error;
     const std::filesystem::file_status status = std::filesystem::status(wanted, error);
-    // Not `not_a_directory`: for that, functions have messages of their own.
+    // `not_a_directory` is excluded because the functions report it differently.
     if (error == std::errc::no_such_file_or_directory) return {missing, {}};
     if (error) return {};
     if (std::filesystem::is_directory(status)) return {directory, {}};

@@ -16,19 +16,19 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Which objects must be known before others: named nodes, and edges from each to what it needs.
+/// A directed graph of named objects, with an edge from each object to each of its dependencies.
 class DependencyGraph {
  public:
   using Node = std::uint32_t;
 
-  /// One object needs another, because of what stands somewhere.
+  /// A dependency, and the part of the document that causes it.
   struct Edge {
     Node from = 0;
     Node to = 0;
     DocumentPart part{};
   };
 
-  /// The node of that name, which is added if there is none. Constant time on average.
+  /// Returns the node with this name, adding it if necessary. Constant time on average.
   Node node(const std::string& name) {
     const auto [at, is_new] = numbers_.try_emplace(name, static_cast<Node>(names_.size()));
     if (is_new) names_.push_back(&at->first);
@@ -36,25 +36,25 @@ class DependencyGraph {
   }
   [[nodiscard]] const std::string& name(Node node) const noexcept { return *names_[node]; }
 
-  /// What needs itself is left out.
+  /// Adds an edge. Self-loops are ignored.
   void add(Node from, Node to, const DocumentPart& part) {
     if (from != to) edges_.push_back({from, to, part});
   }
 
-  /// For each group of nodes that need each other a shortest circle through the first of them, as
-  /// its edges in order. Linear.
+  /// Returns one cycle per group of mutually dependent nodes: the edges of a shortest cycle through
+  /// the group's first node. Linear.
   [[nodiscard]] std::vector<std::vector<Edge>> cycles() {
     sort_edges();
     const std::vector<Node> groups = find_groups();
     std::vector<std::size_t> sizes(names_.size());
     for (const Node group : groups) ++sizes[group];
-    std::vector<bool> is_told(names_.size());
+    std::vector<bool> is_reported(names_.size());
     std::vector<std::vector<Edge>> out;
     for (Node first = 0; first < names_.size(); ++first) {
       const Node group = groups[first];
-      if (sizes[group] < 2 || is_told[group]) continue;
-      is_told[group] = true;
-      out.push_back(circle(first, groups));
+      if (sizes[group] < 2 || is_reported[group]) continue;
+      is_reported[group] = true;
+      out.push_back(shortest_cycle(first, groups));
     }
     return out;
   }
@@ -70,8 +70,8 @@ class DependencyGraph {
     for (std::size_t i = 1; i < first_.size(); ++i) first_[i] += first_[i - 1];
   }
 
-  /// The number of the group of each node (Tarjan's strongly connected components, with a stack of
-  /// its own).
+  /// Returns the strongly connected component of each node, using Tarjan's algorithm with an
+  /// explicit stack.
   [[nodiscard]] std::vector<Node> find_groups() const {
     struct Call {
       Node node;
@@ -119,8 +119,9 @@ class DependencyGraph {
     return groups;
   }
 
-  /// Breadth first from `first` back to it, within its group.
-  [[nodiscard]] std::vector<Edge> circle(Node first, const std::vector<Node>& groups) const {
+  /// Searches breadth-first for a path from `first` back to itself within its group.
+  [[nodiscard]] std::vector<Edge> shortest_cycle(Node first,
+                                                 const std::vector<Node>& groups) const {
     std::unordered_map<Node, std::size_t> reached_by;
     std::vector<Node> queue = {first};
     std::size_t last = none;

@@ -21,18 +21,18 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// The module that the files of a folder are. The folder must outlive it.
-/// @param has_all_blocks whether no block was lost to an error
+/// Returns the module formed by the files in `directory`, which must outlive the result.
+/// @param has_all_blocks false if a load error may have dropped a block
 inline CheckedModule checked_module(const LoadedDirectory& directory, std::optional<Target> target,
                                     bool has_all_blocks = true) {
   std::vector<CheckedFile> files;
   for (const LoadedFile& file : directory.files())
     files.push_back({&file.document, file.is_override});
-  const Diagnostics& told = directory.diagnostics();
-  const bool has_native_files = std::any_of(told.begin(), told.end(), [](const Diagnostic& one) {
-    return one.violates(rules::native_file);
-  });
-  // Test files alone belong to a module that stands elsewhere.
+  const Diagnostics& reported = directory.diagnostics();
+  const bool has_native_files = std::any_of(
+      reported.begin(), reported.end(),
+      [](const Diagnostic& diagnostic) { return diagnostic.violates(rules::native_file); });
+  // A directory with only test files tests a module that is located elsewhere.
   const bool has_configuration = std::any_of(
       files.begin(), files.end(),
       [](const CheckedFile& file) { return file.document->kind() == FileKind::configuration; });
@@ -40,14 +40,14 @@ inline CheckedModule checked_module(const LoadedDirectory& directory, std::optio
   return {*directory, std::move(files), target, directory.path(), is_whole};
 }
 
-/// A folder with a module that another module calls.
+/// The loaded directory of a child module.
 class ModuleFolder {
  public:
   ModuleFolder(LoadedDirectory directory, std::optional<Target> target)
       : directory_(std::move(directory)) {
-    // Terraform reads test files and values of variables of the root module only.
-    for (const Diagnostic& one : directory_.diagnostics())
-      if (file_kind(one.range.file) == FileKind::configuration) diagnostics_.add(one);
+    // Terraform reads test files and variable definitions files only in the root module.
+    for (const Diagnostic& diagnostic : directory_.diagnostics())
+      if (file_kind(diagnostic.range.file) == FileKind::configuration) diagnostics_.add(diagnostic);
     if (diagnostics_.has_errors()) return;
     module_.emplace(checked_module(directory_, target));
     providers_.emplace(*module_);
@@ -59,15 +59,15 @@ class ModuleFolder {
   ~ModuleFolder() = default;
 
   [[nodiscard]] const LoadedDirectory& directory() const noexcept { return directory_; }
-  /// What is wrong with its files.
+  /// Returns the diagnostics from loading the files.
   [[nodiscard]] const Diagnostics& diagnostics() const noexcept { return diagnostics_; }
-  /// Null if there is an error in the files.
+  /// Returns the module, or null if loading reported an error.
   [[nodiscard]] const CheckedModule* module() const noexcept {
     return module_ ? &*module_ : nullptr;
   }
-  /// @pre there is a module
+  /// @pre `module() != nullptr`
   [[nodiscard]] const ModuleProviders& providers() const noexcept { return *providers_; }
-  /// The variables without default.
+  /// Returns the variables that have no default.
   [[nodiscard]] const std::vector<BlockView>& required() const noexcept { return required_; }
 
  private:
@@ -78,21 +78,21 @@ class ModuleFolder {
   std::vector<BlockView> required_{};
 };
 
-/// The folders that local calls lead to. Each is loaded once.
+/// Loads and caches the directories of local modules.
 class ModuleFolders {
  public:
   explicit ModuleFolders(std::optional<Target> target) : target_(target) {}
 
-  /// Whether a module is called by its folder.
+  /// Returns whether a module source is a local path.
   static bool is_local(std::string_view source) noexcept {
     return source.starts_with("./") || source.starts_with("../");
   }
 
-  /// The folder that a module in the folder `from` calls by `source`.
+  /// Resolves `source` relative to the calling module's directory, `from`.
   static std::string path_of(const std::string& from, std::string_view source) {
     return (std::filesystem::path(from) / source).lexically_normal().string();
   }
-  /// The same for all paths to one folder.
+  /// Returns a key that is equal for all paths to the same directory.
   static std::string identity_of(const std::string& path) {
     std::error_code error;
     const std::filesystem::path real = std::filesystem::weakly_canonical(path, error);
@@ -100,14 +100,15 @@ class ModuleFolders {
     return (real.has_filename() ? real : real.parent_path()).string();
   }
 
-  /// The folder at that path; null if there is none. Constant time on average, but for loading.
+  /// Returns the directory at `path`, or null if it does not exist. Constant time on average once
+  /// the directory is loaded.
   const ModuleFolder* find(const std::string& path) {
     const auto [at, is_new] = paths_.try_emplace(path, nullptr);
     if (is_new) at->second = find_identity(path);
     return at->second;
   }
 
-  /// Those that were loaded, in order.
+  /// Returns the number of directories loaded so far. They are indexed in load order.
   [[nodiscard]] std::size_t size() const noexcept { return folders_.size(); }
   [[nodiscard]] const ModuleFolder& operator[](std::size_t i) const noexcept { return folders_[i]; }
 
@@ -125,7 +126,7 @@ class ModuleFolders {
 
   std::optional<Target> target_;
   std::deque<ModuleFolder> folders_{};
-  /// By path as it was given, and by identity.
+  /// Keyed both by the path as given and by its identity.
   std::unordered_map<std::string, const ModuleFolder*> paths_{};
   std::unordered_map<std::string, const ModuleFolder*> known_{};
 };

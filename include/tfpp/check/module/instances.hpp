@@ -16,21 +16,21 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// The instances that `count` or `for_each` gives to a resource, data source or module.
+/// The instances that `count` or `for_each` creates for a resource, data source or module.
 struct Instances {
   enum class Kind : std::uint8_t { single, by_count, by_for_each };
-  /// More are taken as not known.
+  /// A larger number of instances is treated as unknown.
   static constexpr std::size_t most = 1000;
 
   Kind kind = Kind::single;
-  /// Whether it is known how many there are, and their keys.
+  /// Whether the number of instances and their keys are known.
   bool is_known = true;
-  /// With `count`.
+  /// The value of `count`, if the block uses it.
   std::size_t count = 0;
-  /// With `for_each`.
+  /// The keys of `for_each`, if the block uses it.
   std::vector<std::string> keys{};
 
-  /// Whether there certainly is an instance.
+  /// Returns whether at least one instance is certain to exist.
   [[nodiscard]] bool has_any() const noexcept {
     return kind == Kind::single || (is_known && count + keys.size() > 0);
   }
@@ -38,10 +38,10 @@ struct Instances {
     return std::find(keys.begin(), keys.end(), key) != keys.end();
   }
 
-  /// Of a block as the whole module has it. Evaluates `count` or `for_each`.
+  /// Evaluates the `count` or `for_each` of a block, which must have its overrides applied.
   static Instances of(const BlockView& block, ModuleScope& scope) {
     Instances out;
-    // Of OpenTofu: it may switch the block off.
+    // OpenTofu's `enabled` may disable the block.
     if (block.block(grammar::resource_lifecycle_block.name).get("enabled").exists())
       out.is_known = false;
     if (const ValueReader count = block.get("count"); count.exists()) {

@@ -1,6 +1,17 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+// The model of a module that all rules share.
+//
+// In: the loaded files of one module, their merged document and the target version.
+// Out: answers to the rules' questions, such as where a name is declared, which file overrides an
+// argument, and what a reference evaluates to.
+//
+// This layer does not know which rules run or how their findings are presented.
+//
+// See docs/architecture/check-module.md and
+// https://developer.hashicorp.com/terraform/language/files
+
 #include <tfpp/access.hpp>
 #include <tfpp/base/similar_names.hpp>
 #include <tfpp/check/module/report.hpp>
@@ -19,7 +30,7 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Whether blocks of this row are named like this at any place of the language.
+/// Returns whether two grammar rows have the same block type name, wherever they are nested.
 inline bool is_row_named(const grammar::BlockType& row, const grammar::BlockType& like) noexcept {
   return row.name == like.name;
 }
@@ -29,21 +40,21 @@ inline bool runs_on_destroy(const BlockView& provisioner) {
   return provisioner.get(grammar::provisioner_when.name).try_as<std::string>() == "destroy";
 }
 
-/// A file of a module that is checked.
+/// One file of the module being checked.
 struct CheckedFile {
-  /// As it was loaded.
+  /// The file as loaded, without overrides applied.
   const Document* document = nullptr;
-  /// Merged over the other files.
+  /// Whether this is an override file.
   bool is_override = false;
 };
 
-/// A module that is checked: what its files declare together.
+/// The module being checked: its files and an index of their declarations.
 class CheckedModule {
  public:
-  /// @param merged the module as Terraform sees it, with overrides applied. Must outlive this, as
-  /// the documents of the files must. Linear.
-  /// @param folder   where the files are; empty for documents in memory
-  /// @param is_whole whether these are all files of the module
+  /// Indexes the module in linear time. `merged` and the files' documents must outlive this object.
+  /// @param merged the module as Terraform sees it, with overrides applied
+  /// @param folder the module's directory; empty for documents in memory
+  /// @param is_whole whether `files` contains the entire module
   CheckedModule(const Document& merged, std::vector<CheckedFile> files,
                 std::optional<Target> target, std::string folder = {}, bool is_whole = true)
       : merged_(merged),
@@ -60,22 +71,22 @@ class CheckedModule {
 
   [[nodiscard]] const Document& merged() const noexcept { return merged_; }
   [[nodiscard]] const std::vector<CheckedFile>& files() const noexcept { return files_; }
-  /// The product and version whose rules hold; without it, any.
+  /// Returns the product and version to check against, if any.
   [[nodiscard]] const std::optional<Target>& target() const noexcept { return target_; }
-  /// Whether the target has something; without a target it may be any.
+  /// Returns whether the target supports a feature. Always true without a target.
   [[nodiscard]] bool has(grammar::Since since) const noexcept {
     return !target_ || grammar::available(since, *target_);
   }
   [[nodiscard]] bool is_for_opentofu() const noexcept {
     return target_ && target_->product == Product::opentofu;
   }
-  /// Where the files are; empty for documents in memory.
+  /// Returns the module's directory, or "" for documents in memory.
   [[nodiscard]] const std::string& folder() const noexcept { return folder_; }
 
-  /// Whether all that the module declares is known; not if it has files that are not read.
+  /// Returns whether all declarations are known, which is false if some files were not read.
   [[nodiscard]] bool is_whole() const noexcept { return is_whole_; }
 
-  /// The first block of that type with these labels. Constant time on average.
+  /// Returns the first block with this type and these labels. Constant time on average.
   [[nodiscard]] BlockView find(std::string_view type,
                                std::initializer_list<std::string_view> labels) const {
     return finder_.view(finder_.find(type, labels));
@@ -83,7 +94,7 @@ class CheckedModule {
   [[nodiscard]] bool has_local(std::string_view name) const {
     return finder_.find_local(name) != BlockTree::none;
   }
-  /// The configuration of a provider; with an empty alias the default one.
+  /// Returns a provider configuration. An empty alias selects the default configuration.
   [[nodiscard]] BlockView find_provider(std::string_view name, std::string_view alias) const {
     return finder_.view(finder_.find(grammar::provider_block.name, {name}, alias));
   }
@@ -99,15 +110,15 @@ class CheckedModule {
     return found == scoped_.end() ? nullptr : &found->second;
   }
 
-  /// The block as the module has it, with overrides applied.
+  /// Returns the block with its overrides applied.
   [[nodiscard]] BlockView merged_block(const BlockView& block) const {
     if (block.label_count() == 0) return block;
     const BlockView found = finder_.view(finder_.find(block.type(), block.labels()));
     return found ? found : block;
   }
 
-  /// ` Did you mean "env"?` for the name that is nearest to `name` among those that
-  /// `for_each(consider)` offers; else nothing.
+  /// Returns ` Did you mean "env"?` for the candidate closest to `name`, or "" if no candidate is
+  /// close. `for_each(consider)` supplies the candidates.
   template <class ForEach>
   static std::string suggestion(std::string_view name, const ForEach& for_each) {
     std::string nearest;
@@ -128,37 +139,36 @@ class CheckedModule {
   std::unordered_map<std::string, ScopedData> scoped_{};
 };
 
-/// An expression or template of a module that is checked. Good for the time of a call.
+/// A parsed expression or template and its position. Valid only during the call that receives it.
 struct CheckedExpression {
   const ValuePosition& position;
   TextRole role = TextRole::data;
   const SyntaxTree& tree;
 
   [[nodiscard]] const BlockView& block() const noexcept { return position.block; }
-  /// The argument in which it stands.
+  /// Returns the name of the enclosing argument.
   [[nodiscard]] std::string_view argument() const noexcept { return position.value.place().name; }
   [[nodiscard]] grammar::Role argument_role() const { return position.value.place().role(); }
   [[nodiscard]] grammar::Reading reading() const noexcept { return position.value.place().reading; }
-  /// Whether it stands in that argument of the block at the top of the file itself.
+  /// Returns whether the expression is in the argument `name` of the top-level block itself.
   [[nodiscard]] bool is_argument_of_top(std::string_view name) const noexcept {
     return position.nested.empty() && argument() == name;
   }
-  /// The innermost nested block around it that `matches(row)`; one that does not exist if there is
-  /// none.
+  /// Returns the innermost enclosing nested block whose row satisfies `matches`, or an empty view.
   template <class Matches>
   [[nodiscard]] BlockView enclosing(const Matches& matches) const {
     for (std::size_t i = position.nested.size(); i > 0; --i)
       if (matches(position.nested[i - 1].row())) return position.nested[i - 1];
     return {};
   }
-  /// A part of the text, in bytes.
+  /// Returns the location of a byte range in the expression.
   [[nodiscard]] DocumentPart part(std::size_t begin, std::size_t end) const noexcept {
     return {position.value.node(), begin, end - begin};
   }
   [[nodiscard]] DocumentPart part(const SyntaxNode& node) const noexcept {
     return part(node.begin_offset(), node.end_offset());
   }
-  /// All of it.
+  /// Returns the location of the whole expression.
   [[nodiscard]] DocumentPart part() const noexcept { return {position.value.node()}; }
 };
 

@@ -12,11 +12,11 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// What the override files of a module put in the place of what its other files say, found by block
-/// and item: the name of an argument, the type of a nested block, the label of a dynamic one.
+/// Records which items a module's override files replace. An item is identified by its block and
+/// its argument name, nested block type or dynamic block label.
 class Overrides {
  public:
-  /// Linear in the override files.
+  /// Linear in the size of the override files.
   explicit Overrides(const CheckedModule& module) {
     for (const CheckedFile& file : module.files()) {
       if (!file.is_override) continue;
@@ -27,17 +27,17 @@ class Overrides {
     }
   }
 
-  /// Whether an item of a block has no effect, since a later file has it too. Constant time on
-  /// average.
+  /// Returns whether a later file replaces this item. Constant time on average.
   [[nodiscard]] bool replace(const BlockView& block, std::string_view item) const {
     const char* last = find(block, item);
     return last != nullptr && last != block.node();
   }
-  /// Whether a nested block has no effect. What stands in lifecycle and `_` counts one by one.
+  /// Returns whether a later file replaces this nested block. `lifecycle` and `_` blocks are merged
+  /// item by item instead.
   [[nodiscard]] bool replace(const BlockView& block, const BlockView& nested) const {
     return !last_.empty() && !is_merged(nested.row()) && replace(block, name_of(nested));
   }
-  /// Whether a value has no effect.
+  /// Returns whether a later file replaces this value.
   [[nodiscard]] bool replace(const ValuePosition& position) const {
     if (last_.empty()) return false;
     for (const BlockView& nested : position.nested) {
@@ -48,20 +48,20 @@ class Overrides {
                grammar::OverrideEffect::rejected &&
            replace(position.block, name);
   }
-  /// Whether any override file has items of the block.
+  /// Returns whether any override file changes the block.
   [[nodiscard]] bool touch(const BlockView& block) const {
     return !last_.empty() && find(block, "") != nullptr;
   }
-  /// Whether a block is the last that overrides another.
+  /// Returns whether this is the last override of its base block.
   [[nodiscard]] bool is_last(const BlockView& block) const {
     return find(block, "") == block.node();
   }
-  /// The argument that counts, wherever it stands.
+  /// Returns the effective value of an argument, from whichever file sets it last.
   [[nodiscard]] ValueReader get(const BlockView& block, std::string_view argument) const {
     const char* last = find(block, argument);
     return last == nullptr ? block.get(argument) : BlockView(last).get(argument);
   }
-  /// Whether the items of a nested block are merged with those of the other files.
+  /// Returns whether nested blocks of this type are merged rather than replaced.
   static bool is_merged(const grammar::BlockType& row) noexcept {
     return grammar::nested_block_override(row) == grammar::OverrideEffect::merges;
   }

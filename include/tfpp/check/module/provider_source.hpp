@@ -16,7 +16,7 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Makes capital letters of ASCII small.
+/// Converts ASCII letters to lowercase.
 inline std::string lower_case(std::string_view text) {
   std::string out(text);
   for (char& c : out)
@@ -30,13 +30,13 @@ inline bool is_ascii(std::string_view text) noexcept {
   return true;
 }
 
-/// Whether the text can be the namespace or the type of a provider. Beyond ASCII only Terraform
-/// knows all rules, and anything is taken.
+/// Returns whether `text` is a valid provider namespace or type. Non-ASCII names are accepted and
+/// left for Terraform to validate.
 inline bool is_provider_part(std::string_view text) {
   return !is_ascii(text) || text::is_provider_local_name(lower_case(text));
 }
 
-/// Whether the text can be the host of a registry, with a port if need be.
+/// Returns whether `text` is a valid registry hostname with an optional port.
 inline bool is_registry_host(std::string_view text) noexcept {
   if (!is_ascii(text)) return true;
   if (const std::size_t colon = text.find(':'); colon != std::string_view::npos) {
@@ -60,7 +60,7 @@ inline bool is_registry_host(std::string_view text) noexcept {
   return !text.empty() && before != '-';
 }
 
-/// Where a provider comes from: `[HOST/][NAMESPACE/]TYPE`, or what is wrong with that.
+/// A parsed provider source address: `[HOST/][NAMESPACE/]TYPE`.
 struct ProviderSource {
   std::string host{};
   std::string name_space{};
@@ -68,15 +68,15 @@ struct ProviderSource {
   /// Set if the text is not a valid source address.
   std::optional<Finding> error{};
 
-  /// The same text for the same provider.
+  /// Returns the normalized address, which is equal for all spellings of the same provider.
   [[nodiscard]] std::string text() const { return joined({host, "/", name_space, "/", type}); }
   [[nodiscard]] bool is_built_in() const noexcept {
     return host == grammar::built_in_host && name_space == grammar::built_in_namespace;
   }
 
-  /// The provider that a local name stands for without a `source`.
+  /// Returns the provider that a local name implies when it has no `source`.
   static ProviderSource implied(std::string_view local_name) {
-    // Stands for the host that the product asks first.
+    // An empty host means the product's default registry.
     if (local_name == grammar::built_in_provider) {
       return {std::string(grammar::built_in_host), std::string(grammar::built_in_namespace),
               std::string(local_name)};
@@ -97,9 +97,9 @@ struct ProviderSource {
     ProviderSource out;
     const std::size_t count = parts.size();
     if (has_empty || count > 3) {
-      return out.failed("Invalid provider source string",
-                        "A source is a type, or a namespace and a type, or a host, a namespace and "
-                        "a type, with slashes between them.");
+      return out.failed(
+          "Invalid provider source string",
+          "Expected a source of the form [HOST/][NAMESPACE/]TYPE, such as hashicorp/aws.");
     }
     out.type = lower_case(parts.back());
     out.name_space = count > 1 ? lower_case(parts[count - 2]) : "hashicorp";
@@ -107,8 +107,8 @@ struct ProviderSource {
     if (!is_provider_part(out.type)) {
       return out.failed(
           "Invalid provider type",
-          "The type of a provider, last in its source, has letters, digits and single "
-          "dashes inside. Nothing is evaluated here.");
+          "The provider type (the last part of the source) must consist of letters and digits, "
+          "optionally separated by single dashes. Expressions are not allowed here.");
     }
     if (count > 1) out.check_namespace();
     return out;
@@ -124,17 +124,19 @@ struct ProviderSource {
     const bool is_legacy = name_space == "-";
     if (!is_legacy && !is_provider_part(name_space)) {
       failed("Invalid provider namespace",
-             "The namespace of a provider, before its type, has letters, digits and single dashes "
-             "inside.");
+             "The provider namespace (the part before the type) must consist of letters and "
+             "digits, optionally separated by single dashes.");
     } else if (!host.empty() && !is_registry_host(host)) {
       failed("Invalid provider source hostname",
-             "The first of three parts is the host of a registry, such as registry.terraform.io.");
+             "A three-part source must begin with a registry hostname, such as "
+             "registry.terraform.io.");
     } else if (is_legacy && !is_default_host()) {
-      failed("Invalid provider namespace", "A registry of your own has no namespace \"-\".");
+      failed("Invalid provider namespace",
+             "The legacy namespace \"-\" is allowed only in the default registry.");
     } else if (type.starts_with("terraform-")) {
       failed("Invalid provider type",
-             "The type of a provider does not begin with \"terraform-\", although its program and "
-             "its repository do. Leave off \"terraform-provider-\".");
+             "A provider type must not begin with \"terraform-\", even though its repository name "
+             "does. Remove the \"terraform-provider-\" prefix.");
     }
     if (is_default_host()) host.clear();
   }

@@ -14,7 +14,7 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// The providers that a module names, by local name.
+/// The providers that a module requires or configures, by local name.
 class ModuleProviders {
  public:
   explicit ModuleProviders(const CheckedModule& module) {
@@ -33,30 +33,30 @@ class ModuleProviders {
     return alias.empty() ? std::string(name) : joined({name, ".", alias});
   }
 
-  /// Whether it has an entry in `required_providers`.
+  /// Returns whether `name` has an entry in `required_providers`.
   [[nodiscard]] bool requires_name(const std::string& name) const {
     return sources_.contains(name);
   }
-  /// The source that is required under a local name, in full; empty if none is.
+  /// Returns the full source address required for a local name, or "" if there is no entry.
   [[nodiscard]] std::string source(const std::string& name) const {
     const auto found = sources_.find(name);
     return found == sources_.end() ? std::string() : found->second;
   }
-  /// The `configuration_aliases`: what must be passed.
+  /// Returns the `configuration_aliases`, which callers must pass in.
   [[nodiscard]] const std::set<std::string>& expected() const noexcept { return expected_; }
-  /// What provider blocks with arguments configure.
+  /// Returns the configurations defined by non-empty provider blocks.
   [[nodiscard]] const std::unordered_set<std::string>& configured() const noexcept {
     return configured_;
   }
-  /// Whether a provider block without arguments asks for it.
+  /// Returns whether `name` is declared by an empty provider block.
   [[nodiscard]] bool has_empty(const std::string& name) const { return empty_.contains(name); }
 
  private:
   void add_requirement(const ArgumentView& entry) {
     const ValueReader source = entry.value["source"];
-    const bool is_told = source.exists() && source.is_string();
-    const std::string text = is_told ? source.as_string() : std::string(entry.name);
-    // One that is calculated is not known.
+    const bool is_reported = source.exists() && source.is_string();
+    const std::string text = is_reported ? source.as_string() : std::string(entry.name);
+    // A computed source is unknown.
     sources_[std::string(entry.name)] =
         text::has_template_markers(text) ? std::string() : full_source(text);
     for (const ValueReader alias : entry.value["configuration_aliases"]) {

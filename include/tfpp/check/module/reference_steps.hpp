@@ -15,7 +15,7 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// A reference as Terraform takes it apart: names and constant keys, up to what is calculated.
+/// The static traversal of a reference: its names and constant keys, up to the first computed step.
 class ReferenceSteps {
  public:
   enum class Kind : std::uint8_t { name, text_key, number_key };
@@ -48,12 +48,12 @@ class ReferenceSteps {
     return steps_.front().text == block.name;
   }
   [[nodiscard]] std::size_t size() const noexcept { return steps_.size(); }
-  /// Whether nothing of it is calculated.
+  /// Returns whether the reference has no computed step.
   [[nodiscard]] bool is_whole() const noexcept { return !rest_; }
-  /// The first step that is calculated; nothing if there is none.
+  /// Returns the first computed step, if any.
   [[nodiscard]] const std::optional<SyntaxNode>& rest() const noexcept { return rest_; }
-  /// Whether step `i`, which follows the name of a resource or module, is a literal that cannot be
-  /// the key of an instance: null, true, or a number with a fraction.
+  /// Returns whether step `i`, which follows a resource or module name, is a literal that cannot be
+  /// an instance key: null, a bool or a fraction.
   [[nodiscard]] bool is_impossible_key(std::size_t i) const {
     if (i < steps_.size()) {
       if (steps_[i].kind != Kind::number_key) return false;
@@ -63,23 +63,23 @@ class ReferenceSteps {
     if (i > steps_.size() || !rest_ || rest_->kind() != SyntaxKind::index) return false;
     const SyntaxNode key = *rest_->begin();
     const bool is_literal = key.kind() == SyntaxKind::null || key.kind() == SyntaxKind::boolean;
-    // Terraform does not look into parentheses, which the tree does not keep.
+    // Terraform treats a parenthesized key as computed. The tree omits parentheses, so use offsets.
     return is_literal && key.begin_offset() == rest_->begin_offset() + 1;
   }
-  /// Whether there is a step with that number, and it is a name.
+  /// Returns whether step `i` exists and is a name.
   [[nodiscard]] bool is_name(std::size_t i) const noexcept {
     return i < steps_.size() && steps_[i].kind == Kind::name;
   }
   [[nodiscard]] bool is_key(std::size_t i) const noexcept {
     return i < steps_.size() && steps_[i].kind != Kind::name;
   }
-  /// Of a step that is there.
+  /// @pre `i < size()`
   [[nodiscard]] Kind kind(std::size_t i) const noexcept { return steps_[i].kind; }
-  /// The name or key; empty if there are fewer steps.
+  /// Returns the name or key of step `i`, or "" if `i` is out of range.
   [[nodiscard]] std::string_view operator[](std::size_t i) const noexcept {
     return i < steps_.size() ? steps_[i].text : std::string_view();
   }
-  /// Where a step ends in the text; the last one if there are fewer.
+  /// Returns the end offset of step `i`, or of the last step if `i` is out of range.
   [[nodiscard]] std::size_t end(std::size_t i) const noexcept {
     return steps_[i < steps_.size() ? i : steps_.size() - 1].end;
   }

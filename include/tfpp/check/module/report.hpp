@@ -17,11 +17,11 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// A fault that a rule has found. Where its part stands is found later.
+/// A finding located at a node. Its line and column are computed only if it is reported.
 struct CheckProblem : Finding {
-  /// A part of one of the documents that are checked.
+  /// The offending part of one of the checked documents.
   DocumentPart part{};
-  /// Another part that matters, and what to call it.
+  /// An optional second location, and its caption.
   DocumentPart related{};
   std::string related_note{};
 };
@@ -30,10 +30,10 @@ inline bool is_one_of(const std::vector<std::string>& list, std::string_view tex
   return std::find(list.begin(), list.end(), text) != list.end();
 }
 
-/// What the rules have found so far.
+/// Collects the problems that the rules find.
 class CheckProblems {
  public:
-  /// @param disabled rules that are not told
+  /// @param disabled the ids of rules whose findings are dropped
   explicit CheckProblems(std::vector<std::string> disabled = {}) : disabled_(std::move(disabled)) {}
 
   void add(CheckProblem problem) {
@@ -44,8 +44,8 @@ class CheckProblems {
     finding.severity = severity;
     add({std::move(finding), part});
   }
-  /// There are so many that no one reads them; no more are taken. More are taken than are reported,
-  /// since the rules look at a module one after the other, and the first in the text count.
+  /// Returns whether further problems are dropped. The limit is higher than the number reported,
+  /// because rules do not run in source order and the earliest problems must be kept.
   [[nodiscard]] bool is_full() const noexcept { return list_.size() >= most; }
   [[nodiscard]] std::vector<CheckProblem>& list() noexcept { return list_; }
 

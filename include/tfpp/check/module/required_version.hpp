@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+// Tests a `required_version` constraint against the target version.
+
 #include <tfpp/grammar/types.hpp>
 #include <tfpp/text/version_constraint.hpp>
 
@@ -17,13 +19,13 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// A version in a constraint: its numbers, without what follows them.
+/// The numeric segments of a version in a constraint.
 struct ConstraintVersion {
-  /// Missing ones are 0.
+  /// Major, minor and patch. Omitted segments are 0.
   std::array<std::uint64_t, 3> numbers{};
-  /// How many there are, those behind the third included.
+  /// The number of segments, including any after the third.
   std::size_t count = 0;
-  /// Of the numbers behind the third, one is not 0.
+  /// Whether any segment after the third is nonzero.
   bool has_rest = false;
   bool is_prerelease = false;
 
@@ -45,7 +47,7 @@ struct ConstraintVersion {
 
  private:
   static std::uint64_t take_number(std::string_view& text) noexcept {
-    // Greater than any number of a release, and far from an overflow.
+    // Larger than any real version number, but small enough not to overflow.
     constexpr std::uint64_t most = 1'000'000'000'000;
     std::uint64_t number = 0;
     while (!text.empty() && text.front() >= '0' && text.front() <= '9') {
@@ -56,23 +58,23 @@ struct ConstraintVersion {
   }
 };
 
-/// Which releases of one minor version, as 1.11.0 and 1.11.4 of 1.11, a constraint takes.
+/// The patch releases of one minor version (1.11.0, 1.11.1, ...) that satisfy a constraint.
 class ReleaseSet {
  public:
   explicit ReleaseSet(grammar::Version version) : version_(version) {}
 
-  /// Leaves those that a comparison takes. Constant time.
-  void hold_to(std::string_view op, const ConstraintVersion& bound) {
+  /// Keeps only the releases that satisfy the comparison. Constant time.
+  void constrain(std::string_view op, const ConstraintVersion& bound) {
     const std::array<std::uint64_t, 2> own{version_.major, version_.minor};
     const auto order = own <=> std::array{bound.numbers[0], bound.numbers[1]};
-    if (op == "~>") return hold_to_last_number(order, bound);
+    if (op == "~>") return constrain_pessimistically(order, bound);
     if (std::is_neq(order)) {
       const bool is_taken =
           op == "!=" || (std::is_gt(order) ? op.front() == '>' : op.front() == '<');
       if (!is_taken) take_none();
       return;
     }
-    // Numbers behind the third put the bound between two releases.
+    // Segments after the third put the bound between two releases.
     const std::uint64_t patch = bound.numbers[2];
     if (op == ">") least(patch + 1);
     if (op == ">=") least(bound.has_rest ? patch + 1 : patch);
@@ -82,7 +84,7 @@ class ReleaseSet {
     if (op == "!=" && !bound.has_rest) excluded_.push_back(patch);
   }
 
-  /// Whether no release is left. N log N in the number of comparisons.
+  /// Returns whether no release is left. O(n log n) in the number of comparisons.
   [[nodiscard]] bool is_empty() {
     if (first_ > last_) return true;
     if (last_ == unlimited) return false;
@@ -103,8 +105,8 @@ class ReleaseSet {
     last_ = 0;
   }
 
-  /// `~> 1.11` takes what is not older and has the same numbers, but for the last that is given.
-  void hold_to_last_number(std::strong_ordering order, const ConstraintVersion& bound) {
+  /// Applies `~>`, which allows only the last given segment to increase.
+  void constrain_pessimistically(std::strong_ordering order, const ConstraintVersion& bound) {
     const bool is_more_exact = bound.count > bound.numbers.size();
     const bool is_same = std::is_eq(order) || bound.count == 1 ||
                          (bound.count == 2 && bound.numbers[0] == version_.major);
@@ -118,8 +120,8 @@ class ReleaseSet {
   std::vector<std::uint64_t> excluded_{};
 };
 
-/// What a constraint says of a minor version.
-enum class VersionVerdict : std::uint8_t { taken, refused, names_prerelease };
+/// The result of testing a minor version against a constraint.
+enum class VersionVerdict : std::uint8_t { accepted, rejected, names_prerelease };
 
 inline VersionVerdict judge_version(std::string_view constraint, grammar::Version version) {
   ReleaseSet releases(version);
@@ -129,11 +131,11 @@ inline VersionVerdict judge_version(std::string_view constraint, grammar::Versio
         text::version_comparison(constraint.substr(0, comma));
     const ConstraintVersion bound(comparison.version);
     if (bound.is_prerelease) return VersionVerdict::names_prerelease;
-    releases.hold_to(comparison.op, bound);
+    releases.constrain(comparison.op, bound);
     if (comma == std::string_view::npos) break;
     constraint.remove_prefix(comma + 1);
   }
-  return releases.is_empty() ? VersionVerdict::refused : VersionVerdict::taken;
+  return releases.is_empty() ? VersionVerdict::rejected : VersionVerdict::accepted;
 }
 
 }  // namespace detail

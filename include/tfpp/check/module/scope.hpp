@@ -27,8 +27,8 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// The type constraint of a variable; `any` if it has none, or a faulty one, which was told when it
-/// was loaded.
+/// Returns a variable's type constraint, or `any` if the type is missing or invalid. The loader has
+/// already reported invalid types.
 inline TypeConstraint constraint_of(const ValueReader& type) {
   if (!type) return {};
   try {
@@ -38,12 +38,11 @@ inline TypeConstraint constraint_of(const ValueReader& type) {
   }
 }
 
-/// What the references of a module stand for, as far as that is known before anything is planned:
-/// local values have their values, variables their types and marks, ephemeral resources their mark,
-/// and all else is unknown.
+/// Resolves a module's references as far as possible before planning. Local values are evaluated,
+/// variables have a type and marks, ephemeral resources have a mark, and the rest is unknown.
 class ModuleScope : public EvaluationScope {
  public:
-  /// @param place where the module is; files are read only if that is known
+  /// @param place the module's location; files are read only if it is known
   ModuleScope(const CheckedModule& module, const Overrides& overrides, ModulePlace place = {})
       : module_(module),
         overrides_(overrides),
@@ -60,15 +59,15 @@ class ModuleScope : public EvaluationScope {
     }
   }
 
-  /// What a value of the module yields, with its faults.
+  /// Evaluates a value in this module.
   EvaluatedArgument evaluate(const ValueReader& value) {
     return evaluate_value(value, *this, budget_);
   }
-  /// For all values of the module together.
+  /// Returns the budget shared by all evaluations in the module.
   [[nodiscard]] EvaluationBudget& budget() noexcept { return budget_; }
 
-  /// What a local value yields, with its faults; each is evaluated once. Null if there is none, and
-  /// for one in a circle while it is evaluated.
+  /// Evaluates a local value and caches the result. Returns null if the value is undeclared, or if
+  /// a cycle reaches it while it is being evaluated.
   const EvaluatedArgument* local(std::string_view name) {
     Local* found = find_local(name);
     if (found == nullptr) return nullptr;
@@ -79,7 +78,7 @@ class ModuleScope : public EvaluationScope {
   ReferencedValue value_of(const SyntaxNode& reference) override {
     const ReferenceSteps steps(reference);
     const AddressRoot* root = find_address_root(steps[0]);
-    // Such a key is reported where references are checked.
+    // `ReferenceCheck` reports invalid instance keys.
     const std::size_t names = root == nullptr ? 1 : root->names;
     if (steps.is_impossible_key(names + 1) && has_instances(root, steps))
       return {EvaluatedValue(), names + 1};
@@ -145,7 +144,7 @@ class ModuleScope : public EvaluationScope {
     State state = State::unseen;
   };
 
-  /// So much work for each byte: linear, whatever expressions do.
+  /// Returns a budget proportional to the module's size, which keeps evaluation linear.
   static EvaluationBudget budget_for(const CheckedModule& module) {
     std::size_t size = 0;
     for (const CheckedFile& file : module.files()) size += file.document->tape().size();
@@ -157,7 +156,7 @@ class ModuleScope : public EvaluationScope {
     return found == locals_.end() ? nullptr : &found->second;
   }
 
-  /// Evaluates a local value, those that it refers to first: they may be a very long chain.
+  /// Evaluates a local value after its dependencies. Iterative, because chains can be very long.
   void resolve(Local& local) {
     std::vector<Local*> open = {&local};
     while (!open.empty()) {
@@ -182,8 +181,8 @@ class ModuleScope : public EvaluationScope {
     });
   }
 
-  /// Whether a reference is to something that may have several instances, and not to the iterator
-  /// of a dynamic block.
+  /// Returns whether a reference names an object that can have instances, as opposed to the
+  /// iterator of a dynamic block.
   [[nodiscard]] bool has_instances(const AddressRoot* root, const ReferenceSteps& steps) const {
     if (root != nullptr) return root->names == 2 || root->kind == AddressKind::module;
     return module_.find(grammar::resource_block.name, {steps[0], steps[1]}).exists();
@@ -200,14 +199,15 @@ class ModuleScope : public EvaluationScope {
     return {EvaluatedValue::unknown(EvaluatedType::list(element)), 1};
   }
 
-  /// An ephemeral resource; one that is not declared is told as such alone.
+  /// Returns the value of an ephemeral resource. An undeclared resource is left unmarked to avoid
+  /// follow-up errors.
   [[nodiscard]] EvaluatedValue ephemeral(std::string_view type, std::string_view name) const {
     const bool may_be_there =
         !module_.is_whole() || module_.find(grammar::ephemeral_block.name, {type, name});
     return may_be_there ? EvaluatedValue().with_marks(EvaluatedMarks::ephemeral) : EvaluatedValue();
   }
 
-  /// `path.cwd` depends on how Terraform is called.
+  /// Returns `path.NAME`. `path.cwd` is unknown because it depends on how Terraform is invoked.
   [[nodiscard]] EvaluatedValue path(std::string_view name) const {
     if (name == "root") return EvaluatedValue::string(".");
     if (name == "module" && !place_.path.empty()) return EvaluatedValue::string(place_.path);

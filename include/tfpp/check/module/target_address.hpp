@@ -16,53 +16,52 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// What a `moved`, `removed` or `import` block names.
+/// An address in a `moved`, `removed` or `import` block.
 struct TargetAddress {
-  /// `module` for a module itself.
+  /// `module` if the address names a whole module.
   AddressKind kind = AddressKind::module;
-  /// The module call of this module through which it is reached; empty for a resource of this
-  /// module.
+  /// The first module call in the address; empty for a resource in the current module.
   std::string_view call{};
   std::string_view type{};
   std::string_view name{};
-  /// The step with the instance key of the resource; 0 if there is none.
+  /// The index of the step with the resource's instance key, or 0 if there is no key.
   std::size_t key = 0;
 };
 
-/// Why something is no such address.
+/// An error in a target address.
 struct TargetProblem : Finding {
-  /// The last step that matters.
+  /// The last step to highlight.
   std::size_t step = 0;
 };
 
-/// Reads such addresses.
+/// Parses a `TargetAddress` from the steps of a reference.
 class TargetReader {
  public:
   TargetReader(const CheckedModule& module, const ReferenceSteps& steps)
       : module_(module), steps_(steps) {}
 
-  /// A module, a resource or an instance of either: of `moved` and `import`.
+  /// Reads a module, a resource or an instance of either, as used in `moved` and `import`.
   [[nodiscard]] std::optional<TargetAddress> read_instance() {
     if (read_modules(true) && at_ < steps_.size()) read_resource_instance();
     return result();
   }
 
-  /// A module or a resource: of `removed`.
+  /// Reads a module or resource without instance keys, as used in `removed`.
   [[nodiscard]] std::optional<TargetAddress> read_whole() {
     if (read_modules(false) && at_ < steps_.size()) read_resource();
     return result();
   }
 
-  /// Why there is no address.
-  [[nodiscard]] TargetProblem& fault() noexcept { return *fault_; }
+  /// Returns the reason why reading failed.
+  [[nodiscard]] TargetProblem& problem() noexcept { return *problem_; }
 
  private:
   [[nodiscard]] std::optional<TargetAddress> result() const {
-    return fault_ ? std::nullopt : std::optional(address_);
+    return problem_ ? std::nullopt : std::optional(address_);
   }
 
   bool fail(Finding finding, std::size_t step) {
-    fault_ = TargetProblem{std::move(finding), step};
+    problem_ = TargetProblem{std::move(finding), step};
     return false;
   }
   bool fail_operator(std::string_view detail) {
@@ -71,31 +70,32 @@ class TargetReader {
   bool fail_address(std::string detail, std::size_t step) {
     return fail({rules::invalid_address, std::move(detail)}, step);
   }
-  [[nodiscard]] std::string_view said(std::string_view terraform,
-                                      std::string_view opentofu) const noexcept {
+  [[nodiscard]] std::string_view product_summary(std::string_view terraform,
+                                                 std::string_view opentofu) const noexcept {
     return module_.is_for_opentofu() ? opentofu : terraform;
   }
 
-  /// The modules in front.
+  /// Reads the leading `module.NAME` steps.
   bool read_modules(bool takes_keys) {
     while (steps_.is_name(at_) && root_kind(steps_[at_]) == AddressKind::module) {
       ++at_;
       if (!steps_.is_name(at_))
-        return fail_operator("After module stands the name of a module call, as in module.net.");
+        return fail_operator(
+            "Expected the name of a module call after \"module\", as in module.net.");
       if (address_.call.empty()) address_.call = steps_[at_];
       ++at_;
       if (!steps_.is_key(at_)) continue;
       if (!takes_keys) {
         return fail({rules::removed_module_instance,
-                     said("Module instance keys not allowed",
-                          "Module instance address with keys is not allowed"),
-                     "A removed block names a module with all its instances. Remove the index."},
+                     product_summary("Module instance keys not allowed",
+                                     "Module instance address with keys is not allowed"),
+                     "A removed block applies to all instances of a module. Remove the index."},
                     at_);
       }
       ++at_;
     }
     return at_ == steps_.size() || steps_.is_name(at_) ||
-           fail_operator("After a module and its index stands a dot and a name.");
+           fail_operator("Expected a dot and a name after the module instance.");
   }
 
   bool read_resource_instance() {
@@ -109,22 +109,24 @@ class TargetReader {
       address_.kind = AddressKind::unknown;
       ++at_;
     } else if (is_reserved_in_targets(word)) {
-      return fail_address(joined({"A resource, a module or an instance of one is due here, and ",
-                                  word, " begins the name of neither. If ", word,
-                                  " is the type of a resource, write resource.", word, "."}),
-                          at_);
+      return fail_address(
+          joined({"Expected the address of a resource or module, but \"", word,
+                  "\" is a reserved word. If it is a resource type, write resource.", word, "."}),
+          at_);
     }
     if (!read_type_and_name()) return false;
     if (at_ == steps_.size()) return true;
     if (!steps_.is_key(at_)) {
-      return fail_address(joined({"A whole resource or one of its instances is due here; ",
-                                  steps_[at_], " is a part of it. Leave it off."}),
-                          at_);
+      return fail_address(
+          joined({"Expected a whole resource or resource instance. Remove the attribute \"",
+                  steps_[at_], "\"."}),
+          at_);
     }
     address_.key = at_;
     ++at_;
     return at_ == steps_.size() ||
-           fail_address("Nothing can follow the index of an instance. Leave it off.", at_);
+           fail_address("The address must end with the instance key. Remove everything after it.",
+                        at_);
   }
 
   bool read_resource() {
@@ -136,23 +138,24 @@ class TargetReader {
     if (!read_type_and_name()) return false;
     if (at_ != steps_.size()) {
       return fail({rules::removed_instance,
-                   said("Resource instance keys not allowed",
-                        "Resource instance address with keys is not allowed"),
-                   "A removed block names a resource with all its instances, by type and name. "
-                   "Remove what stands before or behind these."},
+                   product_summary("Resource instance keys not allowed",
+                                   "Resource instance address with keys is not allowed"),
+                   "A removed block applies to all instances of a resource. Write only the type "
+                   "and name, as in aws_instance.web."},
                   at_);
     }
     return address_.kind != AddressKind::data ||
            fail({rules::removed_data,
-                 said("Data source address not allowed", "Data source address is not allowed"),
-                 "Data sources are not destroyed, only read. To be rid of one, remove its block."},
+                 product_summary("Data source address not allowed",
+                                 "Data source address is not allowed"),
+                 "Data sources are never destroyed, so they do not need a removed block. Just "
+                 "delete the data block."},
                 at_ - 1);
   }
 
   bool read_type_and_name() {
     if (!steps_.is_name(at_) || !steps_.is_name(at_ + 1)) {
-      return fail_address("A resource is named by its type and its name, as in aws_instance.web.",
-                          at_ + 1);
+      return fail_address("Expected a resource type and name, as in aws_instance.web.", at_ + 1);
     }
     address_.type = steps_[at_];
     address_.name = steps_[at_ + 1];
@@ -164,7 +167,7 @@ class TargetReader {
   const ReferenceSteps& steps_;
   std::size_t at_ = 0;
   TargetAddress address_{};
-  std::optional<TargetProblem> fault_{};
+  std::optional<TargetProblem> problem_{};
 };
 
 }  // namespace detail

@@ -7,9 +7,9 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Whether an expression surely yields an unknown value, given for which references that holds. It
-/// looks into templates, where one unknown part is enough; what operators and functions make of
-/// unknown values depends on them.
+/// Returns whether an expression is certain to be unknown, given a predicate for unknown
+/// references. A template is unknown if any part is. Operators and functions are not inspected,
+/// because some return known results for unknown operands.
 template <class IsUnknown>
 bool is_surely_unknown(const SyntaxNode& node, const IsUnknown& is_unknown) {
   if (node.kind() == SyntaxKind::reference) return is_unknown(node);

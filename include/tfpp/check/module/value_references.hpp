@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+// Finds the expressions and references in an argument's value.
+
 #include <tfpp/access.hpp>
 #include <tfpp/expr/references.hpp>
 
@@ -12,7 +14,7 @@ inline namespace v1 {
 namespace detail {
 
 /// Calls `found(const SyntaxTree&)` if a value is an expression or a template that parses. Linear.
-/// @param is_key whether it is the key of a member of an object
+/// @param is_key whether the value is an object key
 template <class Found>
 void with_syntax_of(const ValueReader& value, bool is_key, const Found& found) {
   if (!value) return;
@@ -27,7 +29,7 @@ void with_syntax_of(const ValueReader& value, bool is_key, const Found& found) {
 }
 
 /// Calls `found(const SyntaxNode& reference, const ValueReader& text)` for every reference in a
-/// value, those in the keys of objects included. Linear.
+/// value, including references in object keys. Linear.
 template <class Found>
 void for_each_reference_in(const ValueReader& value, const Found& found, bool is_key = false) {
   for (const ValueReader element : value) for_each_reference_in(element, found);
@@ -43,7 +45,7 @@ void for_each_reference_in(const ValueReader& value, const Found& found, bool is
   });
 }
 
-/// Whether a value refers to anything. Linear.
+/// Returns whether a value contains a reference. Linear.
 inline bool refers_to_anything(const ValueReader& value) {
   bool refers = false;
   for_each_reference_in(value, [&](const SyntaxNode&, const ValueReader&) { refers = true; });

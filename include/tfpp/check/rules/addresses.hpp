@@ -75,7 +75,7 @@ class AddressCheck {
     const ReferenceSteps steps(text.parsed->tree().root());
     TargetReader reader(module_, steps);
     std::optional<TargetAddress> address = reader.read_instance();
-    if (!address) report_fault(text, steps, reader.fault());
+    if (!address) report_fault(text, steps, reader.problem());
     return address;
   }
 
@@ -87,7 +87,7 @@ class AddressCheck {
     const ReferenceSteps steps(from.parsed->tree().root());
     TargetReader reader(module_, steps);
     const std::optional<TargetAddress> address = reader.read_whole();
-    if (!address) report_fault(from, steps, reader.fault());
+    if (!address) report_fault(from, steps, reader.problem());
     const bool is_resource = address && address->kind == AddressKind::resource;
     for (const BlockView& nested : block.blocks()) {
       if (&nested.row() == &grammar::connection_block && !is_resource) {
@@ -133,7 +133,7 @@ class AddressCheck {
     if (!steps.is_whole()) return check_calculated_import(block, *steps.rest());
     TargetReader reader(module_, steps);
     const std::optional<TargetAddress> address = reader.read_instance();
-    if (!address) return report_fault(to, steps, reader.fault());
+    if (!address) return report_fault(to, steps, reader.problem());
     if (address->kind != AddressKind::resource) return report_import_address(block);
     if (!address->call.empty()) return check_import_into_module(block, *address);
     const BlockView resource =

@@ -68,7 +68,7 @@ class SettingsCheck {
     }
     // What OpenTofu requires may stand elsewhere.
     const bool is_known = target.product == Product::terraform && target.version < grammar::latest;
-    if (!is_known || verdict != VersionVerdict::refused) return;
+    if (!is_known || verdict != VersionVerdict::rejected) return;
     problems_.add(
         {rules::required_version,
          joined({"The module does not take Terraform ", std::to_string(target.version.major), ".",
