@@ -43,7 +43,7 @@ Diagnostic full() {
   Diagnostic one = about("      \"count\": \"x\",", 15, 18);
   one.rule = "literal-bool";
   one.summary = "Unsuitable value type";
-  one.detail = "A number is due here.\nWrite it without quotes.";
+  one.detail = "Expected a number.\nWrite it without quotes.";
   one.address = "aws_instance.web";
   one.related = SourceRange{"main.tf.json", {30, 3, 5}, {40, 3, 15}};
   return one;
@@ -62,7 +62,7 @@ BOOST_AUTO_TEST_CASE(prints_all_fields) {
              "  in aws_instance.web\n"
              "    12 |       \"count\": \"x\",\n"
              "       |                ^^^\n"
-             "  A number is due here.\n"
+             "  Expected a number.\n"
              "  Write it without quotes.\n"
              "  main.tf.json:3:5: first declared here\n");
 }
@@ -188,7 +188,7 @@ BOOST_AUTO_TEST_CASE(writes_terraforms_json_format) {
     {
       "severity": "error",
       "summary": "Unsuitable value type",
-      "detail": "A number is due here.\nWrite it without quotes.",
+      "detail": "Expected a number.\nWrite it without quotes.",
       "address": "aws_instance.web",
       "rule": "literal-bool",
       "range": {

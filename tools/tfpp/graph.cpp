@@ -138,7 +138,7 @@ DrawnModule module_at(const std::string& path) {
     if (!loaded) print(std::cerr, loaded.diagnostics());
     bool is_whole = loaded.operator bool();
     for (const tfpp::Diagnostic& diagnostic : loaded.diagnostics())
-      is_whole = is_whole && diagnostic.rule != "native-file";
+      is_whole = is_whole && !diagnostic.violates(tfpp::rules::native_file);
     return {*std::move(loaded), is_whole};
   }
   tfpp::LoadOptions options;
