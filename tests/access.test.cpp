@@ -27,7 +27,7 @@ Texts addresses(const std::vector<BlockView>& blocks) {
   return out;
 }
 
-/// A class as users derive them.
+/// A user-defined block class.
 class Bucket : public Resource {
  public:
   explicit Bucket(std::string_view name) : Resource("aws_s3_bucket", name) {}
@@ -109,7 +109,7 @@ BOOST_AUTO_TEST_CASE(every_block_is_found_at_its_address) {
   BOOST_TEST(!Document().find("var.x"));
 }
 
-BOOST_AUTO_TEST_CASE(an_address_that_is_not_there_is_refused_with_what_may_be_meant) {
+BOOST_AUTO_TEST_CASE(rejects_a_missing_address_and_suggests_a_similar_one) {
   const auto at = [](std::string_view address) {
     return refusal([&] { return sample().at(address).exists(); });
   };
@@ -124,7 +124,7 @@ BOOST_AUTO_TEST_CASE(an_address_that_is_not_there_is_refused_with_what_may_be_me
   BOOST_TEST(says(at(""), {"is not a block address"}));
 }
 
-BOOST_AUTO_TEST_CASE(a_view_tells_what_a_block_is) {
+BOOST_AUTO_TEST_CASE(a_view_describes_its_block) {
   const BlockView web = sample().at("aws_instance.web");
   BOOST_TEST(web.type() == "resource");
   BOOST_TEST(web.labels().size() == 2U);
@@ -168,7 +168,7 @@ BOOST_AUTO_TEST_CASE(blocks_read_their_arguments_as_views_do) {
   BOOST_TEST(Body().view().blocks("x").empty());
 }
 
-BOOST_AUTO_TEST_CASE(values_are_read_as_what_they_are) {
+BOOST_AUTO_TEST_CASE(reads_values_of_every_kind) {
   const Resource r = Resource("a", "b")
                          .set("text", "x${y}")
                          .set("yes", true)
@@ -201,7 +201,7 @@ BOOST_AUTO_TEST_CASE(values_are_read_as_what_they_are) {
   BOOST_TEST(same(r.get("expr").as<Expr>(), var("x") + 1));
 }
 
-BOOST_AUTO_TEST_CASE(a_value_of_another_kind_is_refused_with_its_place) {
+BOOST_AUTO_TEST_CASE(a_conversion_error_names_the_block_and_argument) {
   const Resource r =
       Resource("a", "b").set("e", var("x")).set("big", number("1e400")).set("h", 1.5);
   BOOST_TEST(refuses(
@@ -229,7 +229,7 @@ BOOST_AUTO_TEST_CASE(absent_values_have_defaults) {
   BOOST_TEST(refuses([&] { return r.get("s").value_or(1); }, {"expected a number"}));
 }
 
-BOOST_AUTO_TEST_CASE(anything_is_an_expression) {
+BOOST_AUTO_TEST_CASE(reads_any_value_as_an_expression) {
   const Resource r = Resource("a", "b")
                          .set("s", "a${b}")
                          .set("l", List{1, var("x"), {{"k", nullptr}}})
@@ -239,7 +239,7 @@ BOOST_AUTO_TEST_CASE(anything_is_an_expression) {
   BOOST_TEST(to_native(r.get("t").as_expr()) == R"("a${var.x}")");
 }
 
-BOOST_AUTO_TEST_CASE(the_position_decides_what_text_means) {
+BOOST_AUTO_TEST_CASE(the_position_decides_how_a_string_is_read) {
   const Document doc = loaded(R"j({
     "variable": {"v": {"type": "list(string)", "default": "${x}", "sensitive": "true",
                        "description": "a"}},
@@ -262,7 +262,7 @@ BOOST_AUTO_TEST_CASE(the_position_decides_what_text_means) {
   BOOST_TEST(to_native(r.block("lifecycle").get("ignore_changes")[0].as_expr()) == "tags");
 }
 
-BOOST_AUTO_TEST_CASE(values_become_owned_and_json) {
+BOOST_AUTO_TEST_CASE(converts_values_to_owned_copies_and_json) {
   const BlockView web = sample().at("aws_instance.web");
   const Value tags = web.get("tags").to_value();
   BOOST_TEST((tags == Value{{"Name", tmpl("web-{}", var("env"))}, {"Plain", "x"}}));
@@ -296,14 +296,14 @@ BOOST_AUTO_TEST_CASE(nested_blocks_are_the_same_built_and_loaded) {
   BOOST_TEST(web.blocks("parts").size() == 1U);
   BOOST_TEST(web.block("parts").arguments().size() == 2U);
   BOOST_TEST((web.block("one").copy<Body>() == Body{{"x", 1}}));
-  // Only where a provider decides may an argument be a block.
+  // An argument can be a block only in a body defined by a provider.
   BOOST_TEST(loaded(R"({"module": {"m": {"source": "./m", "x": {"y": 1}}}})")
                  .at("module.m")
                  .blocks("x")
                  .empty());
 }
 
-BOOST_AUTO_TEST_CASE(copies_are_blocks_of_a_class) {
+BOOST_AUTO_TEST_CASE(copies_a_block_into_its_class) {
   auto web = sample().at("aws_instance.web").copy<Resource>();
   BOOST_TEST((sample().at("aws_instance.web").copy<Block>() == web));
   web.block("ebs_block_device", {{"size", 3}}).set("ami", "x");
@@ -313,7 +313,7 @@ BOOST_AUTO_TEST_CASE(copies_are_blocks_of_a_class) {
                      {"one lifecycle block"}));
 }
 
-BOOST_AUTO_TEST_CASE(copies_keep_what_they_were) {
+BOOST_AUTO_TEST_CASE(a_copy_preserves_the_original_contents) {
   Document doc;
   for (const BlockView& block : sample().blocks()) doc.add(block.copy<Block>());
   Document expected = sample();
@@ -375,7 +375,7 @@ BOOST_AUTO_TEST_CASE(visitors_see_every_expression) {
              boost::test_tools::per_element());
 }
 
-BOOST_AUTO_TEST_CASE(references_name_both_ends_and_the_place) {
+BOOST_AUTO_TEST_CASE(references_report_source_target_and_path) {
   const auto refs = [](const Document& doc) {
     Texts out;
     for (const BlockReference& r : doc.references())

@@ -21,7 +21,7 @@ Document document(const Blocks&... blocks) {
   return out;
 }
 
-/// Whether two documents mean the same; `diff` must agree.
+/// Returns whether two documents are equal, and checks that `diff` agrees.
 bool same(const Document& a, const Document& b, const CompareOptions& options = {}) {
   const bool result = equal(a, b, options);
   BOOST_TEST(equal(b, a, options) == result);
@@ -31,7 +31,7 @@ bool same(const Document& a, const Document& b, const CompareOptions& options = 
   return result;
 }
 
-/// Adds a comment of any kind between the blocks of a document, as loaded ones may have.
+/// Adds a comment with any JSON value between the blocks, as the loader can.
 void add_comment(Document& document, const Value& value) {
   using namespace detail;
   Tape& tape = DocumentAccess::tape(document);
@@ -46,7 +46,7 @@ BOOST_AUTO_TEST_SUITE(compare)
 
 BOOST_AUTO_TEST_SUITE(order)
 
-BOOST_AUTO_TEST_CASE(of_blocks_and_arguments_means_nothing) {
+BOOST_AUTO_TEST_CASE(ignores_the_order_of_blocks_and_arguments) {
   const auto a = Resource("t", "a").set("x", 1).set("y", 2);
   BOOST_TEST(same(
       document(a, Output("o").value(1), Variable("v")),
@@ -60,14 +60,14 @@ BOOST_AUTO_TEST_CASE(of_blocks_and_arguments_means_nothing) {
                    document(Provider("p").alias("a"), Provider("p").alias("b").set("x", 1))));
 }
 
-BOOST_AUTO_TEST_CASE(of_blocks_without_labels_means_nothing) {
+BOOST_AUTO_TEST_CASE(ignores_the_order_of_unlabeled_blocks) {
   BOOST_TEST(same(document(Moved("t.a", "t.b"), Moved("t.c", "t.d")),
                   document(Moved("t.c", "t.d"), Moved(raw("t . a"), expr("t.b")))));
   BOOST_TEST(!same(document(Moved("t.a", "t.b"), Moved("t.c", "t.d")),
                    document(Moved("t.a", "t.d"), Moved("t.c", "t.b"))));
   BOOST_TEST(same(document(Import("t.a").id("1"), Import("t.b").id("2")),
                   document(Import("t.b").id("2"), Import("t.a").id("1"))));
-  // Several of one address.
+  // Several blocks with the same address.
   const auto import = [](std::string_view id) {
     return Import(expr("t.a[each.key]")).for_each(List{id}).id(id);
   };
@@ -80,7 +80,7 @@ BOOST_AUTO_TEST_CASE(of_blocks_without_labels_means_nothing) {
            document(Block("gizmo", {}, {{"n", number("2.0")}}), Block("gizmo", {}, {{"n", 1}}))));
 }
 
-BOOST_AUTO_TEST_CASE(of_runs_counts) {
+BOOST_AUTO_TEST_CASE(respects_the_order_of_runs) {
   const auto runs = [&](std::initializer_list<std::string_view> names) {
     TestFile out;
     for (const std::string_view name : names) out.add(Run(name));
@@ -95,7 +95,7 @@ BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE(bodies_that_merge)
 
-BOOST_AUTO_TEST_CASE(are_those_of_locals) {
+BOOST_AUTO_TEST_CASE(combines_locals_blocks) {
   BOOST_TEST(same(document(Locals({{"a", 1}, {"b", 2}})),
                   document(Locals({{"b", 2}}), Output("o"), Locals({{"a", 1}}))) == false);
   BOOST_TEST(same(document(Locals({{"a", 1}, {"b", 2}})),
@@ -107,7 +107,7 @@ BOOST_AUTO_TEST_CASE(are_those_of_locals) {
   BOOST_TEST(same(document(Locals().comment("c")), document(), {.comments = false}));
 }
 
-BOOST_AUTO_TEST_CASE(are_those_of_terraform) {
+BOOST_AUTO_TEST_CASE(combines_terraform_blocks) {
   const auto provider =
       Terraform().required_provider("p", {.source = "a/p", .version = ">= 1, < 2"});
   const auto version = Terraform().required_version(">= 1.5");
@@ -127,7 +127,7 @@ BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE(comments)
 
-BOOST_AUTO_TEST_CASE(are_lines_in_order_wherever_they_stand) {
+BOOST_AUTO_TEST_CASE(compares_comment_lines_regardless_of_position) {
   const auto with = [](auto... lines) {
     auto block = Resource("t", "a");
     (block.comment(lines), ...);
@@ -141,7 +141,7 @@ BOOST_AUTO_TEST_CASE(are_lines_in_order_wherever_they_stand) {
   BOOST_TEST(same(with("a"), with("b"), {.comments = false}));
 }
 
-BOOST_AUTO_TEST_CASE(of_the_file_may_stand_between_blocks) {
+BOOST_AUTO_TEST_CASE(compares_file_comments_between_blocks) {
   Document before = document(Output("o"));
   before.comment("a").comment("b");
   Document between = document();
@@ -155,7 +155,7 @@ BOOST_AUTO_TEST_CASE(of_the_file_may_stand_between_blocks) {
   BOOST_TEST(same(before, document(Output("o")), {.comments = false}));
 }
 
-BOOST_AUTO_TEST_CASE(may_hold_any_value) {
+BOOST_AUTO_TEST_CASE(compares_comments_with_any_json_value) {
   const auto with = [](const Value& value) {
     Document out;
     add_comment(out, value);
@@ -172,7 +172,7 @@ BOOST_AUTO_TEST_CASE(may_hold_any_value) {
 
 BOOST_AUTO_TEST_SUITE_END()
 
-BOOST_AUTO_TEST_CASE(readings_are_those_of_the_grammar) {
+BOOST_AUTO_TEST_CASE(reads_each_argument_as_the_grammar_specifies) {
   BOOST_TEST(
       same(document(Variable("v").set("type", raw("list( string )")).set("sensitive", "true")),
            document(Variable("v").type(types::list(types::string)).sensitive(true))));
@@ -186,12 +186,12 @@ BOOST_AUTO_TEST_CASE(readings_are_those_of_the_grammar) {
                   document(Output("o").value(number("1.0")).set("description", 1))));
 }
 
-/// A body whose member `rule` is loaded from this JSON, and may be blocks or a value.
+/// Loads a body whose member `rule` has this JSON, which could be blocks or a value.
 Document with_rule(const std::string& json) {
   return *load(R"({"ephemeral":{"aws_x":{"b":{"rule":)" + json + "}}}}");
 }
 
-BOOST_AUTO_TEST_CASE(keys_that_mean_the_same_name_may_stand_in_any_order) {
+BOOST_AUTO_TEST_CASE(ignores_the_order_of_equivalent_keys) {
   // Terraform drops U+FEFF at the start of a template.
   BOOST_TEST(same(with_rule("{\"\\uFEFF\":{\"n\":{}},\"\":{\"v\":{}}}"),
                   with_rule("{\"\":{\"v\":{}},\"\\uFEFF\":{\"n\":{}}}")));
@@ -202,7 +202,7 @@ BOOST_AUTO_TEST_CASE(keys_that_mean_the_same_name_may_stand_in_any_order) {
   BOOST_TEST(same(with_rule(R"({"${\"x\"}":1})"), with_rule(R"({"x":1})")));
 }
 
-BOOST_AUTO_TEST_CASE(where_things_were_made_does_not_count) {
+BOOST_AUTO_TEST_CASE(ignores_source_locations) {
   const auto a = Resource("t", "a").block("b", {{"n", 1}});
   const auto b = Resource("t", "a").block("b", {{"n", 1}});
   BOOST_TEST((a == b));
@@ -213,7 +213,7 @@ BOOST_AUTO_TEST_CASE(where_things_were_made_does_not_count) {
   BOOST_TEST(equal(Value(1), Literal(1)));
 }
 
-BOOST_AUTO_TEST_CASE(many_blocks_and_arguments_in_another_order_take_no_quadratic_time) {
+BOOST_AUTO_TEST_CASE(compares_reordered_documents_in_subquadratic_time) {
   constexpr int count = 50'000;
   Document forth;
   Document back;

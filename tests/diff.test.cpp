@@ -29,7 +29,7 @@ Resource resource() { return {"t", "x"}; }
 
 BOOST_AUTO_TEST_SUITE(diff_test)
 
-BOOST_AUTO_TEST_CASE(reads_like_this) {
+BOOST_AUTO_TEST_CASE(prints_a_readable_report) {
   const auto before = document(Resource("aws_instance", "web")
                                    .set("instance_type", "t3.micro")
                                    .set("tags", {{"Name", "web"}, {"Old", var("x")}}),
@@ -62,7 +62,7 @@ BOOST_AUTO_TEST_CASE(is_a_list_of_changes) {
   BOOST_TEST(count == 3U);
 }
 
-BOOST_AUTO_TEST_CASE(of_equal_documents_is_empty) {
+BOOST_AUTO_TEST_CASE(is_empty_for_equal_documents) {
   const auto a = document(Output("o").value(1));
   BOOST_TEST(diff(a, a) == no_changes);
   BOOST_TEST(diff(a, a).empty());
@@ -73,7 +73,7 @@ BOOST_AUTO_TEST_CASE(of_equal_documents_is_empty) {
   BOOST_TEST(out.str() == "- output.o\nno changes");
 }
 
-BOOST_AUTO_TEST_CASE(names_places_within_values) {
+BOOST_AUTO_TEST_CASE(reports_paths_within_values) {
   BOOST_TEST(lines(resource().set("a", {{"b", List{1, {{"c", 2}}}}}),
                    resource().set("a", {{"b", List{1, {{"c", 3}}}}})) ==
              "~ t.x\n"
@@ -95,7 +95,7 @@ BOOST_AUTO_TEST_CASE(names_places_within_values) {
              "    - a: null\n");
 }
 
-BOOST_AUTO_TEST_CASE(of_lists_leaves_out_what_is_alike_at_both_ends) {
+BOOST_AUTO_TEST_CASE(skips_the_common_prefix_and_suffix_of_lists) {
   BOOST_TEST(lines(resource().set("a", List{1, 2, 3, 4}), resource().set("a", List{1, 9, 4})) ==
              "~ t.x\n"
              "    ~ a[1]: 2 -> 9\n"
@@ -114,7 +114,7 @@ BOOST_AUTO_TEST_CASE(of_lists_leaves_out_what_is_alike_at_both_ends) {
              "    + a[2]: 1\n");
 }
 
-BOOST_AUTO_TEST_CASE(of_sets_shows_both) {
+BOOST_AUTO_TEST_CASE(shows_both_versions_of_a_set) {
   BOOST_TEST(lines(resource().block(Lifecycle().ignore_changes({"a", "b"})),
                    resource().block(Lifecycle().ignore_changes({"c", "a"}))) ==
              "~ t.x\n"
@@ -124,7 +124,7 @@ BOOST_AUTO_TEST_CASE(of_sets_shows_both) {
              "    - depends_on: [\"var.a\"]\n");
 }
 
-BOOST_AUTO_TEST_CASE(of_nested_blocks_names_them_by_number) {
+BOOST_AUTO_TEST_CASE(identifies_nested_blocks_by_index) {
   const auto two = [](int last) {
     return resource().block("b", {{"n", 1}}).block("b", {{"n", last}});
   };
@@ -150,7 +150,7 @@ BOOST_AUTO_TEST_CASE(of_nested_blocks_names_them_by_number) {
              "    + b: \"x\"\n");
 }
 
-BOOST_AUTO_TEST_CASE(of_labelled_and_generated_blocks_names_these) {
+BOOST_AUTO_TEST_CASE(identifies_labeled_and_dynamic_blocks_by_name) {
   BOOST_TEST(lines(resource().block("b", {"l"}, {{"n", 1}}).block("b", {"m"}, {}),
                    resource().block("b", {"m n"}, {}).block("b", {"l"}, {{"n", 2}})) ==
              "~ t.x\n"
@@ -178,7 +178,7 @@ BOOST_AUTO_TEST_CASE(of_labelled_and_generated_blocks_names_these) {
              "    ~ provisioner.command: \"a\" -> \"b\"\n");
 }
 
-BOOST_AUTO_TEST_CASE(of_comments_shows_their_lines) {
+BOOST_AUTO_TEST_CASE(shows_the_lines_of_changed_comments) {
   BOOST_TEST(lines(resource().comment("a"), resource().comment("a\nb")) ==
              "~ t.x\n"
              "    ~ //: \"a\" -> [\"a\",\"b\"]\n");
@@ -192,7 +192,7 @@ BOOST_AUTO_TEST_CASE(of_comments_shows_their_lines) {
              no_changes);
 }
 
-BOOST_AUTO_TEST_CASE(of_bodies_that_merge_goes_by_what_they_hold) {
+BOOST_AUTO_TEST_CASE(compares_merged_bodies_item_by_item) {
   BOOST_TEST(diff(document(Locals({{"a", 1}, {"b", {{"c", 1}}}, {"e", List{1}}})),
                   document(Locals({{"b", {{"c", 2}}}}), Locals({{"d", "x"}, {"e", List{2}}})))
                  .text() ==
@@ -231,7 +231,7 @@ BOOST_AUTO_TEST_CASE(pairs_blocks_without_labels) {
              "    ~ to: \"t.b\" -> \"t.c\"\n");
 }
 
-BOOST_AUTO_TEST_CASE(shows_another_order_of_runs) {
+BOOST_AUTO_TEST_CASE(reports_reordered_runs) {
   const auto runs = [](std::initializer_list<std::string_view> names) {
     TestFile out;
     for (const std::string_view name : names) out.add(Run(name));

@@ -25,7 +25,7 @@ using namespace tfpp;
 using namespace tfpp_test;
 using tfpp::detail::DocumentAccess;
 
-/// Compares documents by what is written and by what is found.
+/// Compares documents by their output and by the results of lookups.
 boost::test_tools::assertion_result same_document(const Document& a, const Document& b) {
   boost::test_tools::assertion_result result(true);
   const auto differ = [&](const std::string& x, const std::string& y) {
@@ -66,8 +66,7 @@ Document renamed(Document document, std::string_view from, std::string_view to,
   return document;
 }
 
-/// Gives every entry of a document a number, as if it had been loaded, and a comment between
-/// blocks.
+/// Simulates loading: gives every entry an origin and adds a comment between the blocks.
 Document loaded_with_origins() {
   Document out;
   detail::Tape& tape = DocumentAccess::tape(out);
@@ -104,7 +103,7 @@ std::vector<std::uint32_t> origins(const Document& document) {
 
 BOOST_AUTO_TEST_SUITE(edit)
 
-BOOST_AUTO_TEST_CASE(an_edited_block_keeps_its_place_and_its_comments) {
+BOOST_AUTO_TEST_CASE(an_edited_block_keeps_its_position_and_comments) {
   Document doc = document_of(Variable("v"), Resource("t", "a").comment("why").set("x", 1),
                              Resource("t", "b"), Output("o").value(1));
   const auto where = doc.at("t.a").where().line();
@@ -196,7 +195,7 @@ BOOST_AUTO_TEST_CASE(an_exception_changes_nothing) {
   BOOST_TEST(same_document(doc, before));
 }
 
-BOOST_AUTO_TEST_CASE(what_a_module_declares_once_stays_so) {
+BOOST_AUTO_TEST_CASE(edits_keep_declarations_unique) {
   Document doc = document_of(Provider("aws"), Provider("aws").alias("a"), Locals({{"x", 1}}),
                              Locals({{"y", 1}}), Terraform().backend("s3", {}), Terraform());
   const Document before = doc;
@@ -210,7 +209,7 @@ BOOST_AUTO_TEST_CASE(what_a_module_declares_once_stays_so) {
               {"locals value \"x\" is declared twice"}));
   BOOST_TEST(same_document(doc, before));
   BOOST_TEST(doc.find("provider.aws.a").exists());
-  // Names that are given up can be taken.
+  // A released name can be reused.
   doc.edit<Locals>("local.x", [](Locals& l) {
     l.erase("x");
     l.set("z", 1);
@@ -238,7 +237,7 @@ BOOST_AUTO_TEST_CASE(blocks_are_erased) {
   BOOST_TEST(text_of(doc) == R"({"variable":{"v":{}},"locals":{"x":1}})");
 }
 
-BOOST_AUTO_TEST_CASE(comments_between_blocks_and_origins_stay) {
+BOOST_AUTO_TEST_CASE(edits_preserve_origins_and_comments_between_blocks) {
   Document doc = loaded_with_origins();
   const std::string before = text_of(doc);
   doc.edit<Resource>("t.x", [](Resource& r) { r.set("v", 1); });
@@ -318,7 +317,7 @@ BOOST_AUTO_TEST_CASE(renaming_leaves_other_text_as_it_is) {
              R"("b":{"value":"${ 1+  2 }"},"c":{"value":"${var.v"}}})");
 }
 
-BOOST_AUTO_TEST_CASE(renaming_does_not_touch_what_shadows_the_name) {
+BOOST_AUTO_TEST_CASE(renaming_skips_shadowed_names) {
   const Document doc = document_of(
       Resource("item", "value").set("x", expr("[for item in item.value : item.value]")),
       Resource("t", "a").dynamic(
@@ -363,7 +362,7 @@ BOOST_AUTO_TEST_CASE(renaming_can_add_a_moved_block) {
              R"({"from":"t.a","to":"t.b"}]})");
 }
 
-BOOST_AUTO_TEST_CASE(what_cannot_be_renamed_is_refused) {
+BOOST_AUTO_TEST_CASE(rejects_invalid_renames) {
   const Document doc =
       document_of(Resource("t", "a"), Resource("t", "b"), Provider("p"), Provider("p").alias("q"),
                   Variable("v"), Terraform(), Data("t", "c"),
@@ -387,7 +386,7 @@ BOOST_AUTO_TEST_CASE(what_cannot_be_renamed_is_refused) {
   BOOST_TEST(text_of(renamed(doc, "t.a", "t.a")) == text_of(doc));
 }
 
-/// A document as a list of blocks, changed in the plainest way.
+/// A naive reference model that stores a document as a list of blocks.
 class Model {
  public:
   void add(const Block& block) { blocks_.push_back(block); }
@@ -405,7 +404,7 @@ class Model {
   std::vector<Block> blocks_{};
 };
 
-BOOST_AUTO_TEST_CASE(random_edits_give_the_document_that_was_built_so, *tfpp_test::random_test()) {
+BOOST_AUTO_TEST_CASE(random_edits_match_a_document_built_from_scratch, *tfpp_test::random_test()) {
   for (std::uint32_t stream = 0; stream < 40 * tfpp_test::test_rounds(); ++stream) {
     tfpp_test::Random random(stream);
     const auto below = [&](std::size_t n) { return random.between<std::size_t>(0, n - 1); };
@@ -472,7 +471,7 @@ BOOST_AUTO_TEST_CASE(random_edits_give_the_document_that_was_built_so, *tfpp_tes
   }
 }
 
-/// Edits `count` blocks of as many, one after the other.
+/// Builds `count` blocks and edits each of them in turn.
 void edit_all(int count) {
   Document doc;
   for (int i = 0; i < count; ++i)
@@ -485,7 +484,7 @@ void edit_all(int count) {
   }
   BOOST_TEST(doc.size() == static_cast<std::size_t>(2 * count));
   BOOST_TEST(doc.local("m" + std::to_string(count - 1)).as_int() == count - 1);
-  // What is gone does not pile up.
+  // Replaced blocks must not accumulate on the tape.
   std::size_t live = 0;
   for (const BlockView& block : doc.blocks())
     live += static_cast<std::size_t>(detail::after_item(block.node()) - block.node());
@@ -498,7 +497,7 @@ BOOST_AUTO_TEST_CASE(editing_all_blocks_takes_linear_time) {
 
 BOOST_AUTO_TEST_SUITE(keys)
 
-BOOST_AUTO_TEST_CASE(are_written_once_where_a_block_joins_a_loaded_argument) {
+BOOST_AUTO_TEST_CASE(writes_one_key_when_a_block_joins_a_loaded_argument) {
   Document document = *load(R"({"resource":{"t":{"a":{"disk":[{"n":1}],"x":{"n":1}}}}})");
   document.edit<Resource>("t.a", [](Resource& r) {
     r.block("disk", {{"n", 2}}).block("x", [](Body& b) { b.set("n", 2); });
@@ -509,7 +508,7 @@ BOOST_AUTO_TEST_CASE(are_written_once_where_a_block_joins_a_loaded_argument) {
   BOOST_TEST(to_json(document, {.layout = Layout::as_loaded}) == expected);
 }
 
-BOOST_AUTO_TEST_CASE(are_written_once_for_comments) {
+BOOST_AUTO_TEST_CASE(writes_one_key_for_all_comments) {
   Document document =
       *load(R"({"//":"a","locals":{"//":{"k":1},"x":1,"//":["b","c"]},"//":{"z":1},"output":{}})");
   BOOST_TEST(to_json(document, {.layout = Layout::compact}) ==

@@ -22,7 +22,7 @@ std::string required(const std::string& entries) {
 
 BOOST_AUTO_TEST_SUITE(implied_provider_requirements)
 
-BOOST_AUTO_TEST_CASE(come_from_types_arguments_and_functions) {
+BOOST_AUTO_TEST_CASE(finds_providers_in_types_arguments_and_functions) {
   const std::string aws = required(R"("aws":{"source":"hashicorp/aws"})");
   for (const std::string text :
        {R"({"resource":{"aws_vpc":{"a":{},"b":{}}}})", R"({"data":{"aws_vpc":{"a":{}}}})",
@@ -35,7 +35,7 @@ BOOST_AUTO_TEST_CASE(come_from_types_arguments_and_functions) {
     BOOST_TEST(implied(text) == aws, text);
 }
 
-BOOST_AUTO_TEST_CASE(are_only_those_that_are_missing) {
+BOOST_AUTO_TEST_CASE(omits_providers_that_are_already_required) {
   BOOST_TEST(implied(R"({"resource":{"terraform_data":{"a":{}}}})") == required(""));
   BOOST_TEST(implied(R"({"terraform":{"required_providers":{"aws":"~> 5.0"}},
                          "resource":{"random_id":{"a":{}},"aws_vpc":{"a":{}}}})") ==

@@ -28,7 +28,7 @@ Document document_of(const Blocks&... blocks) {
   return document;
 }
 
-/// The base with the override applied, and what was refused.
+/// The overridden document and the reported problems.
 struct Overridden {
   std::string text{};
   Texts problems{};
@@ -62,7 +62,7 @@ BOOST_AUTO_TEST_CASE(blocks_of_another_document_are_added_in_order) {
   BOOST_TEST(merge(empty, Document()).empty());
 }
 
-BOOST_AUTO_TEST_CASE(what_is_declared_twice_is_reported_and_not_added) {
+BOOST_AUTO_TEST_CASE(reports_and_skips_duplicate_declarations) {
   Document all = document_of(Variable("a"), Provider("p").alias("q"));
   const Document more =
       document_of(Variable("a"), Variable("b"), Provider("p").alias("q").set("x", 1));
@@ -77,7 +77,7 @@ BOOST_AUTO_TEST_CASE(what_is_declared_twice_is_reported_and_not_added) {
   BOOST_TEST(text_of(all) == R"({"variable":{"a":{},"b":{}},"provider":{"p":{"alias":"q"}}})");
 }
 
-BOOST_AUTO_TEST_CASE(locals_and_settings_lose_only_what_is_there) {
+BOOST_AUTO_TEST_CASE(skips_only_the_conflicting_locals_and_settings) {
   Document all = document_of(Locals({{"x", 1}}), Terraform().backend("s3", {{"bucket", "b"}}));
   std::vector<MergeConflict> conflicts = merge(
       all, document_of(Locals({{"x", 1}, {"y", 2}}),
@@ -135,7 +135,7 @@ BOOST_AUTO_TEST_CASE(nested_blocks_replace_all_of_their_type) {
                                   Dynamic("disk").for_each(var("e")).content({}))))
                  .text == R"({"resource":{"t":{"a":{"few":{"x":1},"dynamic":{"disk":)"
                           R"({"for_each":"${var.e}","content":{}}}}}}})");
-  // The same where the override was loaded.
+  // A loaded override behaves the same way.
   BOOST_TEST(overridden(base, loaded(R"({"resource":{"t":{"a":{"disk":[{"size":3}]}}}})")).text ==
              R"({"resource":{"t":{"a":{"few":{"x":1},"disk":[{"size":3}]}}}})");
   for (const std::string_view none : {"[]", "null"}) {
@@ -144,7 +144,7 @@ BOOST_AUTO_TEST_CASE(nested_blocks_replace_all_of_their_type) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(blocks_replace_what_a_loaded_base_holds_as_an_argument) {
+BOOST_AUTO_TEST_CASE(blocks_replace_blocks_loaded_as_an_argument) {
   const Document base = loaded(R"({"resource":{"t":{"a":{"disk":[{"size":1}],"x":1}}}})");
   BOOST_TEST(overridden(base, document_of(Resource("t", "a").block("disk", {{"size", 3}}))).text ==
              R"({"resource":{"t":{"a":{"x":1,"disk":{"size":3}}}}})");
@@ -193,7 +193,7 @@ BOOST_AUTO_TEST_CASE(provisioners_and_connections_replace_as_a_whole) {
                    R"({"local-exec":{"command":"d"}}],"connection":{"host":"i"}}}}})");
 }
 
-BOOST_AUTO_TEST_CASE(escaped_arguments_are_those_of_the_body) {
+BOOST_AUTO_TEST_CASE(treats_escaped_arguments_as_part_of_the_body) {
   BOOST_TEST(overridden(R"({"resource":{"t":{"a":{"x":1,"_":{"y":2,"count":3}}}}})",
                         R"({"resource":{"t":{"a":{"y":5,"_":{"x":6,"provider":7}}}}})")
                  .text == R"({"resource":{"t":{"a":{"x":6,"_":{"y":5,"count":3,"provider":7}}}}})");
@@ -232,7 +232,7 @@ BOOST_AUTO_TEST_CASE(settings_are_overridden_piece_by_piece) {
                           R"({"required_version":"> 1"}]})");
 }
 
-BOOST_AUTO_TEST_CASE(what_terraform_refuses_is_reported_and_the_rest_applied) {
+BOOST_AUTO_TEST_CASE(reports_invalid_overrides_and_applies_the_rest) {
   const auto out = overridden(
       R"({"resource":{"t":{"a":{"x":1}}},"output":{"o":{"value":1}},"variable":{"v":{}},
           "terraform":{"backend":{"s3":{}}}})",
@@ -258,7 +258,7 @@ BOOST_AUTO_TEST_CASE(what_terraform_refuses_is_reported_and_the_rest_applied) {
                              "moved.t.a: Cannot override 'moved' blocks",
                              "check.k: Can't override check blocks",
                              "import.t.a: Cannot override 'import' blocks",
-                             "backend.gcs: Duplicate backend configuration"}),
+                             "terraform: Duplicate backend configuration"}),
       boost::test_tools::per_element());
 }
 

@@ -19,7 +19,7 @@ using namespace tfpp_test;
 
 BOOST_AUTO_TEST_SUITE(rewriting)
 
-BOOST_AUTO_TEST_CASE(what_was_not_changed_is_the_text) {
+BOOST_AUTO_TEST_CASE(reproduces_an_unchanged_document_exactly) {
   for (
       const std::string text : {
           R"({})",
@@ -36,7 +36,7 @@ BOOST_AUTO_TEST_CASE(what_was_not_changed_is_the_text) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(a_built_document_is_written_as_by_default) {
+BOOST_AUTO_TEST_CASE(a_built_document_uses_the_default_layout) {
   Document document;
   document.add(Locals().set("a", 1));
   BOOST_TEST(to_json(document, as_loaded) == to_json(document));
@@ -61,7 +61,7 @@ BOOST_AUTO_TEST_CASE(all_ways_of_writing_keep_the_text) {
   BOOST_TEST(file->save(path));
 }
 
-BOOST_AUTO_TEST_CASE(text_that_is_no_json_is_refused) {
+BOOST_AUTO_TEST_CASE(rejects_invalid_json) {
   const Loaded loaded = load("{\"locals\": {\"a\": 1,}}", {.name = "main.tf.json"});
   BOOST_TEST(refuses([&] { return to_json(*loaded, as_loaded); },
                      {"main.tf.json", "as it was loaded", "Trailing comma"}));
@@ -71,7 +71,7 @@ BOOST_AUTO_TEST_CASE(text_that_is_no_json_is_refused) {
   BOOST_TEST(refuses([&] { return to_json(*load(deep), as_loaded); }, {"too deep"}));
 }
 
-BOOST_AUTO_TEST_CASE(text_that_terraform_refuses_is_kept_all_the_same) {
+BOOST_AUTO_TEST_CASE(preserves_text_that_terraform_rejects) {
   const std::string text = R"({ "locas": {"a": 1}, "resource": {"x": {"y": 1, "z": {} } } })";
   BOOST_TEST(to_json(*load(text), as_loaded) == text);
   BOOST_TEST(kept(text, R"({"locas":{"a":2},"resource":{"x":{"y":1,"z":{}}}})") ==
@@ -104,7 +104,7 @@ BOOST_AUTO_TEST_CASE(values_of_other_kinds_are_laid_out_like_the_rest) {
   expect_kept(R"({ "locals": { "a": [ 1, 2 ] } })", R"([ 1, 2 ])", R"({ "b": [ 1, 2 ], "c": {} })");
 }
 
-BOOST_AUTO_TEST_CASE(members_and_elements_come_and_go) {
+BOOST_AUTO_TEST_CASE(adds_and_removes_members_and_elements) {
   expect_kept(instance, R"("Name": "web", )", "");
   expect_kept(instance, R"(, "Env": "dev")", "");
   expect_kept(instance, R"("Name": "web")", R"("Name": "web", "Owner": "me")");
@@ -128,7 +128,7 @@ BOOST_AUTO_TEST_CASE(members_and_elements_come_and_go) {
                 })");
 }
 
-BOOST_AUTO_TEST_CASE(arguments_come_and_go) {
+BOOST_AUTO_TEST_CASE(adds_and_removes_arguments) {
   expect_kept(instance, R"(                "count": 1.50,
 )",
               "");
@@ -179,20 +179,20 @@ BOOST_AUTO_TEST_CASE(an_empty_body_is_filled_and_emptied) {
   BOOST_TEST(kept("[\n]", "{\"locals\":{\"a\":1}}") == "{\n  \"locals\": {\n    \"a\": 1\n  }\n}");
 }
 
-BOOST_AUTO_TEST_CASE(line_ends_and_tabs_stay) {
+BOOST_AUTO_TEST_CASE(preserves_line_endings_and_tabs) {
   const std::string text = "{\r\n\t\"locals\": {\r\n\t\t\"a\": 1\r\n\t}\r\n}\r\n";
   expect_kept(text, "1\r\n",
               "1,\r\n\t\t\"b\": {\r\n\t\t\t\"c\": [\r\n\t\t\t\t2\r\n\t\t\t]\r\n\t\t}\r\n");
   expect_kept(text, "1", "2");
 }
 
-BOOST_AUTO_TEST_CASE(commas_before_lines_stay) {
+BOOST_AUTO_TEST_CASE(preserves_leading_commas) {
   const std::string text = "{ \"locals\":\n  { \"a\": 1\n  , \"b\": 2\n  }\n}\n";
   expect_kept(text, "  , \"b\": 2\n", "  , \"b\": 2\n  , \"c\": 3\n");
   expect_kept(text, "\n  , \"b\": 2", "");
 }
 
-BOOST_AUTO_TEST_CASE(comments_of_any_kind_stay) {
+BOOST_AUTO_TEST_CASE(preserves_comments_of_any_kind) {
   const std::string text = R"({
   "//": ["a", "b"],
   "//": {"license": [1, 2]},
@@ -216,13 +216,13 @@ BOOST_AUTO_TEST_CASE(comments_of_any_kind_stay) {
              "],\n    \"a\": 1\n  }\n}");
 }
 
-BOOST_AUTO_TEST_CASE(names_in_other_spellings_are_found) {
+BOOST_AUTO_TEST_CASE(matches_names_with_different_spellings) {
   const std::string text = R"({"l\u006fcals": {"\u0061": 1, "\/\/": 2}, "\u002f/": "x"})";
   expect_kept(text, "\": 1", "\": 3");
   expect_kept(text, "\"x\"", "\"y\"");
 }
 
-BOOST_AUTO_TEST_CASE(values_of_variables_stay) {
+BOOST_AUTO_TEST_CASE(preserves_variable_values) {
   const LoadOptions tfvars{.name = "terraform.tfvars.json"};
   const std::string text = "{\n  \"//\": \"a\",\n  \"x\": {\"b\": 1},\n  \"y\": [1]\n}\n";
   BOOST_TEST(to_json(*load(text, tfvars), as_loaded) == text);
@@ -233,7 +233,7 @@ BOOST_AUTO_TEST_CASE(values_of_variables_stay) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(what_is_read_by_version_is_written_for_that_version) {
+BOOST_AUTO_TEST_CASE(writes_version_dependent_strings_for_the_target) {
   const std::string text = R"({"module": {"m": {"source": "./m"}}})";
   const LoadOptions options{.target = Target{grammar::Product::terraform, {1, 5}}};
   const std::string after = R"({"module": {"m": {"source": "./${x}"}}})";

@@ -13,7 +13,7 @@ using namespace tfpp;
 
 Resource resource() { return {"t", "x"}; }
 
-/// Whether two resources mean the same; `diff` must agree.
+/// Returns whether two resources are equal, and checks that `diff` agrees.
 bool same(const Resource& a, const Resource& b) {
   const bool result = a == b;
   BOOST_TEST((b == a) == result);
@@ -29,7 +29,7 @@ BOOST_AUTO_TEST_SUITE(body_comparison)
 
 BOOST_AUTO_TEST_SUITE(of_blocks_and_the_values_they_come_back_as)
 
-BOOST_AUTO_TEST_CASE(sees_one_block_as_an_object_or_a_list_of_it) {
+BOOST_AUTO_TEST_CASE(a_block_equals_an_object_or_a_list_of_one_object) {
   const auto built = resource().block("b", {{"n", 1}, {"t", var("x")}});
   BOOST_TEST(same(built, resource().set("b", {{"t", raw("${ var.x }")}, {"n", 1}})));
   BOOST_TEST(same(built, resource().set("b", List{{{"n", 1}, {"t", var("x")}}})));
@@ -41,11 +41,11 @@ BOOST_AUTO_TEST_CASE(sees_one_block_as_an_object_or_a_list_of_it) {
   BOOST_TEST(!same(built, resource().set("b", "text")));
   BOOST_TEST(!same(built, resource().set("b", List{List{1}})));
   BOOST_TEST(!same(built, resource()));
-  // Nobody knows that these are blocks.
+  // Neither side is known to be a block.
   BOOST_TEST(!same(resource().set("b", {{"n", 1}}), resource().set("b", List{{{"n", 1}}})));
 }
 
-BOOST_AUTO_TEST_CASE(sees_what_stands_in_the_place_of_generated_blocks) {
+BOOST_AUTO_TEST_CASE(compares_values_in_place_of_dynamic_blocks) {
   const auto odd = [](const std::string& value) {
     return *load(R"({"data":{"t":{"x":{"b":{"dynamic":[{"l":)" + value +
                  R"(}]},"dynamic":{"b":{"for_each":"${local.y}","content":{}}}}}}})");
@@ -61,7 +61,7 @@ BOOST_AUTO_TEST_CASE(sees_what_stands_in_the_place_of_generated_blocks) {
   BOOST_TEST(diff(odd("1"), odd("2")).text() == "~ data.t.x\n    ~ b[0].dynamic.l: 1 -> 2\n");
 }
 
-BOOST_AUTO_TEST_CASE(sees_several_blocks_as_a_list) {
+BOOST_AUTO_TEST_CASE(several_blocks_equal_a_list) {
   const auto built = resource().block("b", {{"a", 1}}).set("z", 1).block("b", {{"a", 2}});
   BOOST_TEST(same(built, resource().set("b", List{{{"a", 1}}, {{"a", 2}}}).set("z", 1)));
   BOOST_TEST(!same(built, resource().set("b", List{{{"a", 2}}, {{"a", 1}}}).set("z", 1)));
@@ -73,7 +73,7 @@ BOOST_AUTO_TEST_CASE(sees_several_blocks_as_a_list) {
                   resource().block("c", {{"d", 1}}).block("b", {{"a", 1}}).set("z", 1)));
 }
 
-BOOST_AUTO_TEST_CASE(sees_labels_as_keys) {
+BOOST_AUTO_TEST_CASE(labels_equal_object_keys) {
   const auto built = resource().block("b", {"l", "m"}, {{"n", 1}}).block("b", {"k", "m"}, {});
   BOOST_TEST(
       same(built, resource().set("b", {{"k", {{"m", Object{}}}}, {"l", {{"m", {{"n", 1}}}}}})));
@@ -89,7 +89,7 @@ BOOST_AUTO_TEST_CASE(sees_labels_as_keys) {
   BOOST_TEST(!same(twice, resource().set("b", {{"l", List{{{"n", 2}}, {{"n", 1}}}}})));
 }
 
-BOOST_AUTO_TEST_CASE(goes_on_inside) {
+BOOST_AUTO_TEST_CASE(recurses_into_nested_blocks) {
   const auto built = resource().block(
       "b", Body().block("c", {{"n", 1}}).block("c", {{"n", 2}}).block("d", {{"t", "x"}}));
   BOOST_TEST(
@@ -100,7 +100,7 @@ BOOST_AUTO_TEST_CASE(goes_on_inside) {
       built, resource().set("b", {{"d", {{"t", "y"}}}, {"c", List{{{"n", 1}}, {{"n", 2}}}}})));
 }
 
-BOOST_AUTO_TEST_CASE(sees_comments_as_members) {
+BOOST_AUTO_TEST_CASE(comments_equal_comment_members) {
   const auto built = resource().block("b", Body().comment("one\ntwo ${x}").set("n", 1));
   const auto with = [](const Value& comment) {
     return resource().set("b", {{"//", comment}, {"n", 1}});
@@ -115,11 +115,11 @@ BOOST_AUTO_TEST_CASE(sees_comments_as_members) {
   BOOST_TEST(equal(built, with("other"), quiet));
   BOOST_TEST(equal(built, resource().block("b", {{"n", 1}}), quiet));
   BOOST_TEST(!equal(built, resource().block("b", {{"n", 2}}), quiet));
-  // In what may be a map it is a key.
+  // In a value that may be a map, "//" is an ordinary key.
   BOOST_TEST(!equal(with("one"), with("other"), quiet));
 }
 
-BOOST_AUTO_TEST_CASE(goes_by_parts_where_a_name_is_used_for_both) {
+BOOST_AUTO_TEST_CASE(compares_part_by_part_if_a_name_is_both_argument_and_block) {
   const auto odd = resource().set("b", {{"n", 0}}).block("b", {{"n", 1}});
   BOOST_TEST(same(odd, odd));
   BOOST_TEST(same(odd, resource().block("b", {{"n", 0}}).block("b", {{"n", 1}})));
@@ -127,7 +127,7 @@ BOOST_AUTO_TEST_CASE(goes_by_parts_where_a_name_is_used_for_both) {
   BOOST_TEST(!same(odd, resource().block("b", {{"n", 1}})));
 }
 
-BOOST_AUTO_TEST_CASE(knows_other_bodies_of_providers) {
+BOOST_AUTO_TEST_CASE(handles_other_provider_defined_bodies) {
   const auto provider = [] { return Provider("p"); };
   BOOST_TEST((provider().block("features", {}) == provider().set("features", Object{})));
   const auto backend = [](const Body& body) { return Terraform().backend("s3", body); };
@@ -151,7 +151,7 @@ Object generated_value(int number) {
   return Object{{"for_each", raw("${ var.x }")}, {"content", {{"n", number}}}};
 }
 
-BOOST_AUTO_TEST_CASE(keeps_their_order_among_plain_ones) {
+BOOST_AUTO_TEST_CASE(respects_the_order_of_dynamic_and_static_blocks) {
   const auto mixed =
       resource().block("s", content(1)).dynamic(generated("s", 2)).block("s", content(3));
   BOOST_TEST(same(mixed, mixed));
@@ -165,7 +165,7 @@ BOOST_AUTO_TEST_CASE(keeps_their_order_among_plain_ones) {
            resource().dynamic(generated("s", 1)).block("s", content(2)).block("s", content(3))));
 }
 
-BOOST_AUTO_TEST_CASE(sees_them_as_the_member_dynamic) {
+BOOST_AUTO_TEST_CASE(dynamic_blocks_equal_the_dynamic_member) {
   const auto built =
       resource().block("b", Body().dynamic(generated("s", 1)).block("s", content(2)));
   BOOST_TEST(same(
@@ -179,7 +179,7 @@ BOOST_AUTO_TEST_CASE(sees_them_as_the_member_dynamic) {
       resource().set("b", {{"dynamic", {{"s", List{generated_value(1), generated_value(2)}}}}})));
 }
 
-BOOST_AUTO_TEST_CASE(sees_an_order_that_one_object_cannot_have) {
+BOOST_AUTO_TEST_CASE(detects_an_order_that_one_object_cannot_express) {
   const auto built = resource().block(
       "b", Body().block("s", content(1)).dynamic(generated("s", 2)).block("s", content(3)));
   const auto split = [](int first, int last) {
@@ -190,7 +190,7 @@ BOOST_AUTO_TEST_CASE(sees_an_order_that_one_object_cannot_have) {
   BOOST_TEST(!same(built, resource().set("b", split(3, 1))));
 }
 
-BOOST_AUTO_TEST_CASE(may_be_given_as_raw_values) {
+BOOST_AUTO_TEST_CASE(accepts_dynamic_blocks_as_raw_values) {
   const Value blocks = raw({{"s", List{generated_value(1), generated_value(2)}}});
   BOOST_TEST(same(resource().dynamic(generated("s", 1)).dynamic(generated("s", 2)),
                   resource().set("dynamic", blocks)));
@@ -199,7 +199,7 @@ BOOST_AUTO_TEST_CASE(may_be_given_as_raw_values) {
   BOOST_TEST(same(resource().set("dynamic", raw("odd")), resource().set("dynamic", raw("odd"))));
 }
 
-BOOST_AUTO_TEST_CASE(looks_into_nested_ones) {
+BOOST_AUTO_TEST_CASE(recurses_into_nested_dynamic_blocks) {
   const auto built = resource().dynamic(
       Dynamic("s").for_each(var("x")).iterator("i").content(Body().dynamic(generated("t", 1))));
   const Object inner{{"dynamic", {{"t", generated_value(1)}}}};
@@ -225,7 +225,7 @@ BOOST_AUTO_TEST_CASE(keeps_the_order_of_provisioners) {
   BOOST_TEST(!same(resource().block(first), resource().block(second)));
 }
 
-BOOST_AUTO_TEST_CASE(reads_arguments_as_the_row_says) {
+BOOST_AUTO_TEST_CASE(reads_nested_arguments_as_the_grammar_specifies) {
   const auto with = [](const Lifecycle& lifecycle) { return resource().block(lifecycle); };
   BOOST_TEST(same(with(Lifecycle().ignore_changes({"a", "b"})),
                   with(Lifecycle().ignore_changes({expr("b"), "a"}))));
@@ -242,7 +242,7 @@ BOOST_AUTO_TEST_CASE(reads_arguments_as_the_row_says) {
   BOOST_TEST(!same(trigger({"action.a.b", "action.c.d"}), trigger({"action.c.d", "action.a.b"})));
 }
 
-BOOST_AUTO_TEST_CASE(takes_raw_values_for_blocks) {
+BOOST_AUTO_TEST_CASE(reads_raw_values_as_blocks) {
   const auto built =
       resource().block(Lifecycle().ignore_changes({"a", "b"}).precondition(var("x"), "no"));
   BOOST_TEST(same(
@@ -258,7 +258,7 @@ BOOST_AUTO_TEST_CASE(takes_raw_values_for_blocks) {
                           raw(List{{{"local-exec", {{"command", "a"}, {"when", " destroy"}}}}}))));
 }
 
-BOOST_AUTO_TEST_CASE(null_is_not_absence) {
+BOOST_AUTO_TEST_CASE(null_differs_from_an_absent_argument) {
   BOOST_TEST(!same(resource().set("a", nullptr), resource()));
   BOOST_TEST(same(resource().set("a", nullptr), resource().set("a", raw("${null}"))));
   BOOST_TEST(!same(resource().set("a", nullptr), resource().set("b", nullptr)));
@@ -266,7 +266,7 @@ BOOST_AUTO_TEST_CASE(null_is_not_absence) {
 
 BOOST_AUTO_TEST_SUITE_END()
 
-BOOST_AUTO_TEST_CASE(goes_as_deep_as_blocks_may_be_nested) {
+BOOST_AUTO_TEST_CASE(compares_blocks_at_the_maximum_depth) {
   const auto nested = [](int innermost, int depth) {
     Body body{{"n", innermost}};
     for (int i = 1; i < depth; ++i) body = Body().block("b", body);

@@ -19,7 +19,7 @@ using grammar::Reading;
 
 const auto x = var("x");
 
-/// As a loader keeps it: the text of a template as it stood in the file.
+/// Returns a template as the loader stores it, with its original spelling.
 Expr loaded(std::string_view text) { return Expr::from_template(detail::text::ShortText(text)); }
 
 std::string meaning(const Value& value, Reading reading) {
@@ -28,7 +28,7 @@ std::string meaning(const Value& value, Reading reading) {
   return out;
 }
 
-/// Whether two values mean the same; all ways of finding out must agree.
+/// Returns whether two values are equal, and checks that all ways of comparing them agree.
 bool alike(const Value& a, const Value& b, Reading reading = Reading::expression) {
   detail::NoListener nobody;
   detail::ValueComparison<detail::NoListener> comparison(nobody);
@@ -43,7 +43,7 @@ BOOST_AUTO_TEST_SUITE(meaning_test)
 
 BOOST_AUTO_TEST_SUITE(of_templates)
 
-BOOST_AUTO_TEST_CASE(format_makes_no_difference) {
+BOOST_AUTO_TEST_CASE(ignores_the_formatting_of_expressions) {
   BOOST_TEST(alike(x, loaded("${var.x}")));
   BOOST_TEST(alike(x, loaded("${ var . x }")));
   BOOST_TEST(alike(x, raw("${  var.x /* why */ }")));
@@ -58,7 +58,7 @@ BOOST_AUTO_TEST_CASE(format_makes_no_difference) {
   BOOST_TEST(!alike(tmpl("a{}", x), tmpl("b{}", x)));
 }
 
-BOOST_AUTO_TEST_CASE(constant_parts_are_text) {
+BOOST_AUTO_TEST_CASE(constant_template_parts_equal_strings) {
   BOOST_TEST(alike("${a}", loaded("$${a}")));
   BOOST_TEST(alike("${a}", raw("$${a}")));
   BOOST_TEST(alike("%{a}", raw("%%{a}")));
@@ -72,7 +72,7 @@ BOOST_AUTO_TEST_CASE(constant_parts_are_text) {
   BOOST_TEST(!alike("$${a}", raw("$${a}")));
 }
 
-BOOST_AUTO_TEST_CASE(constants_need_not_be_calculated) {
+BOOST_AUTO_TEST_CASE(constant_expressions_equal_literals) {
   BOOST_TEST(alike(1, loaded("${1.0}")));
   BOOST_TEST(alike(-1, loaded("${-1}")));
   BOOST_TEST(alike(true, loaded("${ true }")));
@@ -84,14 +84,14 @@ BOOST_AUTO_TEST_CASE(constants_need_not_be_calculated) {
   BOOST_TEST(!alike(nullptr, ""));
 }
 
-BOOST_AUTO_TEST_CASE(what_does_not_parse_is_compared_as_it_stands) {
+BOOST_AUTO_TEST_CASE(compares_unparsable_text_verbatim) {
   BOOST_TEST(alike(raw("${"), raw("${")));
   BOOST_TEST(alike(raw("${a b}"), loaded("${a b}")));
   BOOST_TEST(!alike(raw("${a b}"), raw("${a  b}")));
   BOOST_TEST(!alike(raw("${"), "${"));
 }
 
-BOOST_AUTO_TEST_CASE(numbers_have_a_value) {
+BOOST_AUTO_TEST_CASE(compares_numbers_by_value) {
   BOOST_TEST(alike(1, number("1.0")));
   BOOST_TEST(alike(number("1e0"), number("10e-1")));
   BOOST_TEST(alike(number("-0"), 0));
@@ -100,7 +100,7 @@ BOOST_AUTO_TEST_CASE(numbers_have_a_value) {
   BOOST_TEST(!alike(number("1e1"), number("1e-1")));
 }
 
-BOOST_AUTO_TEST_CASE(objects_have_no_order_and_lists_have_one) {
+BOOST_AUTO_TEST_CASE(order_matters_in_lists_but_not_in_objects) {
   BOOST_TEST(alike({{"a", 1}, {"b", List{1, x}}},
                    {{"b", List{number("1.0"), loaded("${ var.x }")}}, {"a", 1}}));
   BOOST_TEST(!alike(List{1, 2}, List{2, 1}));
@@ -121,12 +121,12 @@ BOOST_AUTO_TEST_CASE(keys_are_templates_too) {
   BOOST_TEST(!alike({{x, 1}}, {{"var.x", 1}}));
 }
 
-BOOST_AUTO_TEST_CASE(generated_blocks_may_have_an_order) {
+BOOST_AUTO_TEST_CASE(order_matters_next_to_dynamic_blocks) {
   const Object before{{"dynamic", {{"s", {{"n", 1}}}}}, {"s", {{"n", 2}}}, {"t", 3}};
   const Object after{{"t", 3}, {"s", {{"n", 2}}}, {"dynamic", {{"s", {{"n", 1}}}}}};
   BOOST_TEST((before != after));
   BOOST_TEST((before == Object{{"t", 3}, {"dynamic", {{"s", {{"n", 1}}}}}, {"s", {{"n", 2}}}}));
-  // Nothing is generated beside what stands there.
+  // The generated type differs from the other members, so order is irrelevant.
   BOOST_TEST(
       (Object{{"dynamic", {{"s", 1}}}, {"t", 2}} == Object{{"t", 2}, {"dynamic", {{"s", 1}}}}));
 }
@@ -135,7 +135,7 @@ BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE(of_literals)
 
-BOOST_AUTO_TEST_CASE(is_what_they_say) {
+BOOST_AUTO_TEST_CASE(compares_literal_strings_verbatim) {
   constexpr Reading data = Reading::literal_data;
   BOOST_TEST(alike("${a}", raw("${a}"), data));
   BOOST_TEST(!alike("${a}", raw("$${a}"), data));
@@ -147,7 +147,7 @@ BOOST_AUTO_TEST_CASE(is_what_they_say) {
   BOOST_TEST(!alike("a", "A", Reading::literal_identifier));
 }
 
-BOOST_AUTO_TEST_CASE(strings_may_be_numbers) {
+BOOST_AUTO_TEST_CASE(converts_numbers_in_string_positions) {
   constexpr Reading text = Reading::literal_string;
   BOOST_TEST(alike("1", 1, text));
   BOOST_TEST(alike("1.5", number("1.50"), text));
@@ -164,7 +164,7 @@ BOOST_AUTO_TEST_CASE(strings_may_be_numbers) {
   BOOST_TEST(!alike(number("1e9999"), number("1e9998"), text));
 }
 
-BOOST_AUTO_TEST_CASE(truth_values_may_be_text) {
+BOOST_AUTO_TEST_CASE(converts_strings_in_bool_positions) {
   constexpr Reading truth = Reading::literal_bool;
   BOOST_TEST(alike(true, "true", truth));
   BOOST_TEST(alike("1", true, truth));
@@ -174,7 +174,7 @@ BOOST_AUTO_TEST_CASE(truth_values_may_be_text) {
   BOOST_TEST(!alike(false, nullptr, truth));
 }
 
-BOOST_AUTO_TEST_CASE(keywords_may_stand_in_blanks) {
+BOOST_AUTO_TEST_CASE(ignores_whitespace_around_keywords) {
   BOOST_TEST(alike("all", " all\n", Reading::keyword));
   BOOST_TEST(!alike("all", "ALL", Reading::keyword));
   BOOST_TEST(alike(List{"a", " b "}, List{"b", "a"}, Reading::keyword_list));
@@ -191,7 +191,7 @@ BOOST_AUTO_TEST_CASE(version_constraints_are_sets_of_comparisons) {
   BOOST_TEST(!alike(nullptr, "", version));
 }
 
-BOOST_AUTO_TEST_CASE(types_are_compared_as_such) {
+BOOST_AUTO_TEST_CASE(compares_type_constraints_structurally) {
   constexpr Reading type = Reading::type_expression;
   BOOST_TEST(alike("object({a=string,b=number})", "object({ b = number, a = string })", type));
   BOOST_TEST(alike("list", "list( any )", type));
@@ -205,7 +205,7 @@ BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE(of_references)
 
-BOOST_AUTO_TEST_CASE(is_that_of_native_syntax) {
+BOOST_AUTO_TEST_CASE(compares_references_as_native_syntax) {
   for (const Reading reading : {Reading::traversal, Reading::native_expression,
                                 Reading::provider_reference, Reading::all_or_relative_traversals}) {
     BOOST_TEST(alike("aws_vpc.main", expr("aws_vpc.main"), reading));
@@ -218,7 +218,7 @@ BOOST_AUTO_TEST_CASE(is_that_of_native_syntax) {
   BOOST_TEST(alike("a[each.key]", expr("a[ each.key ]"), Reading::native_expression));
 }
 
-BOOST_AUTO_TEST_CASE(in_lists_that_are_sets_has_no_order) {
+BOOST_AUTO_TEST_CASE(ignores_the_order_of_references_in_sets) {
   for (const Reading reading : {Reading::traversal_list, Reading::native_expression_list,
                                 Reading::all_or_relative_traversals}) {
     BOOST_TEST(alike(List{"a.b", expr("c.d")}, List{"c . d", "a.b"}, reading));
@@ -234,7 +234,7 @@ BOOST_AUTO_TEST_CASE(in_lists_that_are_sets_has_no_order) {
       forth.node(), back.node(), Reading::native_expression_list, true));
 }
 
-BOOST_AUTO_TEST_CASE(to_providers_may_be_keys) {
+BOOST_AUTO_TEST_CASE(compares_provider_references_in_keys) {
   constexpr Reading providers = Reading::provider_references;
   BOOST_TEST(alike({{"aws", "aws.west"}}, {{"aws", expr("aws.west")}}, providers));
   BOOST_TEST(
@@ -264,7 +264,7 @@ BOOST_AUTO_TEST_CASE(requirements_may_be_bare_versions) {
                   {{"configuration_aliases", List{expr("a.y"), "a . x"}}, {"source", "a/b"}}));
 }
 
-BOOST_AUTO_TEST_CASE(where_versions_differ_text_is_compared_by_its_letters) {
+BOOST_AUTO_TEST_CASE(compares_version_dependent_strings_verbatim) {
   const auto same = [](const Value& a, const Value& b, Reading reading) {
     detail::NoListener nobody;
     return detail::ValueComparison<detail::NoListener>(nobody).values(a.node(), b.node(), reading);

@@ -17,22 +17,22 @@ namespace compare_random_tests {
 using namespace tfpp;
 using namespace tfpp_test;
 
-/// Documents that say the same in other ways, or almost the same.
+/// Generates pairs of documents that are spelled differently but are equal or almost equal.
 class RandomDocuments {
  public:
   explicit RandomDocuments(Random& random) : random_(random) {}
 
-  /// What the two sides of a pair are made of.
+  /// The two sides of a pair.
   struct Pair {
     Document a{};
     Document b{};
-    /// Whether something means another thing in `b`.
+    /// Whether `b` differs in meaning.
     bool differs = false;
   };
 
   Pair pair() {
     differs_ = false;
-    // Few pairs differ in many places.
+    // Most pairs have few differences.
     mutations_ = random_.between(0, 3);
     Pair out;
     std::vector<Resource> a;
@@ -59,7 +59,7 @@ class RandomDocuments {
     std::shuffle(items.begin(), items.end(), std::mt19937(random_.between(0U, 1000U)));
   }
 
-  /// Bodies that merge, and positions that are no templates.
+  /// Adds bodies that merge and arguments that are not templates.
   void add_settings(Pair& out) {
     Locals all;
     Locals first;
@@ -92,7 +92,7 @@ class RandomDocuments {
     out.b.comment("one").comment(extra ? "three" : "two");
   }
 
-  /// Blocks without labels, references, generated blocks.
+  /// Adds unlabeled blocks, references and dynamic blocks.
   void add_changes(Pair& out) {
     std::vector<int> numbers;
     for (int i = random_.between(0, 5); i > 0; --i) numbers.push_back(i);
@@ -117,7 +117,7 @@ class RandomDocuments {
     shuffle(references);
     if (mutates()) references.emplace_back("t.more");
     b.set("depends_on", references);
-    // Each part on its own: a list of objects that follow each other.
+    // Split the body into a list of objects, one per part.
     for (int i = random_.between(0, 5); i > 0; --i) {
       const bool generates = random_.flip();
       const Object content{{"n", i}};

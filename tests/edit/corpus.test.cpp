@@ -39,7 +39,7 @@ int for_each_collected(const F& f) {
   return count;
 }
 
-/// As Terraform would read it, whatever version the text depends on.
+/// Writes a document even if some of its strings depend on the target version.
 std::string text_of(const Document& document) {
   WriteOptions options;
   options.target = Target{};
@@ -52,7 +52,7 @@ std::vector<std::uint32_t> origins(const Document& document) {
   return out;
 }
 
-/// Addresses that stand for one block.
+/// Returns the addresses that identify exactly one block.
 std::set<std::string> addresses(const Document& document) {
   std::set<std::string> out;
   for (const BlockView& block : document.blocks()) {
@@ -67,7 +67,7 @@ std::set<std::string> addresses(const Document& document) {
 
 BOOST_AUTO_TEST_SUITE(collected_edits, *needs_collected_configurations())
 
-BOOST_AUTO_TEST_CASE(edits_that_change_nothing_change_nothing) {
+BOOST_AUTO_TEST_CASE(empty_edits_leave_the_document_unchanged) {
   const int count = for_each_collected([](const std::string& name, const Document& before) {
     Document after = before;
     for (const std::string& address : addresses(before)) {
@@ -78,7 +78,7 @@ BOOST_AUTO_TEST_CASE(edits_that_change_nothing_change_nothing) {
       BOOST_TEST(text_of(after) == text_of(before));
       BOOST_TEST(origins(after) == origins(before), boost::test_tools::per_element());
     }
-    // Anew, with nothing left over.
+    // Force a rebuild, which compacts the tape.
     after.erase_if([](const BlockView&) { return false; });
     BOOST_TEST_CONTEXT(name) {
       BOOST_TEST(text_of(after) == text_of(before));
@@ -88,9 +88,9 @@ BOOST_AUTO_TEST_CASE(edits_that_change_nothing_change_nothing) {
   BOOST_TEST(count > 300);
 }
 
-BOOST_AUTO_TEST_CASE(renaming_there_and_back_changes_nothing) {
+BOOST_AUTO_TEST_CASE(renaming_and_renaming_back_restores_the_document) {
   for_each_collected([](const std::string& name, const Document& before) {
-    int left = 20;  // of each, since every renaming looks at the whole
+    int left = 20;  // per document, because each rename scans all blocks
     for (const std::string& address : addresses(before)) {
       if (left-- == 0) break;
       const bool is_default_provider =
@@ -129,11 +129,11 @@ BOOST_AUTO_TEST_CASE(every_value_can_be_read) {
   BOOST_TEST(expressions > 2000U);
 }
 
-BOOST_AUTO_TEST_CASE(blocks_moved_one_by_one_make_the_same_document) {
+BOOST_AUTO_TEST_CASE(moving_every_block_reproduces_the_document) {
   for_each_collected([](const std::string& name, const Document& before) {
     Document after;
     BOOST_TEST_CONTEXT(name) {
-      // Into an empty document nothing collides, unless the text declares it twice by itself.
+      // Merging into an empty document conflicts only if the source has duplicates.
       if (merge(after, before).empty()) BOOST_TEST(text_of(after) == text_of(before));
       for (const MergeConflict& conflict : merge(after, before))
         BOOST_TEST(!conflict.message().empty());

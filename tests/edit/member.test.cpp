@@ -17,7 +17,7 @@ using namespace tfpp;
 
 Resource thing() { return Resource("test_thing", "x"); }
 
-/// The arguments of a resource as compact JSON.
+/// Returns the arguments of a resource as compact JSON.
 std::string items(const Resource& resource) {
   Document document;
   document.add(resource);
@@ -44,7 +44,7 @@ BOOST_AUTO_TEST_CASE(sets_one_member_and_leaves_the_others) {
   BOOST_TEST(items(web) == R"({"tags":{"a":1,"Name":"new","b":"${var.x}","a.b":true}})");
 }
 
-BOOST_AUTO_TEST_CASE(makes_objects_that_are_missing_and_removes_with_an_empty_optional) {
+BOOST_AUTO_TEST_CASE(creates_missing_objects_and_erases_with_an_empty_optional) {
   Resource web = thing().set_in("a.b.c", 1).set_in("x", 2);
   BOOST_TEST(items(web) == R"({"a":{"b":{"c":1}},"x":2})");
   const std::optional<int> none;
@@ -58,7 +58,7 @@ BOOST_AUTO_TEST_CASE(sets_and_removes_elements_of_lists) {
   BOOST_TEST(items(web) == R"({"l":[{"a":4},3]})");
 }
 
-BOOST_AUTO_TEST_CASE(refuses_paths_that_lead_nowhere) {
+BOOST_AUTO_TEST_CASE(rejects_paths_that_cannot_be_followed) {
   Resource web = thing().set("e", var("x")).set("l", List{1}).block("b", {{"a", 1}});
   const std::string before = items(web);
   BOOST_TEST(message_of([&] { web.set_in("e.a", 1); }) ==
@@ -76,7 +76,7 @@ BOOST_AUTO_TEST_CASE(refuses_paths_that_lead_nowhere) {
   BOOST_TEST(items(web) == before);
 }
 
-BOOST_AUTO_TEST_CASE(what_was_read_is_a_value) {
+BOOST_AUTO_TEST_CASE(a_reader_can_be_passed_as_a_value) {
   Document document;
   document.add(thing().set("tags", {{"a", List{1, var("x")}}}).set("s", "t"));
   const BlockView from = document.at("test_thing.x");
@@ -95,7 +95,7 @@ BOOST_AUTO_TEST_CASE(what_was_read_is_a_value) {
              "expected a list, but found a string");
 }
 
-BOOST_AUTO_TEST_CASE(a_block_takes_its_own_values_while_it_grows) {
+BOOST_AUTO_TEST_CASE(a_block_can_copy_its_own_values_while_it_grows) {
   Resource web = thing().set("a", {{"x", std::string(300, 'x')}});
   const std::string object = R"({"x":")" + std::string(300, 'x') + R"("})";
   std::string expected = "{\"a\":" + object;
@@ -107,7 +107,7 @@ BOOST_AUTO_TEST_CASE(a_block_takes_its_own_values_while_it_grows) {
   BOOST_TEST(items(web) == expected + "}");
 }
 
-BOOST_AUTO_TEST_CASE(what_was_read_can_be_printed) {
+BOOST_AUTO_TEST_CASE(a_reader_can_be_printed) {
   const Resource web = thing().set("o", {{"a", var("x")}});
   std::ostringstream out;
   out << web.get("o") << web.get("none");

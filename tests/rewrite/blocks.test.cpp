@@ -14,7 +14,7 @@ using namespace tfpp_test;
 
 BOOST_AUTO_TEST_SUITE(rewriting_blocks)
 
-BOOST_AUTO_TEST_CASE(blocks_come_and_go) {
+BOOST_AUTO_TEST_CASE(adds_and_removes_blocks) {
   expect_kept(instance, R"(            }
         }
     }
@@ -51,12 +51,12 @@ BOOST_AUTO_TEST_CASE(blocks_come_and_go) {
 )";
   expect_kept(two, "      \"y\": {\"p\": 2},\n", "");
   expect_kept(two, ",\n      \"z\": {\"p\": 3}", "");
-  // Levels of labels that are left with nothing go, too: Terraform refuses them.
+  // Label objects that become empty are removed too, because Terraform rejects them.
   expect_kept(two, "    \"a\": {\n      \"x\": {\"p\": 1}\n    },\n", "");
   BOOST_TEST(kept(two, R"({"locals":{}})") == "{\n  \"locals\": {}\n}\n");
 }
 
-BOOST_AUTO_TEST_CASE(blocks_of_the_same_labels_become_a_list) {
+BOOST_AUTO_TEST_CASE(blocks_with_the_same_labels_become_a_list) {
   const std::string one = R"({
   "provider": {
     "aws": {
@@ -110,7 +110,7 @@ BOOST_AUTO_TEST_CASE(labels_in_lists_stay_in_lists) {
   expect_kept(providers, R"({"alias": "x"}})", R"({"alias": "x"}}, {"aws": {"alias": "y"}})");
 }
 
-BOOST_AUTO_TEST_CASE(the_parts_of_a_file_stay_apart) {
+BOOST_AUTO_TEST_CASE(preserves_a_file_split_into_several_objects) {
   const std::string text = R"([
   {"locals": {"a": 1}},
   {"//": "second", "output": {"o": {"value": 1}}},
@@ -123,7 +123,7 @@ BOOST_AUTO_TEST_CASE(the_parts_of_a_file_stay_apart) {
   expect_kept(text, "second", "2nd");
 }
 
-BOOST_AUTO_TEST_CASE(the_parts_of_a_body_stay_apart) {
+BOOST_AUTO_TEST_CASE(preserves_a_body_split_into_several_objects) {
   const std::string text =
       R"({"resource": {"a": {"x": [[{"p": 1}, {"q": 2, "dynamic": {"d": {"for_each": [], "content": {}}}}]]}}})";
   expect_kept(text, "\"p\": 1", "\"p\": 3");
@@ -134,7 +134,7 @@ BOOST_AUTO_TEST_CASE(the_parts_of_a_body_stay_apart) {
              R"({"resource": {"a": {"x": [[{}]]}}})");
 }
 
-BOOST_AUTO_TEST_CASE(null_blocks_stay) {
+BOOST_AUTO_TEST_CASE(preserves_null_blocks) {
   const std::string text =
       R"({"resource": {"a": {"x": {"provisioner": [{"file": [null, {"source": "b"}]}]}}}, "variable": {"v": null}})";
   expect_kept(text, "\"b\"", "\"c\"");
@@ -142,7 +142,7 @@ BOOST_AUTO_TEST_CASE(null_blocks_stay) {
   expect_kept(text, "null,", "{\"source\": \"a\"},");
 }
 
-BOOST_AUTO_TEST_CASE(repeated_properties_stay) {
+BOOST_AUTO_TEST_CASE(preserves_repeated_properties) {
   const std::string text =
       R"({"resource": {"a": {"x": {}}}, "output": {}, "resource": {"a": {"y": {}}, "a": {"z": {}}}})";
   expect_kept(text, "\"z\": {}", "\"z\": {\"p\": 1}");
@@ -156,7 +156,7 @@ BOOST_AUTO_TEST_CASE(repeated_properties_stay) {
   expect_kept(blocks, "\"p\": 1", "\"p\": 1, \"disk\": [{\"n\": 4}]");
 }
 
-BOOST_AUTO_TEST_CASE(the_order_of_provisioners_is_that_of_the_document) {
+BOOST_AUTO_TEST_CASE(provisioners_follow_the_order_of_the_document) {
   const std::string text =
       R"({"resource": {"a": {"x": {"provisioner": {"local-exec": {"command": "1"}}}}}})";
   expect_kept(text, R"({"command": "1"})", R"({"command": "1"}, "file": {"source": "2"})");

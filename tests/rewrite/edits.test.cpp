@@ -19,7 +19,7 @@ using namespace tfpp_test;
 
 BOOST_AUTO_TEST_SUITE(rewriting_edits)
 
-BOOST_AUTO_TEST_CASE(edits_change_their_own_lines) {
+BOOST_AUTO_TEST_CASE(edits_touch_only_their_own_lines) {
   Loaded loaded = load(instance);
   loaded->edit<Resource>("aws_instance.web", [](Resource& web) {
     web.set("ami", "ami-2").set("monitoring", true).erase("count");
@@ -58,7 +58,7 @@ BOOST_AUTO_TEST_CASE(edits_change_their_own_lines) {
   BOOST_TEST(to_json(*loaded, as_loaded).ends_with(end));
 }
 
-BOOST_AUTO_TEST_CASE(renaming_and_erasing_change_their_own_lines) {
+BOOST_AUTO_TEST_CASE(renaming_and_erasing_touch_only_their_own_lines) {
   const std::string text = R"({
   "variable": {"env": {}, "zone": {"type": "string"}},
   "provider": {"aws": [{"alias": "a"}, {"alias": "b"}, {"alias": "c"}]},
@@ -90,13 +90,13 @@ BOOST_AUTO_TEST_CASE(renaming_and_erasing_change_their_own_lines) {
 )");
 }
 
-/// Seconds that something takes once.
+/// Returns the duration of one call in seconds.
 template <class F>
 double seconds(const F& f) {
   return tfpp_test::processor_seconds(f, 1);
 }
 
-BOOST_AUTO_TEST_CASE(one_edit_of_a_large_file_is_about_as_dear_as_loading_and_writing_it) {
+BOOST_AUTO_TEST_CASE(one_edit_of_a_large_file_costs_about_one_load_and_write) {
   Document large;
   for (int i = 0; i < 10000; ++i) {
     large.add(Resource("aws_instance", "n" + std::to_string(i))
@@ -106,7 +106,7 @@ BOOST_AUTO_TEST_CASE(one_edit_of_a_large_file_is_about_as_dear_as_loading_and_wr
                   .block("ebs_block_device", {{"device_name", "/dev/sdb"}}));
   }
   const std::string text = to_json(large);
-  // The best of a few, since others use the machine, too.
+  // Take the best of several runs, because the machine may be busy.
   double plain = 1e9;
   double edited = 1e9;
   std::string out;

@@ -34,7 +34,7 @@ struct File {
   std::string text{};
 };
 
-/// Files with JSON in a folder, in the order of their names.
+/// Collects the JSON files in a directory, sorted by name.
 std::vector<File> files_in(const std::filesystem::path& folder) {
   std::vector<File> files;
   for (const auto& entry : std::filesystem::directory_iterator(folder)) {
@@ -60,13 +60,13 @@ std::vector<File> all_files() {
   return files;
 }
 
-/// A change of one value of a text, and how many lines it may touch.
+/// A change to one JSON value, and the number of lines that it may touch.
 struct Change {
   std::string what{};
   std::string text{};
   std::size_t removed_lines = 0;
   std::size_t added_lines = 0;
-  /// Where in the text before.
+  /// The position in the original text.
   std::size_t at = 0;
 };
 
@@ -102,7 +102,7 @@ class RandomChange {
     return layout_.children(parent) != 1 || parent == 0 ? lines(id) : all_lines(parent);
   }
 
-  /// How many values a value holds, and itself.
+  /// Counts a value and all values nested in it.
   [[nodiscard]] std::size_t values(JsonLayout::Id id) const {
     std::size_t count = 1;
     for (JsonLayout::Id child = layout_.is_container(id) ? layout_.first(id) : JsonLayout::none;
@@ -129,7 +129,7 @@ class RandomChange {
     } else if (previous != JsonLayout::none) {
       begin = layout_.end(previous);
     }
-    // Brackets that are left with nothing may close up, or go.
+    // A container that becomes empty may collapse or disappear.
     return {"remove", with(begin, end, {}), all_lines(id) + 4, 2, begin};
   }
   Change repeat(JsonLayout::Id id) {
@@ -158,7 +158,7 @@ std::vector<std::string_view> lines_of(std::string_view text) {
   return lines;
 }
 
-/// How many lines are gone, and how many are new.
+/// Returns the numbers of removed and added lines.
 std::pair<std::size_t, std::size_t> changed_lines(std::string_view before, std::string_view after) {
   std::vector<std::string_view> a = lines_of(before);
   std::vector<std::string_view> b = lines_of(after);
@@ -168,7 +168,7 @@ std::pair<std::size_t, std::size_t> changed_lines(std::string_view before, std::
     a.pop_back();
     b.pop_back();
   }
-  // The longest sequence of lines that both have.
+  // Find the longest common subsequence of lines.
   std::vector<std::size_t> longest(b.size() - same + 1, 0);
   for (std::size_t i = same; i < a.size(); ++i) {
     std::size_t diagonal = 0;
@@ -181,11 +181,11 @@ std::pair<std::size_t, std::size_t> changed_lines(std::string_view before, std::
   return {a.size() - same - longest.back(), b.size() - same - longest.back()};
 }
 
-/// Whether the documents are written the same: blocks that come together in one place by type and
-/// label, comments that follow each other as one.
+/// Returns whether the documents produce the same output, which groups blocks by type and label and
+/// joins adjacent comments.
 bool is_same(const Document& a, const Document& b) { return to_json(a) == to_json(b); }
 
-/// Takes the comments, and what may be comments, out of some JSON.
+/// Removes every member that may be a comment.
 void take_comments(boost::json::value& value, std::vector<std::string>& comments) {
   if (boost::json::array* array = value.if_array()) {
     for (boost::json::value& element : *array) take_comments(element, comments);
@@ -201,7 +201,7 @@ void take_comments(boost::json::value& value, std::vector<std::string>& comments
   }
 }
 
-/// Whether the documents are the same but for the order of arguments, of groups of blocks and of
+/// Returns whether the documents are the same except for the order of arguments, block groups and
 /// comments.
 bool means_same(const Document& a, const Document& b) {
   if (is_same(a, b)) return true;
@@ -218,7 +218,7 @@ bool means_same(const Document& a, const Document& b) {
 
 BOOST_AUTO_TEST_SUITE(rewrite_random)
 
-BOOST_AUTO_TEST_CASE(what_was_not_changed_stays_byte_for_byte) {
+BOOST_AUTO_TEST_CASE(reproduces_unchanged_files_byte_for_byte) {
   for (const File& file : all_files()) {
     const Loaded loaded = load(file.text, {.name = file.path});
     BOOST_TEST((to_json(*loaded, {.layout = Layout::as_loaded}) == file.text), file.path);
@@ -226,7 +226,7 @@ BOOST_AUTO_TEST_CASE(what_was_not_changed_stays_byte_for_byte) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(one_change_changes_its_own_lines, *tfpp_test::random_test()) {
+BOOST_AUTO_TEST_CASE(one_change_touches_only_its_own_lines, *tfpp_test::random_test()) {
   std::uint32_t stream = 0;
   std::size_t changes = 0;
   for (const File& file : all_files()) {
@@ -256,7 +256,7 @@ BOOST_AUTO_TEST_CASE(one_change_changes_its_own_lines, *tfpp_test::random_test()
   BOOST_TEST_MESSAGE(changes << " changes");
 }
 
-BOOST_AUTO_TEST_CASE(many_changes_at_once_mean_what_they_should, *tfpp_test::random_test()) {
+BOOST_AUTO_TEST_CASE(many_changes_produce_the_intended_document, *tfpp_test::random_test()) {
   std::uint32_t stream = 1000;
   for (const File& file : all_files()) {
     Random random(++stream);

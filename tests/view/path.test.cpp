@@ -28,7 +28,7 @@ std::string refused(std::string_view path) {
 
 BOOST_AUTO_TEST_SUITE(path)
 
-BOOST_AUTO_TEST_CASE(leads_through_names_numbers_and_keys) {
+BOOST_AUTO_TEST_CASE(parses_names_indexes_and_keys) {
   BOOST_TEST(steps("") == "");
   BOOST_TEST(steps("ami") == "ami;");
   BOOST_TEST(steps("tags.Name") == "tags;Name;");
@@ -40,7 +40,7 @@ BOOST_AUTO_TEST_CASE(leads_through_names_numbers_and_keys) {
   BOOST_TEST(steps("tags.with-dash.é") == "tags;with-dash;é;");
 }
 
-BOOST_AUTO_TEST_CASE(is_refused_with_the_reason) {
+BOOST_AUTO_TEST_CASE(rejects_a_malformed_path_with_a_reason) {
   BOOST_TEST(refused(".a") == "\".a\" is not a valid path: a name is missing");
   BOOST_TEST(refused("a.") == "\"a.\" is not a valid path: a name is missing");
   BOOST_TEST(refused("a..b") == "\"a..b\" is not a valid path: a name is missing");

@@ -14,15 +14,16 @@
 #include <utility>
 #include <vector>
 
+/// Defines `apply_override`, which follows `Module.mergeFile` in Terraform's source.
 namespace tfpp {
 inline namespace v1 {
 
 namespace detail {
 
 /// Applies an override document block by block.
-class Overriding {
+class Overrider {
  public:
-  explicit Overriding(Document& base) : base_(base), editor_(base) {}
+  explicit Overrider(Document& base) : base_(base), editor_(base) {}
 
   void apply(const Document& override) {
     for (const BlockView& block : override.blocks()) apply(block);
@@ -46,16 +47,20 @@ class Overriding {
     if (rule.effect == grammar::OverrideEffect::merges)
       return override_block(block, rule.missing_base);
     if (row == &grammar::check_block)
-      return problem(block, "Can't override check blocks",
-                     "checks cannot be overridden, nor added by an override file");
-    problem(block, joined({"Cannot override '", block.type(), "' blocks"}),
-            joined({block.type(), " blocks can stand in normal files only"}));
+      return report(block, "Can't override check blocks",
+                    "An override file cannot change or add check blocks. Move this block to an "
+                    "ordinary file.");
+    report(block, joined({"Cannot override '", block.type(), "' blocks"}),
+           joined({"An override file cannot contain ", block.type(),
+                   " blocks. Move this block to an ordinary file."}));
   }
 
   void override_block(const BlockView& block, std::string_view missing) {
     const std::uint32_t entry = find(BlockAddress::of(block.node()));
     if (entry == BlockTree::none)
-      return problem(block, missing, "an override file changes what other files declare");
+      return report(block, missing,
+                    joined({"There is no ", block.address(),
+                            " to override. Declare it in an ordinary file first."}));
     replace(block, entry);
   }
 
@@ -63,16 +68,19 @@ class Overriding {
     const std::uint32_t entry = find(BlockAddress::of(block.node()));
     if (entry != BlockTree::none) return replace(block, entry);
     if (alias_of(block.node()).empty()) return add(block.store());
-    problem(block, grammar::block_override(block.row()).missing_base,
-            "only the default configuration of a provider need not be declared elsewhere");
+    report(block, grammar::block_override(block.row()).missing_base,
+           "An override file cannot add an aliased provider configuration. Declare it in an "
+           "ordinary file first.");
   }
 
   void override_locals(const BlockView& block) {
     for (const ArgumentView& local : block.arguments()) {
       const std::uint32_t entry = find(BlockAddress::of_local(local.name));
       if (entry == BlockTree::none) {
-        problem(block, grammar::block_override(block.row()).missing_base,
-                joined({"no other file has a local value ", local.name}), local.name);
+        report(block, grammar::block_override(block.row()).missing_base,
+               joined({"There is no local value \"", local.name,
+                       "\" to override. Declare it in an ordinary file first."}),
+               local.name);
         continue;
       }
       BodyStore locals = BlockView(editor_.block(entry)).store();
@@ -100,7 +108,7 @@ class Overriding {
     }
   }
 
-  /// All constraints of an override file stand for all of the others.
+  /// Replaces all `required_version` constraints of the base if the override file has any.
   void override_versions(const Document& override) {
     bool first = true;
     for (const BlockView& block : override.blocks(grammar::terraform_block.name)) {
@@ -126,7 +134,7 @@ class Overriding {
     }
   }
 
-  /// A backend takes the place of a backend or a cloud, and the other way round.
+  /// Applies a `backend` or `cloud` block. Either type replaces both types in the base.
   void override_backend(const Document& override, const grammar::BlockType& row) {
     std::vector<BlockView> found;
     for (const BlockView& block : override.blocks(grammar::terraform_block.name))
@@ -134,10 +142,15 @@ class Overriding {
     if (found.empty()) return;
     if (found.size() > 1) {
       const bool is_cloud = &row == &grammar::cloud_block;
-      return problem(
-          found[1],
-          is_cloud ? "Duplicate HCP Terraform configurations" : "Duplicate backend configuration",
-          "an override file may have one");
+      const std::string_view summary =
+          is_cloud ? "Duplicate HCP Terraform configurations" : "Duplicate backend configuration";
+      problems_.push_back(
+          {{rules::override, summary,
+            joined({"An override file can contain only one ", row.name, " block."})},
+           std::string(grammar::terraform_block.name),
+           found[1].where(),
+           std::string(row.name)});
+      return;
     }
     std::uint32_t target = BlockTree::none;
     for (const std::uint32_t entry : terraform_blocks()) {
@@ -160,8 +173,8 @@ class Overriding {
     return out;
   }
 
-  /// The first terraform block with that argument or nested block, or the first of all; adds one if
-  /// there is none.
+  /// Returns the first `terraform` block that has the named item. Falls back to the first
+  /// `terraform` block, which is created if necessary.
   [[nodiscard]] std::uint32_t terraform_with(std::string_view name) {
     const std::vector<std::uint32_t> all = terraform_blocks();
     for (const std::uint32_t entry : all) {
@@ -187,8 +200,8 @@ class Overriding {
     base_.add(any);
   }
 
-  void problem(const BlockView& block, std::string_view summary, std::string_view detail,
-               std::string_view item = {}) {
+  void report(const BlockView& block, std::string_view summary, std::string_view detail,
+              std::string_view item = {}) {
     problems_.push_back({{rules::override, summary, std::string(detail)},
                          block.address(),
                          block.where(),
@@ -202,33 +215,34 @@ class Overriding {
 
 }  // namespace detail
 
-/// Merges an override file over a module, as Terraform does with files named `override.tf.json` and
-/// `*_override.tf.json`. With several, apply them in the order of their names.
+/// Applies an override file to a module, as Terraform does for `override.tf.json` and
+/// `*_override.tf.json`. Apply several override files in the order of their names.
 ///
 ///     for (const OverrideProblem& problem : apply_override(base, override))
 ///       std::cerr << problem.address << ": " << problem.summary << '\n';
 ///
-/// - Arguments replace arguments; `locals`, entries of `required_providers` and arguments of
-///   `lifecycle` one by one.
-/// - Nested blocks of a type replace all blocks of that type, `dynamic` ones included; provisioners
-///   replace all provisioners, a connection the connection.
-/// - The `required_version`s of the override replace all others; `backend` and `cloud` replace each
-///   other.
-/// - Where both `count` and `for_each` would be set, `count` counts. `ignore_changes = all` stays.
-/// - `removed`, `ephemeral`, `provider_meta`, `experiments` and `replace_triggered_by` of an
-///   override have no effect.
+/// - An argument replaces the argument of the same name. This also applies inside `locals`,
+///   `required_providers` and `lifecycle`.
+/// - Nested blocks replace all blocks of the same type, including `dynamic` blocks that generate
+///   it. Provisioners replace all provisioners.
+/// - The override's `required_version` constraints replace all others. `backend` and `cloud`
+///   replace each other.
+/// - `count` takes precedence over `for_each`, and `ignore_changes = all` cannot be narrowed.
+/// - `removed`, `ephemeral`, `provider_meta`, `experiments` and `replace_triggered_by` are ignored.
+/// - In a body defined by a provider, `[]` and `null` are arguments unless the base has blocks of
+///   that name.
+/// - Comments in the override are dropped, except inside nested blocks.
 ///
-/// What Terraform refuses is reported and left out; all else is applied. Where the provider decides
-/// whether something is an argument or a nested block, `[]` and `null` count as arguments, unless
-/// the base has blocks of that type. Comments of overriding blocks are not taken over, but for
-/// those in nested blocks. Linear in the size of both, but for blocks that are overridden again and
-/// again.
+/// Parts that Terraform would reject are skipped and returned as problems; everything else is
+/// applied. Takes linear time unless the same block is overridden many times.
+///
+/// @see https://developer.hashicorp.com/terraform/language/files/override
 [[nodiscard]] inline std::vector<OverrideProblem> apply_override(Document& base,
                                                                  const Document& override) {
   if (&base == &override) return {};
-  detail::Overriding overriding(base);
-  overriding.apply(override);
-  return std::move(overriding).problems();
+  detail::Overrider overrider(base);
+  overrider.apply(override);
+  return std::move(overrider).problems();
 }
 
 }  // namespace v1

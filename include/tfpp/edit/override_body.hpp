@@ -13,23 +13,24 @@
 #include <utility>
 #include <vector>
 
+/// Merges one block of an override file into its base block.
 namespace tfpp {
 inline namespace v1 {
 
-/// Why Terraform refuses a part of an override file.
+/// A part of an override file that Terraform rejects.
 struct OverrideProblem : Finding {
-  /// The address of the block in the override file.
+  /// The address of the top-level block in the override file.
   std::string address{};
-  /// The C++ line that made it.
+  /// The C++ source location where the block was built.
   std::source_location where{};
-  /// The argument or nested block at fault; empty for the block as a whole.
+  /// The name of the offending argument or nested block. Empty if the whole block is rejected.
   std::string item{};
 };
 
 namespace detail {
 
-/// A block with another block laid over it. The escape block `"_"` and the body around it are one
-/// body here.
+/// The result of overriding one block with another. The escape block `"_"` is treated as part of
+/// the enclosing body.
 class OverriddenBody {
  public:
   OverriddenBody(BodyStore base, const BlockView& over, std::vector<OverrideProblem>& problems)
@@ -52,30 +53,31 @@ class OverriddenBody {
   [[nodiscard]] bool is_listed(std::string_view name) const {
     return grammar::find_argument(body_.row(), name) != nullptr;
   }
-  /// Whether a provider decides what a nested block of that type is.
+  /// Returns whether a nested block is defined by the provider rather than by the language.
   [[nodiscard]] bool is_open(const char* block) const {
     return read_head(block).row == grammar::unlisted_block(body_.row()) ||
            read_head(block).row == &grammar::dynamic_block;
   }
-  /// The type of a nested block, or of those that it generates.
-  static std::string_view type_made(const char* block) noexcept {
+  /// Returns a nested block's type, or the generated type for a `dynamic` block.
+  static std::string_view effective_type(const char* block) noexcept {
     const char* type = type_of_block(block);
     return text_of(read_head(block).row == &grammar::dynamic_block ? after_value(type) : type);
   }
 
-  // Nested blocks that a provider knows: those of the override stand for all of their type.
+  // Provider-defined blocks, where the override replaces all blocks of the same type.
 
   void replace_blocks(const BlockView& over) {
     over.for_each_item([&](const char* item) {
-      if (read_node(item).tag == Tag::block && is_open(item)) remove_type(type_made(item), true);
+      if (read_node(item).tag == Tag::block && is_open(item))
+        remove_type(effective_type(item), true);
     });
   }
 
-  /// Removes blocks of a type, and the argument that may stand for them.
+  /// Removes the blocks of one type, and optionally an argument that may represent such blocks.
   void remove_type(std::string_view type, bool argument_too) {
     const auto stays = [&](const char* item) {
       const Node node = read_node(item);
-      if (node.tag == Tag::block) return !is_open(item) || type_made(item) != type;
+      if (node.tag == Tag::block) return !is_open(item) || effective_type(item) != type;
       const bool represents_blocks = argument_too && node.tag == Tag::argument &&
                                      text_of(item, node) == type && !is_listed(type);
       return !represents_blocks;
@@ -87,7 +89,7 @@ class OverriddenBody {
   [[nodiscard]] bool has_blocks(std::string_view type) const {
     bool found = false;
     const auto look = [&](const char* item) {
-      if (read_node(item).tag == Tag::block && is_open(item) && type_made(item) == type)
+      if (read_node(item).tag == Tag::block && is_open(item) && effective_type(item) == type)
         found = true;
     };
     body_.view().for_each_item(look);
@@ -108,7 +110,7 @@ class OverriddenBody {
     if (&row == &grammar::schema_escape_block || &row == &grammar::argument_escape_block) return;
     const grammar::OverrideEffect effect = grammar::nested_block_override(row);
     if (effect == grammar::OverrideEffect::merges) return apply_lifecycle(BlockView(item));
-    if (effect == grammar::OverrideEffect::rejected) return refuse_condition(type);
+    if (effect == grammar::OverrideEffect::rejected) return reject_condition(type);
     if (replaced_types_.insert(type).second) body_ = without_blocks(body_, type);
     body_.add_block(BlockView(item).store());
   }
@@ -136,7 +138,9 @@ class OverriddenBody {
       const grammar::ArgumentOverride rule = grammar::argument_override(body_.row(), name);
       if (rule.effect == grammar::OverrideEffect::rejected) {
         if (!is_empty)
-          problem("Unsupported override", "the depends_on argument cannot be overridden", name);
+          report("Unsupported override",
+                 "The depends_on argument cannot be overridden. Set it in the original block.",
+                 name);
         return;
       }
       if (rule.effect == grammar::OverrideEffect::replaces_unless_empty && is_empty) return;
@@ -145,7 +149,7 @@ class OverriddenBody {
       return set(body_, name, item);
     }
     if (has_blocks(name)) {
-      // No blocks replace none.
+      // An empty list of blocks overrides nothing.
       if (node.tag == Tag::null || (node.tag == Tag::list && node.size == 0)) return;
       remove_type(name, false);
     }
@@ -159,7 +163,7 @@ class OverriddenBody {
   void apply_lifecycle(const BlockView& over) {
     for (const BlockView& nested : over.blocks()) {
       if (grammar::nested_block_override(nested.row()) == grammar::OverrideEffect::rejected)
-        refuse_condition(nested.type());
+        reject_condition(nested.type());
     }
     std::vector<ArgumentView> changes;
     const ValueReader before = body_.view().block("lifecycle").get("ignore_changes");
@@ -184,7 +188,7 @@ class OverriddenBody {
     return escape_.is_block() && escape_.find_value(Name(name)) != nullptr;
   }
 
-  /// The escape block; makes one if there is none.
+  /// Returns the escape block, creating it if necessary.
   BodyStore& escape() {
     if (!escape_.is_block()) {
       const grammar::BlockType* row = grammar::find_block(body_.row(), "_");
@@ -193,12 +197,13 @@ class OverriddenBody {
     return escape_;
   }
 
-  void refuse_condition(std::string_view type) {
-    problem(joined({"Can't override ", type, " blocks"}),
-            "conditions cannot be overridden, nor added by an override file", type);
+  void reject_condition(std::string_view type) {
+    report(joined({"Can't override ", type, " blocks"}),
+           "An override file cannot change or add conditions. Put them in the original block.",
+           type);
   }
 
-  void problem(std::string_view summary, std::string detail, std::string_view item) {
+  void report(std::string_view summary, std::string detail, std::string_view item) {
     problems_.push_back({{rules::override, summary, std::move(detail)},
                          over_.address(),
                          over_.where(),
@@ -206,7 +211,7 @@ class OverriddenBody {
   }
 
   BodyStore body_;
-  /// No block if there is none.
+  /// The escape block, or an empty body if neither side has one.
   BodyStore escape_{};
   const BlockView& over_;
   std::vector<OverrideProblem>& problems_;

@@ -17,28 +17,30 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Writes a document in the layout of a text: what the text says already stays byte for byte.
+/// Edits JSON text to match a document, preserving the unchanged parts byte for byte.
 class DocumentRewriter {
  public:
-  /// @param source the text, and how it is to be loaded
+  /// @param source the text and the options for loading it
   DocumentRewriter(const Source& source, const WriteOptions& options)
       : source_(source), options_(options) {}
 
-  /// @param is_loaded whether the document was loaded from that text, and perhaps changed. Its
-  /// order counts then
-  /// @throws Error when the text is no JSON, and for what `to_json` refuses.
+  /// Writes the edited text to `out`.
+  /// @param is_loaded whether `document` was loaded from this text. If so, blocks are matched by
+  ///   origin and the document's order of arguments takes precedence.
+  /// @throws Error if the text is not valid JSON, or if `to_json` would reject the document.
   void write(const Document& document, bool is_loaded, Output& out) {
     JsonScan scan = scan_json(source_.text);
     if (!scan.problems.empty()) fail_broken(scan.problems.front().summary);
     before_ = reload(source_, document.kind(), source_.text);
-    if (!before_.is_whole) fail_broken("it is nested too deep");
+    if (!before_.is_whole) fail_broken("it is nested too deeply");
     const JsonLayout layout(source_.text, std::move(scan.tokens));
     BodyItems items = items_of(before_.document.header());
     for (const char* item : items_of(before_.document.tape())) items.push_back(item);
     const BodyPlaces places(layout, 0, items);
     std::vector<ChangedItem> after = items_after(document);
     if (is_loaded) match_by_origin(places, after);
-    if (!places.is_complete() || !reload_changes(document, after)) return write_anew(document, out);
+    if (!places.is_complete() || !reload_changes(document, after))
+      return write_from_scratch(document, out);
     JsonEditor editor(layout);
     BodyRewriter rewriter(layout, editor, is_loaded);
     if (!places.parts().empty()) {
@@ -59,7 +61,7 @@ class DocumentRewriter {
   [[noreturn]] void fail_broken(std::string_view why) const {
     detail::fail({source_.name.empty() ? "the text" : source_.name,
                   " cannot be written as it was loaded: ", why,
-                  "; mend it, or write the document in another layout"});
+                  "; fix the JSON, or write the document with a different layout"});
   }
 
   [[nodiscard]] WriteOptions options_with(Layout layout) const {
@@ -74,13 +76,12 @@ class DocumentRewriter {
         .keep_comments_apart()
         .write_document(document.header(), document.tape(), document.tree());
   }
-  void write_anew(const Document& document, Output& out) const {
+  void write_from_scratch(const Document& document, Output& out) const {
     JsonWriter(out, options_with(Layout::pretty))
         .write_document(document.header(), document.tape(), document.tree());
   }
 
-  /// The items of the document's body, comments where the groups of blocks are that they stand
-  /// between.
+  /// Returns the document's top-level items, with each comment before the block group it precedes.
   std::vector<ChangedItem> items_after(const Document& document) {
     std::vector<ChangedItem> after;
     for (const char* item : items_of(document.header())) after.push_back({item});
@@ -112,10 +113,10 @@ class DocumentRewriter {
     return id;
   }
 
-  /// Blocks that were loaded know where from.
+  /// Matches loaded blocks by the token at which they started in the text.
   void match_by_origin(const BodyPlaces& places, std::vector<ChangedItem>& after) {
     const PlainArray<BlockTree::Entry>& entries = before_.document.tree().entries();
-    // Blocks are the last of the items, but for comments between them.
+    // Map each tree entry to its index among the items, which also include comments.
     PlainArray<std::uint32_t> numbers;
     for (std::uint32_t i = 0; i < places.places().size(); ++i) {
       if (read_node(places.places()[i].item).tag == Tag::block) numbers.push_back(i);
@@ -144,8 +145,8 @@ class DocumentRewriter {
     }
   }
 
-  /// Lets items that may have changed be what they will be when they are loaded again. Returns
-  /// whether that could be done.
+  /// Writes and reloads the items that may have changed, so that both sides use the loader's
+  /// representation. Returns false if the reloaded blocks do not correspond to the originals.
   bool reload_changes(const Document& document, std::vector<ChangedItem>& after) {
     Document changed;
     const Tape& header = document.header();
@@ -192,7 +193,7 @@ class DocumentRewriter {
     return true;
   }
 
-  /// The entries below a node in the order in which they are written.
+  /// Appends the entries below a tree node in the order in which they are written.
   static void take_entries(const BlockTree& tree, std::uint32_t id,
                            PlainArray<std::uint32_t>& out) {
     const BlockTree::Node& node = tree.node(id);
@@ -215,10 +216,10 @@ class DocumentRewriter {
   const Source& source_;
   WriteOptions options_;
   Reloaded before_{};
-  /// What has changed, loaded again.
+  /// The changed items after reloading.
   Reloaded after_{};
   std::size_t header_size_ = 0;
-  /// For each item of the document where it was loaded from.
+  /// The origin token of each item in the document, or `BlockTree::none`.
   std::vector<std::uint32_t> origins_{};
 };
 

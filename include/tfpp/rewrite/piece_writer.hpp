@@ -11,14 +11,14 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Writes single parts of a loaded document, without white space.
+/// Formats individual parts of a loaded document as compact JSON.
 class PieceWriter : private JsonWriter {
  public:
-  /// `"name":value`
+  /// Returns an argument as `"name":value`.
   static std::string argument(const char* item) {
     return written([&](PieceWriter& out) { out.write_argument(item, true); });
   }
-  /// The form of what an argument holds.
+  /// Returns the form in which an argument's value is written.
   static Form form_of_argument(const char* item) {
     StringOutput out(0);
     return PieceWriter(out).form_at(item);
@@ -26,15 +26,15 @@ class PieceWriter : private JsonWriter {
   static std::string value(const char* value, Form form) {
     return written([&](PieceWriter& out) { out.write_value(value, read_node(value), form); });
   }
-  /// `"key":value` of an object.
+  /// Returns an object member as `"key":value`.
   static std::string member(const char* key, Form form) {
     return written([&](PieceWriter& out) { out.write_object_member(key, true, form); });
   }
-  /// The text node at `key`, in quotes.
+  /// Returns the string node at `key` in quotes.
   static std::string name(const char* key) {
     return written([&](PieceWriter& out) { out.quote(text_of(key)); });
   }
-  /// The value of a comment that is text: several lines are a list.
+  /// Returns a comment as a string, or as a list of strings if it has several lines.
   static std::string comment(std::string_view text) {
     return written([&](PieceWriter& out) {
       if (text.find('\n') == std::string_view::npos) return out.quote(text);
@@ -49,21 +49,21 @@ class PieceWriter : private JsonWriter {
       out.close(']', true);
     });
   }
-  /// The body of a block.
+  /// Returns the body of a block.
   static std::string body(const char* block) {
     return written([&](PieceWriter& out) { out.write_one(block); });
   }
-  /// The body of a block, as an element of a list.
+  /// Returns the body of a block for use as a list element.
   static std::string element(const char* block) {
     return written([&](PieceWriter& out) { out.write_element(block); });
   }
-  /// `"key":...` for blocks with the same type and the same first `level` labels, one after the
-  /// other. The key is their type (0) or a label (1, 2, ...).
+  /// Returns `"key":...` for blocks that share their type and first `level` labels. The key is
+  /// `key_of_block(*first, level)`.
   static std::string blocks(const char* const* first, const char* const* end, int level) {
     return written([&](PieceWriter& out) { out.write_group(first, end, level); });
   }
 
-  /// The type (0) or a label (1, 2, ...) of a block.
+  /// Returns a block's type for level 0, and its labels for levels 1 and up.
   static const char* key_of_block(const char* block, int level) noexcept {
     const char* key = type_of_block(block);
     for (; level > 0; --level) key = after_value(key);
@@ -94,7 +94,7 @@ class PieceWriter : private JsonWriter {
       }
       return close(']', true);
     }
-    // The order of all blocks of the type counts.
+    // A list preserves the order of blocks across different labels.
     const bool is_list = read_head(*first).row->ordered && end - first > 1;
     open(is_list ? '[' : '{');
     for (const char* const* block = first; block != end;) {
