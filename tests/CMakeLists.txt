@@ -82,7 +82,11 @@ tfpp_add_test(base
   base/string_arena.test.cpp
   file_kind.test.cpp
   grammar.test.cpp
+  grammar/address_words.test.cpp
+  grammar/built_ins.test.cpp
   grammar/function_versions.test.cpp
+  grammar/override_rules.test.cpp
+  grammar/type_keywords.test.cpp
   grammar/version_text.test.cpp
   version.test.cpp)
 tfpp_add_test(support JUDGED

@@ -48,7 +48,7 @@ BOOST_AUTO_TEST_CASE(is_one_object_of_names_and_values) {
       },
       {"the value of a is set twice"}));
   BOOST_TEST(refuses([] { return BackendConfig(Document()); },
-                     {"a configuration file is not a file with settings of a backend"}));
+                     {"a configuration file is not a backend configuration file"}));
   BackendConfig into;
   BOOST_TEST(refuses([&] { return merge(into, BackendConfig()); }, {"cannot be merged"}));
 }

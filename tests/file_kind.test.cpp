@@ -7,7 +7,7 @@ namespace file_kind_tests {
 
 using namespace tfpp;
 
-BOOST_AUTO_TEST_CASE(the_name_of_a_file_tells_what_it_is_for) {
+BOOST_AUTO_TEST_CASE(the_name_of_a_file_determines_its_kind) {
   static_assert(file_kind("main.tf.json") == FileKind::configuration);
   static_assert(file_kind("main.tofu.json") == FileKind::configuration);
   static_assert(file_kind("a/b.tftest.json") == FileKind::test);

@@ -20,7 +20,7 @@ using namespace tfpp::grammar;
 constexpr Target terraform(std::uint8_t minor) { return {Product::terraform, {1, minor}}; }
 constexpr Target opentofu(std::uint8_t minor) { return {Product::opentofu, {1, minor}}; }
 
-/// Follows the names of blocks, separated by slashes, down from a row.
+/// Returns the row reached by following a slash-separated path of block names.
 constexpr const BlockType* descend(const BlockType& from, std::string_view path) {
   const BlockType* row = &from;
   while (row != nullptr && !path.empty()) {
@@ -53,7 +53,7 @@ constexpr Occurrence occurrence_of(std::string_view path, std::string_view name)
   return find_nested_block(*descend(module_file, path), name)->occurrence;
 }
 
-/// Every row there is, each once.
+/// Returns every row once.
 std::vector<const BlockType*> all_rows() {
   std::vector<const BlockType*> rows = {
       &module_file,
@@ -102,7 +102,7 @@ std::multiset<std::string_view> names_of(const BlockType& row) {
   return names;
 }
 
-/// What excludes what, of a row: pairs of names.
+/// Returns the pairs of conflicting names in a row.
 std::vector<std::pair<std::string, std::string>> exclusions_of(const BlockType& row) {
   std::vector<std::pair<std::string, std::string>> pairs;
   for (const Argument& argument : row.arguments) {
@@ -114,7 +114,7 @@ std::vector<std::pair<std::string, std::string>> exclusions_of(const BlockType& 
   return pairs;
 }
 
-/// Each place is the path of a block and the name of an argument: "resource/lifecycle enabled".
+/// Each entry is a block path and an argument name: "resource/lifecycle enabled".
 void check_readings(const BlockType& from, Reading reading,
                     std::initializer_list<std::string_view> places) {
   for (const std::string_view place : places) {
@@ -129,8 +129,8 @@ void check_readings(const BlockType& from, Reading reading,
   }
 }
 
-/// Whether a place says nothing of its own, or nothing that is too early. What a product lacks as a
-/// whole needs no saying so within.
+/// Returns whether an item's version is unset or no earlier than its parent's. Items need not
+/// repeat that a product lacks their parent.
 bool starts_later(Version place, Version around) {
   return place == Version{} || around == never || place >= around;
 }
@@ -141,7 +141,7 @@ bool starts_later(Since place, Since around) {
 
 BOOST_AUTO_TEST_SUITE(grammar)
 
-// What must hold of any table.
+// Invariants of all tables.
 
 BOOST_AUTO_TEST_CASE(names_within_a_row_are_unique) {
   for (const BlockType* row : all_rows()) {
@@ -157,13 +157,13 @@ BOOST_AUTO_TEST_CASE(names_within_a_row_are_unique) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(only_files_and_what_others_name_have_no_name) {
+BOOST_AUTO_TEST_CASE(only_files_and_unlisted_blocks_have_no_name) {
   std::size_t nameless = 0;
   for (const BlockType* row : all_rows()) nameless += row->name.empty() ? 1 : 0;
   BOOST_TEST(nameless == 5u + 3u);
 }
 
-BOOST_AUTO_TEST_CASE(what_excludes_or_needs_something_names_it) {
+BOOST_AUTO_TEST_CASE(excluded_and_needed_names_exist) {
   for (const BlockType* row : all_rows()) {
     const auto names = names_of(*row);
     const auto exclusions = exclusions_of(*row);
@@ -181,7 +181,7 @@ BOOST_AUTO_TEST_CASE(what_excludes_or_needs_something_names_it) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(of_those_that_exclude_each_other_at_most_one_is_required) {
+BOOST_AUTO_TEST_CASE(at_most_one_of_several_conflicting_items_is_required) {
   for (const BlockType* row : all_rows()) {
     for (const auto& [one, other] : exclusions_of(*row)) {
       const Argument* first = find_argument(*row, one);
@@ -192,7 +192,7 @@ BOOST_AUTO_TEST_CASE(of_those_that_exclude_each_other_at_most_one_is_required) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(keywords_stand_only_where_they_are_read) {
+BOOST_AUTO_TEST_CASE(only_keyword_arguments_list_keywords) {
   for (const BlockType* row : all_rows()) {
     for (const Argument& argument : row->arguments) {
       BOOST_TEST_CONTEXT(row->name << ' ' << argument.name) {
@@ -211,7 +211,7 @@ BOOST_AUTO_TEST_CASE(keywords_stand_only_where_they_are_read) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(nothing_is_older_than_what_it_stands_in) {
+BOOST_AUTO_TEST_CASE(no_item_is_older_than_its_parent) {
   for (const BlockType* row : all_rows()) {
     for (const Argument& argument : row->arguments) {
       BOOST_TEST_CONTEXT(row->name << ' ' << argument.name) {
@@ -230,7 +230,7 @@ BOOST_AUTO_TEST_CASE(nothing_is_older_than_what_it_stands_in) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(a_reserved_name_is_not_allowed_from_the_beginning) {
+BOOST_AUTO_TEST_CASE(a_reserved_name_is_not_available_in_every_version) {
   for (const BlockType* row : all_rows()) {
     for (const auto& word : words_of(row->reserved)) {
       BOOST_TEST_CONTEXT(row->name << ' ' << word) {
@@ -254,7 +254,7 @@ BOOST_AUTO_TEST_CASE(only_open_bodies_say_how_the_rest_is_read) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(unlisted_blocks_are_the_same_again) {
+BOOST_AUTO_TEST_CASE(unlisted_blocks_nest_recursively) {
   for (const BlockType* row : all_rows()) {
     const BlockType* inner = unlisted_block(*row);
     BOOST_TEST((inner != nullptr) ==
@@ -266,7 +266,7 @@ BOOST_AUTO_TEST_CASE(unlisted_blocks_are_the_same_again) {
   }
 }
 
-// Which blocks there are.
+// Block types.
 
 BOOST_AUTO_TEST_CASE(a_module_holds_its_blocks) {
   for (const auto name : {"terraform", "provider", "variable", "output", "locals", "module",
@@ -313,7 +313,7 @@ BOOST_AUTO_TEST_CASE(blocks_have_their_labels) {
   static_assert(locals_block.rest_name == NameKind::identifier);
 }
 
-BOOST_AUTO_TEST_CASE(a_variable_must_not_be_called_like_an_argument_of_module) {
+BOOST_AUTO_TEST_CASE(a_variable_cannot_have_the_name_of_a_module_meta_argument) {
   constexpr const Label& label = variable_block.labels[0];
   for (const auto name : {"source", "version", "providers", "count", "for_each", "depends_on",
                           "lifecycle", "locals", "provider", "_"}) {
@@ -326,7 +326,7 @@ BOOST_AUTO_TEST_CASE(a_variable_must_not_be_called_like_an_argument_of_module) {
   static_assert(is_refused(provisioner_block.labels[0], "chef", {}));
 }
 
-BOOST_AUTO_TEST_CASE(blocks_occur_as_often_as_they_may) {
+BOOST_AUTO_TEST_CASE(nested_blocks_have_occurrence_limits) {
   for (const auto name : {"lifecycle", "connection", "_"}) {
     BOOST_TEST((occurrence_of("resource", name) == Occurrence::optional_once), name);
   }
@@ -339,7 +339,7 @@ BOOST_AUTO_TEST_CASE(blocks_occur_as_often_as_they_may) {
   static_assert(occurrence_of("", "terraform") == Occurrence::any_number);
 }
 
-BOOST_AUTO_TEST_CASE(duplicates_are_refused_where_terraform_refuses_them) {
+BOOST_AUTO_TEST_CASE(duplicates_are_rejected_where_terraform_rejects_them) {
   for (const auto path :
        {"variable", "output", "module", "resource", "data", "ephemeral", "check"}) {
     BOOST_TEST((descend(module_file, path)->uniqueness == Uniqueness::labels), path);
@@ -357,14 +357,14 @@ BOOST_AUTO_TEST_CASE(duplicates_are_refused_where_terraform_refuses_them) {
   static_assert(import_block.uniqueness == Uniqueness::identity);
 }
 
-BOOST_AUTO_TEST_CASE(order_matters_across_labels_for_what_runs_in_order) {
+BOOST_AUTO_TEST_CASE(order_matters_across_labels_for_blocks_that_run_in_order) {
   static_assert(provisioner_block.ordered && local_exec_block.ordered && run_block.ordered);
   static_assert(!dynamic_block.ordered && !provider_nested_block.ordered);
   static_assert(!variable_block.ordered && !moved_block.ordered && !resource_block.ordered);
   static_assert(!provider_block.ordered && !locals_block.ordered && !import_block.ordered);
 }
 
-// What bodies hold.
+// Body contents.
 
 BOOST_AUTO_TEST_CASE(required_arguments_are_marked) {
   static_assert(is_required("output", "value"));
@@ -409,13 +409,13 @@ BOOST_AUTO_TEST_CASE(lifecycle_depends_on_the_block_around_it) {
   static_assert(has_argument(module_file, "resource/lifecycle", "destroy", opentofu(12)));
   static_assert(has_argument(module_file, "data/lifecycle", "enabled", opentofu(11)));
   static_assert(!has_argument(module_file, "data/lifecycle", "enabled"));
-  // Only OpenTofu knows it in modules; Terraform keeps the word.
+  // Only OpenTofu supports it in module calls; Terraform reserves the name.
   static_assert(has_block(module_file, "module", "lifecycle", opentofu(11)));
   static_assert(!has_block(module_file, "module", "lifecycle"));
   static_assert(is_reserved(module_block, "lifecycle"));
 }
 
-BOOST_AUTO_TEST_CASE(a_provider_keeps_words_for_itself) {
+BOOST_AUTO_TEST_CASE(a_provider_block_reserves_names) {
   for (const auto name : {"count", "depends_on", "for_each", "source", "lifecycle", "locals"}) {
     BOOST_TEST(is_reserved(provider_block, name), name);
   }
@@ -434,7 +434,7 @@ BOOST_AUTO_TEST_CASE(a_data_source_in_a_check_is_one_object) {
   static_assert(find_nested_block(scoped_data_block, "lifecycle") == nullptr);
 }
 
-BOOST_AUTO_TEST_CASE(contents_beyond_the_listed) {
+BOOST_AUTO_TEST_CASE(open_bodies_accept_unlisted_items) {
   for (const auto path : {"resource", "data", "ephemeral", "provider", "resource/_", "check/data",
                           "resource/dynamic/content"}) {
     BOOST_TEST_CONTEXT(path) {
@@ -480,7 +480,7 @@ BOOST_AUTO_TEST_CASE(built_in_provisioners_list_their_arguments) {
   static_assert(&provisioner_block_of("mine") == &provisioner_block);
 }
 
-BOOST_AUTO_TEST_CASE(encryption_falls_back_without_end) {
+BOOST_AUTO_TEST_CASE(encryption_fallbacks_nest_to_any_depth) {
   constexpr std::string_view deep = "terraform/encryption/state/fallback/fallback/fallback";
   static_assert(descend(module_file, deep) == &encryption_fallback_block);
   static_assert(has_argument(module_file, deep, "method", opentofu(7)));
@@ -489,7 +489,7 @@ BOOST_AUTO_TEST_CASE(encryption_falls_back_without_end) {
   static_assert(has_block(module_file, "terraform", "encryption", opentofu(7)));
 }
 
-BOOST_AUTO_TEST_CASE(other_files_hold_theirs) {
+BOOST_AUTO_TEST_CASE(other_file_kinds_list_their_blocks) {
   for (const auto name : {"run", "variables", "provider"}) {
     BOOST_TEST(has_block(test_file, "", name, terraform(6)), name);
     BOOST_TEST(has_block(test_file, "", name, opentofu(6)), name);
@@ -643,6 +643,18 @@ BOOST_AUTO_TEST_CASE(some_readings_depend_on_the_version) {
   static_assert(reading_for(Reading::keyword, {}) == Reading::keyword);
 }
 
+BOOST_AUTO_TEST_CASE(the_role_of_an_argument_depends_on_its_block) {
+  static_assert(role_of(resource_block, "for_each") == Role::for_each);
+  static_assert(role_of(dynamic_block, "for_each") == Role::dynamic_for_each);
+  static_assert(role_of(locals_block, "for_each") == Role::none);
+  for (const BlockType* row : all_rows()) {
+    for (const Argument& argument : row->arguments) {
+      if (has_word("count for_each enabled depends_on condition error_message", argument.name))
+        BOOST_TEST((argument.role != Role::none), row->name << ' ' << argument.name);
+    }
+  }
+}
+
 BOOST_AUTO_TEST_CASE(keywords_are_known) {
   constexpr const Argument& when = *find_argument(provisioner_block, "when");
   static_assert(has_keyword(when, "create") && has_keyword(when, "destroy"));
@@ -670,14 +682,14 @@ BOOST_AUTO_TEST_CASE(a_feature_is_available_from_its_version_on) {
   static_assert(later(since, {{1, 12}, {}}) == Since{{1, 12}, {1, 11}});
 }
 
-BOOST_AUTO_TEST_CASE(a_word_is_found_whole) {
+BOOST_AUTO_TEST_CASE(has_word_matches_only_whole_words) {
   static_assert(has_word("count for_each", "count") && has_word("count for_each", "for_each"));
   static_assert(!has_word("count for_each", "for") && !has_word("count for_each", "each"));
   static_assert(!has_word("count", "") && !has_word("", "") && !has_word("", "count"));
   static_assert(!has_word("count for_each", "count for_each"));
 }
 
-BOOST_AUTO_TEST_CASE(a_misspelt_name_finds_the_one_that_was_meant) {
+BOOST_AUTO_TEST_CASE(suggests_the_nearest_name_for_a_misspelling) {
   static_assert(nearest_name(variable_block, "typ") == "type");
   static_assert(nearest_name(variable_block, "desciption") == "description");
   static_assert(nearest_name(variable_block, "validations") == "validation");

@@ -405,10 +405,10 @@ BOOST_AUTO_TEST_CASE(details_say_what_to_write) {
   BOOST_TEST(detail(R"({"terraform":{"required_providers":{"a_b":{"source":"a/b"}}}})") ==
              "\"a_b" + local_name);
   BOOST_TEST(detail(head + R"("provider":"Aws.west"}}}})") == "\"Aws" + local_name);
-  BOOST_TEST(detail(R"({"provider":{"aws":{"alias":"x","for_each":"${toset([])}"}}})",
-                    {.target = Target{Product::terraform, {1, 11}}}) ==
-             "Terraform 1.11 does not have \"for_each\" here. Terraform does not have it, OpenTofu "
-             "has it from 1.9 on.");
+  BOOST_TEST(
+      detail(R"({"provider":{"aws":{"alias":"x","for_each":"${toset([])}"}}})",
+             {.target = Target{Product::terraform, {1, 11}}}) ==
+      "Terraform 1.11 does not support \"for_each\" here. It requires OpenTofu 1.9 or later.");
 }
 
 BOOST_AUTO_TEST_CASE(newer_names_are_known_unless_the_target_is_older) {

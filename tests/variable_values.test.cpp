@@ -94,7 +94,7 @@ BOOST_AUTO_TEST_CASE(rejects_invalid_content) {
   BOOST_TEST(refuses([] { return VariableValues(Document()); }, {"a configuration file"}));
   Document document = sample();
   BOOST_TEST(refuses([&] { return document.add(Variable("v")); },
-                     {"variable \"v\"", "a file with values of variables (*.tfvars.json)"}));
+                     {"variable \"v\"", "a variable definitions file (*.tfvars.json)"}));
   BOOST_TEST(refuses([&] { return document.add(Block("widget", {})); }, {"cannot contain blocks"}));
   BOOST_TEST(refuses([&] { return merge(document, sample()); }, {"values of variables"}));
 }

@@ -10,17 +10,21 @@
 namespace tfpp {
 inline namespace v1 {
 
-/// What a file is for; Terraform tells by its name.
+/// The purpose of a file, which Terraform derives from its name.
+///
+/// @see https://developer.hashicorp.com/terraform/language/files
 enum class FileKind : std::uint8_t {
   configuration,  ///< `*.tf.json`, `*.tofu.json`
   test,           ///< `*.tftest.json`, `*.tofutest.json`
   mock,           ///< `*.tfmock.json`
   query,          ///< `*.tfquery.json`
-  variables,      ///< `*.tfvars.json`: values of variables
-  backend,        ///< `*.tfbackend.json`: settings of a backend, for `-backend-config`
+  variables,      ///< `*.tfvars.json`: variable values
+  backend,        ///< `*.tfbackend.json`: backend settings for `-backend-config`
 };
 
-/// The kind of a file of that name; what ends otherwise is taken for configuration.
+/// Returns the kind of the file called `name`. An unknown suffix means `configuration`.
+///
+///     file_kind("main.tftest.json");  // FileKind::test
 [[nodiscard]] constexpr FileKind file_kind(std::string_view name) noexcept {
   if (name.ends_with(".tftest.json") || name.ends_with(".tofutest.json")) return FileKind::test;
   if (name.ends_with(".tfmock.json")) return FileKind::mock;
@@ -32,30 +36,30 @@ enum class FileKind : std::uint8_t {
 
 namespace detail {
 
-/// What there is to know of a kind of file.
+/// The properties of a `FileKind`.
 struct FileRow {
-  /// What stands in it.
+  /// The grammar of the file's top level.
   const grammar::BlockType* row;
-  /// How messages name it.
+  /// The description used in messages.
   std::string_view name;
-  /// What the names of such files end with.
+  /// The file name suffix.
   std::string_view ending;
 };
-/// By `FileKind`.
+/// Indexed by `FileKind`.
 inline constexpr FileRow file_rows[] = {
     {&grammar::module_file, "a configuration file", ".tf.json"},
     {&grammar::test_file, "a test file", ".tftest.json"},
-    {&grammar::mock_file, "a file of mock data", ".tfmock.json"},
+    {&grammar::mock_file, "a mock data file", ".tfmock.json"},
     {&grammar::query_file, "a query file", ".tfquery.json"},
-    {&grammar::tfvars_file, "a file with values of variables", ".tfvars.json"},
-    {&grammar::tfbackend_file, "a file with settings of a backend", ".tfbackend.json"},
+    {&grammar::tfvars_file, "a variable definitions file", ".tfvars.json"},
+    {&grammar::tfbackend_file, "a backend configuration file", ".tfbackend.json"},
 };
 
 constexpr const FileRow& file_row(FileKind kind) noexcept {
   return file_rows[static_cast<std::size_t>(kind)];
 }
 
-/// Whether the file has names and literal values, and no blocks.
+/// Returns whether the file contains named literal values rather than blocks.
 constexpr bool holds_values(const grammar::BlockType& file) noexcept { return file.blocks.empty(); }
 constexpr bool holds_values(FileKind kind) noexcept { return holds_values(*file_row(kind).row); }
 

@@ -8,18 +8,27 @@
 #include <cstddef>
 #include <string_view>
 
-/// What Terraform's language knows of a name at a place. Everything here can run at compile time.
+/// The Terraform and OpenTofu language as data, and the functions that query it.
 ///
-/// Comments need no lookup: every body may hold them, files included, and nothing else may. At a
-/// level of labels `//` is a label, in an expression a key, in an entry of `required_providers` an
-/// error.
+/// Given a block type and a name, the grammar answers whether the name is allowed, how its value is
+/// read, and which versions support it. It knows nothing about documents, JSON or provider schemas.
+/// Every function is `constexpr`; a failed lookup returns null rather than throwing.
+///
+///     static_assert(reading_of(resource_block, "depends_on") == Reading::traversal_list);
+///
+/// Comments need no lookup: `//` is a comment in every body, including a file. Elsewhere it is a
+/// label, an object key or (in a `required_providers` entry) an error.
+///
+/// @see https://developer.hashicorp.com/terraform/language/syntax/json
 namespace tfpp {
 inline namespace v1 {
 namespace grammar {
 
 // Versions.
 
-/// Whether a product has something from this version on.
+/// Returns whether a version of a product supports a feature introduced in `since`.
+///
+///     available(import_block.since, Product::terraform, {1, 4});  // false
 [[nodiscard]] constexpr bool available(Since since, Product product, Version version) {
   return version >= (product == Product::terraform ? since.terraform : since.opentofu);
 }
@@ -28,31 +37,37 @@ namespace grammar {
   return available(since, target.product, target.version);
 }
 
-/// From when on both hold.
+/// Returns the first versions that support both features.
+///
+///     later({{1, 2}, {1, 9}}, {{1, 5}, {1, 7}});  // {{1, 5}, {1, 9}}
 [[nodiscard]] constexpr Since later(Since a, Since b) {
   return {a.terraform < b.terraform ? b.terraform : a.terraform,
           a.opentofu < b.opentofu ? b.opentofu : a.opentofu};
 }
 
-/// From when on the block may stand at this place.
-[[nodiscard]] constexpr Since since_of(const NestedBlock& place) {
-  return later(place.since, place.type->since);
+/// Returns the first versions that allow a nested block in its parent.
+///
+///     since_of(*find_nested_block(removed_block, "provisioner"));  // {{1, 9}, {1, 10}}
+[[nodiscard]] constexpr Since since_of(const NestedBlock& nested) {
+  return later(nested.since, nested.type->since);
 }
 
 // Names.
 
-/// Whether a list of words, separated by single blanks, has the word.
+/// Returns whether a space-separated list contains `word`.
+///
+///     has_word("count for_each", "for");  // false
 [[nodiscard]] constexpr bool has_word(std::string_view list, std::string_view word) {
   if (word.empty() || word.find(' ') != std::string_view::npos) return false;
   while (true) {
-    const auto blank = list.find(' ');
-    if (list.substr(0, blank) == word) return true;
-    if (blank == std::string_view::npos) return false;
-    list.remove_prefix(blank + 1);
+    const auto space = list.find(' ');
+    if (list.substr(0, space) == word) return true;
+    if (space == std::string_view::npos) return false;
+    list.remove_prefix(space + 1);
   }
 }
 
-/// The listed argument of that name, or null.
+/// Returns the argument called `name`, or null.
 [[nodiscard]] constexpr const Argument* find_argument(List<Argument> arguments,
                                                       std::string_view name) {
   for (const Argument& argument : arguments) {
@@ -61,14 +76,18 @@ namespace grammar {
   return nullptr;
 }
 
-/// The listed argument of that name, or null. One that is not listed may be allowed all the same:
-/// see `accepts_argument`.
+/// Returns the argument that `block` lists as `name`, or null. An unlisted argument may still be
+/// allowed; see `accepts_argument`.
+///
+///     find_argument(output_block, "value")->required;  // true
 [[nodiscard]] constexpr const Argument* find_argument(const BlockType& block,
                                                       std::string_view name) {
   return find_argument(block.arguments, name);
 }
 
-/// The listed place of a nested block of that name, or null.
+/// Returns the entry that `parent` lists for the nested block `name`, or null.
+///
+///     find_nested_block(check_block, "assert")->occurrence;  // Occurrence::at_least_once
 [[nodiscard]] constexpr const NestedBlock* find_nested_block(const BlockType& parent,
                                                              std::string_view name) {
   for (const NestedBlock& nested : parent.blocks) {
@@ -77,8 +96,10 @@ namespace grammar {
   return nullptr;
 }
 
-/// The row of a nested block of that name, or null. `dynamic` is found wherever it may stand. A
-/// block that is not listed may be allowed all the same: see `unlisted_block`.
+/// Returns the row of the nested block `name`, or null. Finds `dynamic` wherever it is allowed. An
+/// unlisted block may still be allowed; see `unlisted_block`.
+///
+///     find_block(data_block, "lifecycle");  // &data_lifecycle_block
 [[nodiscard]] constexpr const BlockType* find_block(const BlockType& parent,
                                                     std::string_view name) {
   if (const NestedBlock* nested = find_nested_block(parent, name)) return nested->type;
@@ -88,8 +109,10 @@ namespace grammar {
   return nullptr;
 }
 
-/// The row of the nested blocks that are not listed, or null where there are none. Their names are
-/// for a provider, a backend or a key provider to say.
+/// Returns the row shared by the nested blocks that a provider, backend or key provider defines in
+/// `parent`, or null if `parent` allows only listed blocks.
+///
+///     unlisted_block(resource_block);  // &provider_nested_block
 [[nodiscard]] constexpr const BlockType* unlisted_block(const BlockType& parent) {
   switch (parent.content) {
     case Content::provider_schema:
@@ -105,18 +128,22 @@ namespace grammar {
   return nullptr;
 }
 
-/// Whether blocks of this row stand at the top of some kind of file. Blocks of a type that the
-/// table does not know may.
+/// Returns whether `row` may appear at the top level of some kind of file. This includes the row
+/// for block types that the grammar does not know.
+///
+///     is_top_level(run_block);  // true
 constexpr bool is_top_level(const BlockType& row) {
   for (const BlockType* file : {&module_file, &test_file, &mock_file, &query_file}) {
-    for (const NestedBlock& place : file->blocks) {
-      if (place.type == &row) return true;
+    for (const NestedBlock& nested : file->blocks) {
+      if (nested.type == &row) return true;
     }
   }
   return &row == &provider_nested_block;
 }
 
-/// The row of a provisioner of that type: one that lists the arguments, if the type is built in.
+/// Returns the row for a provisioner type. The rows of built-in types list their arguments.
+///
+///     provisioner_block_of("local-exec");  // local_exec_block
 [[nodiscard]] constexpr const BlockType& provisioner_block_of(std::string_view type) {
   if (type == "local-exec") return local_exec_block;
   if (type == "remote-exec") return remote_exec_block;
@@ -124,18 +151,24 @@ constexpr bool is_top_level(const BlockType& row) {
   return provisioner_block;
 }
 
-/// Whether the body may hold an argument of that name, in some version of some product.
+/// Returns whether any version of either product allows the argument `name` in `block`.
+///
+///     accepts_argument(resource_block, "ami");  // true: the provider decides
 [[nodiscard]] constexpr bool accepts_argument(const BlockType& block, std::string_view name) {
   return find_argument(block, name) != nullptr || block.content != Content::closed;
 }
 
-/// Whether the name is known here and refused. One that is also listed as an argument or nested
-/// block is refused only where that is not `available` yet.
+/// Returns whether `block` reserves `name`. If the name is also listed as an argument or nested
+/// block, it is reserved only in the versions that do not support that item.
+///
+///     is_reserved(provider_block, "count");  // true
 [[nodiscard]] constexpr bool is_reserved(const BlockType& block, std::string_view name) {
   return has_word(block.reserved, name);
 }
 
-/// Whether a label must not be this one.
+/// Returns whether `target` rejects `value` as this label.
+///
+///     is_refused(variable_block.labels[0], "count", Target());  // true
 [[nodiscard]] constexpr bool is_refused(const Label& label, std::string_view value, Target target) {
   for (const Word& word : label.refused) {
     if (word.text == value) return available(word.since, target);
@@ -143,8 +176,10 @@ constexpr bool is_top_level(const BlockType& row) {
   return false;
 }
 
-/// Whether an argument that takes keywords takes this one, in some version of some product. Any
-/// word if none is listed.
+/// Returns whether any version of either product accepts `word` for a keyword argument. If the
+/// argument lists no keywords, it accepts every word.
+///
+///     has_keyword(provisioner_when, "destroy");  // true
 [[nodiscard]] constexpr bool has_keyword(const Argument& argument, std::string_view word) {
   if (argument.keywords.empty()) {
     return argument.reading == Reading::keyword || argument.reading == Reading::keyword_list;
@@ -155,7 +190,7 @@ constexpr bool is_top_level(const BlockType& row) {
   return false;
 }
 
-/// As above, for one version.
+/// Returns whether `target` accepts `word` for a keyword argument.
 [[nodiscard]] constexpr bool has_keyword(const Argument& argument, std::string_view word,
                                          Target target) {
   for (const Word& keyword : argument.keywords) {
@@ -174,14 +209,18 @@ constexpr bool is_top_level(const BlockType& row) {
 
 // Readings.
 
-/// How an argument is read, listed or not.
+/// Returns how an argument of `block` is read, whether or not it is listed.
+///
+///     reading_of(variable_block, "type");  // Reading::type_expression
 [[nodiscard]] constexpr Reading reading_of(const BlockType& block, std::string_view argument) {
   const Argument* listed = find_argument(block, argument);
   return listed != nullptr ? listed->reading : block.rest;
 }
 
-/// From when on a reading that differs between versions is an expression; from the beginning for
-/// all others, which need not be one.
+/// Returns the first versions that treat a version-dependent reading as an expression. Returns
+/// `Since()` for a reading that is the same in all versions.
+///
+///     expression_since(Reading::module_address);  // {{1, 15}, {1, 8}}
 [[nodiscard]] constexpr Since expression_since(Reading reading) {
   switch (reading) {
     case Reading::module_address:
@@ -198,14 +237,17 @@ constexpr bool is_top_level(const BlockType& row) {
   }
 }
 
-/// From when on the key of a provider's instance may follow the name of a provider configuration.
-/// @param is_constant whether the key is a string
+/// Returns the first versions that allow an instance key in a provider reference, as in
+/// `aws.by_region["eu"]`.
+/// @param is_constant whether the key is a literal string
 [[nodiscard]] constexpr Since provider_instance_since(bool is_constant) {
   return is_constant ? Since{never, {1, 9}} : Since{never, {1, 11}};
 }
 
-/// The same without the readings that differ between versions: what they come down to for a target.
-/// Only `provider_reference` and `provider_references` stay, whose instance keys are of OpenTofu.
+/// Resolves a version-dependent reading for `target`. Provider references are returned unchanged,
+/// although only OpenTofu allows instance keys in them.
+///
+///     reading_for(Reading::module_address, {Product::opentofu, {1, 8}});  // Reading::expression
 [[nodiscard]] constexpr Reading reading_for(Reading reading, Target target) {
   const Since since = expression_since(reading);
   if (since != Since() && available(since, target)) return Reading::expression;

@@ -18,7 +18,7 @@ static_assert(function_since("core::strcontains") == Since{{1, 8}, {1, 7}});
 static_assert(function_since("core::ephemeralasnull") == Since{{1, 10}, {1, 11}});
 static_assert(function_since("core::urldecode") == Since{never, {1, 7}});
 
-BOOST_AUTO_TEST_CASE(functions_with_versions_are_in_order_and_all_came_later) {
+BOOST_AUTO_TEST_CASE(the_function_table_is_sorted_and_lists_only_later_additions) {
   BOOST_TEST(std::ranges::is_sorted(function_versions, {}, &FunctionVersion::name));
   for (const FunctionVersion& one : function_versions) BOOST_TEST((one.since != Since{}), one.name);
 }

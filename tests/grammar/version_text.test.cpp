@@ -15,15 +15,13 @@ BOOST_AUTO_TEST_CASE(targets_have_a_product_and_maybe_a_version) {
   BOOST_TEST(target_text({}) == "Terraform");
 }
 
-BOOST_AUTO_TEST_CASE(both_products_are_told_of) {
-  BOOST_TEST(since_text({{1, 14}, never}) ==
-             "Terraform has it from 1.14 on, OpenTofu does not have it.");
+BOOST_AUTO_TEST_CASE(names_the_versions_that_support_a_feature) {
+  BOOST_TEST(since_text({{1, 14}, never}) == "It requires Terraform 1.14 or later.");
   BOOST_TEST(since_text({{1, 5}, {}}) ==
-             "Terraform has it from 1.5 on, OpenTofu has it in every version.");
-  BOOST_TEST(since_text(experimental) == "Only experimental builds have it.");
+             "It requires Terraform 1.5 or later, or any version of OpenTofu.");
+  BOOST_TEST(since_text(experimental) == "Only experimental builds support it.");
   BOOST_TEST(unavailable_text("x", {never, {1, 8}}, {Product::terraform, {1, 5}}) ==
-             "Terraform 1.5 does not have x. Terraform does not have it, OpenTofu has it from 1.8 "
-             "on.");
+             "Terraform 1.5 does not support x. It requires OpenTofu 1.8 or later.");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

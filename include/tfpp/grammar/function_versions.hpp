@@ -12,13 +12,13 @@ namespace grammar {
 
 using namespace std::string_view_literals;
 
-/// A function with the versions that have it.
+/// A built-in function and the versions that introduced it.
 struct FunctionVersion {
   std::string_view name;
   Since since{};
 };
 
-/// The functions of the language that came after Terraform 0.12, by name.
+/// The functions added after Terraform 0.12, sorted by name.
 inline constexpr FunctionVersion function_versions[] = {
     {"alltrue"sv, {{0, 14}}},
     {"anytrue"sv, {{0, 14}}},
@@ -41,7 +41,7 @@ inline constexpr FunctionVersion function_versions[] = {
     {"ephemeralasnull"sv, {{1, 10}, {1, 11}}},
     {"issensitive"sv, {{1, 8}, {1, 7}}},
     {"nonsensitive"sv, {{0, 15}}},
-    {"one"sv, {{0, 15}}},
+    {"function"sv, {{0, 15}}},
     {"plantimestamp"sv, {{1, 5}}},
     {"sensitive"sv, {{0, 15}}},
     {"startswith"sv, {{1, 3}}},
@@ -54,7 +54,7 @@ inline constexpr FunctionVersion function_versions[] = {
     {"urldecode"sv, {never, {1, 7}}},
 };
 
-/// Which versions have the function of that name, if any has it.
+/// Returns the versions that introduced the function `name`. Does not check that it exists.
 [[nodiscard]] constexpr Since function_since(std::string_view name) {
   if (name.starts_with("provider::")) return scoped_functions_since;
   Since since;
@@ -62,8 +62,8 @@ inline constexpr FunctionVersion function_versions[] = {
     name.remove_prefix(core.size());
     since = scoped_functions_since;
   }
-  for (const FunctionVersion& one : function_versions) {
-    if (one.name == name) return later(since, one.since);
+  for (const FunctionVersion& function : function_versions) {
+    if (function.name == name) return later(since, function.since);
   }
   return since;
 }

@@ -6,14 +6,13 @@
 #include <cstdint>
 #include <string_view>
 
-/// The vocabulary of the grammar table: how an argument is read, what a block type may hold.
-/// `grammar/tables/files.hpp` states the facts in these words; `grammar.hpp` looks them up.
+/// The types that the grammar tables are written in. The tables are in `tables/`, and `grammar.hpp`
+/// queries them.
 namespace tfpp {
 inline namespace v1 {
 namespace grammar {
 
-/// A view of an array: `std::span` without its price (the tables would take three times as long to
-/// compile).
+/// A view of a constant array. With `std::span`, the tables take three times as long to compile.
 template <class T>
 class List {
  public:
@@ -33,50 +32,50 @@ class List {
   std::size_t size_ = 0;
 };
 
-/// A language version of one product. `{0, 0}` means "from the beginning", which for OpenTofu is
-/// its first release 1.6: it began with all that Terraform had by 1.5.
+/// A language version of one product. `{0, 0}` means "every version". OpenTofu's first release was
+/// 1.6, which had every feature of Terraform 1.5.
 struct Version {
   std::uint8_t major = 0;
   std::uint8_t minor = 0;
   friend constexpr auto operator<=>(Version, Version) = default;
 };
 
-/// Greater than every version: "this product does not have it".
+/// Greater than every version; marks a feature that a product does not support.
 inline constexpr Version never{255, 255};
 
-/// Newer than all there is: "whatever the product has".
+/// Newer than every release; a target with this version has every feature of its product.
 inline constexpr Version latest{254, 255};
 
-/// First version of each product that has a feature.
+/// The first version of each product that supports a feature.
 struct Since {
   Version terraform{};
   Version opentofu{};
   friend constexpr bool operator==(Since, Since) = default;
 };
 
-/// What only experimental builds of Terraform accept.
+/// Marks a feature that only experimental builds of Terraform accept.
 inline constexpr Since experimental{never, never};
 
 enum class Product : std::uint8_t { terraform, opentofu };
 
-/// What a configuration is written for.
+/// The product and version that a configuration is written for.
 struct Target {
   Product product = Product::terraform;
   Version version = latest;
 };
 
-/// What a string means at a position, and which other shapes are accepted there.
-/// The position decides alone: nothing is guessed from the text.
+/// How Terraform interprets the value of an argument, and which JSON shapes it accepts. The reading
+/// depends only on the position of the value, never on its content.
 enum class Reading : std::uint8_t {
-  /// A template: `${...}` and `%{...}` are live. Any shape; object keys are templates too.
+  /// Any value. Strings and object keys are templates: `${...}` and `%{...}` are evaluated.
   expression,
-  /// Text as it stands. Numbers and booleans are converted to text.
+  /// A literal string. Numbers and bools are converted to strings.
   literal_string,
   /// `true` or `false`.
   literal_bool,
-  /// Text that must be an identifier (a provider's `alias`, the `iterator` of a dynamic block).
+  /// A string that must be an identifier (a provider's `alias`, a dynamic block's `iterator`).
   literal_identifier,
-  /// Any literal shape at any depth; strings and keys mean themselves (a variable's `default`).
+  /// Any value. Strings and keys are literal at every depth (a variable's `default`).
   literal_data,
   /// A version constraint such as `>= 1.5, < 2.0`.
   version_constraint,
@@ -84,9 +83,9 @@ enum class Reading : std::uint8_t {
   traversal,
   /// A list of references.
   traversal_list,
-  /// One word out of `Argument::keywords`.
+  /// One of `Argument::keywords`.
   keyword,
-  /// A list of words out of `Argument::keywords`.
+  /// A list of words from `Argument::keywords`.
   keyword_list,
   /// The word `all`, or a list of references relative to the resource (`ignore_changes`).
   all_or_relative_traversals,
@@ -96,15 +95,14 @@ enum class Reading : std::uint8_t {
   native_expression_list,
   /// The text of a type constraint: `list(string)`.
   type_expression,
-  /// One provider configuration without `${ }`: `aws`, `aws.west`. From OpenTofu 1.9 the key of an
-  /// instance may follow, which is a constant at first (`aws.by_region["eu"]`) and any native
-  /// expression from 1.11: `aws.by_region[each.key]`.
+  /// A provider configuration without `${ }`: `aws`, `aws.west`. OpenTofu 1.9 allows a constant
+  /// instance key (`aws.by_region["eu"]`), and 1.11 any expression (`aws.by_region[each.key]`).
   provider_reference,
   /// An object whose keys and values are provider references (a module's `providers`). Keys never
   /// have an instance key.
   provider_references,
   /// An entry of `required_providers`: a version constraint, or an object of
-  /// `provider_requirement_arguments`. Such an object is no body: it cannot hold a comment.
+  /// `provider_requirement_arguments`. The object is not a body, so it cannot contain comments.
   provider_requirement,
   /// A literal string up to Terraform 1.14; an expression from Terraform 1.15 and OpenTofu 1.8
   /// (a module's `source`).
@@ -122,7 +120,7 @@ enum class Reading : std::uint8_t {
   mock_data,
 };
 
-/// A word of the language with the versions that know it.
+/// A word of the language and the versions that introduced it.
 struct Word {
   std::string_view text;
   Since since{};
@@ -147,39 +145,40 @@ enum class Role : std::uint8_t {
   expected_failures,  ///< The objects whose conditions a test expects to fail.
 };
 
+/// An argument that the language defines.
 struct Argument {
   std::string_view name;
   Reading reading = Reading::expression;
-  /// It must be there, unless something that it excludes is.
+  /// The argument must be present, unless an item that it excludes is.
   bool required = false;
   Since since{};
-  /// What `Reading::keyword` and `keyword_list` accept; empty for any word.
+  /// The words that `Reading::keyword` and `keyword_list` accept; empty to accept any word.
   List<Word> keywords{};
-  /// Names of arguments and nested blocks that must not stand beside this one, separated by blanks.
+  /// The arguments and nested blocks that conflict with this argument, separated by spaces.
   std::string_view excludes{};
-  /// Name of the argument that must stand beside this one; empty for none.
+  /// The argument that must accompany this argument, if any.
   std::string_view needs{};
   Role role = Role::none;
-  /// The order of its references or words means something. That of others does not: Terraform takes
-  /// such lists for sets.
+  /// The order of the references or keywords matters. Terraform treats other such lists as sets.
   bool ordered = false;
 };
 
-/// What a name must look like.
+/// The syntax that a name must follow.
 enum class NameKind : std::uint8_t {
   /// An identifier: a name chosen by the author, or a type name.
   identifier,
   /// A provider's local name: lower-case letters, digits, single inner dashes.
   provider_local_name,
-  /// Any text (the label of a block whose meaning a provider or backend decides).
+  /// Any string (the label of a block that a provider or backend defines).
   text,
 };
 
+/// A label of a block type.
 struct Label {
-  /// Terraform's word for it: "type", "name", "provider".
+  /// Terraform's term for the label: "type", "name" or "provider".
   std::string_view name;
   NameKind kind = NameKind::identifier;
-  /// What it must not be (a variable called `count`).
+  /// The values that the label must not have, such as `count` for a variable.
   List<Word> refused{};
 };
 
@@ -188,52 +187,50 @@ enum class Occurrence : std::uint8_t { optional_once, exactly_once, any_number, 
 
 struct BlockType;
 
-/// A block type within a body.
+/// A block type as it appears in one particular parent.
 struct NestedBlock {
   const BlockType* type = nullptr;
   Occurrence occurrence = Occurrence::any_number;
-  /// Where this place came later than the block type: the later of both holds.
+  /// Set if this parent accepts the block only in later versions than `type->since`.
   Since since{};
-  /// Names of arguments and nested blocks that must not stand beside this one, separated by blanks.
+  /// The arguments and nested blocks that conflict with this block, separated by spaces.
   std::string_view excludes{};
 };
 
-/// Whether at least one block must be there.
-constexpr bool is_required(const NestedBlock& place) noexcept {
-  return place.occurrence == Occurrence::exactly_once ||
-         place.occurrence == Occurrence::at_least_once;
+/// Returns whether the parent must contain at least one such block.
+constexpr bool is_required(const NestedBlock& nested) noexcept {
+  return nested.occurrence == Occurrence::exactly_once ||
+         nested.occurrence == Occurrence::at_least_once;
 }
 
-/// What a body may hold beside the listed arguments and blocks. Comments are not part of it: every
-/// body may hold any number of them.
+/// The items that a body may contain in addition to its listed arguments and blocks. Comments are
+/// allowed in every body.
 enum class Content : std::uint8_t {
   /// Nothing else.
   closed,
-  /// Any argument, read as `BlockType::rest`, and no block (`locals`, `required_providers`).
-  /// In JSON such a body must be exactly one object: neither `null` nor an array within the array
-  /// of blocks.
+  /// Any argument, read as `BlockType::rest`, but no blocks (`locals`, `required_providers`). In
+  /// JSON, the body must be exactly one object, not `null` or a nested array.
   free_form,
-  /// Any argument, read as `BlockType::rest`, and no block: a declaration elsewhere decides
-  /// (the variables of a child module, the schema of a provisioner).
+  /// Arguments that are declared elsewhere, read as `BlockType::rest`, but no blocks (the variables
+  /// of a child module, the schema of a provisioner).
   declared_arguments,
-  /// Any argument, read as `BlockType::rest`, and any nested block, with such a body again; no
-  /// `dynamic` (backends).
+  /// Any argument, read as `BlockType::rest`, and any nested block except `dynamic` (backends).
+  /// Nested blocks are open too.
   open,
-  /// As `open`, with `dynamic` blocks: a provider's schema decides (resources, provider
-  /// configurations).
+  /// Like `open`, but `dynamic` blocks are allowed (resources, provider configurations).
   provider_schema,
 };
 
-/// Takes the first of several words, separated by single blanks, off the list.
+/// Removes the first word from a space-separated list and returns it.
 constexpr std::string_view take_word(std::string_view& words) noexcept {
   const std::string_view word = words.substr(0, words.find(' '));
   words.remove_prefix(word.size() == words.size() ? word.size() : word.size() + 1);
   return word;
 }
 
-/// When two blocks of one type cannot stand in one module (or test file, or enclosing block).
+/// How two blocks of the same type in a module, test file or parent block must differ.
 enum class Uniqueness : std::uint8_t {
-  /// They may: each counts (`moved`), unless `BlockType::merges` (`terraform`).
+  /// They need not differ. Each block is separate (`moved`) unless `BlockType::merges` is set.
   none,
   /// Labels must differ.
   labels,
@@ -243,55 +240,55 @@ enum class Uniqueness : std::uint8_t {
   arguments,
   /// The identity must differ (`import`, `override_resource`).
   identity,
-  /// One in a module, whatever its labels and the enclosing block (`backend`).
+  /// A module may have only one such block, regardless of labels and parent (`backend`).
   module,
-  /// One for each label in a module, whatever the enclosing block (`provider_meta`).
+  /// Labels must differ across the module, regardless of the parent (`provider_meta`).
   labels_in_module,
 };
 
-/// Whether some item must be in a body.
+/// Returns whether any of the arguments or nested blocks is required.
 constexpr bool demands_items(List<Argument> arguments, List<NestedBlock> blocks) noexcept {
   for (const Argument& argument : arguments) {
     if (argument.required) return true;
   }
-  for (const NestedBlock& place : blocks) {
-    if (is_required(place)) return true;
+  for (const NestedBlock& nested : blocks) {
+    if (is_required(nested)) return true;
   }
   return false;
 }
 
-/// One row of the grammar: a block type at one place of the language. The same word at another
-/// place (`lifecycle` of a resource, of a data source) is another row. A file is a row as well: a
-/// body without a name.
+/// A row of the grammar: a block type in one context. The same name in another context has its own
+/// row, so a resource and a data source have different `lifecycle` rows. Each kind of file is also
+/// a row, with an empty name.
 struct BlockType {
   std::string_view name;
   List<Label> labels{};
   Content content = Content::closed;
-  /// How arguments are read that are not listed; meaningful unless `content` is closed.
+  /// The reading of unlisted arguments. Unused if `content` is `closed`.
   Reading rest = Reading::expression;
-  /// What the names of arguments must look like that are not listed.
+  /// The syntax of the names of unlisted arguments.
   NameKind rest_name = NameKind::text;
   List<Argument> arguments{};
   List<NestedBlock> blocks{};
-  /// Names of arguments and blocks that are known here and refused, separated by blanks: kept for
-  /// the future, or good for another kind of block only. One that is also listed as an argument or
-  /// block is refused by the versions that do not have it yet.
+  /// Names that Terraform rejects here, separated by spaces: they are reserved for future use or
+  /// belong in another block. A name that is also listed as an argument or block is rejected only
+  /// by the versions that do not support that item.
   std::string_view reserved{};
   Uniqueness uniqueness = Uniqueness::none;
-  /// The argument that tells blocks apart, which nobody is held to unless `uniqueness` asks for
-  /// one: the `alias` of a provider, `from` of a `moved`.
+  /// The argument that distinguishes blocks, such as a provider's `alias` or the `from` of `moved`.
+  /// Its value need not be unique unless `uniqueness` says so.
   std::string_view identity{};
-  /// With this argument one block stands for several, and its identity for none of them.
+  /// The argument that expands the block into several, so that `identity` no longer applies.
   std::string_view multiplied_by{};
   /// The order among sibling blocks of this type matters even where their labels differ
   /// (`provisioner`). Blocks with the same type and labels keep their order in any case.
   bool ordered = false;
-  /// An argument that it demands may be in its escape block, since only the plugin looks for it.
+  /// Required arguments may appear in the escape block, because only the plugin checks for them.
   bool escape_may_hold_required = false;
-  /// Several blocks are as good as one with the items of all (`locals`).
+  /// Several blocks are equivalent to a single block with all of their items (`locals`).
   bool merges = false;
   Since since{};
-  /// Whether some argument or nested block must be there; follows from the lists above.
+  /// Whether any argument or nested block is required. Derived from the lists above.
   bool is_demanding = demands_items(arguments, blocks);
 };
 

@@ -7,12 +7,12 @@
 #include <string>
 #include <string_view>
 
-/// What is told of versions.
+/// Formats products and versions for messages.
 namespace tfpp {
 inline namespace v1 {
 namespace grammar {
 
-/// `1.5`
+/// Formats a version: `1.5`.
 [[nodiscard]] inline std::string version_text(Version version) {
   return detail::joined({std::to_string(version.major), ".", std::to_string(version.minor)});
 }
@@ -21,30 +21,32 @@ namespace grammar {
   return product == Product::terraform ? "Terraform" : "OpenTofu";
 }
 
-/// `Terraform 1.5`; without the number if it is the latest.
+/// Formats a target: `Terraform 1.5`, or just `Terraform` for the latest version.
 [[nodiscard]] inline std::string target_text(Target target) {
   const std::string_view name = product_name(target.product);
   if (target.version == latest) return std::string(name);
   return detail::joined({name, " ", version_text(target.version)});
 }
 
-/// Which versions have something: `Terraform has it from 1.14 on, OpenTofu does not have it.`
+/// Describes the versions that support a feature: `It requires Terraform 1.14 or later.`
 [[nodiscard]] inline std::string since_text(Since since) {
-  if (since == experimental) return "Only experimental builds have it.";
-  const auto one = [](Product product, Version from) {
-    const std::string_view name = product_name(product);
-    if (from == never) return detail::joined({name, " does not have it"});
-    if (from == Version{}) return detail::joined({name, " has it in every version"});
-    return detail::joined({name, " has it from ", version_text(from), " on"});
+  if (since == experimental) return "Only experimental builds support it.";
+  const auto versions = [](Product product, Version first) {
+    if (first == Version{}) return detail::joined({"any version of ", product_name(product)});
+    return detail::joined({target_text({product, first}), " or later"});
   };
-  return detail::joined({one(Product::terraform, since.terraform), ", ",
-                         one(Product::opentofu, since.opentofu), "."});
+  std::string text = "It requires ";
+  if (since.terraform != never) text += versions(Product::terraform, since.terraform);
+  if (since.terraform != never && since.opentofu != never) text += ", or ";
+  if (since.opentofu != never) text += versions(Product::opentofu, since.opentofu);
+  return text + '.';
 }
 
-/// That a target does not have something: what it is called, and who has it.
-[[nodiscard]] inline std::string unavailable_text(std::string_view what, Since since,
+/// Explains that `target` does not support `feature`, and names the versions that do.
+[[nodiscard]] inline std::string unavailable_text(std::string_view feature, Since since,
                                                   Target target) {
-  return detail::joined({target_text(target), " does not have ", what, ". ", since_text(since)});
+  return detail::joined(
+      {target_text(target), " does not support ", feature, ". ", since_text(since)});
 }
 
 }  // namespace grammar

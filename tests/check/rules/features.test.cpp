@@ -66,11 +66,11 @@ BOOST_AUTO_TEST_CASE(functions_belong_to_versions) {
 
 BOOST_AUTO_TEST_CASE(the_versions_that_have_it_are_named) {
   BOOST_TEST(told(value(R"(strcontains(\"a\", \"b\"))"), target(terraform, "1.4")) ==
-             "newer-feature: Call to unknown function: Terraform 1.4 does not have the function "
-             "strcontains. Terraform has it from 1.5 on, OpenTofu has it in every version.\n");
+             "newer-feature: Call to unknown function: Terraform 1.4 does not support the function "
+             "strcontains. It requires Terraform 1.5 or later, or any version of OpenTofu.\n");
   BOOST_TEST(told(value(R"(urldecode(\"a\"))"), target(terraform, "1.11")) ==
-             "newer-feature: Call to unknown function: Terraform 1.11 does not have the function "
-             "urldecode. Terraform does not have it, OpenTofu has it from 1.7 on.\n");
+             "newer-feature: Call to unknown function: Terraform 1.11 does not support the "
+             "function urldecode. It requires OpenTofu 1.7 or later.\n");
 }
 
 BOOST_AUTO_TEST_CASE(references_types_and_values_belong_to_versions) {
@@ -120,26 +120,23 @@ BOOST_AUTO_TEST_CASE(blocks_and_arguments_that_are_too_new_are_told_with_their_v
     const Diagnostics found = tfpp::check(load(text, {.target = target}), {.target = target});
     return found.empty() ? std::string() : found[0].rule + ": " + found[0].detail;
   };
-  BOOST_TEST(
-      detail(R"({"removed":{"from":"a.b"}})", target(terraform, "1.5")) ==
-      "unknown-property: Terraform 1.5 does not have \"removed\" here. Terraform has it from "
-      "1.7 on, OpenTofu has it from 1.7 on.");
-  BOOST_TEST(
-      detail(R"({"variable":{"a":{"ephemeral":true}}})", target(opentofu, "1.8")) ==
-      "unknown-property: OpenTofu 1.8 does not have \"ephemeral\" here. Terraform has it from "
-      "1.10 on, OpenTofu has it from 1.11 on.");
-  BOOST_TEST(
-      detail(R"({"terraform":{"encryption":{}}})", target(terraform, "1.11")) ==
-      "unknown-property: Terraform 1.11 does not have \"encryption\" here. Terraform does not "
-      "have it, OpenTofu has it from 1.7 on.");
+  BOOST_TEST(detail(R"({"removed":{"from":"a.b"}})", target(terraform, "1.5")) ==
+             "unknown-property: Terraform 1.5 does not support \"removed\" here. It requires "
+             "Terraform 1.7 or later, or OpenTofu 1.7 or later.");
+  BOOST_TEST(detail(R"({"variable":{"a":{"ephemeral":true}}})", target(opentofu, "1.8")) ==
+             "unknown-property: OpenTofu 1.8 does not support \"ephemeral\" here. It requires "
+             "Terraform 1.10 or later, or OpenTofu 1.11 or later.");
+  BOOST_TEST(detail(R"({"terraform":{"encryption":{}}})", target(terraform, "1.11")) ==
+             "unknown-property: Terraform 1.11 does not support \"encryption\" here. It requires "
+             "OpenTofu 1.7 or later.");
   BOOST_TEST(detail(R"({"terraform":{"encryption":{}}})", target(opentofu, "1.8")) == "");
   BOOST_TEST(detail(R"({"provider":{"a":{"alias":"b","for_each":{}}}})", target(opentofu, "1.9")) ==
              "");
   BOOST_TEST(detail(R"({"resource":{"t":{"a":{"lifecycle":{"action_trigger":
                         {"events":["before_destroy"],"actions":["action.a.b"]}}}}}})",
                     target(terraform, "1.14")) ==
-             "invalid-keyword: Terraform 1.14 does not have \"before_destroy\" here. Terraform has "
-             "it from 1.16 on, OpenTofu does not have it.");
+             "invalid-keyword: Terraform 1.14 does not support \"before_destroy\" here. It "
+             "requires Terraform 1.16 or later.");
 }
 
 BOOST_AUTO_TEST_CASE(providers_are_required_by_templates_from_terraform_1_17_on) {

@@ -4,7 +4,7 @@
 #include <tfpp/grammar/tables/parts.hpp>
 #include <tfpp/grammar/tables/resources.hpp>
 
-/// Rows of the blocks about objects that exist already: `moved`, `removed`, `import`, `check`.
+/// Rows for the blocks that act on existing objects: `moved`, `removed`, `import` and `check`.
 namespace tfpp {
 inline namespace v1 {
 namespace grammar {
@@ -34,11 +34,11 @@ inline constexpr BlockType removed_lifecycle_block{
 };
 
 inline constexpr Argument removed_arguments[] = {
-    // Neither instance keys nor the prefix `resource.`.
+    // Allows neither instance keys nor the prefix `resource.`.
     {.name = "from"sv, .reading = Reading::traversal, .required = true},
 };
 inline constexpr NestedBlock removed_blocks[] = {
-    // Terraform takes several, and the last `destroy` among them; OpenTofu takes one.
+    // Terraform accepts several and uses the last `destroy`; OpenTofu accepts only one.
     {.type = &removed_lifecycle_block},
     // `when` must be `destroy`.
     {.type = &provisioner_block, .since = {{1, 9}, {1, 10}}},
@@ -55,7 +55,7 @@ inline constexpr BlockType removed_block{
 // import
 
 inline constexpr Argument import_arguments[] = {
-    // No index but a constant one before 1.7.
+    // Before 1.7, an index must be constant.
     {.name = "to"sv, .reading = Reading::native_expression, .required = true},
     // Literal in Terraform 1.5.
     {.name = "id"sv, .required = true, .excludes = "identity"sv, .role = Role::import_id},

@@ -9,8 +9,7 @@
 #include <tfpp/grammar/tables/values.hpp>
 #include <tfpp/grammar/types.hpp>
 
-/// The grammar of Terraform's and OpenTofu's language: a row for each block type at each place.
-/// From the rows of files all others can be reached.
+/// Rows for whole files. Every other row of the grammar is reachable from a file's row.
 namespace tfpp {
 inline namespace v1 {
 namespace grammar {
@@ -22,21 +21,21 @@ inline constexpr NestedBlock module_file_blocks[] = {
     {.type = &ephemeral_block}, {.type = &action_block},   {.type = &moved_block},
     {.type = &removed_block},   {.type = &import_block},   {.type = &check_block},
 };
-/// `*.tf.json`, and OpenTofu's `*.tofu.json`. In override files required arguments may be missing.
+/// `*.tf.json`, and OpenTofu's `*.tofu.json`. Override files may omit required arguments.
 inline constexpr BlockType module_file{
     .name = ""sv,
     .blocks = module_file_blocks,
     .reserved = "required_providers"sv,
 };
 
-/// `terraform.tfvars.json`, `*.auto.tfvars.json`, and what `-var-file` names.
+/// `terraform.tfvars.json`, `*.auto.tfvars.json`, and JSON files passed to `-var-file`.
 inline constexpr BlockType tfvars_file{
     .name = ""sv,
     .content = Content::free_form,
     .rest = Reading::literal_data,
 };
 
-/// What `-backend-config` names, if the name ends with `.json`.
+/// JSON files passed to `-backend-config`.
 inline constexpr BlockType tfbackend_file{
     .name = ""sv,
     .content = Content::free_form,

@@ -3,13 +3,13 @@
 
 #include <tfpp/grammar/types.hpp>
 
-/// Rows that several places share: conditions, escape blocks, and the bodies whose content a
-/// provider or a backend decides.
+/// Rows shared by several parents: conditions, escape blocks, and the bodies that a provider or
+/// backend defines.
 namespace tfpp {
 inline namespace v1 {
 namespace grammar {
 
-// Of a plain literal the compiler would count the characters, one by one.
+// The `sv` suffix saves the compiler from computing the length of each literal.
 using std::string_view_literals::operator""sv;
 
 // Labels.
@@ -20,15 +20,14 @@ inline constexpr Label type_and_name_labels[] = {{.name = "type"sv}, {.name = "n
 inline constexpr Label provider_label[] = {
     {.name = "name"sv, .kind = NameKind::provider_local_name}};
 
-// Conditions. The same arguments everywhere; what a condition may refer to differs.
+// Conditions. They share their arguments, but differ in the objects they may refer to.
 
 inline constexpr Argument condition_arguments[] = {
     {.name = "condition"sv, .required = true, .role = Role::condition},
     {.name = "error_message"sv, .required = true, .role = Role::error_message},
 };
 
-/// Its condition must refer to the variable itself; since Terraform and OpenTofu 1.9 it may refer
-/// to other objects besides.
+/// The condition must refer to the variable itself; see also `cross_object_validation_since`.
 inline constexpr BlockType validation_block{
     .name = "validation"sv,
     .arguments = condition_arguments,
@@ -56,8 +55,8 @@ inline constexpr BlockType assert_block{
 
 // Escape blocks: their contents belong to the schema even if they are named like meta-arguments.
 
-/// Of `resource`, `data`, `ephemeral` and `provider`. Its nested blocks come after those of the
-/// body around it.
+/// The escape block of `resource`, `data`, `ephemeral` and `provider`. Its nested blocks come after
+/// those of the enclosing body.
 inline constexpr BlockType schema_escape_block{
     .name = "_"sv,
     .content = Content::provider_schema,
@@ -65,7 +64,7 @@ inline constexpr BlockType schema_escape_block{
     .since = {{0, 15}},
 };
 
-/// Of `module` and `provisioner`.
+/// The escape block of `module` and `provisioner`.
 inline constexpr BlockType argument_escape_block{
     .name = "_"sv,
     .content = Content::declared_arguments,
@@ -73,22 +72,21 @@ inline constexpr BlockType argument_escape_block{
     .since = {{0, 15}},
 };
 
-// Bodies that a provider decides.
+// Bodies that a provider defines.
 
-/// Any nested block of a body with a provider's schema; goes by the name that the schema gives it.
-/// One that the schema nests as a map has a label.
+/// Any nested block that a provider schema defines. It has a label if the schema nests it as a map.
 inline constexpr BlockType provider_nested_block{
     .name = ""sv,
     .content = Content::provider_schema,
 };
 
-/// A body that belongs to no block yet: everything may be in it.
+/// A body that has not been added to a block yet, and so may contain anything.
 inline constexpr BlockType unplaced_body{
     .name = ""sv,
     .content = Content::provider_schema,
 };
 
-/// The blocks that a `dynamic` block generates: a body of the block type that the label names.
+/// The body of each block that a `dynamic` block generates.
 inline constexpr BlockType dynamic_content_block{
     .name = "content"sv,
     .content = Content::provider_schema,
@@ -105,8 +103,8 @@ inline constexpr NestedBlock dynamic_blocks[] = {
     {.type = &dynamic_content_block, .occurrence = Occurrence::exactly_once},
 };
 
-/// Stands in every body with a provider's schema, without being listed there. The order matters
-/// among all blocks of the generated type, static ones included, but not across types.
+/// Allowed, though not listed, in every body that has a provider schema. Order matters among all
+/// blocks of the generated type, including static blocks, but not across types.
 inline constexpr BlockType dynamic_block{
     .name = "dynamic"sv,
     .labels = dynamic_labels,
@@ -121,9 +119,9 @@ inline constexpr BlockType config_block{
     .since = {{1, 14}, never},
 };
 
-// Bodies that a backend decides.
+// Bodies that a backend defines.
 
-/// Any nested block of a backend; goes by the name that the backend gives it.
+/// Any nested block that a backend defines.
 inline constexpr BlockType backend_nested_block{
     .name = ""sv,
     .content = Content::open,

@@ -3,8 +3,8 @@
 
 #include <tfpp/grammar/tables/parts.hpp>
 
-/// Rows of the blocks that a provider acts on: `resource`, `data`, `ephemeral`, `list`, `action`,
-/// and all within.
+/// Rows for the blocks that a provider implements (`resource`, `data`, `ephemeral`, `list` and
+/// `action`) and for their nested blocks.
 namespace tfpp {
 inline namespace v1 {
 namespace grammar {
@@ -44,7 +44,7 @@ inline constexpr BlockType action_trigger_block{
 
 // lifecycle
 
-/// Wherever `enabled` stands, it must not stand beside the outer block's `count` or `for_each`.
+/// `enabled` always conflicts with `count` and `for_each` in the enclosing block.
 inline constexpr Since enabled_since{never, {1, 11}};
 
 inline constexpr Argument resource_lifecycle_arguments[] = {
@@ -69,7 +69,7 @@ inline constexpr BlockType resource_lifecycle_block{
     .blocks = resource_lifecycle_blocks,
 };
 
-/// What a lifecycle of something that is only read may hold.
+/// The lifecycle arguments of objects that Terraform only reads.
 inline constexpr Argument reading_lifecycle_arguments[] = {
     {.name = "enabled"sv, .since = enabled_since, .role = Role::enabled},
 };
@@ -97,14 +97,14 @@ inline constexpr BlockType ephemeral_lifecycle_block{
 // connection
 
 inline constexpr Argument connection_arguments[] = {
-    {.name = "type"sv},  // "ssh"sv or "winrm"sv
+    {.name = "type"sv},  // "ssh" or "winrm"
     {.name = "host"sv, .required = true},
     {.name = "user"sv},
     {.name = "password"sv},
     {.name = "port"sv},
     {.name = "timeout"sv},
     {.name = "script_path"sv},
-    // Of ssh only.
+    // SSH only.
     {.name = "target_platform"sv, .since = {{0, 15}}},
     {.name = "private_key"sv},
     {.name = "certificate"sv},
@@ -123,7 +123,7 @@ inline constexpr Argument connection_arguments[] = {
     {.name = "bastion_password"sv},
     {.name = "bastion_private_key"sv},
     {.name = "bastion_certificate"sv},
-    // Of winrm only.
+    // WinRM only.
     {.name = "https"sv},
     {.name = "insecure"sv},
     {.name = "cacert"sv},
@@ -159,7 +159,7 @@ inline constexpr Label provisioner_label[] = {
 };
 
 inline constexpr Argument provisioner_arguments[] = {provisioner_when, provisioner_on_failure};
-/// One of any type; `provisioner_block_of` knows more about the built-in types.
+/// A provisioner of any type. `provisioner_block_of` returns stricter rows for the built-in types.
 inline constexpr BlockType provisioner_block{
     .name = "provisioner"sv,
     .labels = provisioner_label,
@@ -251,7 +251,7 @@ inline constexpr NestedBlock data_blocks[] = {
     {.type = &data_lifecycle_block, .occurrence = Occurrence::optional_once},
     {.type = &schema_escape_block, .occurrence = Occurrence::optional_once},
 };
-/// Unique in a module together with the data sources of checks.
+/// Shares its namespace with the data sources in `check` blocks.
 inline constexpr BlockType data_block{
     .name = "data"sv,
     .labels = type_and_name_labels,

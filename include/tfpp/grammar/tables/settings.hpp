@@ -3,17 +3,17 @@
 
 #include <tfpp/grammar/tables/parts.hpp>
 
-/// Rows of the blocks that set up a module: `terraform` and all within, OpenTofu's `language`,
-/// and `provider`.
+/// Rows for the blocks that set up a module: `terraform` and its nested blocks, OpenTofu's
+/// `language`, and `provider`.
 namespace tfpp {
 inline namespace v1 {
 namespace grammar {
 
 // terraform.required_providers
 
-/// What an entry of `required_providers` may hold that is an object.
+/// The attributes of an object in `required_providers`.
 inline constexpr Argument provider_requirement_arguments[] = {
-    // Must be a string: numbers are not converted here, neither is a version.
+    // `source` and `version` must be strings; numbers are not converted here.
     {.name = "source"sv, .reading = Reading::literal_string, .since = {{0, 13}}},
     {.name = "version"sv, .reading = Reading::version_constraint},
     // Each is LOCAL_NAME.ALIAS.
@@ -106,7 +106,7 @@ inline constexpr BlockType state_store_block{
     .since = experimental,
 };
 
-// terraform.encryption, of OpenTofu. All known before planning.
+// terraform.encryption (OpenTofu only). All values must be known before planning.
 
 inline constexpr Since encryption_since{never, {1, 7}};
 
@@ -115,8 +115,7 @@ inline constexpr Argument key_provider_arguments[] = {
      .reading = Reading::literal_string,
      .since = {never, {1, 9}}},
 };
-/// Where another key provider is due, its reference may stand without `${ }` too
-/// (`key_provider.pbkdf2.main`).
+/// A reference to another key provider may omit `${ }`: `key_provider.pbkdf2.main`.
 inline constexpr BlockType key_provider_block{
     .name = "key_provider"sv,
     .labels = type_and_name_labels,
@@ -126,7 +125,7 @@ inline constexpr BlockType key_provider_block{
     .since = encryption_since,
 };
 
-/// As `key_provider_block`, bare references included.
+/// As in `key_provider_block`, a reference to a key provider may omit `${ }`.
 inline constexpr BlockType encryption_method_block{
     .name = "method"sv,
     .labels = type_and_name_labels,
@@ -136,14 +135,14 @@ inline constexpr BlockType encryption_method_block{
 };
 
 inline constexpr Argument encryption_target_arguments[] = {
-    // METHOD is method.TYPE.NAME.
+    // The form is method.TYPE.NAME.
     {.name = "method"sv, .reading = Reading::traversal},
 };
 extern const BlockType encryption_fallback_block;
 inline constexpr NestedBlock encryption_target_blocks[] = {
     {.type = &encryption_fallback_block, .occurrence = Occurrence::optional_once},
 };
-/// Falls back to a further one in turn.
+/// A fallback may have a fallback of its own.
 inline constexpr BlockType encryption_fallback_block{
     .name = "fallback"sv,
     .arguments = encryption_target_arguments,
@@ -214,9 +213,9 @@ inline constexpr BlockType encryption_block{
 
 inline constexpr Word terraform_editions[] = {{"TF2021"sv}};
 inline constexpr Argument terraform_arguments[] = {
-    // All of a module's must hold.
+    // Every constraint in a module must be satisfied.
     {.name = "required_version"sv, .reading = Reading::version_constraint},
-    // Released versions refuse any use. OpenTofu from 1.13 reads neither of these two.
+    // Releases reject every experiment. OpenTofu 1.13 and later ignore this and `language`.
     {.name = "experiments"sv, .reading = Reading::keyword_list},
     {.name = "language"sv,
      .reading = Reading::keyword,
@@ -244,13 +243,13 @@ inline constexpr BlockType terraform_block{
     .merges = true,
 };
 
-// language, of OpenTofu
+// language (OpenTofu only)
 
 inline constexpr Argument compatible_with_arguments[] = {
     {.name = "opentofu"sv, .reading = Reading::version_constraint},
 };
-/// One at most may hold `opentofu`. Arguments of other names are for other software, and are not
-/// read at all.
+/// At most one such block may set `opentofu`. Other arguments are meant for other software and are
+/// ignored.
 inline constexpr BlockType compatible_with_block{
     .name = "compatible_with"sv,
     .content = Content::free_form,
@@ -276,7 +275,7 @@ inline constexpr BlockType language_block{
 
 inline constexpr Argument provider_arguments[] = {
     {.name = "alias"sv, .reading = Reading::literal_identifier},
-    // Deprecated: belongs into required_providers.
+    // Deprecated in favor of `required_providers`.
     {.name = "version"sv, .reading = Reading::version_constraint},
     {.name = "for_each"sv, .since = {never, {1, 9}}, .needs = "alias"sv, .role = Role::for_each},
 };

@@ -5,12 +5,12 @@
 #include <tfpp/grammar/tables/settings.hpp>
 #include <tfpp/grammar/tables/values.hpp>
 
-/// Rows of test files and mock data files.
+/// Rows for test files and mock data files.
 namespace tfpp {
 inline namespace v1 {
 namespace grammar {
 
-// Overrides, of test files, of `run`, and of mocks.
+// Overrides in test files, runs and mock providers.
 
 inline constexpr Since mocks_since{{1, 7}, {1, 8}};
 inline constexpr Since ephemeral_mocks_since{{1, 17}, never};
@@ -48,7 +48,7 @@ inline constexpr BlockType override_data_block{
     .identity = "target"sv,
     .since = mocks_since,
 };
-/// Of mocked providers only.
+/// Ephemeral resources can be overridden only for mock providers.
 inline constexpr Argument override_ephemeral_arguments[] = {
     {.name = "target"sv, .reading = Reading::traversal, .required = true},
     {.name = "values"sv, .reading = Reading::mock_data},
@@ -121,7 +121,7 @@ inline constexpr NestedBlock mock_blocks[] = {
     {.type = &override_data_block, .since = {{1, 7}, {1, 9}}},
     {.type = &override_ephemeral_block},
 };
-/// Unique in a file together with `provider`.
+/// Shares its namespace with the `provider` blocks of the file.
 inline constexpr BlockType mock_provider_block{
     .name = "mock_provider"sv,
     .labels = provider_label,
@@ -134,7 +134,7 @@ inline constexpr BlockType mock_provider_block{
 
 // run
 
-/// Values of variables: in a test file, and in a `run`.
+/// Variable values for a test file or a `run`.
 inline constexpr BlockType variables_block{
     .name = "variables"sv,
     .content = Content::free_form,
@@ -142,7 +142,7 @@ inline constexpr BlockType variables_block{
 };
 
 inline constexpr Argument run_module_arguments[] = {
-    // Literal even where that of a `module` in a module is an expression.
+    // Literal even in versions where the source of a module call is an expression.
     {.name = "source"sv, .reading = Reading::literal_string, .required = true},
     {.name = "version"sv, .reading = Reading::version_constraint},
 };
@@ -154,7 +154,7 @@ inline constexpr BlockType run_module_block{
 inline constexpr Word plan_modes[] = {{"normal"sv}, {"refresh-only"sv}};
 inline constexpr Argument plan_options_arguments[] = {
     {.name = "mode"sv, .reading = Reading::keyword, .keywords = plan_modes},
-    // Must not be false in the mode refresh-only.
+    // Must not be false in refresh-only mode.
     {.name = "refresh"sv, .reading = Reading::literal_bool},
     {.name = "replace"sv, .reading = Reading::traversal_list},
     {.name = "target"sv, .reading = Reading::traversal_list},
@@ -164,7 +164,7 @@ inline constexpr BlockType plan_options_block{
     .arguments = plan_options_arguments,
 };
 
-/// The backend that a run begins with.
+/// The backend that holds the initial state of a run.
 inline constexpr BlockType run_backend_block{
     .name = "backend"sv,
     .labels = backend_label,
@@ -219,7 +219,7 @@ inline constexpr BlockType test_block{
 
 inline constexpr Argument test_provider_arguments[] = {
     {.name = "alias"sv, .reading = Reading::literal_identifier},
-    // Terraform refuses it from 1.9 on and warned before, as OpenTofu does.
+    // Terraform 1.9 and later reject it. Earlier versions and OpenTofu only warn.
     {.name = "version"sv, .reading = Reading::version_constraint, .since = {never, {}}},
     {.name = "for_each"sv, .since = {never, {1, 9}}, .needs = "alias"sv, .role = Role::for_each},
 };

@@ -3,15 +3,15 @@
 
 #include <tfpp/grammar/tables/parts.hpp>
 
-/// Rows of the blocks through which values enter, leave and pass a module: `variable`, `output`,
-/// `locals`, `module`.
+/// Rows for the blocks that carry values into, through and out of a module: `variable`, `locals`,
+/// `module` and `output`.
 namespace tfpp {
 inline namespace v1 {
 namespace grammar {
 
 // variable
 
-/// A variable is an argument of `module`, which has these for itself.
+/// Variables are set as arguments of a `module` block, which reserves these names.
 inline constexpr Word refused_variable_names[] = {
     {"source"sv},
     {"version"sv},
@@ -28,7 +28,7 @@ inline constexpr Word refused_variable_names[] = {
 inline constexpr Label variable_label[] = {{.name = "name"sv, .refused = refused_variable_names}};
 
 inline constexpr Argument variable_arguments[] = {
-    // Here `list` and `map` alone are types too.
+    // Bare `list` and `map` are valid types here.
     {.name = "type"sv, .reading = Reading::type_expression},
     {.name = "default"sv, .reading = Reading::literal_data},
     {.name = "description"sv, .reading = Reading::literal_string},
@@ -36,7 +36,7 @@ inline constexpr Argument variable_arguments[] = {
     {.name = "nullable"sv, .reading = Reading::literal_bool, .since = {{1, 1}}},
     {.name = "ephemeral"sv, .reading = Reading::literal_bool, .since = {{1, 10}, {1, 11}}},
     {.name = "deprecated"sv, .reading = Reading::literal_string, .since = {{1, 15}, {1, 10}}},
-    // Terraform refuses a constant that is sensitive or ephemeral.
+    // Terraform rejects a constant that is sensitive or ephemeral.
     {.name = "const"sv, .reading = Reading::literal_bool, .since = {{1, 15}, {1, 12}}},
 };
 inline constexpr NestedBlock variable_blocks[] = {{.type = &validation_block}};
@@ -56,7 +56,7 @@ inline constexpr Argument output_arguments[] = {
     {.name = "sensitive"sv, .reading = Reading::literal_bool},
     {.name = "ephemeral"sv, .reading = Reading::literal_bool, .since = {{1, 10}, {1, 11}}},
     {.name = "depends_on"sv, .reading = Reading::traversal_list, .role = Role::dependencies},
-    // Unlike a variable's: `list` and `map` alone are no types here.
+    // Unlike in a variable, bare `list` and `map` are not valid types here.
     {.name = "type"sv, .reading = Reading::type_expression, .since = {{1, 15}, never}},
     {.name = "deprecated"sv, .reading = Reading::literal_string, .since = {{1, 15}, {1, 10}}},
 };
@@ -83,7 +83,7 @@ inline constexpr BlockType locals_block{
 // module
 
 inline constexpr Argument module_lifecycle_arguments[] = {
-    // Must not stand beside the module's `count` or `for_each`.
+    // Conflicts with the module's `count` and `for_each`.
     {.name = "enabled"sv, .role = Role::enabled},
 };
 inline constexpr BlockType module_lifecycle_block{
@@ -94,7 +94,7 @@ inline constexpr BlockType module_lifecycle_block{
 
 inline constexpr Argument module_arguments[] = {
     {.name = "source"sv, .reading = Reading::module_address, .required = true},
-    // Its mere presence makes `source` an address in a registry.
+    // If present, `source` must be a registry address.
     {.name = "version"sv, .reading = Reading::module_version},
     {.name = "count"sv, .since = {{0, 13}}, .excludes = "for_each"sv, .role = Role::count},
     {.name = "for_each"sv, .since = {{0, 13}}, .excludes = "count"sv, .role = Role::for_each},
