@@ -6,6 +6,7 @@
 
 #include <string_view>
 
+/// The versions that introduced each built-in function.
 namespace tfpp {
 inline namespace v1 {
 namespace grammar {

@@ -24,7 +24,7 @@ std::string triggered(const std::string& actions,
 
 BOOST_AUTO_TEST_SUITE(check_action_triggers)
 
-BOOST_AUTO_TEST_CASE(name_actions_of_the_module) {
+BOOST_AUTO_TEST_CASE(actions_must_be_declared_in_the_module) {
   for (const std::uint8_t minor : std::initializer_list<std::uint8_t>{14, 16})
     BOOST_TEST(triggered(R"("action.t_a.x", "action.t_a.y[count.index]")", for_terraform(minor)) ==
                "");
@@ -43,7 +43,7 @@ BOOST_AUTO_TEST_CASE(name_actions_of_the_module) {
   BOOST_TEST(triggered("").ends_with("action-trigger: No actions specified\n"));
 }
 
-BOOST_AUTO_TEST_CASE(list_each_event_once) {
+BOOST_AUTO_TEST_CASE(each_event_may_be_listed_once) {
   BOOST_TEST(told(R"("actions":["action.t_a.x"],"events":["after_create","after_create"])")
                  .ends_with("action-trigger: Duplicate \"after_create\" event\n"));
   BOOST_TEST(told(R"("actions":["action.t_a.x"],"events":[])")
@@ -55,7 +55,7 @@ BOOST_AUTO_TEST_CASE(list_each_event_once) {
   BOOST_TEST(told(R"("actions":["action.t_a.x"],"events":["after_destroy"])") == "");
 }
 
-BOOST_AUTO_TEST_CASE(have_conditions_where_these_can_be_known) {
+BOOST_AUTO_TEST_CASE(conditions_are_restricted_by_the_events) {
   const auto conditional = [](const std::string& event) {
     return told(R"("actions":["action.t_a.x"],"condition":"${self.id == 1}","events":[")" + event +
                 "\"]");
@@ -67,7 +67,7 @@ BOOST_AUTO_TEST_CASE(have_conditions_where_these_can_be_known) {
       conditional("before_destroy").ends_with("action-trigger: Condition on destroy action\n"));
 }
 
-BOOST_AUTO_TEST_CASE(tell_actions_who_calls) {
+BOOST_AUTO_TEST_CASE(an_action_can_refer_to_its_caller) {
   const std::string called = R"({"action":{"t_a":{"x":{"config":{"a":"${caller.id}"}}}}})";
   BOOST_TEST(broken_rules(called, for_terraform(16)) == "");
   BOOST_TEST(broken_rules(called) == "");

@@ -16,7 +16,7 @@ std::string moved(const std::string& from, const std::string& to) {
 std::string removed(const std::string& from, const std::string& more = "") {
   return R"({"removed": {"from": ")" + from + R"(")" + more + "}}";
 }
-/// An import of `to` beside a resource `a` with these items.
+/// An import into `to`, together with a resource `a` that has the given items.
 std::string imported(const std::string& to, const std::string& items = "",
                      const std::string& more = "") {
   return R"({"import": {"to": ")" + to + R"(", "id": "x")" + more +
@@ -25,7 +25,7 @@ std::string imported(const std::string& to, const std::string& items = "",
 
 BOOST_AUTO_TEST_SUITE(addresses)
 
-BOOST_AUTO_TEST_CASE(of_what_is_moved_are_of_one_sort) {
+BOOST_AUTO_TEST_CASE(both_addresses_of_a_move_must_be_of_the_same_kind) {
   BOOST_TEST(broken_rules(moved("t.a", "u.b")) == "");
   BOOST_TEST(broken_rules(moved("t.a[0]", "module.m.t.b")) == "");
   BOOST_TEST(broken_rules(moved("module.a[0]", "module.b")) == "");
@@ -39,7 +39,7 @@ BOOST_AUTO_TEST_CASE(of_what_is_moved_are_of_one_sort) {
              "main.tf.json:2:3 moved-kinds: Invalid \"moved\" addresses\n");
 }
 
-BOOST_AUTO_TEST_CASE(of_what_is_removed_are_whole) {
+BOOST_AUTO_TEST_CASE(a_removed_address_must_name_a_whole_object) {
   BOOST_TEST(broken_rules(removed("t.a")) == "");
   BOOST_TEST(broken_rules(removed("module.m.t.a")) == "");
   BOOST_TEST(checked({{"main.tf.json", removed("t.a[0]")}}) ==
@@ -49,7 +49,7 @@ BOOST_AUTO_TEST_CASE(of_what_is_removed_are_whole) {
              "Resource instance address with keys is not allowed\n");
 }
 
-BOOST_AUTO_TEST_CASE(of_what_is_removed_go_with_provisioners_that_destroy) {
+BOOST_AUTO_TEST_CASE(a_removed_block_allows_only_destroy_time_provisioners) {
   const std::string late =
       R"(, "provisioner": {"local-exec": {"when": "destroy", "command": "x"}})";
   const std::string early = R"(, "provisioner": {"local-exec": {"command": "x"}})";
@@ -61,7 +61,7 @@ BOOST_AUTO_TEST_CASE(of_what_is_removed_go_with_provisioners_that_destroy) {
   BOOST_TEST(broken_rules(removed("data.t.a", late)) == "removed-data removed-provisioner");
 }
 
-BOOST_AUTO_TEST_CASE(of_what_is_imported_name_managed_resources) {
+BOOST_AUTO_TEST_CASE(an_import_must_name_a_managed_resource) {
   BOOST_TEST(broken_rules(imported("terraform_data.a")) == "");
   BOOST_TEST(broken_rules(imported("resource.terraform_data.a")) == "");
   BOOST_TEST(broken_rules(imported("terraform_data.generated")) == "");
@@ -73,7 +73,7 @@ BOOST_AUTO_TEST_CASE(of_what_is_imported_name_managed_resources) {
   BOOST_TEST(broken_rules(imported("terraform_data.a.id")) == "invalid-address");
 }
 
-BOOST_AUTO_TEST_CASE(of_what_is_imported_choose_an_instance_where_there_are_several) {
+BOOST_AUTO_TEST_CASE(an_import_into_a_repeated_resource_must_name_an_instance) {
   BOOST_TEST(broken_rules(imported("terraform_data.a[0]", R"("count": 1)")) == "");
   BOOST_TEST(broken_rules(imported(R"(terraform_data.a[\"k\"])", R"("for_each": {})")) == "");
   BOOST_TEST(broken_rules(imported("terraform_data.a", R"("count": 1)")) == "import-instance");
@@ -89,7 +89,7 @@ BOOST_AUTO_TEST_CASE(of_what_is_imported_choose_an_instance_where_there_are_seve
   BOOST_TEST(broken_rules(imported("terraform_data.a[0]"), for_opentofu(8)) == "");
 }
 
-BOOST_AUTO_TEST_CASE(of_what_is_imported_are_declared_where_nothing_can_be_generated) {
+BOOST_AUTO_TEST_CASE(an_import_target_must_be_declared_unless_it_can_be_generated) {
   BOOST_TEST(broken_rules(imported("terraform_data.b[0]")) == "import-target");
   BOOST_TEST(broken_rules(imported("module.m.terraform_data.a")) == "import-target");
   BOOST_TEST(details(R"({"import": {"to": "module.nett.t.a", "id": "x"},
@@ -97,7 +97,7 @@ BOOST_AUTO_TEST_CASE(of_what_is_imported_are_declared_where_nothing_can_be_gener
                  .find("Did you mean \"net\"?") != std::string::npos);
 }
 
-BOOST_AUTO_TEST_CASE(of_what_is_imported_have_the_provider_of_the_resource) {
+BOOST_AUTO_TEST_CASE(an_import_must_use_the_provider_of_its_resource) {
   const std::string provider = R"(, "provider": "terraform")";
   BOOST_TEST(broken_rules(imported("terraform_data.b", "", provider)) == "");
   BOOST_TEST(broken_rules(imported("terraform_data.a", R"("provider": "terraform")", provider)) ==

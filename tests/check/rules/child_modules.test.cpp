@@ -22,7 +22,7 @@ const std::string child =
         "output": {"id": {"value": "${var.size}"}}})";
 const std::string needy = R"({"variable": {"size": {}, "text": {"nullable": false}}})";
 
-/// A call, from line 2 on, and more, from line 3 on.
+/// A module call that starts on line 2, followed by other blocks from line 3.
 Files call(const std::string& arguments, const std::string& more = {},
            const std::string& called = child) {
   return {{"main.tf.json",
@@ -74,12 +74,12 @@ const std::vector<CallCase> cases = {
 
 BOOST_AUTO_TEST_SUITE(check_child_modules)
 
-BOOST_AUTO_TEST_CASE(calls_are_held_to_what_the_module_declares) {
+BOOST_AUTO_TEST_CASE(checks_calls_against_the_declarations_of_the_child) {
   for (const CallCase& one : cases)
     BOOST_TEST(check_folder(one.files) == one.expected, one.files.at("main.tf.json"));
 }
 
-BOOST_AUTO_TEST_CASE(a_source_that_would_be_evaluated_is_no_folder_for_older_targets) {
+BOOST_AUTO_TEST_CASE(a_template_source_is_not_a_directory_for_older_targets) {
   const tfpp_test::Files files = {
       {"main.tf.json", R"({"module": {"m": {"source": "${\"./c\"}"}}})"}};
   BOOST_TEST(tfpp_test::checked(files, tfpp_test::for_terraform(11)) ==
@@ -88,20 +88,20 @@ BOOST_AUTO_TEST_CASE(a_source_that_would_be_evaluated_is_no_folder_for_older_tar
              "main.tf.json:1:29 unreadable-module: Unreadable module directory\n");
 }
 
-BOOST_AUTO_TEST_CASE(a_module_that_is_called_can_import_from_terraform_1_16_on) {
+BOOST_AUTO_TEST_CASE(child_modules_can_import_since_terraform_1_16) {
   const tfpp_test::Files files = {
       {"main.tf.json", R"({"module": {"m": {"source": "./c"}}})"},
       {"c/main.tf.json", R"({"import": {"to": "terraform_data.a", "id": "x"},
                              "resource": {"terraform_data": {"a": {}}}})"}};
-  const std::string refused =
+  const std::string rejected =
       "main.tf.json:1:12 import-in-child-module: Invalid import configuration\n";
   BOOST_TEST(tfpp_test::checked(files) == "");
   BOOST_TEST(tfpp_test::checked(files, tfpp_test::for_terraform(16)) == "");
-  BOOST_TEST(tfpp_test::checked(files, tfpp_test::for_terraform(15)) == refused);
-  BOOST_TEST(tfpp_test::checked(files, tfpp_test::for_opentofu(12)) == refused);
+  BOOST_TEST(tfpp_test::checked(files, tfpp_test::for_terraform(15)) == rejected);
+  BOOST_TEST(tfpp_test::checked(files, tfpp_test::for_opentofu(12)) == rejected);
 }
 
-BOOST_AUTO_TEST_CASE(terraform_says_the_same, *tfpp_test::needs_terraform()) {
+BOOST_AUTO_TEST_CASE(terraform_agrees, *tfpp_test::needs_terraform()) {
   for (const CallCase& one : cases) {
     const tfpp_test::Verdict verdict = tfpp_test::TerraformJudge::init_and_validate(one.files);
     const bool is_told_by_init =
@@ -115,7 +115,7 @@ BOOST_AUTO_TEST_CASE(terraform_says_the_same, *tfpp_test::needs_terraform()) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(names_what_may_be_meant) {
+BOOST_AUTO_TEST_CASE(suggests_similar_variable_and_output_names) {
   const Diagnostics arguments = tfpp_test::check_folder_fully(call(R"(, "sise": 2)"));
   BOOST_TEST_REQUIRE(arguments.size() == 1U);
   BOOST_TEST(arguments[0].detail ==
@@ -128,10 +128,10 @@ BOOST_AUTO_TEST_CASE(names_what_may_be_meant) {
   BOOST_TEST(outputs[0].detail == "The module \"m\" has no output \"idd\". Did you mean \"id\"?");
 }
 
-BOOST_AUTO_TEST_CASE(a_folder_must_be_there) {
+BOOST_AUTO_TEST_CASE(the_source_directory_must_exist) {
   BOOST_TEST(check_folder({{"main.tf.json", R"({"module": {"m": {"source": "./none"}}})"}}) ==
              Findings{"main.tf.json:1 Unreadable module directory"});
-  // Nothing is known of what Terraform downloads.
+  // Remote modules are not checked.
   BOOST_TEST(check_folder({{"main.tf.json", R"({"module": {"m": {"source": "a/b/c", "x": 1}},
                             "output": {"o": {"value": "${module.m.y}"}}})"}})
                  .empty());
@@ -143,7 +143,7 @@ BOOST_AUTO_TEST_CASE(a_module_with_native_files_may_declare_more) {
   BOOST_TEST(check_folder(files) == Findings{"warning c/more.tf:1 File in native syntax"});
 }
 
-BOOST_AUTO_TEST_CASE(a_module_with_errors_is_told_by_itself) {
+BOOST_AUTO_TEST_CASE(a_child_with_errors_reports_only_its_own_errors) {
   Files files = use(R"(, "sise": 1)", "module.m.name");
   files["c/main.tf.json"] = "{\"outputs\": {}}";
   BOOST_TEST(check_folder(files) == Findings{"c/main.tf.json:1 Extraneous JSON object property"});
@@ -156,7 +156,7 @@ BOOST_AUTO_TEST_CASE(tests_and_values_of_a_called_module_are_not_read) {
   BOOST_TEST(check_folder(files).empty());
 }
 
-BOOST_AUTO_TEST_CASE(a_folder_is_looked_at_once) {
+BOOST_AUTO_TEST_CASE(checks_each_directory_once) {
   const std::string bad = "{\"locals\": {\"a\": \"${var.b}\"}}";
   BOOST_TEST(check_folder({{"main.tf.json", R"({"module": {"m": {"source": "./c"},
                             "n": {"source": "./d/../c/"}}})"},
@@ -184,7 +184,7 @@ BOOST_AUTO_TEST_CASE(override_files_add_to_calls) {
   BOOST_TEST(check_folder(files).empty());
 }
 
-BOOST_AUTO_TEST_CASE(documents_in_memory_are_told_their_folder) {
+BOOST_AUTO_TEST_CASE(in_memory_documents_can_be_given_a_directory) {
   const tfpp_test::TemporaryDirectory directory;
   directory.write({{"c/main.tf.json", child}});
   Document doc;
@@ -221,7 +221,7 @@ BOOST_AUTO_TEST_CASE(providers_are_passed_as_expected) {
              Findings{"main.tf.json:3 Reference to undefined provider"});
   BOOST_TEST(check_call(R"(, "providers": {"p.y": "p.x", "s": "s"})", expects_alias) ==
              Findings{"warning main.tf.json:3 Reference to undefined provider"});
-  // What is not declared is a provider of HashiCorp's.
+  // An undeclared provider defaults to the hashicorp namespace.
   BOOST_TEST(check_call(R"(, "providers": {"p.y": "p.x", "s": "q"})", expects_alias) ==
              (Findings{"warning main.tf.json:3 Reference to undefined provider",
                        "main.tf.json:3 Provider type mismatch"}));

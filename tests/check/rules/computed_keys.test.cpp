@@ -10,7 +10,7 @@ namespace check_computed_keys_tests {
 
 using namespace tfpp_test;
 
-/// Whether keys are reported as unknown in a first plan.
+/// Returns whether the keys are reported as unknown in the first plan.
 bool is_told(const std::string& for_each, const std::string& more = {}) {
   return broken_rules(R"({"resource":{"aws_a":{"b":{},"many":{"count":2},"own":{"id":"x"}},
                                       "aws_c":{"d":{"for_each":)" +
@@ -20,7 +20,7 @@ bool is_told(const std::string& for_each, const std::string& more = {}) {
 
 BOOST_AUTO_TEST_SUITE(computed_keys)
 
-BOOST_AUTO_TEST_CASE(come_from_ids_of_resources) {
+BOOST_AUTO_TEST_CASE(reports_keys_derived_from_resource_ids) {
   for (const std::string for_each :
        {R"("${toset([aws_a.b.id])}")", R"("${toset([\"x\", \"y-${aws_a.b.id}\"])}")",
         R"("${toset(aws_a.many[*].id)}")", R"("${toset([aws_a.many[0].id])}")",
@@ -30,7 +30,7 @@ BOOST_AUTO_TEST_CASE(come_from_ids_of_resources) {
     BOOST_TEST(is_told(for_each), for_each);
 }
 
-BOOST_AUTO_TEST_CASE(are_not_those_that_may_be_known) {
+BOOST_AUTO_TEST_CASE(accepts_keys_that_may_be_known) {
   for (const std::string for_each :
        {R"({"a":"${aws_a.b.id}"})", R"({"a":{"${aws_a.b.id}":1}})", R"("${{ a = aws_a.b.id }}")",
         R"("${toset([aws_a.b.name])}")", R"("${toset([aws_a.own.id])}")",

@@ -10,7 +10,7 @@ namespace check_conditions_tests {
 
 using namespace tfpp_test;
 
-/// A variable `v` beside another one, `w`.
+/// A module with the variables `v` and `w`.
 std::string validated(const std::string& condition, const std::string& message = "m") {
   return R"({"variable": {"v": {"validation": {"condition": )" + condition +
          R"(, "error_message": ")" + message + R"("}}, "w": {}}})";
@@ -18,7 +18,7 @@ std::string validated(const std::string& condition, const std::string& message =
 
 BOOST_AUTO_TEST_SUITE(conditions)
 
-BOOST_AUTO_TEST_CASE(of_a_variable_must_refer_to_it) {
+BOOST_AUTO_TEST_CASE(a_validation_must_refer_to_its_variable) {
   for (const std::string condition : {R"("${var.v > 0}")", R"("${var.v.x[0] == var.w}")",
                                       R"("%{if var.v}true%{endif}")", R"({"${var.v}": 1})"}) {
     BOOST_TEST(broken_rules(validated(condition)) == "", condition);
@@ -32,7 +32,7 @@ BOOST_AUTO_TEST_CASE(of_a_variable_must_refer_to_it) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(must_refer_to_something) {
+BOOST_AUTO_TEST_CASE(a_condition_must_contain_a_reference) {
   for (const std::string condition : {"true", "null", R"("var.v > 0")", R"("${1 > 0}")",
                                       R"("${[for var in [1]: var.v][0] > 0}")"}) {
     BOOST_TEST(
@@ -52,14 +52,14 @@ BOOST_AUTO_TEST_CASE(must_refer_to_something) {
           "main.tf.json:7:43 constant-condition: Invalid assert expression\n");
 }
 
-BOOST_AUTO_TEST_CASE(of_test_files_must_too) {
+BOOST_AUTO_TEST_CASE(a_condition_in_a_test_file_must_contain_a_reference) {
   BOOST_TEST(checked({{"main.tf.json", "{}"}, {"a.tftest.json", R"({"run": {"r": {
   "assert": [{"condition": "${1 > 0}", "error_message": "m"},
              {"condition": "${path.module != \"\"}", "error_message": "m"}]}}})"}}) ==
              "a.tftest.json:2:28 constant-condition: Invalid assert expression\n");
 }
 
-BOOST_AUTO_TEST_CASE(of_a_variable_could_refer_to_nothing_else_before_1_9) {
+BOOST_AUTO_TEST_CASE(a_validation_cannot_refer_to_other_objects_before_1_9) {
   const std::string both = validated(R"("${var.v > var.w}")", "not ${local.x}");
   const std::string text = both.substr(0, both.size() - 1) + R"(, "locals": {"x": 1}})";
   BOOST_TEST(broken_rules(text) == "");
@@ -71,7 +71,7 @@ BOOST_AUTO_TEST_CASE(of_a_variable_could_refer_to_nothing_else_before_1_9) {
              "main.tf.json:1:60 validation-reference: Invalid reference in variable validation\n");
 }
 
-BOOST_AUTO_TEST_CASE(with_very_many_references_are_checked_in_linear_time) {
+BOOST_AUTO_TEST_CASE(checks_many_references_in_linear_time) {
   std::string condition = "var.w";
   for (int i = 0; i < 20000; ++i) condition += " || var.w";
   BOOST_TEST(broken_rules(validated("\"${" + condition + "}\"")) == "validation-without-variable");

@@ -25,7 +25,7 @@ BOOST_AUTO_TEST_CASE(a_local_value_must_not_refer_to_itself) {
   BOOST_TEST(check_main(R"({"locals": {"a": "${[for local in [{a = 1}] : local.a]}"}})").empty());
 }
 
-BOOST_AUTO_TEST_CASE(a_resource_must_not_be_made_from_itself) {
+BOOST_AUTO_TEST_CASE(a_resource_must_not_refer_to_itself) {
   const Findings expected{"main.tf.json:2 Self-referential block"};
   const auto resource = [](const std::string& body) {
     return check_main("{\"resource\": {\"terraform_data\": {\"a\": {\n" + body + "}}}}");
@@ -34,11 +34,11 @@ BOOST_AUTO_TEST_CASE(a_resource_must_not_be_made_from_itself) {
   BOOST_TEST(resource(R"("input": "${resource.terraform_data.a.id}")") == expected);
   BOOST_TEST(resource(R"("count": "${length(terraform_data.a)}")") == expected);
   BOOST_TEST(resource(R"("input": "${length(terraform_data.a)}", "count": 2)") == expected);
-  // There may be no instance, or not that one.
+  // The resource may have no instances, or the reference may name another instance.
   BOOST_TEST(resource(R"("input": "${length(terraform_data.a)}", "count": 0)").empty());
   BOOST_TEST(resource(R"("input": "${terraform_data.a[0].id}", "count": 2)").empty());
   BOOST_TEST(resource(R"("input": "${terraform_data.a}", "for_each": {})").empty());
-  // What the provider does not get.
+  // Items that are not passed to the provider.
   BOOST_TEST(resource(R"("depends_on": ["terraform_data.a"])").empty());
   BOOST_TEST(resource(R"("connection": {"host": "${terraform_data.a.id}"})").empty());
   BOOST_TEST(
@@ -50,7 +50,7 @@ struct CycleCase {
   std::string expected;
 };
 
-/// What Terraform refuses without saying where; the order of its names changes.
+/// Cycles. Terraform rejects them without a location, and lists their names in varying order.
 const std::vector<CycleCase> cycles = {
     {R"({"locals": {"a": "${local.b}", "b": "${local.a}"}})",
      "main.tf.json:1 Cycle: local.a (expand), local.b (expand)"},
@@ -73,7 +73,7 @@ const std::vector<CycleCase> cycles = {
      "main.tf.json:2 Cycle: terraform_data.a, local.x (expand)"},
 };
 
-/// What Terraform takes.
+/// Configurations that Terraform accepts.
 const std::vector<std::string> no_cycles = {
     R"({"locals": {"a": "${local.b}", "b": "${local.c}", "c": 1, "d": "${local.a}${local.b}"}})",
     R"({"variable": {"v": {"default": 1, "validation": {
@@ -84,13 +84,13 @@ const std::vector<std::string> no_cycles = {
         "input": {"input": "${terraform_data.a.id}"}}}})",
 };
 
-BOOST_AUTO_TEST_CASE(objects_must_not_need_each_other) {
+BOOST_AUTO_TEST_CASE(objects_must_not_depend_on_each_other) {
   for (const CycleCase& one : cycles)
     BOOST_TEST(check_main(one.text) == Findings{one.expected}, one.text);
   for (const std::string& text : no_cycles) BOOST_TEST(check_main(text).empty(), text);
 }
 
-BOOST_AUTO_TEST_CASE(a_provider_configuration_is_needed_by_its_resources) {
+BOOST_AUTO_TEST_CASE(a_resource_depends_on_its_provider_configuration) {
   const std::string text = R"({"provider": {"aws": [{"alias": "west", "region": "${local.r}"}, {}]},
     "resource": {"aws_vpc": {"v": {"provider": "aws.west"}, "w": {}}},
     "locals": {"r": "${aws_vpc.v.id}", "s": "${aws_vpc.w.id}"}})";
@@ -100,7 +100,7 @@ BOOST_AUTO_TEST_CASE(a_provider_configuration_is_needed_by_its_resources) {
                "local.r (expand), aws_vpc.v"});
 }
 
-BOOST_AUTO_TEST_CASE(arguments_and_outputs_of_calls_stand_for_themselves) {
+BOOST_AUTO_TEST_CASE(module_arguments_and_outputs_are_separate_nodes) {
   const auto call = [](const std::string& body) {
     return check_folder(
         {{"main.tf.json", R"({"module": {"m": {"source": "./c", )" + body + "}}}"},
@@ -117,14 +117,14 @@ BOOST_AUTO_TEST_CASE(arguments_and_outputs_of_calls_stand_for_themselves) {
              Findings{"main.tf.json:1 Cycle: module.m (expand), module.m.output.o (expand)"});
 }
 
-BOOST_AUTO_TEST_CASE(what_override_files_replace_is_not_needed) {
+BOOST_AUTO_TEST_CASE(an_overridden_argument_adds_no_dependencies) {
   const std::string text = R"({"locals": {"a": "${local.b}", "b": "${local.a}"}})";
   BOOST_TEST(
       check_folder({{"main.tf.json", text}, {"x_override.tf.json", R"({"locals": {"b": 1}})"}})
           .empty());
 }
 
-BOOST_AUTO_TEST_CASE(many_local_values_take_no_more_than_their_time) {
+BOOST_AUTO_TEST_CASE(checks_many_local_values_in_linear_time) {
   constexpr std::size_t many = 100000;
   std::string text = "{\"locals\": {";
   for (std::size_t i = 0; i < many; ++i)
@@ -137,7 +137,7 @@ BOOST_AUTO_TEST_CASE(many_local_values_take_no_more_than_their_time) {
   BOOST_TEST(found[0].ends_with("local.l9 (expand), ..."));
 }
 
-BOOST_AUTO_TEST_CASE(terraform_says_the_same, *tfpp_test::needs_terraform()) {
+BOOST_AUTO_TEST_CASE(terraform_agrees, *tfpp_test::needs_terraform()) {
   for (const CycleCase& one : cycles) {
     const tfpp_test::Verdict verdict =
         tfpp_test::TerraformJudge::validate({{"main.tf.json", one.text}});

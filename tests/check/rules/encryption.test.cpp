@@ -27,7 +27,7 @@ BOOST_AUTO_TEST_CASE(key_providers_refer_to_each_other) {
              "main.tf.json:1:71 undeclared-encryption: Reference to undeclared key provider\n");
 }
 
-BOOST_AUTO_TEST_CASE(chains_are_bare_from_1_12_on) {
+BOOST_AUTO_TEST_CASE(chain_accepts_a_bare_reference_since_1_12) {
   const std::string bare = R"("key_provider":{"external":{"v":{"command":["x"]}},
     "pbkdf2":{"k":{"chain":"key_provider.external.v"}}})";
   BOOST_TEST(told(bare, for_opentofu(12)) == "");
@@ -69,14 +69,14 @@ BOOST_AUTO_TEST_CASE(targets_name_methods) {
                wrong);
 }
 
-BOOST_AUTO_TEST_CASE(enforcing_demands_encryption) {
+BOOST_AUTO_TEST_CASE(enforced_requires_a_method_that_encrypts) {
   const std::string method = R"("method":{"unencrypted":{"m":{}}},)";
   BOOST_TEST(told(method + R"("state":{"method":"method.unencrypted.m","enforced":true})")
                  .ends_with("enforced-encryption: Unencrypted method is forbidden\n"));
   BOOST_TEST(told(method + R"("state":{"method":"method.unencrypted.m"})") == "");
 }
 
-BOOST_AUTO_TEST_CASE(other_references_are_checked_as_everywhere) {
+BOOST_AUTO_TEST_CASE(other_references_are_checked_as_usual) {
   BOOST_TEST(told(R"("key_provider":{"pbkdf2":{"k":{"passphrase":"${var.gone}"}}})")
                  .ends_with("undeclared-variable: Reference to undeclared input variable\n"));
   BOOST_TEST(checked({{"main.tf.json", R"({"output":{"o":{"value":"${key_provider.a.b}"}}})"}})

@@ -14,13 +14,13 @@ namespace check_evaluation_tests {
 
 using namespace tfpp_test;
 
-/// What stands on line 2 of a file, and what is wrong there; nothing if that is empty.
+/// The content of line 2 of a file and the expected error, which is empty if the line is valid.
 struct Case {
   std::string text;
   std::string summary;
 };
 
-/// The value of a local value.
+/// Wraps a value in a `locals` block.
 Case of_value(const std::string& value, std::string summary) {
   return {"\"locals\": {\"v\": " + value + "}", std::move(summary)};
 }
@@ -117,7 +117,7 @@ const std::vector<Case> cases = {
      ""},
 };
 
-/// The text of a case on one line.
+/// Returns the text of a case as a single line.
 std::string file_of(const Case& one) {
   std::string text = one.text;
   std::ranges::replace(text, '\n', ' ');
@@ -129,19 +129,19 @@ Findings expected_of(const Case& one) {
 
 BOOST_AUTO_TEST_SUITE(check_evaluation)
 
-BOOST_AUTO_TEST_CASE(what_goes_wrong_is_told) {
+BOOST_AUTO_TEST_CASE(reports_evaluation_errors) {
   for (const Case& one : cases)
     BOOST_TEST(check_folder({{"main.tf.json", file_of(one)}}) == expected_of(one), one.text);
 }
 
-BOOST_AUTO_TEST_CASE(terraform_says_the_same, *needs_terraform()) {
+BOOST_AUTO_TEST_CASE(terraform_agrees, *needs_terraform()) {
   for (const Case& one : cases) {
     const Verdict verdict = TerraformJudge::validate({{"main.tf.json", file_of(one)}});
     BOOST_TEST(findings_of(verdict) == expected_of(one), one.text << verdict);
   }
 }
 
-BOOST_AUTO_TEST_CASE(faults_stand_at_their_places) {
+BOOST_AUTO_TEST_CASE(reports_errors_at_their_locations) {
   BOOST_TEST(checked({{"main.tf.json", R"({"locals": {
   "a": "ab ${upper(1, 2)}",
   "b": {"${null}": 1},
@@ -154,7 +154,7 @@ BOOST_AUTO_TEST_CASE(faults_stand_at_their_places) {
              "main.tf.json:5:67 invalid-operand: Invalid operand\n");
 }
 
-BOOST_AUTO_TEST_CASE(what_an_override_file_replaces_is_not_evaluated) {
+BOOST_AUTO_TEST_CASE(overridden_arguments_are_not_evaluated) {
   const std::string text =
       R"({"locals": {"l": "${[1][1]}"}, "resource": {"terraform_data": {"a": {"count": -1}}},
           "variable": {"v": {"type": "number", "default": "x"}}})";
@@ -173,14 +173,14 @@ BOOST_AUTO_TEST_CASE(what_an_override_file_replaces_is_not_evaluated) {
                 "x_override.tf.json:1 Invalid index"}));
 }
 
-BOOST_AUTO_TEST_CASE(comments_in_what_may_be_a_block_are_no_texts) {
+BOOST_AUTO_TEST_CASE(comments_in_possible_blocks_are_not_evaluated) {
   BOOST_TEST(broken_rules(R"({"resource": {"t": {"a": {"b": {"//": "${[1][1]}", "c": 1}}}}})") ==
              "");
   BOOST_TEST(broken_rules(R"({"resource": {"t": {"a": {"b": {"d": "${[1][1]}", "c": 1}}}}})") ==
              "invalid-index");
 }
 
-BOOST_AUTO_TEST_CASE(dynamic_blocks_go_through_what_has_elements) {
+BOOST_AUTO_TEST_CASE(a_dynamic_block_requires_a_collection) {
   const auto told = [](const std::string& for_each) {
     return broken_rules(R"({"resource": {"t": {"a": {"dynamic": {"b": {"for_each": )" + for_each +
                         R"(, "content": {"c": "${b.value}"}}}}}}})");
@@ -192,7 +192,7 @@ BOOST_AUTO_TEST_CASE(dynamic_blocks_go_through_what_has_elements) {
   BOOST_TEST(told(R"("${[1][1]}")") == "invalid-index");
 }
 
-BOOST_AUTO_TEST_CASE(functions_of_providers_need_the_provider) {
+BOOST_AUTO_TEST_CASE(provider_functions_require_their_provider) {
   const auto told = [](const std::string& settings) {
     return broken_rules("{" + settings + R"("locals": {"v": "${provider::p::f(1)}"}})");
   };
@@ -226,7 +226,7 @@ BOOST_AUTO_TEST_CASE(knows_the_functions_of_the_built_in_provider) {
   BOOST_TEST(rules("encode_expr(1).a") == "unsupported-attribute");
 }
 
-BOOST_AUTO_TEST_CASE(arguments_of_modules_are_named_as_they_like) {
+BOOST_AUTO_TEST_CASE(module_arguments_may_have_any_name) {
   BOOST_TEST(check_folder({{"main.tf.json", R"({"module": {"m": {"source": "./m",
                              "condition": "x", "id": "", "default": "${[1][1]}"}}})"},
                            {"m/main.tf.json",
@@ -234,12 +234,12 @@ BOOST_AUTO_TEST_CASE(arguments_of_modules_are_named_as_they_like) {
              Findings{"main.tf.json:2 Invalid index"});
 }
 
-BOOST_AUTO_TEST_CASE(conditions_that_refer_to_nothing_are_told_as_such_alone) {
+BOOST_AUTO_TEST_CASE(a_condition_without_references_is_reported_only_once) {
   BOOST_TEST(broken_rules(R"({"output": {"o": {"value": 1, "precondition": {"condition": "x",
                              "error_message": "m"}}}})") == "constant-condition");
 }
 
-BOOST_AUTO_TEST_CASE(very_many_faults_end_the_search) {
+BOOST_AUTO_TEST_CASE(stops_after_too_many_errors) {
   std::string text = R"({"locals": {"l0": 1)";
   for (int i = 1; i < 20000; ++i) text += ",\"l" + std::to_string(i) + "\": \"${[1][1]}\"";
   const tfpp::Diagnostics found = check_folder_fully({{"main.tf.json", text + "}}"}});

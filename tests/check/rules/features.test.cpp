@@ -12,7 +12,7 @@ namespace check_features_tests {
 using namespace tfpp;
 using namespace tfpp_test;
 
-/// From when on a configuration is fine.
+/// A configuration and the first versions that accept it.
 struct Gate {
   const char* text;
   Target before;
@@ -32,7 +32,7 @@ std::string value(const std::string& expression) {
 
 BOOST_AUTO_TEST_SUITE(check_features)
 
-BOOST_AUTO_TEST_CASE(functions_belong_to_versions) {
+BOOST_AUTO_TEST_CASE(functions_depend_on_the_target_version) {
   const auto is_told = [](const char* call, Target target) {
     const std::string text = told(value(call), target);
     BOOST_TEST((text.empty() || text.starts_with("newer-feature: Call to unknown function: ")),
@@ -57,14 +57,15 @@ BOOST_AUTO_TEST_CASE(functions_belong_to_versions) {
   for (const Gate& gate : gates) {
     BOOST_TEST_CONTEXT(gate.text) {
       BOOST_TEST(is_told(gate.text, gate.before));
-      if (std::string_view(gate.text).starts_with("convert")) continue;  // `string` is no reference
+      if (std::string_view(gate.text).starts_with("convert"))
+        continue;  // `string` is not a reference
       BOOST_TEST(!is_told(gate.text, gate.since));
     }
   }
   BOOST_TEST(told(value(R"(upper(\"a\"))"), target(terraform, "0.12")) == "");
 }
 
-BOOST_AUTO_TEST_CASE(the_versions_that_have_it_are_named) {
+BOOST_AUTO_TEST_CASE(the_message_names_the_supporting_versions) {
   BOOST_TEST(told(value(R"(strcontains(\"a\", \"b\"))"), target(terraform, "1.4")) ==
              "newer-feature: Call to unknown function: Terraform 1.4 does not support the function "
              "strcontains. It requires Terraform 1.5 or later, or any version of OpenTofu.\n");
@@ -73,7 +74,7 @@ BOOST_AUTO_TEST_CASE(the_versions_that_have_it_are_named) {
              "function urldecode. It requires OpenTofu 1.7 or later.\n");
 }
 
-BOOST_AUTO_TEST_CASE(references_types_and_values_belong_to_versions) {
+BOOST_AUTO_TEST_CASE(references_types_and_values_depend_on_the_target_version) {
   const Gate gates[] = {
       {R"({"locals":{"o":"${terraform.applying}"}})", target(opentofu, "1.10"),
        target(opentofu, "1.11")},
@@ -97,7 +98,7 @@ BOOST_AUTO_TEST_CASE(references_types_and_values_belong_to_versions) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(what_the_target_takes_for_text_is_a_warning) {
+BOOST_AUTO_TEST_CASE(warns_about_an_expression_that_the_target_reads_literally) {
   const Target target_version = target(terraform, "1.11");
   const std::string text =
       R"({"terraform":{"backend":{"local":{"path":"${path.module}/x","workspace_dir":"$${x}"}}}})";
@@ -107,7 +108,7 @@ BOOST_AUTO_TEST_CASE(what_the_target_takes_for_text_is_a_warning) {
   BOOST_TEST(!found.has_errors());
 }
 
-BOOST_AUTO_TEST_CASE(the_place_is_the_name_of_the_function) {
+BOOST_AUTO_TEST_CASE(points_at_the_name_of_the_function) {
   const std::string text = "{\"locals\": {\"a\": \"${1 + sum([1])}\"}}";
   const Diagnostics found = tfpp::check(load(text), {.target = target(terraform, "0.12")});
   BOOST_REQUIRE(found.size() == 1U);
@@ -115,7 +116,7 @@ BOOST_AUTO_TEST_CASE(the_place_is_the_name_of_the_function) {
                          found[0].range.end.offset - found[0].range.start.offset) == "sum");
 }
 
-BOOST_AUTO_TEST_CASE(blocks_and_arguments_that_are_too_new_are_told_with_their_versions) {
+BOOST_AUTO_TEST_CASE(reports_newer_blocks_and_arguments_with_their_versions) {
   const auto detail = [](const std::string& text, Target target) {
     const Diagnostics found = tfpp::check(load(text, {.target = target}), {.target = target});
     return found.empty() ? std::string() : found[0].rule + ": " + found[0].detail;
@@ -139,7 +140,7 @@ BOOST_AUTO_TEST_CASE(blocks_and_arguments_that_are_too_new_are_told_with_their_v
              "requires Terraform 1.16 or later.");
 }
 
-BOOST_AUTO_TEST_CASE(providers_are_required_by_templates_from_terraform_1_17_on) {
+BOOST_AUTO_TEST_CASE(provider_requirements_accept_templates_since_terraform_1_17) {
   const std::string text = R"({"terraform":{"required_providers":{"r":{
     "source":"a.io/${var.o}/r","version":"${local.v}"}}},
     "variable":{"o":{}},"locals":{"v":"1"}})";
@@ -154,13 +155,13 @@ BOOST_AUTO_TEST_CASE(providers_are_required_by_templates_from_terraform_1_17_on)
   const std::string gone = R"({"terraform":{"required_providers":{"r":{
     "source":"a.io/${var.gone}/r","version":"${local.gone}"}}}})";
   BOOST_TEST(broken_rules(gone, for_terraform(17)) == "undeclared-variable undeclared-local");
-  // What stands alone is literal.
+  // A bare version string is literal.
   const std::string alone = R"({"terraform":{"required_providers":{"r":"${local.v}"}},
     "locals":{"v":"1"}})";
   BOOST_TEST(broken_rules(alone, for_terraform(17)) == "invalid-version-constraint");
 }
 
-BOOST_AUTO_TEST_CASE(instances_of_providers_are_calculated_from_opentofu_1_11_on) {
+BOOST_AUTO_TEST_CASE(provider_instance_keys_can_be_computed_since_opentofu_1_11) {
   const auto rules = [](const std::string& key, const CheckOptions& options) {
     return broken_rules(R"({"provider":{"t":{"alias":"by","for_each":{}}},
       "resource":{"t_a":{"a":{"for_each":{},"provider":"t.by[)" +
@@ -174,7 +175,7 @@ BOOST_AUTO_TEST_CASE(instances_of_providers_are_calculated_from_opentofu_1_11_on
   BOOST_TEST(rules("\\\"eu\\\"", for_opentofu(8)).starts_with("unknown-property"));
 }
 
-BOOST_AUTO_TEST_CASE(ephemeral_resources_are_mocked_from_terraform_1_17_on) {
+BOOST_AUTO_TEST_CASE(ephemeral_resources_can_be_mocked_since_terraform_1_17) {
   const std::string mock = R"({"mock_provider":{"s":{"mock_ephemeral":{"s_e":{"defaults":{"a":1}}},
     "override_ephemeral":{"target":"ephemeral.s_e.x"}}}})";
   const auto summaries = [&](const std::string& text, const CheckOptions& options) {

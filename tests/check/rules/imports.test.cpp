@@ -16,7 +16,7 @@ std::string rules_of(const std::string& import, const std::string& resource = ""
                           resource + "}, \"b\": {}}}}",
                       for_terraform(11));
 }
-/// With a `for_each`, and `each.key` and `each.value` as index and ID.
+/// An import with `for_each` that uses `each.key` as the index and `each.value` as the ID.
 std::string repeated(const std::string& for_each, const std::string& resource) {
   return rules_of(
       R"("to": "terraform_data.a[each.key]", "id": "${each.value}", "for_each": )" + for_each,
@@ -25,7 +25,7 @@ std::string repeated(const std::string& for_each, const std::string& resource) {
 
 BOOST_AUTO_TEST_SUITE(imports)
 
-BOOST_AUTO_TEST_CASE(an_id_cannot_refer_to_what_is_imported) {
+BOOST_AUTO_TEST_CASE(an_id_cannot_refer_to_the_imported_resource) {
   const std::string to = R"("to": "terraform_data.a", "id": )";
   BOOST_TEST(rules_of(to + R"("${terraform_data.a.id}")") == "invalid-import-id");
   BOOST_TEST(rules_of(to + R"("${true ? \"x\" : resource.terraform_data.a.id}")") ==
@@ -45,7 +45,7 @@ BOOST_AUTO_TEST_CASE(evaluates_the_id_for_each_element) {
   BOOST_TEST(rules_of(empty_id + R"("${var.v}")", named) == "");
 }
 
-BOOST_AUTO_TEST_CASE(the_index_must_suit_the_resource) {
+BOOST_AUTO_TEST_CASE(the_index_must_fit_the_resource) {
   BOOST_TEST(repeated(R"({"k": "x"})", "") == "import-instance");
   BOOST_TEST(repeated(R"({"k": "x"})", R"("count": 1)") == "import-instance");
   BOOST_TEST(repeated(R"(["x"])", R"("count": 1)") == "");

@@ -12,7 +12,7 @@ namespace check_lint_tests {
 using namespace tfpp;
 using namespace tfpp_test;
 
-/// What the lint level has to say, but for what is unused.
+/// Returns the lint findings, except those about unused declarations.
 std::string linted(const std::string& text) {
   return broken_rules(
       text, {.lint = true, .disabled = {"unused-variable", "unused-local", "unused-data"}});
@@ -26,7 +26,7 @@ std::string of_resource(const std::string& members) {
 
 BOOST_AUTO_TEST_SUITE(check_lint)
 
-BOOST_AUTO_TEST_CASE(is_off_unless_asked_for_and_only_warns) {
+BOOST_AUTO_TEST_CASE(lint_is_off_by_default_and_only_warns) {
   const std::string text = R"({"variable":{"v":{"sensitive":true,"default":"x"}}})";
   BOOST_TEST(broken_rules(text) == "");
   const Diagnostics found = tfpp::check(load(text), {.lint = true});
@@ -34,7 +34,7 @@ BOOST_AUTO_TEST_CASE(is_off_unless_asked_for_and_only_warns) {
   BOOST_TEST(!found.has_errors());
 }
 
-BOOST_AUTO_TEST_CASE(text_where_secrets_stand_is_told) {
+BOOST_AUTO_TEST_CASE(reports_literal_secrets) {
   for (const std::string_view members :
        {R"("password":"x")", R"("db_password":"x")", R"("token":"x")", R"("a":{"api_key":"x"})",
         R"("a":[{"private_key":"x"}])", R"("password":"$${x}")",
@@ -53,7 +53,7 @@ BOOST_AUTO_TEST_CASE(text_where_secrets_stand_is_told) {
   BOOST_TEST(linted(R"({"locals":{"password":"x"}})") == "sensitive-literal");
 }
 
-BOOST_AUTO_TEST_CASE(defaults_of_sensitive_variables_are_told) {
+BOOST_AUTO_TEST_CASE(reports_defaults_of_sensitive_variables) {
   const auto variable = [](const std::string& members) {
     return linted(R"({"variable":{"v":{)" + members + "}}}");
   };
@@ -68,7 +68,7 @@ BOOST_AUTO_TEST_CASE(defaults_of_sensitive_variables_are_told) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(templates_with_one_expression_are_told_within_expressions_only) {
+BOOST_AUTO_TEST_CASE(reports_redundant_interpolation_only_within_expressions) {
   for (const std::string_view value :
        {R"(${upper(\"${var.a}\")})", R"(${[\"${ var.a }\"]})", R"(${upper(\"${~ var.a ~}\")})",
         R"(${upper(\"${(var.a)}\")})", R"(x ${upper(\"${var.a + 1}\")})"}) {

@@ -30,7 +30,7 @@ std::string declarations(const std::string& mark) {
     "object": {"a": "${var.s}", "b": 1}, "fine": 1})~";
 }
 
-/// An expression, and whether it is sure that it has the marks of what it is made of.
+/// An expression, and whether it is certain to inherit the marks of its operands.
 struct MarkCase {
   std::string_view expression;
   bool is_marked;
@@ -92,7 +92,7 @@ Files outputs(const std::string& mark) {
   }
   return {{"main.tf.json", text + "}}"}};
 }
-/// The lines of the outputs that are told.
+/// The lines of the reported outputs.
 Findings expected(const std::string& summary) {
   Findings out;
   std::size_t line = 6;
@@ -107,7 +107,7 @@ Findings check_main(const std::string& text) {
   return check_folder({{"main.tf.json", text}}, terraform_1_11);
 }
 
-/// What stands behind declarations with a mark.
+/// The blocks that follow the marked declarations.
 struct UseCase {
   std::string mark;
   std::string text;
@@ -177,12 +177,12 @@ BOOST_AUTO_TEST_CASE(marks_are_followed_through_expressions) {
              boost::test_tools::per_element());
 }
 
-BOOST_AUTO_TEST_CASE(marked_values_must_not_go_everywhere) {
+BOOST_AUTO_TEST_CASE(rejects_marked_values_in_forbidden_positions) {
   for (const UseCase& one : uses)
     BOOST_TEST(check_main(text_of_use(one)) == one.expected, one.text);
 }
 
-BOOST_AUTO_TEST_CASE(terraform_says_the_same, *tfpp_test::needs_terraform()) {
+BOOST_AUTO_TEST_CASE(terraform_agrees, *tfpp_test::needs_terraform()) {
   for (const UseCase& one : uses) {
     const tfpp_test::Verdict verdict =
         tfpp_test::TerraformJudge::validate({{"main.tf.json", text_of_use(one)}});
@@ -194,13 +194,13 @@ BOOST_AUTO_TEST_CASE(terraform_says_the_same, *tfpp_test::needs_terraform()) {
   for (const auto& [mark, summary] : summaries) {
     const Findings terraform =
         tfpp_test::findings_of(tfpp_test::TerraformJudge::validate(outputs(mark)));
-    // What the versions of Terraform do not agree about is not told.
+    // Cases on which Terraform versions disagree are not reported.
     for (const std::string& one : expected(summary))
       BOOST_TEST(std::ranges::count(terraform, one) == 1, one);
   }
 }
 
-BOOST_AUTO_TEST_CASE(circles_of_local_values_have_no_marks) {
+BOOST_AUTO_TEST_CASE(cyclic_local_values_have_no_marks) {
   const Findings found = check_main(R"({"locals": {"a": "${local.b}", "b": "${sensitive(local.a)}"},
                      "output": {"o": {"value": "${local.b}"}, "p": {"value": "${local.a}"}}})");
   BOOST_TEST_REQUIRE(!found.empty());
@@ -209,7 +209,7 @@ BOOST_AUTO_TEST_CASE(circles_of_local_values_have_no_marks) {
              }) == 1);
 }
 
-BOOST_AUTO_TEST_CASE(a_long_chain_of_local_values_takes_no_more_than_its_time) {
+BOOST_AUTO_TEST_CASE(follows_a_long_chain_of_local_values_in_linear_time) {
   constexpr std::size_t many = 50000;
   std::string text = "{\"locals\": {";
   for (std::size_t i = 0; i < many; ++i)
@@ -239,7 +239,7 @@ BOOST_AUTO_TEST_CASE(outputs_of_called_modules_may_be_marked) {
              Findings{"c/main.tf.json:2 Value not allowed in ephemeral output"});
 }
 
-BOOST_AUTO_TEST_CASE(arguments_of_calls_take_ephemeral_values_if_declared) {
+BOOST_AUTO_TEST_CASE(only_ephemeral_variables_accept_ephemeral_arguments) {
   const std::string text = R"({"variable": {"e": {"ephemeral": true, "default": 1}},
     "module": {"m": {"source": "./c", "a": ["${var.e}"], "b": "${var.e}"}}})";
   BOOST_TEST(
@@ -248,7 +248,7 @@ BOOST_AUTO_TEST_CASE(arguments_of_calls_take_ephemeral_values_if_declared) {
       Findings{"main.tf.json:2 Ephemeral value not allowed"});
 }
 
-BOOST_AUTO_TEST_CASE(versions_differ_about_ephemeral_outputs) {
+BOOST_AUTO_TEST_CASE(the_rules_for_ephemeral_outputs_depend_on_the_version) {
   const Files files = {{"main.tf.json", R"({"module": {"m": {"source": "./c"}}})"},
                        {"c/main.tf.json", R"({"output": {"o": {"value": 1, "ephemeral": true}}})"}};
   BOOST_TEST(check_folder(files, terraform_1_11).size() == 1U);
@@ -256,7 +256,7 @@ BOOST_AUTO_TEST_CASE(versions_differ_about_ephemeral_outputs) {
   BOOST_TEST(check_folder(files).empty());
 }
 
-BOOST_AUTO_TEST_CASE(override_files_decide) {
+BOOST_AUTO_TEST_CASE(override_files_take_precedence) {
   const std::string text = R"({"variable": {"s": {"sensitive": true}},
                                "output": {"o": {"value": "${var.s}"}}})";
   BOOST_TEST(check_folder({{"main.tf.json", text},

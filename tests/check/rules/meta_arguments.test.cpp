@@ -59,7 +59,7 @@ BOOST_AUTO_TEST_CASE(enabled_is_true_or_false) {
     BOOST_TEST(rules(wrong) == "invalid-enabled-argument", wrong);
 }
 
-BOOST_AUTO_TEST_CASE(depends_on_whole_objects) {
+BOOST_AUTO_TEST_CASE(depends_on_must_name_whole_objects) {
   for (const std::string whole :
        {"terraform_data.b", "terraform_data.several[0]", "resource.terraform_data.b", "var.v",
         "local.l", "path.module", "terraform.workspace", "data.terraform_remote_state.r"}) {
@@ -78,7 +78,7 @@ BOOST_AUTO_TEST_CASE(depends_on_whole_objects) {
              std::string::npos);
 }
 
-BOOST_AUTO_TEST_CASE(depends_on_outputs_of_modules) {
+BOOST_AUTO_TEST_CASE(depends_on_may_name_module_outputs) {
   const auto rules = [](const std::string& reference) {
     std::string out = checked({{"main.tf.json", R"({"module": {"m": {"source": "./m"}},
            "output": {"o": {"value": 1, "depends_on": [")" +
@@ -91,15 +91,15 @@ BOOST_AUTO_TEST_CASE(depends_on_outputs_of_modules) {
   BOOST_TEST(rules("module.m.o.x"));
 }
 
-BOOST_AUTO_TEST_CASE(do_not_depend_on_actions) {
+BOOST_AUTO_TEST_CASE(depends_on_cannot_name_an_action) {
   const std::string text = depending("action.aws_x.y");
   BOOST_TEST(broken_rules(text, for_terraform(14)).find("depends-on-action") != std::string::npos);
-  // Before, it is a resource of the type "action".
+  // Earlier versions read it as a resource of type "action".
   BOOST_TEST(broken_rules(text, for_terraform(11)).find("depends-on-attribute") !=
              std::string::npos);
 }
 
-BOOST_AUTO_TEST_CASE(are_triggered_by_one_resource_each) {
+BOOST_AUTO_TEST_CASE(each_replace_trigger_must_name_one_resource) {
   for (const std::string one : {"terraform_data.b", "terraform_data.b.id",
                                 "terraform_data.b.output.x[0]", "data.terraform_remote_state.r"}) {
     BOOST_TEST(broken_rules(triggered(one)) == "", one);
@@ -118,7 +118,7 @@ BOOST_AUTO_TEST_CASE(are_triggered_by_one_resource_each) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(are_triggered_by_instances_that_key_and_index_choose) {
+BOOST_AUTO_TEST_CASE(a_replace_trigger_may_use_each_key_and_count_index) {
   BOOST_TEST(checked({{"main.tf.json", triggered("terraform_data.b[each.value]")}}) ==
              "main.tf.json:1:131 replace-triggered-by-reference: "
              "Invalid each reference in replace_triggered_by expression\n");
@@ -130,7 +130,7 @@ BOOST_AUTO_TEST_CASE(are_triggered_by_instances_that_key_and_index_choose) {
              "Invalid reference in replace_triggered_by expression\n");
 }
 
-BOOST_AUTO_TEST_CASE(are_triggered_by_what_has_a_name) {
+BOOST_AUTO_TEST_CASE(a_replace_trigger_must_be_a_complete_reference) {
   BOOST_TEST(broken_rules(triggered("terraform_data")) == "invalid-reference");
   BOOST_TEST(broken_rules(triggered("var")) == "invalid-reference");
   BOOST_TEST(broken_rules(triggered("data.x")) == "invalid-reference");

@@ -13,7 +13,7 @@ using namespace tfpp;
 using tfpp_test::check_folder;
 using tfpp_test::Findings;
 
-/// A value for a variable of a local module, on line 2, and what is wrong with it.
+/// A value on line 2 for a variable of a local module, and the expected error.
 struct Case {
   std::string value;
   std::string variable;
@@ -26,24 +26,24 @@ Case with_condition(const std::string& condition, std::string summary) {
           std::move(summary)};
 }
 
-const std::string refused = "main.tf.json:2 Invalid value for input variable";
+const std::string rejected = "main.tf.json:2 Invalid value for input variable";
 const std::string failed = "main.tf.json:2 Invalid value for variable";
 const std::string is_null = "main.tf.json:2 Required variable not set";
 
 const std::vector<Case> cases = {
     {R"~("5")~", R"~({"type": "number"})~", ""},
-    {R"~("y")~", R"~({"type": "number"})~", refused},
-    {R"~("${local.text}")~", R"~({"type": "number"})~", refused},
-    {R"~("${sensitive(\"y\")}")~", R"~({"type": "number"})~", refused},
-    {R"~("${var.list}")~", R"~({"type": "string"})~", refused},
+    {R"~("y")~", R"~({"type": "number"})~", rejected},
+    {R"~("${local.text}")~", R"~({"type": "number"})~", rejected},
+    {R"~("${sensitive(\"y\")}")~", R"~({"type": "number"})~", rejected},
+    {R"~("${var.list}")~", R"~({"type": "string"})~", rejected},
     {R"~("${var.text}")~", R"~({"type": "number"})~", ""},
-    {R"~("${var.text}")~", R"~({"type": "list(string)"})~", refused},
+    {R"~("${var.text}")~", R"~({"type": "list(string)"})~", rejected},
     {R"~("${var.any}")~", R"~({"type": "list(string)"})~", ""},
-    {R"~(["a", ["b"]])~", R"~({"type": "list(any)"})~", refused},
+    {R"~(["a", ["b"]])~", R"~({"type": "list(any)"})~", rejected},
     {R"~(["a", ["b"]])~", "{}", ""},
-    {R"~({"a": 1})~", R"~({"type": "object({a = number, b = string})"})~", refused},
+    {R"~({"a": 1})~", R"~({"type": "object({a = number, b = string})"})~", rejected},
     {R"~({"a": 1})~", R"~({"type": "object({a = number, b = optional(string, \"z\")})"})~", ""},
-    {R"~({"a": [1]})~", R"~({"type": "object({a = string, b = optional(string)})"})~", refused},
+    {R"~({"a": [1]})~", R"~({"type": "object({a = string, b = optional(string)})"})~", rejected},
     {"null", R"~({"type": "number"})~", ""},
     {"null", R"~({"type": "number", "nullable": false})~", is_null},
     {R"~("${null}")~", R"~({"nullable": false})~", is_null},
@@ -84,15 +84,15 @@ BOOST_AUTO_TEST_CASE(values_fit_the_variables_of_local_modules) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(values_among_escaped_arguments_count_as_well) {
-  BOOST_TEST(found_in(R"(, "_": {"x": "y"})", R"({"type": "number"})") == Findings{refused});
+BOOST_AUTO_TEST_CASE(checks_arguments_in_the_escape_block) {
+  BOOST_TEST(found_in(R"(, "_": {"x": "y"})", R"({"type": "number"})") == Findings{rejected});
 }
 
-BOOST_AUTO_TEST_CASE(modules_without_instances_are_no_exception) {
-  BOOST_TEST(found_in(R"(, "count": 0, "x": "y")", R"({"type": "number"})") == Findings{refused});
+BOOST_AUTO_TEST_CASE(checks_calls_without_instances) {
+  BOOST_TEST(found_in(R"(, "count": 0, "x": "y")", R"({"type": "number"})") == Findings{rejected});
 }
 
-BOOST_AUTO_TEST_CASE(defaults_that_take_the_place_of_values_are_validated) {
+BOOST_AUTO_TEST_CASE(validates_the_defaults_of_omitted_arguments) {
   const std::string variable =
       R"({"default": 1, "validation": {"condition": "${var.x > 5}", "error_message": "m"}})";
   BOOST_TEST(found_in("", variable) == Findings{failed});
@@ -107,8 +107,8 @@ BOOST_AUTO_TEST_CASE(messages_name_the_variable_and_show_the_message_of_the_vali
             {"condition": "${var.x > 5}", "error_message": "At least 6."}}}})"}});
     return found.empty() ? std::string() : found[0].detail;
   };
-  BOOST_TEST(detail("1") == "The value does not pass a validation of var.x: At least 6.");
-  BOOST_TEST(detail(R"("${sensitive(1)}")") == "The value does not pass a validation of var.x.");
+  BOOST_TEST(detail("1") == "The value fails a validation of var.x: At least 6.");
+  BOOST_TEST(detail(R"("${sensitive(1)}")") == "The value fails a validation of var.x.");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

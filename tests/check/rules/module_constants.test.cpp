@@ -10,7 +10,7 @@ namespace check_module_constants_tests {
 
 using namespace tfpp_test;
 
-/// What is wrong with a module call, with some variables and local values at hand.
+/// Returns the problems of a module call that can use a few variables and local values.
 std::string broken(const std::string& arguments,
                    const tfpp::CheckOptions& options = for_terraform(15)) {
   return broken_rules(R"({"variable":{"fixed":{"const":true},"free":{},"off":{"const":false}},
@@ -28,7 +28,7 @@ std::string of_source(const std::string& expression) {
 
 BOOST_AUTO_TEST_SUITE(module_constants)
 
-BOOST_AUTO_TEST_CASE(are_variables_with_const_and_locals_made_of_these) {
+BOOST_AUTO_TEST_CASE(a_source_may_use_const_variables_and_locals_derived_from_them) {
   for (const std::string known :
        {"${var.fixed}", "${local.fixed}", "${path.module}", "${local.map.a}",
         "${try(var.free, \\\"x\\\")}", "${true ? \\\"x\\\" : var.free}", "x"})
@@ -40,7 +40,7 @@ BOOST_AUTO_TEST_CASE(are_variables_with_const_and_locals_made_of_these) {
   BOOST_TEST(of_source("${terraform.workspace}") == "module-source-reference");
 }
 
-BOOST_AUTO_TEST_CASE(make_versions_too) {
+BOOST_AUTO_TEST_CASE(a_version_must_be_constant_too) {
   const auto of_version = [](const std::string& expression) {
     return broken(R"("source":"a/b/c","version":")" + expression + '"');
   };
@@ -49,19 +49,19 @@ BOOST_AUTO_TEST_CASE(make_versions_too) {
   BOOST_TEST(of_version("${path.module}") == "module-source-reference");
 }
 
-BOOST_AUTO_TEST_CASE(are_asked_for_by_terraform_only) {
+BOOST_AUTO_TEST_CASE(only_terraform_requires_constants) {
   const std::string call = R"("source":"./${var.free}")";
   BOOST_TEST(broken(call, {}) == "");
   BOOST_TEST(broken(call, for_opentofu(12)) == "");
 }
 
-BOOST_AUTO_TEST_CASE(are_not_looked_for_in_circles) {
+BOOST_AUTO_TEST_CASE(terminates_on_cyclic_local_values) {
   BOOST_TEST(broken_rules(R"({"locals":{"a":"${local.b}","b":"${local.a}x"},
                               "module":{"m":{"source":"./${local.a}"}}})",
                           for_terraform(15)) == "cycle");
 }
 
-BOOST_AUTO_TEST_CASE(are_reported_as_terraform_does) {
+BOOST_AUTO_TEST_CASE(reports_the_same_errors_as_terraform) {
   BOOST_TEST(checked({{"main.tf.json", R"({"variable":{"v":{}},
 "module":{"m":{"source":"./${var.v}"}}})"}},
                      for_terraform(15)) ==

@@ -13,7 +13,7 @@ namespace check_module_source_tests {
 using namespace tfpp_test;
 using tfpp::detail::RegistrySource;
 
-/// Which of the rules about sources a call of a module breaks.
+/// Returns the source rules that a module call violates.
 std::string broken(const std::string& source, const std::string& version = "",
                    const tfpp::CheckOptions& options = for_terraform(11)) {
   std::string text = R"({"module": {"m": {"source": ")" + source + "\"";
@@ -26,7 +26,7 @@ std::string broken(const std::string& source, const std::string& version = "",
 
 BOOST_AUTO_TEST_SUITE(module_sources)
 
-BOOST_AUTO_TEST_CASE(are_folders_modules_in_a_registry_or_places_elsewhere) {
+BOOST_AUTO_TEST_CASE(a_source_is_a_path_a_registry_address_or_a_remote_address) {
   for (const std::string source :
        {"./c", "../c", "./c?x", "c/d/e", "c/d/e//f", "x.com/a/b/c", "github.com/a/b",
         "git@github.com:a/b.git", "git::https://x/y", "https://x/y", "/abs", "bitbucket.org/a/b",
@@ -40,7 +40,7 @@ BOOST_AUTO_TEST_CASE(are_folders_modules_in_a_registry_or_places_elsewhere) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(may_be_numbers_and_booleans_which_name_none) {
+BOOST_AUTO_TEST_CASE(numbers_and_bools_are_read_as_invalid_sources) {
   for (const std::string source : {"12", "1.5", "true"}) {
     const std::string rules =
         broken_rules(R"({"module": {"m": {"source": )" + source + "}}}", for_terraform(11));
@@ -48,7 +48,7 @@ BOOST_AUTO_TEST_CASE(may_be_numbers_and_booleans_which_name_none) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(with_a_version_are_modules_in_a_registry) {
+BOOST_AUTO_TEST_CASE(a_source_with_a_version_must_be_a_registry_address) {
   for (const std::string source : {"c/d/e", "x.com/a/b/c", "c/d/e//f", "X.COM/a/b/c", "a/B/c"})
     BOOST_TEST(broken(source, "\"1.0\"") == "", source);
   for (const std::string source :
@@ -57,7 +57,7 @@ BOOST_AUTO_TEST_CASE(with_a_version_are_modules_in_a_registry) {
     BOOST_TEST(broken(source, "\"1.0\"") == "registry-source", source);
 }
 
-BOOST_AUTO_TEST_CASE(may_be_evaluated_since_versions_of_which_null_is_no_version) {
+BOOST_AUTO_TEST_CASE(targets_that_evaluate_sources_treat_a_null_version_as_absent) {
   BOOST_TEST(broken("${var.x}") == "module-source");
   BOOST_TEST(broken("${var.x}", "", for_terraform(15)) == "");
   BOOST_TEST(broken("${var.x}", "", for_opentofu(8)) == "");
@@ -67,14 +67,14 @@ BOOST_AUTO_TEST_CASE(may_be_evaluated_since_versions_of_which_null_is_no_version
   BOOST_TEST(broken("./c", "null", {}) == "");
 }
 
-BOOST_AUTO_TEST_CASE(are_told_where_they_stand) {
+BOOST_AUTO_TEST_CASE(reports_a_source_at_its_location) {
   const std::string told =
       checked({{"main.tf.json", "{\"module\": {\"m\": {\n \"source\": \"c\"}}}"}});
   BOOST_TEST(told.find("main.tf.json:2:12 module-source: Invalid module source address\n") !=
              std::string::npos);
 }
 
-BOOST_AUTO_TEST_CASE(of_any_length_are_read_in_linear_time) {
+BOOST_AUTO_TEST_CASE(reads_a_long_source_in_linear_time) {
   BOOST_TEST(!RegistrySource::matches(std::string(2'000'000, '/')));
   BOOST_TEST(!RegistrySource::matches(std::string(2'000'000, 'a') + "/b/c"));
 }

@@ -22,7 +22,7 @@ std::string rules(const std::string& resources, const std::string& moves) {
 
 BOOST_AUTO_TEST_SUITE(check_moves)
 
-BOOST_AUTO_TEST_CASE(what_was_moved_is_gone) {
+BOOST_AUTO_TEST_CASE(a_moved_object_must_not_be_declared) {
   BOOST_TEST(checked({{"main.tf.json",
                        with(R"("a":{},"b":{})",
                             "\"moved\":" + moved("terraform_data.a", "terraform_data.b"))}}) ==
@@ -36,7 +36,7 @@ BOOST_AUTO_TEST_CASE(what_was_moved_is_gone) {
              "moved-object-exists");
 }
 
-BOOST_AUTO_TEST_CASE(instances_are_told_apart) {
+BOOST_AUTO_TEST_CASE(distinguishes_instances) {
   const auto told = [](const std::string& a, const std::string& from, const std::string& to) {
     return rules("\"a\":{" + a + "}", moved("terraform_data.a" + from, "terraform_data." + to));
   };
@@ -50,7 +50,7 @@ BOOST_AUTO_TEST_CASE(instances_are_told_apart) {
   BOOST_TEST(told(R"("for_each":{"l":1})", R"([\"k\"])", R"(a[\"l\"])") == "");
 }
 
-BOOST_AUTO_TEST_CASE(calls_of_modules_are_moved_alike) {
+BOOST_AUTO_TEST_CASE(module_calls_follow_the_same_rules) {
   const auto told = [](const std::string& calls, const std::string& from, const std::string& to) {
     return broken_rules("{\"module\":{" + calls + "},\"moved\":" + moved(from, to) + "}",
                         for_terraform(11));
@@ -62,7 +62,7 @@ BOOST_AUTO_TEST_CASE(calls_of_modules_are_moved_alike) {
   BOOST_TEST(told(m, "module.m.module.n", "module.o") == "");
 }
 
-BOOST_AUTO_TEST_CASE(moves_lead_somewhere) {
+BOOST_AUTO_TEST_CASE(rejects_redundant_and_cyclic_moves) {
   const std::string a = "terraform_data.a";
   const std::string b = "terraform_data.b";
   const std::string c = "terraform_data.c";
@@ -71,7 +71,7 @@ BOOST_AUTO_TEST_CASE(moves_lead_somewhere) {
   BOOST_TEST(rules(R"("c":{})", moved(a, b) + "," + moved(b, a)) == "move-cycle");
   BOOST_TEST(rules("\"d\":{}", moved(a, b) + "," + moved(b, c) + "," + moved(c, a)) ==
              "move-cycle");
-  // Terraform looks for circles last.
+  // Terraform looks for cycles last.
   BOOST_TEST(rules(R"("c":{})", moved(a, b) + "," + moved(b, c) + "," + moved(c, a)) ==
              "moved-object-exists");
 }
@@ -85,7 +85,7 @@ BOOST_AUTO_TEST_CASE(moves_are_unambiguous) {
   BOOST_TEST(rules(R"("c":{})", moved(a, c) + "," + moved(a, c)) == "");
 }
 
-BOOST_AUTO_TEST_CASE(what_was_removed_is_gone) {
+BOOST_AUTO_TEST_CASE(a_removed_object_must_not_be_declared) {
   const std::string text = with(R"("a":{})", R"("removed":{"from":"terraform_data.a"})");
   BOOST_TEST(checked({{"main.tf.json", text}}, for_terraform(11)) ==
              "main.tf.json:1:36 removed-object-exists: Removed resource still exists\n");
@@ -96,7 +96,7 @@ BOOST_AUTO_TEST_CASE(what_was_removed_is_gone) {
                      for_terraform(11)) ==
              "main.tf.json:1:16 removed-object-exists: Removed module still exists\n");
   BOOST_TEST(broken_rules(with(R"("b":{})", R"("removed":{"from":"terraform_data.a"})")) == "");
-  // Terraform does not read what override files remove.
+  // Terraform ignores `removed` blocks in override files.
   BOOST_TEST(checked({{"main.tf.json", R"({"resource":{"terraform_data":{"a":{}}}})"},
                       {"x_override.tf.json", R"({"removed":{"from":"terraform_data.a"}})"}},
                      for_terraform(11)) == "");

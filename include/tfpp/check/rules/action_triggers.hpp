@@ -17,13 +17,13 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Holds `action_trigger` blocks to the events, actions and conditions that they may have.
+/// Checks the events, actions and conditions of `action_trigger` blocks.
 class ActionTriggerCheck {
  public:
   ActionTriggerCheck(const CheckedModule& module, CheckProblems& problems)
       : module_(module), problems_(problems) {}
 
-  /// Looks at a block at the top of a file.
+  /// Checks a top-level block.
   void check(const BlockView& block) {
     if (&block.row() != &grammar::resource_block) return;
     for (const BlockView& lifecycle : block.blocks(grammar::resource_lifecycle_block.name)) {
@@ -33,20 +33,21 @@ class ActionTriggerCheck {
     }
   }
 
-  /// Looks at an element of `actions`.
+  /// Checks `expression` if it is an element of `actions`.
   void check(const CheckedExpression& expression) {
     if (expression.argument_role() != grammar::Role::triggered_actions) return;
     std::size_t actions = 0;
-    bool is_sound = true;
+    bool is_valid = true;
     for_each_reference(expression.tree, {},
                        [&](const SyntaxNode& node, const std::vector<std::string_view>&) {
                          const ReferenceSteps steps(node);
-                         if (is_sound) is_sound = check_reference(expression, steps, actions);
+                         if (is_valid) is_valid = check_reference(expression, steps, actions);
                        });
-    if (!is_sound || actions == 1) return;
-    if (actions == 0) return report_none(expression.part());
+    if (!is_valid || actions == 1) return;
+    if (actions == 0) return report_no_actions(expression.part());
     report(expression, "Invalid action expression",
-           "An element names one action; this one names several. Write an element for each.");
+           "Each element of \"actions\" must refer to exactly one action. Write a separate element "
+           "for each action.");
   }
 
  private:
@@ -59,7 +60,7 @@ class ActionTriggerCheck {
       const std::string name = event.try_as<std::string>().value_or("");
       if (is_one_of(seen, name)) {
         problems_.add({rules::action_trigger, joined({"Duplicate \"", name, "\" event"}),
-                       "Each event can be listed once. Remove the second."},
+                       "Each event may be listed only once. Remove the duplicate."},
                       {event.node()});
       }
       has_before_create = has_before_create || name == "before_create";
@@ -67,24 +68,24 @@ class ActionTriggerCheck {
       seen.push_back(name);
     }
     const ValueReader actions = trigger.get("actions");
-    if (actions.is_list() && actions.empty()) report_none({trigger.node()});
+    if (actions.is_list() && actions.empty()) report_no_actions({trigger.node()});
     if (events.is_list() && seen.empty()) {
       problems_.add({rules::action_trigger, "No events specified",
-                     "An action_trigger needs an event, such as \"after_create\"."},
+                     "An action_trigger needs at least one event, such as \"after_create\"."},
                     {trigger.node()});
     }
     const ValueReader condition = trigger.get("condition");
     if (!condition || !module_.has(grammar::caller_since)) return;
     if (has_destroy) {
       problems_.add({rules::action_trigger, "Condition on destroy action",
-                     "An action that runs when its resource is destroyed cannot have a condition. "
-                     "Remove the condition, or put the event into an action_trigger of its own."},
+                     "An action triggered by a destroy event cannot have a condition. Remove the "
+                     "condition, or move the event to a separate action_trigger."},
                     {condition.node()});
     }
     if (has_before_create && refers_to_self(condition)) {
       problems_.add({rules::action_trigger, "Reference to self in before_create condition",
-                     "Before the resource is created, the attributes of self may be unknown. Put "
-                     "before_create into an action_trigger of its own."},
+                     "The attributes of self may be unknown before the resource is created. Move "
+                     "before_create to a separate action_trigger."},
                     {condition.node()});
     }
   }
@@ -96,29 +97,31 @@ class ActionTriggerCheck {
     return found;
   }
 
-  void report_none(const DocumentPart& part) {
-    problems_.add({rules::action_trigger, "No actions specified",
-                   "An action_trigger needs an action, as in action.aws_lambda_invoke.notify."},
-                  part);
+  void report_no_actions(const DocumentPart& part) {
+    problems_.add(
+        {rules::action_trigger, "No actions specified",
+         "An action_trigger needs at least one action, such as action.aws_lambda_invoke.notify."},
+        part);
   }
   void report(const CheckedExpression& expression, std::string_view summary, std::string detail) {
     problems_.add({rules::action_trigger, summary, std::move(detail)}, expression.part());
   }
 
-  /// Whether the element may hold that reference.
+  /// Returns whether an element of `actions` may contain the reference. Increments `actions` if the
+  /// reference names an action.
   bool check_reference(const CheckedExpression& expression, const ReferenceSteps& steps,
                        std::size_t& actions) {
     const std::string_view root = steps[0];
     if (is_repetition(root_kind(root))) return true;
     if (root_kind(root) == AddressKind::module) {
       report(expression, "Invalid reference to action outside this module",
-             "A resource can trigger actions of its own module only.");
+             "A resource can only trigger actions declared in the same module.");
       return false;
     }
     if (root != grammar::action_block.name || !steps.is_name(1) || !steps.is_name(2)) {
       report(expression, "Invalid action argument inside action_triggers",
-             "An element names an action by type and name, as in action.aws_lambda_invoke.notify. "
-             "Its index can refer to count.index and each.key.");
+             "Expected a reference to an action, such as action.aws_lambda_invoke.notify. Its "
+             "index may refer to count.index or each.key.");
       return false;
     }
     ++actions;
@@ -127,13 +130,13 @@ class ActionTriggerCheck {
     return true;
   }
   void report_undeclared(const CheckedExpression& expression, const std::string& name) {
-    const std::string near = CheckedModule::suggestion(name, [&](const auto& consider) {
+    const std::string suggestion = CheckedModule::suggestion(name, [&](const auto& consider) {
       for (const BlockView& action : module_.merged().blocks(grammar::action_block.name))
         consider(joined({action.label(0), ".", action.label(1)}));
     });
-    problems_.add(
-        {rules::undeclared_action, joined({"The module has no action.", name, ".", near})},
-        expression.part());
+    problems_.add({rules::undeclared_action,
+                   joined({"This module does not declare action.", name, ".", suggestion})},
+                  expression.part());
   }
 
   const CheckedModule& module_;

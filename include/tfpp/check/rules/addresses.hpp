@@ -14,14 +14,14 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Holds `moved`, `removed` and `import` blocks to the addresses that they may name, and to what
-/// goes with these.
+/// Checks the addresses in `moved`, `removed` and `import` blocks, and the arguments and nested
+/// blocks that depend on them.
 class AddressCheck {
  public:
   AddressCheck(const CheckedModule& module, CheckProblems& problems)
       : module_(module), problems_(problems) {}
 
-  /// Looks at a block at the top of a file.
+  /// Checks a top-level block.
   void check(const BlockView& block) {
     const grammar::BlockType& row = block.row();
     if (&row == &grammar::moved_block) check_moved(block);
@@ -30,7 +30,7 @@ class AddressCheck {
   }
 
  private:
-  /// The text of an argument that names an address, parsed.
+  /// The parsed value of an address argument.
   struct Text {
     explicit Text(const ValueReader& value) : node(value.node()) {
       if (node != nullptr && holds_text(node)) parsed.emplace(parse_expression(text_of(node)));
@@ -48,9 +48,9 @@ class AddressCheck {
     std::optional<ParsedSyntax> parsed{};
   };
 
-  void report_fault(const Text& text, const ReferenceSteps& steps, const TargetProblem& fault) {
+  void report_problem(const Text& text, const ReferenceSteps& steps, const TargetProblem& problem) {
     const std::size_t begin = steps.node().begin_offset();
-    problems_.add(fault, {text.node, begin, steps.end(fault.step) - begin});
+    problems_.add(problem, {text.node, begin, steps.end(problem.step) - begin});
   }
 
   // moved
@@ -63,11 +63,11 @@ class AddressCheck {
     if (!source || !target) return;
     const bool is_module = source->kind == AddressKind::module;
     if (is_module == (target->kind == AddressKind::module)) return;
-    problems_.add({rules::moved_kinds, joined({"A module can only become a module, and a resource "
-                                               "a resource; here \"from\" names a ",
-                                               is_module ? "module" : "resource", " and \"to\" a ",
-                                               is_module ? "resource." : "module."})},
-                  {block.node()});
+    problems_.add(
+        {rules::moved_kinds, joined({"\"from\" refers to a ", is_module ? "module" : "resource",
+                                     ", but \"to\" refers to a ", is_module ? "resource" : "module",
+                                     ". Both must be modules, or both must be resources."})},
+        {block.node()});
   }
 
   std::optional<TargetAddress> read_instance(const Text& text) {
@@ -75,7 +75,7 @@ class AddressCheck {
     const ReferenceSteps steps(text.parsed->tree().root());
     TargetReader reader(module_, steps);
     std::optional<TargetAddress> address = reader.read_instance();
-    if (!address) report_fault(text, steps, reader.problem());
+    if (!address) report_problem(text, steps, reader.problem());
     return address;
   }
 
@@ -87,13 +87,13 @@ class AddressCheck {
     const ReferenceSteps steps(from.parsed->tree().root());
     TargetReader reader(module_, steps);
     const std::optional<TargetAddress> address = reader.read_whole();
-    if (!address) report_fault(from, steps, reader.problem());
+    if (!address) report_problem(from, steps, reader.problem());
     const bool is_resource = address && address->kind == AddressKind::resource;
     for (const BlockView& nested : block.blocks()) {
       if (&nested.row() == &grammar::connection_block && !is_resource) {
         problems_.add({rules::removed_connection,
-                       "Only a managed resource has connections. Remove the block, or name a "
-                       "resource in \"from\"."},
+                       "A connection block is allowed only if \"from\" refers to a managed "
+                       "resource. Remove the connection, or change \"from\"."},
                       {nested.node()});
       }
       if (is_row_named(nested.row(), grammar::provisioner_block))
@@ -103,19 +103,19 @@ class AddressCheck {
 
   void check_removed_provisioner(const BlockView& block, const BlockView& provisioner,
                                  bool is_resource) {
-    const bool is_late = runs_on_destroy(provisioner);
-    if (!is_late) {
-      problems_.add({rules::removed_provisioner,
-                     module_.is_for_opentofu() ? "Invalid \"removed.provisioner\" block"
-                                               : "Invalid provisioner block",
-                     "What is removed can only be destroyed. Set \"when\" to \"destroy\"."},
-                    {provisioner.node()});
+    if (!runs_on_destroy(provisioner)) {
+      problems_.add(
+          {rules::removed_provisioner,
+           module_.is_for_opentofu() ? "Invalid \"removed.provisioner\" block"
+                                     : "Invalid provisioner block",
+           "A removed block allows only destroy-time provisioners. Set \"when\" to \"destroy\"."},
+          {provisioner.node()});
     } else if (!is_resource) {
       const bool is_for_opentofu = module_.is_for_opentofu();
       problems_.add({rules::removed_provisioner,
                      is_for_opentofu ? "Invalid \"removed\" block" : "Invalid provisioner block",
-                     "Only a managed resource has provisioners. Remove the provisioner, or name a "
-                     "resource in \"from\"."},
+                     "A provisioner is allowed only if \"from\" refers to a managed resource. "
+                     "Remove the provisioner, or change \"from\"."},
                     {is_for_opentofu ? block.node() : provisioner.node()});
     }
   }
@@ -126,14 +126,14 @@ class AddressCheck {
     const Text to(block.get("to"));
     if (!to.is_expression()) return;
     const SyntaxKind kind = to.parsed->tree().root().kind();
-    // Calculated indexes may end what can be told.
+    // An address with computed indexes cannot always be checked.
     if (kind == SyntaxKind::postfix) return;
     if (kind != SyntaxKind::reference) return report_import_address(block);
     const ReferenceSteps steps(to.parsed->tree().root());
-    if (!steps.is_whole()) return check_calculated_import(block, *steps.rest());
+    if (!steps.is_whole()) return check_computed_import(block, *steps.rest());
     TargetReader reader(module_, steps);
     const std::optional<TargetAddress> address = reader.read_instance();
-    if (!address) return report_fault(to, steps, reader.problem());
+    if (!address) return report_problem(to, steps, reader.problem());
     if (address->kind != AddressKind::resource) return report_import_address(block);
     if (!address->call.empty()) return check_import_into_module(block, *address);
     const BlockView resource =
@@ -144,19 +144,19 @@ class AddressCheck {
     } else if (module_.is_whole() && (address->key != 0 || block.get("for_each"))) {
       report_import(block,
                     {rules::import_target,
-                     joined({"There is no resource \"", address->type, "\" \"", address->name,
-                             "\". One can be generated, but neither several nor an instance of ",
-                             "several. Declare the resource."})});
+                     joined({"The resource ", address->type, ".", address->name,
+                             " is not declared, and Terraform cannot generate configuration for a "
+                             "resource with several instances. Declare the resource."})});
     }
   }
 
-  /// OpenTofu evaluates any index; Terraform does so if there is a for_each.
-  void check_calculated_import(const BlockView& block, const SyntaxNode& step) {
+  /// OpenTofu always evaluates the index. Terraform does so only if the block has `for_each`.
+  void check_computed_import(const BlockView& block, const SyntaxNode& step) {
     const bool is_terraform = module_.target() && !module_.is_for_opentofu();
     if (!is_terraform || block.get("for_each") || step.kind() != SyntaxKind::index) return;
     report_import(block,
                   {rules::invalid_expression,
-                   "Without for_each, the index of the instance must be a number or a string."});
+                   "Without for_each, the instance key must be a literal number or string."});
   }
 
   void report_import(const BlockView& block, Finding finding) {
@@ -164,8 +164,8 @@ class AddressCheck {
   }
   void report_import_address(const BlockView& block) {
     problems_.add({rules::import_address,
-                   "What is imported becomes a managed resource: name one by type and name, with "
-                   "the index of an instance if it has several."},
+                   "\"to\" must be the address of a managed resource instance, such as "
+                   "aws_instance.web or aws_instance.web[0]."},
                   {argument_item_of(block.node(), "to")});
   }
 
@@ -176,17 +176,19 @@ class AddressCheck {
 
   void check_import_into_module(const BlockView& block, const TargetAddress& address) {
     if (block.get("provider")) {
-      report_import_provider(block,
-                             "The module decides on the provider of its resources. Remove the "
-                             "argument, and pass the provider in \"providers\" of the module.");
+      report_import_provider(
+          block,
+          "An import into a child module cannot set \"provider\". Remove the argument, and pass "
+          "the provider configuration in \"providers\" of the module call.");
     }
     if (!module_.is_whole() || module_.find(grammar::module_block.name, {address.call})) return;
-    const std::string near = CheckedModule::suggestion(address.call, [&](const auto& consider) {
-      for (const BlockView& call : module_.merged().blocks(grammar::module_block.name))
-        consider(call.label(0));
-    });
-    report_import(block, {rules::import_target,
-                          joined({"There is no module \"", address.call, "\".", near})});
+    const std::string suggestion =
+        CheckedModule::suggestion(address.call, [&](const auto& consider) {
+          for (const BlockView& call : module_.merged().blocks(grammar::module_block.name))
+            consider(call.label(0));
+        });
+    report_import(block, {rules::import_target, joined({"The module call \"", address.call,
+                                                        "\" is not declared.", suggestion})});
   }
 
   void check_import_provider(const BlockView& block, const BlockView& resource) {
@@ -194,9 +196,9 @@ class AddressCheck {
     if (!provider) return;
     const ValueReader own = resource.get("provider");
     if (own && same_provider(own, provider)) return;
-    report_import_provider(block, joined({"The resource ", resource.address(),
-                                          " decides on its provider itself. Remove the argument, "
-                                          "and set \"provider\" of the resource."}));
+    report_import_provider(
+        block, joined({"\"provider\" must match the provider argument of ", resource.address(),
+                       ". Remove it here, and set it in the resource block."}));
   }
   static bool same_provider(const ValueReader& a, const ValueReader& b) {
     const ProviderName x = provider_name(text_of(a.node()));
@@ -204,8 +206,8 @@ class AddressCheck {
     return x.name == y.name && x.alias == y.alias;
   }
 
-  /// Whether the index is one that the resource has. With `for_each` there may be nothing to
-  /// import. OpenTofu looks when it plans.
+  /// Checks that the instance key fits the resource. Skips imports with `for_each`, which may be
+  /// empty, and OpenTofu, which checks this only when it plans.
   void check_import_instance(const BlockView& block, const TargetAddress& address,
                              const ReferenceSteps& steps, const BlockView& resource) {
     if (module_.is_for_opentofu() || block.get("for_each")) return;
@@ -214,13 +216,13 @@ class AddressCheck {
     std::string detail;
     if (address.key == 0) {
       if (!has_count && !has_for_each) return;
-      detail = joined({"has ", has_count ? "count" : "for_each",
-                       "; say which instance to import, as in ", resource.address(),
+      detail = joined({"uses ", has_count ? "count" : "for_each",
+                       ". Specify the instance to import, such as ", resource.address(),
                        has_count ? "[0]." : "[\"a\"]."});
     } else {
       const bool is_text = steps.kind(address.key) == ReferenceSteps::Kind::text_key;
       if (is_text ? has_for_each : has_count) return;
-      detail = joined({"has no ", is_text ? "for_each" : "count", ", so there is no instance [",
+      detail = joined({"does not use ", is_text ? "for_each" : "count", ", so it has no instance [",
                        is_text ? "\"" : "", steps[address.key], is_text ? "\"" : "", "]."});
     }
     report_import(block, {rules::import_instance,

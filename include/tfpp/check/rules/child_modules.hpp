@@ -10,6 +10,7 @@
 #include <tfpp/evaluate/certain_references.hpp>
 #include <tfpp/grammar/address_words.hpp>
 #include <tfpp/grammar/feature_versions.hpp>
+#include <tfpp/grammar/version_text.hpp>
 #include <tfpp/load/summaries.hpp>
 
 #include <cstddef>
@@ -25,10 +26,10 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Holds the calls of a module's local modules to what these declare.
+/// Checks calls of local modules against the variables, outputs and providers that they declare.
 class ChildModuleCheck {
  public:
-  /// @param folders where the modules are loaded to
+  /// @param folders the cache that loads the child modules
   ChildModuleCheck(const CheckedModule& module, const Overrides& overrides, ModuleFolders& folders,
                    CheckProblems& problems)
       : module_(module),
@@ -45,7 +46,7 @@ class ChildModuleCheck {
     }
   }
 
-  /// The calls.
+  /// Checks the arguments and providers of every call.
   void check() {
     for (const Call& call : calls_) {
       if (problems_.is_full()) return;
@@ -56,7 +57,7 @@ class ChildModuleCheck {
     }
   }
 
-  /// References to outputs.
+  /// Checks the references to child module outputs in `expression`.
   void check(const CheckedExpression& expression) {
     const bool is_plain =
         expression.position.nested.empty() && expression.position.local_names.empty();
@@ -64,12 +65,12 @@ class ChildModuleCheck {
     for_each_evaluated_reference(expression.tree, {}, [&](const SyntaxNode& node) {
       const ReferenceSteps steps(node);
       if (!steps.starts_with(AddressKind::module) || !steps.is_name(1)) return;
-      const auto found = numbers_.find(std::string(steps[1]));
-      if (found != numbers_.end()) check_output(expression, node, calls_[found->second]);
+      const auto found = call_indexes_.find(std::string(steps[1]));
+      if (found != call_indexes_.end()) check_output(expression, node, calls_[found->second]);
     });
   }
 
-  /// What a module that is called must not have.
+  /// Reports blocks that belong only in a root module.
   void check_as_child() {
     for (const CheckedFile& file : module_.files()) {
       if (file.document->kind() != FileKind::configuration) continue;
@@ -77,30 +78,30 @@ class ChildModuleCheck {
         if (&block.row() == &grammar::import_block && !module_.has(grammar::nested_imports_since)) {
           problems_.add(
               {rules::import_in_child_module,
-               "This module is called by another, and only the root module can import before "
-               "Terraform 1.16. Move the block there, with the address of the resource seen from "
-               "there."},
+               joined(
+                   {grammar::unavailable_text("an import block in a child module",
+                                              grammar::nested_imports_since, *module_.target()),
+                    " Move the block to the root module, and use the resource's full address."})},
               {block.node()});
         }
         for (const BlockView& backend : block.blocks(grammar::backend_block.name)) {
           if (&backend.row() != &grammar::backend_block) continue;
-          problems_.add(
-              {rules::backend_in_child_module,
-               "The state of a module that is called is kept with that of the root module, "
-               "whose backend counts alone. Remove this one."},
-              {backend.node()}, Severity::warning);
+          problems_.add({rules::backend_in_child_module,
+                         "Terraform ignores the backend of a child module and uses the root "
+                         "module's backend for all state. Remove this block."},
+                        {backend.node()}, Severity::warning);
         }
       }
     }
   }
 
-  /// The module that a call leads to; null if it is not known.
+  /// Returns the module that the named call loads, or null if it is unknown.
   [[nodiscard]] const CheckedModule* called(std::string_view call) const {
-    const auto found = numbers_.find(std::string(call));
-    return found == numbers_.end() ? nullptr : calls_[found->second].child;
+    const auto found = call_indexes_.find(std::string(call));
+    return found == call_indexes_.end() ? nullptr : calls_[found->second].child;
   }
 
-  /// The calls of modules that were loaded without errors: `found(call, module)`.
+  /// Calls `found(call, module)` for each call whose module loaded without errors.
   template <class Found>
   void for_each_readable_call(const Found& found) const {
     for (const Call& call : calls_) {
@@ -108,7 +109,7 @@ class ChildModuleCheck {
     }
   }
 
-  /// The calls that lead to a folder.
+  /// Calls `found(path, call)` for each call with a local source.
   template <class Found>
   void for_each_local_call(const Found& found) const {
     for (const Call& call : calls_) found(call.path, call.block);
@@ -118,9 +119,9 @@ class ChildModuleCheck {
   struct Call {
     BlockView block;
     std::string path;
-    /// Null if it is not there.
+    /// Null if the directory does not exist.
     const ModuleFolder* folder;
-    /// Null if it has errors of its own, too.
+    /// Null if the directory does not exist or the module has errors.
     const CheckedModule* child;
   };
 
@@ -128,21 +129,20 @@ class ChildModuleCheck {
     const ValueReader source = overrides_.get(block, "source");
     const auto text = source.try_as<std::string>();
     if (!text || !ModuleFolders::is_local(*text)) return;
-    // Where sources are literal, one that would be evaluated is no path.
+    // If the target reads sources literally, a template is not a usable path.
     const grammar::Reading reading =
         grammar::reading_for(grammar::Reading::module_address, module_.target().value_or(Target()));
     if (reading != grammar::Reading::expression && text_of(source.node()) != *text) return;
     std::string path = ModuleFolders::path_of(module_.folder(), *text);
     const ModuleFolder* folder = folders_.find(path);
     if (folder == nullptr) {
-      problems_.add(
-          {rules::unreadable_module,
-           joined({"There is no folder ", path, ", where the module \"", block.label(0),
-                   "\" should be. The source of a local module is the path of its folder, seen "
-                   "from the folder of this file."})},
-          {source.node()});
+      problems_.add({rules::unreadable_module,
+                     joined({"The directory ", path, " for the module \"", block.label(0),
+                             "\" does not exist. A local source is relative to the directory of "
+                             "the calling module."})},
+                    {source.node()});
     }
-    numbers_.emplace(block.label(0), calls_.size());
+    call_indexes_.emplace(block.label(0), calls_.size());
     calls_.push_back(
         {block, std::move(path), folder, folder == nullptr ? nullptr : folder->module()});
   }
@@ -161,8 +161,8 @@ class ChildModuleCheck {
       part.offset = DocumentPart::closing;
       problems_.add(
           {rules::missing_module_argument,
-           joined({"The module \"", call.block.label(0), "\" needs a value for its variable \"",
-                   variable.label(0), "\", which has no default. Set the argument of that name."})},
+           joined({"The variable \"", variable.label(0), "\" of the module \"", call.block.label(0),
+                   "\" has no default. Set it in the module call."})},
           part);
     }
   }
@@ -174,13 +174,14 @@ class ChildModuleCheck {
       const std::string_view name = text_of(item);
       const bool is_listed = grammar::find_argument(grammar::module_block, name) != nullptr;
       if (is_listed && !is_escape) return;
-      // Null is no block, and not a value for a variable.
+      // Null under a reserved block name is an absent block, not a variable value.
       if (!is_escape && is_reserved_block(grammar::module_block, name)) return;
       if (!given.insert(name).second) {
-        return problems_.add({rules::duplicate_module_argument,
-                              joined({"The argument \"", name,
-                                      "\" is set outside of \"_\", too. Keep one of them."})},
-                             {item});
+        return problems_.add(
+            {rules::duplicate_module_argument,
+             joined({"The argument \"", name,
+                     "\" is set both inside and outside the \"_\" block. Remove one of the two."})},
+            {item});
       }
       const bool is_unknown =
           call.child->is_whole() && !call.child->find(grammar::variable_block.name, {name});
@@ -189,26 +190,26 @@ class ChildModuleCheck {
   }
 
   void report_unknown(const Call& call, const char* item, std::string_view name) {
-    const std::string near = CheckedModule::suggestion(name, [&](const auto& consider) {
-      for (const BlockView& one : call.child->merged().blocks(grammar::variable_block.name))
-        consider(one.label(0));
+    const std::string suggestion = CheckedModule::suggestion(name, [&](const auto& consider) {
+      for (const BlockView& variable : call.child->merged().blocks(grammar::variable_block.name))
+        consider(variable.label(0));
     });
-    problems_.add(
-        {rules::unknown_module_argument, joined({"The module \"", call.block.label(0),
-                                                 "\" has no variable \"", name, "\".", near})},
-        {item});
+    problems_.add({rules::unknown_module_argument,
+                   joined({"The module \"", call.block.label(0), "\" has no variable \"", name,
+                           "\".", suggestion})},
+                  {item});
   }
 
   // Outputs.
 
-  /// Whether Terraform certainly evaluates what stands there.
+  /// Returns whether Terraform is certain to evaluate the expression.
   static bool is_evaluated(const CheckedExpression& expression) {
     if (expression.reading() != grammar::Reading::expression) return false;
     const grammar::BlockType& row = expression.block().row();
-    for (const grammar::BlockType* one :
+    for (const grammar::BlockType* evaluated :
          {&grammar::output_block, &grammar::locals_block, &grammar::module_block,
           &grammar::resource_block, &grammar::data_block, &grammar::ephemeral_block}) {
-      if (one == &row) return true;
+      if (evaluated == &row) return true;
     }
     return false;
   }
@@ -228,9 +229,9 @@ class ChildModuleCheck {
     if (++step == end) return;
     const SyntaxKind first = (*step).kind();
     const Repetition repetition = repetition_of(call.block);
-    // Without an index there is no output, which is found when the expression is evaluated.
+    // Evaluating the expression reports the missing index.
     if (first == SyntaxKind::attribute && repetition == Repetition::by_count) return;
-    // A step to an instance or to all of them.
+    // Skip the step that selects one instance or all instances.
     const bool has_instances =
         repetition == Repetition::by_count ||
         (repetition == Repetition::by_for_each && first != SyntaxKind::splat) ||
@@ -239,16 +240,16 @@ class ChildModuleCheck {
     const bool is_object = has_instances || repetition == Repetition::none;
     if (!is_object || (*step).kind() != SyntaxKind::attribute || call.child == nullptr) return;
     const std::string_view name = (*step).text();
-    const bool may_be_there =
+    const bool may_exist =
         !call.child->is_whole() || call.child->find(grammar::output_block.name, {name});
-    if (may_be_there) return;
-    const std::string near = CheckedModule::suggestion(name, [&](const auto& consider) {
-      for (const BlockView& one : call.child->merged().blocks(grammar::output_block.name))
-        consider(one.label(0));
+    if (may_exist) return;
+    const std::string suggestion = CheckedModule::suggestion(name, [&](const auto& consider) {
+      for (const BlockView& output : call.child->merged().blocks(grammar::output_block.name))
+        consider(output.label(0));
     });
-    report_output(
-        expression, *step,
-        joined({"The module \"", call.block.label(0), "\" has no output \"", name, "\".", near}));
+    report_output(expression, *step,
+                  joined({"The module \"", call.block.label(0), "\" has no output \"", name, "\".",
+                          suggestion}));
   }
 
   void report_output(const CheckedExpression& expression, const SyntaxNode& step,
@@ -262,30 +263,30 @@ class ChildModuleCheck {
   const Overrides& overrides_;
   ModuleProviders providers_;
   std::vector<Call> calls_{};
-  /// Of the calls, by name.
-  std::unordered_map<std::string, std::size_t> numbers_{};
+  /// Indexes into `calls_`, by call name.
+  std::unordered_map<std::string, std::size_t> call_indexes_{};
 };
 
-/// Finds modules that lead back to themselves: Terraform would never be done with them.
+/// Finds modules that call themselves, directly or indirectly.
 class ModuleCycleCheck {
  public:
-  /// A call in one folder that leads to another.
+  /// Records that the module in the directory `from` calls the module in `to`.
   void add(const std::string& from, const std::string& to, const BlockView& call) {
     const std::string& caller = identity_of(from);
     const std::string& called = identity_of(to);
-    if (caller == called) own_calls_.push_back(call);
+    if (caller == called) self_calls_.push_back(call);
     const DependencyGraph::Node needs = graph_.node(caller);
     graph_.add(needs, graph_.node(called), {call.node()});
   }
 
   void finish(CheckProblems& problems) {
-    for (const BlockView& call : own_calls_) report(call, problems);
+    for (const BlockView& call : self_calls_) report(call, problems);
     for (const std::vector<DependencyGraph::Edge>& cycle : graph_.cycles())
       report(BlockView(cycle[0].part.node), problems);
   }
 
  private:
-  /// Each path is asked for once: that takes a look at the file system.
+  /// Returns the canonical form of `path`, cached to avoid repeated file system access.
   const std::string& identity_of(const std::string& path) {
     const auto [at, is_new] = identities_.try_emplace(path);
     if (is_new) at->second = ModuleFolders::identity_of(path);
@@ -293,16 +294,16 @@ class ModuleCycleCheck {
   }
 
   static void report(const BlockView& call, CheckProblems& problems) {
-    problems.add({rules::module_cycle,
-                  joined({"The module \"", call.label(0),
-                          "\" leads back to the module that calls it, so there would be no end "
-                          "of modules. Remove the call, or mend its source."})},
-                 {call.node()});
+    problems.add(
+        {rules::module_cycle, joined({"The module call \"", call.label(0),
+                                      "\" leads back to the calling module, so the modules would "
+                                      "nest forever. Remove the call, or correct its source."})},
+        {call.node()});
   }
 
   std::unordered_map<std::string, std::string> identities_{};
-  /// Modules that call their own folder.
-  std::vector<BlockView> own_calls_{};
+  /// Calls whose source is the calling module's own directory.
+  std::vector<BlockView> self_calls_{};
   DependencyGraph graph_{};
 };
 

@@ -13,14 +13,14 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Finds keys of `for_each` that Terraform does not know when it plans a resource for the first
-/// time: those made of the `id` of another resource.
+/// Finds `for_each` keys that depend on the `id` of another resource, and so are unknown during the
+/// first plan.
 class ComputedKeyCheck {
  public:
   ComputedKeyCheck(const CheckedModule& module, CheckProblems& problems)
       : module_(module), problems_(problems) {}
 
-  /// Looks at a block at the top of a file.
+  /// Checks a top-level block.
   void check(const BlockView& block) {
     if (!has_instances(block)) return;
     const ValueReader keys = block.get("for_each");
@@ -56,7 +56,7 @@ class ComputedKeyCheck {
     for (const SyntaxNode element : elements) check_key(text, element);
   }
 
-  /// `{ for s in aws_subnet.a : s.id => s }`
+  /// Checks a loop such as `{ for s in aws_subnet.a : s.id => s }`.
   void check_loop(const ValueReader& text, const SyntaxNode& loop) {
     std::string_view element;
     SyntaxNode::Iterator part = loop.begin();
@@ -79,7 +79,7 @@ class ComputedKeyCheck {
     });
   }
 
-  /// Whether a reference is `TYPE.NAME.id`, maybe of one instance or of all.
+  /// Returns whether `reference` is a computed `TYPE.NAME.id`, with an optional index or splat.
   [[nodiscard]] bool is_id(const SyntaxNode& reference) const {
     SyntaxNode::Iterator step = reference.begin();
     const SyntaxNode::Iterator end = reference.end();
@@ -90,8 +90,8 @@ class ComputedKeyCheck {
            has_computed_id(ReferenceSteps(reference));
   }
 
-  /// Whether the provider makes up the id of a resource when it creates it: nothing sets it, and no
-  /// resource that exists is imported.
+  /// Returns whether the provider assigns the resource's `id` on creation: the resource does not
+  /// set it, and the module has no imports.
   [[nodiscard]] bool has_computed_id(const ReferenceSteps& steps) const {
     if (find_address_root(steps[0]) != nullptr || !steps.is_name(1)) return false;
     const BlockView resource = module_.find(grammar::resource_block.name, {steps[0], steps[1]});
@@ -101,13 +101,14 @@ class ComputedKeyCheck {
 
   void report(const ValueReader& text, const SyntaxNode& node, const ReferenceSteps& resource) {
     const std::string address = joined({resource[0], ".", resource[1]});
-    problems_.add({rules::computed_for_each_key,
-                   joined({"Terraform knows the id of ", address,
-                           " only after it has created it, but needs the keys of for_each to plan. "
-                           "Use keys from the configuration, and the id as a value: { main = ",
-                           address, ".id }."})},
-                  {text.node(), node.begin_offset(), node.end_offset() - node.begin_offset()},
-                  Severity::warning);
+    problems_.add(
+        {rules::computed_for_each_key,
+         joined({"The id of ", address,
+                 " is unknown until the resource is created, but Terraform needs the keys of "
+                 "for_each to plan. Use static keys, and pass the id as a value: { main = ",
+                 address, ".id }."})},
+        {text.node(), node.begin_offset(), node.end_offset() - node.begin_offset()},
+        Severity::warning);
   }
 
   const CheckedModule& module_;

@@ -5,6 +5,7 @@
 #include <tfpp/check/module/reference_steps.hpp>
 #include <tfpp/check/module/value_references.hpp>
 #include <tfpp/grammar/feature_versions.hpp>
+#include <tfpp/grammar/version_text.hpp>
 
 #include <cstddef>
 #include <string>
@@ -14,14 +15,13 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Holds conditions to what they must refer to: something at all, and those of a variable to the
-/// variable.
+/// Checks that every condition contains a reference, and that a validation refers to its variable.
 class ConditionCheck {
  public:
   ConditionCheck(const CheckedModule& module, CheckProblems& problems)
       : module_(module), problems_(problems) {}
 
-  /// Looks at the conditions within a block at the top of a file. Linear.
+  /// Checks the conditions within a top-level block, in linear time.
   void check(const BlockView& block) { check_within(block, block); }
 
  private:
@@ -29,25 +29,24 @@ class ConditionCheck {
     for (const BlockView& nested : block.blocks()) {
       const grammar::BlockType& row = nested.row();
       if (&row == &grammar::validation_block) {
-        check_something(nested);
+        check_has_reference(nested);
         check_validation(top.label(0), nested);
       } else if (&row == &grammar::precondition_block || &row == &grammar::postcondition_block ||
                  &row == &grammar::assert_block) {
-        check_something(nested);
+        check_has_reference(nested);
       } else {
         check_within(top, nested);
       }
     }
   }
 
-  void check_something(const BlockView& block) {
+  void check_has_reference(const BlockView& block) {
     const ValueReader condition = block.get("condition");
     if (!condition || refers_to_anything(condition)) return;
-    problems_.add(
-        {rules::constant_condition, joined({"Invalid ", block.type(), " expression"}),
-         "The condition refers to nothing, so it always comes out the same. Refer to what "
-         "must hold, in ${ }."},
-        {condition.node()});
+    problems_.add({rules::constant_condition, joined({"Invalid ", block.type(), " expression"}),
+                   "The condition contains no references, so its result never changes. Refer to "
+                   "the object to check, inside ${ }."},
+                  {condition.node()});
   }
 
   void check_validation(std::string_view variable, const BlockView& block) {
@@ -68,9 +67,8 @@ class ConditionCheck {
     }
     if (refers) return;
     problems_.add({rules::validation_without_variable,
-                   joined({"The condition does not look at the value that it is to judge. Refer to "
-                           "var.",
-                           variable, " in it."})},
+                   joined({"The condition must refer to the variable that it validates, var.",
+                           variable, "."})},
                   {condition.node()});
   }
 
@@ -78,9 +76,10 @@ class ConditionCheck {
                     const ReferenceSteps& steps, const ValueReader& text) {
     const std::size_t begin = steps.node().begin_offset();
     problems_.add({rules::validation_reference,
-                   joined({"Before version 1.9, ", argument,
-                           " of a validation can refer to its own variable only, var.", variable,
-                           ". Refer to nothing else, or ask for a newer version."})},
+                   joined({"The ", argument, " may refer only to var.", variable, ". ",
+                           grammar::unavailable_text("referring to other objects in a validation",
+                                                     grammar::cross_object_validation_since,
+                                                     *module_.target())})},
                   {text.node(), begin, steps.end(steps.size() - 1) - begin});
   }
 

@@ -20,9 +20,9 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Finds objects that cannot be known before themselves. The nodes are Terraform's, by the names
-/// that it gives them: a validation of a variable, an argument, an output and the rest of a module
-/// call each stand for themselves. What happens inside of modules that are called is not looked at.
+/// Finds dependency cycles. The graph uses Terraform's nodes and their names: each variable
+/// validation, module argument and module output is a separate node, as are the start and end of a
+/// module call. Dependencies inside child modules are ignored.
 class CycleCheck {
  public:
   CycleCheck(const CheckedModule& module, const Overrides& overrides, CheckProblems& problems)
@@ -43,7 +43,7 @@ class CycleCheck {
                        });
   }
 
-  /// To be called when all expressions were seen. Linear.
+  /// Reports the cycles, in linear time. Call this after checking every expression.
   void finish() {
     for (std::vector<Edge>& cycle : graph_.cycles()) {
       if (problems_.is_full()) return;
@@ -54,7 +54,7 @@ class CycleCheck {
  private:
   using Edge = DependencyGraph::Edge;
 
-  // Names of nodes.
+  // Node names.
 
   static std::string local_node(std::string_view name) {
     return joined({"local.", name, " (expand)"});
@@ -74,7 +74,7 @@ class CycleCheck {
   static std::string output_node(std::string_view call, std::string_view name) {
     return joined({"module.", call, ".output.", name, " (expand)"});
   }
-  /// @param prefix `data.`, `ephemeral.` or nothing
+  /// @param prefix `data.`, `ephemeral.` or empty
   static std::string resource_node(std::string_view prefix, std::string_view type,
                                    std::string_view name) {
     return joined({prefix, type, ".", name});
@@ -83,7 +83,7 @@ class CycleCheck {
     if (is_of(block, grammar::data_block)) return "data.";
     return is_of(block, grammar::ephemeral_block) ? "ephemeral." : "";
   }
-  /// By the address of the provider, which is looked up once.
+  /// Returns the node of a provider configuration, which is named after its source address.
   std::string provider_node(const ProviderName& provider) {
     std::string& source = sources_[std::string(provider.name)];
     if (source.empty()) source = source_of_provider(provider.name);
@@ -108,7 +108,7 @@ class CycleCheck {
            is_of(block, grammar::ephemeral_block);
   }
 
-  /// The node that the expression belongs to; empty if no other can need it.
+  /// Returns the node that contains the expression, or an empty string if nothing can depend on it.
   std::string node_of(const CheckedExpression& expression) {
     const BlockView& block = expression.block();
     if (is_of(block, grammar::locals_block)) return local_node(expression.argument());
@@ -130,7 +130,7 @@ class CycleCheck {
     graph_.add(needs, graph_.node(to), part);
   }
 
-  /// What a block needs without saying so.
+  /// Adds the dependencies that a block has without any reference.
   void add_implied(const BlockView& block) {
     const DocumentPart part{block.node()};
     if (is_of(block, grammar::module_block)) {
@@ -166,17 +166,16 @@ class CycleCheck {
     if (!to) return;
     if (*to != from) return add(from, *to, part_of(expression, steps));
     if (is_of(expression.block(), grammar::locals_block)) {
-      report_self(
-          expression, steps,
-          {rules::self_referencing_local,
-           joined({"The local value \"", expression.argument(),
-                   "\" is calculated from itself. Give what it starts from another name."})});
+      report_self(expression, steps,
+                  {rules::self_referencing_local,
+                   joined({"The local value \"", expression.argument(),
+                           "\" refers to itself. Move its input into a separate local value."})});
     } else if (is_resource(expression.block())) {
       check_self(expression, steps);
     }
   }
 
-  /// The node that a reference needs.
+  /// Returns the node that a reference depends on.
   std::optional<std::string> target_of(const ReferenceSteps& steps,
                                        const CheckedExpression& expression) {
     const AddressRoot* root = find_address_root(steps[0]);
@@ -219,29 +218,29 @@ class CycleCheck {
     const BlockView& block = expression.block();
     const bool decides_instances =
         expression.is_argument_of_top("count") || expression.is_argument_of_top("for_each");
-    if (is_own_part(expression) || (!decides_instances && !has_instances(block))) return;
+    if (is_handled_by_terraform(expression) || (!decides_instances && !has_instances(block)))
+      return;
     const std::size_t name = find_address_root(steps[0]) == nullptr ? 1 : 2;
     if (steps.is_key(name + 1)) return;
-    report_self(expression, steps,
-                {rules::self_referential_block,
-                 joined({block.address(),
-                         " is made from its own attributes, which nobody knows before it is there. "
-                         "Only its provisioners, connections and postconditions can refer to it, "
-                         "as self."})});
+    report_self(
+        expression, steps,
+        {rules::self_referential_block,
+         joined({block.address(),
+                 " refers to its own attributes, which are unknown until it is created. Only its "
+                 "provisioners, connections and postconditions may refer to it, as self."})});
   }
-  /// Whether it is no part of what the provider gets.
-  static bool is_own_part(const CheckedExpression& expression) {
+  /// Returns whether Terraform handles the expression itself rather than passing it to the
+  /// provider.
+  static bool is_handled_by_terraform(const CheckedExpression& expression) {
     const BlockView& block = expression.block();
-    if (expression.argument_role() == grammar::Role::dependencies &&
-        expression.position.nested.empty())
-      return true;
+    if (expression.argument_role() == grammar::Role::dependencies) return true;
     if (expression.position.nested.empty()) return false;
     const std::string_view nested = expression.position.nested.front().type();
     if (nested == grammar::schema_escape_block.name || nested == grammar::dynamic_block.name)
       return false;
     return grammar::find_nested_block(block.row(), nested) != nullptr;
   }
-  /// Whether it is sure that there is an instance.
+  /// Returns whether the block is certain to have at least one instance.
   [[nodiscard]] bool has_instances(const BlockView& block) const {
     const ValueReader count = overrides_.get(block, "count");
     if (count) {
@@ -251,7 +250,7 @@ class CycleCheck {
     return !overrides_.get(block, "for_each").exists();
   }
 
-  // What is wrong.
+  // Reporting.
 
   static DocumentPart part_of(const CheckedExpression& expression, const ReferenceSteps& steps) {
     DocumentPart part = expression.part();
@@ -266,31 +265,30 @@ class CycleCheck {
   }
 
   void report(std::vector<Edge> cycle) {
-    constexpr std::size_t most_told = 10;
-    // Begins with what is spelled out.
+    constexpr std::size_t max_listed = 10;
+    // Start at an explicit reference rather than an implied dependency.
     const auto reference = std::ranges::find_if(
         cycle, [](const Edge& edge) { return edge.part.offset != DocumentPart::whole; });
     std::rotate(cycle.begin(), reference == cycle.end() ? cycle.begin() : reference, cycle.end());
     std::string summary = "Cycle: ";
-    for (std::size_t i = 0; i < cycle.size() && i < most_told; ++i) {
+    for (std::size_t i = 0; i < cycle.size() && i < max_listed; ++i) {
       if (i != 0) summary += ", ";
       summary += graph_.name(cycle[i].from);
     }
-    if (cycle.size() > most_told) summary += ", ...";
-    problems_.add(
-        {rules::cycle, summary,
-         joined({"Each of these ", std::to_string(cycle.size()),
-                 " needs the next one, and the last the first, so that none can be "
-                 "calculated. Remove one of the references: here ",
-                 graph_.name(cycle[0].from), " refers to ", graph_.name(cycle[0].to), "."})},
-        cycle[0].part);
+    if (cycle.size() > max_listed) summary += ", ...";
+    problems_.add({rules::cycle, summary,
+                   joined({"These ", std::to_string(cycle.size()),
+                           " objects depend on each other in a cycle, so they cannot be evaluated. "
+                           "Remove one of the references, such as this one from ",
+                           graph_.name(cycle[0].from), " to ", graph_.name(cycle[0].to), "."})},
+                  cycle[0].part);
   }
 
   const CheckedModule& module_;
   CheckProblems& problems_;
   const Overrides& overrides_;
   DependencyGraph graph_{};
-  /// Of providers, by local name.
+  /// Provider source addresses, by local name.
   std::unordered_map<std::string, std::string> sources_{};
 };
 

@@ -5,6 +5,7 @@
 #include <tfpp/check/module/reference_steps.hpp>
 #include <tfpp/expr/references.hpp>
 #include <tfpp/grammar/feature_versions.hpp>
+#include <tfpp/grammar/version_text.hpp>
 
 #include <cstddef>
 #include <set>
@@ -16,7 +17,7 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Holds OpenTofu's state encryption to the key providers and methods that it declares.
+/// Checks the references to key providers and methods in OpenTofu's state encryption settings.
 class EncryptionCheck {
  public:
   EncryptionCheck(const CheckedModule& module, CheckProblems& problems)
@@ -29,7 +30,7 @@ class EncryptionCheck {
     }
   }
 
-  /// Looks at the settings of the module. Linear in these.
+  /// Checks every `encryption` block, in linear time.
   void check() {
     for (const CheckedFile& file : module_.files()) {
       if (file.document->kind() != FileKind::configuration) continue;
@@ -38,8 +39,7 @@ class EncryptionCheck {
     }
   }
 
-  /// Whether a reference of the expression names a key provider, which is not an object of the
-  /// module.
+  /// Returns whether `root` starts a reference to a key provider rather than to a module object.
   static bool is_key_provider(const CheckedExpression& expression, std::string_view root) {
     return root == grammar::key_provider_block.name &&
            expression
@@ -69,7 +69,7 @@ class EncryptionCheck {
 
   // Key providers.
 
-  /// The arguments of a key provider or method.
+  /// Checks the arguments of a key provider or method.
   void check_values(const BlockView& block, bool is_key_provider) {
     walk_block(block.node(), [&](const ValuePosition& position) {
       if (position.is_key) return;
@@ -92,10 +92,9 @@ class EncryptionCheck {
       if (is_key_provider && !module_.has(grammar::bare_chain_since)) {
         return problems_.add(
             {rules::unsuitable_value_type,
-             joined(
-                 {"OpenTofu takes the address of a key provider without ${ } from 1.12 on. Write "
-                  "${",
-                  text, "}."})},
+             joined({grammar::unavailable_text("a bare key provider reference here",
+                                               grammar::bare_chain_since, *module_.target()),
+                     " Write ${", text, "} instead."})},
             {node});
       }
       const ParsedSyntax parsed = parse_expression(text);
@@ -109,10 +108,10 @@ class EncryptionCheck {
     const DocumentPart part{node, steps.node().begin_offset(),
                             steps.end(2) - steps.node().begin_offset()};
     if (!steps.is_name(1) || !steps.is_name(2)) {
-      return problems_.add({rules::encryption_reference, "Invalid Key Provider expression format",
-                            "A key provider is named by its type and its name, as in "
-                            "key_provider.pbkdf2.main."},
-                           part);
+      return problems_.add(
+          {rules::encryption_reference, "Invalid Key Provider expression format",
+           "Expected a key provider's type and name, such as key_provider.pbkdf2.main."},
+          part);
     }
     check_declared(key_providers_, joined({steps[1], ".", steps[2]}), "key provider",
                    grammar::key_provider_block.name, part);
@@ -121,17 +120,18 @@ class EncryptionCheck {
   void check_declared(const std::set<std::string>& declared, const std::string& name,
                       std::string_view what, std::string_view type, const DocumentPart& part) {
     if (!module_.is_whole() || declared.contains(name)) return;
-    const std::string near = CheckedModule::suggestion(name, [&](const auto& consider) {
+    const std::string suggestion = CheckedModule::suggestion(name, [&](const auto& consider) {
       for (const std::string& other : declared) consider(other);
     });
-    problems_.add({rules::undeclared_encryption, joined({"Reference to undeclared ", what}),
-                   joined({"The encryption block has no ", type, ".", name, ".", near})},
-                  part);
+    problems_.add(
+        {rules::undeclared_encryption, joined({"Reference to undeclared ", what}),
+         joined({"The encryption block does not declare ", type, ".", name, ".", suggestion})},
+        part);
   }
 
   // Methods.
 
-  /// A block that chooses a method: `state`, `plan`, `fallback`, or one for remote states.
+  /// Checks a block that selects a method: `state`, `plan`, `fallback`, or a remote state block.
   void check_target(const BlockView& block) {
     if (const ValueReader method = block.get("method")) check_method(block, method);
     for (const BlockView& nested : block.blocks()) check_target(nested);
@@ -146,14 +146,13 @@ class EncryptionCheck {
     if (steps.size() != 3 || steps[0] != grammar::encryption_method_block.name ||
         !steps.is_name(1) || !steps.is_name(2)) {
       return problems_.add({rules::encryption_reference, "Invalid encryption method identifier",
-                            "A method is named by its type and its name, as in "
-                            "method.aes_gcm.main."},
+                            "Expected a method's type and name, such as method.aes_gcm.main."},
                            {method.node()});
     }
     const bool is_enforced = block.get("enforced").try_as<bool>().value_or(false);
     if (is_enforced && steps[1] == "unencrypted") {
       problems_.add({rules::enforced_encryption,
-                     "\"enforced\" demands encryption, and this method does not encrypt. Choose "
+                     "\"enforced\" requires encryption, but this method does not encrypt. Choose "
                      "another method, or set \"enforced\" to false."},
                     {method.node()});
     }
@@ -163,7 +162,7 @@ class EncryptionCheck {
 
   const CheckedModule& module_;
   CheckProblems& problems_;
-  /// TYPE.NAME of what is declared.
+  /// The declared key providers and methods, as TYPE.NAME.
   std::set<std::string> key_providers_{};
   std::set<std::string> methods_{};
 };

@@ -17,8 +17,8 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Evaluates what Terraform evaluates when it validates, as far as values are known, and tells what
-/// goes wrong.
+/// Evaluates the expressions that `terraform validate` evaluates, as far as their values are known,
+/// and reports the errors.
 class EvaluationCheck {
  public:
   EvaluationCheck(const CheckedModule& module, const Overrides& overrides, ModuleScope& scope,
@@ -29,13 +29,14 @@ class EvaluationCheck {
     // Override files come last.
     for (const bool is_override : {false, true}) {
       for (const CheckedFile& file : module_.files()) {
-        const bool is_due = file.document->kind() == FileKind::configuration;
-        if (is_due && file.is_override == is_override) check_file(*file.document, is_override);
+        const bool is_configuration = file.document->kind() == FileKind::configuration;
+        if (is_configuration && file.is_override == is_override)
+          check_file(*file.document, is_override);
       }
     }
   }
 
-  /// The same for what Terraform evaluates when it plans.
+  /// Like `check`, but for the expressions that `terraform plan` evaluates.
   void check_planned() {
     is_planning_ = true;
     check();
@@ -67,46 +68,47 @@ class EvaluationCheck {
     }
   }
 
-  /// Terraform holds a default to the rest of its own block before it merges files.
+  /// Checks a default against its own block, as Terraform does before it applies overrides.
   void check_default_of(const BlockView& variable) {
     const ValueReader value = variable.get("default");
     if (!value) return;
     const EvaluatedArgument result = scope_.evaluate(value);
     if (!result.ok()) return;
-    const auto fault = fault_of_default(variable, result.value);
-    if (fault) {
-      faulty_defaults_.insert(variable.address());
+    const auto problem = default_problem(variable, result.value);
+    if (problem) {
+      invalid_defaults_.insert(variable.address());
     } else {
-      faulty_defaults_.erase(variable.address());
+      invalid_defaults_.erase(variable.address());
     }
-    report(value, fault);
+    report(value, problem);
   }
-  /// What files say together is held to the same rules.
+  /// Checks the default again after overrides have been applied.
   void check_merged_default(const BlockView& override_block) {
     const BlockView variable = module_.merged_block(override_block);
     const ValueReader value = variable.get("default");
     if (!value) return;
     const EvaluatedArgument result = scope_.evaluate(value);
     if (!result.ok()) return;
-    // In the place of a faulty value Terraform has an unknown one, but for null.
-    const bool is_told = faulty_defaults_.contains(variable.address()) && !result.value.is_null();
-    const auto fault = is_told ? std::nullopt : fault_of_default(variable, result.value);
-    if (!fault) return;
-    problems_.add(*fault, {override_block.node()});
+    // Terraform replaces an invalid default with an unknown value, unless the default is null.
+    const bool is_reported =
+        invalid_defaults_.contains(variable.address()) && !result.value.is_null();
+    const auto problem = is_reported ? std::nullopt : default_problem(variable, result.value);
+    if (!problem) return;
+    problems_.add(*problem, {override_block.node()});
   }
-  static std::optional<Finding> fault_of_default(const BlockView& variable,
-                                                 const EvaluatedValue& value) {
+  static std::optional<Finding> default_problem(const BlockView& variable,
+                                                const EvaluatedValue& value) {
     const bool nullable = variable.get("nullable").try_as<bool>().value_or(true);
     return detail::check_default(value, constraint_of(variable.get("type")), nullable);
   }
 
-  /// @param top the block around, or the body itself
+  /// @param top the top-level block that contains `body`, or `body` itself
   void check_body(const BlockView& top, const BlockView& body) {
     if (&body.row() == &grammar::import_block) ImportCheck(module_, scope_, problems_).check(body);
     for (const ArgumentView& argument : body.arguments()) {
       if (!is_live(argument.value.place().reading) || !is_evaluated(body, argument.name)) continue;
-      const bool is_of_top = body.node() == top.node() || Overrides::is_merged(body.row());
-      if (is_of_top && overrides_.replace(top, argument.name)) continue;
+      const bool is_top_level_item = body.node() == top.node() || Overrides::is_merged(body.row());
+      if (is_top_level_item && overrides_.replace(top, argument.name)) continue;
       const bool is_listed = grammar::find_argument(body.row(), argument.name) != nullptr;
       if (is_listed) {
         check_argument(top, body, argument);
@@ -121,8 +123,8 @@ class EvaluationCheck {
     }
   }
 
-  /// Whether an argument is evaluated like all others. `ImportCheck` looks at the `id` of an
-  /// import, and Terraform leaves the condition of an assertion alone until it plans.
+  /// Returns whether this check evaluates the argument. `ImportCheck` handles the `id` of an
+  /// import, and Terraform evaluates the condition of an assertion only when it plans.
   [[nodiscard]] bool is_evaluated(const BlockView& body, std::string_view name) const {
     const grammar::Role role = grammar::role_of(body.row(), name);
     if (role == grammar::Role::import_id) return false;
@@ -132,18 +134,18 @@ class EvaluationCheck {
 
   void check_argument(const BlockView& top, const BlockView& body, const ArgumentView& argument) {
     const grammar::Role role = grammar::role_of(body.row(), argument.name);
-    // Conditions that refer to nothing are told as such alone.
+    // `ConditionCheck` already reports a condition without references.
     if (role == grammar::Role::condition && !refers_to_anything(argument.value)) return;
     const EvaluatedArgument result = scope_.evaluate(argument.value);
     report(result.problems);
     if (!result.ok()) return;
-    report(argument.value, fault_of(body.row(), role, result.value));
+    report(argument.value, role_problem(body.row(), role, result.value));
     if (role == grammar::Role::error_message && is_message_evaluated(top, body))
       report(argument.value, check_error_message(result.value));
   }
 
-  /// Whether Terraform certainly looks at the value of `error_message`: not when it validates a
-  /// resource, and that of a variable only if the condition fails.
+  /// Returns whether Terraform is certain to evaluate `error_message`. It skips the message when it
+  /// validates a resource, and evaluates a variable's message only if the condition fails.
   [[nodiscard]] bool is_message_evaluated(const BlockView& top, const BlockView& body) const {
     const ValueReader condition = body.get("condition");
     if (!condition || !refers_to_anything(condition)) return false;
@@ -151,9 +153,9 @@ class EvaluationCheck {
     return is_planning_ && &body.row() != &grammar::validation_block;
   }
 
-  /// What is wrong with the value of an argument for which the language itself has a rule.
-  static std::optional<Finding> fault_of(const grammar::BlockType& row, grammar::Role role,
-                                         const EvaluatedValue& value) {
+  /// Checks a value against the rule for its argument's role, if there is such a rule.
+  static std::optional<Finding> role_problem(const grammar::BlockType& row, grammar::Role role,
+                                             const EvaluatedValue& value) {
     switch (role) {
       case grammar::Role::count:
         return check_count(value);
@@ -173,20 +175,20 @@ class EvaluationCheck {
     }
   }
 
-  /// An argument, or nested blocks: only the provider knows. What stands in texts is evaluated in
-  /// both.
+  /// Checks a value that may be an argument or nested blocks, depending on the provider schema. Its
+  /// strings are evaluated in either case.
   void check_open(const ValueReader& value) {
     const Tag tag = read_node(value.node()).tag;
     if (tag == Tag::text || tag == Tag::expression) return report(scope_.evaluate(value).problems);
     for (const ValueReader element : value) check_open(element);
     for (const ObjectMember& member : value.members()) {
-      // A comment, if it is a block.
+      // In a block, this key would be a comment.
       if (member.name != "//") check_open(member.value);
     }
   }
 
-  /// An output cannot fail later than when its value is known. The results of other conditions are
-  /// looked at when Terraform plans.
+  /// Checks the preconditions of an output, which fail as soon as their result is known. Terraform
+  /// checks the results of other conditions only when it plans.
   void check_preconditions(const BlockView& output) {
     for (const BlockView& precondition : output.blocks(grammar::precondition_block.name)) {
       const ValueReader condition = precondition.get("condition");
@@ -196,27 +198,27 @@ class EvaluationCheck {
       const Converted holds = convert(value, EvaluatedType::boolean(), scope_.budget());
       if (!holds.ok() || !holds.value.has_content() || holds.value.as_bool()) continue;
       problems_.add({rules::failed_precondition,
-                     joined({"The condition is false whatever the variables are, so ",
-                             output.address(), " can never be calculated."})},
+                     joined({"The precondition of ", output.address(),
+                             " is false for all variable values, so it always fails."})},
                     {condition.node()});
     }
   }
 
-  // What is wrong.
+  // Reporting.
 
-  template <class Faults>
-  void report(const Faults& faults) {
-    for (const ValueProblem& one : faults) problems_.add(to_check_problem(one));
+  template <class Problems>
+  void report(const Problems& problems) {
+    for (const ValueProblem& problem : problems) problems_.add(to_check_problem(problem));
   }
-  void report(const ValueReader& value, const std::optional<Finding>& fault) {
-    if (fault) problems_.add(*fault, {value.node()});
+  void report(const ValueReader& value, const std::optional<Finding>& problem) {
+    if (problem) problems_.add(*problem, {value.node()});
   }
   const CheckedModule& module_;
   CheckProblems& problems_;
   const Overrides& overrides_;
   ModuleScope& scope_;
-  /// The variables whose default was refused.
-  std::unordered_set<std::string> faulty_defaults_{};
+  /// The addresses of the variables whose default was rejected.
+  std::unordered_set<std::string> invalid_defaults_{};
   bool is_planning_ = false;
 };
 

@@ -19,14 +19,14 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Finds what the target does not have and what the loader cannot see, since it stands within
-/// expressions or values. Without a target there is nothing to find.
+/// Finds features within expressions and values that the target does not support. The loader covers
+/// blocks and arguments. Does nothing without a target.
 class FeatureCheck {
  public:
   FeatureCheck(const CheckedModule& module, CheckProblems& problems)
       : module_(module), problems_(problems) {}
 
-  /// A block at the top of a file.
+  /// Checks a top-level block.
   void check(const BlockView& block) {
     if (!module_.target()) return;
     const grammar::BlockType& row = block.row();
@@ -34,7 +34,7 @@ class FeatureCheck {
     if (is_row_named(row, grammar::resource_block)) check_builtin_resource(block);
   }
 
-  /// A value that may be a template for one target and text for another.
+  /// Checks a value that some targets read as a template and others as a literal string.
   void check(const ValuePosition& position) {
     using grammar::Reading;
     if (!module_.target()) return;
@@ -44,8 +44,8 @@ class FeatureCheck {
         is_import_id ? grammar::import_id_expression_since : grammar::expression_since(reading);
     if (since == grammar::Since() || module_.has(since) || position.is_key) return;
     if (!is_expression(position.value.node())) return;
-    report({position.value.node()}, "Expression is taken for text", "expressions here", since,
-           Severity::warning);
+    report({position.value.node()}, "Expression is read as a literal string", "an expression here",
+           since, Severity::warning);
   }
 
   void check(const CheckedExpression& expression) {
@@ -67,7 +67,7 @@ class FeatureCheck {
         part, severity);
   }
 
-  /// Whether the value is an expression, or a template with something to calculate.
+  /// Returns whether the value is an expression or a template that needs evaluation.
   static bool is_expression(const char* value) {
     const Node node = read_node(value);
     if (node.tag != Tag::text || (node.flags & verbatim) == 0) return node.tag == Tag::expression;
@@ -86,7 +86,7 @@ class FeatureCheck {
     visit(parsed.tree().root(), [&](const SyntaxNode& node) {
       if (!is_optional_call(node)) return Visit::inside;
       report({type.node(), node.begin_offset(), node.end_offset() - node.begin_offset()},
-             "Invalid type specification", "optional attributes in types",
+             "Invalid type specification", "optional() in a type constraint",
              grammar::optional_attributes_since);
       return Visit::stop;
     });

@@ -16,7 +16,7 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// The scope of a module in which one variable has a value.
+/// A module's scope in which the value of one variable is known.
 class ScopeWithVariable : public EvaluationScope {
  public:
   ScopeWithVariable(ModuleScope& module, std::string_view name, const EvaluatedValue& value)
@@ -40,8 +40,7 @@ class ScopeWithVariable : public EvaluationScope {
   const EvaluatedValue& value_;
 };
 
-/// Holds values that are given to the variables of a module to what these take: types, null,
-/// validations.
+/// Checks input values against the type, nullability and validations of a module's variables.
 class GivenValues {
  public:
   explicit GivenValues(const CheckedModule& module)
@@ -52,14 +51,14 @@ class GivenValues {
         if (&block.row() != &grammar::variable_block) continue;
         Variable& variable = variables_[std::string(block.label(0))];
         if (!file.is_override || !variable.block) variable.block = block;
-        // Those of an override file replace the others.
+        // Validations in an override file replace the earlier validations.
         if (has_validations(block)) variable.validated = block;
       }
     }
   }
 
-  /// Whether a variable takes any value, or does not exist.
-  [[nodiscard]] bool takes_anything(std::string_view name) const {
+  /// Returns whether there is nothing to check: the variable accepts any value or does not exist.
+  [[nodiscard]] bool accepts_anything(std::string_view name) const {
     const auto found = variables_.find(name);
     if (found == variables_.end()) return true;
     const Variable& variable = found->second;
@@ -67,34 +66,37 @@ class GivenValues {
            overrides_.get(variable.block, "nullable").try_as<bool>().value_or(true);
   }
 
-  /// @param value what is given, without faults
-  /// @param part  where to report what is wrong with it
+  /// Checks a value for the variable `name`.
+  /// @param value a value that evaluated without errors
+  /// @param part the location at which to report problems
   void check(std::string_view name, const EvaluatedValue& value, const DocumentPart& part,
              CheckProblems& problems) {
     const auto found = variables_.find(name);
     if (found == variables_.end()) return;
     const Variable& variable = found->second;
-    const Converted taken = constraint_of(overrides_.get(variable.block, "type")).convert(value);
-    if (!taken.ok()) {
+    const Converted converted =
+        constraint_of(overrides_.get(variable.block, "type")).convert(value);
+    if (!converted.ok()) {
       return problems.add({rules::invalid_variable_value,
                            joined({"The value does not fit the type of ", variable.block.address(),
-                                   ": ", taken.fault->text(), "."})},
+                                   ": ", converted.fault->text(), "."})},
                           part);
     }
-    const bool takes_null =
+    const bool is_nullable =
         overrides_.get(variable.block, "nullable").try_as<bool>().value_or(true);
-    if (taken.value.is_null() && !takes_null) {
-      // A default takes its place.
+    if (converted.value.is_null() && !is_nullable) {
+      // The default replaces the null value.
       if (overrides_.get(variable.block, "default").exists()) return;
-      return problems.add({rules::null_module_argument,
-                           joined({"The variable \"", name,
-                                   "\" of the module does not take null. Give it a value."})},
-                          part);
+      return problems.add(
+          {rules::null_module_argument,
+           joined({"The module's variable \"", name,
+                   "\" is not nullable and has no default. Pass a value other than null."})},
+          part);
     }
-    check_validations(variable, name, taken.value, part, problems);
+    check_validations(variable, name, converted.value, part, problems);
   }
 
-  /// The same for the defaults of variables with validations that are not among `given`.
+  /// Validates the default of each variable for which `is_given(name)` is false.
   template <class IsGiven>
   void check_defaults(const IsGiven& is_given, const DocumentPart& part, CheckProblems& problems) {
     for (const auto& [name, variable] : variables_) {
@@ -102,16 +104,17 @@ class GivenValues {
       const ValueReader value = overrides_.get(variable.block, "default");
       if (!value) continue;
       const EvaluatedArgument result = scope_.evaluate(value);
-      const Converted taken =
+      const Converted converted =
           constraint_of(overrides_.get(variable.block, "type")).convert(result.value);
-      if (result.ok() && taken.ok()) check_validations(variable, name, taken.value, part, problems);
+      if (result.ok() && converted.ok())
+        check_validations(variable, name, converted.value, part, problems);
     }
   }
 
  private:
   struct Variable {
     BlockView block{};
-    /// Where its validations are.
+    /// The block that contains the variable's validations, if any.
     BlockView validated{};
   };
 
@@ -129,29 +132,30 @@ class GivenValues {
     for (const BlockView& validation : variable.validated.blocks()) {
       if (&validation.row() != &grammar::validation_block || problems.is_full()) continue;
       const ValueReader condition = validation.get("condition");
-      // Conditions that refer to nothing are reported as such alone.
+      // `ConditionCheck` already reports a condition without references.
       if (!condition || !refers_to_anything(condition)) continue;
       ScopeWithVariable scope(scope_, name, value);
       const EvaluatedArgument result = evaluate_value(condition, scope, scope_.budget());
       if (const bool is_false = report_condition(condition, result, problems); !is_false) continue;
       problems.add({rules::failed_validation,
-                    joined({"The value does not pass a validation of ", variable.block.address(),
+                    joined({"The value fails a validation of ", variable.block.address(),
                             message_of(validation, scope, value)})},
                    part);
     }
   }
 
-  /// Reports what is wrong with a condition because of the value. @return whether it is false
+  /// Reports the errors that the value causes in a condition. Returns whether the condition is
+  /// false.
   bool report_condition(const ValueReader& condition, const EvaluatedArgument& result,
                         CheckProblems& problems) {
     if (!result.ok()) {
-      // If it fails without the value as well, that is reported with the module.
+      // Errors that also occur without the value are reported when the module is checked.
       if (scope_.evaluate(condition).ok()) problems.add(to_check_problem(result.problems.front()));
       return false;
     }
-    if (const auto fault = check_validation_condition(result.value)) {
+    if (const auto problem = check_validation_condition(result.value)) {
       if (!check_validation_condition(scope_.evaluate(condition).value))
-        problems.add(*fault, {condition.node()});
+        problems.add(*problem, {condition.node()});
       return false;
     }
     const Converted holds = convert(result.value, EvaluatedType::boolean(), scope_.budget());

@@ -48,13 +48,13 @@ class EachScope : public EvaluationScope {
   const Pair& pair_;
 };
 
-/// Evaluates `id` and `to` of `import` blocks, with `for_each` once for each element.
+/// Evaluates the `id` and `to` of `import` blocks, once for each element of `for_each`.
 class ImportCheck {
  public:
   ImportCheck(const CheckedModule& module, ModuleScope& scope, CheckProblems& problems)
       : module_(module), scope_(scope), problems_(problems) {}
 
-  /// Looks at an `import` block.
+  /// Checks an `import` block.
   void check(const BlockView& block) {
     const ValueReader to = block.get("to");
     const ValueReader id = block.get("id");
@@ -71,7 +71,7 @@ class ImportCheck {
       check_id(id, scope_);
       return;
     }
-    // Terraform evaluates nothing for elements that are not known.
+    // Terraform skips the evaluation if the elements are unknown.
     for (const EachScope::Pair& pair : pairs_of(scope_.evaluate(for_each).value)) {
       EachScope each(scope_, pair);
       if (target && !check_to(to, *target, each)) return;
@@ -80,12 +80,12 @@ class ImportCheck {
   }
 
  private:
-  /// A resource of this module that something is imported to.
+  /// The resource in this module that an object is imported into.
   struct Target {
     std::string type{};
     std::string name{};
     BlockView resource{};
-    /// The index behind the name, if there is one.
+    /// The index after the name, if any.
     std::optional<SyntaxNode> key{};
   };
 
@@ -124,7 +124,8 @@ class ImportCheck {
 
   // id
 
-  /// Reports an `id` that refers to what is imported, even where that is not evaluated.
+  /// Reports an `id` that refers to the imported resource, even in a branch that is not evaluated.
+  /// Returns whether it found such a reference.
   bool report_own_id(const ValueReader& id, const Target& target) {
     const bool is_text = !module_.has(grammar::import_id_expression_since);
     if (!id.exists() || !target.resource || is_text) return false;
@@ -136,27 +137,27 @@ class ImportCheck {
       found = true;
       const std::size_t begin = reference.begin_offset();
       problems_.add({rules::invalid_import_id,
-                     joined({"The ID must be known before ", target.resource.address(),
-                             " is imported, so it cannot refer to it."})},
+                     joined({"The ID cannot refer to ", target.resource.address(),
+                             ", because it must be known before that resource is imported."})},
                     {text.node(), begin, steps.end(first + 1) - begin});
     });
     return found;
   }
 
-  /// @returns whether there is nothing wrong
+  /// Checks `id` and returns whether it is valid.
   bool check_id(const ValueReader& id, EvaluationScope& scope) {
     if (!id.exists()) return true;
     const EvaluatedArgument result = evaluate_value(id, scope, scope_.budget());
-    for (const ValueProblem& fault : result.problems) problems_.add(to_check_problem(fault));
+    for (const ValueProblem& problem : result.problems) problems_.add(to_check_problem(problem));
     if (!result.ok()) return false;
-    const auto fault = check_import_id(result.value);
-    if (fault) problems_.add(*fault, {id.node()});
-    return !fault;
+    const auto problem = check_import_id(result.value);
+    if (problem) problems_.add(*problem, {id.node()});
+    return !problem;
   }
 
   // for_each
 
-  /// The elements, if all of them are known.
+  /// Returns the keys and values of a collection, or nothing unless all its keys are known.
   static std::vector<EachScope::Pair> pairs_of(const EvaluatedValue& value) {
     using enum EvaluatedKind;
     std::vector<EachScope::Pair> pairs;
@@ -178,9 +179,9 @@ class ImportCheck {
 
   // to
 
-  /// @returns whether there is nothing wrong
+  /// Checks `to` and returns whether it is valid.
   bool check_to(const ValueReader& to, const Target& target, EvaluationScope& scope) {
-    // Without an index the resource can be one that Terraform generates; see AddressCheck.
+    // Without an index, Terraform may generate the resource; see `AddressCheck`.
     const bool is_literal = !target.key || target.key->kind() == SyntaxKind::text ||
                             target.key->kind() == SyntaxKind::number;
     if (!target.resource && (is_literal || !module_.is_whole())) return true;
@@ -188,10 +189,9 @@ class ImportCheck {
     const bool has_for_each = target.resource && target.resource.get("for_each").exists();
     if (!target.key) {
       if (!has_count && !has_for_each) return true;
-      return fail_instance(to,
-                           joined({address_of(target), " has ", has_count ? "count" : "for_each",
-                                   ". Add the index of the instance to import, such as "
-                                   "[each.key]."}));
+      return fail_instance(
+          to, joined({address_of(target), " uses ", has_count ? "count" : "for_each",
+                      ". Add the index of the instance to import, such as [each.key]."}));
     }
     const std::string_view text = text_of(to.node());
     const std::size_t begin = target.key->begin_offset();
@@ -199,8 +199,8 @@ class ImportCheck {
     const ParsedSyntax parsed = parse_expression(source);
     if (!parsed.ok()) return true;
     const Evaluated key = tfpp::evaluate(parsed.tree(), source, scope, scope_.budget());
-    for (const EvaluationProblem& fault : key.problems) {
-      problems_.add(fault, {to.node(), begin + fault.begin, fault.end - fault.begin});
+    for (const EvaluationProblem& problem : key.problems) {
+      problems_.add(problem, {to.node(), begin + problem.begin, problem.end - problem.begin});
     }
     if (!key.ok()) return false;
     if (!key.value.is_known()) return true;
@@ -221,7 +221,7 @@ class ImportCheck {
     if (is_text ? has_for_each : has_count) return true;
     return fail_instance(
         to, joined({"The index is a ", is_text ? "string" : "number", ", but ", address_of(target),
-                    " does not have ", is_text ? "for_each." : "count."}));
+                    " does not use ", is_text ? "for_each." : "count."}));
   }
 
   bool fail_instance(const ValueReader& to, std::string detail) {

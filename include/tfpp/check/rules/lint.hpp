@@ -12,23 +12,23 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Finds what Terraform takes, and what looks like a mistake all the same, in single values.
+/// Warns about individual values that Terraform accepts but that are probably mistakes.
 class LintCheck {
  public:
   explicit LintCheck(CheckProblems& problems) : problems_(problems) {}
 
-  /// A block at the top of a file.
+  /// Warns about a sensitive variable with a default.
   void check(const BlockView& block) {
     if (!is_row_named(block.row(), grammar::variable_block)) return;
-    const ValueReader standard = block.get("default");
-    if (block.get("sensitive").try_as<bool>().value_or(false) && is_secret_value(standard)) {
-      report_sensitive({standard.node()},
-                       "The default of a sensitive variable stands in the file for all to read. "
-                       "Leave it out, so that whoever runs Terraform gives the value.");
+    const ValueReader default_value = block.get("default");
+    if (block.get("sensitive").try_as<bool>().value_or(false) && is_secret_value(default_value)) {
+      report_sensitive({default_value.node()},
+                       "The default of this sensitive variable is stored in the file as plain "
+                       "text. Remove the default, and supply the value when you run Terraform.");
     }
   }
 
-  /// Any value.
+  /// Warns about a literal value whose name suggests a secret.
   void check(const ValuePosition& position) {
     const Node node = read_node(position.value.node());
     const bool may_be_secret = node.tag == Tag::text && !position.is_key && node.size != 0 &&
@@ -36,22 +36,21 @@ class LintCheck {
     if (!may_be_secret || !is_secret_name(last_name(position.path))) return;
     if (!is_constant(position)) return;
     report_sensitive({position.value.node()},
-                     "What looks like a secret stands in the file for all to read. Refer to a "
-                     "sensitive variable, or to where secrets are kept; a backend takes them from "
-                     "the environment or from -backend-config.");
+                     "This value looks like a secret and is stored in the file as plain text. Use "
+                     "a sensitive variable or a secret store instead. For a backend, use "
+                     "environment variables or -backend-config.");
   }
 
-  /// Any expression. `"${var.a}"` is how JSON refers, but within an expression it is `var.a`.
+  /// Warns about `"${var.a}"` nested within an expression, where `var.a` is enough.
   void check(const CheckedExpression& expression) {
     const std::string_view text = text_of(expression.position.value.node());
     if (text.find("\"${") == std::string_view::npos) return;
     visit(expression.tree.root(), [&](const SyntaxNode& node) {
       if (!node.has(enclosed) || !is_quoted(text, node)) return;
-      problems_.add(
-          {rules::interpolation_only,
-           "Within an expression, quotes and ${ } around a single expression make no difference. "
-           "Leave them out."},
-          expression.part(node), Severity::warning);
+      problems_.add({rules::interpolation_only,
+                     "Within an expression, wrapping a single value in quotes and ${ } has no "
+                     "effect. Remove the wrapper."},
+                    expression.part(node), Severity::warning);
     });
   }
 
@@ -60,32 +59,32 @@ class LintCheck {
     problems_.add({rules::sensitive_literal, std::move(detail)}, part, Severity::warning);
   }
 
-  /// What can be no secret is nothing, and what is empty.
+  /// Returns whether the value could be a secret: it is not null, a bool or empty.
   static bool is_secret_value(const ValueReader& value) {
     if (!value.exists()) return false;
     const Node node = read_node(value.node());
     return node.tag != Tag::null && node.tag != Tag::boolean && node.size != 0;
   }
 
-  /// `password` of `settings[0].password`.
+  /// Returns the last name in a path: `password` for `settings[0].password`.
   static std::string_view last_name(std::string_view path) noexcept {
     const std::size_t dot = path.rfind('.');
     return dot == std::string_view::npos ? path : path.substr(dot + 1);
   }
-  /// Names that mean a secret wherever they stand. Those that are also names of secrets, such as
-  /// `secret`, or mere marks, such as `next_token`, are none.
+  /// Returns whether `name` always denotes a secret. Excludes `secret`, which may hold the name of
+  /// a secret, and markers such as `next_token`.
   static bool is_secret_name(std::string_view name) noexcept {
     constexpr std::string_view names[] = {
         "access_token",  "api_key",  "api_token",     "auth_token",
         "client_secret", "password", "private_key",   "secret_access_key",
         "secret_key",    "token",    "shared_secret", "secret_string",
     };
-    for (const std::string_view one : names)
-      if (name == one) return true;
+    for (const std::string_view secret : names)
+      if (name == secret) return true;
     return name.ends_with("_password");
   }
 
-  /// Whether the text at a position is text for Terraform, too.
+  /// Returns whether Terraform reads the string at `position` as a constant.
   static bool is_constant(const ValuePosition& position) {
     if (role_at(position) == TextRole::native) return false;
     const std::string_view text = text_of(position.value.node());
@@ -95,15 +94,15 @@ class LintCheck {
     return parsed.ok() && parsed.tree().root().kind() == SyntaxKind::text;
   }
 
-  /// Whether nothing but `"${` and `}"` stands around the node.
+  /// Returns whether the node is directly enclosed in `"${` and `}"`.
   static bool is_quoted(std::string_view text, const SyntaxNode& node) noexcept {
-    constexpr std::string_view blanks = " \t\r\n";
+    constexpr std::string_view whitespace = " \t\r\n";
     std::size_t begin = node.begin_offset();
-    while (begin > 0 && (blanks.find(text[begin - 1]) != std::string_view::npos ||
+    while (begin > 0 && (whitespace.find(text[begin - 1]) != std::string_view::npos ||
                          text[begin - 1] == '~' || text[begin - 1] == '('))
       --begin;
     std::size_t end = node.end_offset();
-    while (end < text.size() && (blanks.find(text[end]) != std::string_view::npos ||
+    while (end < text.size() && (whitespace.find(text[end]) != std::string_view::npos ||
                                  text[end] == '~' || text[end] == ')'))
       ++end;
     return text.substr(0, begin).ends_with("\"${") && text.substr(end).starts_with("}\"");

@@ -9,6 +9,7 @@
 #include <tfpp/check/rules/child_modules.hpp>
 #include <tfpp/grammar/built_ins.hpp>
 #include <tfpp/grammar/feature_versions.hpp>
+#include <tfpp/grammar/version_text.hpp>
 
 #include <string>
 #include <string_view>
@@ -18,11 +19,11 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Finds sensitive and ephemeral values where they must not go, but for `count` and `for_each`,
-/// which EvaluationCheck holds to all their rules.
+/// Finds sensitive and ephemeral values in positions that forbid them. `EvaluationCheck` covers
+/// `count` and `for_each`.
 class MarkCheck {
  public:
-  /// @param is_root  whether the module is not called by another: its outputs leave Terraform
+  /// @param is_root whether this is the root module, whose outputs are stored and displayed
   MarkCheck(const CheckedModule& module, bool is_root, const ChildModuleCheck& child_modules,
             const Overrides& overrides, ModuleScope& scope, CheckProblems& problems)
       : module_(module),
@@ -52,14 +53,15 @@ class MarkCheck {
       check_stored(block, built_in->stored_arguments);
   }
 
-  /// OpenTofu has rules of its own about ephemeral values.
+  /// OpenTofu has different rules for ephemeral values.
   [[nodiscard]] bool is_terraform() const noexcept {
     return !module_.target() || module_.target()->product == Product::terraform;
   }
   [[nodiscard]] bool is_ephemeral(EvaluatedMarks marks) const noexcept {
     return is_terraform() && has_mark(marks, EvaluatedMarks::ephemeral);
   }
-  /// The marks that Terraform surely finds in a value; of one with faults it tells these alone.
+  /// Returns the marks that a value is certain to have. A value with errors has no marks, because
+  /// Terraform reports only the errors.
   EvaluatedMarks marks_of(const ValueReader& value) {
     const EvaluatedArgument result = scope_.evaluate(value);
     return result.ok() ? result.value.deep_marks() : EvaluatedMarks::none;
@@ -72,59 +74,57 @@ class MarkCheck {
     const bool is_declared_ephemeral = is_set(block, "ephemeral");
     if (is_root_ && is_declared_ephemeral) {
       if (!is_terraform()) return;
-      return problems_.add(
-          {rules::ephemeral_root_output,
-           joined({block.address(),
-                   " is ephemeral, but outputs of the root module are stored. Only "
-                   "modules that others call can have such outputs."})},
-          {block.node()});
+      return problems_.add({rules::ephemeral_root_output,
+                            joined({block.address(),
+                                    " is ephemeral, but outputs of the root module are stored in "
+                                    "the state. Only child modules may have ephemeral outputs."})},
+                           {block.node()});
     }
     const ValueReader value = overrides_.get(block, "value");
     if (!value) return;
     const EvaluatedMarks marks = marks_of(value);
     if (is_root_ && has_mark(marks, EvaluatedMarks::sensitive) && !is_set(block, "sensitive")) {
-      return problems_.add(
-          {rules::sensitive_output,
-           joined({block.address(),
-                   " would show sensitive values. If it is to, set sensitive to true; "
-                   "what is not sensitive after all can be passed through "
-                   "nonsensitive."})},
-          {block.node()});
+      return problems_.add({rules::sensitive_output,
+                            joined({block.address(),
+                                    " would expose sensitive values. Set sensitive to true, or "
+                                    "wrap values that are safe to show in nonsensitive()."})},
+                           {block.node()});
     }
     if (!is_declared_ephemeral && is_ephemeral(marks)) {
-      return problems_.add(
-          {rules::ephemeral_value,
-           joined({block.address(), " is stored, but ephemeral values must not be. ",
-                   is_root_ ? "Pass it through ephemeralasnull, or remove it."
-                            : "Set ephemeral to true."})},
-          {value.node()});
+      return problems_.add({rules::ephemeral_value,
+                            joined({block.address(), " is not ephemeral, but its value is. ",
+                                    is_root_ ? "Wrap the value in ephemeralasnull(), or remove it."
+                                             : "Set ephemeral to true."})},
+                           {value.node()});
     }
-    if (is_declared_ephemeral && wants_ephemeral_values() && !may_be_ephemeral(value)) {
+    if (is_declared_ephemeral && requires_ephemeral_values() && !may_be_ephemeral(value)) {
       problems_.add(
           {rules::ephemeral_output_without_ephemeral_value,
            joined({block.address(),
                    " is ephemeral, but its value is not. Set ephemeral to false, or upgrade to "
-                   "Terraform 1.12, which takes it."})},
+                   "Terraform ",
+                   grammar::version_text(grammar::any_ephemeral_output_value_since.terraform),
+                   " or later."})},
           {value.node()});
     }
   }
-  /// Whether the target wants the values of ephemeral outputs to be ephemeral.
-  [[nodiscard]] bool wants_ephemeral_values() const noexcept {
+  /// Returns whether the target requires an ephemeral output to have an ephemeral value.
+  [[nodiscard]] bool requires_ephemeral_values() const noexcept {
     return !module_.has(grammar::any_ephemeral_output_value_since);
   }
 
-  /// Whether anything ephemeral may be in a value, as far as can be told.
+  /// Returns whether any part of the value might be ephemeral.
   bool may_be_ephemeral(const ValueReader& value) {
     const EvaluatedValue known = scope_.evaluate(value).value;
     if (known.is_wholly_known()) return has_mark(known.deep_marks(), EvaluatedMarks::ephemeral);
     bool may_be = false;
     for_each_reference_in(value, [&](const SyntaxNode& reference, const ValueReader&) {
-      may_be = may_be || !is_kept(ReferenceSteps(reference));
+      may_be = may_be || !is_never_ephemeral(ReferenceSteps(reference));
     });
     return may_be;
   }
-  /// Whether what is referred to is surely nothing ephemeral.
-  [[nodiscard]] bool is_kept(const ReferenceSteps& steps) const {
+  /// Returns whether the referenced object is certain not to be ephemeral.
+  [[nodiscard]] bool is_never_ephemeral(const ReferenceSteps& steps) const {
     if (steps.starts_with(AddressKind::path)) return true;
     const bool is_variable = steps.starts_with(AddressKind::variable) && steps.is_name(1);
     const BlockView variable =
@@ -132,7 +132,7 @@ class MarkCheck {
     return variable && !is_set(variable, "ephemeral");
   }
 
-  /// Arguments of which it is known that they are stored.
+  /// Checks the arguments that are stored in the state; `names` is a space-separated list.
   void check_stored(const BlockView& block, std::string_view names) {
     while (!names.empty()) {
       const std::string_view name = grammar::take_word(names);
@@ -140,14 +140,15 @@ class MarkCheck {
       if (!value || !is_ephemeral(marks_of(value))) continue;
       problems_.add(
           {rules::stored_ephemeral_value,
-           joined({"The argument \"", name,
-                   "\" is stored, but ephemeral values must not be. Use them in arguments that "
-                   "are only written, in providers, provisioners and connections."})},
+           joined(
+               {"The argument \"", name,
+                "\" is stored in the state, so its value cannot be ephemeral. Use ephemeral values "
+                "in write-only arguments, provider configurations, provisioners or connections."})},
           {value.node()});
     }
   }
 
-  /// Values for the variables of a module.
+  /// Checks the values passed to a child module's variables.
   void check_call(const BlockView& call) {
     const CheckedModule* child = child_modules_.called(call.label(0));
     if (child == nullptr || !is_terraform()) return;
@@ -157,10 +158,12 @@ class MarkCheck {
       if (!variable || variable.get("ephemeral").try_as<bool>().value_or(false)) continue;
       const ValueReader value = overrides_.get(call, argument.name);
       if (!is_ephemeral(marks_of(value))) continue;
-      problems_.add({rules::ephemeral_value,
-                     joined({"The variable \"", argument.name, "\" of the module \"", call.label(0),
-                             "\" does not take ephemeral values. Set ephemeral to true there."})},
-                    {value.node()});
+      problems_.add(
+          {rules::ephemeral_value,
+           joined(
+               {"The variable \"", argument.name, "\" of the module \"", call.label(0),
+                "\" does not accept ephemeral values. Set ephemeral to true in its declaration."})},
+          {value.node()});
     }
   }
 

@@ -15,15 +15,16 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Holds `depends_on` and `replace_triggered_by` to the objects that they may name.
+/// Checks the meta-arguments `enabled`, `depends_on` and `replace_triggered_by`.
 class MetaArgumentCheck {
  public:
   MetaArgumentCheck(const CheckedModule& module, CheckProblems& problems)
       : module_(module), problems_(problems) {}
 
-  /// Looks at a block at the top of a file.
+  /// Checks a top-level block.
   void check(const BlockView& block) {
-    // In OpenTofu one of three says how many there are; loading has seen to the first two.
+    // OpenTofu allows only one of `count`, `for_each` and `enabled`. The loader has already
+    // reported a conflict between the first two.
     const std::string_view lifecycle = grammar::resource_lifecycle_block.name;
     const ValueReader enabled = block.block(lifecycle).get("enabled");
     const bool has_count = block.get("count").exists();
@@ -35,8 +36,8 @@ class MetaArgumentCheck {
     problems_.add({rules::excluded_argument,
                    has_count ? "Invalid combination of \"count\" and \"enabled\""
                              : "Invalid combination of \"enabled\" and \"for_each\"",
-                   joined({"Both say how many instances ", block.address(), " has. Remove ", other,
-                           " or enabled."})},
+                   joined({"Both arguments set the number of instances of ", block.address(),
+                           ". Remove ", other, " or enabled."})},
                   {first < second ? first : second});
   }
 
@@ -63,7 +64,8 @@ class MetaArgumentCheck {
     if (steps.starts_with(AddressKind::action) && module_.has(grammar::action_block.since)) {
       return report(expression, reference,
                     {rules::depends_on_action,
-                     "Nothing can depend on an action. Name the resource that triggers it."});
+                     "depends_on cannot refer to an action. Refer to the resource that triggers "
+                     "the action instead."});
     }
     const std::size_t size = size_of_object(steps);
     if (size == 0 || steps.size() <= size) return;
@@ -71,11 +73,11 @@ class MetaArgumentCheck {
     const std::size_t begin = reference.begin_offset();
     report(expression, reference,
            {rules::depends_on_attribute,
-            joined({"This is a part of ", text.substr(begin, steps.end(size - 1) - begin),
-                    ", and only on the whole can something depend. Leave off what follows it."})});
+            joined({"depends_on must refer to a whole object, not to a part of it. Write ",
+                    text.substr(begin, steps.end(size - 1) - begin), " instead."})});
   }
 
-  /// How many steps name the object that a reference begins with; 0 if that cannot be told.
+  /// Returns the number of leading steps that name the referenced object, or 0 if that is unknown.
   static std::size_t size_of_object(const ReferenceSteps& steps) noexcept {
     const AddressRoot* root = find_address_root(steps[0]);
     if (root == nullptr) return is_reserved_root(steps[0]) ? 0 : with_key(steps, 2);
@@ -95,54 +97,52 @@ class MetaArgumentCheck {
 
   void check_replace_triggered_by(const CheckedExpression& expression) {
     std::size_t resources = 0;
-    bool is_sound = true;
+    bool is_valid = true;
     for_each_reference(
         expression.tree, {}, [&](const SyntaxNode& node, const std::vector<std::string_view>&) {
           const ReferenceSteps steps(node);
-          if (is_sound && is_complete(expression, steps) && has_possible_key(expression, steps)) {
+          if (is_valid && is_complete(expression, steps) && has_possible_key(expression, steps)) {
             if (is_resource(steps))
               ++resources;
             else
-              check_beside_resource(expression, steps);
+              check_other_reference(expression, steps);
           } else {
-            is_sound = false;
+            is_valid = false;
           }
         });
-    if (!is_sound || resources == 1) return;
-    report(
-        expression, expression.tree.root(),
-        {rules::replace_triggered_by_target,
-         resources == 0 ? "An element names the resource whose change asks for the replacement, "
-                          "or one of its attributes; this names none."
-                        : "An element names one resource; this names several. Make an element of "
-                          "each."});
+    if (!is_valid || resources == 1) return;
+    report(expression, expression.tree.root(),
+           {rules::replace_triggered_by_target,
+            resources == 0 ? "Each element must refer to a resource or to one of its attributes."
+                           : "Each element must refer to exactly one resource. Write a separate "
+                             "element for each resource."});
   }
 
-  /// Whether the reference names an object. If not, that is told.
+  /// Returns whether the reference names an object, and reports an error if it does not.
   bool is_complete(const CheckedExpression& expression, const ReferenceSteps& steps) {
     if (is_reserved_root(steps[0])) {
-      report(
-          expression, steps.node(),
-          {rules::reserved_symbol,
-           joined({"The name ", steps[0],
-                   " is kept for a later version of the language. If a provider has resources of ",
-                   "that type, write resource.", steps[0], "."})});
+      report(expression, steps.node(),
+             {rules::reserved_symbol,
+              joined({"The name ", steps[0],
+                      " is reserved for a future version of the language. If a provider has a "
+                      "resource type with this name, write resource.",
+                      steps[0], "."})});
       return false;
     }
     const AddressRoot* root = find_address_root(steps[0]);
     const std::size_t names = root == nullptr ? 1 : root->names;
     for (std::size_t i = 1; i <= names; ++i) {
       if (steps.is_name(i)) continue;
-      report(expression, steps.node(),
-             {rules::invalid_reference, joined({"\"", steps[0], "\" must be followed by ",
-                                                names == 2 ? "type and name" : "a name", "."})});
+      report(
+          expression, steps.node(),
+          {rules::invalid_reference, joined({"\"", steps[0], "\" must be followed by ",
+                                             names == 2 ? "a type and a name" : "a name", "."})});
       return false;
     }
     return true;
   }
 
-  /// Whether the index of the instance is not a literal that no instance has. If it is, that is
-  /// reported.
+  /// Returns false and reports an error if the index is a literal that cannot be an instance key.
   bool has_possible_key(const CheckedExpression& expression, const ReferenceSteps& steps) {
     const AddressRoot* root = find_address_root(steps[0]);
     const std::size_t key = root == nullptr ? 2 : root->names + 1;
@@ -158,20 +158,18 @@ class MetaArgumentCheck {
     return root == nullptr || is_resource_mode(root->kind);
   }
 
-  void check_beside_resource(const CheckedExpression& expression, const ReferenceSteps& steps) {
+  void check_other_reference(const CheckedExpression& expression, const ReferenceSteps& steps) {
     const std::string_view root = steps[0];
     if (is_instance_key(root, steps[1])) return;
     const bool is_instance = is_repetition(root_kind(root));
-    report(
-        expression, steps.node(),
-        {rules::replace_triggered_by_reference,
-         joined({"Invalid ", is_instance ? root : "", is_instance ? " " : "",
-                 "reference in replace_triggered_by expression"}),
-         joined(
-             {"Beside the resource, an element can refer to count.index and each.key only, not to ",
-              root, is_instance ? "." : "", is_instance ? steps[1] : "",
-              ". To replace a resource when another value changes, let a terraform_data hold ",
-              "the value and name that."})});
+    report(expression, steps.node(),
+           {rules::replace_triggered_by_reference,
+            joined({"Invalid ", is_instance ? root : "", is_instance ? " " : "",
+                    "reference in replace_triggered_by expression"}),
+            joined({"An element may refer only to a resource, count.index and each.key, not to ",
+                    root, is_instance ? "." : "", is_instance ? steps[1] : "",
+                    ". To trigger a replacement from another value, store the value in a "
+                    "terraform_data resource and refer to that resource."})});
   }
 
   const CheckedModule& module_;

@@ -13,7 +13,7 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Holds the values that a module gives to the variables of local modules to what these take.
+/// Evaluates the arguments of local module calls and checks them against the child's variables.
 class ModuleArgumentCheck {
  public:
   ModuleArgumentCheck(const ChildModuleCheck& child_modules, const Overrides& overrides,
@@ -33,9 +33,9 @@ class ModuleArgumentCheck {
     std::unordered_set<std::string_view> given;
     const auto check = [&](std::string_view name, const ValueReader& value) {
       given.insert(name);
-      if (variables->takes_anything(name)) return;
+      if (variables->accepts_anything(name)) return;
       const EvaluatedArgument result = scope_.evaluate(value);
-      // What is wrong with the value itself is reported where values are evaluated.
+      // `EvaluationCheck` reports errors in the value itself.
       if (result.ok()) variables->check(name, result.value, {value.node()}, problems_);
     };
     for (const ArgumentView& argument : call.arguments()) {

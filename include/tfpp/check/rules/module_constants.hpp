@@ -19,16 +19,16 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Holds the sources and versions of module calls to what is known when modules are installed:
-/// variables with `const`, and local values made of these. Terraform evaluates them from 1.15 on;
-/// OpenTofu takes any variable.
+/// Checks that the `source` and `version` of a module call are known at installation time: they may
+/// depend only on `const` variables and on local values derived from them. Applies to the versions
+/// of Terraform that evaluate these arguments; OpenTofu accepts any variable.
 class ModuleConstantCheck {
  public:
   ModuleConstantCheck(const CheckedModule& module, const Overrides& overrides,
                       CheckProblems& problems)
       : module_(module), overrides_(overrides), problems_(problems) {}
 
-  /// Looks at a block at the top of a file.
+  /// Checks a top-level block.
   void check(const BlockView& block) {
     if (&block.row() != &grammar::module_block || !is_evaluated()) return;
     for (const std::string_view argument : {"source", "version"}) {
@@ -37,8 +37,8 @@ class ModuleConstantCheck {
   }
 
  private:
-  /// More locals that refer to each other in a row are not looked at.
-  static constexpr std::size_t deepest = 100;
+  /// The longest chain of local values to follow.
+  static constexpr std::size_t max_depth = 100;
 
   [[nodiscard]] bool is_evaluated() const noexcept {
     const std::optional<Target>& target = module_.target();
@@ -54,15 +54,15 @@ class ModuleConstantCheck {
     const ParsedSyntax parsed = parse_template(text);
     if (!parsed.ok() || report_references(argument, value, parsed.tree())) return;
     if (!is_unknown(parsed.tree().root())) return;
-    problems_.add(
-        {rules::unknown_module_source, joined({"Unknown module ", argument}),
-         joined({"Terraform installs modules before it knows the values of most variables. "
-                 "Set \"const\": true on each variable that the ",
-                 argument, " needs."})},
-        {value.node()});
+    problems_.add({rules::unknown_module_source, joined({"Unknown module ", argument}),
+                   joined({"Terraform installs modules before most variables have values. Set "
+                           "\"const\": true on each variable that the ",
+                           argument, " depends on."})},
+                  {value.node()});
   }
 
-  /// Reports references to what no module call can depend on. Returns whether there are any.
+  /// Reports references to objects that are unavailable at installation time. Returns whether it
+  /// found any.
   bool report_references(std::string_view argument, const ValueReader& value,
                          const SyntaxTree& tree) {
     bool found = false;
@@ -75,8 +75,8 @@ class ModuleConstantCheck {
           {rules::module_source_reference, joined({"Invalid module ", argument}),
            joined({"Terraform installs modules before it evaluates anything else, so the ",
                    argument,
-                   " can only refer to variables with \"const\": true and to "
-                   "local values made of these."})},
+                   " may refer only to variables with \"const\": true and to local values derived "
+                   "from them."})},
           {value.node(), node.begin_offset(), node.end_offset() - node.begin_offset()});
     });
     return found;
@@ -115,9 +115,9 @@ class ModuleConstantCheck {
   }
 
   bool is_unknown_local(std::string_view name) {
-    // A value that refers to itself is not looked at again.
+    // Inserting the entry first stops the recursion if the value refers to itself.
     const auto [known, is_new] = locals_.try_emplace(std::string(name), false);
-    if (!is_new || depth_ == deepest) return known->second;
+    if (!is_new || depth_ == max_depth) return known->second;
     bool is_unknown_value = false;
     ++depth_;
     with_syntax_of(module_.merged().local(name), false,
@@ -129,7 +129,7 @@ class ModuleConstantCheck {
   const CheckedModule& module_;
   const Overrides& overrides_;
   CheckProblems& problems_;
-  /// Whether a local value is surely unknown, as far as it was looked at.
+  /// For each visited local value, whether it is certain to be unknown.
   std::unordered_map<std::string, bool> locals_{};
   std::size_t depth_ = 0;
 };

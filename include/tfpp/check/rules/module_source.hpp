@@ -17,18 +17,17 @@ inline namespace v1 {
 namespace detail {
 
 inline bool starts_with_any(std::string_view text,
-                            std::initializer_list<std::string_view> beginnings) noexcept {
-  return std::any_of(beginnings.begin(), beginnings.end(),
-                     [&](std::string_view beginning) { return text.starts_with(beginning); });
+                            std::initializer_list<std::string_view> prefixes) noexcept {
+  return std::any_of(prefixes.begin(), prefixes.end(),
+                     [&](std::string_view prefix) { return text.starts_with(prefix); });
 }
 
-/// Whether a module's source is a folder, named from the folder of the calling module on.
+/// Returns whether a module source is a path relative to the calling module.
 inline bool is_local_source(std::string_view source) noexcept {
   return starts_with_any(source, {"./", "../", ".\\", "..\\"});
 }
 
-/// Whether a module's source names a module in a registry: `[HOST/]NAMESPACE/NAME/SYSTEM`, and if
-/// need be `//` and a folder in it.
+/// Recognizes registry module addresses: `[HOST/]NAMESPACE/NAME/SYSTEM[//SUBDIRECTORY]`.
 class RegistrySource {
  public:
   static bool matches(std::string_view source) {
@@ -48,24 +47,24 @@ class RegistrySource {
   }
 
  private:
-  static constexpr std::size_t longest = 64;
+  static constexpr std::size_t max_length = 64;
 
-  static bool is_small_or_digit(char c) noexcept {
+  static bool is_lower_or_digit(char c) noexcept {
     return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9');
   }
   static bool is_letter_or_digit(char c) noexcept {
-    return is_small_or_digit(c) || (c >= 'A' && c <= 'Z');
+    return is_lower_or_digit(c) || (c >= 'A' && c <= 'Z');
   }
   static bool is_name(std::string_view text) noexcept {
     const auto may_be_inside = [](char c) { return is_letter_or_digit(c) || c == '-' || c == '_'; };
-    return !text.empty() && text.size() <= longest && is_letter_or_digit(text.front()) &&
+    return !text.empty() && text.size() <= max_length && is_letter_or_digit(text.front()) &&
            is_letter_or_digit(text.back()) && std::all_of(text.begin(), text.end(), may_be_inside);
   }
   static bool is_system(std::string_view text) noexcept {
-    return !text.empty() && text.size() <= longest &&
-           std::all_of(text.begin(), text.end(), is_small_or_digit);
+    return !text.empty() && text.size() <= max_length &&
+           std::all_of(text.begin(), text.end(), is_lower_or_digit);
   }
-  /// A host with a dot, but for those whose addresses are those of repositories.
+  /// A registry host must contain a dot and must not be a known version control host.
   static bool is_host(std::string_view text) {
     const std::string host = lower_case(text);
     return host.find('.') != std::string::npos && is_registry_host(host) && host != "github.com" &&
@@ -73,8 +72,8 @@ class RegistrySource {
   }
 };
 
-/// Whether a module's source may be one that is downloaded from elsewhere. What exactly can be is
-/// for the downloading library to say.
+/// Returns whether a module source might be a remote address. This is deliberately lenient, because
+/// Terraform leaves the exact rules to its download library.
 inline bool may_be_remote_source(std::string_view source) noexcept {
   return source.find(':') != std::string_view::npos ||
          starts_with_any(source, {"/", "\\", "github.com/", "gitlab.com/", "bitbucket.org/"}) ||
@@ -82,13 +81,15 @@ inline bool may_be_remote_source(std::string_view source) noexcept {
          source.find("googleapis.com") != std::string_view::npos;
 }
 
-/// Holds the sources of module calls to the forms that can be installed.
+/// Checks that the source of each module call has a form that Terraform can install.
+///
+/// @see https://developer.hashicorp.com/terraform/language/modules/sources
 class ModuleSourceCheck {
  public:
   ModuleSourceCheck(const CheckedModule& module, CheckProblems& problems)
       : module_(module), problems_(problems) {}
 
-  /// Looks at a block at the top of a file.
+  /// Checks a top-level block.
   void check(const BlockView& block) {
     if (&block.row() != &grammar::module_block) return;
     const ValueReader source = block.get("source");
@@ -100,18 +101,17 @@ class ModuleSourceCheck {
       check_registry(source, text);
     } else if (!is_local_source(text) && !RegistrySource::matches(text) &&
                !may_be_remote_source(text)) {
-      problems_.add(
-          {rules::module_source,
-           joined({"\"", text,
-                   "\" is neither a folder, which begins with ./ or ../, nor a module in a "
-                   "registry, as in NAMESPACE/NAME/SYSTEM, nor the address of a "
-                   "repository or archive."})},
-          {source.node()});
+      problems_.add({rules::module_source,
+                     joined({"\"", text,
+                             "\" is not a module source. Expected a local path that starts with ./ "
+                             "or ../, a registry address (NAMESPACE/NAME/SYSTEM), or the URL of a "
+                             "repository or archive."})},
+                    {source.node()});
     }
   }
 
  private:
-  /// Numbers and booleans are read as the text that they convert to; nothing else is.
+  /// Returns the source as a string. Numbers and bools are converted; other types are not.
   static std::optional<std::string_view> text_given_by(const ValueReader& source) {
     const Tag tag = read_node(source.node()).tag;
     if (tag == Tag::text) return text_of(source.node());
@@ -129,7 +129,7 @@ class ModuleSourceCheck {
     return text::has_template_markers(text) && may_be_template();
   }
 
-  /// Whether the call asks for a version. Where versions are literal, null does.
+  /// Returns whether the call sets a version. If the target reads versions literally, null counts.
   [[nodiscard]] bool has_version(const BlockView& block) const {
     const ValueReader version = block.get("version");
     return version && (!version.is_null() || !may_be_template());
@@ -137,12 +137,12 @@ class ModuleSourceCheck {
 
   void check_registry(const ValueReader& source, std::string_view text) {
     if (RegistrySource::matches(text)) return;
-    problems_.add({rules::registry_source,
-                   joined({"Only modules in a registry have versions, and \"", text,
-                           "\" is no address there: [HOST/]NAMESPACE/NAME/SYSTEM. Remove "
-                           "\"version\"",
-                           is_local_source(text) ? "." : ", or mend the source."})},
-                  {source.node()});
+    problems_.add(
+        {rules::registry_source,
+         joined({"Only registry modules have versions, but \"", text,
+                 "\" is not a registry address ([HOST/]NAMESPACE/NAME/SYSTEM). Remove \"version\"",
+                 is_local_source(text) ? "." : ", or correct the source."})},
+        {source.node()});
   }
 
   const CheckedModule& module_;

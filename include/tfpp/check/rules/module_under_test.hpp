@@ -21,7 +21,7 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// A module that runs of test files test, with the rules for references to what it declares.
+/// A module that a `run` block tests, with the checks for references into that module.
 class ModuleUnderTest {
  public:
   ModuleUnderTest(const CheckedModule& module, CheckProblems& problems)
@@ -40,29 +40,29 @@ class ModuleUnderTest {
     });
   }
 
-  /// What an entry of `expect_failures` names.
+  /// The status of the object that an entry of `expect_failures` names.
   enum class Expected : std::uint8_t {
     can_fail,
     has_no_condition,
     is_missing,
   };
-  /// @param steps refer to a variable, an output, a `check` or a resource
+  /// @param steps a reference to a variable, an output, a `check` block or a resource
   [[nodiscard]] Expected expected(const ReferenceSteps& steps) const {
     if (!module_.is_whole()) return Expected::can_fail;
     if (steps.starts_with(grammar::check_block))
-      return judge(module_.find(grammar::check_block.name, {steps[1]}), "");
+      return classify(module_.find(grammar::check_block.name, {steps[1]}), "");
     if (steps.starts_with(grammar::output_block))
-      return judge(module_.find(grammar::output_block.name, {steps[1]}),
-                   grammar::precondition_block.name);
+      return classify(module_.find(grammar::output_block.name, {steps[1]}),
+                      grammar::precondition_block.name);
     if (steps.starts_with(AddressKind::variable))
-      return judge(module_.find(grammar::variable_block.name, {steps[1]}),
-                   grammar::validation_block.name);
+      return classify(module_.find(grammar::variable_block.name, {steps[1]}),
+                      grammar::validation_block.name);
     return expected_resource(steps);
   }
 
  private:
-  /// @param condition the nested blocks that can fail; empty if there always is one
-  static Expected judge(const BlockView& block, std::string_view condition) {
+  /// @param condition the type of the nested blocks that can fail; empty if `block` can always fail
+  static Expected classify(const BlockView& block, std::string_view condition) {
     if (!block) return Expected::is_missing;
     const bool can_fail = condition.empty() || !block.blocks(condition).empty();
     return can_fail ? Expected::can_fail : Expected::has_no_condition;
@@ -92,18 +92,18 @@ class ModuleUnderTest {
   TestTargetCheck targets_;
 };
 
-/// The modules that the test files of a module test: the module itself, and those in folders that
-/// runs name.
+/// The modules that a module's test files exercise: the module itself, and the local modules that
+/// `run` blocks select.
 class ModulesUnderTest {
  public:
-  /// @param folders where the modules of runs are loaded to
+  /// @param folders the cache that loads the modules of `run` blocks
   ModulesUnderTest(const CheckedModule& module, ModuleFolders& folders, CheckProblems& problems)
       : module_(module), folders_(folders), problems_(problems), own_(module, problems) {}
 
-  /// The module to which the test files belong.
+  /// Returns the module that the test files belong to.
   [[nodiscard]] ModuleUnderTest& own() noexcept { return own_; }
 
-  /// The module that a run tests; null if it is not known.
+  /// Returns the module that `run` tests, or null if it is unknown.
   ModuleUnderTest* tested_by(const BlockView& run) {
     const BlockView call = run.block(grammar::run_module_block.name);
     if (!call) return &own_;
@@ -113,27 +113,26 @@ class ModulesUnderTest {
     return &others_.try_emplace(folder->module(), *folder->module(), problems_).first->second;
   }
 
-  /// Reports a run whose module is in a folder that does not exist.
+  /// Reports a run whose module directory does not exist.
   void check_source(const BlockView& run) {
     const BlockView call = run.block(grammar::run_module_block.name);
     const std::optional<std::string> path = call ? path_of(call) : std::nullopt;
     if (!path || folders_.find(*path) != nullptr) return;
-    problems_.add(
-        {rules::unreadable_module,
-         joined({"There is no folder ", *path, ", where the module of the run \"", run.label(0),
-                 "\" should be. The path starts at the folder of the module that the test "
-                 "file belongs to, even if the file is in its folder tests."})},
-        {call.get("source").node()});
+    problems_.add({rules::unreadable_module,
+                   joined({"The module directory ", *path, " for the run \"", run.label(0),
+                           "\" does not exist. The source is relative to the module that the test "
+                           "file belongs to, even if the file is in the tests directory."})},
+                  {call.get("source").node()});
   }
 
  private:
-  /// The folder of a run's module, if it is a folder and can be found.
+  /// Returns the directory of a run's module, if its source is a local path that can be resolved.
   [[nodiscard]] std::optional<std::string> path_of(const BlockView& call) const {
     const auto source = call.get("source").try_as<std::string>();
     if (!source || !ModuleFolders::is_local(*source) || !is_in_its_folder()) return std::nullopt;
     return ModuleFolders::path_of(module_.folder(), *source);
   }
-  /// Test files alone belong to a module in another folder.
+  /// Returns false for a directory with only test files, because their module is elsewhere.
   [[nodiscard]] bool is_in_its_folder() const {
     const std::vector<CheckedFile>& files = module_.files();
     return !module_.folder().empty() &&

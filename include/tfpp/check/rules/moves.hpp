@@ -15,19 +15,19 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Holds `moved` and `removed` blocks to the configuration and to each other. Terraform does so
-/// when it plans.
+/// Checks `moved` and `removed` blocks against the configuration and against each other, as
+/// Terraform does when it plans.
 class MoveCheck {
  public:
   MoveCheck(const CheckedModule& module, CheckProblems& problems)
       : module_(module), problems_(problems) {}
 
-  /// Linear in the blocks of the module, but for long chains of moves.
+  /// Takes time linear in the number of blocks, except for long chains of moves.
   void check() {
     const std::size_t before = problems_.list().size();
     std::vector<Move> moves;
     for (const CheckedFile& file : module_.files()) {
-      // Override files cannot move, and what they remove is ignored.
+      // In override files, `moved` is rejected and `removed` is ignored.
       if (file.document->kind() != FileKind::configuration || file.is_override) continue;
       for (const BlockView& block : file.document->blocks(grammar::moved_block.name))
         take(moves, block);
@@ -35,16 +35,16 @@ class MoveCheck {
         check_removed(block);
     }
     check_pairs(moves);
-    // Terraform looks for circles only if nothing else is wrong.
-    if (problems_.list().size() == before) check_circles(moves);
+    // Terraform looks for cycles only if there are no other errors.
+    if (problems_.list().size() == before) check_cycles(moves);
   }
 
  private:
-  /// What a block names.
+  /// The object that a `from` or `to` argument names.
   struct Place {
-    /// As the language writes it, without the prefix `resource.`.
+    /// The address, without the prefix `resource.`.
     std::string text{};
-    /// The call or the resource, if it is one of this module; else one that does not exist.
+    /// The module call or resource, if this module declares it.
     BlockView block{};
     bool has_key = false;
     std::string key{};
@@ -97,16 +97,17 @@ class MoveCheck {
                            {block.node()});
     }
     if (is_declared(move.from, move.to)) {
-      problems_.add({rules::moved_object_exists,
-                     joined({move.from.text, " is still declared, so it cannot have become ",
-                             move.to.text, ". Remove its declaration, or the moved block."})},
-                    {block.node()});
+      problems_.add(
+          {rules::moved_object_exists,
+           joined({move.from.text, " is still declared, so it cannot be moved to ", move.to.text,
+                   ". Remove its declaration, or remove the moved block."})},
+          {block.node()});
     }
     moves.push_back(std::move(move));
   }
 
-  /// Whether the configuration surely has what was moved. Without a key on either side the block is
-  /// about all instances, else about one.
+  /// Returns whether the moved object is certain to be still declared. A move covers all instances
+  /// if neither address has a key, and a single instance otherwise.
   static bool is_declared(const Place& from, const Place& to) {
     if (!from.block) return false;
     const ValueReader count = from.block.get("count");
@@ -134,12 +135,12 @@ class MoveCheck {
         {rules::removed_object_exists,
          joined({"Removed ", what, module_.is_for_opentofu() ? " block" : "", " still exists"}),
          joined({from.text,
-                 " is declared here, and a removed block says that it is gone. "
-                 "Remove one of the two."})},
+                 " is still declared here, but a removed block refers to it. Delete either the "
+                 "declaration or the removed block."})},
         {declaration_of(from.block).node()});
   }
 
-  /// The block of a file that declares what the whole module has.
+  /// Returns the original declaration of a block of the merged module.
   [[nodiscard]] BlockView declaration_of(const BlockView& merged) const {
     for (const CheckedFile& file : module_.files()) {
       if (file.is_override) continue;
@@ -149,7 +150,7 @@ class MoveCheck {
     return merged;
   }
 
-  // Several moves.
+  // Conflicts between moves.
 
   void check_pairs(const std::vector<Move>& moves) {
     std::unordered_map<std::string, const Move*> by_from;
@@ -159,12 +160,12 @@ class MoveCheck {
       const Move* same_to = by_to.emplace(move.to.text, &move).first->second;
       if (same_from->to.text != move.to.text) {
         report_ambiguous(move, *same_from,
-                         joined({move.from.text, " becomes both ", same_from->to.text, " and ",
+                         joined({move.from.text, " is moved to both ", same_from->to.text, " and ",
                                  move.to.text, ". Remove one of the blocks."}));
       } else if (same_to->from.text != move.from.text) {
         report_ambiguous(move, *same_to,
-                         joined({"Both ", same_to->from.text, " and ", move.from.text, " become ",
-                                 move.to.text, ". Remove one of the blocks."}));
+                         joined({"Both ", same_to->from.text, " and ", move.from.text,
+                                 " are moved to ", move.to.text, ". Remove one of the blocks."}));
       }
     }
   }
@@ -175,7 +176,7 @@ class MoveCheck {
                    "the other moved block"});
   }
 
-  void check_circles(const std::vector<Move>& moves) {
+  void check_cycles(const std::vector<Move>& moves) {
     std::unordered_map<std::string, const Move*> by_from;
     for (const Move& move : moves) by_from.emplace(move.from.text, &move);
     std::unordered_map<const Move*, std::size_t> seen;
@@ -187,8 +188,8 @@ class MoveCheck {
         const auto [found, is_new] = seen.emplace(at, walk);
         if (!is_new) {
           if (found->second != walk) break;
-          problems_.add({rules::move_cycle, joined({"The moves lead back to where they began: ",
-                                                    chain, ". Remove one of the moved blocks."})},
+          problems_.add({rules::move_cycle, joined({"The moves form a cycle: ", chain,
+                                                    ". Remove one of the moved blocks."})},
                         {at->block.node()});
           break;
         }

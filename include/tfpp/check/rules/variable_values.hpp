@@ -78,7 +78,7 @@ class VariableValueCheck {
 
   void check_value(const BlockView& values, std::string_view name) {
     if (!variables_) variables_.emplace(module_);
-    if (variables_->takes_anything(name)) return;
+    if (variables_->accepts_anything(name)) return;
     const ValueReader value = values.get(name);
     EvaluationScope nothing;
     const EvaluatedArgument result = evaluate_value(value, nothing);
