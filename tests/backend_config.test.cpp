@@ -63,7 +63,7 @@ BOOST_AUTO_TEST_CASE(requires_a_json_file_name) {
   BOOST_TEST(save("backend.json")());
   BOOST_TEST(refuses(save("prod.s3.tfbackend"), {"tfbackend.json"}));
   BOOST_TEST(refuses(save("main.tf.json"), {"a configuration file"}));
-  BOOST_TEST(refuses(save("prod.tfvars.json"), {"values of variables"}));
+  BOOST_TEST(refuses(save("prod.tfvars.json"), {"variable definitions"}));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -96,7 +96,7 @@ BOOST_AUTO_TEST_CASE(rejects_invalid_content) {
   BOOST_TEST(refuses([&] { return document.add(Variable("v")); },
                      {"variable \"v\"", "a variable definitions file (*.tfvars.json)"}));
   BOOST_TEST(refuses([&] { return document.add(Block("widget", {})); }, {"cannot contain blocks"}));
-  BOOST_TEST(refuses([&] { return merge(document, sample()); }, {"values of variables"}));
+  BOOST_TEST(refuses([&] { return merge(document, sample()); }, {"variable definitions"}));
 }
 
 BOOST_AUTO_TEST_CASE(keeps_the_loaded_text) {

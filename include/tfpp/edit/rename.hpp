@@ -80,7 +80,7 @@ class Renamer {
     const bool same_kind = from_.type == to_.type && from_.labels.size() == to_.labels.size() &&
                            from_.local.has_value() == to_.local.has_value() &&
                            from_.identity.empty() == to_.identity.empty();
-    const bool is_provider = from_.type == "provider";
+    const bool is_provider = from_.type == grammar::provider_block.name;
     // Only the last name may change.
     const std::size_t fixed = from_.local   ? 0
                               : is_provider ? from_.labels.size()
@@ -102,14 +102,15 @@ class Renamer {
       check_labels(*read_head(block).row, from_.type, {new_labels_.data(), new_labels_.size()});
     std::uint32_t existing = finder.find(to_);
     // The name may also be taken by a data source inside a `check` block.
-    if (existing == BlockTree::none && from_.type == "data")
+    if (existing == BlockTree::none && from_.type == grammar::data_block.name)
       existing = DocumentAccess::declarations(document_).find(
           joined({"data \"", to_.labels[0], "\" \"", to_.labels[1], "\""}));
     if (existing != BlockTree::none && from_text_ != to_text_) {
       reject({"that name is already used by the block at ",
               to_text(read_head(finder.block(existing)).where)});
     }
-    if (options_.moved && from_.type != "resource" && from_.type != "module")
+    if (options_.moved && from_.type != grammar::resource_block.name &&
+        from_.type != grammar::module_block.name)
       reject({"moved blocks apply to resources and modules only; do not set RenameOptions::moved"});
   }
 

@@ -10,8 +10,8 @@ namespace check_action_triggers_tests {
 
 using namespace tfpp_test;
 
-std::string told(const std::string& trigger,
-                 const tfpp::CheckOptions& options = for_terraform(16)) {
+std::string reported(const std::string& trigger,
+                     const tfpp::CheckOptions& options = for_terraform(16)) {
   const std::string text = R"({"action":{"t_a":{"x":{},"y":{"count":2}}},
     "resource":{"terraform_data":{"a":{"count":2,"lifecycle":{"action_trigger":{)" +
                            trigger + "}}}}}}";
@@ -19,7 +19,7 @@ std::string told(const std::string& trigger,
 }
 std::string triggered(const std::string& actions,
                       const tfpp::CheckOptions& options = for_terraform(16)) {
-  return told(R"("events":["after_create"],"actions":[)" + actions + "]", options);
+  return reported(R"("events":["after_create"],"actions":[)" + actions + "]", options);
 }
 
 BOOST_AUTO_TEST_SUITE(check_action_triggers)
@@ -44,21 +44,21 @@ BOOST_AUTO_TEST_CASE(actions_must_be_declared_in_the_module) {
 }
 
 BOOST_AUTO_TEST_CASE(each_event_may_be_listed_once) {
-  BOOST_TEST(told(R"("actions":["action.t_a.x"],"events":["after_create","after_create"])")
+  BOOST_TEST(reported(R"("actions":["action.t_a.x"],"events":["after_create","after_create"])")
                  .ends_with("action-trigger: Duplicate \"after_create\" event\n"));
-  BOOST_TEST(told(R"("actions":["action.t_a.x"],"events":[])")
+  BOOST_TEST(reported(R"("actions":["action.t_a.x"],"events":[])")
                  .ends_with("action-trigger: No events specified\n"));
-  BOOST_TEST(told(R"("actions":["action.t_a.x"],"events":["on_create"])")
+  BOOST_TEST(reported(R"("actions":["action.t_a.x"],"events":["on_create"])")
                  .ends_with("invalid-keyword: Invalid \"event\" value on_create\n"));
-  BOOST_TEST(told(R"("actions":["action.t_a.x"],"events":["after_destroy"])", for_terraform(15))
+  BOOST_TEST(reported(R"("actions":["action.t_a.x"],"events":["after_destroy"])", for_terraform(15))
                  .ends_with("invalid-keyword: Invalid \"event\" value after_destroy\n"));
-  BOOST_TEST(told(R"("actions":["action.t_a.x"],"events":["after_destroy"])") == "");
+  BOOST_TEST(reported(R"("actions":["action.t_a.x"],"events":["after_destroy"])") == "");
 }
 
 BOOST_AUTO_TEST_CASE(conditions_are_restricted_by_the_events) {
   const auto conditional = [](const std::string& event) {
-    return told(R"("actions":["action.t_a.x"],"condition":"${self.id == 1}","events":[")" + event +
-                "\"]");
+    return reported(R"("actions":["action.t_a.x"],"condition":"${self.id == 1}","events":[")" +
+                    event + "\"]");
   };
   BOOST_TEST(conditional("after_update") == "");
   BOOST_TEST(conditional("before_create")

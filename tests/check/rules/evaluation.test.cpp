@@ -181,25 +181,25 @@ BOOST_AUTO_TEST_CASE(comments_in_possible_blocks_are_not_evaluated) {
 }
 
 BOOST_AUTO_TEST_CASE(a_dynamic_block_requires_a_collection) {
-  const auto told = [](const std::string& for_each) {
+  const auto reported = [](const std::string& for_each) {
     return broken_rules(R"({"resource": {"t": {"a": {"dynamic": {"b": {"for_each": )" + for_each +
                         R"(, "content": {"c": "${b.value}"}}}}}}})");
   };
-  BOOST_TEST(told("[1]") == "");
-  BOOST_TEST(told(R"({"a": 1})") == "");
-  BOOST_TEST(told("1") == "invalid-dynamic-for-each");
-  BOOST_TEST(told("null") == "invalid-dynamic-for-each");
-  BOOST_TEST(told(R"("${[1][1]}")") == "invalid-index");
+  BOOST_TEST(reported("[1]") == "");
+  BOOST_TEST(reported(R"({"a": 1})") == "");
+  BOOST_TEST(reported("1") == "invalid-dynamic-for-each");
+  BOOST_TEST(reported("null") == "invalid-dynamic-for-each");
+  BOOST_TEST(reported(R"("${[1][1]}")") == "invalid-index");
 }
 
 BOOST_AUTO_TEST_CASE(provider_functions_require_their_provider) {
-  const auto told = [](const std::string& settings) {
+  const auto reported = [](const std::string& settings) {
     return broken_rules("{" + settings + R"("locals": {"v": "${provider::p::f(1)}"}})");
   };
-  BOOST_TEST(told("") == "unknown-provider-function");
-  BOOST_TEST(told(R"("terraform": {"required_providers": {"q": {"source": "a/p"}}}, )") ==
+  BOOST_TEST(reported("") == "unknown-provider-function");
+  BOOST_TEST(reported(R"("terraform": {"required_providers": {"q": {"source": "a/p"}}}, )") ==
              "unknown-provider-function");
-  BOOST_TEST(told(R"("terraform": {"required_providers": {"p": {"source": "a/q"}}}, )") == "");
+  BOOST_TEST(reported(R"("terraform": {"required_providers": {"p": {"source": "a/q"}}}, )") == "");
   BOOST_TEST(checked({{"main.tf.json", R"({"locals": {"v": "${provider::p::f(1)}"}})"},
                       {"other.tf", "# may require it"}}) ==
              "other.tf:1:1 native-file: File in native syntax\n");

@@ -19,7 +19,7 @@ struct Gate {
   Target since;
 };
 
-std::string told(const std::string& text, Target target) {
+std::string reported(const std::string& text, Target target) {
   std::string out;
   for (const tfpp::Diagnostic& one :
        tfpp::check(load(text, {.target = target}), {.target = target}))
@@ -34,7 +34,7 @@ BOOST_AUTO_TEST_SUITE(check_features)
 
 BOOST_AUTO_TEST_CASE(functions_depend_on_the_target_version) {
   const auto is_told = [](const char* call, Target target) {
-    const std::string text = told(value(call), target);
+    const std::string text = reported(value(call), target);
     BOOST_TEST((text.empty() || text.starts_with("newer-feature: Call to unknown function: ")),
                text);
     return !text.empty();
@@ -62,14 +62,14 @@ BOOST_AUTO_TEST_CASE(functions_depend_on_the_target_version) {
       BOOST_TEST(!is_told(gate.text, gate.since));
     }
   }
-  BOOST_TEST(told(value(R"(upper(\"a\"))"), target(terraform, "0.12")) == "");
+  BOOST_TEST(reported(value(R"(upper(\"a\"))"), target(terraform, "0.12")) == "");
 }
 
 BOOST_AUTO_TEST_CASE(the_message_names_the_supporting_versions) {
-  BOOST_TEST(told(value(R"(strcontains(\"a\", \"b\"))"), target(terraform, "1.4")) ==
+  BOOST_TEST(reported(value(R"(strcontains(\"a\", \"b\"))"), target(terraform, "1.4")) ==
              "newer-feature: Call to unknown function: Terraform 1.4 does not support the function "
              "strcontains. It requires Terraform 1.5 or later, or any version of OpenTofu.\n");
-  BOOST_TEST(told(value(R"(urldecode(\"a\"))"), target(terraform, "1.11")) ==
+  BOOST_TEST(reported(value(R"(urldecode(\"a\"))"), target(terraform, "1.11")) ==
              "newer-feature: Call to unknown function: Terraform 1.11 does not support the "
              "function urldecode. It requires OpenTofu 1.7 or later.\n");
 }
@@ -89,10 +89,10 @@ BOOST_AUTO_TEST_CASE(references_types_and_values_depend_on_the_target_version) {
   };
   for (const Gate& gate : gates) {
     BOOST_TEST_CONTEXT(gate.text) {
-      const std::string before = told(gate.text, gate.before);
+      const std::string before = reported(gate.text, gate.before);
       BOOST_TEST(before.starts_with("newer-feature: "), before);
       BOOST_TEST(before.find('\n') == before.size() - 1, before);
-      BOOST_TEST(told(gate.text, gate.since) == "");
+      BOOST_TEST(reported(gate.text, gate.since) == "");
       BOOST_TEST(broken_rules(gate.text) == "", "without a target all is known");
     }
   }
@@ -144,7 +144,7 @@ BOOST_AUTO_TEST_CASE(provider_requirements_accept_templates_since_terraform_1_17
   const std::string text = R"({"terraform":{"required_providers":{"r":{
     "source":"a.io/${var.o}/r","version":"${local.v}"}}},
     "variable":{"o":{}},"locals":{"v":"1"}})";
-  BOOST_TEST(told(text, target(terraform, "1.17")) == "");
+  BOOST_TEST(reported(text, target(terraform, "1.17")) == "");
   BOOST_TEST(broken_rules(text) == "");
   BOOST_TEST(broken_rules(text, for_terraform(16)) == "invalid-version-constraint");
   const std::string source = R"({"terraform":{"required_providers":{"r":{"source":"${var.o}/r"}}},

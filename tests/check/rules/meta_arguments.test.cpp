@@ -26,22 +26,23 @@ std::string triggered(const std::string& expression, const std::string& more = "
 BOOST_AUTO_TEST_SUITE(meta_arguments)
 
 BOOST_AUTO_TEST_CASE(enabled_excludes_count_and_for_each) {
-  const auto told = [](const std::string& block, const std::string& more,
-                       const tfpp::CheckOptions& options = for_opentofu(11)) {
+  const auto reported = [](const std::string& block, const std::string& more,
+                           const tfpp::CheckOptions& options = for_opentofu(11)) {
     return checked({{"main.tf.json",
                      "{" + block + "{\"a\": {" + more + R"("lifecycle": {"enabled": true}}}}})"}},
                    options);
   };
   const std::string resource = R"("resource": {"terraform_data": )";
-  BOOST_TEST(told(resource, "") == "");
-  BOOST_TEST(told(resource, R"("count": 1, )") ==
+  BOOST_TEST(reported(resource, "") == "");
+  BOOST_TEST(reported(resource, R"("count": 1, )") ==
              "main.tf.json:1:40 excluded-argument: Invalid combination of \"count\" and "
              "\"enabled\"\n");
-  BOOST_TEST(told(resource, R"("for_each": {}, )", {}) ==
+  BOOST_TEST(reported(resource, R"("for_each": {}, )", {}) ==
              "main.tf.json:1:40 excluded-argument: Invalid combination of \"enabled\" and "
              "\"for_each\"\n");
-  BOOST_TEST(told(R"("data": {"terraform_remote_state": )", R"("backend": "local", "count": 1, )")
-                 .ends_with("Invalid combination of \"count\" and \"enabled\"\n"));
+  BOOST_TEST(
+      reported(R"("data": {"terraform_remote_state": )", R"("backend": "local", "count": 1, )")
+          .ends_with("Invalid combination of \"count\" and \"enabled\"\n"));
   BOOST_TEST(checked({{"main.tf.json", R"({"module": {"m": {"source": "a/b/c",
     "lifecycle": {"enabled": true}, "count": 1}}})"}},
                      for_opentofu(11)) ==

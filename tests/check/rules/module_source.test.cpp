@@ -68,9 +68,9 @@ BOOST_AUTO_TEST_CASE(targets_that_evaluate_sources_treat_a_null_version_as_absen
 }
 
 BOOST_AUTO_TEST_CASE(reports_a_source_at_its_location) {
-  const std::string told =
+  const std::string reported =
       checked({{"main.tf.json", "{\"module\": {\"m\": {\n \"source\": \"c\"}}}"}});
-  BOOST_TEST(told.find("main.tf.json:2:12 module-source: Invalid module source address\n") !=
+  BOOST_TEST(reported.find("main.tf.json:2:12 module-source: Invalid module source address\n") !=
              std::string::npos);
 }
 

@@ -37,29 +37,31 @@ BOOST_AUTO_TEST_CASE(a_moved_object_must_not_be_declared) {
 }
 
 BOOST_AUTO_TEST_CASE(distinguishes_instances) {
-  const auto told = [](const std::string& a, const std::string& from, const std::string& to) {
+  const auto reported = [](const std::string& a, const std::string& from, const std::string& to) {
     return rules("\"a\":{" + a + "}", moved("terraform_data.a" + from, "terraform_data." + to));
   };
-  BOOST_TEST(told(R"("count":2)", "", "a[0]") == "");
-  BOOST_TEST(told("", "[0]", "a") == "");
-  BOOST_TEST(told("", "", "b[0]") == "moved-object-exists");
-  BOOST_TEST(told(R"("count":2)", "[0]", "a[1]") == "moved-object-exists");
-  BOOST_TEST(told(R"("count":2)", "[2]", "a[1]") == "");
-  BOOST_TEST(told(R"("count":"${length([1])}")", "[0]", "a[1]") == "");
-  BOOST_TEST(told(R"("for_each":{"k":1})", R"([\"k\"])", R"(a[\"l\"])") == "moved-object-exists");
-  BOOST_TEST(told(R"("for_each":{"l":1})", R"([\"k\"])", R"(a[\"l\"])") == "");
+  BOOST_TEST(reported(R"("count":2)", "", "a[0]") == "");
+  BOOST_TEST(reported("", "[0]", "a") == "");
+  BOOST_TEST(reported("", "", "b[0]") == "moved-object-exists");
+  BOOST_TEST(reported(R"("count":2)", "[0]", "a[1]") == "moved-object-exists");
+  BOOST_TEST(reported(R"("count":2)", "[2]", "a[1]") == "");
+  BOOST_TEST(reported(R"("count":"${length([1])}")", "[0]", "a[1]") == "");
+  BOOST_TEST(reported(R"("for_each":{"k":1})", R"([\"k\"])", R"(a[\"l\"])") ==
+             "moved-object-exists");
+  BOOST_TEST(reported(R"("for_each":{"l":1})", R"([\"k\"])", R"(a[\"l\"])") == "");
 }
 
 BOOST_AUTO_TEST_CASE(module_calls_follow_the_same_rules) {
-  const auto told = [](const std::string& calls, const std::string& from, const std::string& to) {
+  const auto reported = [](const std::string& calls, const std::string& from,
+                           const std::string& to) {
     return broken_rules("{\"module\":{" + calls + "},\"moved\":" + moved(from, to) + "}",
                         for_terraform(11));
   };
   const std::string m = R"("m":{"source":"a/b/c"})";
-  BOOST_TEST(told(m, "module.m", "module.n") == "moved-object-exists");
-  BOOST_TEST(told(m, "module.n", "module.m") == "");
-  BOOST_TEST(told(R"("m":{"source":"a/b/c","count":2})", "module.m", "module.m[0]") == "");
-  BOOST_TEST(told(m, "module.m.module.n", "module.o") == "");
+  BOOST_TEST(reported(m, "module.m", "module.n") == "moved-object-exists");
+  BOOST_TEST(reported(m, "module.n", "module.m") == "");
+  BOOST_TEST(reported(R"("m":{"source":"a/b/c","count":2})", "module.m", "module.m[0]") == "");
+  BOOST_TEST(reported(m, "module.m.module.n", "module.o") == "");
 }
 
 BOOST_AUTO_TEST_CASE(rejects_redundant_and_cyclic_moves) {
