@@ -27,7 +27,7 @@ bool same(const Resource& a, const Resource& b) {
 
 BOOST_AUTO_TEST_SUITE(body_comparison)
 
-BOOST_AUTO_TEST_SUITE(of_blocks_and_the_values_they_come_back_as)
+BOOST_AUTO_TEST_SUITE(blocks_as_values)
 
 BOOST_AUTO_TEST_CASE(a_block_equals_an_object_or_a_list_of_one_object) {
   const auto built = resource().block("b", {{"n", 1}, {"t", var("x")}});
@@ -141,7 +141,7 @@ BOOST_AUTO_TEST_CASE(handles_other_provider_defined_bodies) {
 
 BOOST_AUTO_TEST_SUITE_END()
 
-BOOST_AUTO_TEST_SUITE(of_generated_blocks)
+BOOST_AUTO_TEST_SUITE(comparing_generated_blocks)
 
 Body content(int number) { return Body().set("n", number); }
 Dynamic generated(const std::string& type, int number) {
@@ -215,7 +215,7 @@ BOOST_AUTO_TEST_CASE(recurses_into_nested_dynamic_blocks) {
 
 BOOST_AUTO_TEST_SUITE_END()
 
-BOOST_AUTO_TEST_SUITE(of_listed_blocks)
+BOOST_AUTO_TEST_SUITE(comparing_listed_blocks)
 
 BOOST_AUTO_TEST_CASE(keeps_the_order_of_provisioners) {
   const auto first = Provisioner("local-exec").set("command", "a");

@@ -39,9 +39,9 @@ bool alike(const Value& a, const Value& b, Reading reading = Reading::expression
   return same;
 }
 
-BOOST_AUTO_TEST_SUITE(meaning_test)
+BOOST_AUTO_TEST_SUITE(canonical_form)
 
-BOOST_AUTO_TEST_SUITE(of_templates)
+BOOST_AUTO_TEST_SUITE(comparing_templates)
 
 BOOST_AUTO_TEST_CASE(ignores_the_formatting_of_expressions) {
   BOOST_TEST(alike(x, loaded("${var.x}")));
@@ -133,7 +133,7 @@ BOOST_AUTO_TEST_CASE(order_matters_next_to_dynamic_blocks) {
 
 BOOST_AUTO_TEST_SUITE_END()
 
-BOOST_AUTO_TEST_SUITE(of_literals)
+BOOST_AUTO_TEST_SUITE(comparing_literals)
 
 BOOST_AUTO_TEST_CASE(compares_literal_strings_verbatim) {
   constexpr Reading data = Reading::literal_data;
@@ -203,7 +203,7 @@ BOOST_AUTO_TEST_CASE(compares_type_constraints_structurally) {
 
 BOOST_AUTO_TEST_SUITE_END()
 
-BOOST_AUTO_TEST_SUITE(of_references)
+BOOST_AUTO_TEST_SUITE(comparing_references)
 
 BOOST_AUTO_TEST_CASE(compares_references_as_native_syntax) {
   for (const Reading reading : {Reading::traversal, Reading::native_expression,

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-// What must hold of edits of any document, held against configurations that others wrote.
+// Checks the invariants of editing against third-party configurations.
 #include "support/terraform.hpp"
 #include <tfpp/edit.hpp>
 #include <tfpp/load.hpp>

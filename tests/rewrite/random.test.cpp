@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
-// Random changes to the texts of tests/cases and, if TFPP_SHARED is set, to those that others
-// wrote. TFPP_TEST_ROUNDS=50 in the environment makes about fifty times as many; TFPP_TEST_SEED
-// repeats a run.
+// Applies random changes to the files in tests/cases and, if TFPP_SHARED is set, to third-party
+// files. TFPP_TEST_ROUNDS multiplies the number of changes; TFPP_TEST_SEED reproduces a run.
 #include "support/edited_text.hpp"
 #include "support/hostile_text.hpp"
 #include <tfpp/base/read_file.hpp>

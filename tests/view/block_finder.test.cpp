@@ -39,7 +39,10 @@ std::size_t check_diagnostics(const Document& document, const Diagnostics& diagn
   std::size_t count = 0;
   for (const Diagnostic& diagnostic : diagnostics) {
     if (diagnostic.address.empty()) continue;
-    BOOST_TEST(document.at(diagnostic.address).address() == diagnostic.address);
+    const BlockView block = document.at(diagnostic.address);
+    // The labels of an unknown block type cannot be recovered from JSON.
+    const bool is_known = detail::find_top_level(block.type()) != nullptr;
+    BOOST_TEST((is_known ? block.address() : std::string(block.type())) == diagnostic.address);
     ++count;
   }
   return count;

@@ -97,8 +97,16 @@ class BlockFinder {
       const char* node = block(entry);
       if (has_labels(node, labels) && identity_of(node, after_item(node)) == identity) return entry;
     }
-    // A bare `moved` is short for the first `moved` block.
-    return labels.empty() && identity.empty() ? first : BlockTree::none;
+    return labels.empty() && identity.empty() ? first_entry_below(at) : BlockTree::none;
+  }
+
+  /// Resolves a bare type such as `moved` to its first block. Diagnostics also name blocks of
+  /// unknown types this way, because the loader cannot recognize their labels.
+  [[nodiscard]] std::uint32_t first_entry_below(std::uint32_t at) const {
+    while (tree_.node(at).first_entry == BlockTree::none &&
+           tree_.node(at).first_child != BlockTree::none)
+      at = tree_.node(at).first_child;
+    return tree_.node(at).first_entry;
   }
 
   static bool has_labels(const char* block, std::span<const std::string_view> labels) {
