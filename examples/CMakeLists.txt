@@ -1,14 +1,14 @@
 # SPDX-License-Identifier: BSL-1.0
-# Each example is a program of one file. examples/expected/NAME is what it writes, byte for byte.
+# Each example is a single-file program. Its exact output is in examples/expected/NAME.
 find_package(Boost 1.81 REQUIRED CONFIG COMPONENTS unit_test_framework)
 
-# tfpp_add_example(NAME JUDGE... [ARGUMENTS ARG...]): the program, and two tests of it. JUDGE is
-# what Terraform is asked about the output; see check.sh. The program gets the folder to write into,
-# and ARGUMENTS after it.
+# tfpp_add_example(NAME JUDGE... [ARGUMENTS ARG...]): adds the program and two tests. JUDGE is the
+# check.sh mode that runs Terraform on the output. The program receives the output directory,
+# followed by ARGUMENTS.
 function(tfpp_add_example name)
   cmake_parse_arguments(PARSE_ARGV 1 example "" "" "ARGUMENTS")
   add_executable(${name} ${name}.cpp)
-  # Only the core: what writes configurations needs no Boost.
+  # Link only the core: writing configurations does not need Boost.
   target_link_libraries(${name} PRIVATE tfpp::core tfpp_developer_warnings)
 
   set(check ${CMAKE_CURRENT_SOURCE_DIR}/check.sh)
@@ -30,13 +30,13 @@ tfpp_add_example(aws_web_stack plan aws-v6-popular__assembled.json)
 tfpp_add_example(csv_to_resources apply ARGUMENTS ${CMAKE_CURRENT_SOURCE_DIR}/data)
 tfpp_add_example(streaming apply ARGUMENTS 3)
 
-# Those that run Terraform themselves.
+# These examples run Terraform themselves.
 tfpp_add_example(validated apply)
 target_link_libraries(validated PRIVATE tfpp::compiled tfpp_run_program)
 tfpp_add_example(tests_run test)
 target_link_libraries(tests_run PRIVATE tfpp::compiled tfpp_run_program)
 
-# How users test what they generate.
+# Shows how to unit-test generated configurations.
 add_executable(unit_tested unit_tested/network.test.cpp)
 target_compile_definitions(unit_tested PRIVATE BOOST_TEST_DYN_LINK)
 target_link_libraries(unit_tested

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
-// A web tier on AWS as one would really have it: network, machines, rights, alarms in a module of
-// their own, two provider configurations.
+// A realistic web tier on AWS: networking, instances, permissions, an alarm module, and two
+// provider configurations.
 //
-//     aws_web_stack [FOLDER]     writes FOLDER/main.tf.json and FOLDER/modules/alarm/main.tf.json
+//     aws_web_stack [OUTDIR]     writes OUTDIR/main.tf.json and OUTDIR/modules/alarm/main.tf.json
 #include <tfpp/tfpp.hpp>
 
 #include <filesystem>
@@ -12,7 +12,7 @@ using namespace tfpp;
 
 namespace {
 
-/// The tags that everything has.
+/// Returns the tags that all resources share.
 Object tags(const Expr& name) {
   return Object{{"Name", name}, {"env", var("env")}, {"owner", "web"}};
 }
@@ -38,7 +38,7 @@ Network add_network(Document& doc) {
                          .set("vpc_id", vpc.attr("id"))
                          .lifecycle(Lifecycle().create_before_destroy(true));
   doc.add(vpc, subnet, group);
-  // A C++ loop where Terraform need not know that there is a loop.
+  // The ports are known in C++, so a plain loop is enough.
   for (const int port : {80, 443}) {
     doc.add(Resource("aws_vpc_security_group_ingress_rule", "port_" + std::to_string(port))
                 .set("security_group_id", group.attr("id"))
@@ -50,8 +50,8 @@ Network add_network(Document& doc) {
   return {subnet, group};
 }
 
-/// Policies are full of `${...}` that is meant for AWS, and it stays what it is.
-Resource add_rights(Document& doc) {
+/// IAM policy variables use `${...}` too. tfpp escapes them so that they reach AWS unchanged.
+Resource add_permissions(Document& doc) {
   const auto trust =
       Data("aws_iam_policy_document", "trust")
           .block("statement",
@@ -83,7 +83,7 @@ Resource add_machines(Document& doc, const Network& network, const Resource& pro
                          .set("owners", List{"136693071363"})
                          .block("filter", {{"name", "name"}, {"values", List{"debian-12-*"}}});
   auto web = Resource("aws_instance", "web")
-                 .comment("One in each subnet; it serves its own name.")
+                 .comment("One instance per subnet; each serves its host name.")
                  .for_each(network.subnet)
                  .set("ami", image.attr("id"))
                  .set("instance_type", cond(var("env") == "prod", "m7i.large", "t3.micro"))
@@ -120,12 +120,12 @@ Document stack() {
   doc.add(Variable("region").type(types::string).default_("eu-central-1"),
           Variable("env").type(types::string).default_("dev"),
           Variable("disks")
-              .description("Size in GiB of each further disk, by device name.")
+              .description("Size in GiB of each additional disk, by device name.")
               .type(types::map(types::number))
               .default_({{"/dev/sdf", 100}}));
 
   const Network network = add_network(doc);
-  const Resource profile = add_rights(doc);
+  const Resource profile = add_permissions(doc);
   const Resource web = add_machines(doc, network, profile);
   const auto alarm = Module("alarm")
                          .source("./modules/alarm")
@@ -134,7 +134,7 @@ Document stack() {
                          .set("instance", each::value.attr("id"))
                          .set("threshold", 90);
   const auto logs = Resource("aws_s3_bucket", "logs")
-                        .comment("In the region of the auditors.")
+                        .comment("Kept in the auditors' region.")
                         .provider(audit)
                         .set("bucket_prefix", "web-logs-");
   doc.add(alarm, logs);
@@ -169,8 +169,8 @@ Document alarm_module() {
 }  // namespace
 
 int main(int argc, char** argv) {
-  const std::string folder = argc > 1 ? argv[1] : ".";
-  stack().save(folder + "/main.tf.json");
-  std::filesystem::create_directories(folder + "/modules/alarm");
-  alarm_module().save(folder + "/modules/alarm/main.tf.json");
+  const std::string directory = argc > 1 ? argv[1] : ".";
+  stack().save(directory + "/main.tf.json");
+  std::filesystem::create_directories(directory + "/modules/alarm");
+  alarm_module().save(directory + "/modules/alarm/main.tf.json");
 }

@@ -1,17 +1,20 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: BSL-1.0
-# Runs an example in an empty folder, and judges what it wrote:
-#   check.sh golden PROGRAM [ARG...]         it is examples/expected/NAME, byte for byte
-#   check.sh validate PROGRAM [ARG...]       `terraform validate` succeeds without a warning
-#   check.sh apply PROGRAM [ARG...]          ... `terraform apply` too, and `terraform output` prints
-#                                            examples/expected/NAME.outputs
-#   check.sh test PROGRAM [ARG...]           `terraform validate` succeeds, and `terraform test`
-#   check.sh plan SCHEMAS PROGRAM [ARG...]   validate and plan succeed with the recorded schemas of
-#                                            real providers: TFPP_TERRAFORM_OFFLINE, called as
-#                                            `terraform-offline -schemas FILE COMMAND...`, and the
-#                                            folder TFPP_SCHEMAS
-# TFPP_UPDATE_GOLDEN=1 writes what is expected anew. Exit status 77 says that there is no terraform
-# to ask; TFPP_REQUIRE_TERRAFORM=1 makes that a failure.
+# Runs an example in an empty directory and checks its output.
+#
+#     check.sh MODE PROGRAM [ARG...]
+#
+# MODE is one of:
+#
+#     golden        the output equals examples/expected/NAME, byte for byte
+#     validate      `terraform validate` succeeds without warnings
+#     apply         validate and apply succeed, and the outputs equal examples/expected/NAME.outputs
+#     test          validate and `terraform test` succeed
+#     plan SCHEMAS  validate and plan succeed with recorded provider schemas, using
+#                   `$TFPP_TERRAFORM_OFFLINE -schemas $TFPP_SCHEMAS/SCHEMAS COMMAND...`
+#
+# TFPP_UPDATE_GOLDEN=1 rewrites the expected files. The script exits with 77 (skipped) if Terraform
+# is not installed; TFPP_REQUIRE_TERRAFORM=1 makes that a failure.
 set -euo pipefail
 expected=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)/expected
 mode=$1
@@ -29,7 +32,7 @@ trap 'rm -rf "$work"' EXIT
 mkdir "$work/out"
 (cd "$work/out" && "$program" . "$@")
 
-# expect FOUND EXPECTED: the file or folder $work/FOUND is examples/expected/EXPECTED.
+# expect FOUND EXPECTED: compares $work/FOUND with examples/expected/EXPECTED.
 expect() {
   if [[ ${TFPP_UPDATE_GOLDEN:-} == 1 ]]; then
     rm -rf "${expected:?}/$2"
@@ -44,7 +47,7 @@ if [[ $mode == golden ]]; then
   exit
 fi
 
-# skip WHY: nobody to ask.
+# skip WHY: skips the test because Terraform is not available.
 skip() {
   printf '%s: %s\n' "$name" "$1"
   exit 77
@@ -66,10 +69,10 @@ unset "${!TF_@}"
 export TF_CLI_CONFIG_FILE=$work/empty.tfrc TF_IN_AUTOMATION=1 CHECKPOINT_DISABLE=1
 cd "$work/out"
 
-# Local modules must be known before anything else; providers need no installation.
+# Install local modules first. The providers need no installation.
 "${terraform[@]}" get -no-color >/dev/null
 verdict=$("${terraform[@]}" validate -no-color 2>&1) || { printf '%s\n' "$verdict"; exit 1; }
-# That recorded schemas stand for real providers is a warning of its own.
+# Using recorded schemas always causes a warning.
 if [[ $mode != plan && $verdict == *Warning:* ]]; then
   printf '%s\n' "$verdict"
   exit 1

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
-// One template turns any kind of table into resources: a row type lists its columns once, and both
-// the reader of the file and the writer of the configuration follow that list.
+// Turns CSV tables into resources. Each row type lists its columns once, and that list drives both
+// parsing and generation.
 //
-//     csv_to_resources [FOLDER [DATA]]     reads DATA/*.csv (default examples/data), writes
-//                                          FOLDER/services.tf.json and FOLDER/records.tf.json
+//     csv_to_resources [OUTDIR [DATA]]     reads DATA/*.csv (default examples/data), writes
+//                                          OUTDIR/services.tf.json and OUTDIR/records.tf.json
 #include <tfpp/tfpp.hpp>
 
 #include <charconv>
@@ -41,7 +41,7 @@ concept HasColumns = requires {
   Row::columns;
 };
 
-/// Makes every such row a value: an object with its columns; an empty optional is left out.
+/// Lets a row be used as a value: an object with one member per column. Omits empty optionals.
 template <HasColumns Row>
 void emit_value(tfpp::ValueSink& sink, const Row& row) {
   std::apply(
@@ -55,7 +55,7 @@ template <class T>
 void read_field(const std::string& text, T& field) {
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), field);
   if (error != std::errc() || end != text.data() + text.size())
-    throw std::runtime_error('"' + text + "\" is no number in range");
+    throw std::runtime_error('"' + text + "\" is not a number, or is out of range");
 }
 void read_field(const std::string& text, std::string& field) { field = text; }
 template <class T>
@@ -76,8 +76,8 @@ Row read_row(const std::string& line) {
   return row;
 }
 
-/// A resource for each row of the file, and an output that lists them.
-/// @throws std::runtime_error naming file and line of a row that does not fit.
+/// Builds one resource per row, and an output that lists them.
+/// @throws std::runtime_error with the file and line of an invalid row.
 template <HasColumns Row>
 tfpp::Document configuration(const std::string& file, const std::string& kind) {
   tfpp::Document doc;
@@ -86,7 +86,7 @@ tfpp::Document configuration(const std::string& file, const std::string& kind) {
   std::ifstream lines(file);
   if (!lines) throw std::runtime_error(file + ": cannot be read");
   std::string line;
-  std::getline(lines, line);  // the heading
+  std::getline(lines, line);  // Skip the header row.
   for (int number = 2; std::getline(lines, line); ++number) {
     try {
       const auto row = read_row<Row>(line);
@@ -94,7 +94,7 @@ tfpp::Document configuration(const std::string& file, const std::string& kind) {
           tfpp::Resource("terraform_data", kind + '_' + row.name).set("input", row);
       doc.add(resource);
       ids.push_back(resource.attr("output"));
-    } catch (const std::runtime_error& error) {  // tfpp::Error is one: bad names, duplicates
+    } catch (const std::runtime_error& error) {  // Includes tfpp::Error: bad names, duplicates.
       throw std::runtime_error(file + ':' + std::to_string(number) + ": " + error.what());
     }
   }
@@ -103,11 +103,12 @@ tfpp::Document configuration(const std::string& file, const std::string& kind) {
 }
 
 int main(int argc, char** argv) {
-  const std::string folder = argc > 1 ? argv[1] : ".";
+  const std::string directory = argc > 1 ? argv[1] : ".";
   const std::string data = argc > 2 ? argv[2] : "examples/data";
   try {
-    configuration<Service>(data + "/services.csv", "services").save(folder + "/services.tf.json");
-    configuration<Record>(data + "/records.csv", "records").save(folder + "/records.tf.json");
+    configuration<Service>(data + "/services.csv", "services")
+        .save(directory + "/services.tf.json");
+    configuration<Record>(data + "/records.csv", "records").save(directory + "/records.tf.json");
   } catch (const std::exception& error) {
     std::cerr << error.what() << '\n';
     return 1;

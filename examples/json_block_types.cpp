@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: BSL-1.0
-// "Block-type-specific Exceptions": the positions where Terraform does not read a template but a
-// reference, a keyword, a type or plain text. The setter knows, and writes each as it is read:
-// no `${ }` around references, no escapes in literal text.
+// "Block-type-specific Exceptions": arguments that Terraform reads as a reference, keyword, type or
+// literal instead of a template. tfpp writes each in the right form, without `${ }` around
+// references and without escapes in literals.
+// https://developer.hashicorp.com/terraform/language/syntax/json#block-type-specific-exceptions
+//
 //     https://developer.hashicorp.com/terraform/language/syntax/json#block-type-specific-exceptions
 //
-//     json_block_types [FOLDER]     writes FOLDER/main.tf.json and FOLDER/child/main.tf.json
+//     json_block_types [OUTDIR]     writes OUTDIR/main.tf.json and OUTDIR/child/main.tf.json
 #include <tfpp/tfpp.hpp>
 
 #include <filesystem>
@@ -14,7 +16,7 @@ using namespace tfpp;
 
 namespace {
 
-// The one provider is built into Terraform, so that nothing must be installed.
+// Uses only the built-in provider, so there is nothing to install.
 Terraform settings() {
   return Terraform()
       .required_version(">= 1.7")
@@ -22,7 +24,7 @@ Terraform settings() {
       .backend("local", {{"path", "state/terraform.tfstate"}});
 }
 
-// All of it literal: a type expression, plain data, plain text.
+// A variable's type, default and description are not templates.
 Variable example() {
   return Variable("example")
       .type(types::object({{"name", types::string},
@@ -48,7 +50,7 @@ void add_resources(Document& doc, const Provider& west) {
                                          .when(When::destroy)
                                          .on_failure(OnFailure::continue_));
   const auto all = Resource("terraform_data", "all")
-                       .for_each(List{"a", "b"})  // as a set, since a JSON array would be refused
+                       .for_each(List{"a", "b"})  // Written as a set; Terraform rejects a list.
                        .lifecycle(Lifecycle().ignore_all_changes());
   const auto state = Data("terraform_remote_state", "other")
                          .depends_on(first, last)
@@ -56,16 +58,16 @@ void add_resources(Document& doc, const Provider& west) {
                          .set("config", {{"path", tmpl("{}/other.tfstate", path::module)}});
   doc.add(first, last, all, state);
 
-  // Only an output's value is a template, and so is what others read from it.
+  // An output's value is a template, but its description is literal.
   doc.add(Output("example")
               .value(tmpl("first is {}", first.attr("id")))
               .description("Literal, ${too}.")
               .sensitive(false)
               .depends_on(last)
-              .precondition(state.attr("outputs") != nullptr, "There are outputs."));
+              .precondition(state.attr("outputs") != nullptr, "The state must have outputs."));
 }
 
-// `source` and `providers` are literal; the rest is the child's variables.
+// `source` and `providers` are literal; the other arguments set the child's variables.
 void add_module(Document& doc, const Provider& west) {
   doc.add(Module("child")
               .source("./child")
@@ -74,7 +76,7 @@ void add_module(Document& doc, const Provider& west) {
               .set("size", 3));
 }
 
-// Addresses, without ${ } and some of them with keys.
+// Addresses are written without ${ }, and can have instance keys.
 void add_changes(Document& doc) {
   doc.add(Moved("terraform_data.before", resource("terraform_data", "last")[0]),
           Removed("terraform_data.gone").destroy(false),
@@ -86,7 +88,7 @@ void add_changes(Document& doc) {
                         .set("backend", "local")
                         .set("config", {{"path", "other.tfstate"}}))
               .assert_(data("terraform_remote_state", "scoped").attr("outputs") != nullptr,
-                       "The other state has outputs."));
+                       "The other state must have outputs."));
 }
 
 Document child() {
@@ -99,7 +101,7 @@ Document child() {
 }  // namespace
 
 int main(int argc, char** argv) {
-  const std::string folder = argc > 1 ? argv[1] : ".";
+  const std::string directory = argc > 1 ? argv[1] : ".";
   const auto standard = Provider("terraform");
   const auto west = Provider("terraform").alias("west");
 
@@ -109,8 +111,8 @@ int main(int argc, char** argv) {
   add_resources(doc, west);
   add_module(doc, west);
   add_changes(doc);
-  doc.save(folder + "/main.tf.json");
+  doc.save(directory + "/main.tf.json");
 
-  std::filesystem::create_directories(folder + "/child");
-  child().save(folder + "/child/main.tf.json");
+  std::filesystem::create_directories(directory + "/child");
+  child().save(directory + "/child/main.tf.json");
 }

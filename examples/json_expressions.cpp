@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: BSL-1.0
-// "Expression Mapping": how values and expressions become JSON where Terraform expects an
-// expression. A C++ string is text, whatever it looks like; an expression is an `Expr`.
+// "Expression Mapping": how values and expressions are written as JSON. A C++ string is always
+// literal; use an `Expr` for an expression.
+// https://developer.hashicorp.com/terraform/language/syntax/json#expression-mapping
+//
 //     https://developer.hashicorp.com/terraform/language/syntax/json#expression-mapping
 //
-//     json_expressions [FOLDER]        writes FOLDER/main.tf.json
+//     json_expressions [OUTDIR]        writes OUTDIR/main.tf.json
 #include <tfpp/tfpp.hpp>
 
 #include <map>
@@ -15,7 +17,7 @@ using namespace tfpp;
 
 namespace {
 
-// What JSON has: each kind of value is itself.
+// Plain values map directly to JSON.
 Locals values() {
   const std::vector<std::string> zones{"a", "b"};
   const std::map<std::string, int> sizes{{"large", 16}, {"small", 2}};
@@ -31,7 +33,7 @@ Locals values() {
                  {"map", sizes}});
 }
 
-// Text stays text. `${` and `%{` begin something in a template, so they are written escaped.
+// Strings stay literal: the template markers `${` and `%{` are escaped.
 Locals literal_text() {
   return Locals({{"dollar", "arn:aws:iam::*:user/${aws:username}"},
                  {"percent", "%{if} is not a directive"},
@@ -41,8 +43,8 @@ Locals literal_text() {
                  {"price", tmpl("US${}", local("integer"))}});
 }
 
-// A string that is one interpolation is the value itself with its type; with more text around, it
-// is a string.
+// A template with a single interpolation keeps the value's type. Any surrounding text makes it a
+// string.
 Locals expressions() {
   const Expr n = local("integer");
   const Expr range = local("range");
@@ -56,7 +58,7 @@ Locals expressions() {
                  {"attribute", local("object").attr("a").attr("nested")},
                  {"inside", {{"in", List{local("text"), "${not}"}}}},
                  {"computed_key", {{tmpl("{}-key", local("text")), 1}}},
-                 // Native syntax, checked when it is made; and JSON as given, which is not.
+                 // expr() parses and checks native syntax; raw() is written unchecked.
                  {"native", expr("{ for z in local.range : z => upper(z) if z != \"a\" }")},
                  {"raw", raw("%{ for z in local.range }${z};%{ endfor }")}});
 }

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: BSL-1.0
-// "JSON File Structure": the root object has a property for each block type, and one more level of
-// objects for each label. Blocks are grouped so however they were added; within a group they keep
-// their order.
+// "JSON File Structure": the root object has one property per block type, and each label adds a
+// level of nesting. tfpp groups the blocks accordingly and keeps their order within each group.
+// https://developer.hashicorp.com/terraform/language/syntax/json#json-file-structure
+//
 //     https://developer.hashicorp.com/terraform/language/syntax/json#json-file-structure
 //
-//     json_file_structure [FOLDER]        writes FOLDER/main.tf.json
+//     json_file_structure [OUTDIR]        writes OUTDIR/main.tf.json
 #include <tfpp/tfpp.hpp>
 
 #include <string>
@@ -19,12 +20,12 @@ int main(int argc, char** argv) {
   doc.add(Variable("example").default_("hello"));
   doc.add(Resource("terraform_data", "example").set("input", var("example")));
 
-  // Added later, and yet inside of the groups that are there.
+  // Blocks that are added later join the existing groups.
   doc.add(Resource("terraform_data", "another").set("input", local("greeting")));
   doc.add(Variable("other").default_("world"));
 
-  // Any block can also be given by the name of its type: one that tfpp knows is checked as its
-  // class would check it, one that it does not know yet is written as it stands.
+  // `Block` takes the block type as a string. Known types are checked as usual; unknown types are
+  // written unchecked.
   doc.add(Block("output", {"example"}, Body({{"value", var("other")}})));
 
   doc.save(std::string(argc > 1 ? argv[1] : ".") + "/main.tf.json");

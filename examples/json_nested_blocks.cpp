@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: BSL-1.0
-// "Nested Block Mapping": one block is an object, several of one type are an array in order, and
-// provisioners keep their order even though each kind has a label of its own.
+// "Nested Block Mapping": a single block is an object, and repeated blocks form an array.
+// Provisioners keep their order even when their labels differ.
+// https://developer.hashicorp.com/terraform/language/syntax/json#nested-block-mapping
+//
 //     https://developer.hashicorp.com/terraform/language/syntax/json#nested-block-mapping
 //
-//     json_nested_blocks [FOLDER]        writes FOLDER/main.tf.json
+//     json_nested_blocks [OUTDIR]        writes OUTDIR/main.tf.json
 #include <tfpp/tfpp.hpp>
 
 #include <string>
@@ -18,10 +20,11 @@ int main(int argc, char** argv) {
 
   doc.add(Resource("terraform_data", "several_blocks")
               .set("input", 3)
-              .lifecycle(Lifecycle()
-                             .precondition(path::module != "", "There is a module.")
-                             .postcondition(self.attr("output") > 0, "It is positive.")
-                             .postcondition(self.attr("output") < 9, "It is small.")));
+              .lifecycle(
+                  Lifecycle()
+                      .precondition(path::module != "", "The module path must not be empty.")
+                      .postcondition(self.attr("output") > 0, "The output must be positive.")
+                      .postcondition(self.attr("output") < 9, "The output must be less than 9.")));
 
   doc.add(Resource("terraform_data", "ordered_blocks")
               .connection(Connection().host("192.0.2.7").set("user", "admin"))
@@ -35,7 +38,7 @@ int main(int argc, char** argv) {
               .provisioner(
                   Provisioner("local-exec").set("command", "rm example.txt").when(When::destroy)));
 
-  // A nested block of any type, with its body in braces, from a `Body`, or from a function.
+  // block() adds any nested block. The body can be a braced list, a `Body` or a function.
   doc.add(
       Variable("port")
           .type(types::number)

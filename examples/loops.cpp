@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: BSL-1.0
-// Loops that Terraform runs: over values that are known only there, such as a variable. (Over what
-// C++ knows, C++ loops; see csv_to_resources.cpp.) A lambda says what becomes of an element, its
-// parameters are variables of Terraform's `for`.
+// Loops that Terraform evaluates, for values that C++ does not know, such as variables. (For plain
+// C++ loops, see csv_to_resources.cpp.) A lambda transforms each element; its parameters become the
+// variables of the `for` expression.
+// https://developer.hashicorp.com/terraform/language/expressions/for
+// https://developer.hashicorp.com/terraform/language/expressions/strings#directives
+//
 //     https://developer.hashicorp.com/terraform/language/expressions/for
 //     https://developer.hashicorp.com/terraform/language/expressions/strings#directives
 //
-//     loops [FOLDER]        writes FOLDER/main.tf.json
+//     loops [OUTDIR]        writes OUTDIR/main.tf.json
 #include <tfpp/tfpp.hpp>
 
 #include <string>
@@ -14,7 +17,7 @@ using namespace tfpp;
 
 namespace {
 
-// What is deployed, by name; whoever runs Terraform decides.
+// The services to deploy, chosen when Terraform runs.
 Variable services() {
   return Variable("services")
       .description("The services to run, by name.")
@@ -29,7 +32,7 @@ Variable services() {
            {"wiki", {{"team", "web"}, {"port", 8081}, {"public", true}}}});
 }
 
-// A list or map for each element, some of the elements, elements in groups.
+// Mapping, filtering and grouping.
 Locals by_purpose(const Expr& all) {
   const auto is_public = where([](Expr service) { return service.attr("public"); });
   return Locals(
@@ -45,7 +48,7 @@ Locals by_purpose(const Expr& all) {
         for_map(
             all, [](Expr name, Expr service) { return entry(service.attr("team"), name); },
             grouped)},
-       // A loop in a loop: the inner lambda sees the variables of both.
+       // Nested loops: the inner lambda can use the outer variables.
        {"instances",
         fn::flatten(for_list(
             all,
@@ -54,11 +57,11 @@ Locals by_purpose(const Expr& all) {
                 return Object{{"name", tmpl("{}-{}", name, zone)}, {"port", service.attr("port")}};
               });
             }))},
-       // Elements of a list as arguments.
+       // Expands a list into function arguments.
        {"highest_port", fn::max(expand(local("ports")))}});
 }
 
-// A file, line by line.
+// Builds a configuration file with template directives.
 Expr proxy_configuration(const Expr& all) {
   return template_for(all, [](Expr name, Expr service) {
     return tmpl("upstream {} {{\n{}}}\n{}", name,
@@ -75,12 +78,12 @@ Expr proxy_configuration(const Expr& all) {
 
 int main(int argc, char** argv) {
   const Variable all = services();
-  // A resource for each element of a map that a loop made.
+  // One instance for each element of a computed map.
   const Resource instance =
       Resource("terraform_data", "instance")
           .for_each(for_map(local("instances"),
                             [](Expr i) { return entry(i.attr("name"), i.attr("port")); }))
-          .set("input", tmpl("{} listens at {}", each::key, each::value));
+          .set("input", tmpl("{} listens on {}", each::key, each::value));
 
   Document doc;
   doc.add(all, by_purpose(all.ref()), instance);

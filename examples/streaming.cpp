@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
-// Writes a configuration that need not fit into memory: each block goes to the file when it is
-// added, and is forgotten. What `Document::save` does besides (replace the file as a whole, notice
-// a name that is declared twice) is then up to the program.
+// Writes a configuration without holding it in memory: each block is written as soon as it is
+// added. Unlike with a `Document`, your program is responsible for avoiding duplicate names and for
+// replacing the file atomically.
 //
-//     streaming [FOLDER [COUNT]]        writes COUNT resources (default 100000) to
-//                                       FOLDER/main.tf.json
+//     streaming [OUTDIR [COUNT]]        writes COUNT resources (default 100000) to
+//                                       OUTDIR/main.tf.json
 #include <tfpp/tfpp.hpp>
 
 #include <fstream>
@@ -21,7 +21,7 @@ int main(int argc, char** argv) {
     file.write(data, static_cast<std::streamsize>(size));
   });
 
-  // Blocks of one type come together; what was left cannot be opened again.
+  // Add blocks of the same type consecutively; a finished group cannot be reopened.
   out.add(Locals({{"greeting", "hello"}}));
   for (long i = 0; i < count; ++i) {
     out.add(Resource("terraform_data", "item_" + std::to_string(i))

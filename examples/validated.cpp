@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
-// Asks a real Terraform what it thinks of what was generated, and what it would do with it. The
-// second configuration has a mistake: the diagnostic leads back to the C++ line that made it.
+// Validates and plans a generated configuration with an installed Terraform. The second
+// configuration has a deliberate error, and the diagnostic points to the C++ line that caused it.
 //
-//     validated [FOLDER]        writes FOLDER/main.tf.json
+//     validated [OUTDIR]        writes OUTDIR/main.tf.json
 #include <tfpp/terraform.hpp>
 #include <tfpp/tfpp.hpp>
 
@@ -25,14 +25,14 @@ Document greeting() {
 }
 
 void ask(const TerraformProgram& terraform, const Document& doc) {
-  const TemporaryDirectory folder;
-  WorkingDirectory directory(terraform, folder.path());
+  const TemporaryDirectory scratch;
+  WorkingDirectory directory(terraform, scratch.path());
   directory.save("main.tf.json", doc);
   if (const InitResult init = directory.init(); !init) std::cout << init.diagnostics;
 
-  const ValidateResult said = directory.validate();
-  std::cout << (said.valid ? "valid\n" : "not valid\n") << said.diagnostics;
-  if (!said) return;
+  const ValidateResult result = directory.validate();
+  std::cout << (result.valid ? "valid\n" : "not valid\n") << result.diagnostics;
+  if (!result) return;
 
   const PlanResult plan = directory.plan({.variables = {{"name", "Terraform"}}});
   for (const ResourceChange& change : plan.changes) {
@@ -49,13 +49,13 @@ int main(int argc, char** argv) {
 
   const auto program = find_terraform();
   if (!program) {
-    std::cout << "there is no terraform here to ask\n";
+    std::cout << "Terraform is not installed; skipping validation\n";
     return 0;
   }
-  std::cout << "asking version " << program->version().version << '\n';
+  std::cout << "using version " << program->version().version << '\n';
   ask(*program, doc);
 
-  // Nobody has declared that resource.
+  // Refer to an undeclared resource.
   Document wrong = doc;
   wrong.add(Output("farewell").value(expr("terraform_data.goodbye.output")));
   ask(*program, wrong);

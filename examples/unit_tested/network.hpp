@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-/// What the users of this library say about a network.
+/// The parameters of a network.
 struct NetworkSpec {
   std::string name;
   std::vector<std::string> zones;
@@ -15,7 +15,7 @@ struct NetworkSpec {
   bool logs_traffic = false;
 };
 
-/// A role that the service for flow logs may take on, and nobody else.
+/// Returns a role that only the flow logs service can assume.
 inline tfpp::Resource flow_log_role() {
   using namespace tfpp;
   const Object statement{{"Effect", "Allow"},
@@ -27,8 +27,8 @@ inline tfpp::Resource flow_log_role() {
            fn::jsonencode({{"Version", "2012-10-17"}, {"Statement", List{statement}}}));
 }
 
-/// A VPC with one subnet in each zone, all of them tagged with the name of the network.
-/// @throws tfpp::Error when a zone is no identifier, or is given twice.
+/// Builds a VPC with one subnet per zone, all tagged with the network's name.
+/// @throws tfpp::Error if a zone is repeated or is not an identifier.
 inline tfpp::Document network(const NetworkSpec& spec) {
   using namespace tfpp;
   const Object tags{{"network", spec.name}};

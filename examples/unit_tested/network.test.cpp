@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
-// Unit tests of a function that makes a configuration: on single values, on all blocks, on who
-// refers to whom, on the whole text, on the errors. No terraform is needed for any of them.
+// Unit tests for a function that builds a configuration. They cover single values, rules for all
+// blocks, references, the full output and errors, all without running Terraform.
 #define BOOST_TEST_MODULE network
 #include "network.hpp"
 
@@ -21,8 +21,8 @@ const Document everything = network(
 
 }  // namespace
 
-// One block, wherever it stands; values as Terraform sees them.
-BOOST_AUTO_TEST_CASE(each_zone_has_a_range_of_its_own) {
+// Check individual blocks and values.
+BOOST_AUTO_TEST_CASE(each_zone_has_its_own_address_range) {
   BOOST_TEST(count_is(everything, resources("aws_subnet"), 3));
   BOOST_TEST(
       has_resource(everything, "aws_subnet.c",
@@ -32,19 +32,19 @@ BOOST_AUTO_TEST_CASE(each_zone_has_a_range_of_its_own) {
     BOOST_TEST(references(everything, subnet, "aws_vpc.main"));
 }
 
-// A rule about everything there is.
+// Check a rule for every resource.
 BOOST_AUTO_TEST_CASE(everything_is_tagged_with_the_name) {
   BOOST_TEST(all(everything, resources("aws_*"), with("tags.network", literal("${lab}"))));
 }
 
-BOOST_AUTO_TEST_CASE(a_network_is_closed_unless_it_is_opened) {
+BOOST_AUTO_TEST_CASE(a_network_is_closed_by_default) {
   const Document closed = network({.name = "lab", .zones = {"a"}});
   BOOST_TEST(none(closed, resources("aws_internet_gateway")));
   BOOST_TEST(has_resource(everything, "aws_internet_gateway.main"));
 }
 
-// Into JSON within a string.
-BOOST_AUTO_TEST_CASE(only_the_service_may_take_on_the_role) {
+// Check JSON inside a string.
+BOOST_AUTO_TEST_CASE(only_the_service_can_assume_the_role) {
   std::string service;
   BOOST_TEST(has_resource(
       everything, "aws_iam_role",
@@ -56,19 +56,19 @@ BOOST_AUTO_TEST_CASE(only_the_service_may_take_on_the_role) {
   BOOST_TEST(service.ends_with(".amazonaws.com"));
 }
 
-// What Terraform would find without a provider; what is read is what was meant.
-BOOST_AUTO_TEST_CASE(nothing_is_wrong_with_it) {
+// Check for errors that need no provider schema, and that the output loads back unchanged.
+BOOST_AUTO_TEST_CASE(the_configuration_is_valid) {
   BOOST_TEST(checks_clean(everything));
   BOOST_TEST(round_trips(everything));
 }
 
-// The whole text, as reviewers see it: TFPP_UPDATE_GOLDEN=1 writes the file anew.
-BOOST_AUTO_TEST_CASE(a_small_network_in_full) {
+// Compare the full output with a file. TFPP_UPDATE_GOLDEN=1 rewrites the file.
+BOOST_AUTO_TEST_CASE(a_small_network_matches_the_golden_file) {
   BOOST_TEST(matches_golden(network({.name = "lab", .zones = {"eu-central-1a"}}),
                             std::filesystem::path(__FILE__).parent_path() / "small.tf.json"));
 }
 
-// Documents are values.
+// Compare two documents.
 BOOST_AUTO_TEST_CASE(opening_a_network_adds_the_gateway_and_nothing_else) {
   Document opened = network({.name = "lab", .zones = {"a", "b"}});
   opened.add(Resource("aws_internet_gateway", "main")
@@ -78,7 +78,7 @@ BOOST_AUTO_TEST_CASE(opening_a_network_adds_the_gateway_and_nothing_else) {
   BOOST_TEST(diff(opened, open) == no_changes);
 }
 
-BOOST_AUTO_TEST_CASE(mistakes_are_refused_by_name) {
+BOOST_AUTO_TEST_CASE(errors_name_the_invalid_zone) {
   const auto names = [](const std::string& what) {
     return [what](const Error& error) {
       return std::string(error.what()).find(what) != std::string::npos;

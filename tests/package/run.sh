@@ -43,7 +43,7 @@ builds_and_installs() {
     cmake --install "$work/plain" --prefix "$work/command"; } 2>&1 | tee "$log" || return
   ! grep -E 'warning:|tests/|examples/' "$log" || return
   diff -r "$work/whole/include" "$work/command/include" || return
-  ! grep -q 'command line tfpp is left out' "$log" || return 0
+  ! grep -q 'Skipping the tfpp tool' "$log" || return 0
   [[ $("$work/command/bin/tfpp" --version) == tfpp\ * ]] &&
     [[ -s $work/command/share/man/man1/tfpp.1 ]] &&
     [[ -s $work/command/share/bash-completion/completions/tfpp ]]

@@ -43,6 +43,8 @@ class Variable : public FluentBody<Variable> {
     erase("default");
     return *this;
   }
+  /// Same as `default_`.
+  Variable& default_value(const LiteralView& value) TFPP_LIFETIMEBOUND { return default_(value); }
 
   /// Describes the variable to users of the module.
   ///
