@@ -4,7 +4,7 @@
 #include <tfpp/access.hpp>
 #include <tfpp/compare.hpp>
 #include <tfpp/load.hpp>
-#include <tfpp/load/problem.hpp>
+#include <tfpp/load/finding.hpp>
 #include <tfpp/tfpp.hpp>
 
 #include <boost/test/unit_test.hpp>

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+// Loads a file in Terraform's JSON syntax into a `Document`.
+
 #include <tfpp/base/output.hpp>
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/document.hpp>
@@ -15,21 +17,23 @@
 namespace tfpp {
 inline namespace v1 {
 
-/// How a text is read.
+/// Options for `load`, `load_file` and `load_directory`.
+///
+///     load(text, {.name = "main.tftest.json", .target = target(terraform, "1.8")})
 struct LoadOptions {
-  /// The name of the file in diagnostics; `load_file` gives the path.
+  /// The file name to show in diagnostics. For `load_file`, it defaults to the path.
   std::string name{};
-  /// What the file is for. Without it, its name tells.
+  /// The kind of file. By default, it is inferred from the name.
   std::optional<FileKind> kind{};
-  /// The product and version whose language the file must keep to. Without it, what any version
-  /// knows is taken.
+  /// The product and version that must be able to read the file. By default, the features of all
+  /// versions are accepted.
   std::optional<Target> target{};
-  /// Whether the file is merged over others, so that required arguments may be missing. Without it,
-  /// its name tells.
+  /// Whether this is an override file, which may omit required arguments. By default, it is
+  /// inferred from the name.
   std::optional<bool> override_file{};
 };
 
-/// What came of loading: a document, and what is wrong with the text.
+/// The result of loading: a document and its diagnostics.
 ///
 ///     auto loaded = load_file("main.tf.json");
 ///     if (!loaded) { std::cerr << loaded.diagnostics(); return 1; }
@@ -39,20 +43,20 @@ class Loaded {
   Loaded(Document document, Diagnostics diagnostics)
       : document_(std::move(document)), diagnostics_(std::move(diagnostics)) {}
 
-  /// Whether there are no errors.
+  /// Returns true if there are no errors. There may still be warnings.
   [[nodiscard]] explicit operator bool() const noexcept { return !diagnostics_.has_errors(); }
-  /// What is wrong, in the order of the text.
+  /// Returns the errors and warnings in source order.
   [[nodiscard]] const Diagnostics& diagnostics() const& noexcept { return diagnostics_; }
   [[nodiscard]] Diagnostics diagnostics() && noexcept { return std::move(diagnostics_); }
 
-  /// The document; of a faulty text as much as could be read.
+  /// Returns the document. After an error, it contains as much as could be read.
   [[nodiscard]] Document& operator*() & noexcept { return document_; }
   [[nodiscard]] const Document& operator*() const& noexcept { return document_; }
   [[nodiscard]] Document operator*() && noexcept { return std::move(document_); }
   [[nodiscard]] Document* operator->() noexcept { return &document_; }
   [[nodiscard]] const Document* operator->() const noexcept { return &document_; }
 
-  /// What is wrong, or `no diagnostics`.
+  /// Prints the diagnostics, or `no diagnostics`.
   template <detail::TextStream Stream>
   friend Stream& operator<<(Stream& stream, const Loaded& loaded) {
     return detail::write_text(
@@ -64,16 +68,24 @@ class Loaded {
   Diagnostics diagnostics_;
 };
 
-/// Reads Terraform's JSON syntax into a document: the same as if its blocks had been built, in
-/// their order, with comments and numbers as they were spelled. What only a provider can tell, an
-/// argument from a nested block, stays open.
+/// Reads Terraform's JSON syntax into a document, in linear time.
 ///
-/// Nothing is thrown for bad text: all that is wrong is told at once, in Terraform's terms, and
-/// what could be read is there. Linear in the size of the text.
+/// Block order, comments and the spelling of numbers are preserved. A property that only a
+/// provider's schema could identify as a nested block is stored as an argument; views and
+/// comparisons treat both forms alike.
+///
+///     const Loaded loaded = load(R"({"output": {"id": {}}})");
+///     loaded.diagnostics()[0].summary   // "Missing required argument"
+///
+/// Invalid input does not throw. All problems are reported together, with Terraform's summaries.
+///
 /// @throws std::bad_alloc
+/// @see https://developer.hashicorp.com/terraform/language/syntax/json
 [[nodiscard]] Loaded load(std::string text, const LoadOptions& options = {});
 
-/// Reads a file as `load` does. One that cannot be read is a diagnostic, too.
+/// Reads a file and loads it as `load` does. An unreadable file produces a diagnostic.
+///
+///     load_file("missing.tf.json").diagnostics()[0].rule   // "unreadable-file"
 [[nodiscard]] Loaded load_file(const std::string& path, LoadOptions options = {});
 
 }  // namespace v1

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+// Verifies that a document survives being written and loaded again.
+
 #include <tfpp/base/output.hpp>
 #include <tfpp/diff.hpp>
 #include <tfpp/load.hpp>
@@ -12,29 +14,29 @@
 namespace tfpp {
 inline namespace v1 {
 
-/// Whether a document, written and loaded again, is still the same.
+/// The result of `verify`.
 class Verification {
  public:
   Verification(Diagnostics diagnostics, Difference differences)
       : diagnostics_(std::move(diagnostics)), differences_(std::move(differences)) {}
 
-  /// Whether the text is read without errors, as what was written.
+  /// Returns true if the text loaded without errors and equals the original document.
   [[nodiscard]] explicit operator bool() const noexcept {
     return !diagnostics_.has_errors() && differences_.empty();
   }
-  /// What is wrong with the text.
+  /// Returns the problems found while loading the text.
   [[nodiscard]] const Diagnostics& diagnostics() const& noexcept { return diagnostics_; }
   [[nodiscard]] Diagnostics diagnostics() && noexcept { return std::move(diagnostics_); }
-  /// What is read otherwise than it was written.
+  /// Returns the differences between the original document and the loaded one.
   [[nodiscard]] const Difference& differences() const& noexcept { return differences_; }
   [[nodiscard]] Difference differences() && noexcept { return std::move(differences_); }
 
-  /// Both for people; empty if nothing is wrong.
+  /// Returns a readable report of both, or an empty string if there is nothing to report.
   [[nodiscard]] std::string text() const {
     return diagnostics_.text() + (differences_.empty() ? std::string() : differences_.text());
   }
 
-  /// Its text, or `nothing was lost or changed`.
+  /// Prints `text()`, or `nothing was lost or changed`.
   template <detail::TextStream Stream>
   friend Stream& operator<<(Stream& stream, const Verification& verification) {
     const std::string text = verification.text();
@@ -46,13 +48,14 @@ class Verification {
   Difference differences_;
 };
 
-/// Writes the document, loads the text as the same kind of file, and compares what came of it with
-/// the document: proof that nothing was lost or changed on the way, and that the text keeps to
-/// Terraform's syntax and structure.
+/// Writes the document, loads the text again, and compares the result with the original. Success
+/// shows that nothing was lost or changed, and that the text follows Terraform's syntax and block
+/// structure. Takes linear time.
 ///
 ///     if (const Verification verified = verify(doc); !verified) std::cerr << verified.text();
 ///
-/// Linear. @throws Error for what `to_json` refuses.
+/// @throws Error if `to_json` rejects the document. Missing required items are diagnostics instead.
+/// @see https://developer.hashicorp.com/terraform/language/syntax/json
 [[nodiscard]] Verification verify(const Document& document, const WriteOptions& options = {});
 
 }  // namespace v1

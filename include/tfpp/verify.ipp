@@ -14,7 +14,7 @@ TFPP_INLINE Verification verify(const Document& document, const WriteOptions& op
   LoadOptions load_options;
   load_options.kind = document.kind();
   load_options.target = options.target;
-  // What is missing is reported with all that loading reports.
+  // Let the loader report missing items instead of having the writer throw.
   WriteOptions write_options = options;
   write_options.override_file = true;
   Loaded loaded = load(to_json(document, write_options), load_options);

@@ -17,7 +17,7 @@
 namespace detail_json_scanner_tests {
 
 using namespace std::string_view_literals;
-using tfpp::detail::JsonProblem;
+using tfpp::detail::JsonFinding;
 using tfpp::detail::JsonScan;
 using tfpp::detail::JsonToken;
 using tfpp::detail::JsonTokenType;
@@ -38,7 +38,7 @@ std::string tokens(std::string_view text) {
 /// `3-4 Missing value; ...`: bytes and summaries.
 std::string problems(std::string_view text) {
   std::string out;
-  for (const JsonProblem& problem : scan_json(text).problems) {
+  for (const JsonFinding& problem : scan_json(text).problems) {
     if (!out.empty()) out += "; ";
     out +=
         std::to_string(problem.begin) + '-' + std::to_string(problem.end) + ' ' + problem.summary;
@@ -182,7 +182,7 @@ BOOST_AUTO_TEST_CASE(large_texts) {
   const std::string closing(20'000, ']');
   BOOST_TEST(scan_json(opening + closing).tokens.size() == 40'000U);
   BOOST_TEST(scan_json(opening + closing).problems.empty());
-  BOOST_TEST(scan_json(opening).problems.size() == tfpp::detail::most_json_problems);
+  BOOST_TEST(scan_json(opening).problems.size() == tfpp::detail::max_json_problems);
 
   const std::string_view too_long(string.data(), std::size_t{1} << 32U);
   BOOST_TEST(problems(too_long) == "0-0 Text too long");
@@ -278,7 +278,7 @@ BOOST_AUTO_TEST_CASE(any_bytes_do_no_harm, *tfpp_test::random_test()) {
     const JsonScan scan = scan_json(text);
     for (const JsonToken& token : scan.tokens)
       BOOST_TEST((token.begin < token.end && token.end <= text.size()));
-    for (const JsonProblem& problem : scan.problems)
+    for (const JsonFinding& problem : scan.problems)
       BOOST_TEST((problem.begin <= problem.end && problem.end <= text.size() &&
                   problem.cause <= text.size()));
   }

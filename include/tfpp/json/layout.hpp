@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/json/repair.hpp>
 #include <tfpp/json/scanner.hpp>
-#include <tfpp/text/code_point.hpp>
+#include <tfpp/json/string.hpp>
 
 #include <cstddef>
 #include <cstdint>
@@ -12,54 +11,18 @@
 #include <utility>
 #include <vector>
 
-/// Where the values of a JSON text stand in it.
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// What a string of JSON means, to Terraform. `spelled` has its quotes, and is well-formed. Linear.
-inline std::string canonical_string(std::string_view spelled) {
-  const std::string mended = repair_json_text(spelled);
-  std::string out;
-  const auto unit_at = [&](std::size_t at) {
-    std::uint32_t unit = 0;
-    for (const char c : std::string_view(mended).substr(at, 4)) {
-      const auto digit = static_cast<std::uint32_t>(c <= '9' ? c - '0' : (c | 0x20) - 'a' + 10);
-      unit = unit << 4U | digit;
-    }
-    return unit;
-  };
-  for (std::size_t at = 1; at + 1 < mended.size(); ++at) {
-    if (mended[at] != '\\') {
-      out += mended[at];
-      continue;
-    }
-    const char escape = mended[++at];
-    if (escape != 'u') {
-      constexpr std::string_view letters = "bfnrt";
-      const std::size_t control = letters.find(escape);
-      out += control == std::string_view::npos ? escape : "\b\f\n\r\t"[control];
-      continue;
-    }
-    std::uint32_t point = unit_at(at + 1);
-    at += 4;
-    if (point >= 0xD800 && point < 0xDC00) {
-      point = 0x10000 + ((point - 0xD800) << 10U) + (unit_at(at + 3) - 0xDC00);
-      at += 6;
-    }
-    text::encode_utf8(point, [&](char c) { out += c; });
-  }
-  return out;
-}
-
-/// The values of a JSON text as a tree of places. What stands between them is the text's own.
+/// The values of a JSON text as a tree of byte ranges. The text must outlive the layout.
 class JsonLayout {
  public:
-  /// A value. They are numbered as they come in the text; the outermost is 0.
+  /// Identifies a value. Values are numbered in source order, so the root is 0.
   using Id = std::uint32_t;
   static constexpr Id none = UINT32_MAX;
 
-  /// @param text JSON, whose tokens these are. Linear.
+  /// Builds the tree from the tokens of `text`, in linear time.
   JsonLayout(std::string_view text, std::vector<JsonToken> tokens)
       : text_(text), tokens_(std::move(tokens)) {
     lines_.push_back(0);
@@ -84,7 +47,7 @@ class JsonLayout {
   }
 
   [[nodiscard]] std::string_view text() const noexcept { return text_; }
-  /// How many values there are.
+  /// Returns the number of values.
   [[nodiscard]] Id size() const noexcept { return static_cast<Id>(nodes_.size()); }
 
   [[nodiscard]] Id parent(Id id) const noexcept { return nodes_[id].parent; }
@@ -101,23 +64,23 @@ class JsonLayout {
   }
   [[nodiscard]] bool is_container(Id id) const noexcept { return is_object(id) || is_array(id); }
   [[nodiscard]] bool is_null(Id id) const noexcept { return text_[begin(id)] == 'n'; }
-  /// Whether the value has a name.
+  /// Returns whether the value is a member of an object.
   [[nodiscard]] bool is_member(Id id) const noexcept { return is_object(nodes_[id].parent); }
 
   [[nodiscard]] std::size_t begin(Id id) const noexcept { return tokens_[nodes_[id].token].begin; }
   [[nodiscard]] std::size_t end(Id id) const noexcept { return tokens_[nodes_[id].last].end; }
-  /// Where the value begins, or its name if it has one.
+  /// Returns the offset of the value's name if it is a member, and of the value otherwise.
   [[nodiscard]] std::size_t item_begin(Id id) const noexcept {
     return tokens_[nodes_[id].token - (is_member(id) ? 1U : 0U)].begin;
   }
-  /// Inside of the brackets.
+  /// These two return the range between the brackets.
   [[nodiscard]] std::size_t inner_begin(Id id) const noexcept { return begin(id) + 1; }
   [[nodiscard]] std::size_t inner_end(Id id) const noexcept { return end(id) - 1; }
 
   [[nodiscard]] const JsonToken& name(Id id) const noexcept {
     return tokens_[nodes_[id].token - 1];
   }
-  /// Whether a member has a name that means this.
+  /// Returns whether the member's decoded name is `wanted`.
   [[nodiscard]] bool is_named(Id id, std::string_view wanted) const {
     const JsonToken& token = name(id);
     const std::string_view spelled = slice(token.begin, token.end);
@@ -125,12 +88,12 @@ class JsonLayout {
     if (inner == wanted) return inner.find('\\') == std::string_view::npos;
     for (const char c : inner) {
       if (c == '\\' || static_cast<unsigned char>(c) >= 0x80)
-        return canonical_string(spelled) == wanted;
+        return decode_json_string(spelled) == wanted;
     }
     return false;
   }
 
-  /// The value that begins with a token, or `none`.
+  /// Returns the value that starts with `token`, or `none`.
   [[nodiscard]] Id at_token(std::uint32_t token) const noexcept {
     Id from = 0;
     Id to = size();
@@ -148,20 +111,20 @@ class JsonLayout {
   [[nodiscard]] std::string_view slice(std::size_t begin, std::size_t end) const noexcept {
     return text_.substr(begin, end - begin);
   }
-  /// Whether a line ends between two places.
+  /// Returns whether the range contains a line break.
   [[nodiscard]] bool is_broken(std::size_t begin, std::size_t end) const noexcept {
     return slice(begin, end).find('\n') != std::string_view::npos;
   }
-  /// Whether a value stands on more than one line.
+  /// Returns whether the value spans several lines.
   [[nodiscard]] bool is_tall(Id id) const noexcept { return is_broken(begin(id), end(id)); }
-  /// The white space with which the line of a place begins.
+  /// Returns the leading whitespace of the line that contains the offset `at`.
   [[nodiscard]] std::string_view indentation(std::size_t at) const noexcept {
     const std::size_t begin = lines_[line_of(at)];
     std::size_t end = begin;
     while (end < at && (text_[end] == ' ' || text_[end] == '\t')) ++end;
     return slice(begin, end);
   }
-  /// What ends the lines.
+  /// Returns the line ending that the text uses, judging by its first line.
   [[nodiscard]] std::string_view line_end() const noexcept {
     const bool has_return = lines_.size() > 1 && lines_[1] > 1 && text_[lines_[1] - 2] == '\r';
     return has_return ? "\r\n" : "\n";
@@ -169,7 +132,7 @@ class JsonLayout {
 
  private:
   struct Node {
-    /// The first token and the last.
+    /// The value's first and last tokens.
     std::uint32_t token = 0;
     std::uint32_t last = 0;
     Id parent = none;
@@ -182,7 +145,7 @@ class JsonLayout {
 
   [[nodiscard]] JsonTokenType type(Id id) const noexcept { return tokens_[nodes_[id].token].type; }
 
-  /// Returns what is open behind the token.
+  /// Adds the value that starts at `token`, and returns the innermost open container.
   Id add(std::uint32_t token, Id parent) {
     const Id id = size();
     Node node;
@@ -220,7 +183,7 @@ class JsonLayout {
   std::string_view text_;
   std::vector<JsonToken> tokens_;
   std::vector<Node> nodes_{};
-  /// Where each line begins.
+  /// The offset of each line.
   std::vector<std::size_t> lines_{};
 };
 

@@ -11,9 +11,9 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Walks over JSON as Terraform's scanner does, which counts columns on the way: a grapheme cluster
-/// is one, a tab two, a carriage return none. Inside a string it looks for quotes, backslashes and
-/// control characters only at the start of a cluster.
+/// Steps through JSON and counts columns like Terraform's scanner: one for a grapheme cluster, two
+/// for a tab, zero for a carriage return. Inside a string, quotes, backslashes and control
+/// characters are recognized only at the start of a cluster.
 class JsonStepper {
  public:
   struct Step {
@@ -23,13 +23,13 @@ class JsonStepper {
 
   [[nodiscard]] constexpr bool in_string() const noexcept { return in_string_; }
 
-  /// The step from `at`, which must be below `text.size()`. A line break is a step of no column.
+  /// Returns the step that starts at `at`, which must be less than `text.size()`.
   constexpr Step next(std::string_view text, std::size_t at) noexcept {
     const char c = text[at];
     const bool escaped = escaped_;
     escaped_ = false;
     if (static_cast<unsigned char>(c) < 0x20) {
-      // No string goes on behind a control character.
+      // A control character always ends a string.
       in_string_ = false;
       return {1, c == '\t' ? 2U : c == '\n' || c == '\r' ? 0U : 1U};
     }
@@ -41,7 +41,7 @@ class JsonStepper {
       escaped_ = in_string_ && !escaped;
       return {1, 1};
     }
-    // Outside of strings Terraform gives up at the first letter beyond ASCII.
+    // Outside strings, Terraform stops at the first non-ASCII character.
     if (!in_string_ && static_cast<unsigned char>(c) < 0x80) return {1, 1};
     return {text::cluster_size(text, at), 1};
   }
@@ -66,22 +66,22 @@ enum class LexemeType : std::uint8_t {
   end
 };
 
-/// A word of the text. Strings, numbers and keywords may be malformed.
+/// A token before validation: strings, numbers and keywords may be malformed.
 struct Lexeme {
   LexemeType type = LexemeType::end;
   std::size_t begin = 0;
   std::size_t end = 0;
 };
 
-/// Cuts text into the words that Terraform sees. A byte that starts none is `invalid`, and the text
-/// ends for Terraform behind it.
+/// Splits text into the lexemes that Terraform sees. A byte that cannot start a lexeme is
+/// `invalid`, and ends the input.
 class JsonLexer {
  public:
   explicit JsonLexer(std::string_view text) noexcept : text_(text) { advance(); }
 
   [[nodiscard]] const Lexeme& peek() const noexcept { return lexeme_; }
 
-  /// The next word; the last, of type `end`, again and again.
+  /// Consumes the next lexeme. Keeps returning `end` once the input is exhausted.
   Lexeme read() noexcept {
     const Lexeme lexeme = lexeme_;
     if (lexeme.type != LexemeType::end) advance();
@@ -104,19 +104,19 @@ class JsonLexer {
     using enum LexemeType;
     switch (text_[at_]) {
       case '{':
-        return take_sign(brace_open);
+        return take_byte(brace_open);
       case '}':
-        return take_sign(brace_close);
+        return take_byte(brace_close);
       case '[':
-        return take_sign(bracket_open);
+        return take_byte(bracket_open);
       case ']':
-        return take_sign(bracket_close);
+        return take_byte(bracket_close);
       case ',':
-        return take_sign(comma);
+        return take_byte(comma);
       case ':':
-        return take_sign(colon);
+        return take_byte(colon);
       case '=':
-        return take_sign(equals);
+        return take_byte(equals);
       case '"':
         take_string();
         return string;
@@ -131,10 +131,10 @@ class JsonLexer {
       while (at_ < text_.size() && (is_letter(text_[at_]) || text_[at_] == '_')) ++at_;
       return keyword;
     }
-    return take_sign(invalid);
+    return take_byte(invalid);
   }
 
-  LexemeType take_sign(LexemeType type) noexcept {
+  LexemeType take_byte(LexemeType type) noexcept {
     ++at_;
     return type;
   }
@@ -148,7 +148,7 @@ class JsonLexer {
   }
 
   static bool is_space(char c) noexcept { return c == ' ' || c == '\t' || c == '\n' || c == '\r'; }
-  /// Of a number, malformed ones included; `e` starts none.
+  /// Returns whether `c` can start a number, even a malformed one.
   static bool is_digit(char c) noexcept {
     return (c >= '0' && c <= '9') || c == '-' || c == '+' || c == '.';
   }

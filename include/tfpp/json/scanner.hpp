@@ -1,10 +1,22 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+// The json layer reads JSON the way Terraform does, with exact positions.
+//
+// In: any bytes. Out: the byte range of each token, or the syntax errors that Terraform would
+// report, with the same summaries, positions and order.
+//
+// The layer knows nothing about blocks or documents. It is also not the fast path: the loader uses
+// Boost.JSON's parser, and scans a text here only when it needs positions.
+//
+// Follows https://github.com/hashicorp/hcl/blob/main/json/parser.go
+
+#include <tfpp/diagnostic/finding.hpp>
 #include <tfpp/error.hpp>
-#include <tfpp/json/fault_messages.hpp>
 #include <tfpp/json/lexer.hpp>
-#include <tfpp/json/spelling.hpp>
+#include <tfpp/json/messages.hpp>
+#include <tfpp/json/number.hpp>
+#include <tfpp/json/string.hpp>
 
 #include <cstddef>
 #include <cstdint>
@@ -30,7 +42,7 @@ enum class JsonTokenType : std::uint8_t {
   keyword
 };
 
-/// Where a token stands: bytes of the text, quotes included.
+/// A token and its byte range, including any quotes.
 struct JsonToken {
   JsonTokenType type = JsonTokenType::keyword;
   std::uint32_t begin = 0;
@@ -39,31 +51,27 @@ struct JsonToken {
   friend bool operator==(const JsonToken&, const JsonToken&) = default;
 };
 
-/// Something that Terraform does not take for JSON.
-struct JsonProblem {
-  /// Where Terraform points at; `begin` and `end` may be the end of the text.
+/// A JSON syntax error, located by byte offsets.
+struct JsonFinding : Finding {
+  /// The range that Terraform points at. It may be empty at the end of the text.
   std::size_t begin = 0;
   std::size_t end = 0;
-  /// Where the mistake is. Terraform may point at a place behind it, where it goes on reading.
+  /// The offset of the mistake itself. Terraform sometimes points later, to where it recovers.
   std::size_t cause = 0;
-  /// Terraform's own.
-  std::string summary{};
-  /// What is wrong, and what to do about it.
-  std::string detail{};
 };
 
 struct JsonScan {
-  /// In the order of the events of `boost::json::basic_parser`; up to the first problem.
+  /// The tokens before the first error, one per event of `boost::json::basic_parser`.
   std::vector<JsonToken> tokens{};
-  /// In the order in which Terraform finds them.
-  std::vector<JsonProblem> problems{};
+  /// The errors, in the order in which Terraform finds them.
+  std::vector<JsonFinding> problems{};
 };
 
-/// Nobody reads more problems than this; Terraform names one for each bracket that is not closed.
-inline constexpr std::size_t most_json_problems = 1000;
+/// Limits the errors per text. Terraform reports one for every unclosed bracket.
+inline constexpr std::size_t max_json_problems = 1000;
 
-/// Reads JSON as Terraform does, and goes on behind mistakes where Terraform goes on, so that the
-/// problems are the same. It never recurses.
+/// Parses JSON without recursion. Recovers from errors exactly as Terraform does, so that both
+/// report the same follow-up errors.
 class JsonScanner {
  public:
   explicit JsonScanner(std::string_view text) : text_(text), lexer_(text) {}
@@ -72,21 +80,21 @@ class JsonScanner {
     begin_value(false);
     while (!open_.empty()) {
       if (const std::optional<Value> value = std::exchange(value_, std::nullopt)) {
-        go_on_behind(*value);
+        continue_after(*value);
       } else {
         begin_item();
       }
     }
     if (scan_.problems.empty() && lexer_.peek().type != LexemeType::end) {
-      report(lexer_.peek(), "Extraneous data after value",
-             joined({"A file holds one value, which ends before this: ",
-                     remedy_for_extra(lexer_.peek())}));
+      report(
+          lexer_.peek(), "Extraneous data after value",
+          joined({"A file must contain a single JSON value. ", remedy_for_extra(lexer_.peek())}));
     }
     if (value_->type != ValueType::container) {
       report(value_->place, "Root value must be object",
              scan_.problems.empty()
-                 ? "A file holds an object, {...}, or an array of objects."
-                 : "Since the outermost value is malformed, Terraform sees no object here.");
+                 ? "A file must contain an object, {...}, or an array of objects."
+                 : "The outermost value is malformed, so Terraform does not see an object here.");
     }
     return std::move(scan_);
   }
@@ -94,7 +102,7 @@ class JsonScanner {
  private:
   enum class ValueType : std::uint8_t { container, string, scalar, invalid };
 
-  /// What was read, and the word that Terraform points at when it may not stand there.
+  /// A parsed value, and the lexeme that Terraform points at if the value is misplaced.
   struct Value {
     ValueType type = ValueType::invalid;
     Lexeme place{};
@@ -109,16 +117,18 @@ class JsonScanner {
 
   void report(std::size_t begin, std::size_t end, std::size_t cause, std::string_view summary,
               std::string detail) {
-    if (scan_.problems.size() == most_json_problems) return;
+    if (scan_.problems.size() == max_json_problems) return;
     const std::size_t size = text_.size();
-    scan_.problems.push_back({begin < size ? begin : size, end < size ? end : size, cause,
-                              std::string(summary), std::move(detail)});
+    scan_.problems.push_back({{rules::json_syntax, summary, std::move(detail)},
+                              begin < size ? begin : size,
+                              end < size ? end : size,
+                              cause});
   }
   void report(const Lexeme& place, std::string_view summary, std::string detail) {
     report(place.begin, place.end, place.begin, summary, std::move(detail));
   }
-  /// Terraform points at where it goes on.
-  void report_behind(const Lexeme& cause, std::string_view summary, std::string detail) {
+  /// Reports an error at the lexeme where parsing resumes, as Terraform does.
+  void report_after(const Lexeme& cause, std::string_view summary, std::string detail) {
     const Lexeme& next = lexer_.peek();
     report(next.begin, next.end, cause.begin, summary, std::move(detail));
   }
@@ -135,7 +145,7 @@ class JsonScanner {
 
   // ---- values
 
-  /// Reads a value to its end, or opens an object or array. Words that start no value stay unread.
+  /// Reads a scalar, or opens an object or array. Does not consume any other lexeme.
   void begin_value(bool is_name) {
     const Lexeme lexeme = lexer_.peek();
     switch (lexeme.type) {
@@ -151,16 +161,16 @@ class JsonScanner {
         return read_keyword(lexer_.read(), is_name);
       case LexemeType::brace_close:
         report(lexeme, "Missing JSON value",
-               "A value is due before this brace: write one, or null, or remove the property.");
+               "Expected a value before this brace. Add a value or remove the property.");
         break;
       case LexemeType::bracket_close:
         report(lexeme, "Missing array element value",
-               "A value is due before this bracket, which closes nothing.");
+               "Expected a value, but found a closing bracket with no array to close.");
         break;
       case LexemeType::end:
         report(lexeme, "Missing value",
-               text_.empty() ? "The text is empty: the least that a file holds is {}."
-                             : "The text ends where a value is due: is it complete?");
+               text_.empty() ? "The file is empty; it must contain at least {}."
+                             : "Expected a value, but the text ends here. Is it truncated?");
         break;
       default:
         report(lexeme, "Invalid start of value", remedy_for_start(text_, lexeme, is_name));
@@ -176,25 +186,25 @@ class JsonScanner {
   }
 
   void read_string(const Lexeme& lexeme, bool is_name) {
-    const StringSpelling spelling = spelling_of_string(word(lexeme));
-    if (spelling.fault == StringFault::none) {
+    const StringSpelling spelling = check_json_string(word(lexeme));
+    if (spelling.error == StringError::none) {
       add_token(is_name ? JsonTokenType::name : JsonTokenType::string, lexeme.begin,
                 lexeme.begin + spelling.at);
       value_ = Value{ValueType::string, lexeme};
       return;
     }
-    // Terraform points behind the byte that is wrong.
+    // Terraform points just after the offending byte.
     const std::size_t cause = lexeme.begin + spelling.at;
-    const std::size_t begin = spelling.fault == StringFault::unclosed ? cause : cause + 1;
+    const std::size_t begin = spelling.error == StringError::unclosed ? cause : cause + 1;
     report(begin, begin + 1, cause, "Invalid JSON string",
            remedy_for_string(word(lexeme), spelling));
     value_ = Value{ValueType::invalid, lexeme};
   }
 
   void read_number(const Lexeme& lexeme, bool is_name) {
-    const NumberFault fault = spelling_of_number(word(lexeme));
-    if (fault != NumberFault::none) {
-      report(lexeme, "Invalid JSON number", remedy_for_number(word(lexeme), fault));
+    const NumberError error = check_json_number(word(lexeme));
+    if (error != NumberError::none) {
+      report(lexeme, "Invalid JSON number", remedy_for_number(word(lexeme), error));
       value_ = Value{ValueType::invalid, lexeme};
       return;
     }
@@ -212,7 +222,7 @@ class JsonScanner {
   }
 
   void read_scalar(JsonTokenType type, const Lexeme& lexeme, bool is_name) {
-    // A name that is none becomes a problem at once.
+    // A scalar used as a property name is about to be reported.
     if (!is_name) add_token(type, lexeme.begin, lexeme.end);
     value_ = Value{ValueType::scalar, lexeme};
   }
@@ -242,28 +252,28 @@ class JsonScanner {
     open_.pop_back();
   }
 
-  /// Terraform drops the object or array, and goes on behind it as behind any value.
+  /// Abandons the open object or array and treats it as one invalid value, as Terraform does.
   void give_up() {
     value_ = Value{ValueType::invalid, opening_bracket()};
     open_.pop_back();
   }
 
-  void go_on_behind(const Value& value) {
+  void continue_after(const Value& value) {
     Open& top = open_.back();
-    if (!top.is_object) return go_on_in_array();
+    if (!top.is_object) return continue_in_array();
     if (top.has_name) {
       top.has_name = false;
-      return go_on_in_object();
+      return continue_in_object();
     }
     if (value.type != ValueType::string) {
       report(value.place, "Invalid object property name",
-             "The name of a property is a string in double quotes.");
+             "A property name must be a string in double quotes.");
       return give_up();
     }
-    go_on_behind_name();
+    continue_after_name();
   }
 
-  void go_on_behind_name() {
+  void continue_after_name() {
     const Lexeme colon = lexer_.read();
     if (colon.type == LexemeType::colon) {
       open_.back().has_name = true;
@@ -271,27 +281,24 @@ class JsonScanner {
     }
     skip_to_end(colon, LexemeType::brace_open, LexemeType::brace_close);
     if (colon.type == LexemeType::brace_close || colon.type == LexemeType::comma) {
-      report(
-          colon, "Missing object value",
-          "A colon and a value are due behind the name of a property. A list of values stands in "
-          "brackets, [...].");
+      report(colon, "Missing object value",
+             "Expected a colon and a value after the property name. For a list of values, use "
+             "brackets, [...].");
     } else if (colon.type == LexemeType::equals) {
       report(colon, "Missing property value colon",
-             "JSON puts a colon between name and value, not an equals sign.");
+             "JSON separates a name from its value with a colon, not an equals sign.");
     } else {
       const std::string stray =
           colon.type == LexemeType::invalid ? remedy_for_stray(text_, colon.begin) : std::string();
       report(colon, "Missing property value colon",
-             !stray.empty()
-                 ? stray
-                 : joined({"A colon is due between the name of a property and its value, "
-                           "but here is ",
-                           describe(text_, colon), "."}));
+             !stray.empty() ? stray
+                            : joined({"Expected a colon after the property name, but found ",
+                                      describe(text_, colon), "."}));
     }
     give_up();
   }
 
-  void go_on_in_object() {
+  void continue_in_object() {
     const Lexeme next = lexer_.peek();
     switch (next.type) {
       case LexemeType::brace_close:
@@ -300,26 +307,24 @@ class JsonScanner {
         lexer_.read();
         if (lexer_.peek().type != LexemeType::brace_close) return begin_item();
         report(next, "Trailing comma in object",
-               "JSON has no comma behind the last property: remove it.");
+               "JSON does not allow a comma after the last property; remove it.");
         break;
       case LexemeType::end:
-        report(opening_bracket(), "Unclosed object",
-               "The text ends before a brace closes this object.");
+        report(opening_bracket(), "Unclosed object", "This object has no closing brace.");
         break;
       case LexemeType::bracket_close:
         lexer_.read();
-        report_behind(next, "Mismatched braces",
-                      "An object is closed with a brace, }, but a bracket, ], was found.");
+        report_after(next, "Mismatched braces", "Expected } to close the object, but found ].");
         break;
       default:
         skip_to_end(lexer_.read(), LexemeType::brace_open, LexemeType::brace_close);
-        report_behind(next, "Missing attribute seperator comma",
-                      remedy_for_missing_comma(text_, next, "properties", "brace"));
+        report_after(next, "Missing attribute seperator comma",
+                     remedy_for_missing_comma(text_, next, "properties", "}"));
     }
     give_up();
   }
 
-  void go_on_in_array() {
+  void continue_in_array() {
     const Lexeme next = lexer_.peek();
     const auto skip = [&] {
       skip_to_end(lexer_.read(), LexemeType::bracket_open, LexemeType::bracket_close);
@@ -331,33 +336,30 @@ class JsonScanner {
         lexer_.read();
         if (lexer_.peek().type != LexemeType::bracket_close) return begin_item();
         report(next, "Trailing comma in array",
-               "JSON has no comma behind the last value: remove it.");
+               "JSON does not allow a comma after the last value; remove it.");
         break;
       case LexemeType::end:
-        report(opening_bracket(), "Unclosed object",
-               "The text ends before a bracket closes this array.");
+        report(opening_bracket(), "Unclosed object", "This array has no closing bracket.");
         break;
       case LexemeType::colon:
         skip();
-        report_behind(next, "Invalid array value",
-                      "The values of an array have no names: names and colons belong in an object, "
-                      "{...}.");
+        report_after(next, "Invalid array value",
+                     "Array elements cannot have names. For named values, use an object, {...}.");
         break;
       case LexemeType::brace_close:
         skip();
-        report_behind(next, "Mismatched brackets",
-                      "An array is closed with a bracket, ], but a brace, }, was found.");
+        report_after(next, "Mismatched brackets", "Expected ] to close the array, but found }.");
         break;
       default:
         skip();
-        report_behind(next, "Missing attribute seperator comma",
-                      remedy_for_missing_comma(text_, next, "values", "bracket"));
+        report_after(next, "Missing attribute seperator comma",
+                     remedy_for_missing_comma(text_, next, "values", "]"));
     }
     give_up();
   }
 
-  /// Reads up to what seems to be the end of the object or array: the bracket that closes it or,
-  /// where `lexeme` opens another, the one that closes that.
+  /// Skips to the likely end of the open object or array. Like Terraform, stops early at the end
+  /// of a nested container of the same kind.
   void skip_to_end(Lexeme lexeme, LexemeType opening, LexemeType closing) {
     for (std::size_t depth = 1; lexeme.type != LexemeType::end; lexeme = lexer_.read()) {
       if (lexeme.type == opening) ++depth;
@@ -369,7 +371,7 @@ class JsonScanner {
     if (found.type == LexemeType::invalid) {
       if (std::string stray = remedy_for_stray(text_, found.begin); !stray.empty()) return stray;
     }
-    return "remove it, or put several objects into an array, [...].";
+    return "Remove the extra data, or put several objects into an array, [...].";
   }
 
   std::string_view text_;
@@ -380,11 +382,12 @@ class JsonScanner {
   std::optional<Value> value_{};
 };
 
-/// Where every token of a text stands, or what is wrong with the text.
-/// Linear in its size; text that is wrong in any way does no harm.
+/// Returns the tokens and syntax errors of `text`, which may contain any bytes. Linear.
 inline JsonScan scan_json(std::string_view text) {
   if (text.size() > std::numeric_limits<std::uint32_t>::max()) {
-    return {{}, {{0, 0, 0, "Text too long", "A file of 4 GiB and more cannot be read: split it."}}};
+    const Finding too_long(rules::json_syntax, "Text too long",
+                           "Files of 4 GiB or more are not supported; split the file.");
+    return {.problems = {JsonFinding{too_long}}};
   }
   return JsonScanner(text).scan();
 }

@@ -14,10 +14,11 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Gives the events of Boost.JSON's parser to a loader: strings and numbers in one piece.
+/// Forwards the events of Boost.JSON's parser to a loader, joining strings and numbers that arrive
+/// in several parts.
 class JsonHandler {
  public:
-  // What Boost.JSON asks for.
+  // Limits that Boost.JSON requires of a handler.
   static constexpr std::size_t max_object_size = static_cast<std::size_t>(-1);
   static constexpr std::size_t max_array_size = static_cast<std::size_t>(-1);
   static constexpr std::size_t max_key_size = UINT32_MAX;
@@ -94,7 +95,7 @@ class JsonHandler {
     parts_.append(part.data(), part.size());
     return true;
   }
-  /// The text of `size` bytes that ends with `last`.
+  /// Returns the complete string of `size` bytes whose final part is `last`.
   [[gnu::always_inline]] std::string_view whole(string_view last, std::size_t size) {
     if (last.size() == size) [[likely]]
       return view(last);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/diagnostic/finding.hpp>
 #include <tfpp/error.hpp>
 #include <tfpp/grammar.hpp>
 #include <tfpp/model/block_node.hpp>
@@ -10,12 +11,12 @@
 #include <string>
 #include <string_view>
 
-/// Terraform's summaries of faults that depend on the block in which they are.
+/// Terraform's summaries for the rules whose summary depends on the block.
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// A fault of a label.
+/// The summary for an invalid label.
 struct LabelSummary {
   const grammar::BlockType* row;
   std::size_t label;
@@ -39,70 +40,88 @@ inline constexpr LabelSummary label_summaries[] = {
 
 inline std::string_view label_summary(const grammar::BlockType& row, std::size_t label) noexcept {
   if (row.labels[label].kind == grammar::NameKind::provider_local_name)
-    return "Invalid provider local name";
+    return rules::invalid_provider_local_name.summary;
   for (const LabelSummary& entry : label_summaries) {
     if (entry.row == &row && entry.label == label) return entry.summary;
   }
   return "Invalid name";
 }
 
-/// Whether Terraform reserves the name for a block. Such a block is a fault only if there is one:
-/// null and an empty list are no blocks.
-inline bool is_reserved_block(const grammar::BlockType& row, std::string_view name) {
-  const bool is_block = name == "locals" || name == "lifecycle" || name == "provider" ||
-                        name == "postcondition" || name == "required_providers";
-  return is_block && grammar::is_reserved(row, name);
+/// Returns the summary for an invalid argument name in `locals` or `required_providers`.
+inline std::string_view argument_name_summary(grammar::NameKind kind) noexcept {
+  if (kind == grammar::NameKind::identifier) return "Invalid local value name";
+  return rules::invalid_provider_local_name.summary;
 }
 
-/// A name that stands in no row of its place.
+/// Returns the summary for a `word` that is not one of the argument's keywords.
+inline std::string keyword_summary(const grammar::BlockType& row, const grammar::Argument& argument,
+                                   std::string_view word) {
+  const bool is_word = text::is_identifier(word);
+  if (argument.name == grammar::language_block.name)
+    return is_word ? "Unsupported language edition" : "Invalid language edition";
+  if (&row == &grammar::action_trigger_block && argument.reading == grammar::Reading::keyword_list)
+    return joined({"Invalid \"event\" value ", is_word ? word : ""});
+  return joined({"Invalid \"", argument.name, "\" keyword"});
+}
+
+/// Returns whether `row` reserves the name for a block rather than for an argument.
+inline bool is_reserved_block(const grammar::BlockType& row, std::string_view name) {
+  for (const grammar::BlockType* block :
+       {&grammar::locals_block, &grammar::resource_lifecycle_block, &grammar::provider_block,
+        &grammar::postcondition_block, &grammar::required_providers_block}) {
+    if (block->name == name) return grammar::is_reserved(row, name);
+  }
+  return false;
+}
+
+/// Returns the summary for a property that `row` does not allow.
 inline std::string unknown_property_summary(const grammar::BlockType& row, std::string_view name) {
   using grammar::is_reserved;
   constexpr std::string_view usual = "Extraneous JSON object property";
-  if (!is_reserved(row, name) || name == "_") return std::string(usual);
-  if (&row == &grammar::module_file && name == "required_providers")
-    return "Invalid required_providers block";
+  if (!is_reserved(row, name) || name == grammar::argument_escape_block.name)
+    return std::string(usual);
+  if (&row == &grammar::module_file) return "Invalid required_providers block";
   if (&row == &grammar::data_lifecycle_block) return "Invalid data resource lifecycle argument";
   if (&row == &grammar::ephemeral_lifecycle_block)
     return "Invalid ephemeral resource lifecycle argument";
-  if (&row == &grammar::scoped_data_block && name != "locals")
-    return name == "lifecycle" ? "Invalid lifecycle block"
-                               : joined({"Invalid \"", name, "\" attribute"});
-  if (&row == &grammar::output_block && name == "postcondition")
-    return "Postconditions are not allowed";
+  if (&row == &grammar::scoped_data_block && name != grammar::locals_block.name)
+    return name == grammar::data_lifecycle_block.name
+               ? "Invalid lifecycle block"
+               : joined({"Invalid \"", name, "\" attribute"});
+  if (&row == &grammar::output_block) return "Postconditions are not allowed";
   return joined(
       {is_reserved_block(row, name) ? "Reserved block type name in " : "Reserved argument name in ",
        row.name, " block"});
 }
 
-/// A label that is refused.
-inline std::string refused_label_summary(const grammar::BlockType& row, std::size_t label,
-                                         std::string_view text) {
+/// Returns the summary for a label that Terraform reserves.
+inline std::string reserved_label_summary(const grammar::BlockType& row, std::size_t label,
+                                          std::string_view text) {
   if (row.name == grammar::provisioner_block.name)
     return joined({"The \"", text, "\" provisioner has been removed"});
   return std::string(label_summary(row, label));
 }
 
-/// A second block where one may stand.
+/// Returns the summary for a second block where only one is allowed.
 inline std::string repeated_block_summary(const grammar::BlockType& parent, std::string_view type) {
-  if (type == "_") return "Duplicate escaping block";
+  if (type == grammar::argument_escape_block.name) return "Duplicate escaping block";
   if (&parent == &grammar::dynamic_block) return "Extraneous dynamic content block";
   if (&parent == &grammar::check_block) return "Multiple data resource blocks";
-  if (type == "backend") return "Duplicate backend configuration";
-  if (type == "cloud") return "Duplicate HCP Terraform configurations";
+  if (type == grammar::backend_block.name) return "Duplicate backend configuration";
+  if (type == grammar::cloud_block.name) return "Duplicate HCP Terraform configurations";
   if (type == grammar::variables_block.name) return "Multiple \"variables\" blocks";
   return joined({"Duplicate ", type, " block"});
 }
 
-/// A block that must stand there and does not.
+/// Returns the summary for a missing required block.
 inline std::string missing_block_summary(const grammar::BlockType& parent, std::string_view type) {
   if (&parent == &grammar::dynamic_block) return "Missing dynamic content block";
   if (&parent == &grammar::check_block) return "Zero assert blocks";
   return joined({"Missing ", type, " block"});
 }
 
-/// Two things that may be declared once; the later by this block.
+/// Returns the summary for a duplicate declaration in the top-level `block`.
 inline std::string collision_summary(const char* block, const Collision& collision) {
-  const std::string_view what = collision.what;
   const grammar::BlockType& row = *read_head(block).row;
   const std::string_view type =
       text_of(type_of_block(collision.is_within_block ? collision.item : block));
@@ -113,23 +132,39 @@ inline std::string collision_summary(const char* block, const Collision& collisi
   if (&row == &grammar::locals_block) return "Duplicate local value definition";
   if (&row == &grammar::provider_block) return "Duplicate provider configuration";
   if (&row == &grammar::mock_provider_block) return "Duplicate provider block";
-  if (what == "required_providers") return "Duplicate required providers configuration";
-  if (what == "backend") return "Duplicate backend configuration";
-  if (what == "cloud") return "Duplicate HCP Terraform configurations";
-  if (what.starts_with("provider_meta")) return "Duplicate provider_meta block";
+  if (&row == &grammar::terraform_block && collision.item != nullptr) {
+    const grammar::BlockType* nested = read_head(collision.item).row;
+    if (nested == &grammar::required_providers_block)
+      return "Duplicate required providers configuration";
+    if (nested == &grammar::backend_block || nested == &grammar::cloud_block ||
+        nested == &grammar::provider_meta_block)
+      return repeated_block_summary(row, nested->name);
+  }
   if (&row == &grammar::run_block) return "Duplicate \"run\" block names";
   const std::string_view label =
       row.labels.empty() ? "" : text_of(after_value(type_of_block(block)));
   if (&row == &grammar::resource_block || &row == &grammar::data_block ||
       &row == &grammar::ephemeral_block || &row == &grammar::check_block)
     return joined({"Duplicate ", type, " \"", label, "\" configuration"});
-  if (&row == &grammar::import_block) {
-    const std::size_t quote = what.find('"');
-    return joined({"Duplicate import configuration for ", what.substr(quote)});
+  if (&row == &grammar::import_block && collision.item != nullptr) {
+    return joined({"Duplicate import configuration for \"",
+                   text_of(value_of_argument(collision.item)), "\""});
   }
   if (&row == &grammar::variables_block || &row == &grammar::test_block)
     return joined({"Multiple \"", type, "\" blocks"});
   return joined({"Duplicate ", type, " block"});
+}
+
+/// Describes a conflict between the top-level `block` and an earlier declaration.
+inline Finding collision_finding(const char* block, const Collision& collision, FileKind kind) {
+  if (!collision.beside.empty()) {
+    return {rules::excluded_block, "Both a backend and cloud configuration are present",
+            joined({collision.what, " cannot be combined with ", collision.beside,
+                    "; a module can have only one of them."})};
+  }
+  return {rules::duplicate_declaration, collision_summary(block, collision),
+          joined({collision.what, " is declared twice; it must be unique in ",
+                  scope_of(collision, kind), "."})};
 }
 
 }  // namespace detail

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/load/frames.hpp>
+#include <tfpp/load/reporter.hpp>
+#include <tfpp/load/state.hpp>
+#include <tfpp/load/string_encoder.hpp>
 #include <tfpp/tape/tape_encoder.hpp>
 
 #include <cstddef>
 #include <cstdint>
-#include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -15,68 +16,32 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Takes the tokens of JSON values, and appends the values to a tape.
-class ValueLoader {
+/// The first level of the loader: appends scalars, lists and objects to the tape.
+class ValueLoader : public LoadState {
  public:
-  /// @param source the text that is loaded
-  ValueLoader(Tape& tape, std::string_view source) : tape_(tape), texts_(tape, source) {}
+  /// @param source The text being loaded.
+  ValueLoader(Document& document, std::string_view source, const LoadContext& context)
+      : LoadState(document, context), strings_(tape(), source), reporter_(*this) {}
 
-  ValueLoader(const ValueLoader&) = delete;
-  ValueLoader& operator=(const ValueLoader&) = delete;
-
-  [[nodiscard]] std::vector<LoadProblem>& problems() noexcept { return problems_; }
-  /// More lists and objects were opened than tfpp supports. No more tokens must come.
+  /// Returns whether a value exceeded the nesting limit. If so, the caller must stop.
   [[nodiscard]] bool is_too_deep() const noexcept { return is_too_deep_; }
-  /// The token that was taken last.
-  [[nodiscard]] TokenIndex token() const noexcept { return token_; }
 
  protected:
-  using Kind = LoadFrame::Kind;
-
-  Tape& tape() noexcept { return tape_; }
-  ReusedStack<LoadFrame>& frames() noexcept { return frames_; }
-  LoadFrame& top() noexcept { return frames_.top(); }
-  LoadedTextEncoder& texts() noexcept { return texts_; }
-  void next_token() noexcept { ++token_; }
-
-  LoadFrame& push(Kind kind) {
-    LoadFrame& frame = frames_.push();
-    frame.kind = kind;
-    frame.token = token_;
-    frame.has_labels = false;
-    return frame;
-  }
-
-  LoadProblem& report(std::string_view rule, std::string summary, std::string detail,
-                      TokenIndex token) {
-    // After the last that is reported, all go to the same place.
-    if (!is_quiet_ && problems_.size() <= max_load_problems) problems_.emplace_back();
-    LoadProblem& problem = is_quiet_ ? unreported_ : problems_.back();
-    problem = LoadProblem{rule, std::move(summary), std::move(detail), token};
-    describe_place(problem);
-    return problem;
-  }
-  /// Whether problems are dropped: Terraform does not read what is inside of an unknown block.
-  [[nodiscard]] bool is_quiet() const noexcept { return is_quiet_; }
-  void set_quiet(bool quiet) noexcept { is_quiet_ = quiet; }
-  /// Fills in the block in which a problem was found.
-  virtual void describe_place(LoadProblem& problem) = 0;
-  virtual ~ValueLoader() = default;
-
-  // Values: of an argument, or within a list or object.
+  StringEncoder& strings() noexcept { return strings_; }
+  LoadReporter& reporter() noexcept { return reporter_; }
 
   [[gnu::always_inline]] void append_text(std::string_view text, LoadedForm form) {
-    if (form == LoadedForm::template_text && texts_.append_plain(text)) [[likely]]
+    if (form == LoadedForm::template_text && strings_.append_plain(text)) [[likely]]
       return;
     append_other_text(text, form);
   }
   void append_number(std::string_view digits, LoadedForm form) {
-    tape_.append(Node{Tag::number, raw_flag(form), 0, node_size(digits.size())}, digits);
+    tape().append(Node{Tag::number, raw_flag(form), 0, node_size(digits.size())}, digits);
   }
-  void append_null(LoadedForm form) { tape_.append(Node{Tag::null, raw_flag(form), 0, 0}); }
+  void append_null(LoadedForm form) { tape().append(Node{Tag::null, raw_flag(form), 0, 0}); }
   void append_boolean(bool value, LoadedForm form) {
     const auto flags = static_cast<std::uint8_t>(raw_flag(form) | (value ? is_true : 0));
-    tape_.append(Node{Tag::boolean, flags, 0, 0});
+    tape().append(Node{Tag::boolean, flags, 0, 0});
   }
 
   /// Opens a list or object whose strings have this form.
@@ -85,70 +50,65 @@ class ValueLoader {
       is_too_deep_ = true;
       return append_null(form);
     }
-    if (faulty_key_ + 1 == token_) [[unlikely]]
-      problems_.resize(before_faulty_key_);
+    if (invalid_key_ + 1 == token()) [[unlikely]]
+      reporter_.truncate(findings_before_key_);
     ++values_;
     LoadFrame& frame = push(tag == Tag::list ? Kind::list : Kind::object);
     frame.form = form;
     frame.is_open = is_open;
     frame.depth = 0;
-    frame.at = tape_.size();
+    frame.at = tape().size();
     if (tag == Tag::object) frame.names.clear();
-    tape_.append(Node{tag, raw_flag(form), 0, 0});
+    tape().append(Node{tag, raw_flag(form), 0, 0});
   }
 
-  /// Closes the innermost list or object; returns whether it was the whole value.
+  /// Closes the innermost list or object. Returns whether that completes the property's value.
   bool close_value() {
     const LoadFrame& frame = top();
     const auto depth = static_cast<std::uint16_t>(frame.depth + 1);
     if (!repeated_keys_.empty()) [[unlikely]]
       check_repeated_keys(frame.at);
-    finish_compound(tape_, frame.at, depth);
-    frames_.pop();
+    finish_compound(tape(), frame.at, depth);
+    frames().pop();
     --values_;
     if (!in_value()) return true;
     if (top().depth < depth) top().depth = depth;
     return false;
   }
 
-  /// A name in an object that is a value.
+  /// Appends a key to the innermost object.
   void append_key(std::string_view name) {
     LoadFrame& frame = top();
-    // What may be a comment is kept as it stands.
-    is_comment_member_ = frame.is_open && name == "//";
-    const std::size_t at = tape_.size();
+    // If the object turns out to be a block, this member is a comment, so keep it verbatim.
+    is_comment_member_ = frame.is_open && name == comment_property;
+    const std::size_t at = tape().size();
     key_ = at;
-    const bool is_plain = frame.form == LoadedForm::template_text && texts_.append_plain(name);
-    if (!is_plain && !texts_.append(name, frame.form)) [[unlikely]]
+    const bool is_plain = frame.form == LoadedForm::template_text && strings_.append_plain(name);
+    if (!is_plain && !strings_.append(name, frame.form)) [[unlikely]]
       report_key(frame.is_open);
-    const SeenNames::Seen* before = frame.names.add(tape_, at, SeenNames::mark_of(name), token_);
+    const SeenNames::Seen* before = frame.names.add(tape(), at, SeenNames::mark_of(name), token());
     if (before != nullptr && frame.form != LoadedForm::raw && !is_comment_member_) [[unlikely]] {
       if (frame.is_open) {
-        repeated_keys_.push_back({at, token_, before->at, before->token});
+        repeated_keys_.push_back({at, token(), before->at, before->token});
       } else {
-        report_duplicate_key(name, before->token, token_);
+        report_duplicate_key(name, before->token, token());
       }
     }
   }
 
-  /// The form of the value that comes next in the innermost list or object.
+  /// Starts the next value in the innermost list or object, and returns its form.
   LoadedForm next_form() noexcept {
     key_ = no_key;
     return std::exchange(is_comment_member_, false) ? LoadedForm::raw : top().form;
   }
 
-  /// The end of a broken text came.
+  /// Removes a key whose value is missing because of a syntax error.
   void drop_key_without_value() noexcept {
-    if (key_ != no_key) tape_.truncate(key_);
+    if (key_ != no_key) tape().truncate(key_);
     key_ = no_key;
   }
 
   [[nodiscard]] bool in_value() const noexcept { return values_ != 0; }
-
-  /// Whether a value may be what a block, or several of them, is in JSON.
-  static bool is_block_like(Tag tag) noexcept {
-    return tag == Tag::object || tag == Tag::list || tag == Tag::null;
-  }
 
  private:
   static std::uint8_t raw_flag(LoadedForm form) noexcept {
@@ -156,29 +116,26 @@ class ValueLoader {
   }
 
   [[gnu::noinline]] void append_other_text(std::string_view text, LoadedForm form) {
-    if (!texts_.append(text, form)) [[unlikely]]
+    if (!strings_.append(text, form)) [[unlikely]]
       report_template();
   }
 
   [[gnu::noinline]] void report_template() {
-    for (const SyntaxProblem& fault : texts_.problems()) {
-      LoadProblem& problem =
-          report("template-syntax", std::string(fault.summary), std::string(fault.detail), token_);
-      problem.begin = fault.offset;
-      problem.size = fault.length;
-    }
+    for (const SyntaxProblem& problem : strings_.problems())
+      reporter_.syntax_error(rules::template_syntax, problem, token());
   }
 
-  /// A name that is no template may be the label of a provider's block: that shows in its value.
+  /// Reports a key that is not a valid template. If its value is an object or array, the key may be
+  /// the label of a provider's block, and `open_value` withdraws the findings.
   void report_key(bool may_be_label) {
     if (may_be_label) {
-      faulty_key_ = token_;
-      before_faulty_key_ = problems_.size();
+      invalid_key_ = token();
+      findings_before_key_ = reporter_.findings().size();
     }
     report_template();
   }
 
-  /// A name that came before in an object that may be the body of a block.
+  /// A repeated key in an object that may be the body of a block.
   struct RepeatedKey {
     std::size_t at = 0;
     TokenIndex token = no_token;
@@ -186,50 +143,45 @@ class ValueLoader {
     TokenIndex before = no_token;
   };
 
-  /// Blocks may come in several members of one name; what is no block may not, whatever the
-  /// provider makes of the object around it.
+  /// Reports the repeated keys of a completed object. Only nested blocks may share a name.
   [[gnu::noinline]] void check_repeated_keys(std::size_t object) {
     std::size_t first = repeated_keys_.size();
     while (first != 0 && repeated_keys_[first - 1].at > object) --first;
     for (std::size_t i = first; i < repeated_keys_.size(); ++i) {
       const RepeatedKey& key = repeated_keys_[i];
       if (may_be_blocks(key.at) && may_be_blocks(key.before_at)) continue;
-      report_duplicate_key(text_of(tape_.at(key.at)), key.before, key.token);
+      report_duplicate_key(text_of(tape().at(key.at)), key.before, key.token);
     }
     repeated_keys_.resize(first);
   }
   [[nodiscard]] bool may_be_blocks(std::size_t key) const noexcept {
-    const char* const value = after_value(tape_.at(key));
-    return value == tape_.at(tape_.size()) || is_block_like(read_node(value).tag);
+    const char* const value = after_value(tape().at(key));
+    return value == tape().at(tape().size()) || may_spell_blocks(value);
   }
 
   [[gnu::noinline]] void report_duplicate_key(std::string_view name, TokenIndex before,
                                               TokenIndex token) {
-    report("duplicate-object-attribute", "Duplicate object attribute",
-           joined({"The object has an attribute named \"", name, "\" already; keep one of them."}),
-           token)
-        .earlier = before;
+    Finding finding(
+        rules::duplicate_object_attribute,
+        joined({"The object already has an attribute named \"", name, "\"; keep only one."}));
+    reporter_.add(std::move(finding), token).earlier = before;
   }
 
-  Tape& tape_;
-  LoadedTextEncoder texts_;
-  ReusedStack<LoadFrame> frames_{};
-  std::vector<LoadProblem> problems_{};
-  LoadProblem unreported_{};
-  bool is_quiet_ = false;
-  TokenIndex token_ = no_token;
-  /// Lists and objects that are open.
+  static constexpr std::size_t no_key = static_cast<std::size_t>(-1);
+
+  StringEncoder strings_;
+  LoadReporter reporter_;
+  /// The number of open lists and objects.
   std::size_t values_ = 0;
   bool is_too_deep_ = false;
   bool is_comment_member_ = false;
-  /// In the objects that are open.
+  /// The repeated keys of all open objects.
   std::vector<RepeatedKey> repeated_keys_{};
-  /// The last name that was no template, and how many problems there were before it.
-  TokenIndex faulty_key_ = no_token;
-  std::size_t before_faulty_key_ = 0;
-  /// Where the name of a member stands whose value is due.
+  /// The most recent key that was not a valid template, and the number of findings before it.
+  TokenIndex invalid_key_ = no_token;
+  std::size_t findings_before_key_ = 0;
+  /// The tape offset of a key that is still waiting for its value.
   std::size_t key_ = no_key;
-  static constexpr std::size_t no_key = static_cast<std::size_t>(-1);
 };
 
 }  // namespace detail

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/model/argument_check.hpp>
 #include <tfpp/model/block_node.hpp>
 #include <tfpp/model/name.hpp>
-#include <tfpp/model/reading_check.hpp>
 
 #include <cstddef>
 #include <string>

@@ -1,25 +1,38 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+// Decides whether a value fits the reading of its position, for both the builder and the loader.
+
 #include <tfpp/expr/native.hpp>
 #include <tfpp/grammar.hpp>
 #include <tfpp/model/block_node.hpp>
 #include <tfpp/syntax/traversal.hpp>
 #include <tfpp/text/version_constraint.hpp>
 
-#include <cstddef>
 #include <string>
 #include <string_view>
 
-/// Whether a value suits the reading that the grammar gives its position.
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Labels that only later versions of Terraform refuse are accepted when a block is built.
-inline constexpr grammar::Version newest_common_version{1, 11};
+/// The deliberate differences between checking a built value and checking a loaded one.
+struct ReadingPolicy {
+  /// Accept `raw` values unseen, and do not parse an `Expr` again.
+  bool trusts_caller = false;
+  /// Accept an expression where only some versions allow one. The writer knows the target.
+  bool defers_to_writer = false;
+  /// Reject values that Terraform can read but that are almost certainly mistakes: a reference with
+  /// a single name, "all" inside a list, or a number as a module source.
+  bool rejects_likely_mistakes = false;
+  /// Allow whitespace and comments in keywords and references, as Terraform does.
+  bool allows_whitespace = false;
+};
+inline constexpr ReadingPolicy building_policy{
+    .trusts_caller = true, .defers_to_writer = true, .rejects_likely_mistakes = true};
+inline constexpr ReadingPolicy loading_policy{.allows_whitespace = true};
 
-/// Positions where no expression can stand in any version.
+/// Returns whether no version of Terraform allows an expression at a position with this reading.
 constexpr bool is_literal(grammar::Reading reading) noexcept {
   using grammar::Reading;
   return reading == Reading::literal_string || reading == Reading::literal_bool ||
@@ -28,327 +41,250 @@ constexpr bool is_literal(grammar::Reading reading) noexcept {
          reading == Reading::keyword_list || reading == Reading::type_expression;
 }
 
-/// The row of a block that was moved from: nothing may be in it.
-inline constexpr grammar::BlockType moved_from_row{.name = ""};
-
-[[noreturn]] inline void fail_unknown(const grammar::BlockType& row, std::string_view what,
-                                      std::string_view name) {
-  if (&row == &moved_from_row)
-    fail({"cannot add the ", what, " \"", name, "\" to a moved-from block"});
-  if (grammar::find_argument(row, name) != nullptr) {
-    fail({"\"", name, "\" is an argument here, not a block; set it"});
-  }
-  if (grammar::find_block(row, name) != nullptr) {
-    fail({"\"", name, "\" is a nested block here, not an argument; add it with block()"});
-  }
-  const bool reserved = grammar::is_reserved(row, name);
-  const std::string message = reserved ? joined({"Terraform reserves the name \"", name, "\" here"})
-                                       : joined({"there is no ", what, " \"", name, "\" here"});
-  if (const std::string_view near = grammar::nearest_name(row, name); !near.empty()) {
-    fail({message, "; did you mean \"", near, "\"?"});
-  }
-  fail({message, reserved ? "" : "; what tfpp does not know yet can be given with raw()"});
+/// Returns whether the value is a string, a number or a bool.
+inline bool converts_to_string(Tag tag) noexcept {
+  return tag == Tag::text || tag == Tag::number || tag == Tag::boolean;
 }
 
-/// What follows a name that is not the local name of a provider.
-inline constexpr std::string_view provider_local_name_rule =
-    "\" is not a provider's local name; it takes lower-case letters, digits and single dashes "
-    "inside";
-
-/// What a name of this kind must look like.
-inline void check_name_kind(grammar::NameKind kind, std::string_view name) {
-  if (kind == grammar::NameKind::identifier && !text::is_identifier(name)) {
-    fail({"\"", name,
-          "\" is not an identifier; it must start with a letter or _ and go on with letters, "
-          "digits, _ and -"});
-  }
-  if (kind == grammar::NameKind::provider_local_name && !text::is_provider_local_name(name)) {
-    fail({"\"", name, provider_local_name_rule});
-  }
+/// Returns the keywords of an argument for a message, such as "plan, apply".
+inline std::string keywords_text(const grammar::Argument& argument) {
+  std::string words;
+  for (const grammar::Word& word : argument.keywords)
+    words.append(words.empty() ? "" : ", ").append(word.text);
+  return words;
 }
 
-/// The name of an argument or nested block; string literals are known to be identifiers.
-inline void check_name(const grammar::BlockType& row, std::string_view name, bool is_identifier) {
-  if (row.rest_name == grammar::NameKind::provider_local_name) {
-    check_name_kind(row.rest_name, name);
-  } else if (!is_identifier) {
-    check_name_kind(grammar::NameKind::identifier, name);
-  }
-}
-
-inline void check_labels(const grammar::BlockType& row, std::string_view type, Labels labels) {
-  if (labels.size() > max_labels) {
-    fail({"no block has more than ", std::to_string(max_labels), " labels"});
-  }
-  const bool free =
-      &row == &grammar::provider_nested_block || &row == &grammar::encryption_nested_block;
-  if (free) return;
-  if (labels.size() != row.labels.size()) {
-    fail({"a \"", type, "\" block takes ", std::to_string(row.labels.size()), " labels, not ",
-          std::to_string(labels.size())});
-  }
-  for (std::size_t i = 0; i < labels.size(); ++i) {
-    const grammar::Label& label = row.labels[i];
-    check_name_kind(label.kind, labels[i]);
-    for (const grammar::Word& word : label.refused) {
-      if (word.text == labels[i] && word.since.terraform <= newest_common_version) {
-        fail({"Terraform refuses the ", label.name, " \"", labels[i], "\" here"});
-      }
-    }
-  }
-}
-
-/// Checks one value node against a reading.
+/// Checks the value of one argument.
+///
+/// `Report` supplies the `policy` and decides what an error means: `ThrowingReport` throws the
+/// first one, and `CollectingReport` collects them all. Its `check_*` and `allows_*` members add
+/// the checks that only the loader performs.
+template <class Report>
 class ReadingCheck {
  public:
-  ReadingCheck(grammar::Reading reading, const grammar::Argument* argument)
-      : reading_(reading), argument_(argument) {}
+  using Reading = grammar::Reading;
 
-  void check(const char* value) const {
-    using grammar::Reading;
+  /// @param listed The argument's entry in `row`, or null.
+  ReadingCheck(const grammar::BlockType& row, const grammar::Argument* listed,
+               Report& report) noexcept
+      : row_(row), listed_(listed), report_(report) {}
+
+  /// Reports every way in which the tape node `value` does not fit `reading`.
+  void check(Reading reading, const char* value) const {
+    if (!is_trusted(value) && !fits(reading, value)) [[unlikely]]
+      report_.mismatch(reading, value);
+  }
+
+ private:
+  static constexpr ReadingPolicy policy = Report::policy;
+
+  /// Returns whether the value as a whole has the right shape. Reports errors in its parts.
+  [[nodiscard]] bool fits(Reading reading, const char* value) const {
     const Node node = read_node(value);
-    if ((node.flags & verbatim) != 0) return;
-    const bool text = node.tag == Tag::text;
-    switch (reading_) {
+    const bool is_text = node.tag == Tag::text;
+    const bool is_deferred = policy.defers_to_writer && node.tag == Tag::expression;
+    switch (reading) {
       case Reading::literal_string:
-        require(text || node.tag == Tag::number || node.tag == Tag::boolean, "expected a string");
-        break;
+        return converts_to_string(node.tag);
       case Reading::literal_bool:
-        require(is_bool(value, node), bool_expected);
-        break;
+        return is_bool(value);
       case Reading::lifecycle_bool:
-        require(node.tag == Tag::expression || is_bool(value, node), bool_expected);
-        break;
+        return is_deferred || is_bool(value);
       case Reading::literal_identifier:
-        require(text && text::is_identifier(text_of(value)),
-                "expected an identifier: a letter or _, then letters, digits, _ and -");
-        break;
+        // Terraform parses an iterator as native syntax, but reads an alias as a plain string.
+        return is_text && text::is_identifier(&row_ == &grammar::dynamic_block ? native_text(value)
+                                                                               : text_of(value));
+      case Reading::literal_data:
+        return !holds_expression(value);
       case Reading::version_constraint:
-        require(is_version_constraint(value, node), version_constraint_expected);
-        break;
+        return is_version_constraint(value);
       case Reading::module_address:
-        require(text || node.tag == Tag::expression,
-                "expected a module source, which is text such as \"./network\"");
-        break;
+        return is_deferred ||
+               (policy.rejects_likely_mistakes ? is_text : converts_to_string(node.tag));
       case Reading::module_version:
-        // Text with markers is an expression for some targets; the writer decides.
-        require(node.tag == Tag::expression || (node.flags & text::template_escape) != 0 ||
-                    is_version_constraint(value, node),
-                version_constraint_expected);
-        break;
+        return is_deferred || is_version_constraint(value) ||
+               (policy.defers_to_writer && (node.flags & text::template_escape) != 0);
       case Reading::traversal:
-        require(is_reference(value),
-                "expected a reference, such as resource(\"aws_instance\", \"web\")");
-        break;
+        return is_reference(value);
       case Reading::traversal_list:
-        if (!is_list_of(value, &ReadingCheck::is_reference)) fail_references();
-        break;
+        return check_list(Reading::traversal, value);
+      case Reading::keyword:
+        return is_text && check_keyword(value);
+      case Reading::keyword_list:
+        return check_list(Reading::keyword, value);
+      case Reading::all_or_relative_traversals:
+        return is_text ? native_text(value) == all_attributes : check_attribute_list(value);
+      case Reading::native_expression:
+        if (holds_native(value)) check_syntax(value);
+        return holds_native(value);
+      case Reading::native_expression_list:
+        return check_list(Reading::native_expression, value);
+      case Reading::type_expression:
+        return is_text && report_.check_type_constraint(value);
       case Reading::provider_reference:
-        require(is_provider_reference(value),
-                "expected a provider configuration, such as aws or aws.west");
+        static_cast<void>(check_provider_instance(value));
         break;
       case Reading::provider_references:
-        check_provider_references(value, node);
-        break;
-      case Reading::keyword:
-        if (!is_keyword(value)) fail_keyword();
-        break;
-      case Reading::keyword_list:
-        if (!is_list_of(value, &ReadingCheck::is_keyword)) fail_keyword();
-        break;
-      case Reading::all_or_relative_traversals:
-        if (text && text_of(value) == "all") return;
-        require_list(
-            value, &ReadingCheck::is_relative,
-            "expected \"all\", or a list of attributes of the resource such as \"tags\" or "
-            "\"tags[\\\"Name\\\"]\"");
-        break;
-      case Reading::native_expression:
-        require(is_native(value),
-                "expected an expression, such as resource(\"aws_instance\", \"web\")");
-        break;
-      case Reading::native_expression_list:
-        require_list(value, &ReadingCheck::is_native,
-                     "expected a list of expressions, such as resource(\"aws_instance\", \"web\")");
-        break;
-      case Reading::type_expression:
-        require(text, "expected a type constraint, such as list(string)");
-        break;
+        return check_provider_map(value);
       case Reading::provider_requirement:
-        check_provider_requirement(value, node);
-        break;
-      case Reading::literal_data:
-        if (holds_expression(value)) fail_expression(value);
-        break;
+        return check_provider_requirement(value);
       case Reading::expression:
       case Reading::backend_argument:
       case Reading::mock_data:
         break;
     }
-  }
-
- private:
-  /// The message is put together only if it is needed.
-  static void require(bool holds, const char* message) {
-    if (!holds) [[unlikely]]
-      throw Error(message);
-  }
-  static void require_of(bool holds, const char* key, const char* message) {
-    if (!holds) [[unlikely]]
-      fail({"\"", text_of(key), "\" ", message});
-  }
-
-  bool is_list_of(const char* value, bool (ReadingCheck::*holds)(const char*) const) const {
-    if (read_node(value).tag != Tag::list) return false;
-    const char* end = after_value(value);
-    for (const char* p = value + sizeof(Node); p != end; p = after_value(p)) {
-      if (!(this->*holds)(p)) return false;
-    }
     return true;
   }
 
-  void require_list(const char* value, bool (ReadingCheck::*holds)(const char*) const,
-                    const char* message) const {
-    require(is_list_of(value, holds), message);
+  static bool is_trusted(const char* value) noexcept {
+    return policy.trusts_caller && (read_node(value).flags & verbatim) != 0;
   }
 
-  static constexpr const char* version_constraint_expected =
-      "expected a version constraint, such as >= 1.5 or ~> 5.0";
-  static constexpr const char* bool_expected = "expected true or false";
-
-  static bool is_version_constraint(const char* value, Node node) {
-    return node.tag == Tag::number || node.tag == Tag::null ||
-           (node.tag == Tag::text && text::is_version_constraint(text_of(value, node)));
-  }
-
-  static bool is_bool(const char* value, Node node) {
+  static bool is_bool(const char* value) {
+    const Node node = read_node(value);
     if (node.tag != Tag::text) return node.tag == Tag::boolean;
     const std::string_view text = text_of(value);
     return text == "true" || text == "false" || text == "1" || text == "0";
   }
 
-  /// Text that stands for an expression here: as text, or as an expression that is no template.
+  static bool is_version_constraint(const char* value) {
+    const Node node = read_node(value);
+    return node.tag == Tag::number || node.tag == Tag::null ||
+           (node.tag == Tag::text && text::is_version_constraint(text_of(value, node)));
+  }
+
+  /// Checks each element. Returns false if `list` is not a list.
+  [[nodiscard]] bool check_list(Reading element_reading, const char* list) const {
+    if (read_node(list).tag != Tag::list) return false;
+    const char* end = after_value(list);
+    for (const char* element = list + sizeof(Node); element != end; element = after_value(element))
+      check(element_reading, element);
+    return true;
+  }
+
+  // Native syntax in a string.
+
+  /// Returns whether the value is a string, or an expression other than a template.
   static bool holds_native(const char* value) {
     const Node node = read_node(value);
     return node.tag == Tag::text ||
            (node.tag == Tag::expression && (node.flags & is_template) == 0);
   }
 
-  [[nodiscard]] bool is_reference(const char* value) const {
-    if ((read_node(value).flags & verbatim) != 0) return true;
+  static std::string_view native_text(const char* value) {
+    if constexpr (policy.allows_whitespace) return Report::trimmed(text_of(value));
+    return text_of(value);
+  }
+
+  static bool is_traversal(const char* value) {
+    if (!holds_native(value)) return false;
+    if constexpr (policy.allows_whitespace) return Report::parses_as_traversal(text_of(value));
+    return traversal_shape(text_of(value)).is_traversal;
+  }
+
+  static bool is_reference(const char* value) {
+    if constexpr (!policy.rejects_likely_mistakes) return is_traversal(value);
     return holds_native(value) && traversal_shape(text_of(value)).names >= 2;
   }
 
-  [[nodiscard]] bool is_relative(const char* value) const {
-    if ((read_node(value).flags & verbatim) != 0) return true;
-    return holds_native(value) && text_of(value) != "all" &&
-           traversal_shape(text_of(value)).is_traversal;
-  }
-
-  [[nodiscard]] bool is_native(const char* value) const {
-    if ((read_node(value).flags & verbatim) != 0) return true;
-    if (!holds_native(value)) return false;
-    if (read_node(value).tag == Tag::text) static_cast<void>(expr(text_of(value)));
+  [[nodiscard]] bool check_attribute_list(const char* list) const {
+    if (read_node(list).tag != Tag::list) return false;
+    const char* end = after_value(list);
+    for (const char* element = list + sizeof(Node); element != end;
+         element = after_value(element)) {
+      const bool is_attribute = is_traversal(element) && !(policy.rejects_likely_mistakes &&
+                                                           text_of(element) == all_attributes);
+      if (!is_attribute && !is_trusted(element)) report_.mismatch(Reading::traversal, element);
+    }
     return true;
   }
 
-  [[nodiscard]] bool is_keyword(const char* value) const {
-    const Node node = read_node(value);
-    return (node.flags & verbatim) != 0 ||
-           (node.tag == Tag::text &&
-            (argument_ == nullptr || grammar::has_keyword(*argument_, text_of(value))));
+  [[nodiscard]] bool check_keyword(const char* value) const {
+    const std::string_view word = native_text(value);
+    if (!text::is_identifier(word) || !grammar::has_keyword(*listed_, word)) return false;
+    report_.check_keyword_version(value);
+    return true;
   }
 
-  [[noreturn]] static void fail_expression(const char* value) {
-    while (read_node(value).tag != Tag::expression) {
-      for (value += sizeof(Node); !holds_expression(value);) value = after_value(value);
+  bool check_syntax(const char* value) const {
+    if (policy.trusts_caller && read_node(value).tag == Tag::expression) return true;
+    const ParsedSyntax parsed = parse_expression(text_of(value));
+    if (!parsed.ok()) report_.syntax_errors(value, parsed);
+    return parsed.ok();
+  }
+
+  // Providers.
+
+  /// Checks `aws` or `aws.west`. Returns false after reporting an error.
+  [[nodiscard]] bool check_provider_name(const char* value) const {
+    const std::string_view text = holds_native(value) ? native_text(value) : "";
+    const TraversalShape shape = traversal_shape(text);
+    if (shape.is_traversal ? shape.names > 2 || shape.indexes != 0 : !is_traversal(value)) {
+      report_.mismatch(Reading::provider_reference, value);
+      return false;
     }
-    fail({"an expression is not allowed here: Terraform reads this position literally. Found: ",
-          text_of(value)});
+    const std::string_view name = text.substr(0, text::identifier_length(text));
+    if (text::is_provider_local_name(name)) return true;
+    report_.invalid_provider_name(value, name);
+    return false;
   }
 
-  /// The setter of these arguments has the name of the argument, but for aliases.
-  [[noreturn]] void fail_references() const {
-    const std::string_view name = argument_ != nullptr ? argument_->name : "";
-    if (name == "configuration_aliases")
-      fail({"expected a list of provider configurations, such as List{\"aws.west\"}"});
-    fail({"expected a list of references; write ", name, name.empty() ? "" : "(other), or ",
-          "List{resource(\"aws_instance\", \"web\")}"});
+  /// Like `check_provider_name`, but also accepts OpenTofu's instance key: `aws.west[each.key]`.
+  [[nodiscard]] bool check_provider_instance(const char* value) const {
+    const std::string_view text = holds_native(value) ? native_text(value) : "";
+    const TraversalShape shape =
+        text.ends_with(']') ? traversal_shape(text.substr(0, text.find('['))) : TraversalShape();
+    if (shape.names != 2 || !text::is_provider_local_name(shape.root))
+      return check_provider_name(value);
+    return report_.check_instance_key_version(value) && check_syntax(value);
   }
 
-  [[noreturn]] void fail_keyword() const {
-    std::string words;
-    for (const grammar::Word& word : argument_->keywords) {
-      words += words.empty() ? "" : ", ";
-      words += word.text;
+  [[nodiscard]] bool check_provider_map(const char* object) const {
+    if (read_node(object).tag != Tag::object) return false;
+    const char* end = after_value(object);
+    for (const char* key = object + sizeof(Node); key != end; key = after_value(after_value(key))) {
+      if (check_provider_name(key) && check_provider_instance(after_value(key)))
+        report_.check_unique_provider(key);
     }
-    const bool is_list = reading_ == grammar::Reading::keyword_list;
-    const std::string_view expected = is_list ? "expected a list of " : "expected ";
-    if (words.empty()) fail({expected, is_list ? "keywords" : "a keyword"});
-    fail({expected, is_list ? "these keywords: " : "one of these keywords: ", words});
+    return true;
   }
 
-  static bool is_provider_reference(const char* value) {
-    if (!holds_native(value)) return false;
-    const std::string_view text = text_of(value);
-    const std::string_view local = text.substr(0, text.find_first_of(".["));
-    if (!text::is_provider_local_name(local)) return false;
-    if (local.size() == text.size()) return true;
-    const std::string_view alias =
-        text.substr(local.size() + 1, text::identifier_length(text.substr(local.size() + 1)));
-    return text[local.size()] == '.' && !alias.empty() &&
-           (local.size() + 1 + alias.size() == text.size() || text.ends_with(']'));
-  }
-
-  static void check_provider_references(const char* value, Node node) {
-    require(node.tag == Tag::object,
-            "expected an object of provider configurations, such as {{\"aws\", \"aws.west\"}}");
-    for (const char* key = value + sizeof(Node); key != after_value(value);
-         key = after_value(after_value(key))) {
-      require_of(is_provider_reference(key) && is_provider_reference(after_value(key)), key,
-                 "and its value must name provider configurations, such as aws or aws.west");
-    }
-  }
-
-  static void check_provider_requirement(const char* value, Node node) {
-    if (node.tag == Tag::text)
-      return require(is_version_constraint(value, node), version_constraint_expected);
-    require(node.tag == Tag::object,
-            "expected an object with source and version, or a version constraint");
-    for (const char* key = value + sizeof(Node); key != after_value(value);
-         key = after_value(after_value(key))) {
+  [[nodiscard]] bool check_provider_requirement(const char* value) const {
+    const Tag tag = read_node(value).tag;
+    if (tag == Tag::text) check(Reading::version_constraint, value);
+    if (tag != Tag::object) return tag == Tag::text;
+    const char* end = after_value(value);
+    for (const char* key = value + sizeof(Node); key != end; key = after_value(after_value(key))) {
+      const char* member = after_value(key);
       const grammar::Argument* argument =
           grammar::find_argument(grammar::provider_requirement_arguments, text_of(key));
-      require_of(argument != nullptr, key,
-                 "is not part of an entry of required_providers, which takes source, version and "
-                 "configuration_aliases, and no comment");
-      const char* member = after_value(key);
-      // A template, which the writer leaves as it stands.
-      const bool is_calculated = read_node(member).tag == Tag::text &&
-                                 (read_node(member).flags & text::template_escape) != 0;
-      if (!is_calculated) ReadingCheck(argument->reading, argument).check(member);
+      if (argument == nullptr) {
+        report_.unknown_requirement_member(key);
+      } else if (!is_trusted(member) && !fits_requirement_member(argument->reading, member)) {
+        report_.mismatch(argument->reading, member);
+      }
     }
+    return true;
   }
 
-  grammar::Reading reading_;
-  const grammar::Argument* argument_;
+  [[nodiscard]] bool fits_requirement_member(Reading reading, const char* member) const {
+    if (reading == Reading::traversal_list) {
+      if (!fits(reading, member)) return false;
+      report_.check_alias_owners(member);
+      return true;
+    }
+    // Terraform does not convert a number or null to a source or version here.
+    if (read_node(member).tag != Tag::text) return false;
+    return fits(reading, member) ||
+           (text::has_template_markers(text_of(member)) && report_.allows_requirement_templates());
+  }
+
+  static constexpr std::string_view all_attributes = "all";
+
+  const grammar::BlockType& row_;
+  const grammar::Argument* listed_;
+  Report& report_;
 };
-
-/// Checks an argument item against its row; `listed` is its entry there, or null.
-inline void check_argument(const grammar::BlockType& row, std::string_view name,
-                           const grammar::Argument* listed, const char* item) {
-  const char* value = value_of_argument(item);
-  const bool is_raw = (read_node(value).flags & verbatim) != 0;
-  if (listed == nullptr && !is_raw) {
-    const bool is_block = &row != &grammar::unplaced_body &&
-                          grammar::find_block(row, name) != nullptr &&
-                          row.content != grammar::Content::free_form;
-    if (row.content == grammar::Content::closed || is_block || grammar::is_reserved(row, name)) {
-      fail_unknown(row, "argument", name);
-    }
-  }
-  ReadingCheck(listed != nullptr ? listed->reading : row.rest, listed).check(value);
-}
 
 }  // namespace detail
 }  // namespace v1

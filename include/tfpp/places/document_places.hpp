@@ -1,11 +1,21 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+// The places layer maps between a document and its sources.
+//
+// In: a loaded document, and either a node of its tape or a byte offset in its text. Out: the
+// node's byte range, the path of the value at the offset, or the C++ line that built a block.
+//
+// Loading stores only one token index per top-level block, so this layer recovers positions on
+// demand by scanning the text again. It knows nothing about rules or why a position is needed.
+//
+// Follows https://github.com/hashicorp/hcl/blob/main/json/spec.md
+
 #include <tfpp/document.hpp>
 #include <tfpp/json/layout.hpp>
 #include <tfpp/json/scanner.hpp>
 #include <tfpp/json/source_text.hpp>
-#include <tfpp/json/spelled_string.hpp>
+#include <tfpp/json/string.hpp>
 #include <tfpp/places/item_places.hpp>
 #include <tfpp/view/block_view.hpp>
 
@@ -23,7 +33,7 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Bytes of a text, from `begin` up to `end`.
+/// The byte range [begin, end) of a text.
 struct TextSpan {
   std::size_t begin = 0;
   std::size_t end = 0;
@@ -33,17 +43,17 @@ struct TextSpan {
 struct DocumentPart {
   /// Its node on the document's tape; null for the document as a whole.
   const char* node = nullptr;
-  /// Bytes of the text or expression at `node`.
+  /// A byte range within the string or expression at `node`.
   std::size_t offset = whole;
   std::size_t size = 0;
 
   static constexpr std::size_t whole = static_cast<std::size_t>(-1);
-  /// As `offset`: where the block at `node` ends, and something is missing.
+  /// An `offset` that selects the closing brace of a block, where missing items are reported.
   static constexpr std::size_t closing = static_cast<std::size_t>(-2);
 };
 
-/// The block at the top of a document in which a node stands: its entry, or `BlockTree::none`. The
-/// entries must be in the order of the tape, as they are when a document was loaded. Logarithmic.
+/// Returns the entry of the top-level block that contains `node`, or `BlockTree::none`. The entries
+/// must be in tape order, as they are after loading. Logarithmic.
 inline std::uint32_t entry_around(const Document& document, const char* node) {
   const PlainArray<BlockTree::Entry>& entries = document.tree().entries();
   const char* base = document.tape().data();
@@ -60,16 +70,16 @@ inline std::uint32_t entry_around(const Document& document, const char* node) {
   return block <= node && node < after_item(block) ? from : BlockTree::none;
 }
 
-/// Whether a node belongs to what stands in a file beside blocks: comments, and the values of
-/// variables.
+/// Returns whether `node` is in the document's header, which holds file comments and variable
+/// values.
 inline bool is_in_header(const Document& document, const char* node) noexcept {
   const Tape& header = document.header();
   return node != nullptr && node >= header.data() && node < header.data() + header.size();
 }
 
-/// Finds where the parts of a loaded document stand in its text. To make one takes time linear in
-/// the text; make it when there is something to tell. The document must not have changed since it
-/// was loaded, and must outlive this.
+/// Locates the parts of a loaded document in its text. Construction scans the whole text, so defer
+/// it until there is something to report. The document must be unchanged since loading, and must
+/// outlive this object.
 class DocumentPlaces {
  public:
   explicit DocumentPlaces(const Document& document)
@@ -81,9 +91,8 @@ class DocumentPlaces {
   [[nodiscard]] const SourceText& source() const noexcept { return source_; }
   [[nodiscard]] const JsonLayout& layout() const noexcept { return layout_; }
 
-  /// Where a part stands: of a block its brace, or the closing one, of an argument its name, of a
-  /// value what is spelled for it. Nothing if that cannot be told. Linear in the size of the
-  /// argument; the first time, of the block.
+  /// Returns the range of a block's brace, an argument's name or a value, if it can be found.
+  /// Linear in the size of the argument, or of the block on the first lookup in it.
   [[nodiscard]] std::optional<TextSpan> find(const DocumentPart& part) const {
     if (is_in_header(document_, part.node)) return find_in_header(part);
     const std::uint32_t number = entry_around(document_, part.node);
@@ -96,7 +105,7 @@ class DocumentPlaces {
     return part.node == block ? brace(body, part) : find_in_body(block, body, part);
   }
 
-  /// The block in which a byte of the text stands: its entry, or `BlockTree::none`. Logarithmic.
+  /// Returns the entry of the block that contains `offset`, or `BlockTree::none`. Logarithmic.
   [[nodiscard]] std::uint32_t entry_at(std::size_t offset) const {
     const PlainArray<BlockTree::Entry>& entries = document_.tree().entries();
     std::uint32_t from = 0;
@@ -121,7 +130,7 @@ class DocumentPlaces {
   [[nodiscard]] TextSpan brace(Id value) const {
     return {layout_.begin(value), layout_.begin(value) + 1};
   }
-  /// The brace of a block that is meant.
+  /// Returns the opening or closing brace, whichever `part` selects.
   [[nodiscard]] TextSpan brace(Id body, const DocumentPart& part) const {
     if (part.offset != DocumentPart::closing) return brace(body);
     return {layout_.end(body) - 1, layout_.end(body)};
@@ -131,7 +140,7 @@ class DocumentPlaces {
     return {layout_.name(value).begin, layout_.name(value).end};
   }
 
-  /// The name of a value in the object that the file is.
+  /// Locates a part among the members of the root object.
   [[nodiscard]] std::optional<TextSpan> find_in_header(const DocumentPart& part) const {
     const Id root = layout_.at_token(0);
     if (root == JsonLayout::none || !layout_.is_object(root)) return std::nullopt;
@@ -160,12 +169,12 @@ class DocumentPlaces {
       if (tag != Tag::block) return name(around->value);
       block = around->item;
       body = around->value;
-      // What stands before the items: type and labels.
+      // The node is the block's type or one of its labels.
       if (part.node < block + read_head(block).items) return brace(body);
     }
   }
 
-  /// The item of a block in which a node stands; null if there is none.
+  /// Returns the item of `block` that contains `node`, or null.
   [[nodiscard]] const ItemPlace* item_around(const char* block, Id body, const char* node) const {
     const auto [known, is_new] = bodies_.try_emplace(block);
     std::vector<ItemPlace>& places = known->second;
@@ -173,11 +182,11 @@ class DocumentPlaces {
       const BodyItems items = items_of(block);
       places = BodyPlaces(layout_, body, items).places();
     }
-    const auto behind =
+    const auto after =
         std::upper_bound(places.begin(), places.end(), node,
                          [](const char* at, const ItemPlace& place) { return at < place.item; });
-    if (behind == places.begin() || node >= after_item((behind - 1)->item)) return nullptr;
-    return &*(behind - 1);
+    if (after == places.begin() || node >= after_item((after - 1)->item)) return nullptr;
+    return &*(after - 1);
   }
 
   [[nodiscard]] std::optional<TextSpan> find_in_value(const char* value, Id id,
@@ -212,23 +221,23 @@ class DocumentPlaces {
     return within(layout_.begin(id), layout_.end(id), value, part);
   }
 
-  /// A place within a string, if one is meant.
+  /// Narrows the range of a string to the bytes that `part` selects.
   [[nodiscard]] TextSpan within(std::size_t begin, std::size_t end, const char* node,
                                 const DocumentPart& part) const {
     if (part.offset == DocumentPart::whole || text_[begin] != '"') return {begin, end};
-    // An expression may stand in a template of its own.
-    const std::string meaning = canonical_string(text_.substr(begin, end - begin));
-    const std::size_t shift = meaning.find(text_of(node));
+    // The tape may hold an expression without the `${ }` that surrounds it in the source.
+    const std::string_view quoted = text_.substr(begin, end - begin);
+    const std::size_t shift = decode_json_string(quoted).find(text_of(node));
     if (shift == std::string::npos) return {begin, end};
-    const SpelledString string(text_, begin, end);
-    return {string.place_of(shift + part.offset), string.place_of(shift + part.offset + part.size)};
+    return {begin + offset_in_json_string(quoted, shift + part.offset),
+            begin + offset_in_json_string(quoted, shift + part.offset + part.size)};
   }
 
   const Document& document_;
   std::string_view text_;
   SourceText source_;
   JsonLayout layout_;
-  /// Of the bodies in which something was looked for, where their items stand.
+  /// Caches the item locations of each body that has been searched.
   mutable std::unordered_map<const char*, std::vector<ItemPlace>> bodies_{};
 };
 

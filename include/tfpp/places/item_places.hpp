@@ -9,15 +9,15 @@
 #include <string_view>
 #include <vector>
 
-/// Where the items of a loaded body stand in its text.
+/// Locates the items of a loaded body in its text.
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// An item of a body, and where it stands.
+/// An item of a body and its location in the text.
 struct ItemPlace {
   const char* item = nullptr;
-  /// The value of an argument or comment, the body of a block.
+  /// The value of an argument or comment, or the body of a block.
   JsonLayout::Id value = 0;
 };
 
@@ -29,18 +29,18 @@ inline BodyItems items_of(const char* first, const char* end) {
   for (; first != end; first = after_item(first)) items.push_back(first);
   return items;
 }
-/// The items of the block at `block`.
+/// Returns the items of `block`.
 inline BodyItems items_of(const char* block) {
   return items_of(block + read_head(block).items, after_item(block));
 }
 
-/// Goes through a body and its text side by side. What the text says twice, or what says nothing,
-/// has been decided by the loader: the items tell what became of each property.
+/// Walks a body and its JSON in parallel, pairing each item with the value it was loaded from.
+/// Skips properties that produced no item, such as a null block.
 class BodyPlaces {
  public:
   using Id = JsonLayout::Id;
 
-  /// @param body where the body stands
+  /// @param body The JSON value that `items` were loaded from.
   BodyPlaces(const JsonLayout& layout, Id body, const BodyItems& items)
       : layout_(layout), items_(items), body_(body) {
     if (layout.is_object(body)) {
@@ -54,12 +54,12 @@ class BodyPlaces {
     for (const Id part : parts_) for_each_child(part, [this](Id member) { take_property(member); });
   }
 
-  /// Whether all items were found.
+  /// Returns whether all items were found.
   [[nodiscard]] bool is_complete() const noexcept { return places_.size() == items_.size(); }
-  /// In the order of the items.
+  /// Returns the locations in item order.
   [[nodiscard]] const std::vector<ItemPlace>& places() const noexcept { return places_; }
   [[nodiscard]] Id body() const noexcept { return body_; }
-  /// The objects that hold the properties.
+  /// Returns the JSON objects that make up the body.
   [[nodiscard]] const std::vector<Id>& parts() const noexcept { return parts_; }
 
  private:
@@ -70,14 +70,14 @@ class BodyPlaces {
       f(child);
   }
 
-  /// The item whose place is due, or null.
-  [[nodiscard]] const char* due() const noexcept {
+  /// Returns the next item to locate, or null.
+  [[nodiscard]] const char* next_item() const noexcept {
     return is_complete() ? nullptr : items_[places_.size()];
   }
-  void take(Id value) { places_.push_back({due(), value}); }
+  void take(Id value) { places_.push_back({next_item(), value}); }
 
   void take_property(Id member) {
-    const char* item = due();
+    const char* item = next_item();
     if (item == nullptr) return;
     switch (read_node(item).tag) {
       case Tag::comment:
@@ -92,7 +92,7 @@ class BodyPlaces {
     }
   }
 
-  /// Blocks of a type, below what gives them `labels` more labels.
+  /// Locates the blocks of one type under `labels` more levels of labels.
   void take_blocks(Id value, int labels, std::string_view type) {
     if (labels != 0) {
       const auto take_labels = [&](Id object) {
@@ -114,9 +114,9 @@ class BodyPlaces {
   }
 
   void take_block(Id body, std::string_view type, bool is_other = false) {
-    const char* item = due();
+    const char* item = next_item();
     if (item == nullptr || !is_block_of(item, type)) return;
-    // Terraform refuses those.
+    // A free-form body must be an object, so the loader skipped any other value.
     const bool is_free = read_head(item).row->content == grammar::Content::free_form;
     if (!(is_other && is_free)) take(body);
   }
@@ -128,8 +128,8 @@ class BodyPlaces {
   std::vector<ItemPlace> places_{};
 };
 
-/// The member whose name is the type (0) or a label (1, 2, ...) of the block with `labels` labels
-/// whose body stands at `body`.
+/// Returns the member that spells a block's type (`level` 0) or one of its labels (1, 2, ...).
+/// The block has `labels` labels, and `body` is its body.
 inline JsonLayout::Id member_of_block(const JsonLayout& layout, JsonLayout::Id body, int labels,
                                       int level) {
   JsonLayout::Id at = layout.is_array(layout.parent(body)) ? layout.parent(body) : body;

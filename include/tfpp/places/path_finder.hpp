@@ -14,12 +14,11 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// What stands at a byte of a block in a loaded text: `lifecycle.precondition[0].condition`,
-/// `tags.Name`; empty for the block as a whole.
+/// Finds the path of the value at a byte offset in a loaded block, such as `tags.Name` or
+/// `lifecycle.precondition[0].condition`. The path of the block itself is empty.
 class PathFinder {
  public:
-  /// Linear in the block.
-  /// @param block of a loaded document, whose body stands at `body`
+  /// Searches `block`, which was loaded from the JSON value `body`. Linear in the block's size.
   PathFinder(const JsonLayout& layout, const char* block, JsonLayout::Id body, std::size_t offset)
       : layout_(layout), offset_(offset) {
     while (true) {
@@ -41,17 +40,17 @@ class PathFinder {
  private:
   using Id = JsonLayout::Id;
 
-  [[nodiscard]] bool holds(Id value) const noexcept {
+  [[nodiscard]] bool contains_offset(Id value) const noexcept {
     return layout_.item_begin(value) <= offset_ && offset_ < layout_.end(value);
   }
 
-  /// Appends the item of the block at the byte, and returns it; null for none.
+  /// Appends the item that contains the offset to the path. Returns that item, or null.
   const ItemPlace* find_item(const char* block, const BodyPlaces& places) {
     BlockNumbers numbers;
     for (const ItemPlace& place : places.places()) {
       const Tag tag = read_node(place.item).tag;
       if (tag == Tag::comment) continue;
-      if (!holds(place.value)) {
+      if (!contains_offset(place.value)) {
         if (tag == Tag::block) numbers.next(place.item);
         continue;
       }
@@ -72,7 +71,8 @@ class PathFinder {
       const char* at = value + sizeof node;
       std::size_t index = 0;
       Id child = layout_.first(id);
-      for (; child != JsonLayout::none && !holds(child); child = layout_.next(child), ++index) {
+      for (; child != JsonLayout::none && !contains_offset(child);
+           child = layout_.next(child), ++index) {
         at = after_value(at);
         if (node.tag == Tag::object) at = after_value(at);
       }

@@ -16,15 +16,15 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// The C++ lines that made the blocks of a document, found by type, labels and, among blocks alike,
-/// order: as they are found again when the document is written and loaded.
+/// Finds the C++ lines that built the blocks of a document after it has been written and loaded
+/// again. Blocks are matched by type and labels, and then by order.
 class SourceLineFinder {
  public:
   explicit SourceLineFinder(const Document& built) {
     for (const BlockView& block : built.blocks()) lines_[key(block)].push_back(block.where());
   }
 
-  /// For each entry of the document that was written and loaded.
+  /// Returns one location for each top-level block of `loaded`.
   [[nodiscard]] std::vector<std::source_location> lines(const Document& loaded) const {
     std::unordered_map<std::string, std::size_t> counts;
     std::vector<std::source_location> out;
@@ -44,7 +44,7 @@ class SourceLineFinder {
   std::unordered_map<std::string, std::vector<std::source_location>> lines_{};
 };
 
-/// A C++ line for a diagnostic; nothing for that of a block that was loaded.
+/// Converts a C++ location to a range. Returns `nullopt` for the empty location of a loaded block.
 inline std::optional<SourceRange> range_of(const std::source_location& line) {
   if (line.line() == 0) return std::nullopt;
   SourceRange range;

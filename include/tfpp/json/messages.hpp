@@ -4,7 +4,8 @@
 #include <tfpp/base/similar_names.hpp>
 #include <tfpp/error.hpp>
 #include <tfpp/json/lexer.hpp>
-#include <tfpp/json/spelling.hpp>
+#include <tfpp/json/number.hpp>
+#include <tfpp/json/string.hpp>
 #include <tfpp/text/utf8.hpp>
 
 #include <algorithm>
@@ -12,17 +13,16 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
-#include <vector>
 
-/// What to say about malformed JSON: what is wrong and what to do about it.
+/// Messages for JSON syntax errors. Each says what is wrong and how to fix it.
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
 inline constexpr std::string_view no_comments =
-    "JSON has no comments: put the remark into a property named \"//\", or remove it.";
+    "JSON has no comments. Move the comment into a property named \"//\", or remove it.";
 
-/// `U+00A0`, `U+1F600`.
+/// Formats a code point, such as `U+00A0` or `U+1F600`.
 inline std::string code_point_name(std::uint32_t code) {
   constexpr char digits[] = "0123456789ABCDEF";
   std::string out = "U+";
@@ -33,7 +33,7 @@ inline std::string code_point_name(std::uint32_t code) {
   return out;
 }
 
-/// A word of the text in quotes, shortened where it is long, without what is not UTF-8.
+/// Quotes source text for a message. Truncates long text and replaces unprintable bytes.
 inline std::string quoted_word(std::string_view word) {
   std::string out = "\"";
   for (std::size_t at = 0; at < word.size();) {
@@ -52,37 +52,38 @@ inline std::string quoted_word(std::string_view word) {
   return out += '"';
 }
 
-/// What a byte is that starts no word, or nothing where that is plain to see.
+/// Explains a byte that cannot start a token. Returns an empty string if it needs no explanation.
 inline std::string remedy_for_stray(std::string_view text, std::size_t at) {
   const std::string_view rest = text.substr(at);
   if (rest.starts_with(text::byte_order_mark))
-    return "This is a byte order mark: save the text as UTF-8 without one.";
+    return "Found a byte order mark; save the file as UTF-8 without one.";
   if (rest.starts_with("\xFE\xFF") || rest.starts_with("\xFF\xFE") || rest.front() == '\0')
-    return "This looks like UTF-16: save the text as UTF-8 without byte order mark.";
+    return "This looks like UTF-16; save the file as UTF-8 without a byte order mark.";
   if (rest.starts_with("//") || rest.starts_with("/*") || rest.front() == '#')
     return std::string(no_comments);
   if (rest.front() == '\'' || rest.front() == '`')
-    return "Strings stand in double quotes: \"...\".";
+    return "JSON strings must be in double quotes: \"...\".";
   const text::CodePoint code = text::decode_utf8(text, at);
-  if (code.length == 0) return "These bytes are not UTF-8: save the text as UTF-8.";
+  if (code.length == 0) return "These bytes are not UTF-8; save the file as UTF-8.";
   const std::uint32_t value = code.value;
   if (value >= 0x2018 && value <= 0x201F)
     return joined({"This is the typographic quote ", code_point_name(value),
-                   ": strings stand in plain double quotes, \"...\"."});
+                   "; use plain double quotes, \"...\"."});
   const bool is_space = value == 0xB || value == 0xC || value == 0x85 || value == 0xA0 ||
                         value == 0x1680 || (value >= 0x2000 && value <= 0x200F) ||
                         value == 0x2028 || value == 0x2029 || value == 0x202F || value == 0x205F ||
                         value == 0x2060 || value == 0x3000;
   if (is_space)
-    return joined({"This is ", code_point_name(value),
-                   ", which looks like white space but is none to JSON: put a plain blank."});
+    return joined(
+        {"This is ", code_point_name(value),
+         ", which looks like a space but is not JSON whitespace; use an ordinary space."});
   if (value < 0x20 || value >= 0x7F)
     return joined({"This is ", code_point_name(value),
-                   ", which may stand only inside a string, in double quotes."});
+                   ", which is allowed only inside a string in double quotes."});
   return {};
 }
 
-/// The same for a word, as the answer to "what stands here instead".
+/// Describes a lexeme, to complete the phrase "but found ...".
 inline std::string describe(std::string_view text, const Lexeme& lexeme) {
   const std::string_view word = text.substr(lexeme.begin, lexeme.end - lexeme.begin);
   switch (lexeme.type) {
@@ -101,14 +102,14 @@ inline std::string describe(std::string_view text, const Lexeme& lexeme) {
   }
 }
 
-/// What stands where a comma or a closing bracket is due.
+/// Explains a lexeme that appears instead of a comma or a closing bracket.
 inline std::string remedy_for_missing_comma(std::string_view text, const Lexeme& found,
                                             std::string_view between, std::string_view closer) {
   std::string stray;
   if (found.type == LexemeType::invalid) stray = remedy_for_stray(text, found.begin);
   if (stray == no_comments) return stray;
-  std::string out = joined({"A comma is due between ", between, ", or a ", closer,
-                            " behind the last, but here is ", describe(text, found), "."});
+  std::string out = joined({"Expected a comma between ", between, ", or ", closer,
+                            " after the last one, but found ", describe(text, found), "."});
   if (!stray.empty()) out += joined({" ", stray});
   return out;
 }
@@ -118,67 +119,63 @@ inline std::string remedy_for_start(std::string_view text, const Lexeme& found, 
     if (std::string stray = remedy_for_stray(text, found.begin); !stray.empty()) return stray;
   }
   if (is_name)
-    return joined({"A property starts with its name, a string in double quotes, but here is ",
-                   describe(text, found), "."});
+    return joined(
+        {"Expected a property name in double quotes, but found ", describe(text, found), "."});
   return joined(
-      {"A value is due (an object, an array, a string in double quotes, a number, true, "
-       "false or null), but here is ",
+      {"Expected a value (an object, an array, a string in double quotes, a number, true, "
+       "false or null), but found ",
        describe(text, found), "."});
 }
 
 inline std::string remedy_for_string(std::string_view word, const StringSpelling& spelling) {
-  switch (spelling.fault) {
-    case StringFault::unknown_escape:
+  switch (spelling.error) {
+    case StringError::unknown_escape:
       return joined({"JSON has no escape ", quoted_word(word.substr(spelling.at - 1, 2)),
-                     ": there are \\\" \\\\ \\/ \\b \\f \\n \\r \\t and \\u with four hexadecimal "
-                     "digits. A backslash itself is written twice."});
-    case StringFault::short_unicode_escape:
-      return "Behind \\u four hexadecimal digits are due, as in \\u00e9. A backslash itself is "
-             "written twice.";
-    case StringFault::text_behind_quote:
-      return "Terraform does not see the closing quote of this string: the letter before it joins "
-             "what follows, or is not UTF-8. Write that letter as \\u escape, and save the text as "
-             "UTF-8.";
+                     ". Valid escapes are \\\" \\\\ \\/ \\b \\f \\n \\r \\t and \\uXXXX. Write a "
+                     "literal backslash twice."});
+    case StringError::short_unicode_escape:
+      return "Expected four hexadecimal digits after \\u, as in \\u00e9. Write a literal backslash "
+             "twice.";
+    case StringError::text_after_quote:
+      return "Terraform misses the closing quote of this string, because the preceding character "
+             "combines with it or is not UTF-8. Write that character as a \\u escape, and save the "
+             "file as UTF-8.";
     default:
-      return "The string has no closing quote on its line. A line break inside of a string is "
-             "written \\n, a tab \\t, a quote \\\".";
+      return "The string has no closing quote on its line. Inside a string, write a line break as "
+             "\\n, a tab as \\t, and a quote as \\\".";
   }
 }
 
-inline std::string remedy_for_number(std::string_view word, NumberFault fault) {
-  if (fault == NumberFault::exponent)
-    return "Terraform cannot hold a number with such an exponent.";
-  const std::string shown = quoted_word(word);
+inline std::string remedy_for_number(std::string_view word, NumberError error) {
+  if (error == NumberError::exponent)
+    return "The exponent is outside the range that Terraform supports.";
+  const auto advise = [&](std::string_view advice) {
+    return joined({quoted_word(word), " is not a valid JSON number; ", advice});
+  };
   const std::string_view digits = word.starts_with('-') ? word.substr(1) : word;
-  if (word.starts_with('+'))
-    return joined({shown, " is not how JSON writes a number: leave out the plus sign."});
+  if (word.starts_with('+')) return advise("remove the plus sign.");
   if (digits.size() > 1 && digits[0] == '0' && digits[1] >= '0' && digits[1] <= '9')
-    return joined({shown,
-                   " is not how JSON writes a number: leave out the leading zeros, or put "
-                   "it in double quotes if they matter."});
-  if (digits.starts_with('.'))
-    return joined({shown, " is not how JSON writes a number: a digit is due before the point."});
+    return advise("remove the leading zeros, or put it in double quotes if they matter.");
+  if (digits.starts_with('.')) return advise("add a digit before the decimal point.");
   if (digits.ends_with('.') || digits.find(".e") != std::string_view::npos ||
       digits.find(".E") != std::string_view::npos)
-    return joined({shown, " is not how JSON writes a number: a digit is due behind the point."});
-  return joined({shown,
-                 " is not how JSON writes a number, as in -12.5e3; put it in double quotes "
-                 "if it is meant as text."});
+    return advise("add a digit after the decimal point.");
+  return advise("write it like -12.5e3, or put it in double quotes to make it a string.");
 }
 
 inline std::string remedy_for_keyword(std::string_view word, bool is_name) {
   if (is_name)
-    return joined({"The name of a property stands in double quotes: ", quoted_word(word), "."});
+    return joined({"A property name must be in double quotes: ", quoted_word(word), "."});
   if (word == "undefined" || word == "NaN" || word == "Infinity")
-    return joined(
-        {quoted_word(word), " is JavaScript; JSON has no such value. null is the nearest."});
+    return joined({quoted_word(word), " is JavaScript, not JSON. The closest JSON value is null."});
   SimilarNames similar(word);
   for (const std::string_view keyword : {"false", "true", "null"}) similar.consider(keyword);
   if (!similar.best().empty())
-    return joined({quoted_word(word), " is no word of JSON. Did you mean ", similar.best(), "?"});
-  return joined({quoted_word(word),
-                 " is no word of JSON, which has true, false and null. Text stands "
-                 "in double quotes."});
+    return joined(
+        {quoted_word(word), " is not a JSON keyword. Did you mean ", similar.best(), "?"});
+  return joined(
+      {quoted_word(word),
+       " is not a JSON keyword (true, false or null). Strings must be in double quotes."});
 }
 
 }  // namespace detail

@@ -3,31 +3,29 @@
 
 #include <tfpp/expr/native.hpp>
 #include <tfpp/grammar/types.hpp>
+#include <tfpp/load/template_scan.hpp>
 #include <tfpp/tape/tape.hpp>
 
 #include <cstddef>
 #include <cstdint>
-#include <cstring>
-#include <string>
 #include <string_view>
 #include <vector>
 
-/// Strings of a file on their way onto a tape, each stored as the grammar reads its position.
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// What becomes of a string.
+/// How a loaded string is stored. The reading of its position decides.
 enum class LoadedForm : std::uint8_t {
-  /// It is a template: text, an expression, or a template of both.
+  /// A template, stored as plain text, as an expression, or as a mix of both.
   template_text,
-  /// It means itself.
+  /// Literal text.
   literal,
-  /// It means itself to some targets, and is a template to others: kept as it stands.
+  /// Literal for some targets and a template for others. Stored verbatim if it has markers.
   undecided,
-  /// It is an expression without `${ }`.
+  /// An expression without `${ }`.
   native,
-  /// Whatever it is, it is kept as it stands.
+  /// Stored verbatim.
   raw,
 };
 
@@ -52,130 +50,36 @@ constexpr LoadedForm loaded_form(grammar::Reading reading) noexcept {
   }
 }
 
-/// A look at a template that needs no parser for what most templates are.
-class TemplateScan {
+/// Appends loaded strings to a tape.
+class StringEncoder {
  public:
-  enum class Kind : std::uint8_t {
-    /// There are no markers.
-    plain_text,
-    /// Nothing is live; markers are all escaped.
-    escaped_text,
-    /// One interpolation of a plain reference: `${aws_vpc.main.id}`.
-    reference,
-    /// Text and plain references.
-    references,
-    /// Only the parser knows.
-    complex,
-  };
-
-  /// Linear.
-  static Kind look(std::string_view text) noexcept {
-    if (text::byte_order_mark_length(text) != 0) return Kind::complex;
-    const char* const end = text.data() + text.size();
-    bool has_markers = false;
-    bool is_live = false;
-    // Behind the last marker.
-    const char* literal = text.data();
-    for (const char* at = literal; (at = find_brace(at, end)) != nullptr; ++at) {
-      const char sign = at == literal ? '\0' : at[-1];
-      if (sign != '$' && sign != '%') continue;
-      has_markers = true;
-      if (at - literal >= 2 && at[-2] == sign) {
-        literal = at + 1;
-        continue;
-      }
-      if (sign == '%') return Kind::complex;
-      const bool is_first = at == text.data() + 1;
-      at = plain_reference_end(at + 1, end);
-      if (at == nullptr) return Kind::complex;
-      if (is_first && at + 1 == end) return Kind::reference;
-      is_live = true;
-      literal = at + 1;
-    }
-    if (!has_markers) return Kind::plain_text;
-    if (text.find('\r') != std::string_view::npos) return Kind::complex;
-    return is_live ? Kind::references : Kind::escaped_text;
-  }
-
-  /// Whether the text is sure to be of kind `reference`; tells for most that are. Sixteen bytes
-  /// behind it must be readable.
-  static bool is_short_reference(std::string_view text) noexcept {
-    if (text.size() < 4 || text[0] != '$' || text[1] != '{' || text.back() != '}') return false;
-    const std::string_view name = text.substr(2, text.size() - 3);
-    return text::is_short_dotted_name(name) && !is_word(name);
-  }
-
- private:
-  static const char* find_brace(const char* at, const char* end) noexcept {
-    return static_cast<const char*>(std::memchr(at, '{', static_cast<std::size_t>(end - at)));
-  }
-
-  /// For each byte: 2 if a name may start with it, 1 if a name may go on with it.
-  static constexpr auto name_bytes = [] {
-    struct Table {
-      std::uint8_t role[256];
-    } table{};
-    for (int c = 'a'; c <= 'z'; ++c) table.role[c] = table.role[c - 'a' + 'A'] = 2;
-    for (int c = '0'; c <= '9'; ++c) table.role[c] = 1;
-    table.role[int{'_'}] = 2;
-    table.role[int{'-'}] = 1;
-    return table;
-  }();
-  static std::uint8_t role(char c) noexcept {
-    return name_bytes.role[static_cast<unsigned char>(c)];
-  }
-
-  /// The brace behind a reference of ASCII names that starts at `at`, or null.
-  static const char* plain_reference_end(const char* at, const char* end) noexcept {
-    for (const char* name = at; at != end && role(*at) == 2; name = ++at) {
-      do {
-        ++at;
-      } while (at != end && role(*at) != 0);
-      if (at == end) return nullptr;
-      if (*at == '}') {
-        const bool is_first = name[-1] == '{';
-        return is_first && is_word({name, static_cast<std::size_t>(at - name)}) ? nullptr : at;
-      }
-      if (*at != '.') return nullptr;
-    }
-    return nullptr;
-  }
-  /// Words that are no references when they stand alone.
-  static bool is_word(std::string_view name) noexcept {
-    return name == "true" || name == "false" || name == "null";
-  }
-};
-
-/// Appends strings to a tape.
-class LoadedTextEncoder {
- public:
-  /// @param source the text that is loaded; most strings are parts of it
-  LoadedTextEncoder(Tape& tape, std::string_view source) noexcept
+  /// @param source The text being loaded. Most strings point into it.
+  StringEncoder(Tape& tape, std::string_view source) noexcept
       : tape_(tape),
         begin_(address(source.data())),
         padded_(source.size() < text::wide_padding ? 0 : source.size() - text::wide_padding) {}
 
-  /// Whether the text stands in the source, between quotes and without a backslash, and is followed
-  /// by readable bytes. Text from elsewhere is at no such distance, taken as unsigned.
-  [[nodiscard]] bool is_of_source(std::string_view text) const noexcept {
+  /// Returns whether `text` points into the source and is followed by readable padding. Such a
+  /// string had no escapes. Unsigned wraparound lets one comparison check both bounds.
+  [[nodiscard]] bool is_in_source(std::string_view text) const noexcept {
     return address(text.data()) + text.size() - begin_ <= padded_;
   }
 
-  /// Appends a node with text as it stands; returns what the text needs of `Sought`.
-  /// @throws Error unless it is UTF-8.
+  /// Appends a node with unmodified text. Returns which of the escapes in `Sought` it needs.
+  /// @throws Error if the text is not UTF-8.
   template <std::uint8_t Sought = text::json_escape>
   [[gnu::always_inline]] std::uint8_t append_node(Node node, std::string_view text) {
-    if (is_of_source(text)) [[likely]]
+    if (is_in_source(text)) [[likely]]
       return tape_.append_json_text<Sought>(node, text);
     const std::size_t at = tape_.size();
     tape_.append_scanned<Sought>(node, text);
     return read_node(tape_.at(at)).flags & Sought;
   }
 
-  /// Appends text of which nothing must be looked at closely: what most strings are. Else it
-  /// appends nothing.
+  /// The fast path: appends a string that has no escapes or markers. Returns false, and appends
+  /// nothing, for any other string.
   [[gnu::always_inline]] bool append_plain(std::string_view text) {
-    if (!is_of_source(text)) [[unlikely]]
+    if (!is_in_source(text)) [[unlikely]]
       return false;
     char* out = tape_.reserve(sizeof(Node) + text.size() + text::wide_padding);
     if (!text::copy_unescaped_padded<true>(out + sizeof(Node), text.data(), text.size()))
@@ -185,8 +89,7 @@ class LoadedTextEncoder {
     return true;
   }
 
-  /// Appends a string; returns whether it is fine. One with `problems()` is kept as it stands. The
-  /// text must be UTF-8.
+  /// Appends a UTF-8 string. For an invalid template, appends it verbatim and returns false.
   bool append(std::string_view text, LoadedForm form) {
     constexpr std::uint8_t all = text::json_escape | text::template_escape;
     switch (form) {
@@ -209,14 +112,14 @@ class LoadedTextEncoder {
     return true;
   }
 
-  /// What is wrong with the last string that was not fine.
+  /// Returns the syntax errors of the most recent invalid template.
   [[nodiscard]] const std::vector<SyntaxProblem>& problems() const noexcept { return problems_; }
 
  private:
   static std::uintptr_t address(const char* at) noexcept {
     return reinterpret_cast<std::uintptr_t>(at);
   }
-  /// The reader takes no string that does not fit.
+  /// The size fits because `JsonHandler` limits the length of strings.
   static Node text_node(std::string_view text) noexcept {
     return {Tag::text, 0, 0, static_cast<std::uint32_t>(text.size())};
   }
@@ -231,7 +134,7 @@ class LoadedTextEncoder {
                 text);
   }
 
-  /// Appends the text of a template in which every marker is escaped: `$${` stands for `${`.
+  /// Appends a template whose markers are all escaped as plain text, so `$${` becomes `${`.
   void append_unescaped(std::string_view text) {
     char* const begin = tape_.reserve(sizeof(Node) + text.size()) + sizeof(Node);
     char* out = begin;
@@ -256,11 +159,11 @@ class LoadedTextEncoder {
   }
 
   bool append_template(std::string_view text) {
-    if (is_of_source(text) && TemplateScan::is_short_reference(text)) {
+    if (is_in_source(text) && TemplateScan::is_short_reference(text)) {
       append_expression(text.substr(2, text.size() - 3), 0);
       return true;
     }
-    switch (TemplateScan::look(text)) {
+    switch (TemplateScan::classify(text)) {
       case TemplateScan::Kind::plain_text:
         append_node<text::json_escape>(text_node(text), text);
         return true;
@@ -282,7 +185,7 @@ class LoadedTextEncoder {
       return true;
     }
     append_raw(text);
-    // What is only too deep for the parser may be fine.
+    // A template that exceeds the parser's depth limit may still be valid.
     if (parsed.problems().front().summary == Parser::too_deep) return true;
     problems_ = parsed.problems();
     return false;
@@ -290,7 +193,7 @@ class LoadedTextEncoder {
 
   Tape& tape_;
   std::uintptr_t begin_;
-  /// Strings that end up to here have readable bytes behind them.
+  /// Strings that end at or before this source offset are followed by readable padding.
   std::size_t padded_;
   std::vector<SyntaxProblem> problems_{};
 };

@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/load.hpp>
+#include <tfpp/load/file_selection.hpp>
+#include <tfpp/load/finding_locator.hpp>
+#include <tfpp/load/loaded_directory.hpp>
+#include <tfpp/load/module_assembler.hpp>
+
+#include <filesystem>
+#include <string>
+#include <system_error>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Loads the files of one module, from a directory or from memory.
+class DirectoryLoader {
+ public:
+  explicit DirectoryLoader(const LoadOptions& options)
+      : options_(options), selection_(options.target) {}
+
+  /// Loads the module's files in `directory`, and the test files in its `tests` subdirectory.
+  void add_directory(const std::filesystem::path& directory) {
+    std::error_code error;
+    for (const std::string& name : selection_.list(directory, error))
+      add_file((directory / name).string());
+    if (error) {
+      const Finding finding(rules::unreadable_folder,
+                            joined({"The directory ", directory.string(),
+                                    " cannot be read: ", error.message(), "."}));
+      diagnostics_.add(diagnostic_for_path(finding, directory.string()));
+    }
+    // This directory is optional, so errors are ignored.
+    const std::filesystem::path tests = directory / "tests";
+    for (const std::string& name : selection_.list(tests, error)) {
+      if (selection_.is_test(name)) add_file((tests / name).string());
+    }
+  }
+
+  void add_text(const std::string& name, FileKind kind, std::string text) {
+    add(name, load(std::move(text), {name, kind, options_.target, options_.override_file}));
+  }
+
+  /// Combines the files into the module at `path`.
+  LoadedDirectory finish(std::string path) && {
+    ModuleAssembler assembler(diagnostics_);
+    for (const LoadedFile& file : files_) {
+      if (file.document.kind() == FileKind::configuration && !file.is_override)
+        assembler.add(file.document);
+    }
+    for (const LoadedFile& file : files_) {
+      if (file.document.kind() == FileKind::configuration && file.is_override)
+        assembler.apply(file.document);
+    }
+    diagnostics_.sort();
+    return {std::move(path), std::move(assembler).take(), std::move(files_),
+            std::move(diagnostics_)};
+  }
+
+ private:
+  void add_file(const std::string& path) {
+    if (!selection_.is_native(path)) return add(path, load_file(path, {.target = options_.target}));
+    Finding finding(rules::native_file,
+                    "This file is part of the module, but tfpp reads only JSON, so its "
+                    "declarations are ignored.");
+    finding.severity = Severity::warning;
+    diagnostics_.add(diagnostic_for_path(std::move(finding), path));
+  }
+
+  void add(const std::string& path, Loaded loaded) {
+    diagnostics_.add(loaded.diagnostics());
+    const std::string name = std::filesystem::path(path).filename().string();
+    files_.push_back({path, is_override_name(name), *std::move(loaded)});
+  }
+
+  const LoadOptions& options_;
+  FileSelection selection_;
+  std::vector<LoadedFile> files_{};
+  Diagnostics diagnostics_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

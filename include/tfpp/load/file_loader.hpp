@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/diagnostic.hpp>
+#include <tfpp/json/repair.hpp>
+#include <tfpp/load/document_loader.hpp>
+#include <tfpp/load/finding_locator.hpp>
+#include <tfpp/load/json_handler.hpp>
+#include <tfpp/load/reload.hpp>
+
+#include <cstddef>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Loads one text: runs Boost.JSON's parser over it and, only if something is wrong, scans it again
+/// to produce diagnostics.
+class FileLoader {
+ public:
+  FileLoader(Source source, FileKind kind, bool is_override)
+      : source_(std::move(source)),
+        context_{file_row(kind).row, source_.target, is_override},
+        document_(DocumentAccess::make(kind)) {}
+
+  /// Returns as much of the document as could be read, and adds any problems to `diagnostics`.
+  Document load(Diagnostics& diagnostics) && {
+    if (!parse(source_.text) && scan_json(source_.text).problems.empty()) parse_repaired();
+    DocumentAccess::source(document_) = std::move(source_);
+    if (error_ || !findings_.empty()) report(diagnostics);
+    return std::move(document_);
+  }
+
+  /// Like `load`, but produces no diagnostics.
+  Reloaded reload() && {
+    if (!parse(source_.text)) parse_repaired();
+    return {std::move(document_), !error_};
+  }
+
+ private:
+  /// The parser's depth limit. It leaves room for the blocks and labels around a value.
+  static constexpr std::size_t max_open_brackets = max_depth + 64;
+
+  /// Loads `text` up to the first syntax error. Returns whether the parser accepted all of it.
+  bool parse(std::string_view text) {
+    DocumentLoader loader(document_, text, context_);
+    boost::json::parse_options options;
+    options.max_depth = max_open_brackets;
+    boost::json::basic_parser<JsonHandler> parser(options, loader);
+    const std::size_t read = parser.write_some(false, text.data(), text.size(), error_);
+    if (!error_ && text.find_first_not_of(" \t\r\n", read) != std::string_view::npos)
+      error_ = boost::json::error::extra_data;
+    stopped_at_ = loader.token();
+    findings_ = loader.finish();
+    return !error_;
+  }
+
+  /// Starts over if the text has invalid Unicode, which Terraform accepts but the parser rejects.
+  void parse_repaired() {
+    const std::string repaired = repair_json_text(source_.text);
+    if (repaired == source_.text) return;
+    document_ = DocumentAccess::make(document_.kind());
+    parse(repaired);
+  }
+
+  void report(Diagnostics& diagnostics) {
+    const FindingLocator locator(document_);
+    const JsonScan& scan = locator.scan();
+    if (error_ && !scan.problems.empty()) {
+      // Terraform reports nothing else for malformed JSON.
+      findings_.clear();
+      for (const JsonFinding& finding : scan.problems) diagnostics.add(locator.locate(finding));
+    } else if (error_) {
+      const std::size_t at = stopped_at_ < scan.tokens.size() ? scan.tokens[stopped_at_].begin : 0;
+      diagnostics.add(locator.locate(JsonFinding{exceeded_limit(), at, at + 1}));
+    }
+    if (findings_.size() > max_load_problems) {
+      // Use the last token, so that this finding sorts last.
+      findings_.back() = {
+          {rules::too_many_problems, "This file has more problems, which are not shown."},
+          static_cast<TokenIndex>(scan.tokens.size() - 1)};
+    }
+    for (const LoadFinding& finding : findings_) diagnostics.add(locator.locate(finding));
+    diagnostics.sort();
+  }
+
+  /// Explains why the parser rejected valid JSON.
+  [[nodiscard]] Finding exceeded_limit() const {
+    if (error_ != boost::json::error::too_deep)
+      return {rules::json_limit,
+              joined({"The JSON parser cannot read this text: ", error_.message(), "."})};
+    return {rules::too_deep,
+            joined({"Lists and objects are nested more than ", std::to_string(max_depth),
+                    " deep, which tfpp does not support."})};
+  }
+
+  Source source_;
+  LoadContext context_;
+  Document document_;
+  std::vector<LoadFinding> findings_{};
+  boost::json::error_code error_{};
+  /// The last token that the parser delivered.
+  TokenIndex stopped_at_ = no_token;
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

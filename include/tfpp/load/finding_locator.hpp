@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/diagnostic.hpp>
+#include <tfpp/document.hpp>
+#include <tfpp/json/scanner.hpp>
+#include <tfpp/json/source_text.hpp>
+#include <tfpp/json/string.hpp>
+#include <tfpp/load/finding.hpp>
+#include <tfpp/view/block_address.hpp>
+
+#include <cstddef>
+#include <string>
+#include <string_view>
+#include <utility>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Turns the findings in a loaded document into diagnostics with lines, columns and addresses.
+/// Construction scans the text again, so defer it until there is something to report.
+class FindingLocator {
+ public:
+  explicit FindingLocator(const Document& document)
+      : document_(document),
+        source_(DocumentAccess::source(document).name, DocumentAccess::source(document).text),
+        scan_(scan_json(source_.text())) {}
+
+  [[nodiscard]] const JsonScan& scan() const noexcept { return scan_; }
+
+  [[nodiscard]] Diagnostic locate(const JsonFinding& finding) const {
+    Diagnostic diagnostic = to_diagnostic(finding);
+    source_.locate(diagnostic, finding.begin, finding.end);
+    return diagnostic;
+  }
+
+  [[nodiscard]] Diagnostic locate(const LoadFinding& finding) const {
+    Diagnostic diagnostic = to_diagnostic(finding);
+    if (finding.block != LoadFinding::no_offset)
+      diagnostic.address = address_of(document_.tape().at(finding.block));
+    if (finding.earlier < scan_.tokens.size()) diagnostic.related = range(finding.earlier);
+    if (finding.token >= scan_.tokens.size()) return diagnostic;
+    const JsonToken& token = scan_.tokens[finding.token];
+    if (finding.begin == LoadFinding::no_offset) {
+      source_.locate(diagnostic, token.begin, token.end);
+    } else {
+      const std::string_view quoted = spelling(token);
+      source_.locate(diagnostic, token.begin + offset_in_json_string(quoted, finding.begin),
+                     token.begin + offset_in_json_string(quoted, finding.begin + finding.size));
+    }
+    return diagnostic;
+  }
+
+  /// Returns the range of a token, or an empty range if there is no such token.
+  [[nodiscard]] SourceRange range(TokenIndex token) const {
+    if (token >= scan_.tokens.size()) return {};
+    return source_.range(scan_.tokens[token].begin, scan_.tokens[token].end);
+  }
+
+  /// Returns the first property named `item` at any depth of the body that starts at `body`.
+  /// Returns `body` if `item` is empty or is not found.
+  [[nodiscard]] TokenIndex find_item(TokenIndex body, std::string_view item) const {
+    using enum JsonTokenType;
+    if (item.empty()) return body;
+    std::size_t depth = 0;
+    for (TokenIndex i = body; i < scan_.tokens.size(); ++i) {
+      const JsonToken& token = scan_.tokens[i];
+      if (token.type == object_begin || token.type == array_begin) ++depth;
+      if ((token.type == object_end || token.type == array_end) && --depth == 0) break;
+      if (token.type == name && decode_json_string(spelling(token)) == item) return i;
+    }
+    return body;
+  }
+
+  /// Returns the first element of the array that follows the name `property`, or `property` itself
+  /// if no array follows.
+  [[nodiscard]] TokenIndex first_element(TokenIndex property) const noexcept {
+    const bool is_list = std::size_t{property} + 2 < scan_.tokens.size() &&
+                         scan_.tokens[property].type == JsonTokenType::name &&
+                         scan_.tokens[property + 1].type == JsonTokenType::array_begin;
+    return is_list ? property + 2 : property;
+  }
+
+ private:
+  [[nodiscard]] std::string_view spelling(const JsonToken& token) const {
+    return source_.text().substr(token.begin, token.end - token.begin);
+  }
+
+  const Document& document_;
+  SourceText source_;
+  JsonScan scan_;
+};
+
+/// Returns a diagnostic about a file or directory as a whole.
+inline Diagnostic diagnostic_for_path(Finding finding, std::string path) {
+  Diagnostic diagnostic = to_diagnostic(std::move(finding));
+  diagnostic.range.file = std::move(path);
+  return diagnostic;
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

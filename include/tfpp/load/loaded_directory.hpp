@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+// The result types of `load_directory`. Include <tfpp/load_directory.hpp> to use them.
+
+#include <tfpp/base/output.hpp>
+#include <tfpp/diagnostic.hpp>
+#include <tfpp/document.hpp>
+
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+
+/// One file of a loaded directory.
+struct LoadedFile {
+  /// The directory's path followed by the file name.
+  std::string path{};
+  /// Whether this is an override file.
+  bool is_override = false;
+  /// The contents. `document.kind()` identifies the kind of file.
+  Document document{};
+};
+
+/// The result of `load_directory`: the combined module, its files, and their diagnostics.
+///
+///     const LoadedDirectory loaded = load_directory("network");
+///     loaded.files()[0].path   // "network/main.tf.json"
+class LoadedDirectory {
+ public:
+  LoadedDirectory(std::string path, Document module, std::vector<LoadedFile> files,
+                  Diagnostics diagnostics)
+      : path_(std::move(path)),
+        module_(std::move(module)),
+        files_(std::move(files)),
+        diagnostics_(std::move(diagnostics)) {}
+
+  /// Returns true if there are no errors. There may still be warnings.
+  [[nodiscard]] explicit operator bool() const noexcept { return !diagnostics_.has_errors(); }
+  /// Returns the errors and warnings, grouped by file.
+  [[nodiscard]] const Diagnostics& diagnostics() const& noexcept { return diagnostics_; }
+  [[nodiscard]] Diagnostics diagnostics() && noexcept { return std::move(diagnostics_); }
+
+  /// Returns the module as Terraform sees it: the blocks of all configuration files in file order,
+  /// with overrides applied. File-level comments are omitted.
+  [[nodiscard]] const Document& operator*() const& noexcept { return module_; }
+  [[nodiscard]] Document operator*() && noexcept { return std::move(module_); }
+  [[nodiscard]] const Document* operator->() const noexcept { return &module_; }
+
+  /// Returns the path of the directory.
+  [[nodiscard]] const std::string& path() const noexcept { return path_; }
+
+  /// Returns the individual files of all kinds in name order, followed by those in `tests`.
+  [[nodiscard]] const std::vector<LoadedFile>& files() const noexcept { return files_; }
+
+  /// Prints the diagnostics, or `no diagnostics`.
+  template <detail::TextStream Stream>
+  friend Stream& operator<<(Stream& stream, const LoadedDirectory& loaded) {
+    return detail::write_text(
+        stream, loaded.diagnostics_.empty() ? "no diagnostics" : loaded.diagnostics_.text());
+  }
+
+ private:
+  std::string path_;
+  Document module_;
+  std::vector<LoadedFile> files_;
+  Diagnostics diagnostics_;
+};
+
+}  // namespace v1
+}  // namespace tfpp

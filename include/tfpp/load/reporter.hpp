@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/grammar/version_text.hpp>
+#include <tfpp/load/finding.hpp>
+#include <tfpp/load/lazy_parts.hpp>
+#include <tfpp/load/state.hpp>
+#include <tfpp/load/summaries.hpp>
+
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Collects the findings of one file, and words those that several parts of the loader report.
+class LoadReporter {
+ public:
+  explicit LoadReporter(const LoadState& state) : state_(state) {}
+
+  /// Returns the findings. More than `max_load_problems` means that some were dropped.
+  [[nodiscard]] std::vector<LoadFinding>& findings() noexcept { return findings_; }
+
+  /// While muted, findings are dropped. Terraform does not look inside an unknown block.
+  [[nodiscard]] bool is_muted() const noexcept { return is_muted_; }
+  void set_muted(bool muted) noexcept { is_muted_ = muted; }
+
+  /// Records a finding in the current block. The result is valid until the next call.
+  [[gnu::cold]] LoadFinding& add(Finding finding, TokenIndex token) {
+    LoadFinding located{std::move(finding), token};
+    if (is_muted_ || findings_.size() > max_load_problems)
+      return dropped_.emplace(std::move(located));
+    if (state_.bodies().size() > 1) {
+      located.block = state_.bodies()[1].at;
+      if (findings_.size() < max_load_problems) located.part = LazyParts(state_).classify(located);
+    }
+    return findings_.emplace_back(std::move(located));
+  }
+
+  /// Withdraws all but the first `count` findings.
+  [[gnu::cold]] void truncate(std::size_t count) noexcept {
+    while (findings_.size() > count) findings_.pop_back();
+  }
+
+  /// Reports an error in the native syntax inside the string at `token`.
+  [[gnu::cold]] LoadFinding& syntax_error(const Rule& rule, const SyntaxProblem& problem,
+                                          TokenIndex token) {
+    LoadFinding& finding = add({rule, problem.summary, std::string(problem.detail)}, token);
+    finding.begin = problem.offset;
+    finding.size = problem.length;
+    return finding;
+  }
+
+  [[gnu::cold]] void unknown_property(const grammar::BlockType& row, std::string_view name,
+                                      TokenIndex token) {
+    const std::string_view near = grammar::nearest_name(row, name);
+    std::string detail = grammar::is_reserved(row, name)
+                             ? joined({"Terraform does not allow \"", name, "\" here."})
+                             : joined({"No argument or block is named \"", name, "\" here."});
+    if (near == name) {
+      detail = grammar::unavailable_text(joined({"\"", name, "\" here"}), since_of(row, name),
+                                         state_.context().target_or_default());
+    } else if (!near.empty()) {
+      detail += joined({" Did you mean \"", near, "\"?"});
+    }
+    add({rules::unknown_property, unknown_property_summary(row, name), std::move(detail)}, token);
+  }
+
+  [[gnu::cold]] void missing_label(const grammar::BlockType& row, std::size_t label,
+                                   TokenIndex token) {
+    add({rules::missing_label, joined({"Expected at least one property whose name is the ",
+                                       row.name, " block's ", row.labels[label].name, "."})},
+        token);
+  }
+
+  /// Reports a scalar under a name that is reserved for blocks.
+  [[gnu::cold]] void reserved_scalar(TokenIndex token) {
+    add({rules::reserved_name, rules::wrong_json_type.summary,
+         "The name is reserved for blocks. Expected an object, or an array of objects."},
+        token);
+  }
+
+ private:
+  /// Returns the first versions that have the argument or block `name`.
+  static grammar::Since since_of(const grammar::BlockType& row, std::string_view name) noexcept {
+    if (const grammar::Argument* listed = grammar::find_argument(row, name)) return listed->since;
+    const grammar::NestedBlock* place = grammar::find_nested_block(row, name);
+    return place == nullptr ? grammar::Since() : grammar::since_of(*place);
+  }
+
+  const LoadState& state_;
+  std::vector<LoadFinding> findings_{};
+  /// Gives `add` something to return when it drops a finding.
+  std::optional<LoadFinding> dropped_{};
+  bool is_muted_ = false;
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

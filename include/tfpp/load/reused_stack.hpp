@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <cstddef>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// A stack that keeps popped elements alive, so that their allocations are reused.
+template <class T>
+class ReusedStack {
+ public:
+  [[nodiscard]] bool empty() const noexcept { return size_ == 0; }
+  [[nodiscard]] std::size_t size() const noexcept { return size_; }
+  T& top() noexcept { return *top_; }
+  T& operator[](std::size_t i) noexcept { return elements_[i]; }
+  [[nodiscard]] const T& top() const noexcept { return *top_; }
+  const T& operator[](std::size_t i) const noexcept { return elements_[i]; }
+
+  /// Pushes an element and returns it. It still holds the values from its previous use.
+  T& push() {
+    if (size_ == constructed_) [[unlikely]]
+      grow();
+    top_ = elements_.data() + size_++;
+    return *top_;
+  }
+  void pop() noexcept {
+    --size_;
+    --top_;
+  }
+
+ private:
+  [[gnu::noinline]] void grow() {
+    elements_.emplace_back();
+    ++constructed_;
+  }
+
+  std::vector<T> elements_{};
+  /// Caches `elements_.size()`, which costs a division.
+  std::size_t constructed_ = 0;
+  std::size_t size_ = 0;
+  T* top_ = nullptr;
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
