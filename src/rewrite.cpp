@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
-// Compiles the layout-preserving writer once per program; see load.cpp.
+// Compiles `load_directory` and the layout-preserving writer once per program; see load.cpp.
 #ifndef TFPP_SEPARATE_COMPILATION
 #error "Compile this file and the rest of the program with -DTFPP_SEPARATE_COMPILATION"
 #endif
 
 #include <tfpp/load_directory.ipp>
 #include <tfpp/rewrite.ipp>
-#include <tfpp/rewrite/rewrite_loaded.ipp>

@@ -121,6 +121,7 @@ tfpp_add_test(document
   write/json_writer.test.cpp
   base/output.test.cpp
   model/placement.test.cpp
+  model/argument_check.test.cpp
   model/reading_check.test.cpp
   write/variable_default.test.cpp
   document.test.cpp
@@ -184,6 +185,7 @@ tfpp_add_test(load RANDOM
   json/scanner.test.cpp
   places/path_finder.test.cpp
   json/source_text.test.cpp
+  json/string.test.cpp
   diagnostic.test.cpp
   diagnostic/finding.test.cpp
   load.test.cpp

@@ -7,6 +7,7 @@
 #include <tfpp/edit.hpp>
 #include <tfpp/load.hpp>
 #include <tfpp/merge.hpp>
+#include <tfpp/rewrite.hpp>
 #include <tfpp/tfpp.hpp>
 
 #include <boost/test/unit_test.hpp>

@@ -399,8 +399,8 @@ BOOST_AUTO_TEST_CASE(details_say_what_to_write) {
       "actions":["${action.x.b}"]}}}}}})") == reference);
   BOOST_TEST(detail(R"({"moved":{"from":"${a.b}","to":"a.c"}})") == reference);
   const std::string local_name =
-      "\" is not a provider's local name; it takes lower-case letters, digits and single dashes "
-      "inside.";
+      "\" is not a provider's local name; use only lowercase letters and digits, optionally "
+      "separated by single dashes.";
   BOOST_TEST(detail(R"({"provider":{"Aws":{}}})") == "\"Aws" + local_name);
   BOOST_TEST(detail(R"({"terraform":{"required_providers":{"a_b":{"source":"a/b"}}}})") ==
              "\"a_b" + local_name);
@@ -447,7 +447,7 @@ BOOST_AUTO_TEST_CASE(a_diagnostic_shows_the_line_and_the_first_place) {
              "  in output.o\n"
              "    4 |     \"o\": { \"value\": 2 }\n"
              "      |          ^\n"
-             "  output \"o\" is declared twice; Terraform accepts it once in a module.\n"
+             "  output \"o\" is declared twice; it must be unique within a module.\n"
              "  main.tf.json:3:10: first declared here\n");
 }
 

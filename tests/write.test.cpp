@@ -2,6 +2,7 @@
 #include "support/written.hpp"
 #include <tfpp/edit.hpp>
 #include <tfpp/load.hpp>
+#include <tfpp/rewrite.hpp>
 #include <tfpp/stream_writer.hpp>
 #include <tfpp/test_file.hpp>
 #include <tfpp/tfpp.hpp>

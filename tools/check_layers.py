@@ -43,9 +43,9 @@ def is_at_root(header):
 
 
 def layer_of(header, layers):
-    """Returns the index of the header's layer, or None. NAME.hpp belongs to the layer NAME."""
+    """Returns the index of the header's layer, or None. NAME.[hi]pp belongs to the layer NAME."""
     path = PurePosixPath(header)
-    folders = [header.removesuffix(".hpp")] if is_at_root(header) else map(str, path.parents)
+    folders = [header[:-4]] if is_at_root(header) else map(str, path.parents)
     return next((layers.index(folder) for folder in folders if folder in layers), None)
 
 

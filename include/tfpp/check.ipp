@@ -5,6 +5,7 @@
 #include <tfpp/check.hpp>
 #include <tfpp/check/configuration.hpp>
 #include <tfpp/places/source_line_finder.hpp>
+#include <tfpp/rewrite.hpp>
 #include <tfpp/rules.hpp>
 #include <tfpp/write.hpp>
 

@@ -30,9 +30,8 @@ struct Source {
   std::string text{};
   /// The target that was used for loading, if any.
   std::optional<Target> target{};
-  /// Writes a document with this source in the layout of the text. Whatever loads a document puts
-  /// it here, since it may need what writes no document.
-  void (*rewrite)(Output& out, const Document& document, const WriteOptions& options) = nullptr;
+  /// Distinguishes an empty text from a document that was built.
+  bool is_loaded = false;
 };
 
 struct DocumentAccess;

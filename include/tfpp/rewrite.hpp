@@ -28,6 +28,14 @@ inline namespace v1 {
 [[nodiscard]] std::string rewrite(std::string_view text, const Document& document,
                                   const LoadOptions& options = {});
 
+namespace detail {
+
+/// Implements `Layout::as_loaded`.
+struct RewriteHeader {
+  static void write(Output& out, const Document& document, const WriteOptions& options);
+};
+
+}  // namespace detail
 }  // namespace v1
 }  // namespace tfpp
 

@@ -13,10 +13,15 @@ inline namespace v1 {
 
 TFPP_INLINE std::string rewrite(std::string_view text, const Document& document,
                                 const LoadOptions& options) {
-  const detail::Source source = detail::source_of(options.name, std::string(text), options.target);
+  const detail::Source source{options.name, std::string(text), options.target};
   detail::StringOutput out(text.size() + text.size() / 8 + 256);
   detail::DocumentRewriter(source, {.target = options.target}).write(document, false, out);
   return out.take();
+}
+
+TFPP_INLINE void detail::RewriteHeader::write(Output& out, const Document& document,
+                                              const WriteOptions& options) {
+  DocumentRewriter(DocumentAccess::source(document), options).write(document, true, out);
 }
 
 }  // namespace v1

@@ -16,10 +16,15 @@ inline namespace v1 {
 
 namespace detail {
 
+struct LayoutAccess {
+  /// Returns the writer for `Layout::as_loaded`, or null for any other layout.
+  static auto rewriter(Layout layout) noexcept { return layout.rewrite_; }
+};
+
 inline void write_document(Output& out, const Document& document, const WriteOptions& options) {
-  const Source& source = DocumentAccess::source(document);
-  if (options.layout == Layout::as_loaded && source.rewrite != nullptr)
-    return source.rewrite(out, document, options);
+  const auto rewriter = LayoutAccess::rewriter(options.layout);
+  if (rewriter != nullptr && DocumentAccess::source(document).is_loaded)
+    return rewriter(out, document, options);
   JsonWriter(out, options).write_document(document.header(), document.tape(), document.tree());
 }
 

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/included.hpp>
 #include <tfpp/error.hpp>
+#include <tfpp/fwd.hpp>
 #include <tfpp/grammar/types.hpp>
 
 #include <cstdint>
@@ -57,18 +59,44 @@ constexpr int take_version_number(std::string_view& text) noexcept {
   return {product, {static_cast<std::uint8_t>(numbers[0]), static_cast<std::uint8_t>(numbers[1])}};
 }
 
-/// The formatting of the JSON text.
-enum class Layout : std::uint8_t {
+struct WriteOptions;
+namespace detail {
+class Output;
+struct LayoutAccess;
+}  // namespace detail
+
+/// The formatting of the JSON text. Use it like an enumeration: `{.layout = Layout::compact}`.
+class Layout {
+  /// A layout whose writer is `Header::write`. Only programs that use it compile that writer.
+  template <class Header>
+  struct ProvidedBy {};
+
+ public:
   /// Two-space indentation, one property or element per line, and a final newline.
-  pretty,
+  static const Layout pretty;
   /// No whitespace.
-  compact,
-  /// As in the text that the document was loaded from: what is the same stays byte for byte, with
-  /// the text's order and grouping, and what was changed since is laid out like its neighbours, so
-  /// that the difference is as small as can be. `Order` does not count. A document that was not
-  /// loaded is written as `pretty`.
-  as_loaded,
+  static const Layout compact;
+  /// The layout of the text that the document was loaded from. Unchanged parts stay the same byte
+  /// for byte, and changed parts are formatted like their neighbors. `Order` is ignored. A document
+  /// that was not loaded is written as `pretty`. Requires <tfpp/rewrite.hpp>.
+  static constexpr ProvidedBy<detail::RewriteHeader> as_loaded{};
+
+  constexpr Layout() noexcept = default;
+  template <detail::Included Header>
+  constexpr Layout(ProvidedBy<Header> /*layout*/) noexcept : rewrite_(&Header::write) {}
+
+  friend constexpr bool operator==(const Layout&, const Layout&) = default;
+
+ private:
+  friend detail::LayoutAccess;
+
+  explicit constexpr Layout(bool is_compact) noexcept : is_compact_(is_compact) {}
+
+  bool is_compact_ = false;
+  void (*rewrite_)(detail::Output&, const Document&, const WriteOptions&) = nullptr;
 };
+inline constexpr Layout Layout::pretty{false};
+inline constexpr Layout Layout::compact{true};
 
 /// The order of JSON properties. Provisioners, nested blocks of one type and list elements are
 /// never reordered, because their order is significant to Terraform.

@@ -30,9 +30,10 @@ BOOST_AUTO_TEST_CASE(writes_resource_data_and_module_overrides) {
 }
 
 BOOST_AUTO_TEST_CASE(requires_an_address_as_target) {
-  BOOST_TEST(refuses([] { return OverrideResource("web"); }, {"target", "expected a reference"}));
   BOOST_TEST(
-      refuses([] { return OverrideModule(var("a") + 1); }, {"target", "expected a reference"}));
+      refuses([] { return OverrideResource("web"); }, {"target", "expected a static reference"}));
+  BOOST_TEST(refuses([] { return OverrideModule(var("a") + 1); },
+                     {"target", "expected a static reference"}));
 }
 
 BOOST_AUTO_TEST_CASE(version_dependent_strings_require_a_target) {

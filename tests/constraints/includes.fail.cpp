@@ -12,7 +12,9 @@ bool f(const Document& doc) { return doc.find("var.x").exists(); }
 auto f(const Document& doc) { return doc.comments(); }
 #elif defined(CASE_for_each_value)
 // expect-first-error: include <tfpp/access.hpp> to
-void f(const Document& doc) { doc.for_each_value([](const auto&) {}); }
+void f(const Document& doc) {
+  doc.for_each_value([](const auto&) {});
+}
 #elif defined(CASE_get)
 // expect-first-error: include <tfpp/access.hpp> to
 auto f(const Body& body) { return body.get("x"); }
@@ -21,10 +23,15 @@ auto f(const Body& body) { return body.get("x"); }
 void f(Document& doc) { doc.erase("var.x"); }
 #elif defined(CASE_edit)
 // expect-first-error: include <tfpp/edit.hpp> to
-void f(Document& doc) { doc.edit<Block>("var.x", [](Block&) {}); }
+void f(Document& doc) {
+  doc.edit<Block>("var.x", [](Block&) {});
+}
 #elif defined(CASE_set_in)
 // expect-first-error: include <tfpp/edit.hpp> to
 void f(Body& body) { body.set_in("tags.Name", "web"); }
+#elif defined(CASE_as_loaded)
+// expect-first-error: include <tfpp/rewrite.hpp> to
+WriteOptions f() { return {.layout = Layout::as_loaded}; }
 #elif defined(CASE_save)
 // expect-first-error: include <tfpp/save.hpp> to
 void f(const Document& doc) { doc.save("main.tf.json"); }

@@ -10,7 +10,6 @@
 namespace detail_json_mending_tests {
 
 using namespace std::string_view_literals;
-using tfpp::detail::needs_repair;
 using tfpp::detail::repair_json_text;
 
 BOOST_AUTO_TEST_SUITE(detail_json_mending)
@@ -19,13 +18,11 @@ BOOST_AUTO_TEST_CASE(leaves_what_is_right) {
   for (const std::string_view text :
        {""sv, "{}"sv, R"({"é漢😀":"\ud83d\ude00\u00e9\\ud800\"","b":[1,null]})"sv, "\"a"sv,
         R"("\u12)"sv, R"("\ud8)"sv, R"("\)"sv, "\xff outside \xc3"sv, R"("a" \ud800)"sv}) {
-    BOOST_TEST(!needs_repair(text), text);
     BOOST_TEST(repair_json_text(text) == text);
   }
 }
 
 BOOST_AUTO_TEST_CASE(replaces_bytes_that_are_not_utf8) {
-  BOOST_TEST(needs_repair("\"\xe9\""));
   BOOST_TEST(repair_json_text("{\"\xe9t\xe9\":\"\xe2\x82\"} \xff") ==
              "{\"\ufffdt\ufffd\":\"\ufffd\ufffd\"} \xff");
   // A surrogate, an overlong form, what is beyond Unicode: each byte by itself, as Go has it.
@@ -35,7 +32,6 @@ BOOST_AUTO_TEST_CASE(replaces_bytes_that_are_not_utf8) {
 }
 
 BOOST_AUTO_TEST_CASE(replaces_half_pairs) {
-  BOOST_TEST(needs_repair(R"("\ud800")"));
   BOOST_TEST(repair_json_text(R"("a\ud800b")") == R"("a\ufffdb")");
   BOOST_TEST(repair_json_text(R"("\uDC00\uD800")") == R"("\ufffd\ufffd")");
   BOOST_TEST(repair_json_text(R"("\ud800\ud83d\ude00")") == R"("\ufffd\ud83d\ude00")");

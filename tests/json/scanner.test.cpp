@@ -117,44 +117,43 @@ BOOST_AUTO_TEST_CASE(remedies) {
   for (const std::string_view text :
        {"{\"a\":1 // c\n}", "{\"a\":1 /* c */}", "// c\n{}", "{\"a\": # c\n1}", "{} // c",
         "{\"a\" /**/ :1}", "{\"a\":1, // c\n\"b\":2}", "[1 // c\n]"})
-    says(text, "JSON has no comments: put the remark into a property named \"//\"");
-  says("", "the least that a file holds is {}");
-  says("{", "is it complete?");
-  says("{\"a\":1,}", "no comma behind the last property: remove it");
-  says("[1,]", "no comma behind the last value: remove it");
-  says("\xef\xbb\xbf{}", "save the text as UTF-8 without one");
+    says(text, "JSON has no comments. Move the comment into a property named \"//\"");
+  says("", "it must contain at least {}");
+  says("{", "Is it truncated?");
+  says("{\"a\":1,}", "a comma after the last property; remove it");
+  says("[1,]", "a comma after the last value; remove it");
+  says("\xef\xbb\xbf{}", "save the file as UTF-8 without one");
   says("\xff\xfe{\0}\0"sv, "looks like UTF-16");
   says("{\0}\0"sv, "looks like UTF-16");
-  says("{\u00a0}", "U+00A0, which looks like white space");
-  says("{\x0c}", "U+000C, which looks like white space");
+  says("{\u00a0}", "U+00A0, which looks like a space");
+  says("{\x0c}", "U+000C, which looks like a space");
   says("{\xe9}", "not UTF-8");
   says("{'a':1}", "double quotes");
   says("{“a”:1}", "typographic quote U+201C");
-  says("{a:1}", "The name of a property stands in double quotes: \"a\".");
+  says("{a:1}", "A property name must be in double quotes: \"a\".");
   says("{\"a\":True}", "Did you mean true?");
   says("{\"a\":nil}", "Did you mean null?");
   says("{\"a\":NaN}", "is JavaScript");
-  says("{\"a\":prod}", "has true, false and null. Text stands in double quotes.");
+  says("{\"a\":prod}", "(true, false or null). Strings must be in double quotes.");
   says("{\"a\":x\u00e9}", "\"x\"");
   says("{\"a\"=1}", "not an equals sign");
-  says("{\"a\" 1}",
-       "A colon is due between the name of a property and its value, but here is \"1\"");
-  says("{\"a\"}", "A list of values stands in brackets");
-  says("{\"a\":1 \"b\":2}", "or a brace behind the last, but here is the string \"b\"");
-  says("[1 2]", "or a bracket behind the last, but here is \"2\"");
-  says("[1}", "a brace, }, was found");
-  says("{\"a\":1]", "a bracket, ], was found");
+  says("{\"a\" 1}", "Expected a colon after the property name, but found \"1\"");
+  says("{\"a\"}", "For a list of values, use brackets");
+  says("{\"a\":1 \"b\":2}", "or } after the last one, but found the string \"b\"");
+  says("[1 2]", "or ] after the last one, but found \"2\"");
+  says("[1}", "close the array, but found }");
+  says("{\"a\":1]", "close the object, but found ]");
   says("{\"a\":01}", "leading zeros");
   says("{\"a\":+1}", "plus sign");
-  says("{\"a\":.5}", "before the point");
-  says("{\"a\":1.}", "behind the point");
-  says("{\"a\":1-2}", "as in -12.5e3");
-  says("{\"a\":1e99999999999}", "such an exponent");
+  says("{\"a\":.5}", "before the decimal point");
+  says("{\"a\":1.}", "after the decimal point");
+  says("{\"a\":1-2}", "like -12.5e3");
+  says("{\"a\":1e99999999999}", "exponent is outside the range");
   says("{\"a\":\"\\x41\"}", "no escape \"\\x\"");
   says("{\"a\":\"\\u12\"}", "four hexadecimal digits");
   says("{\"a\":\"b\n\"}", "no closing quote on its line");
-  says("{\"a\":\"\u0600\",\"b\":1}", "does not see the closing quote");
-  says("{\"a\":\"No\xebl\"}", "does not see the closing quote");
+  says("{\"a\":\"\u0600\",\"b\":1}", "misses the closing quote");
+  says("{\"a\":\"No\xebl\"}", "misses the closing quote");
   says("{} {}", "put several objects into an array");
   says("null", "an object, {...}, or an array of objects");
 }

@@ -35,7 +35,7 @@ BOOST_AUTO_TEST_CASE(shows_the_diagnostics_on_failure) {
              "  in output.o\n"
              "    5 |     }\n"
              "      |     ^\n"
-             "  The block needs the argument \"value\". Set it.");
+             "  The argument \"value\" is required, but it is not set.");
   BOOST_TEST(!round_trips(load("{")));
 }
 

@@ -49,7 +49,7 @@ BOOST_AUTO_TEST_CASE(has_a_problem_if_it_does_not_load) {
              "o.tf.json:1:26: error: Trailing comma in object [json-syntax]\n"
              "    1 | {\"output\":{\"o\":{\"value\":1,}}}\n"
              "      |                          ^\n"
-             "  JSON has no comma behind the last property: remove it.");
+             "  JSON does not allow a comma after the last property; remove it.");
   const TemporaryDirectory directory;
   const std::string missing = (directory.path() / "none.tf.json").string();
   BOOST_TEST(Subject(std::filesystem::path(missing)).problem() ==

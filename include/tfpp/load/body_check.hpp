@@ -52,8 +52,7 @@ class BodyCheck {
       for (const char* item = tape_.at(body_.items); item != end; item = after_item(item)) {
         if (read_node(item).tag != Tag::argument || text_of(item) != name) continue;
         // Terraform always names count before for_each.
-        const grammar::Argument* other = grammar::find_argument(*body_.row, name);
-        const bool is_swapped = other != nullptr && other->names_instances;
+        const bool is_swapped = property.listed->role == grammar::Role::count;
         report_combination(rules::excluded_argument, is_swapped ? property.listed->name : name,
                            is_swapped ? name : property.listed->name, property.token);
       }

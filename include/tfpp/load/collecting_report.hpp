@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/grammar/feature_versions.hpp>
+#include <tfpp/grammar/type_keywords.hpp>
 #include <tfpp/grammar/version_text.hpp>
 #include <tfpp/load/reporter.hpp>
 #include <tfpp/load/summaries.hpp>
@@ -93,7 +94,7 @@ class CollectingReport {
   bool check_type_constraint(const char* value) {
     const std::string_view text = text_of(value);
     // Skip the parser for the most common types.
-    if (text == "string" || text == "number" || text == "bool" || text == "any") return true;
+    if (grammar::is_complete_type(grammar::type_keyword(text))) return true;
     if (!parse_expression(text).ok()) return false;
     const ParsedType parsed = parse_type(text);
     for (const SyntaxProblem& problem : parsed.problems())

@@ -103,7 +103,8 @@ class DocumentLoader : public BlockLoader {
   void drop_name_without_value() {
     if (frames().empty()) return;
     if (in_value()) return drop_key_without_value();
-    const bool lacks_value = top().kind == Kind::body && property().role == Role::argument &&
+    const bool lacks_value = top().kind == Kind::body &&
+                             property().type == PropertyType::argument &&
                              property().value_token == no_token;
     if (lacks_value) tape().truncate(property().at);
   }
@@ -122,7 +123,7 @@ class DocumentLoader : public BlockLoader {
 
   [[nodiscard]] bool expects_value() noexcept {
     return !frames().empty() && top().kind == Kind::body &&
-           (property().role == Role::argument || property().role == Role::comment);
+           (property().type == PropertyType::argument || property().type == PropertyType::comment);
   }
 
   /// Handles a scalar where the structure calls for an object or an array.
@@ -130,7 +131,7 @@ class DocumentLoader : public BlockLoader {
     if (frames().empty()) return report_root();
     switch (top().kind) {
       case Kind::body:
-        if (property().role == Role::block) scalar_block(is_null, *property().row, 0);
+        if (property().type == PropertyType::block) scalar_block(is_null, *property().row, 0);
         return;
       case Kind::labels:
         return scalar_block(is_null, *top().row, std::size_t{top().labels} + 1);
@@ -207,14 +208,14 @@ class DocumentLoader : public BlockLoader {
   }
 
   void open_property(bool is_object) {
-    switch (property().role) {
-      case Role::argument:
-      case Role::comment:
+    switch (property().type) {
+      case PropertyType::argument:
+      case PropertyType::comment:
         begin_property_value();
         return open_value(is_object ? Tag::object : Tag::list, property().form, property().is_open);
-      case Role::block:
+      case PropertyType::block:
         return open_blocks(is_object, *property().row, 0);
-      case Role::none:
+      case PropertyType::none:
         push(Kind::skipped);
     }
   }

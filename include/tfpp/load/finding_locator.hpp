@@ -38,7 +38,7 @@ class FindingLocator {
   [[nodiscard]] Diagnostic locate(const LoadFinding& finding) const {
     Diagnostic diagnostic = to_diagnostic(finding);
     if (finding.block != LoadFinding::no_offset)
-      diagnostic.address = address_of(document_.tape().at(finding.block));
+      diagnostic.address = BlockAddress::of(document_.tape().at(finding.block)).text();
     if (finding.earlier < scan_.tokens.size()) diagnostic.related = range(finding.earlier);
     if (finding.token >= scan_.tokens.size()) return diagnostic;
     const JsonToken& token = scan_.tokens[finding.token];

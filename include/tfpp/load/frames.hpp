@@ -92,11 +92,11 @@ inline bool may_spell_blocks(const char* value) noexcept {
 /// The name of a property that is a comment.
 inline constexpr std::string_view comment_property = "//";
 
+enum class PropertyType : std::uint8_t { argument, comment, block, none };
+
 /// The property of a body whose value is being read.
 struct OpenProperty {
-  enum class Role : std::uint8_t { argument, comment, block, none };
-
-  Role role = Role::none;
+  PropertyType type = PropertyType::none;
   LoadedForm form = LoadedForm::raw;
   /// Whether a provider might treat the value as nested blocks.
   bool is_open = false;

@@ -47,9 +47,10 @@ class ModuleAssembler {
     for (const OverrideProblem& problem : problems) {
       TokenIndex token = locator.find_item(origin_of(file, problem.address), problem.item);
       // Terraform points at the first reference.
-      if (problem.item == "depends_on") token = locator.first_element(token);
+      if (grammar::role_of(grammar::resource_block, problem.item) == grammar::Role::dependencies)
+        token = locator.first_element(token);
       Diagnostic diagnostic =
-          locator.locate(LoadFinding{{rules::override, problem.summary, problem.detail}, token});
+          locator.locate(LoadFinding{static_cast<const Finding&>(problem), token});
       diagnostic.range.file = DocumentAccess::source(file).name;
       diagnostic.address = problem.address;
       diagnostics_.add(std::move(diagnostic));

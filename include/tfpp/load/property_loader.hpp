@@ -24,7 +24,7 @@ class PropertyLoader : public ValueLoader {
   using ValueLoader::ValueLoader;
 
  protected:
-  /// Starts a property of the innermost body and determines its role.
+  /// Starts a property of the innermost body and determines its type.
   void start_property(std::string_view name) {
     const grammar::BlockType& row = *bodies().top().row;
     if (reporter().is_muted() && bodies().size() == 1) reporter().set_muted(false);
@@ -33,7 +33,7 @@ class PropertyLoader : public ValueLoader {
     property().listed = nullptr;
     property().is_open = false;
     if (name == comment_property) {
-      property().role = Role::comment;
+      property().type = PropertyType::comment;
       property().form = LoadedForm::raw;
       return;
     }
@@ -45,7 +45,7 @@ class PropertyLoader : public ValueLoader {
         property().listed = listed;
         reading = listed->reading;
       } else if (const grammar::BlockType* block = find_known_block(row, name)) {
-        property().role = Role::block;
+        property().type = PropertyType::block;
         property().row = block;
         return;
       } else if (row.content == grammar::Content::closed || grammar::is_reserved(row, name)) {
@@ -62,7 +62,7 @@ class PropertyLoader : public ValueLoader {
   /// Marks the start of the value of an argument or comment.
   [[gnu::always_inline]] void begin_property_value() {
     property().value_token = token();
-    if (property().role == Role::comment) [[unlikely]] {
+    if (property().type == PropertyType::comment) [[unlikely]] {
       property().at = tape().size();
       tape().append(Node{Tag::comment, verbatim, 0, 0});
     }
@@ -71,7 +71,8 @@ class PropertyLoader : public ValueLoader {
 
   /// Checks an argument, or stores a comment, once its value is complete.
   void finish_property() {
-    if (std::exchange(property().role, Role::none) == Role::comment) return finish_comment();
+    if (std::exchange(property().type, PropertyType::none) == PropertyType::comment)
+      return finish_comment();
     if (conflict_.token != no_token) [[unlikely]]
       check_conflict();
     if (property().reading != grammar::Reading::expression && needs_reading_check())
@@ -96,7 +97,7 @@ class PropertyLoader : public ValueLoader {
 
   [[gnu::always_inline]] void start_argument(std::string_view name, std::uint32_t hash,
                                              grammar::Reading reading) {
-    property().role = Role::argument;
+    property().type = PropertyType::argument;
     property().reading = reading;
     property().form = loaded_form(reading);
     property().at = tape().size();
@@ -115,7 +116,7 @@ class PropertyLoader : public ValueLoader {
                                        std::uint32_t hash) {
     const bool is_root = bodies().size() == 1;
     if (is_root) {
-      property().role = Role::block;
+      property().type = PropertyType::block;
       property().row = &grammar::provider_nested_block;
       unknown_type_ = name;
     } else {

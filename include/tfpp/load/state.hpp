@@ -70,7 +70,6 @@ class LoadState {
 
  protected:
   using Kind = LoadFrame::Kind;
-  using Role = OpenProperty::Role;
 
   Document& document() noexcept { return document_; }
   Tape& tape() noexcept { return tape_; }

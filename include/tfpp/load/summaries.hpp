@@ -160,10 +160,10 @@ inline Finding collision_finding(const char* block, const Collision& collision, 
   if (!collision.beside.empty()) {
     return {rules::excluded_block, "Both a backend and cloud configuration are present",
             joined({collision.what, " cannot be combined with ", collision.beside,
-                    "; a module can have only one of them."})};
+                    "; use only one of them."})};
   }
   return {rules::duplicate_declaration, collision_summary(block, collision),
-          joined({collision.what, " is declared twice; it must be unique in ",
+          joined({collision.what, " is declared twice; it must be unique within ",
                   scope_of(collision, kind), "."})};
 }
 

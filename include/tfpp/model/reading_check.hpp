@@ -5,6 +5,7 @@
 
 #include <tfpp/expr/native.hpp>
 #include <tfpp/grammar.hpp>
+#include <tfpp/grammar/type_keywords.hpp>
 #include <tfpp/model/block_node.hpp>
 #include <tfpp/syntax/traversal.hpp>
 #include <tfpp/text/version_constraint.hpp>
@@ -143,8 +144,7 @@ class ReadingCheck {
   static bool is_bool(const char* value) {
     const Node node = read_node(value);
     if (node.tag != Tag::text) return node.tag == Tag::boolean;
-    const std::string_view text = text_of(value);
-    return text == "true" || text == "false" || text == "1" || text == "0";
+    return grammar::converts_to_bool(text_of(value));
   }
 
   static bool is_version_constraint(const char* value) {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/written.hpp"
-#include <tfpp/model/reading_check.hpp>
+#include <tfpp/model/argument_check.hpp>
 #include <tfpp/test_file.hpp>
 #include <tfpp/tfpp.hpp>
 
@@ -15,7 +15,7 @@
 #include <string_view>
 #include <vector>
 
-namespace detail_readings_tests {
+namespace argument_check_tests {
 
 using namespace tfpp;
 using namespace tfpp_test;
@@ -200,7 +200,7 @@ std::string set_in_block(const Case& c, const Value& value) {
   });
 }
 
-BOOST_AUTO_TEST_SUITE(readings)
+BOOST_AUTO_TEST_SUITE(argument_check)
 
 BOOST_AUTO_TEST_CASE(accept_and_refuse) {
   for (const Case& c : cases()) {
@@ -346,4 +346,4 @@ BOOST_AUTO_TEST_CASE(messages_say_what_is_expected) {
 
 BOOST_AUTO_TEST_SUITE_END()
 
-}  // namespace detail_readings_tests
+}  // namespace argument_check_tests
