@@ -79,6 +79,7 @@ endfunction()
 tfpp_add_test(base
   base/glob.test.cpp
   base/similar_names.test.cpp
+  base/stable_sort.test.cpp
   base/string_arena.test.cpp
   file_kind.test.cpp
   grammar.test.cpp
@@ -86,6 +87,7 @@ tfpp_add_test(base
   grammar/built_ins.test.cpp
   grammar/function_versions.test.cpp
   grammar/override_rules.test.cpp
+  grammar/provisioner_types.test.cpp
   grammar/type_keywords.test.cpp
   grammar/version_text.test.cpp
   version.test.cpp)
@@ -138,6 +140,7 @@ tfpp_add_test(compare RANDOM
   view/block_finder.test.cpp
   compare/body_comparison.test.cpp
   compare/canonical_form.test.cpp
+  compare/canonical_source.test.cpp
   diff.test.cpp)
 tfpp_add_test(evaluate
   evaluate.test.cpp
@@ -232,6 +235,7 @@ tfpp_add_test(check
   check/rules/settings.test.cpp
   check/rules/slips.test.cpp
   check/module/target_address.test.cpp
+  check/module/unread_parts.test.cpp
   check/rules/test_files.test.cpp
   check/rules/unevaluated.test.cpp
   check/rules/unused.test.cpp

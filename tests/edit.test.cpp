@@ -363,6 +363,20 @@ BOOST_AUTO_TEST_CASE(renaming_can_add_a_moved_block) {
              R"({"from":"t.a","to":"t.b"}]})");
 }
 
+BOOST_AUTO_TEST_CASE(renaming_back_writes_no_cycle_of_moves) {
+  Document doc = document_of(Resource("t", "a"), Moved("t.old", "t.a"));
+  doc.rename("t.a", "t.b", {.moved = true}).rename("t.b", "t.c", {.moved = true});
+  doc.rename("t.c", "t.a", {.moved = true}).rename("t.a", "t.a", {.moved = true});
+  BOOST_TEST(text_of(doc) == R"({"resource":{"t":{"a":{}}},"moved":[{"from":"t.old","to":"t.b"},)"
+                             R"({"from":"t.b","to":"t.c"},{"from":"t.c","to":"t.a"}]})");
+}
+
+BOOST_AUTO_TEST_CASE(renaming_rejects_the_former_name_of_another_object) {
+  const Document doc = document_of(Resource("t", "a"), Moved("t.b", "t.c"));
+  BOOST_TEST(refuses([&] { return renamed(doc, "t.a", "t.b", {.moved = true}).size(); },
+                     {"already maps that name to t.c"}));
+}
+
 BOOST_AUTO_TEST_CASE(rejects_invalid_renames) {
   const Document doc =
       document_of(Resource("t", "a"), Resource("t", "b"), Provider("p"), Provider("p").alias("q"),

@@ -4,6 +4,7 @@
 #include <tfpp/base/inline.hpp>
 #include <tfpp/check.hpp>
 #include <tfpp/check/configuration.hpp>
+#include <tfpp/check/module/unread_parts.hpp>
 #include <tfpp/places/source_line_finder.hpp>
 #include <tfpp/rewrite.hpp>
 #include <tfpp/rules.hpp>
@@ -140,7 +141,7 @@ class DocumentCheck {
       const bool is_whole =
           document_.kind() == FileKind::configuration && !errors.may_lack_blocks();
       const CheckedModule module(*loaded, {{&*loaded}}, target_, options_.directory, is_whole);
-      found = without_errors_of_unused_providers(found, module);
+      found = UnreadParts(module).downgrade(found);
       const CheckOptions options = errors.adapted(options_);
       found.add(
           enabled(errors.elsewhere(ConfigurationCheck(options, target_).run(module, {&*loaded})),
@@ -266,10 +267,10 @@ TFPP_INLINE Diagnostics check(const LoadedDirectory& directory, const CheckOptio
   for (const LoadedFile& file : directory.files()) documents.push_back(&file.document);
   const detail::CheckedModule module =
       detail::checked_module(directory, options.target, !errors.may_lack_blocks());
-  out = detail::without_errors_of_unused_providers(out, module);
+  out = detail::UnreadParts(module).downgrade(out);
   const CheckOptions adapted = errors.adapted(options);
   out.add(detail::enabled(
-      errors.elsewhere(
+      detail::LoadErrors(out).elsewhere(
           detail::ConfigurationCheck(adapted, options.target).run(module, std::move(documents))),
       options));
   return out;

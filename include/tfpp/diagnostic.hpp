@@ -13,6 +13,7 @@
 // https://developer.hashicorp.com/terraform/cli/commands/validate
 
 #include <tfpp/base/output.hpp>
+#include <tfpp/base/stable_sort.hpp>
 #include <tfpp/diagnostic/finding.hpp>
 #include <tfpp/diagnostic/json_report.hpp>
 #include <tfpp/diagnostic/shown_line.hpp>
@@ -146,7 +147,7 @@ class Diagnostics {
 
   /// Sorts stably by file and position. O(n log n).
   void sort() {
-    std::stable_sort(list_.begin(), list_.end(), [](const Diagnostic& a, const Diagnostic& b) {
+    detail::sort_stably(list_.begin(), list_.end(), [](const Diagnostic& a, const Diagnostic& b) {
       const int order = a.range.file.compare(b.range.file);
       return order != 0 ? order < 0 : a.range.start.offset < b.range.start.offset;
     });

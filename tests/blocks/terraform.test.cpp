@@ -245,6 +245,15 @@ BOOST_AUTO_TEST_CASE(suggests_similar_names) {
                      {"terraform", "did you mean \"required_providers\"?"}));
 }
 
+BOOST_AUTO_TEST_CASE(rejects_a_malformed_provider_source) {
+  for (const char* source : {"app.example.io/org_name/x", "a/b/c/d", "a//b", "/b", "a/", "a b"}) {
+    BOOST_TEST(refuses([&] { return Terraform().required_provider("x", {.source = source}); },
+                       {this_file(), source, "[HOST/][NAMESPACE/]TYPE"}));
+  }
+  for (const char* source : {"aws", "Acme/Kafka", "example.com:8443/a-b/c", "${var.my_org}/x"})
+    BOOST_CHECK_NO_THROW(Terraform().required_provider("x", {.source = source}));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace blocks_terraform_tests

@@ -3,6 +3,8 @@
 // compiled with -Werror=dangling; other compilers have no such warning for member functions.
 #include <tfpp/tfpp.hpp>
 
+#include <string>
+
 using namespace tfpp;
 
 const Resource kept = Resource("t_x", "y").set("a", 1).block("b", {{"c", 2}});
@@ -55,5 +57,11 @@ void f() {
 void f() {
   const Document& d = Document().add(kept);
   static_cast<void>(d);
+}
+#elif defined(CASE_value_view)
+// expect-first-error: temporary .* will be destroyed
+void f() {
+  const ValueView view = std::string("text");
+  static_cast<void>(view);
 }
 #endif

@@ -108,7 +108,11 @@ BOOST_AUTO_TEST_CASE(an_uncomputed_call_is_unknown_of_its_type) {
   BOOST_TEST(yields("split(\",\", local.a).b") == "Unsupported attribute `.b`");
   BOOST_TEST(yields("jsondecode(\"1\")") == "unknown(dynamic)");
   BOOST_TEST(yields("jsondecode(\"1\").a") == "unknown(dynamic)");
-  BOOST_TEST(yields("list(1)") == "unknown(dynamic)");
+}
+
+BOOST_AUTO_TEST_CASE(calls_of_removed_functions_fail) {
+  BOOST_TEST(yields("list(1)").starts_with("Error in function call"));
+  BOOST_TEST(yields("map()").starts_with("Error in function call"));
 }
 
 BOOST_AUTO_TEST_CASE(try_takes_the_first_successful_argument) {

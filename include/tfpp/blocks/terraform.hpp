@@ -89,10 +89,16 @@ class Terraform : public FluentBody<Terraform> {
   ///     .required_provider("aws", {.source = "hashicorp/aws", .version = "~> 5.0"})
   ///     // "required_providers": {"aws": {"source": "hashicorp/aws", "version": "~> 5.0"}}
   ///
-  /// @throws Error if `local_name` is not a valid provider name.
+  /// @throws Error if `local_name` is not a valid provider name or the source is malformed.
   Terraform& required_provider(std::string_view local_name, const RequiredProvider& requirement,
                                const std::source_location& where = std::source_location::current())
       TFPP_LIFETIMEBOUND {
+    if (!requirement.source.empty() && !detail::text::may_be_provider_source(requirement.source)) {
+      detail::fail({"required provider \"", local_name, "\" (", detail::to_text(where), "): \"",
+                    requirement.source,
+                    "\" is not a valid source; expected [HOST/][NAMESPACE/]TYPE, where the "
+                    "namespace and type contain only letters, digits and dashes"});
+    }
     Object entry;
     if (!requirement.source.empty()) entry.set("source", requirement.source);
     if (!requirement.version.empty()) entry.set("version", requirement.version);

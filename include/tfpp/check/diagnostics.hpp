@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/access.hpp>
+#include <tfpp/base/stable_sort.hpp>
 #include <tfpp/check/module/report.hpp>
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/places/document_places.hpp>
@@ -67,13 +68,13 @@ class CheckDiagnostics {
       if (one.block == nullptr || !is_silenced(one.block, problem.rule->id)) found.push_back(one);
     }
     const bool is_too_long = found.size() > most;
-    std::stable_sort(found.begin(), found.end(),
-                     [](const Found& a, const Found& b) { return a.place() < b.place(); });
+    sort_stably(found.begin(), found.end(),
+                [](const Found& a, const Found& b) { return a.place() < b.place(); });
     if (is_too_long) found.resize(most);
     mark_late(found);
     for (Found& one : found) one.diagnostic = report(*one.problem);
-    std::stable_sort(found.begin(), found.end(),
-                     [](const Found& a, const Found& b) { return a.order() < b.order(); });
+    sort_stably(found.begin(), found.end(),
+                [](const Found& a, const Found& b) { return a.order() < b.order(); });
     Diagnostics out;
     for (Found& one : found) out.add(std::move(one.diagnostic));
     if (is_too_long) out.add(too_many());

@@ -63,7 +63,7 @@ class ModuleCheck {
     if (options_.lint) slips_.emplace(module_, problems_);
     settings_.check();
     EncryptionCheck(module_, problems_).check();
-    MoveCheck(module_, problems_).check();
+    MoveCheck(module_, folders_, problems_).check();
     for (const CheckedFile& file : module_.files()) check_file(*file.document);
     child_modules_.check();
     if (!is_root_) child_modules_.check_as_child();
@@ -72,7 +72,7 @@ class ModuleCheck {
     marks_.check();
     cycles_.finish();
     if (is_root_) {
-      PlannedTypeCheck(module_, overrides_, scope_, problems_).check();
+      PlannedTypeCheck(module_, overrides_, scope_, child_modules_, problems_).check();
       TestFileCheck(module_, folders_, problems_).check();
       VariableValueCheck(module_, problems_).check();
       PlanCheck(module_, overrides_, scope_, child_modules_, options_.disabled, problems_).check();

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/base/string_arena.hpp>
+#include <tfpp/compare/canonical_source.hpp>
 #include <tfpp/compare/canonical_version.hpp>
 #include <tfpp/expr/compare.hpp>
 #include <tfpp/grammar.hpp>
@@ -377,7 +378,11 @@ class CanonicalForm {
     out += '{';
     for (const KeyedMember& member : sorted_members(object, reading, strings)) {
       append_sized(out, member.name);
-      append(out, member.value, member_reading(reading, member.name));
+      if (is_provider_source(reading, member.name, member.value)) {
+        append_text(out, canonical_source(text_of(member.value)));
+      } else {
+        append(out, member.value, member_reading(reading, member.name));
+      }
     }
     out += '}';
   }

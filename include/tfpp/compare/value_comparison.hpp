@@ -120,6 +120,12 @@ class ValueComparison {
     return size == static_cast<std::size_t>(after_value(b) - b) && std::memcmp(a, b, size) == 0;
   }
 
+  static bool is_same_source(const KeyedMember& a, const KeyedMember& b, Reading reading) {
+    return is_provider_source(reading, a.name, a.value) &&
+           is_provider_source(reading, b.name, b.value) &&
+           canonical_source(text_of(a.value)) == canonical_source(text_of(b.value));
+  }
+
   static bool are_same_sets(const char* a, const char* b, Reading element) {
     StringArena strings;
     const PlainArray<std::string_view> x = CanonicalForm<>::set_of(a, element, strings);
@@ -231,7 +237,11 @@ class ValueComparison {
       const Reading own = member_reading(reading, member.name);
       const std::size_t mark = listener_.enter_key(member.key);
       if (order == 0) {
-        all_same = values(a[i++].value, b[j++].value, own) && all_same;
+        const bool same =
+            is_same_source(a[i], b[j], reading) || values(a[i].value, b[j].value, own);
+        all_same = same && all_same;
+        ++i;
+        ++j;
       } else {
         all_same = false;
         if (order < 0) {

@@ -12,6 +12,7 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <unordered_map>
 #include <utility>
 #include <vector>
 
@@ -23,7 +24,8 @@ inline namespace v1 {
 struct RenameOptions {
   /// Whether to add a `moved` block, so that Terraform keeps the existing objects instead of
   /// replacing them. Valid only for resources and modules. Existing `moved` blocks are then left
-  /// unchanged, and the new block extends their chain.
+  /// unchanged, and the new block extends their chain. Renaming back to an earlier name
+  /// removes that name from the chain, which would otherwise form a cycle.
   bool moved = false;
   /// The C++ source location to record for the `moved` block.
   std::source_location where = std::source_location::current();
@@ -48,12 +50,16 @@ class Renamer {
     DocumentEditor editor(document_);
     entry_ = editor.entry_at(from_text_);
     check();
+    const bool adds_move = options_.moved && from_.text() != to_.text();
+    const std::string successor = adds_move ? earlier_successor() : std::string();
     reference_ = from_.reference();
     const auto replace = [this](std::string_view text, TextRole role,
                                 std::span<const std::string_view> names) {
       return replacement(text, role, names);
     };
     editor.rebuild([&](const char* block, std::uint32_t entry, Tape& tape) {
+      if (!successor.empty() && read_head(block).row == &grammar::moved_block)
+        return bypass_new_name(block, successor, tape);
       if (entry != entry_ && !may_mention(block)) return DocumentEditor::Fate::kept;
       const std::size_t at = tape.size();
       NewNames names;
@@ -68,15 +74,16 @@ class Renamer {
       if (entry == entry_ && !from_.identity.empty()) set_alias(tape, at);
       return DocumentEditor::Fate::rewritten;
     });
-    if (options_.moved) document_.add(Moved(from_text_, to_text_, options_.where));
+    if (adds_move) document_.add(Moved(from_text_, to_text_, options_.where));
   }
 
  private:
+  [[noreturn]] void reject(std::initializer_list<std::string_view> reason) const {
+    fail({"cannot rename ", from_text_, " to ", to_text_, ": ", joined(reason)});
+  }
+
   void check() const {
     const BlockFinder finder(document_);
-    const auto reject = [&](std::initializer_list<std::string_view> reason) {
-      fail({"cannot rename ", from_text_, " to ", to_text_, ": ", joined(reason)});
-    };
     const bool same_kind = from_.type == to_.type && from_.labels.size() == to_.labels.size() &&
                            from_.local.has_value() == to_.local.has_value() &&
                            from_.identity.empty() == to_.identity.empty();
@@ -112,6 +119,38 @@ class Renamer {
     if (options_.moved && from_.type != grammar::resource_block.name &&
         from_.type != grammar::module_block.name)
       reject({"moved blocks apply to resources and modules only; do not set RenameOptions::moved"});
+  }
+
+  static std::string_view address_in(const char* move, std::string_view argument) {
+    return argument_text_of(move, after_item(move), argument);
+  }
+
+  /// Returns the address that an existing `moved` block maps the new name to, if any.
+  /// @throws Error if that move belongs to the history of a different object.
+  [[nodiscard]] std::string earlier_successor() const {
+    std::unordered_map<std::string_view, std::string_view> moves;
+    for (const BlockView& move : document_.blocks(grammar::moved_block.name))
+      moves.emplace(address_in(move.node(), "from"), address_in(move.node(), "to"));
+    auto move = moves.extract(to_.text());
+    if (!move) return {};
+    const std::string_view successor = move.mapped();
+    for (; move; move = moves.extract(move.mapped()))
+      if (move.mapped() == from_.text()) return std::string(successor);
+    reject({"a moved block already maps that name to ", successor,
+            "; remove it or choose another name"});
+  }
+
+  /// Drops a move away from the new name, and redirects a move to that name to `successor`.
+  DocumentEditor::Fate bypass_new_name(const char* move, const std::string& successor,
+                                       Tape& tape) const {
+    const std::string name = to_.text();
+    if (address_in(move, "from") == name) return DocumentEditor::Fate::dropped;
+    if (address_in(move, "to") != name) return DocumentEditor::Fate::kept;
+    const auto redirect = [&](std::string_view text, TextRole, std::span<const std::string_view>) {
+      return text == name ? std::optional(successor) : std::nullopt;
+    };
+    BlockRewriter(tape, redirect).write(move);
+    return DocumentEditor::Fate::rewritten;
   }
 
   static std::string_view last_name(const BlockAddress& address) noexcept {

@@ -8,6 +8,7 @@
 #include <tfpp/evaluate/template_evaluator.hpp>
 #include <tfpp/evaluate/type_words.hpp>
 #include <tfpp/expr/native.hpp>
+#include <tfpp/grammar/feature_versions.hpp>
 #include <tfpp/text/identifier.hpp>
 
 #include <algorithm>
@@ -62,9 +63,13 @@ class CallEvaluator : public TemplateEvaluator {
 
   /// @param core_name the name without `core::`
   Value call_other(const SyntaxNode& node, std::string_view core_name) {
-    // Terraform keeps these two only to report that they were removed.
-    if (core_name == "list" || core_name == "map") return {};
     if (scope_.may_have_function(core_name)) return call_unknown(node);
+    if (grammar::is_removed_function(core_name)) {
+      fault(places_.inner(node), rules::function_error,
+            "The functions list and map were removed in Terraform 0.15. Use tolist([...]) or "
+            "tomap({...}).");
+      return {};
+    }
     const std::string_view name = node.text();
     const std::size_t separator = name.rfind("::");
     if (separator == std::string_view::npos) {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/stable_sort.hpp>
+
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
@@ -155,7 +157,7 @@ inline EvaluatedType EvaluatedType::tuple(std::vector<EvaluatedType> elements) {
 inline EvaluatedType EvaluatedType::object(std::vector<Attribute> attributes) {
   const auto is_before = [](const Attribute& a, const Attribute& b) { return a.name < b.name; };
   if (!std::is_sorted(attributes.begin(), attributes.end(), is_before))
-    std::stable_sort(attributes.begin(), attributes.end(), is_before);
+    detail::sort_stably(attributes.begin(), attributes.end(), is_before);
   const auto end =
       std::unique(attributes.begin(), attributes.end(),
                   [](const Attribute& a, const Attribute& b) { return a.name == b.name; });

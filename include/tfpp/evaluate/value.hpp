@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/stable_sort.hpp>
 #include <tfpp/evaluate/number.hpp>
 #include <tfpp/evaluate/type.hpp>
 #include <tfpp/text/normalization.hpp>
@@ -231,8 +232,8 @@ inline void sort_members(std::vector<EvaluatedValue::Member>& members) {
   for (Member& member : members) {
     if (!text::is_surely_normal(member.name)) member.name = text::normalize(member.name);
   }
-  std::stable_sort(members.begin(), members.end(),
-                   [](const Member& a, const Member& b) { return a.name < b.name; });
+  detail::sort_stably(members.begin(), members.end(),
+                      [](const Member& a, const Member& b) { return a.name < b.name; });
   std::size_t size = 0;
   for (Member& member : members) {
     if (size != 0 && members[size - 1].name == member.name) --size;
@@ -323,7 +324,7 @@ inline EvaluatedValue EvaluatedValue::set(EvaluatedType element,
   items.values = std::move(elements);
   EvaluatedType type = EvaluatedType::set(std::move(element));
   if (!is_known) return unknown(std::move(type)).with_marks(marks);
-  std::stable_sort(items.values.begin(), items.values.end(), detail::is_before);
+  detail::sort_stably(items.values.begin(), items.values.end(), detail::is_before);
   const auto end = std::unique(
       items.values.begin(), items.values.end(),
       [](const EvaluatedValue& a, const EvaluatedValue& b) { return equal(a, b) == true; });

@@ -9,9 +9,17 @@
 ///
 /// @see https://github.com/hashicorp/terraform/blob/main/CHANGELOG.md
 /// @see https://github.com/opentofu/opentofu/blob/main/CHANGELOG.md
+#include <string_view>
+
 namespace tfpp {
 inline namespace v1 {
 namespace grammar {
+
+/// The functions `list` and `map` exist only to report that they were removed.
+inline constexpr Since removed_functions_since{{0, 15}};
+constexpr bool is_removed_function(std::string_view name) noexcept {
+  return name == "list" || name == "map";
+}
 
 /// Object types may have `optional(...)` attributes.
 inline constexpr Since optional_attributes_since{{1, 3}};

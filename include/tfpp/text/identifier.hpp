@@ -209,6 +209,16 @@ constexpr bool is_provider_local_name(std::string_view text) noexcept {
   return true;
 }
 
+/// Returns whether `text` is a template or has the form `[HOST/][NAMESPACE/]TYPE`. This catches
+/// the common mistakes cheaply; `check` applies all of Terraform's rules.
+constexpr bool may_be_provider_source(std::string_view text) noexcept {
+  constexpr std::size_t none = std::string_view::npos;
+  if (text.find('{') != none) return true;
+  if (text.starts_with('/') || text.ends_with('/') || text.find("//") != none) return false;
+  if (text.find('/') != text.rfind('/')) text.remove_prefix(text.find('/') + 1);
+  return text.find('/') == text.rfind('/') && text.find_first_of("_.:@ ") == none;
+}
+
 }  // namespace detail::text
 }  // namespace v1
 }  // namespace tfpp

@@ -4,6 +4,7 @@
 // Unicode Normalization Form C (NFC), which Terraform applies to all strings.
 // See https://www.unicode.org/reports/tr15/
 
+#include <tfpp/base/stable_sort.hpp>
 #include <tfpp/text/code_point.hpp>
 #include <tfpp/text/tables/normalization_table.hpp>
 #include <tfpp/text/utf8.hpp>
@@ -178,7 +179,7 @@ inline std::string normalize(std::string_view text) {
     }
     const auto end = std::find_if(begin, codes.end(),
                                   [](const Decomposed& c) { return c.combining_class == 0; });
-    std::stable_sort(begin, end, [](const Decomposed& a, const Decomposed& b) {
+    sort_stably(begin, end, [](const Decomposed& a, const Decomposed& b) {
       return a.combining_class < b.combining_class;
     });
     begin = end;

@@ -247,6 +247,25 @@ BOOST_AUTO_TEST_CASE(stops_after_too_many_errors) {
   BOOST_TEST(std::ranges::count(found, "too-many-problems", &tfpp::Diagnostic::rule) == 1);
 }
 
+BOOST_AUTO_TEST_CASE(provisioner_and_connection_arguments_must_fit_their_types) {
+  const auto provisioner = [](const std::string& body) {
+    return tfpp_test::broken_rules(
+        R"({"resource":{"terraform_data":{"a":{"provisioner":{"local-exec":{)" + body + "}}}}}}");
+  };
+  BOOST_TEST(provisioner(R"("command":["x"])") == "argument-type");
+  BOOST_TEST(provisioner(R"("command":"x","environment":"x")") == "argument-type");
+  BOOST_TEST(provisioner(R"("command":"x","connection":{"host":"h","port":"x"})") ==
+             "argument-type");
+  BOOST_TEST(provisioner(R"("command":1,"connection":{"host":"${self.id}","port":"22"})") == "");
+}
+
+BOOST_AUTO_TEST_CASE(list_and_map_exist_only_before_terraform_0_15) {
+  const std::string text = R"~({"output":{"o":{"value":"${list(1)}"}}})~";
+  const tfpp::Target old{tfpp::Product::terraform, {0, 14}};
+  BOOST_TEST(tfpp_test::broken_rules(text) == "function-error");
+  BOOST_TEST(tfpp_test::broken_rules(text, {.target = old}) == "");
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace check_evaluation_tests

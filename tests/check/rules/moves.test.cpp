@@ -104,6 +104,25 @@ BOOST_AUTO_TEST_CASE(a_removed_object_must_not_be_declared) {
                      for_terraform(11)) == "");
 }
 
+BOOST_AUTO_TEST_CASE(follows_addresses_into_local_modules) {
+  const auto finds = [](const std::string& call, const std::string& block) {
+    return checked(
+               {{"main.tf.json", R"({"module":{"m":{"source":"./c")" + call + "}}," + block + "}"},
+                {"c/main.tf.json", R"({"resource":{"terraform_data":{"a":{}}}})"}})
+               .find("-object-exists") != std::string::npos;
+  };
+  const std::string move = "\"moved\":" + moved("module.m.terraform_data.a", "terraform_data.b");
+  BOOST_TEST(finds("", move));
+  BOOST_TEST(!finds(R"(,"count":1)", move));
+  BOOST_TEST(finds("", R"("removed":{"from":"module.m.terraform_data.a"})"));
+  BOOST_TEST(!finds("", R"("removed":{"from":"module.m.terraform_data.b"})"));
+}
+
+BOOST_AUTO_TEST_CASE(a_key_in_a_child_module_makes_it_a_move_of_one_instance) {
+  BOOST_TEST(
+      rules(R"("a":{"count":1})", moved("terraform_data.a", "module.m.terraform_data.a[0]")) == "");
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace check_moves_tests

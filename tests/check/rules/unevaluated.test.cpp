@@ -65,6 +65,16 @@ BOOST_AUTO_TEST_CASE(warns_of_faults_that_count_when_a_resource_is_removed) {
              error("Invalid reference from destroy provisioner"));
 }
 
+BOOST_AUTO_TEST_CASE(warns_of_errors_in_connection_arguments_that_every_provisioner_replaces) {
+  const auto with_inner = [](const std::string& connection) {
+    return found(R"("resource": {"terraform_data": {"a": {"connection": {"host": "${var.nope}"},)"
+                 R"("provisioner": {"local-exec": {"command": "x", "connection": )" +
+                 connection + "}}}}}");
+  };
+  BOOST_TEST(with_inner(R"({"host": "h"})") == warning("Reference to undeclared input variable"));
+  BOOST_TEST(with_inner(R"({"user": "u"})") == error("Reference to undeclared input variable"));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace check_unevaluated_tests

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/stable_sort.hpp>
 #include <tfpp/places/document_places.hpp>
 
 #include <algorithm>
@@ -63,8 +64,8 @@ class DependencyGraph {
   static constexpr std::size_t none = static_cast<std::size_t>(-1);
 
   void sort_edges() {
-    std::stable_sort(edges_.begin(), edges_.end(),
-                     [](const Edge& a, const Edge& b) { return a.from < b.from; });
+    sort_stably(edges_.begin(), edges_.end(),
+                [](const Edge& a, const Edge& b) { return a.from < b.from; });
     first_.assign(names_.size() + 1, 0);
     for (const Edge& edge : edges_) ++first_[edge.from + 1];
     for (std::size_t i = 1; i < first_.size(); ++i) first_[i] += first_[i - 1];

@@ -3,6 +3,7 @@
 
 #include <tfpp/check/module/module.hpp>
 #include <tfpp/check/module/providers.hpp>
+#include <tfpp/check/module/unread_parts.hpp>
 #include <tfpp/load_directory.hpp>
 
 #include <algorithm>
@@ -48,8 +49,10 @@ class ModuleFolder {
     // Terraform reads test files and variable definitions files only in the root module.
     for (const Diagnostic& diagnostic : directory_.diagnostics())
       if (file_kind(diagnostic.range.file) == FileKind::configuration) diagnostics_.add(diagnostic);
+    CheckedModule module = checked_module(directory_, target);
+    diagnostics_ = UnreadParts(module).downgrade(diagnostics_);
     if (diagnostics_.has_errors()) return;
-    module_.emplace(checked_module(directory_, target));
+    module_.emplace(std::move(module));
     providers_.emplace(*module_);
     for (const BlockView& variable : module_->merged().blocks(grammar::variable_block.name))
       if (!variable.get("default")) required_.push_back(variable);

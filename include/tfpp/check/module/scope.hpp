@@ -74,6 +74,11 @@ class ModuleScope : public EvaluationScope {
     if (found->state == Local::State::unseen) resolve(*found);
     return found->result ? &*found->result : nullptr;
   }
+  /// Returns the definition of a local value, or an absent value if it is not declared.
+  ValueReader local_source(std::string_view name) {
+    const Local* found = find_local(name);
+    return found == nullptr ? ValueReader() : found->source;
+  }
 
   ReferencedValue value_of(const SyntaxNode& reference) override {
     const ReferenceSteps steps(reference);
@@ -109,6 +114,7 @@ class ModuleScope : public EvaluationScope {
   }
 
   bool may_have_function(std::string_view name) override {
+    if (grammar::is_removed_function(name)) return !module_.has(grammar::removed_functions_since);
     return !name.starts_with("provider::") && grammar::function_since(name) != grammar::Since();
   }
   bool may_have_provider(std::string_view local_name) override {

@@ -5,6 +5,7 @@
 #include <tfpp/check/module/value_problem.hpp>
 #include <tfpp/check/rules/imports.hpp>
 #include <tfpp/evaluate/argument_rules.hpp>
+#include <tfpp/grammar/provisioner_types.hpp>
 
 #include <cstddef>
 #include <optional>
@@ -140,8 +141,19 @@ class EvaluationCheck {
     report(result.problems);
     if (!result.ok()) return;
     report(argument.value, role_problem(body.row(), role, result.value));
+    report(argument.value, check_type(body.row(), argument.name, result.value));
     if (role == grammar::Role::error_message && is_message_evaluated(top, body))
       report(argument.value, check_error_message(result.value));
+  }
+
+  /// Checks an argument of a connection or a built-in provisioner against its type.
+  static std::optional<Finding> check_type(const grammar::BlockType& row, std::string_view name,
+                                           const EvaluatedValue& value) {
+    const std::string_view expected = grammar::provisioner_argument_type(row, name);
+    if (expected.empty()) return std::nullopt;
+    const Converted converted = TypeConstraint(tfpp::type(expected)).convert(value);
+    if (converted.ok()) return std::nullopt;
+    return Finding(rules::argument_type, converted.fault->about(name));
   }
 
   /// Returns whether Terraform is certain to evaluate `error_message`. It skips the message when it

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/check/module/folders.hpp>
 #include <tfpp/check/module/module.hpp>
 #include <tfpp/check/module/reference_steps.hpp>
 
@@ -19,8 +20,8 @@ namespace detail {
 /// Terraform does when it plans.
 class MoveCheck {
  public:
-  MoveCheck(const CheckedModule& module, CheckProblems& problems)
-      : module_(module), problems_(problems) {}
+  MoveCheck(const CheckedModule& module, ModuleFolders& folders, CheckProblems& problems)
+      : module_(module), folders_(folders), problems_(problems) {}
 
   /// Takes time linear in the number of blocks, except for long chains of moves.
   void check() {
@@ -44,8 +45,9 @@ class MoveCheck {
   struct Place {
     /// The address, without the prefix `resource.`.
     std::string text{};
-    /// The module call or resource, if this module declares it.
+    /// The module call or resource, and the module that declares it, if both are known.
     BlockView block{};
+    const CheckedModule* module = nullptr;
     bool has_key = false;
     std::string key{};
     bool is_valid = false;
@@ -75,17 +77,36 @@ class MoveCheck {
       }
     }
     place.is_valid = steps.is_name(first) && steps.is_name(first + 1);
-    const std::size_t names = first + 2;
-    const bool is_short =
-        steps.size() == names || (steps.size() == names + 1 && steps.is_key(names));
-    if (!place.is_valid || !is_short) return place;
-    place.has_key = steps.size() > names;
-    place.key = steps[names];
-    const bool is_module = first == 0 && steps[0] == grammar::module_block.name;
-    place.block =
-        is_module ? module_.find(grammar::module_block.name, {steps[1]})
-                  : module_.find(grammar::resource_block.name, {steps[first], steps[first + 1]});
+    place.has_key = steps.is_key(steps.size() - 1);
+    if (place.has_key) place.key = steps[steps.size() - 1];
+    if (place.is_valid) resolve(place, steps, first);
     return place;
+  }
+
+  /// Finds the declaration that `steps` name from step `at` on, following calls of local modules.
+  void resolve(Place& place, const ReferenceSteps& steps, std::size_t at) const {
+    const std::size_t end = steps.size() - (place.has_key ? 1 : 0);
+    for (const CheckedModule* module = &module_; module != nullptr; at += 2) {
+      const bool is_call = steps[at] == grammar::module_block.name;
+      const BlockView block =
+          is_call ? module->find(grammar::module_block.name, {steps[at + 1]})
+                  : module->find(grammar::resource_block.name, {steps[at], steps[at + 1]});
+      if (at + 2 == end) {
+        place.block = block;
+        place.module = module;
+      }
+      module = is_call && block && at + 2 < end ? single_child(*module, block) : nullptr;
+    }
+  }
+  /// Returns the local module that `call` instantiates exactly once, or null.
+  [[nodiscard]] const CheckedModule* single_child(const CheckedModule& parent,
+                                                  const BlockView& call) const {
+    const std::string source = call.get("source").try_as<std::string>().value_or("");
+    const bool is_single = !call.get("count") && !call.get("for_each") &&
+                           !call.block(grammar::resource_lifecycle_block.name);
+    if (!is_single || parent.folder().empty() || !ModuleFolders::is_local(source)) return nullptr;
+    const ModuleFolder* child = folders_.find(ModuleFolders::path_of(parent.folder(), source));
+    return child == nullptr ? nullptr : child->module();
   }
 
   void take(std::vector<Move>& moves, const BlockView& block) {
@@ -137,12 +158,12 @@ class MoveCheck {
          joined({from.text,
                  " is still declared here, but a removed block refers to it. Delete either the "
                  "declaration or the removed block."})},
-        {declaration_of(from.block).node()});
+        {declaration_of(*from.module, from.block).node()});
   }
 
   /// Returns the original declaration of a block of the merged module.
-  [[nodiscard]] BlockView declaration_of(const BlockView& merged) const {
-    for (const CheckedFile& file : module_.files()) {
+  static BlockView declaration_of(const CheckedModule& module, const BlockView& merged) {
+    for (const CheckedFile& file : module.files()) {
       if (file.is_override) continue;
       for (const BlockView& block : file.document->blocks(merged.type()))
         if (block.address() == merged.address()) return block;
@@ -201,6 +222,7 @@ class MoveCheck {
   }
 
   const CheckedModule& module_;
+  ModuleFolders& folders_;
   CheckProblems& problems_;
 };
 

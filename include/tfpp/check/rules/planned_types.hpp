@@ -1,20 +1,20 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/check/module/instances.hpp>
 #include <tfpp/check/module/overrides.hpp>
 #include <tfpp/check/module/report.hpp>
 #include <tfpp/check/module/scope.hpp>
-#include <tfpp/check/rules/conditions.hpp>
+#include <tfpp/check/rules/child_modules.hpp>
 #include <tfpp/evaluate/mismatch.hpp>
-#include <tfpp/expr/native.hpp>
-#include <tfpp/grammar/address_words.hpp>
 #include <tfpp/grammar/built_ins.hpp>
-#include <tfpp/view/text_role.hpp>
 
 #include <algorithm>
+#include <cstddef>
 #include <iterator>
 #include <string>
 #include <string_view>
+#include <unordered_map>
 #include <utility>
 #include <vector>
 
@@ -22,150 +22,215 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Finds what fails in every plan whatever the values of variables are, since their types do not
-/// fit. `terraform validate` accepts it: it does not look at values that it does not know.
+/// Finds type errors that fail every plan, whatever the values of the variables are. `terraform
+/// validate` accepts them because it skips unknown values.
 ///
-/// Only outputs and local values of the root module are looked at: Terraform always calculates
-/// these.
+/// Only expressions that every plan evaluates are checked, so this applies to the root module.
 class PlannedTypeCheck {
  public:
   PlannedTypeCheck(const CheckedModule& module, const Overrides& overrides, ModuleScope& scope,
-                   CheckProblems& problems)
-      : module_(module), overrides_(overrides), scope_(scope), problems_(problems) {}
+                   const ChildModuleCheck& children, CheckProblems& problems)
+      : module_(module),
+        overrides_(overrides),
+        scope_(scope),
+        children_(children),
+        problems_(problems) {}
 
   void check() {
     for (const CheckedFile& file : module_.files()) {
       if (file.document->kind() != FileKind::configuration) continue;
-      for (const BlockView& block : file.document->blocks()) {
-        const bool is_output = &block.row() == &grammar::output_block;
-        if (!is_output && &block.row() != &grammar::locals_block) continue;
-        for (const ArgumentView& argument : block.arguments()) {
-          const bool is_calculated = !is_output || argument.name == "value";
-          if (is_calculated && !overrides_.replace(block, argument.name))
-            check_value(argument.value);
-        }
-        if (is_output) check_preconditions(block);
-      }
+      for (const BlockView& block : file.document->blocks()) check_block(block);
     }
   }
 
  private:
-  /// Texts in a value.
-  void check_value(const ValueReader& value) {
+  /// Longer chains of local values are assumed to be unknown.
+  static constexpr std::size_t max_depth = 100;
+
+  void check_block(const BlockView& block) {
+    const grammar::BlockType& row = block.row();
+    if (&row == &grammar::variable_block) {
+      for (const BlockView& validation : block.blocks(grammar::validation_block.name)) {
+        check_conversion(validation.get("condition"), EvaluatedType::boolean(),
+                         rules::invalid_validation_result);
+      }
+    } else if (&row == &grammar::locals_block || &row == &grammar::output_block) {
+      check_arguments(block);
+      check_preconditions(block);
+    } else if (&row == &grammar::resource_block || &row == &grammar::data_block ||
+               &row == &grammar::module_block) {
+      if (!overrides_.replace(block, "count"))
+        check_conversion(block.get("count"), EvaluatedType::number(), rules::value_type);
+      const Instances instances = Instances::of(module_.merged_block(block), scope_);
+      if (!instances.is_known || !instances.has_any()) return;
+      check_arguments(block);
+      for (const BlockView& lifecycle : block.blocks(grammar::resource_lifecycle_block.name))
+        check_preconditions(lifecycle);
+    }
+  }
+
+  void check_arguments(const BlockView& block) {
+    const CheckedModule* child =
+        &block.row() == &grammar::module_block ? children_.called(block.label(0)) : nullptr;
+    for (const ArgumentView& argument : block.arguments()) {
+      if (argument.value.place().reading != grammar::Reading::expression ||
+          overrides_.replace(block, argument.name))
+        continue;
+      check_templates(argument.value);
+      if (child == nullptr) continue;
+      if (const BlockView variable = child->find(grammar::variable_block.name, {argument.name})) {
+        check_conversion(argument.value, constraint_of(variable.get("type")).type(),
+                         rules::invalid_variable_value);
+      }
+    }
+  }
+
+  // Interpolations that are never strings.
+
+  void check_templates(const ValueReader& value) {
     if (problems_.is_full()) return;
-    const Node node = read_node(value.node());
-    if (node.tag == Tag::list) {
-      for (const ValueReader element : value) check_value(element);
-    } else if (node.tag == Tag::object) {
-      for (const ObjectMember& member : value.members()) check_value(member.value);
-    } else if (node.tag == Tag::text || node.tag == Tag::expression) {
-      if (role_of(node, value.place().reading, false) == TextRole::template_text)
-        check_template(value);
+    for (const ValueReader element : value) check_templates(element);
+    for (const ObjectMember& member : value.members()) {
+      // If the object is a nested block, these members may never be evaluated.
+      if (member.name != "//" && member.name != grammar::dynamic_block.name)
+        check_templates(member.value);
     }
-  }
-
-  void check_template(const ValueReader& value) {
-    const std::string_view source = text_of(value.node());
-    const ParsedSyntax parsed = parse_template(source);
-    if (!parsed.ok() || parsed.tree().root().kind() != SyntaxKind::template_text) return;
-    for (const SyntaxNode part : parsed.tree().root()) {
-      const EvaluatedValue piece = value_of(source, part);
-      if (!never_converts(piece, EvaluatedType::string()) || !is_known_in_plans(part)) continue;
-      report(value, part, "Invalid template interpolation value",
-             joined({"A template can only contain strings, numbers and bools, but this is ",
-                     with_article(piece.type().name()), ". Use join or jsonencode."}));
-    }
-  }
-
-  void check_preconditions(const BlockView& output) {
-    for (const BlockView& precondition : output.blocks(grammar::precondition_block.name)) {
-      const ValueReader condition = precondition.get("condition");
-      if (condition && refers_to_anything(condition)) check_condition(condition);
-    }
-  }
-
-  void check_condition(const ValueReader& condition) {
-    const Node node = read_node(condition.node());
-    if (node.tag != Tag::text && node.tag != Tag::expression) return;
-    if (role_of(node, condition.place().reading, false) != TextRole::template_text) return;
-    const std::string_view source = text_of(condition.node());
-    const ParsedSyntax parsed = parse_template(source);
-    if (!parsed.ok()) return;
-    const SyntaxNode root = parsed.tree().root();
-    if (!is_known_in_plans(root)) return;
-    if (root.kind() != SyntaxKind::template_text) {
-      const EvaluatedValue value = value_of(source, root);
-      if (!never_converts(value, EvaluatedType::boolean())) return;
-      return report(condition, root, condition_summary,
-                    joined({"A condition must be true or false, but this is ",
-                            with_article(value.type().name()), "."}));
-    }
-    bool is_open = true;
-    for (const SyntaxNode part : root)
-      is_open = is_open && (part.kind() != SyntaxKind::text || may_be_in_bool(part.text()));
-    // What is known is reported as such.
-    if (is_open || scope_.evaluate(condition).value.is_known()) return;
-    report(condition, root, condition_summary,
-           "A condition must be true or false, but this is a text with more in it. Put the whole "
-           "condition between ${ and }.");
-  }
-
-  static constexpr std::string_view condition_summary = rules::invalid_condition_result.summary;
-
-  /// Whether a string that contains `text` may convert to a bool.
-  static bool may_be_in_bool(std::string_view text) {
-    constexpr std::string_view all[] = {"true", "false", "1", "0"};
-    return std::any_of(std::begin(all), std::end(all), [&](std::string_view one) {
-      return one.find(text) != std::string_view::npos;
+    with_syntax_of(value, false, [&](const SyntaxTree& tree) {
+      if (tree.root().kind() != SyntaxKind::template_text) return;
+      for (const SyntaxNode part : tree.root())
+        if (part.kind() != SyntaxKind::text) check_interpolation(value, part);
     });
   }
 
-  /// The value of a part of a text.
-  EvaluatedValue value_of(std::string_view source, const SyntaxNode& part) {
-    if (part.kind() == SyntaxKind::text) return EvaluatedValue::string(part.text());
+  void check_interpolation(const ValueReader& value, const SyntaxNode& part) {
+    constexpr std::string_view expected =
+        "A template can contain only strings, numbers and bools, but this is ";
+    if (is_whole_resource(part)) {
+      return report(value, part, rules::invalid_interpolation,
+                    joined({expected, "a whole resource. Select an attribute, such as id."}));
+    }
+    if (!is_known_in_plans(part)) return;
+    const EvaluatedValue result = value_of(value, part);
+    if (!never_converts(result, EvaluatedType::string())) return;
+    report(value, part, rules::invalid_interpolation,
+           joined({expected, with_article(result.type().name()), ". Use join or jsonencode."}));
+  }
+
+  [[nodiscard]] bool is_whole_resource(const SyntaxNode& node) const {
+    if (node.kind() != SyntaxKind::reference) return false;
+    const ReferenceSteps steps(node);
+    return steps.is_whole() && steps.size() == 2 && find_address_root(steps[0]) == nullptr &&
+           module_.find(grammar::resource_block.name, {steps[0], steps[1]}).exists();
+  }
+
+  // Values that are never bools or numbers.
+
+  void check_preconditions(const BlockView& block) {
+    for (const BlockView& precondition : block.blocks(grammar::precondition_block.name)) {
+      const ValueReader condition = precondition.get("condition");
+      if (!condition || !refers_to_anything(condition)) continue;
+      check_conversion(condition, EvaluatedType::boolean(), rules::invalid_condition_result);
+      with_syntax_of(condition, false, [&](const SyntaxTree& tree) {
+        const EvaluatedValue result = scope_.evaluate(condition).value;
+        if (!never_converts(result, EvaluatedType::boolean()) || !is_known_in_plans(tree.root()))
+          return;
+        report(condition, tree.root(), rules::invalid_condition_result,
+               joined({"A condition must be true or false, but this is ",
+                       with_article(result.type().name()), "."}));
+      });
+    }
+  }
+
+  /// Reports a template whose literal text rules out a conversion to `type`, such as
+  /// `"${var.n} + 1"` for a number.
+  void check_conversion(const ValueReader& value, const EvaluatedType& type, const Rule& cause) {
+    with_syntax_of(value, false, [&](const SyntaxTree& tree) {
+      const SyntaxNode root = tree.root();
+      if (root.kind() != SyntaxKind::template_text || !is_known_in_plans(root)) return;
+      bool may_convert = true;
+      for (const SyntaxNode part : root)
+        if (part.kind() == SyntaxKind::text && !may_contain(type, part.text())) may_convert = false;
+      // Other rules report known values.
+      if (may_convert || scope_.evaluate(value).value.is_known()) return;
+      report(value, root, cause,
+             joined({"Expected ", with_article(type.name()),
+                     ", but the text outside ${ } makes this a string that cannot be converted. "
+                     "Put the whole expression between ${ and }."}));
+    });
+  }
+
+  /// Returns whether a string that contains `text` may convert to `type`.
+  static bool may_contain(const EvaluatedType& type, std::string_view text) {
+    if (type.is(EvaluatedKind::number))
+      return text.find_first_not_of("0123456789+-.eEpPInfi") == std::string_view::npos;
+    if (!type.is(EvaluatedKind::boolean)) return true;
+    constexpr std::string_view spellings[] = {"true", "false", "1", "0"};
+    return std::any_of(std::begin(spellings), std::end(spellings), [&](std::string_view spelling) {
+      return spelling.find(text) != std::string_view::npos;
+    });
+  }
+
+  /// Evaluates one interpolation of a template.
+  EvaluatedValue value_of(const ValueReader& value, const SyntaxNode& part) {
     const std::string_view text =
-        source.substr(part.begin_offset(), part.end_offset() - part.begin_offset());
+        text_of(value.node()).substr(part.begin_offset(), part.end_offset() - part.begin_offset());
     const ParsedSyntax parsed = parse_expression(text);
     return parsed.ok() ? tfpp::evaluate(parsed.tree(), text, scope_, scope_.budget()).value
                        : EvaluatedValue();
   }
 
-  /// Whether no value of the type of something unknown converts to `wanted`.
+  /// Returns whether `value` is unknown and no value of its type converts to `wanted`.
   bool never_converts(const EvaluatedValue& value, const EvaluatedType& wanted) {
     if (value.is_known() || value.type().is_dynamic()) return false;
     const TypeRules rules(scope_.budget());
     return !rules.converts(value.type(), wanted) && !rules.is_guess();
   }
 
-  /// Whether an expression only depends on variables and on what functions make of them.
-  /// Attributes of resources and the time may be unknown until Terraform applies the plan.
-  static bool is_known_in_plans(const SyntaxNode& expression) {
-    std::vector<SyntaxNode> nodes = {expression};
-    while (!nodes.empty()) {
-      const SyntaxNode node = nodes.back();
-      nodes.pop_back();
-      if (node.kind() == SyntaxKind::reference && root_kind(node.text()) != AddressKind::variable)
+  // Values that every plan knows.
+
+  /// Returns whether an expression depends only on variables and pure functions. Resource
+  /// attributes and the current time may stay unknown until the plan is applied.
+  bool is_known_in_plans(const SyntaxNode& expression, std::size_t depth = 0) {
+    std::vector<SyntaxNode> pending = {expression};
+    while (!pending.empty()) {
+      const SyntaxNode node = pending.back();
+      pending.pop_back();
+      if (node.kind() == SyntaxKind::reference && !is_known_in_plans(ReferenceSteps(node), depth))
         return false;
-      if (node.kind() == SyntaxKind::call) {
-        const std::string_view name = node.text();
-        if (grammar::is_impure_function(name) || name.find("::") != std::string_view::npos)
-          return false;
-      }
-      for (const SyntaxNode child : node) nodes.push_back(child);
+      if (node.kind() == SyntaxKind::call && (grammar::is_impure_function(node.text()) ||
+                                              node.text().find("::") != std::string_view::npos))
+        return false;
+      for (const SyntaxNode child : node) pending.push_back(child);
     }
     return true;
   }
+  bool is_known_in_plans(const ReferenceSteps& steps, std::size_t depth) {
+    if (steps.starts_with(AddressKind::variable)) return true;
+    if (!steps.starts_with(AddressKind::local) || depth == max_depth) return false;
+    // The initial `false` ends the recursion in a cycle.
+    const auto [entry, is_new] = known_locals_.try_emplace(std::string(steps[1]), false);
+    bool& is_known = entry->second;
+    if (is_new) {
+      with_syntax_of(scope_.local_source(steps[1]), false, [&](const SyntaxTree& tree) {
+        is_known = is_known_in_plans(tree.root(), depth + 1);
+      });
+    }
+    return is_known;
+  }
 
-  void report(const ValueReader& value, const SyntaxNode& part, std::string_view summary,
+  /// @param cause the rule that the value violates once it is known; it supplies the summary
+  void report(const ValueReader& value, const SyntaxNode& part, const Rule& cause,
               std::string detail) {
-    problems_.add({rules::plan_type_mismatch, summary, std::move(detail)},
+    problems_.add({rules::plan_type_mismatch, cause.summary, std::move(detail)},
                   {value.node(), part.begin_offset(), part.end_offset() - part.begin_offset()});
   }
 
   const CheckedModule& module_;
   const Overrides& overrides_;
   ModuleScope& scope_;
+  const ChildModuleCheck& children_;
   CheckProblems& problems_;
+  std::unordered_map<std::string, bool> known_locals_{};
 };
 
 }  // namespace detail

@@ -3,6 +3,7 @@
 
 #include <tfpp/check/module/module.hpp>
 #include <tfpp/check/module/provider_source.hpp>
+#include <tfpp/check/module/used_providers.hpp>
 #include <tfpp/grammar/built_ins.hpp>
 #include <tfpp/grammar/feature_versions.hpp>
 
@@ -15,48 +16,6 @@
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
-
-/// Calls `f(local_name, value)` for the entries of all `required_providers` of a document.
-template <class F>
-void for_each_requirement(const Document& document, const F& f) {
-  for (const BlockView& terraform : document.blocks(grammar::terraform_block.name)) {
-    for (const BlockView& required : terraform.blocks(grammar::required_providers_block.name))
-      for (const ArgumentView& entry : required.arguments()) f(entry.name, entry.value);
-  }
-}
-
-/// The text of a value that is a string or an expression; else empty.
-inline std::string_view text_in(const ValueReader& value) noexcept {
-  if (!value) return {};
-  const Tag tag = read_node(value.node()).tag;
-  return tag == Tag::text || tag == Tag::expression ? text_of(value.node()) : std::string_view();
-}
-
-/// Tells configurations of providers apart, whatever the names of the providers in a module.
-class ProviderKeys {
- public:
-  explicit ProviderKeys(const CheckedModule& module) {
-    for_each_requirement(module.merged(), [&](std::string_view name, const ValueReader& value) {
-      if (const std::string_view source = text_in(value["source"]); !source.empty())
-        // A calculated source is one of its own.
-        sources_.emplace(name, text::has_template_markers(source)
-                                   ? std::string(source)
-                                   : ProviderSource::parse(source).text());
-    });
-  }
-
-  /// The same text for the same configuration.
-  [[nodiscard]] std::string key(const ProviderName& provider) const {
-    const auto found = sources_.find(std::string(provider.name));
-    const std::string source =
-        found == sources_.end() ? ProviderSource::implied(provider.name).text() : found->second;
-    return joined({source, " ", provider.alias});
-  }
-
- private:
-  /// Providers by their names in the module.
-  std::unordered_map<std::string, std::string> sources_{};
-};
 
 /// Holds requirements of providers, and what refers to configurations of providers, to the rules.
 class ProviderCheck {

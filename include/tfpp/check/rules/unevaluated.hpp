@@ -2,100 +2,19 @@
 #pragma once
 
 #include <tfpp/check/module/module.hpp>
+#include <tfpp/check/module/used_providers.hpp>
 #include <tfpp/check/rules/child_modules.hpp>
-#include <tfpp/check/rules/providers.hpp>
 
-#include <algorithm>
-#include <iterator>
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <unordered_map>
-#include <unordered_set>
-#include <utility>
 #include <vector>
 
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
-
-/// The alias of a provider configuration; empty for the default one.
-inline std::string alias_of(const BlockView& provider) {
-  return provider.get("alias").try_as<std::string>().value_or("");
-}
-
-/// The configurations of providers that the resources of a module ask for.
-class UsedProviders {
- public:
-  /// Linear in the blocks of the module.
-  explicit UsedProviders(const CheckedModule& module) : keys_(module) {
-    for (const BlockView& block : module.merged().blocks()) {
-      const grammar::BlockType& row = block.row();
-      for (const grammar::BlockType* one :
-           {&grammar::resource_block, &grammar::data_block, &grammar::ephemeral_block,
-            &grammar::list_block, &grammar::action_block}) {
-        if (one == &row) add(block, block.label(0));
-      }
-      if (&row == &grammar::import_block) add(block, text_in(block.get("to")));
-      for (const BlockView& data : block.blocks(grammar::scoped_data_block.name))
-        if (&data.row() == &grammar::scoped_data_block) add(data, data.label(0));
-    }
-  }
-
-  [[nodiscard]] const ProviderKeys& keys() const noexcept { return keys_; }
-  [[nodiscard]] bool has(const std::string& key) const { return used_.contains(key); }
-
- private:
-  /// @param type begins with the name of the provider, if nothing else says it
-  void add(const BlockView& block, std::string_view type) {
-    const ValueReader provider = block.get("provider");
-    used_.insert(keys_.key(provider ? provider_name(text_in(provider))
-                                    : ProviderName{type.substr(0, type.find('_')), {}}));
-  }
-
-  ProviderKeys keys_;
-  std::unordered_set<std::string> used_{};
-};
-
-/// Makes warnings of the errors that loading found in configurations of providers that nothing
-/// uses: Terraform reads `alias` and `version` of these, and no more. Linear.
-inline Diagnostics without_errors_of_unused_providers(const Diagnostics& loaded,
-                                                      const CheckedModule& module) {
-  const auto is_about_body = [](const Diagnostic& diagnostic) {
-    return diagnostic.violates(rules::duplicate_argument, rules::duplicate_object_attribute,
-                               rules::missing_argument, rules::missing_block, rules::missing_label,
-                               rules::template_syntax, rules::wrong_json_type);
-  };
-  const auto is_text_at = [&](const SourceRange& range, std::string_view text) {
-    for (const CheckedFile& file : module.files()) {
-      const Source& source = DocumentAccess::source(*file.document);
-      if (source.name == range.file && range.start.offset < source.text.size())
-        return std::string_view(source.text).substr(range.start.offset).starts_with(text);
-    }
-    return false;
-  };
-  const auto calls = module.merged().blocks(grammar::module_block.name);
-  // A module that is called may use any of them.
-  const bool may_all_be_used = !module.is_whole() || calls.begin() != calls.end();
-  std::optional<UsedProviders> used;
-  Diagnostics out;
-  for (Diagnostic one : loaded) {
-    const bool may_be_unread = !may_all_be_used && one.severity == Severity::error &&
-                               one.address.starts_with("provider.") && is_about_body(one) &&
-                               !is_text_at(one.range, "\"alias\"") &&
-                               !is_text_at(one.range, "\"version\"");
-    if (may_be_unread) {
-      if (!used) used.emplace(module);
-      const BlockView provider = module.merged().find(one.address);
-      if (provider && !used->has(used->keys().key({provider.label(0), alias_of(provider)}))) {
-        one.severity = Severity::warning;
-        one.detail += " No resource uses this configuration, so Terraform does not read it.";
-      }
-    }
-    out.add(std::move(one));
-  }
-  return out;
-}
 
 /// Knows what Terraform does not evaluate: configurations of providers that no resource uses, and
 /// connections that no provisioner uses. What is wrong in them is worth a warning.
@@ -151,7 +70,7 @@ class UnevaluatedParts {
   bool find_use(const BlockView& provider) {
     if (!module_.is_whole()) return true;
     if (!used_) used_.emplace(module_);
-    const std::string alias = alias_of(provider);
+    const std::string_view alias = alias_of(provider.node());
     const std::string key = used_->keys().key({provider.label(0), alias});
     if (used_->has(key)) return true;
     for (const BlockView& call : module_.merged().blocks(grammar::module_block.name))
@@ -185,38 +104,42 @@ class UnevaluatedParts {
     return false;
   }
 
-  /// Whether a node is in the connection of a resource without provisioners, or is an argument that
-  /// no connection has and that is passed over.
+  /// Returns whether `node` is in a connection argument that no provisioner reads.
   [[nodiscard]] bool is_in_unused_connection(const BlockView& block, const char* node) const {
     const BlockView resource = module_.merged_block(block);
-    bool is_used = false;
-    bool is_used_alone = false;
-    for (const BlockView& provisioner : resource.blocks(grammar::provisioner_block.name)) {
-      const BlockView own = provisioner.block(grammar::connection_block.name);
-      is_used = true;
-      is_used_alone = is_used_alone || !own;
-    }
     const BlockView outer = block.block(grammar::connection_block.name);
-    if (is_around(outer, node))
-      return !is_used || (!is_used_alone && is_in_unknown_argument(outer, node));
+    if (is_around(outer, node)) return !is_inherited(resource, argument_around(outer, node));
     if (!resource.block(grammar::connection_block.name)) return false;
     for (const BlockView& provisioner : block.blocks(grammar::provisioner_block.name)) {
       const BlockView own = provisioner.block(grammar::connection_block.name);
-      if (is_around(own, node)) return is_in_unknown_argument(own, node);
+      if (is_around(own, node)) return is_unknown_argument(argument_around(own, node));
     }
     return false;
   }
   static bool is_around(const BlockView& block, const char* node) noexcept {
     return block && block.node() <= node && node < after_item(block.node());
   }
-  static bool is_in_unknown_argument(const BlockView& connection, const char* node) {
-    bool found = false;
+  /// Returns whether any provisioner reads `argument` from the resource's connection.
+  static bool is_inherited(const BlockView& resource, std::string_view argument) {
+    for (const BlockView& provisioner : resource.blocks(grammar::provisioner_block.name)) {
+      const BlockView own = provisioner.block(grammar::connection_block.name);
+      if (!own ||
+          (!is_unknown_argument(argument) && argument_item_of(own.node(), argument) == nullptr))
+        return true;
+    }
+    return false;
+  }
+  static bool is_unknown_argument(std::string_view name) noexcept {
+    return grammar::find_argument(grammar::connection_block, name) == nullptr;
+  }
+  /// Returns the name of the argument that contains `node`, or an empty view.
+  static std::string_view argument_around(const BlockView& connection, const char* node) {
+    std::string_view name;
     connection.for_each_item([&](const char* item) {
-      const bool is_argument = read_node(item).tag == Tag::argument;
-      if (!is_argument || node < item || node >= after_item(item)) return;
-      found = grammar::find_argument(connection.row(), text_of(item)) == nullptr;
+      if (read_node(item).tag == Tag::argument && item <= node && node < after_item(item))
+        name = text_of(item);
     });
-    return found;
+    return name;
   }
 
   const CheckedModule& module_;

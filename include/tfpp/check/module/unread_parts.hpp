@@ -1,0 +1,148 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/check/module/module.hpp>
+#include <tfpp/check/module/overrides.hpp>
+#include <tfpp/check/module/used_providers.hpp>
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <unordered_map>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Downgrades load errors to warnings in the parts of a module that Terraform never reads.
+///
+/// The loader sees one file at a time and checks all of it. Terraform decodes bodies and parses
+/// templates only on demand, after it has merged the files. It therefore accepts errors in unused
+/// provider configurations and in anything that an override file replaces.
+class UnreadParts {
+ public:
+  explicit UnreadParts(const CheckedModule& module) : module_(module), overrides_(module) {}
+
+  /// Returns `loaded` with the errors in unread parts turned into warnings.
+  [[nodiscard]] Diagnostics downgrade(const Diagnostics& loaded) {
+    Diagnostics out;
+    for (Diagnostic diagnostic : loaded) {
+      if (const std::string_view reason = why_unread(diagnostic); !reason.empty()) {
+        diagnostic.severity = Severity::warning;
+        diagnostic.detail += reason;
+      }
+      out.add(std::move(diagnostic));
+    }
+    return out;
+  }
+
+ private:
+  /// A position in the source text: a top-level block and the JSON keys that lead down from it.
+  struct Position {
+    BlockView block{};
+    std::vector<std::string_view> keys{};
+
+    [[nodiscard]] std::string_view key(std::size_t depth) const noexcept {
+      return depth < keys.size() ? keys[depth] : std::string_view();
+    }
+  };
+
+  /// Returns a sentence that explains why Terraform misses the error, or an empty view.
+  std::string_view why_unread(const Diagnostic& error) {
+    if (error.severity != Severity::error || error.address.empty()) return {};
+    const Position position = position_of(error.range);
+    if (!position.block) return {};
+    if (is_in_unused_provider(error, position))
+      return " No resource uses this configuration, so Terraform does not read it.";
+    if (is_overridden(error, position))
+      return " An override file replaces this, so Terraform does not read it.";
+    if (is_in_merged_connection(error, position))
+      return " Terraform accepts this because another file gives the resource a connection.";
+    return {};
+  }
+
+  /// Terraform reads only the meta-arguments of an unused provider configuration.
+  bool is_in_unused_provider(const Diagnostic& error, const Position& position) {
+    const BlockView& provider = position.block;
+    const grammar::BlockType& row = grammar::provider_block;
+    if (&provider.row() != &row || grammar::find_argument(row, position.key(0)) != nullptr ||
+        grammar::is_reserved(row, position.key(0)))
+      return false;
+    if (!is_in_value(error) &&
+        !error.violates(rules::duplicate_argument, rules::missing_argument, rules::missing_block,
+                        rules::missing_label, rules::wrong_json_type))
+      return false;
+    // A child module or a file that was not loaded may use the configuration.
+    const auto calls = module_.merged().blocks(grammar::module_block.name);
+    if (!module_.is_whole() || calls.begin() != calls.end()) return false;
+    if (!used_) used_.emplace(module_);
+    return !used_->has(used_->keys().key({provider.label(0), alias_of(provider.node())}));
+  }
+
+  [[nodiscard]] bool is_overridden(const Diagnostic& error, const Position& position) const {
+    const std::string_view item = position.key(0);
+    if (item.empty() || !overrides_.replace(position.block, item)) return false;
+    const grammar::BlockType& row = position.block.row();
+    if (const grammar::Argument* argument = grammar::find_argument(row, item))
+      return argument->reading == grammar::Reading::expression && is_in_value(error);
+    if (&row == &grammar::terraform_block) return false;
+    const bool is_decoded_late =
+        item == grammar::provisioner_block.name || item == grammar::connection_block.name;
+    return is_in_value(error) || (is_decoded_late && is_schema_violation(error));
+  }
+
+  /// A provisioner's connection is not checked against the schema if its resource also has one.
+  [[nodiscard]] bool is_in_merged_connection(const Diagnostic& error,
+                                             const Position& position) const {
+    return is_schema_violation(error) && position.key(0) == grammar::provisioner_block.name &&
+           position.key(2) == grammar::connection_block.name &&
+           module_.merged_block(position.block).block(grammar::connection_block.name).exists();
+  }
+
+  static bool is_in_value(const Diagnostic& error) {
+    return error.violates(rules::template_syntax, rules::duplicate_object_attribute);
+  }
+  static bool is_schema_violation(const Diagnostic& error) {
+    return error.violates(rules::missing_argument, rules::unknown_property,
+                          rules::excluded_argument);
+  }
+
+  Position position_of(const SourceRange& range) {
+    for (const CheckedFile& file : module_.files()) {
+      const Document& document = *file.document;
+      if (document.kind() == FileKind::configuration &&
+          DocumentAccess::source(document).name == range.file)
+        return position_in(document, range.start.offset);
+    }
+    return {};
+  }
+  Position position_in(const Document& document, std::size_t offset) {
+    const DocumentPlaces& places = places_.try_emplace(&document, document).first->second;
+    const std::uint32_t index = places.entry_at(offset);
+    if (index == BlockTree::none) return {};
+    const BlockTree::Entry& entry = document.tree().entry(index);
+    const JsonLayout& layout = places.layout();
+    Position position{BlockView(document.tape().at(entry.block))};
+    JsonLayout::Id id = layout.first(layout.at_token(entry.origin));
+    while (id != JsonLayout::none && layout.item_begin(id) <= offset) {
+      const bool is_inside = offset < layout.end(id);
+      if (is_inside && layout.is_member(id))
+        position.keys.push_back(layout.slice(layout.name(id).begin + 1, layout.name(id).end - 1));
+      id = is_inside ? layout.first(id) : layout.next(id);
+    }
+    return position;
+  }
+
+  const CheckedModule& module_;
+  Overrides overrides_;
+  std::optional<UsedProviders> used_{};
+  std::unordered_map<const Document*, DocumentPlaces> places_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

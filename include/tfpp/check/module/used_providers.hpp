@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: BSL-1.0
+// Identifies provider configurations and finds those that a module uses.
+#pragma once
+
+#include <tfpp/check/module/module.hpp>
+#include <tfpp/check/module/provider_source.hpp>
+
+#include <string>
+#include <string_view>
+#include <unordered_map>
+#include <unordered_set>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Calls `f(local_name, value)` for each `required_providers` entry of a document.
+template <class F>
+void for_each_requirement(const Document& document, const F& f) {
+  for (const BlockView& terraform : document.blocks(grammar::terraform_block.name)) {
+    for (const BlockView& required : terraform.blocks(grammar::required_providers_block.name))
+      for (const ArgumentView& entry : required.arguments()) f(entry.name, entry.value);
+  }
+}
+
+/// Returns the text of a string or an expression, or an empty view for other values.
+inline std::string_view text_in(const ValueReader& value) noexcept {
+  if (!value) return {};
+  const Tag tag = read_node(value.node()).tag;
+  return tag == Tag::text || tag == Tag::expression ? text_of(value.node()) : std::string_view();
+}
+
+/// Identifies provider configurations independently of their local names.
+class ProviderKeys {
+ public:
+  explicit ProviderKeys(const CheckedModule& module) {
+    for_each_requirement(module.merged(), [&](std::string_view name, const ValueReader& value) {
+      if (const std::string_view source = text_in(value["source"]); !source.empty())
+        // A computed source is identified by its template.
+        sources_.emplace(name, text::has_template_markers(source)
+                                   ? std::string(source)
+                                   : ProviderSource::parse(source).text());
+    });
+  }
+
+  /// Returns a string that uniquely identifies the configuration.
+  [[nodiscard]] std::string key(const ProviderName& provider) const {
+    const auto found = sources_.find(std::string(provider.name));
+    const std::string source =
+        found == sources_.end() ? ProviderSource::implied(provider.name).text() : found->second;
+    return joined({source, " ", provider.alias});
+  }
+
+ private:
+  /// Source addresses by local name.
+  std::unordered_map<std::string, std::string> sources_{};
+};
+
+/// The provider configurations that a module's resources use.
+class UsedProviders {
+ public:
+  /// Takes time linear in the number of blocks.
+  explicit UsedProviders(const CheckedModule& module) : keys_(module) {
+    for (const BlockView& block : module.merged().blocks()) {
+      const grammar::BlockType& row = block.row();
+      for (const grammar::BlockType* one :
+           {&grammar::resource_block, &grammar::data_block, &grammar::ephemeral_block,
+            &grammar::list_block, &grammar::action_block}) {
+        if (one == &row) add(block, block.label(0));
+      }
+      if (&row == &grammar::import_block) add(block, text_in(block.get("to")));
+      for (const BlockView& data : block.blocks(grammar::scoped_data_block.name))
+        if (&data.row() == &grammar::scoped_data_block) add(data, data.label(0));
+    }
+  }
+
+  [[nodiscard]] const ProviderKeys& keys() const noexcept { return keys_; }
+  [[nodiscard]] bool has(const std::string& key) const { return used_.contains(key); }
+
+ private:
+  /// @param type the resource type, whose prefix names the default provider
+  void add(const BlockView& block, std::string_view type) {
+    const ValueReader provider = block.get("provider");
+    used_.insert(keys_.key(provider ? provider_name(text_in(provider))
+                                    : ProviderName{type.substr(0, type.find('_')), {}}));
+  }
+
+  ProviderKeys keys_;
+  std::unordered_set<std::string> used_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

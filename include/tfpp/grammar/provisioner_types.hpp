@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/grammar.hpp>
+
+#include <string_view>
+
+namespace tfpp {
+inline namespace v1 {
+namespace grammar {
+
+/// Returns the type constraint of an argument of a connection or a built-in provisioner, or an
+/// empty view if `row` is neither.
+/// @pre `row` lists the argument as an expression.
+/// @see https://developer.hashicorp.com/terraform/language/resources/provisioners/connection
+constexpr std::string_view provisioner_argument_type(const BlockType& row,
+                                                     std::string_view name) noexcept {
+  if (row.name != connection_block.name && row.name != provisioner_block.name) return {};
+  if (has_word("bastion_port port proxy_port", name)) return "number";
+  if (has_word("agent https insecure quiet use_ntlm", name)) return "bool";
+  if (has_word("inline interpreter scripts", name)) return "list(string)";
+  return name == "environment" ? "map(string)" : "string";
+}
+
+}  // namespace grammar
+}  // namespace v1
+}  // namespace tfpp
