@@ -24,14 +24,14 @@ using namespace tfpp_test;
 
 constexpr WriteOptions compact{.layout = Layout::compact};
 
-/// The text as it is written after it was loaded, on one line; a faulty one as its diagnostics.
+/// Loads the text and returns it as compact JSON, or returns its diagnostics.
 std::string rewritten(const std::string& text, const LoadOptions& options = {}) {
   const Loaded loaded = load(text, options);
   return loaded ? to_json(*loaded, compact) : loaded.diagnostics().text();
 }
 
-/// `line:column summary` of each diagnostic, separated by semicolons.
-std::string told(const std::string& text, const LoadOptions& options = {}) {
+/// Returns `line:column summary` for each diagnostic, separated by semicolons.
+std::string reported(const std::string& text, const LoadOptions& options = {}) {
   std::string out;
   for (const tfpp::Diagnostic& one : load(text, options).diagnostics()) {
     if (!out.empty()) out += "; ";
@@ -41,14 +41,14 @@ std::string told(const std::string& text, const LoadOptions& options = {}) {
   return out;
 }
 
-/// Comes back as it went in.
+/// Checks that the text is written back unchanged.
 void check_kept(const std::string& text, const LoadOptions& options = {}) {
   BOOST_TEST(rewritten(text, options) == text);
 }
 
 BOOST_AUTO_TEST_SUITE(load_text)
 
-BOOST_AUTO_TEST_CASE(what_was_written_comes_back_byte_for_byte) {
+BOOST_AUTO_TEST_CASE(written_text_round_trips_byte_for_byte) {
   Document doc;
   doc.comment("Generated.").comment("Two lines.");
   doc.add(Terraform()
@@ -80,7 +80,7 @@ BOOST_AUTO_TEST_CASE(numbers_keep_their_spelling) {
       R"({"locals":{"a":1.50,"b":1e400,"c":-0,"d":123456789012345678901234567890,"e":1E+2}})");
 }
 
-BOOST_AUTO_TEST_CASE(strings_keep_what_they_say) {
+BOOST_AUTO_TEST_CASE(strings_keep_their_value) {
   check_kept(
       R"({"locals":{"a":"\"\\\u0001/","b":"é日本","c":"","d":"$","e":"${var.a}","f":"$${a}"}})");
   BOOST_TEST(rewritten(R"({"locals":{"a":"\u00e9\/\ud83d\ude00"}})") ==
@@ -100,8 +100,8 @@ BOOST_AUTO_TEST_CASE(references_of_any_length_are_expressions) {
     BOOST_REQUIRE(loaded);
     BOOST_TEST(same(loaded->local("x").as_expr(), expr(name)));
     check_kept(text);
-    BOOST_TEST(told(R"({"locals":{"x":"${)" + name + R"(.}"}})") != "");
-    BOOST_TEST(told(R"({"locals":{"x":"${)" + name + R"(.1a}"}})") != "");
+    BOOST_TEST(reported(R"({"locals":{"x":"${)" + name + R"(.}"}})") != "");
+    BOOST_TEST(reported(R"({"locals":{"x":"${)" + name + R"(.1a}"}})") != "");
   }
   for (const std::string word : {"true", "false", "null"}) {
     const std::string text = R"({"locals":{"x":"${)" + word + R"(}"}})";
@@ -113,7 +113,7 @@ BOOST_AUTO_TEST_CASE(labels_may_be_spelled_with_escapes) {
   BOOST_TEST(
       rewritten(R"({"resource":{"a\u0062c":{"\u0061":{},"b":{}},"d":{"e\u005f":{"x":1}}}})") ==
       R"({"resource":{"abc":{"a":{},"b":{}},"d":{"e_":{"x":1}}}})");
-  BOOST_TEST(told(R"({"resource":{"a":{"\u0031":{}}}})") == "1:19 Invalid resource name");
+  BOOST_TEST(reported(R"({"resource":{"a":{"\u0031":{}}}})") == "1:19 Invalid resource name");
 }
 
 BOOST_AUTO_TEST_CASE(text_without_live_markers_is_text) {
@@ -133,28 +133,28 @@ BOOST_AUTO_TEST_CASE(every_shape_of_labels_is_read) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(bodies_in_arrays_are_blocks_and_arrays_of_bodies_are_one) {
+BOOST_AUTO_TEST_CASE(reads_an_array_as_blocks_and_a_nested_array_as_one_body) {
   BOOST_TEST(rewritten(R"({"locals":[{"a":1},{"b":2}]})") == R"({"locals":[{"a":1},{"b":2}]})");
   BOOST_TEST(rewritten(R"({"provider":{"p":[[{"x":1},{"y":2}],{"alias":"z"}]}})") ==
              R"({"provider":{"p":[{"x":1,"y":2},{"alias":"z"}]}})");
 }
 
-BOOST_AUTO_TEST_CASE(null_is_no_block_and_in_an_array_an_empty_one) {
+BOOST_AUTO_TEST_CASE(reads_a_null_block_as_absent_and_a_null_element_as_empty) {
   BOOST_TEST(rewritten(R"({"terraform":null,"locals":[],"moved":null})") == "{}");
   BOOST_TEST(rewritten(R"({"provider":{"p":[null,{"alias":"z"}]}})") ==
              R"({"provider":{"p":[{},{"alias":"z"}]}})");
 }
 
-BOOST_AUTO_TEST_CASE(comments_stay_where_they_are_whatever_they_hold) {
+BOOST_AUTO_TEST_CASE(comments_of_any_type_keep_their_position) {
   check_kept(R"({"//":"about the file","variable":{"v":{"default":1,"//":"behind"}},)"
              R"("output":{"o":{"//":[],"value":1}}})");
   check_kept(R"({"variable":{"v":{}},"//":{"any":["${json",1,null]},"locals":{}})");
   check_kept(R"({"//":["two","lines"],"locals":{"//":"${not a template","a":1}})");
-  // Where Terraform sees data, it is data.
+  // Inside a value, "//" is an ordinary key.
   check_kept(R"({"locals":{"a":{"//":"${var.x}"}}})");
 }
 
-BOOST_AUTO_TEST_CASE(a_property_that_a_provider_explains_stays_open) {
+BOOST_AUTO_TEST_CASE(keeps_properties_that_depend_on_a_provider_schema) {
   check_kept(
       R"({"resource":{"t":{"a":{"tags":{"a":"b"},"disk":[{"//":"${x","size":1},{"size":2}],"disk":{}}}}})");
   const Loaded loaded = load(R"({"resource":{"t":{"a":{"disk":[{"size":1},{"size":2}]}}}})");
@@ -171,14 +171,14 @@ BOOST_AUTO_TEST_CASE(positions_are_read_as_the_grammar_says) {
       R"({"moved":{"from":" a.b ","to":"a.c"},"import":{"to":"a.b[each.key]","id":"${x}"}})");
 }
 
-BOOST_AUTO_TEST_CASE(unknown_blocks_are_kept_and_told) {
+BOOST_AUTO_TEST_CASE(unknown_blocks_are_kept_and_reported) {
   const Loaded loaded = load(R"({"atlas":{"name":"x"},"variable":{"v":{}}})");
   BOOST_TEST(!loaded);
   BOOST_TEST(loaded.diagnostics()[0].summary == "Extraneous JSON object property");
   BOOST_TEST(to_json(*loaded, compact) == R"({"atlas":{"name":"x"},"variable":{"v":{}}})");
 }
 
-BOOST_AUTO_TEST_CASE(unknown_arguments_are_kept_and_told_with_a_suggestion) {
+BOOST_AUTO_TEST_CASE(unknown_arguments_are_kept_and_reported_with_a_suggestion) {
   const Loaded loaded = load(R"({"variable":{"v":{"descripton":"${","default":1}}})");
   BOOST_TEST_REQUIRE(loaded.diagnostics().size() == 1U);
   BOOST_TEST(says(loaded.diagnostics()[0].detail, {"descripton", "Did you mean \"description\"?"}));
@@ -186,38 +186,40 @@ BOOST_AUTO_TEST_CASE(unknown_arguments_are_kept_and_told_with_a_suggestion) {
   BOOST_TEST(to_json(*loaded, compact) == R"({"variable":{"v":{"descripton":"${","default":1}}})");
 }
 
-BOOST_AUTO_TEST_CASE(within_an_unknown_block_nothing_is_reported) {
+BOOST_AUTO_TEST_CASE(reports_nothing_inside_an_unknown_block) {
   const std::string only = "1:2 Extraneous JSON object property";
   for (const std::string_view value : {R"(["x"])", R"([["x"]])", R"({"b":"${"})",
                                        R"({"a":1,"a":2})", "null", "1", R"([{"a":"${"}])"}) {
-    BOOST_TEST_CONTEXT(value) { BOOST_TEST(told(R"({"AZ":)" + std::string(value) + "}") == only); }
+    BOOST_TEST_CONTEXT(value) {
+      BOOST_TEST(reported(R"({"AZ":)" + std::string(value) + "}") == only);
+    }
   }
-  BOOST_TEST(told(R"([{"AZ":[1]},{"output":{"o":{}}}])") ==
+  BOOST_TEST(reported(R"([{"AZ":[1]},{"output":{"o":{}}}])") ==
              "1:3 Extraneous JSON object property; 1:29 Missing required argument");
 }
 
-BOOST_AUTO_TEST_CASE(a_reserved_block_is_a_fault_only_if_there_is_one) {
+BOOST_AUTO_TEST_CASE(a_reserved_block_name_is_an_error_only_with_a_block) {
   const auto in_resource = [](const std::string& members) {
-    return told(R"({"resource":{"terraform_data":{"a":{)" + members + "}}}}");
+    return reported(R"({"resource":{"terraform_data":{"a":{)" + members + "}}}}");
   };
   for (const std::string value : {"null", "[]"}) {
     BOOST_TEST_CONTEXT(value) {
       BOOST_TEST(in_resource(R"("locals":)" + value) == "");
       BOOST_TEST(in_resource(R"("provisioner":{"local-exec":{"command":"x","lifecycle":)" + value +
                              "}}") == "");
-      BOOST_TEST(told(R"({"data":{"aws_x":{"a":{"locals":)" + value + "}}}}") == "");
-      BOOST_TEST(told(R"({"ephemeral":{"aws_x":{"a":{"locals":)" + value + "}}}}") == "");
-      BOOST_TEST(told(R"({"module":{"m":{"source":"./c","locals":)" + value + R"(,"lifecycle":)" +
-                      value + "}}}") == "");
-      BOOST_TEST(told(R"({"provider":{"aws":{"locals":)" + value + R"(,"lifecycle":)" + value +
-                      "}}}") == "");
-      BOOST_TEST(told(R"({"output":{"o":{"value":1,"postcondition":)" + value + "}}}") == "");
-      BOOST_TEST(told(R"({"required_providers":)" + value + "}") == "");
-      // A label must come, and names of arguments are reserved whatever the value is.
+      BOOST_TEST(reported(R"({"data":{"aws_x":{"a":{"locals":)" + value + "}}}}") == "");
+      BOOST_TEST(reported(R"({"ephemeral":{"aws_x":{"a":{"locals":)" + value + "}}}}") == "");
+      BOOST_TEST(reported(R"({"module":{"m":{"source":"./c","locals":)" + value +
+                          R"(,"lifecycle":)" + value + "}}}") == "");
+      BOOST_TEST(reported(R"({"provider":{"aws":{"locals":)" + value + R"(,"lifecycle":)" + value +
+                          "}}}") == "");
+      BOOST_TEST(reported(R"({"output":{"o":{"value":1,"postcondition":)" + value + "}}}") == "");
+      BOOST_TEST(reported(R"({"required_providers":)" + value + "}") == "");
+      // A label is still required, and argument names are reserved regardless of the value.
       BOOST_TEST(in_resource(R"("provisioner":)" + value) == "1:51 Missing block label");
-      BOOST_TEST(told(R"({"module":{"m":{"source":"./c","provider":)" + value + "}}}") ==
+      BOOST_TEST(reported(R"({"module":{"m":{"source":"./c","provider":)" + value + "}}}") ==
                  "1:43 Missing block label");
-      BOOST_TEST(told(R"({"provider":{"aws":{"count":)" + value + "}}}") ==
+      BOOST_TEST(reported(R"({"provider":{"aws":{"count":)" + value + "}}}") ==
                  "1:21 Reserved argument name in provider block");
     }
   }
@@ -225,37 +227,39 @@ BOOST_AUTO_TEST_CASE(a_reserved_block_is_a_fault_only_if_there_is_one) {
     BOOST_TEST_CONTEXT(value) {
       BOOST_TEST(in_resource(R"("locals":)" + value) ==
                  "1:37 Reserved block type name in resource block");
-      BOOST_TEST(told(R"({"required_providers":)" + value + "}") ==
+      BOOST_TEST(reported(R"({"required_providers":)" + value + "}") ==
                  "1:2 Invalid required_providers block");
     }
   }
   BOOST_TEST(in_resource(R"("locals":1)") == "1:46 Incorrect JSON value type");
-  BOOST_TEST(told(R"({"required_providers":1})") == "1:23 Incorrect JSON value type");
-  BOOST_TEST(told(R"({"module":{"m":{"source":"./c","provider":{"x":null}}}})") == "");
-  BOOST_TEST(told(R"({"module":{"m":{"source":"./c","provider":{"x":{}}}}})") ==
+  BOOST_TEST(reported(R"({"required_providers":1})") == "1:23 Incorrect JSON value type");
+  BOOST_TEST(reported(R"({"module":{"m":{"source":"./c","provider":{"x":null}}}})") == "");
+  BOOST_TEST(reported(R"({"module":{"m":{"source":"./c","provider":{"x":{}}}}})") ==
              "1:32 Reserved block type name in module block");
-  BOOST_TEST(told(R"({"module":{"m":{"source":"./c","provider":{"x":1}}}})") ==
+  BOOST_TEST(reported(R"({"module":{"m":{"source":"./c","provider":{"x":1}}}})") ==
              "1:48 Incorrect JSON value type");
 }
 
-BOOST_AUTO_TEST_CASE(some_object_of_a_list_must_have_labels) {
+BOOST_AUTO_TEST_CASE(an_array_needs_at_least_one_object_with_labels) {
   for (
       const std::string_view text :
       {R"({"variable":[{},{"v":{}}]})", R"({"variable":[{"v":{}},{}]})",
        R"({"resource":[{},{"terraform_data":[{},{"a":{}}]}]})",
        R"({"resource":{"terraform_data":{"a":{"provisioner":[{},{"local-exec":{"command":"x"}}]}}}})"}) {
-    BOOST_TEST_CONTEXT(text) { BOOST_TEST(told(std::string(text)) == ""); }
+    BOOST_TEST_CONTEXT(text) { BOOST_TEST(reported(std::string(text)) == ""); }
   }
-  BOOST_TEST(told(R"({"variable":[{}]})") == "1:13 Missing block label");
-  BOOST_TEST(told(R"({"variable":[{},{}]})") == "1:13 Missing block label");
-  BOOST_TEST(told(R"({"variable":[]})") == "1:13 Missing block label");
-  BOOST_TEST(told(R"({"resource":[{},{"terraform_data":[{},{}]}]})") == "1:35 Missing block label");
-  BOOST_TEST(told(R"({"resource":[{"x":{}},{"terraform_data":{"a":{}}}]})") ==
+  BOOST_TEST(reported(R"({"variable":[{}]})") == "1:13 Missing block label");
+  BOOST_TEST(reported(R"({"variable":[{},{}]})") == "1:13 Missing block label");
+  BOOST_TEST(reported(R"({"variable":[]})") == "1:13 Missing block label");
+  BOOST_TEST(reported(R"({"resource":[{},{"terraform_data":[{},{}]}]})") ==
+             "1:35 Missing block label");
+  BOOST_TEST(reported(R"({"resource":[{"x":{}},{"terraform_data":{"a":{}}}]})") ==
              "1:19 Missing block label");
-  BOOST_TEST(told(R"([{"variable":[{}]},{"variable":{"v":{}}}])") == "1:14 Missing block label");
+  BOOST_TEST(reported(R"([{"variable":[{}]},{"variable":{"v":{}}}])") ==
+             "1:14 Missing block label");
 }
 
-BOOST_AUTO_TEST_CASE(connections_are_held_to_the_rules_as_provisioners_use_them) {
+BOOST_AUTO_TEST_CASE(checks_connections_as_provisioners_use_them) {
   const auto in_resource = [](const std::string& members) {
     std::string out;
     for (const tfpp::Diagnostic& one :
@@ -266,15 +270,15 @@ BOOST_AUTO_TEST_CASE(connections_are_held_to_the_rules_as_provisioners_use_them)
   };
   const std::string plain = R"(,"provisioner":{"local-exec":{"command":"x"}})";
   const std::string own = R"(,"provisioner":{"local-exec":{"command":"x","connection":{"a":1}}})";
-  // Without a provisioner no one looks at it.
+  // Without a provisioner, Terraform ignores the connection.
   BOOST_TEST(in_resource(R"("connection":{"a":1})") ==
              "warning unknown-property; warning missing-argument; ");
   BOOST_TEST(in_resource(R"("connection":{"a":1})" + plain) ==
              "unknown-property; missing-argument; ");
-  // One alone must be complete, and has no unknown arguments.
+  // A single connection must be complete and have no unknown arguments.
   BOOST_TEST(in_resource(R"("input":1)" + own) == "unknown-property; missing-argument; ");
   BOOST_TEST(in_resource(R"("connection":null)" + own) == "unknown-property; missing-argument; ");
-  // Of two the outer must be complete, and names that neither knows are passed over.
+  // With two connections, only the outer one must be complete, and unknown names are ignored.
   BOOST_TEST(in_resource(R"("connection":{"host":"h"})" + own) == "");
   BOOST_TEST(in_resource(R"("connection":{"host":"h","b":1})" + own) == "");
   BOOST_TEST(in_resource(R"("connection":{"b":1})" + own) == "missing-argument; ");
@@ -285,7 +289,7 @@ BOOST_AUTO_TEST_CASE(connections_are_held_to_the_rules_as_provisioners_use_them)
              "unknown-property; ");
 }
 
-BOOST_AUTO_TEST_CASE(warns_of_faults_in_parts_that_terraform_does_not_read) {
+BOOST_AUTO_TEST_CASE(only_warns_about_parts_that_terraform_does_not_read) {
   const auto found = [](const std::string& text) {
     std::string out;
     for (const tfpp::Diagnostic& one : load(text).diagnostics())
@@ -298,20 +302,20 @@ BOOST_AUTO_TEST_CASE(warns_of_faults_in_parts_that_terraform_does_not_read) {
   const auto in_provisioner = [&](const std::string& members) {
     return in_removed(R"("provisioner":{"local-exec":{"when":"destroy",)" + members + "}}");
   };
-  for (const std::string faulty : {R"({"host":"h","host":"g"})", R"({"host":"${1+}"})", "[false]",
-                                   R"({"host":{"a":1,"a":2}})"}) {
-    BOOST_TEST_CONTEXT(faulty) {
+  for (const std::string invalid : {R"({"host":"h","host":"g"})", R"({"host":"${1+}"})", "[false]",
+                                    R"({"host":{"a":1,"a":2}})"}) {
+    BOOST_TEST_CONTEXT(invalid) {
       const std::string in_unused =
-          found(R"({"resource":{"terraform_data":{"a":{"connection":)" + faulty + "}}}}");
+          found(R"({"resource":{"terraform_data":{"a":{"connection":)" + invalid + "}}}}");
       BOOST_TEST(in_unused.starts_with("warning "));
-      BOOST_TEST(in_removed("\"connection\":" + faulty) == in_unused);
+      BOOST_TEST(in_removed("\"connection\":" + invalid) == in_unused);
     }
   }
   BOOST_TEST(in_provisioner(R"("output":{})") ==
              "warning unknown-property; warning missing-argument; ");
   BOOST_TEST(in_provisioner(R"("command":"x","command":"y")") == "warning duplicate-argument; ");
   BOOST_TEST(in_provisioner(R"("command":"${1+}")") == "warning template-syntax; ");
-  // These Terraform reads.
+  // Terraform does read these parts.
   BOOST_TEST(in_provisioner(R"("command":"x","when":"destroy")") == "duplicate-argument; ");
   BOOST_TEST(in_provisioner(R"("command":"x","on_failure":"x")") == "invalid-keyword; ");
   BOOST_TEST(in_provisioner(R"("command":"x","lifecycle":{})") == "unknown-property; ");
@@ -319,9 +323,9 @@ BOOST_AUTO_TEST_CASE(warns_of_faults_in_parts_that_terraform_does_not_read) {
              "repeated-block; ");
 }
 
-BOOST_AUTO_TEST_CASE(a_name_that_comes_twice_is_a_fault_unless_both_may_be_blocks) {
+BOOST_AUTO_TEST_CASE(a_repeated_name_is_an_error_unless_both_may_be_blocks) {
   const auto in_resource = [](const std::string& members) {
-    return told(R"({"resource":{"t":{"a":{)" + members + "}}}}");
+    return reported(R"({"resource":{"t":{"a":{)" + members + "}}}}");
   };
   BOOST_TEST(in_resource(R"("x":{"n":1,"n":2})") == "1:35 Duplicate object attribute");
   BOOST_TEST(in_resource(R"("x":{"n":1,"n":{}})") == "1:35 Duplicate object attribute");
@@ -333,23 +337,24 @@ BOOST_AUTO_TEST_CASE(a_name_that_comes_twice_is_a_fault_unless_both_may_be_block
   BOOST_TEST(in_resource(R"("x":{},"x":[{}],"x":null)") == "");
 }
 
-BOOST_AUTO_TEST_CASE(another_document_of_terraform_is_one_finding) {
-  BOOST_TEST(told(R"({"format_version":"1.2","planned_values":{},"resource_changes":[]})") ==
+BOOST_AUTO_TEST_CASE(reports_a_state_or_plan_with_a_single_finding) {
+  BOOST_TEST(reported(R"({"format_version":"1.2","planned_values":{},"resource_changes":[]})") ==
              "1:2 This is a plan, not a configuration");
-  BOOST_TEST(told(R"({"format_version":"1.2","terraform_version":"1.11.4","variables":{},
+  BOOST_TEST(reported(R"({"format_version":"1.2","terraform_version":"1.11.4","variables":{},
       "planned_values":{"root_module":{}},"resource_changes":[],"configuration":{},"errored":false})") ==
              "1:2 This is a plan, not a configuration");
-  BOOST_TEST(told(R"({"version":4,"terraform_version":"1.11.4","serial":1,"lineage":"x",
+  BOOST_TEST(reported(R"({"version":4,"terraform_version":"1.11.4","serial":1,"lineage":"x",
       "outputs":{},"resources":[{"a":"${"}],"check_results":null})") ==
              "1:2 This is a state, not a configuration");
-  BOOST_TEST(told(R"({"format_version":"1.0","terraform_version":"1.11.4","values":{}})") ==
+  BOOST_TEST(reported(R"({"format_version":"1.0","terraform_version":"1.11.4","values":{}})") ==
              "1:2 This is a state, not a configuration");
-  BOOST_TEST(told(R"({"format_version":"1.0","provider_schemas":{}})") ==
+  BOOST_TEST(reported(R"({"format_version":"1.0","provider_schemas":{}})") ==
              "1:2 This is a list of provider schemas, not a configuration");
-  BOOST_TEST(told(R"({"values":{},"variable":{"v":{}}})") == "1:2 Extraneous JSON object property");
+  BOOST_TEST(reported(R"({"values":{},"variable":{"v":{}}})") ==
+             "1:2 Extraneous JSON object property");
 }
 
-BOOST_AUTO_TEST_CASE(an_address_is_the_one_that_at_takes) {
+BOOST_AUTO_TEST_CASE(a_diagnostic_address_can_be_passed_to_at) {
   const auto address_in = [](const std::string& text) {
     const Loaded loaded = load(text);
     BOOST_REQUIRE(loaded.diagnostics().size() == 1U);
@@ -364,9 +369,9 @@ BOOST_AUTO_TEST_CASE(an_address_is_the_one_that_at_takes) {
   BOOST_TEST(address_in(R"({"variable":{"v":{"x":1}}})") == "var.v");
 }
 
-BOOST_AUTO_TEST_CASE(a_language_edition_is_a_word) {
+BOOST_AUTO_TEST_CASE(a_language_edition_must_be_a_keyword) {
   const auto edition = [](const std::string& value) {
-    return told(R"({"terraform":{"language":)" + value + "}}");
+    return reported(R"({"terraform":{"language":)" + value + "}}");
   };
   BOOST_TEST(edition(R"("TF2021 ")") == "");
   BOOST_TEST(edition(R"("x")") == "1:26 Unsupported language edition");
@@ -375,7 +380,7 @@ BOOST_AUTO_TEST_CASE(a_language_edition_is_a_word) {
     BOOST_TEST(edition(value) == "1:26 Invalid language edition", value);
 }
 
-BOOST_AUTO_TEST_CASE(too_many_problems_are_named_at_the_end) {
+BOOST_AUTO_TEST_CASE(reports_the_problem_limit_last) {
   std::string text = R"({"locals":{)";
   for (int i = 0; i < 1500; ++i)
     text += (i == 0 ? "\"b" : ",\"b") + std::to_string(i) + "\":\"${\"";
@@ -413,13 +418,13 @@ BOOST_AUTO_TEST_CASE(details_say_what_to_write) {
 
 BOOST_AUTO_TEST_CASE(newer_names_are_known_unless_the_target_is_older) {
   const std::string text = R"({"action":{"a":{"b":{}}}})";
-  BOOST_TEST(told(text) == "");
-  BOOST_TEST(told(text, {.target = Target{Product::terraform, {1, 14}}}) == "");
-  BOOST_TEST(told(text, {.target = Target{Product::terraform, {1, 11}}}) ==
+  BOOST_TEST(reported(text) == "");
+  BOOST_TEST(reported(text, {.target = Target{Product::terraform, {1, 14}}}) == "");
+  BOOST_TEST(reported(text, {.target = Target{Product::terraform, {1, 11}}}) ==
              "1:2 Extraneous JSON object property");
 }
 
-BOOST_AUTO_TEST_CASE(all_problems_are_told_at_once_with_their_places) {
+BOOST_AUTO_TEST_CASE(reports_all_problems_with_their_locations) {
   const std::string text =
       "{\n"
       "  \"variable\": {\n"
@@ -430,14 +435,14 @@ BOOST_AUTO_TEST_CASE(all_problems_are_told_at_once_with_their_places) {
       "  \"locals\": { \"a\": \"${1 +}\", \"a\": 2 },\n"
       "  \"resource\": { \"t\": { \"x\": { \"count\": 1, \"for_each\": {} } } }\n"
       "}\n";
-  BOOST_TEST(told(text) ==
+  BOOST_TEST(reported(text) ==
              "3:5 Invalid variable name; 3:26 Unsuitable value type; 4:26 Invalid type "
              "specification; 6:22 Missing required argument; 7:26 Invalid expression; "
              "7:30 Duplicate attribute definition; "
              "8:43 Invalid combination of \"count\" and \"for_each\"");
 }
 
-BOOST_AUTO_TEST_CASE(a_diagnostic_shows_the_line_and_the_first_place) {
+BOOST_AUTO_TEST_CASE(a_diagnostic_shows_the_line_and_the_earlier_declaration) {
   const Loaded loaded = load(
       "{\n  \"output\": {\n    \"o\": { \"value\": 1 },\n"
       "    \"o\": { \"value\": 2 }\n  }\n}\n",
@@ -451,11 +456,11 @@ BOOST_AUTO_TEST_CASE(a_diagnostic_shows_the_line_and_the_first_place) {
              "  main.tf.json:3:10: first declared here\n");
 }
 
-BOOST_AUTO_TEST_CASE(a_fault_in_a_template_is_where_it_is_spelled) {
-  BOOST_TEST(told(R"({"locals": {"a": "\u00e9\"\\${1 +}"}})") == "1:34 Invalid expression");
+BOOST_AUTO_TEST_CASE(locates_a_template_error_after_escapes) {
+  BOOST_TEST(reported(R"({"locals": {"a": "\u00e9\"\\${1 +}"}})") == "1:34 Invalid expression");
 }
 
-BOOST_AUTO_TEST_CASE(of_broken_text_is_kept_what_could_be_read) {
+BOOST_AUTO_TEST_CASE(keeps_everything_before_a_syntax_error) {
   const Loaded loaded = load(R"({"variable":{"v":{"default":[1,{"a":2,"b")");
   BOOST_TEST(!loaded);
   BOOST_TEST(loaded.diagnostics()[0].rule == "json-syntax");
@@ -464,31 +469,32 @@ BOOST_AUTO_TEST_CASE(of_broken_text_is_kept_what_could_be_read) {
   BOOST_TEST(to_json(*load(R"({"locals":{"a":1,}})"), compact) == R"({"locals":{"a":1}})");
 }
 
-BOOST_AUTO_TEST_CASE(malformed_json_is_explained_in_words) {
-  BOOST_TEST(told("") == "1:1 Missing value; 1:1 Root value must be object");
-  BOOST_TEST(told("{\"a\": 1,}") == "1:1 Root value must be object; 1:8 Trailing comma in object");
-  BOOST_TEST(told("\xEF\xBB\xBF{}").starts_with("1:1 Invalid start of value"));
-  BOOST_TEST(told("{} {}") == "1:4 Extraneous data after value");
-  BOOST_TEST(told("[1]") == "1:2 Incorrect JSON value type");
-  BOOST_TEST(told("1").starts_with("1:1 Root value must be object"));
+BOOST_AUTO_TEST_CASE(explains_malformed_json) {
+  BOOST_TEST(reported("") == "1:1 Missing value; 1:1 Root value must be object");
+  BOOST_TEST(reported("{\"a\": 1,}") ==
+             "1:1 Root value must be object; 1:8 Trailing comma in object");
+  BOOST_TEST(reported("\xEF\xBB\xBF{}").starts_with("1:1 Invalid start of value"));
+  BOOST_TEST(reported("{} {}") == "1:4 Extraneous data after value");
+  BOOST_TEST(reported("[1]") == "1:2 Incorrect JSON value type");
+  BOOST_TEST(reported("1").starts_with("1:1 Root value must be object"));
 }
 
-BOOST_AUTO_TEST_CASE(text_that_is_not_quite_unicode_is_mended_as_terraform_does) {
+BOOST_AUTO_TEST_CASE(repairs_invalid_unicode_as_terraform_does) {
   BOOST_TEST(rewritten("{\"locals\":{\"a\":\"x\xFFy\",\"b\":\"\\ud800\"}}") ==
              "{\"locals\":{\"a\":\"x\uFFFDy\",\"b\":\"\uFFFD\"}}");
 }
 
-BOOST_AUTO_TEST_CASE(what_is_nested_too_deep_is_refused_cleanly) {
+BOOST_AUTO_TEST_CASE(rejects_excessive_nesting) {
   const auto nested = [](std::size_t depth) {
     return R"({"locals":{"a":)" + std::string(depth, '[') + std::string(depth, ']') + "}}";
   };
-  BOOST_TEST(told(nested(1000)) == "");
-  BOOST_TEST(told(nested(1001)) == "1:1016 Nested too deep");
-  BOOST_TEST(told(nested(10'000)) == "1:1016 Nested too deep");
-  BOOST_TEST(told(std::string(10'000, '[')).find("Unclosed object") != std::string::npos);
+  BOOST_TEST(reported(nested(1000)) == "");
+  BOOST_TEST(reported(nested(1001)) == "1:1016 Nested too deep");
+  BOOST_TEST(reported(nested(10'000)) == "1:1016 Nested too deep");
+  BOOST_TEST(reported(std::string(10'000, '[')).find("Unclosed object") != std::string::npos);
 }
 
-BOOST_AUTO_TEST_CASE(many_names_take_linear_time_and_duplicates_among_them_are_told) {
+BOOST_AUTO_TEST_CASE(many_names_take_linear_time_and_duplicates_among_them_are_reported) {
   std::string text = R"({"locals":{)";
   std::string object = R"("o":{)";
   for (int i = 0; i < 100'000; ++i) {
@@ -515,8 +521,8 @@ BOOST_AUTO_TEST_CASE(a_very_long_string_is_kept) {
 BOOST_AUTO_TEST_CASE(values_of_variables_are_literal) {
   const LoadOptions options{.name = "terraform.tfvars.json"};
   check_kept(R"({"//":"c","a":"${literal}","b":{"//":["x"],"$${k}":null}})", options);
-  BOOST_TEST(told(R"({"a":1,"a":2})", options) == "1:8 Duplicate attribute definition");
-  BOOST_TEST(told(R"([{"a":1}])", options) == "1:1 Incorrect JSON value type");
+  BOOST_TEST(reported(R"({"a":1,"a":2})", options) == "1:8 Duplicate attribute definition");
+  BOOST_TEST(reported(R"([{"a":1}])", options) == "1:1 Incorrect JSON value type");
 }
 
 BOOST_AUTO_TEST_CASE(test_files_have_a_grammar_of_their_own) {
@@ -524,28 +530,28 @@ BOOST_AUTO_TEST_CASE(test_files_have_a_grammar_of_their_own) {
   check_kept(R"({"variables":{"v":"${1 + 1}"},"run":[{"one":{"command":"plan",)"
              R"("assert":{"condition":"${var.v == 2}","error_message":"m"}}},{"two":{}}]})",
              options);
-  BOOST_TEST(told(R"({"run":{"r":{"command":"${plan}"}}})", options) ==
+  BOOST_TEST(reported(R"({"run":{"r":{"command":"${plan}"}}})", options) ==
              "1:24 Invalid \"command\" keyword");
 }
 
-BOOST_AUTO_TEST_CASE(the_escape_block_of_a_provisioner_may_hold_what_is_required) {
+BOOST_AUTO_TEST_CASE(a_provisioner_escape_block_may_set_required_arguments) {
   const auto in_provisioner = [](const std::string& body) {
-    return told(R"({"resource":{"terraform_data":{"a":{"provisioner":{)" + body + "}}}}}");
+    return reported(R"({"resource":{"terraform_data":{"a":{"provisioner":{)" + body + "}}}}}");
   };
   BOOST_TEST(in_provisioner(R"("local-exec":{"_":{"command":"true"}})") == "");
   BOOST_TEST(in_provisioner(R"("file":{"destination":"d","_":{"content":"c"}})") == "");
   BOOST_TEST(in_provisioner(R"("local-exec":{"_":{"quiet":true}})") ==
              "1:84 Missing required argument");
-  // A module's own arguments may not.
-  BOOST_TEST(told(R"({"module":{"m":{"_":{"source":"./x"}}}})") ==
+  // A module's meta-arguments cannot be in the escape block.
+  BOOST_TEST(reported(R"({"module":{"m":{"_":{"source":"./x"}}}})") ==
              "1:37 Missing required argument");
 }
 
-BOOST_AUTO_TEST_CASE(override_files_may_leave_out_what_is_required) {
+BOOST_AUTO_TEST_CASE(override_files_may_omit_required_arguments) {
   const std::string text = R"({"output":{"o":{"description":"d"}}})";
-  BOOST_TEST(told(text) == "1:34 Missing required argument");
-  BOOST_TEST(told(text, {.name = "x_override.tf.json"}) == "");
-  BOOST_TEST(told(text, {.override_file = true}) == "");
+  BOOST_TEST(reported(text) == "1:34 Missing required argument");
+  BOOST_TEST(reported(text, {.name = "x_override.tf.json"}) == "");
+  BOOST_TEST(reported(text, {.override_file = true}) == "");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -22,14 +22,14 @@ namespace json = boost::json;
 
 constexpr WriteOptions compact{.layout = Layout::compact};
 
-/// A folder with files in it.
+/// A temporary directory with the given files.
 struct Folder {
   explicit Folder(const Files& files) { directory.write(files); }
   [[nodiscard]] LoadedDirectory load(const LoadOptions& options = {}) const {
     return load_directory(directory.path().string(), options);
   }
-  /// `file:line summary` of each diagnostic.
-  [[nodiscard]] std::string told(const LoadOptions& options = {}) const {
+  /// Returns `file:line summary` for each diagnostic.
+  [[nodiscard]] std::string reported(const LoadOptions& options = {}) const {
     std::string out;
     for (const tfpp::Diagnostic& one : load(options).diagnostics()) {
       out += out.empty() ? "" : "; ";
@@ -48,7 +48,7 @@ struct Folder {
 
 BOOST_AUTO_TEST_SUITE(load_a_directory)
 
-BOOST_AUTO_TEST_CASE(puts_the_files_of_a_folder_together_in_the_order_of_their_names) {
+BOOST_AUTO_TEST_CASE(combines_files_in_name_order) {
   const Folder folder({{"b.tf.json", R"({"//":"b","output":{"b":{"value":1}}})"},
                        {"a.tf.json", R"({"output":{"a":{"value":1}},"locals":{"x":1}})"},
                        {".hidden.tf.json", "no JSON"},
@@ -75,22 +75,22 @@ BOOST_AUTO_TEST_CASE(applies_override_files_last) {
   BOOST_TEST(!loaded.files()[2].is_override);
 }
 
-BOOST_AUTO_TEST_CASE(tells_duplicates_across_files_with_both_places) {
+BOOST_AUTO_TEST_CASE(reports_duplicates_across_files_with_both_locations) {
   const Folder folder({{"a.tf.json", "{\n\"output\": {\"o\": {\"value\": 1}}\n}"},
                        {"b.tf.json", "{\n\n\"output\": {\"o\": {\"value\": 2}}\n}"},
                        {"c.tf.json", "{\"output\": {\"p\": {\"value\": 2}}}"}});
-  BOOST_TEST(folder.told() == "b.tf.json:3 Duplicate output definition (a.tf.json:2)");
-  // Both are there.
+  BOOST_TEST(folder.reported() == "b.tf.json:3 Duplicate output definition (a.tf.json:2)");
+  // The module keeps both blocks.
   BOOST_TEST(folder.load()->outputs().size() == 3U);
 }
 
-BOOST_AUTO_TEST_CASE(tells_what_an_override_file_has_no_base_for) {
+BOOST_AUTO_TEST_CASE(reports_an_override_without_a_base) {
   const Folder folder(
       {{"a.tf.json", "{}"}, {"override.tf.json", "{\n\"output\": {\"o\": {\"value\": 2}}\n}"}});
-  BOOST_TEST(folder.told() == "override.tf.json:2 Missing base output definition to override");
+  BOOST_TEST(folder.reported() == "override.tf.json:2 Missing base output definition to override");
 }
 
-BOOST_AUTO_TEST_CASE(reads_tests_and_values_of_variables_beside) {
+BOOST_AUTO_TEST_CASE(also_reads_test_files_and_variable_files) {
   const Folder folder({{"a.tf.json", "{}"},
                        {"a.tftest.json", R"({"run":{"r":{}}})"},
                        {"tests/b.tftest.json", R"({"run":{"r":{}}})"},
@@ -108,7 +108,7 @@ BOOST_AUTO_TEST_CASE(reads_tests_and_values_of_variables_beside) {
   BOOST_TEST(to_json(*loaded, compact) == "{}");
 }
 
-BOOST_AUTO_TEST_CASE(knows_what_each_file_is_for) {
+BOOST_AUTO_TEST_CASE(determines_the_kind_of_each_file) {
   const Folder folder({{"a.tf.json", "{}"},
                        {"b.tftest.json", R"({"run":{"r":{}}})"},
                        {"c.tfquery.json", R"({"list":{"a":{"b":{"provider":"a"}}}})"},
@@ -124,7 +124,7 @@ BOOST_AUTO_TEST_CASE(knows_what_each_file_is_for) {
   BOOST_TEST(folder.load({.target = Target{Product::opentofu, {1, 12}}}).files().size() == 3U);
 }
 
-BOOST_AUTO_TEST_CASE(reads_files_of_opentofu_for_opentofu) {
+BOOST_AUTO_TEST_CASE(reads_tofu_files_only_for_opentofu) {
   const Folder folder({{"a.tf.json", R"({"output":{"a":{"value":1}}})"},
                        {"a.tofu.json", R"({"output":{"a":{"value":2}}})"}});
   BOOST_TEST(to_json(*folder.load(), compact) == R"({"output":{"a":{"value":1}}})");
@@ -132,14 +132,14 @@ BOOST_AUTO_TEST_CASE(reads_files_of_opentofu_for_opentofu) {
              R"({"output":{"a":{"value":2}}})");
 }
 
-BOOST_AUTO_TEST_CASE(says_what_it_cannot_read) {
-  BOOST_TEST(Folder(Files{{"a.tf", "locals {}"}}).told() == "a.tf:1 File in native syntax");
+BOOST_AUTO_TEST_CASE(reports_native_files_and_missing_directories) {
+  BOOST_TEST(Folder(Files{{"a.tf", "locals {}"}}).reported() == "a.tf:1 File in native syntax");
   const LoadedDirectory missing = load_directory("/no/such/folder");
   BOOST_TEST(!missing);
   BOOST_TEST(says(missing.diagnostics().text(), {"/no/such/folder", "Failed to read module"}));
 }
 
-/// The cases of more than one file, whose verdict by Terraform was recorded.
+/// Uses the recorded cases that have more than one file.
 BOOST_AUTO_TEST_CASE(agrees_with_terraform_about_cases_of_several_files) {
   const std::filesystem::path cases = TFPP_TEST_CASES;
   const json::value verdicts = json::parse(read_file(cases / "verdicts.json"));
@@ -147,7 +147,7 @@ BOOST_AUTO_TEST_CASE(agrees_with_terraform_about_cases_of_several_files) {
   for (const auto& [name, verdict] : verdicts.as_object()) {
     const json::value* files = verdict.as_object().if_contains("files");
     const std::string key(name);
-    // Native syntax is not read; values of variables Terraform reads only when it plans.
+    // tfpp does not read native syntax, and Terraform reads variable values only when planning.
     const bool is_beyond = key.starts_with("701") || key.starts_with("719") ||
                            key.starts_with("723") || key.starts_with("724");
     if (files == nullptr || !key.starts_with('7') || is_beyond) continue;
@@ -158,7 +158,7 @@ BOOST_AUTO_TEST_CASE(agrees_with_terraform_about_cases_of_several_files) {
       for (const auto& [path, text] : files->as_object())
         all.emplace(std::string(path), std::string(text.as_string()));
       const Folder folder(all);
-      const std::string told = folder.told({.target = Target{Product::terraform, {1, 11}}});
+      const std::string reported = folder.reported({.target = Target{Product::terraform, {1, 11}}});
       std::vector<std::string> expected;
       for (const json::value& one : verdict.at("diagnostics").as_array()) {
         if (one.at("severity").as_string() != "error") continue;
@@ -167,12 +167,13 @@ BOOST_AUTO_TEST_CASE(agrees_with_terraform_about_cases_of_several_files) {
                            std::string(one.at("summary").as_string()));
       }
       if (expected.empty()) {
-        BOOST_TEST(told == "");
+        BOOST_TEST(reported == "");
       } else {
-        BOOST_TEST(std::ranges::any_of(
-                       expected,
-                       [&](const std::string& one) { return told.find(one) != std::string::npos; }),
-                   told << " is told; Terraform tells " << expected[0]);
+        BOOST_TEST(std::ranges::any_of(expected,
+                                       [&](const std::string& one) {
+                                         return reported.find(one) != std::string::npos;
+                                       }),
+                   reported << " is reported; Terraform reports " << expected[0]);
       }
       ++count;
     }

@@ -13,7 +13,7 @@ using namespace tfpp;
 
 BOOST_AUTO_TEST_SUITE(verification)
 
-BOOST_AUTO_TEST_CASE(of_what_is_written_for_good_finds_nothing) {
+BOOST_AUTO_TEST_CASE(accepts_a_valid_document) {
   Document doc;
   doc.comment("Two\nlines")
       .add(Variable("v").default_("${literal}"),
@@ -31,8 +31,8 @@ BOOST_AUTO_TEST_CASE(of_what_is_written_for_good_finds_nothing) {
   BOOST_TEST(static_cast<bool>(verify(doc, {.order = Order::sorted})));
 }
 
-BOOST_AUTO_TEST_CASE(finds_what_terraform_refuses) {
-  // Nothing tells the fluent interface that a block is complete.
+BOOST_AUTO_TEST_CASE(reports_an_incomplete_block) {
+  // The builder cannot know when a block is complete.
   const Verification verified = verify(Document().add(Output("o").description("no value")));
   BOOST_TEST(!verified);
   BOOST_TEST_REQUIRE(verified.diagnostics().size() == 1U);
@@ -40,13 +40,13 @@ BOOST_AUTO_TEST_CASE(finds_what_terraform_refuses) {
   BOOST_TEST(verified.differences().empty());
 }
 
-BOOST_AUTO_TEST_CASE(finds_faults_in_raw_templates) {
+BOOST_AUTO_TEST_CASE(reports_errors_in_raw_templates) {
   const Verification verified = verify(Document().add(Output("o").value(raw("${1 +"))));
   BOOST_TEST(!verified);
   BOOST_TEST(verified.text().find("Missing expression") != std::string::npos, verified.text());
 }
 
-BOOST_AUTO_TEST_CASE(is_printed_with_what_is_wrong) {
+BOOST_AUTO_TEST_CASE(prints_its_problems) {
   const auto printed = [](const Verification& verified) {
     std::ostringstream text;
     text << verified;
@@ -55,8 +55,8 @@ BOOST_AUTO_TEST_CASE(is_printed_with_what_is_wrong) {
   BOOST_TEST(verify(Document().add(Output("o").value(1))));
   BOOST_TEST(printed(verify(Document().add(Output("o").value(1)))) ==
              "nothing was lost or changed");
-  const Verification faulty = verify(Document().add(Output("o").value(raw("${1 +"))));
-  BOOST_TEST(printed(faulty) == faulty.text());
+  const Verification invalid = verify(Document().add(Output("o").value(raw("${1 +"))));
+  BOOST_TEST(printed(invalid) == invalid.text());
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -14,7 +14,7 @@ using tfpp::detail::repair_json_text;
 
 BOOST_AUTO_TEST_SUITE(detail_json_mending)
 
-BOOST_AUTO_TEST_CASE(leaves_what_is_right) {
+BOOST_AUTO_TEST_CASE(leaves_valid_text_unchanged) {
   for (const std::string_view text :
        {""sv, "{}"sv, R"({"é漢😀":"\ud83d\ude00\u00e9\\ud800\"","b":[1,null]})"sv, "\"a"sv,
         R"("\u12)"sv, R"("\ud8)"sv, R"("\)"sv, "\xff outside \xc3"sv, R"("a" \ud800)"sv}) {
@@ -25,13 +25,13 @@ BOOST_AUTO_TEST_CASE(leaves_what_is_right) {
 BOOST_AUTO_TEST_CASE(replaces_bytes_that_are_not_utf8) {
   BOOST_TEST(repair_json_text("{\"\xe9t\xe9\":\"\xe2\x82\"} \xff") ==
              "{\"\ufffdt\ufffd\":\"\ufffd\ufffd\"} \xff");
-  // A surrogate, an overlong form, what is beyond Unicode: each byte by itself, as Go has it.
+  // Like Go, replace each byte of a surrogate, an overlong form or an out-of-range code point.
   BOOST_TEST(repair_json_text("\"\xed\xa0\x80|\xc0\xaf|\xf5\x80\x80\x80\"") ==
              "\"\ufffd\ufffd\ufffd|\ufffd\ufffd|\ufffd\ufffd\ufffd\ufffd\"");
   BOOST_TEST(repair_json_text("\"\\\xe9\"") == "\"\\\xe9\"");
 }
 
-BOOST_AUTO_TEST_CASE(replaces_half_pairs) {
+BOOST_AUTO_TEST_CASE(replaces_unpaired_surrogates) {
   BOOST_TEST(repair_json_text(R"("a\ud800b")") == R"("a\ufffdb")");
   BOOST_TEST(repair_json_text(R"("\uDC00\uD800")") == R"("\ufffd\ufffd")");
   BOOST_TEST(repair_json_text(R"("\ud800\ud83d\ude00")") == R"("\ufffd\ud83d\ude00")");
@@ -40,7 +40,7 @@ BOOST_AUTO_TEST_CASE(replaces_half_pairs) {
   BOOST_TEST(repair_json_text(R"("\ud800)") == R"("\ufffd)");
 }
 
-BOOST_AUTO_TEST_CASE(makes_text_that_parsers_take) {
+BOOST_AUTO_TEST_CASE(produces_text_that_boost_json_accepts) {
   boost::json::error_code error;
   boost::json::parse("[\"\xe9\\ud800\"]", error);
   BOOST_TEST(error.failed());

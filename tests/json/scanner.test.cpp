@@ -23,7 +23,7 @@ using tfpp::detail::JsonToken;
 using tfpp::detail::JsonTokenType;
 using tfpp::detail::scan_json;
 
-/// `{n"a"s"b"}`: each token as its letter (but for brackets) and its text.
+/// Formats tokens like `{n"a"s"b"}`: a letter for the type (except for brackets), then the text.
 std::string tokens(std::string_view text) {
   std::string out;
   for (const JsonToken& token : scan_json(text).tokens) {
@@ -35,7 +35,7 @@ std::string tokens(std::string_view text) {
   return out;
 }
 
-/// `3-4 Missing value; ...`: bytes and summaries.
+/// Formats problems as byte ranges and summaries: `3-4 Missing value; ...`.
 std::string problems(std::string_view text) {
   std::string out;
   for (const JsonFinding& problem : scan_json(text).problems) {
@@ -46,7 +46,7 @@ std::string problems(std::string_view text) {
   return out;
 }
 
-/// What is said about the first problem.
+/// Returns the detail of the first problem.
 std::string detail(std::string_view text) {
   const JsonScan scan = scan_json(text);
   return scan.problems.empty() ? "" : scan.problems.front().detail;
@@ -54,7 +54,7 @@ std::string detail(std::string_view text) {
 
 BOOST_AUTO_TEST_SUITE(detail_json_scanner)
 
-BOOST_AUTO_TEST_CASE(tokens_in_order) {
+BOOST_AUTO_TEST_CASE(returns_tokens_in_order) {
   BOOST_TEST(tokens("{}") == "{}");
   BOOST_TEST(tokens(" [ ] ") == "[]");
   BOOST_TEST(tokens(R"({"a": "b", "c" :[1, true,{ }], "d":{"e": null}})") ==
@@ -68,13 +68,13 @@ BOOST_AUTO_TEST_CASE(tokens_in_order) {
                                                     {JsonTokenType::object_end, 9, 10}}));
 }
 
-BOOST_AUTO_TEST_CASE(tokens_up_to_the_first_problem) {
+BOOST_AUTO_TEST_CASE(returns_tokens_up_to_the_first_problem) {
   BOOST_TEST(tokens(R"({"a":[1,tru,2],"b":3})") == R"({n"a"[d1)");
   BOOST_TEST(tokens("{1:2}") == "{");
   BOOST_TEST(tokens("") == "");
 }
 
-BOOST_AUTO_TEST_CASE(problems_as_terraform_finds_them) {
+BOOST_AUTO_TEST_CASE(reports_the_same_problems_as_terraform) {
   BOOST_TEST(problems("") == "0-0 Missing value; 0-0 Root value must be object");
   BOOST_TEST(problems("1") == "0-1 Root value must be object");
   BOOST_TEST(problems("{} x") == "3-4 Extraneous data after value");
@@ -92,14 +92,14 @@ BOOST_AUTO_TEST_CASE(problems_as_terraform_finds_them) {
              "object");
 }
 
-BOOST_AUTO_TEST_CASE(a_hidden_quote_may_do_no_harm) {
+BOOST_AUTO_TEST_CASE(accepts_a_harmless_hidden_quote) {
   const std::string_view text = "[\"\u0600\" \n]";
   BOOST_TEST(problems(text) == "");
   // The token ends where the string does.
   BOOST_TEST(tokens(text) == "[s\"\u0600\"]");
 }
 
-BOOST_AUTO_TEST_CASE(causes) {
+BOOST_AUTO_TEST_CASE(locates_the_cause_of_an_error) {
   const auto cause = [](std::string_view text) { return scan_json(text).problems.at(0).cause; };
   BOOST_TEST(cause("{\"a\":1 \"b\":2}") == 7U);
   BOOST_TEST(cause("[1}  ]") == 2U);
@@ -109,7 +109,7 @@ BOOST_AUTO_TEST_CASE(causes) {
   BOOST_TEST(cause("[tru]") == 1U);
 }
 
-BOOST_AUTO_TEST_CASE(remedies) {
+BOOST_AUTO_TEST_CASE(says_how_to_fix_each_error) {
   const auto says = [](std::string_view text, std::string_view part) {
     const std::string said = detail(text);
     BOOST_TEST((said.find(part) != std::string::npos), text << ": " << said);
@@ -158,7 +158,7 @@ BOOST_AUTO_TEST_CASE(remedies) {
   says("null", "an object, {...}, or an array of objects");
 }
 
-BOOST_AUTO_TEST_CASE(valid_and_malformed_texts) {
+BOOST_AUTO_TEST_CASE(distinguishes_valid_from_malformed_json) {
   for (const std::string_view text : tfpp_test::valid_json_texts) {
     const std::string found = problems(text);
     BOOST_TEST((found.empty() || found.ends_with("Root value must be object")),
@@ -168,7 +168,7 @@ BOOST_AUTO_TEST_CASE(valid_and_malformed_texts) {
     BOOST_TEST(!problems(text).empty(), tfpp_test::visible(text));
 }
 
-BOOST_AUTO_TEST_CASE(large_texts) {
+BOOST_AUTO_TEST_CASE(handles_large_inputs) {
   const std::string string = "[\"" + std::string(4'000'000, 'a') + "\"]";
   BOOST_TEST(scan_json(string).tokens.size() == 3U);
 
@@ -187,7 +187,7 @@ BOOST_AUTO_TEST_CASE(large_texts) {
   BOOST_TEST(problems(too_long) == "0-0 Text too long");
 }
 
-/// Holds each event of Boost.JSON's parser against the token of the same number.
+/// Compares each event of Boost.JSON's parser with the token at the same index.
 struct Handler {
   static constexpr std::size_t max_object_size = SIZE_MAX;
   static constexpr std::size_t max_array_size = SIZE_MAX;
@@ -248,7 +248,7 @@ struct Handler {
   bool on_comment(View, Error&) { return true; }
 };
 
-BOOST_AUTO_TEST_CASE(tokens_are_the_events_of_boost, *tfpp_test::random_test()) {
+BOOST_AUTO_TEST_CASE(tokens_match_the_events_of_boost_json, *tfpp_test::random_test()) {
   tfpp_test::Random random(1);
   for (int i = 0; i < 3000; ++i) {
     const std::string text = tfpp_test::RandomJson(random).document(random.between(0, 6));
@@ -266,7 +266,7 @@ BOOST_AUTO_TEST_CASE(tokens_are_the_events_of_boost, *tfpp_test::random_test()) 
   }
 }
 
-BOOST_AUTO_TEST_CASE(any_bytes_do_no_harm, *tfpp_test::random_test()) {
+BOOST_AUTO_TEST_CASE(survives_arbitrary_bytes, *tfpp_test::random_test()) {
   tfpp_test::Random random(2);
   for (int i = 0; i < 3000; ++i) {
     std::string text;

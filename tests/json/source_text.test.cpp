@@ -14,7 +14,7 @@ using tfpp::detail::SourceText;
 
 BOOST_AUTO_TEST_SUITE(detail_source_text)
 
-BOOST_AUTO_TEST_CASE(positions) {
+BOOST_AUTO_TEST_CASE(converts_offsets_to_lines_and_columns) {
   const SourceText text("main.tf.json", "{\n  \"a\": 1,\r\n\t\"b\": 2\n}");
   BOOST_TEST(text.name() == "main.tf.json");
   BOOST_TEST(text.position(0) == (SourcePosition{0, 1, 1}));
@@ -30,7 +30,7 @@ BOOST_AUTO_TEST_CASE(positions) {
   BOOST_TEST(text.position(1000) == (SourcePosition{22, 4, 2}));
 }
 
-BOOST_AUTO_TEST_CASE(of_no_text) {
+BOOST_AUTO_TEST_CASE(handles_empty_text) {
   const SourceText text("", "");
   BOOST_TEST(text.position(0) == (SourcePosition{0, 1, 1}));
   BOOST_TEST(text.position(7) == (SourcePosition{0, 1, 1}));
@@ -38,23 +38,23 @@ BOOST_AUTO_TEST_CASE(of_no_text) {
 }
 
 BOOST_AUTO_TEST_CASE(columns_count_clusters) {
-  // One column each: é of two letters, an emoji of three, a flag of two.
+  // One column each: é (two code points), an emoji (three) and a flag (two).
   const std::string_view line = "[\"e\u0301👩‍💻🇩🇪\",x]";
   BOOST_TEST(SourceText("", line).position(line.find('x')).column == 8);
-  // In the middle of a letter the next column begins.
+  // An offset inside a character maps to the next column.
   BOOST_TEST(SourceText("", "\"é\"").position(1).column == 2);
   BOOST_TEST(SourceText("", "\"é\"").position(2).column == 3);
   BOOST_TEST(SourceText("", "\"é\"").position(3).column == 3);
-  // A mark belongs neither to the quote before it nor to what is outside of strings.
+  // A combining mark does not attach to a quote, or to anything outside a string.
   BOOST_TEST(SourceText("", "\"\u0301\" 1").position(5).column == 5);
   BOOST_TEST(SourceText("", "e\u0301").position(1).column == 2);
-  // This letter hides the quote behind it.
+  // This character hides the quote that follows it.
   BOOST_TEST(SourceText("", "\"\u0600\" 1").position(5).column == 4);
   // So does this byte, but not a line break.
   BOOST_TEST(SourceText("", "\"a\xcd\n1").position(4) == (SourcePosition{4, 2, 1}));
 }
 
-BOOST_AUTO_TEST_CASE(of_long_texts) {
+BOOST_AUTO_TEST_CASE(handles_long_text) {
   std::string line = "[\"";
   while (line.size() < 5000) line += "é";
   line += "\"]";
@@ -72,14 +72,14 @@ BOOST_AUTO_TEST_CASE(of_long_texts) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(lines) {
+BOOST_AUTO_TEST_CASE(returns_the_line_at_an_offset) {
   const SourceText text("", "ab\r\n\ncd");
   for (const std::size_t offset : {0U, 1U, 2U, 3U}) BOOST_TEST(text.line(offset) == "ab");
   BOOST_TEST(text.line(4) == "");
   for (const std::size_t offset : {5U, 6U, 7U, 99U}) BOOST_TEST(text.line(offset) == "cd");
 }
 
-BOOST_AUTO_TEST_CASE(ranges) {
+BOOST_AUTO_TEST_CASE(converts_offsets_to_ranges) {
   const SourceText text("x.tf.json", "{\n}\n");
   const tfpp::SourceRange range = text.range(0, 3);
   BOOST_TEST(range.file == "x.tf.json");
@@ -98,7 +98,7 @@ BOOST_AUTO_TEST_CASE(diagnostics_are_located) {
   BOOST_TEST(diagnostic.snippet_offset == 2);
 }
 
-BOOST_AUTO_TEST_CASE(of_long_lines_a_part_is_copied) {
+BOOST_AUTO_TEST_CASE(crops_the_snippet_of_a_long_line) {
   std::string line = "[\"";
   while (line.size() < 100000) line += "é";
   line += "\"]";

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
-// Every case whose verdict by Terraform was recorded (tools/record_cases.py): what it loads, tfpp
-// loads; what it refuses for syntax or structure, tfpp refuses in the same words at the same line.
+// Compares the loader with Terraform's recorded verdicts (tools/record_cases.py). Both must accept
+// the same files, and report syntax and structure errors with the same summary and line.
 #include "known_differences.hpp"
 #include "support/temporary_directory.hpp"
 #include <tfpp/compare.hpp>
@@ -30,8 +30,8 @@ namespace json = boost::json;
 
 const std::filesystem::path cases_folder = TFPP_TEST_CASES;
 
-/// What Terraform finds only when it evaluates, looks up what is referred to, or asks a provider's
-/// schema: numbers of cases. Loading finds nothing in them.
+/// The cases that load cleanly, because Terraform finds their errors only by evaluating, resolving
+/// references or consulting a provider's schema.
 constexpr std::string_view beyond_loading[] = {
     "224", "225", "251", "252", "253", "256", "267", "270", "271", "272", "273", "274", "283",
     "312", "313", "331", "332", "333", "341", "342", "344", "351", "352", "404", "405", "407",
@@ -90,7 +90,7 @@ void check_case(std::string_view number, const std::set<Finding>& terraform,
   const bool differs = std::ranges::count(tfpp_test::known_cases_of_load, number,
                                           &tfpp_test::KnownCase::number) != 0;
   if (terraform.empty() || is_beyond) {
-    BOOST_TEST(own.empty(), "no fault but " << own);
+    BOOST_TEST(own.empty(), "expected no error, but found " << own);
     BOOST_TEST(!(terraform.empty() && is_beyond), "the case needs no excuse");
     return;
   }
@@ -106,7 +106,7 @@ void check_case(std::string_view number, const std::set<Finding>& terraform,
 
 BOOST_AUTO_TEST_SUITE(load_cases)
 
-BOOST_AUTO_TEST_CASE(agree_with_terraform_in_words_and_lines) {
+BOOST_AUTO_TEST_CASE(summaries_and_lines_agree_with_terraform) {
   const json::value verdicts =
       json::parse(tfpp_test::read_file(cases_folder / "verdicts.json"), {}, {.max_depth = 100});
   std::size_t count = 0;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
-// Random documents: what is written comes back as the same document, and is written again as the
-// same bytes. TFPP_TEST_ROUNDS=50 in the environment asks about fifty times as many.
+// A random document must load back as an equal document, and then be written as the same bytes.
+// Set TFPP_TEST_ROUNDS=50 to test fifty times as many.
 #include "support/difference.hpp"
 #include "support/random_document.hpp"
 #include <tfpp/access.hpp>
@@ -20,8 +20,8 @@ using namespace tfpp_test;
 
 BOOST_AUTO_TEST_SUITE(round_trip)
 
-/// What does not come back as it should: a rule, and what was seen. Empty if all does.
-struct Fault {
+/// The violated round-trip property and the evidence. Empty on success.
+struct Failure {
   std::string rule{};
   std::string seen{};
 };
@@ -34,7 +34,7 @@ bool is_expected(const RandomDocument& random, const tfpp::Loaded& loaded) {
 }
 
 /// Writes, loads, and writes again.
-Fault find_fault(const RandomDocument& random) {
+Failure find_fault(const RandomDocument& random) {
   const std::string text = tfpp::to_json(random.document, random.write);
   const tfpp::Loaded loaded = tfpp::load(text, random.load);
   if (!is_expected(random, loaded)) {
@@ -79,8 +79,8 @@ Fault find_fault(const RandomDocument& random) {
   return {};
 }
 
-/// The fault of a document of this run.
-Fault fault_of(std::uint32_t number, Parts& parts, std::string* text = nullptr) {
+/// Returns the failure, if any, of the document with this number.
+Failure failure_of(std::uint32_t number, Parts& parts, std::string* text = nullptr) {
   Random random(1000 + number);
   try {
     const RandomDocument document = any_document(random, parts);
@@ -91,27 +91,27 @@ Fault fault_of(std::uint32_t number, Parts& parts, std::string* text = nullptr) 
   }
 }
 
-/// Makes a faulty document as small as it gets, and tells of it.
+/// Minimizes a failing document and describes it.
 std::string explain(std::uint32_t number) {
   Parts all;
-  const Fault whole = fault_of(number, all);
+  const Failure whole = failure_of(number, all);
   const std::vector<bool> left_out = shrink(all.count(), [&](const std::vector<bool>& candidate) {
     Parts parts(candidate);
-    return fault_of(number, parts).rule == whole.rule;
+    return failure_of(number, parts).rule == whole.rule;
   });
   Parts parts(left_out);
   std::string text;
-  const Fault fault = fault_of(number, parts, &text);
+  const Failure failure = failure_of(number, parts, &text);
   return "TFPP_TEST_SEED=" + std::to_string(test_seed()) + ", document " + std::to_string(number) +
-         ": " + fault.rule + "\n" + text + "\n" + fault.seen;
+         ": " + failure.rule + "\n" + text + "\n" + failure.seen;
 }
 
-BOOST_AUTO_TEST_CASE(of_documents_that_the_api_builds, *tfpp_test::random_test()) {
+BOOST_AUTO_TEST_CASE(built_documents_survive_a_round_trip, *tfpp_test::random_test()) {
   const auto documents = static_cast<std::uint32_t>(10000 / sanitized * test_rounds());
   std::set<std::string> seen;
   for (std::uint32_t number = 0; number < documents && seen.size() < 5; ++number) {
     Parts parts;
-    const std::string rule = fault_of(number, parts).rule;
+    const std::string rule = failure_of(number, parts).rule;
     if (!rule.empty() && seen.insert(rule + std::to_string(number)).second)
       BOOST_ERROR(explain(number));
   }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-// What random documents found out: small cases of what must come back.
+// Minimized regressions from the random round-trip test.
 #include "support/written.hpp"
 #include <tfpp/compare.hpp>
 #include <tfpp/load.hpp>
@@ -15,7 +15,7 @@ namespace load_round_trip_cases_tests {
 using namespace tfpp;
 using namespace tfpp_test;
 
-/// Written again after it was loaded, on one line; or what is wrong with it.
+/// Loads the text and returns it as compact JSON, or returns its diagnostics.
 std::string rewritten(const std::string& text, Order order = Order::insertion,
                       std::optional<Target> target = {}) {
   const Loaded loaded = load(text, {.target = target});
@@ -53,13 +53,13 @@ BOOST_AUTO_TEST_CASE(a_label_of_a_providers_block_need_not_be_a_template) {
   BOOST_TEST((*load(text) == built));
 }
 
-BOOST_AUTO_TEST_CASE(a_key_that_can_be_no_label_must_be_a_template) {
+BOOST_AUTO_TEST_CASE(a_key_that_cannot_be_a_label_must_be_a_template) {
   const auto summary = [](const std::string& text) { return rewritten(text); };
   BOOST_TEST(summary(R"({"resource":{"t":{"n":{"tags":{"${":1}}}}})") == "Missing expression");
   BOOST_TEST(summary(R"({"locals":{"tags":{"${":{}}}})") == "Missing expression");
 }
 
-BOOST_AUTO_TEST_CASE(labels_are_compared_as_they_stand_in_json) {
+BOOST_AUTO_TEST_CASE(labels_are_compared_as_written_in_json) {
   for (const std::string_view label : {"$${x}", "${x}", "%%{a", "\ufeff", "a\r", "$$${"}) {
     const Document built =
         document_of(Resource("t", "n").block("rule", {label}, {{"a", 1}}).block("rule", {"b"}, {}));
@@ -71,8 +71,8 @@ BOOST_AUTO_TEST_CASE(labels_are_compared_as_they_stand_in_json) {
   }
 }
 
-/// A loaded block of a provider is an argument, since only the provider can tell.
-BOOST_AUTO_TEST_CASE(blocks_keep_their_order_beside_generated_ones_of_their_type) {
+/// A provider's nested block is loaded as an argument, because only the schema distinguishes them.
+BOOST_AUTO_TEST_CASE(static_and_dynamic_blocks_of_one_type_keep_their_order) {
   const Document built =
       document_of(Resource("t", "n").dynamic(rules()).block("rule", {{"a", 2}}).dynamic(rules()));
   const std::string text = to_json(built, {.layout = Layout::compact});
@@ -84,7 +84,7 @@ BOOST_AUTO_TEST_CASE(blocks_keep_their_order_beside_generated_ones_of_their_type
   BOOST_TEST((*load(text) == built));
 }
 
-BOOST_AUTO_TEST_CASE(no_order_of_properties_changes_that_of_plain_and_generated_blocks) {
+BOOST_AUTO_TEST_CASE(the_order_option_never_reorders_static_and_dynamic_blocks) {
   const std::string generated = R"("dynamic":{"rule":{"content":{},"for_each":[]}})";
   const std::string after = R"({"resource":{"t":{"n":{"a":1,)" + generated + R"(,"rule":{}}}}})";
   const std::string before = R"({"resource":{"t":{"n":{"a":1,"rule":{},)" + generated + "}}}}";
@@ -106,7 +106,7 @@ BOOST_AUTO_TEST_CASE(no_order_of_properties_changes_that_of_plain_and_generated_
   BOOST_TEST(rewritten(sorted) == sorted);
 }
 
-BOOST_AUTO_TEST_CASE(comments_of_a_body_in_parts_stay_one) {
+BOOST_AUTO_TEST_CASE(comments_of_a_split_body_stay_together) {
   const Document built = document_of(Resource("t", "n")
                                          .comment("one")
                                          .comment("two")
@@ -118,7 +118,7 @@ BOOST_AUTO_TEST_CASE(comments_of_a_body_in_parts_stay_one) {
   BOOST_TEST(rewritten(text) == text);
 }
 
-BOOST_AUTO_TEST_CASE(a_provider_may_have_the_key_of_an_instance_but_for_terraform) {
+BOOST_AUTO_TEST_CASE(only_opentofu_allows_a_provider_instance_key) {
   const std::string text = R"({"resource":{"t":{"n":{"provider":"aws.by_region[each.key]"}}}})";
   const std::string module =
       R"({"module":{"m":{"source":"./m","providers":{"aws":"aws.by_region[\"a\"]"}}}})";

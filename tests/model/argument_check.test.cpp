@@ -21,7 +21,7 @@ using namespace tfpp;
 using namespace tfpp_test;
 using grammar::Reading;
 
-/// A position with this reading, what may stand there and what may not.
+/// A position with a given reading, and values that it accepts and rejects.
 struct Case {
   Reading reading;
   const grammar::BlockType& row;
@@ -202,7 +202,7 @@ std::string set_in_block(const Case& c, const Value& value) {
 
 BOOST_AUTO_TEST_SUITE(argument_check)
 
-BOOST_AUTO_TEST_CASE(accept_and_refuse) {
+BOOST_AUTO_TEST_CASE(each_reading_accepts_only_values_that_fit) {
   for (const Case& c : cases()) {
     BOOST_REQUIRE((grammar::reading_of(c.row, c.argument) == c.reading));
     for (std::size_t i = 0; i < c.accepted.size(); ++i)
@@ -214,7 +214,7 @@ BOOST_AUTO_TEST_CASE(accept_and_refuse) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(accept_and_refuse_alike_when_the_body_came_first) {
+BOOST_AUTO_TEST_CASE(checks_a_standalone_body_when_it_is_added) {
   for (const Case& c : cases()) {
     const auto adopted = [&](const Value& value) {
       return refusal([&] {
@@ -234,7 +234,7 @@ BOOST_AUTO_TEST_CASE(accept_and_refuse_alike_when_the_body_came_first) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(are_all_tried) {
+BOOST_AUTO_TEST_CASE(the_cases_cover_every_reading) {
   std::set<Reading> tried;
   for (const Case& c : cases()) {
     tried.insert(c.reading);
@@ -247,7 +247,7 @@ BOOST_AUTO_TEST_CASE(are_all_tried) {
   BOOST_TEST(tried.size() == static_cast<std::size_t>(Reading::mock_data) + 1);
 }
 
-BOOST_AUTO_TEST_CASE(let_raw_values_pass) {
+BOOST_AUTO_TEST_CASE(accepts_raw_values_everywhere) {
   for (const Case& c : cases()) {
     for (const Value& value : {raw("${anything}"), raw(List{"${anything}"})})
       BOOST_TEST(set_in_block(c, value) == "(nothing was refused)",
@@ -255,7 +255,7 @@ BOOST_AUTO_TEST_CASE(let_raw_values_pass) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(refuse_names_with_a_suggestion) {
+BOOST_AUTO_TEST_CASE(rejects_unknown_names_with_a_suggestion) {
   BOOST_TEST(refuses(
       [] {
         detail::fail_unknown(grammar::output_block, "argument", "valeu");
@@ -288,7 +288,7 @@ BOOST_AUTO_TEST_CASE(refuse_names_with_a_suggestion) {
       {"reserves", "\"postcondition\""}));
 }
 
-/// The message without the block and its place.
+/// Returns the error message without the block and its location.
 std::string refusal(const std::function<void()>& set) {
   try {
     set();

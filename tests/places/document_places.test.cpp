@@ -20,7 +20,7 @@ const std::string text = R"({"//": "a comment",
   "b": {}}},
  "import": [{"to": "t.a", "id": "i"}]})";
 
-/// The part of the text that is found.
+/// Returns the source text of a part.
 std::string place(const Document& document, const DocumentPart& part) {
   const auto span = DocumentPlaces(document).find(part);
   return span ? text.substr(span->begin, span->end - span->begin) : "nothing";
@@ -28,7 +28,7 @@ std::string place(const Document& document, const DocumentPart& part) {
 
 BOOST_AUTO_TEST_SUITE(detail_document_places)
 
-BOOST_AUTO_TEST_CASE(of_a_block_it_is_the_brace_of_an_argument_the_name) {
+BOOST_AUTO_TEST_CASE(locates_a_block_at_its_brace_and_an_argument_at_its_name) {
   const Document document = *load(text);
   const BlockView a = document.at("t.a");
   BOOST_TEST(place(document, {a.node()}) == "{");
@@ -43,7 +43,7 @@ BOOST_AUTO_TEST_CASE(of_a_block_it_is_the_brace_of_an_argument_the_name) {
   BOOST_TEST(names == "\"x\"\"list\"{");
 }
 
-BOOST_AUTO_TEST_CASE(of_a_value_it_is_what_is_spelled_for_it) {
+BOOST_AUTO_TEST_CASE(locates_a_value) {
   const Document document = *load(text);
   const BlockView a = document.at("t.a");
   BOOST_TEST(place(document, {a.get("x").node()}) == "\"v ${var.é} é \\u0041 ${var.b}\"");
@@ -55,7 +55,7 @@ BOOST_AUTO_TEST_CASE(of_a_value_it_is_what_is_spelled_for_it) {
   BOOST_TEST(values.find("[ 1 { \"k\" \"m\" [ \"x\"") != std::string::npos, values);
 }
 
-BOOST_AUTO_TEST_CASE(of_bytes_of_a_text_it_is_what_is_spelled_for_these) {
+BOOST_AUTO_TEST_CASE(locates_bytes_within_a_string) {
   const Document document = *load(text);
   const char* value = document.at("t.a").get("x").node();
   const std::string_view meaning = text_of(value);
@@ -67,7 +67,7 @@ BOOST_AUTO_TEST_CASE(of_bytes_of_a_text_it_is_what_is_spelled_for_these) {
   BOOST_TEST(spelled("var.b") == "var.b");
 }
 
-BOOST_AUTO_TEST_CASE(what_is_no_part_of_the_document_has_no_place) {
+BOOST_AUTO_TEST_CASE(does_not_locate_a_node_outside_the_document) {
   const Document document = *load(text);
   const Document other = *load(text);
   BOOST_TEST(place(document, {other.at("t.a").node()}) == "nothing");
@@ -76,7 +76,7 @@ BOOST_AUTO_TEST_CASE(what_is_no_part_of_the_document_has_no_place) {
   BOOST_TEST((entry_around(document, other.at("t.b").node()) == BlockTree::none));
 }
 
-BOOST_AUTO_TEST_CASE(the_block_at_a_place_is_found) {
+BOOST_AUTO_TEST_CASE(finds_the_block_at_an_offset) {
   const Document document = *load(text);
   const DocumentPlaces places(document);
   const auto block_at = [&](std::string_view part) {

@@ -27,7 +27,7 @@ std::string path_at(const Document& loaded, const DocumentPlaces& places, std::s
 
 BOOST_AUTO_TEST_SUITE(paths)
 
-BOOST_AUTO_TEST_CASE(of_what_stands_at_a_byte) {
+BOOST_AUTO_TEST_CASE(finds_the_path_at_an_offset) {
   const std::string text = R"({"resource": {"aws_x": {"web": {
     "ami": "a", "//": "remark",
     "tags": {"Name": [1, {"deep er": true}]},
@@ -55,7 +55,7 @@ BOOST_AUTO_TEST_CASE(of_what_stands_at_a_byte) {
   BOOST_TEST(at("{\"aws_x\"") == "nothing");
 }
 
-BOOST_AUTO_TEST_CASE(lead_back_to_the_value_that_stands_there, *tfpp_test::random_test()) {
+BOOST_AUTO_TEST_CASE(paths_lead_back_to_the_value_at_the_offset, *tfpp_test::random_test()) {
   std::size_t values = 0;
   for (std::uint32_t number = 0; number < 100; ++number) {
     tfpp_test::Random random(number);
