@@ -137,7 +137,7 @@ BOOST_AUTO_TEST_CASE(check_lists_the_rules) {
   BOOST_TEST(result.err == "");
   for (const char* part : {"json-syntax ", "\nundeclared-variable ", "\nunknown-function ",
                            " language  Reference to undeclared input variable\n",
-                           " own       File in native syntax\n", " lint      Unused local value\n"})
+                           " tool      File in native syntax\n", " lint      Unused local value\n"})
     BOOST_TEST(has(result.out, part), "no " << part);
 }
 

@@ -13,7 +13,7 @@ inline namespace v1 {
 /// Who requires a rule.
 enum class RuleLevel : std::uint8_t {
   language,  ///< Terraform reports violations too.
-  own,       ///< Terraform has no such rule, but tfpp could not finish its work.
+  tool,      ///< Terraform has no such rule, but tfpp could not finish its work.
   lint,      ///< Terraform accepts violations; tfpp reports them on request.
   custom,    ///< A `CheckRule` that the caller supplied.
 };

@@ -111,9 +111,10 @@ std::string_view level_name(tfpp::RuleLevel level) {
   switch (level) {
     case tfpp::RuleLevel::language:
       return "language";
-    case tfpp::RuleLevel::own:
+    case tfpp::RuleLevel::tool:
+      return "tool";
     case tfpp::RuleLevel::custom:
-      return "own";
+      return "custom";
     case tfpp::RuleLevel::lint:
       return "lint";
   }
