@@ -3,99 +3,98 @@
 
 #include <string_view>
 
-/// Where tfpp and Terraform differ on purpose, each with the reason: the one list that tests and
-/// `./dev hunt` consult. What is in it is no failure.
+/// The deliberate differences between tfpp and Terraform, each with its reason. The tests and
+/// `./dev hunt` do not count these as failures.
 namespace tfpp_test {
 
-/// A recorded case (tests/cases) that tfpp judges otherwise.
+/// A recorded case (tests/cases) on which tfpp and Terraform disagree.
 struct KnownCase {
   std::string_view number{};
   std::string_view why{};
 };
 
-/// What `load` finds, or does not find.
+/// Differences in the diagnostics of `load`.
 inline constexpr KnownCase known_cases_of_load[] = {
-    {"247", "Terraform counts the line breaks that a JSON string means, tfpp those of the file"},
-    {"334", "Terraform hides the fault in the condition behind another, tfpp reports it"},
-    {"457", "Terraform asks the provisioner, and names the label instead of `dynamic`"},
-    {"526", "Terraform gives no place"},
-    {"555", "Terraform points at the backend, tfpp at what came second"},
+    {"247", "Terraform counts escaped line breaks as lines; tfpp counts only real ones"},
+    {"334", "in Terraform, another error hides the error in the condition"},
+    {"457", "Terraform uses the provisioner's schema and reports the label instead of `dynamic`"},
+    {"526", "Terraform reports no location"},
+    {"555", "Terraform points at the backend; tfpp points at the second block"},
 };
 
-/// What `check` finds, or does not find.
+/// Differences in the diagnostics of `check`.
 inline constexpr KnownCase known_cases_of_check[] = {
-    {"247", "Terraform counts the line breaks that a JSON string means, tfpp those of the file"},
-    {"334", "Terraform hides the fault in the condition behind another, tfpp reports it"},
+    {"247", "Terraform counts escaped line breaks as lines; tfpp counts only real ones"},
+    {"334", "in Terraform, another error hides the error in the condition"},
     {"427", "every plan fails on two of the elements of replace_triggered_by"},
-    {"457", "Terraform asks the provisioner, and names the label instead of `dynamic`"},
+    {"457", "Terraform uses the provisioner's schema and reports the label instead of `dynamic`"},
     {"509", "whether a module was installed does not depend on the configuration"},
-    {"555", "Terraform points at the backend, tfpp at what came second"},
-    {"606", "Terraform looks at what was moved when it plans, tfpp before"},
-    {"607", "Terraform looks at what was moved when it plans, tfpp before"},
-    {"608", "Terraform looks at what was moved when it plans, tfpp before"},
-    {"618", "Terraform looks at what was removed when it plans, tfpp before"},
-    {"723", "the values of variables are read when planning"},
-    {"724", "the values of variables are read when planning"},
-    {"726", "the values of variables are read when planning"},
-    {"827", "Terraform finds a resource that refers to itself when it plans, tfpp before"},
+    {"555", "Terraform points at the backend; tfpp points at the second block"},
+    {"606", "Terraform checks moved blocks only when it plans"},
+    {"607", "Terraform checks moved blocks only when it plans"},
+    {"608", "Terraform checks moved blocks only when it plans"},
+    {"618", "Terraform checks removed blocks only when it plans"},
+    {"723", "Terraform reads variable values only when it plans"},
+    {"724", "Terraform reads variable values only when it plans"},
+    {"726", "Terraform reads variable values only when it plans"},
+    {"827", "Terraform finds a resource that refers to itself only when it plans"},
 };
 
 /// A verdict on a whole configuration that `terraform validate` does not share.
 struct KnownVerdict {
-  /// tfpp's rule, where only tfpp refuses; empty where only Terraform does.
+  /// tfpp's rule, if only tfpp rejects the configuration.
   std::string_view rule{};
-  /// Terraform's summary, where only Terraform refuses.
+  /// Terraform's summary, if only Terraform rejects the configuration.
   std::string_view summary{};
-  /// How the name of the file ends that the fault is in; empty for any.
+  /// The suffix of the file that has the error. Empty matches any file.
   std::string_view file{};
-  /// How the path of the fault begins, `terraform.backend`; empty for any.
+  /// The prefix of the error's path, such as `terraform.backend`. Empty matches any path.
   std::string_view path{};
   std::string_view why{};
 };
 inline constexpr KnownVerdict known_verdicts[] = {
     {.rule = "self-referential-block",
-     .why = "every plan fails; `terraform validate` does not look for it"},
+     .why = "every plan fails; `terraform validate` does not detect self-references"},
     {.rule = "moved-object-exists",
-     .why = "every plan fails; `terraform validate` does not look at moves and removals"},
+     .why = "every plan fails; `terraform validate` does not check moved and removed blocks"},
     {.rule = "redundant-move",
-     .why = "every plan fails; `terraform validate` does not look at moves and removals"},
+     .why = "every plan fails; `terraform validate` does not check moved and removed blocks"},
     {.rule = "ambiguous-move",
-     .why = "every plan fails; `terraform validate` does not look at moves and removals"},
+     .why = "every plan fails; `terraform validate` does not check moved and removed blocks"},
     {.rule = "move-cycle",
-     .why = "every plan fails; `terraform validate` does not look at moves and removals"},
+     .why = "every plan fails; `terraform validate` does not check moved and removed blocks"},
     {.rule = "removed-object-exists",
-     .why = "every plan fails; `terraform validate` does not look at moves and removals"},
+     .why = "every plan fails; `terraform validate` does not check moved and removed blocks"},
     {.rule = "plan-type-mismatch",
      .why = "every plan fails; `terraform validate` does not know the values of variables"},
     {.rule = "planned-value",
-     .why = "every plan fails; `terraform validate` does not know which instances there are"},
+     .why = "every plan fails; `terraform validate` does not know which instances exist"},
     {.rule = "missing-trigger",
-     .why = "every plan fails; `terraform validate` does not look for what replace_triggered_by "
-            "names"},
+     .why = "every plan fails; `terraform validate` does not resolve replace_triggered_by"},
     {.path = "terraform.backend",
      .why = "every `terraform init` fails; `terraform validate` does not read the backend"},
     {.path = "terraform.cloud",
      .why = "every `terraform init` fails; `terraform validate` does not read the settings"},
     {.rule = "duplicate-object-attribute",
      .path = "terraform.required_providers",
-     .why = "of two equal names in an entry Terraform drops the first without a word"},
+     .why = "Terraform silently drops the first of two equal keys in an entry"},
     {.file = ".tfvars.json",
      .why = "every plan fails; `terraform validate` does not read the values of variables"},
     {.file = ".tftest.json",
-     .why = "every `terraform test` fails; `terraform validate` does not look into assertions"},
+     .why = "every `terraform test` fails; `terraform validate` does not check assertions"},
     {.file = ".tfvars",
      .why = "every plan fails; `terraform validate` does not read the values of variables"},
 };
 
-/// A fault of syntax whose place Terraform names otherwise.
+/// A syntax error that Terraform reports at a different location.
 struct KnownPlace {
-  /// How Terraform's summary starts.
+  /// The prefix of Terraform's summary.
   std::string_view summary{};
   std::string_view why{};
 };
 inline constexpr KnownPlace known_places[] = {
     {"Missing close bracket on ",
-     "Terraform names a bracket that comes later, tfpp the place where the bracket is missing"},
+     "Terraform points at a later bracket; tfpp points where the bracket is missing"},
 };
 
 }  // namespace tfpp_test

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
-// What other generators were reported to get wrong: typed calls give the right form, Terraform
-// reads it as it was meant, and the wrong forms cannot be made.
+// Regression tests based on bug reports against other generators. The typed API must write the
+// correct form, Terraform must read it as intended, and the wrong forms must be rejected.
 #include "support/terraform.hpp"
 #include "support/written.hpp"
 #include <tfpp/test_file.hpp>
@@ -25,13 +25,13 @@ using namespace tfpp;
 using namespace tfpp_test;
 namespace json = boost::json;
 
-/// A configuration, its text and what Terraform makes of it.
+/// A configuration with its expected text and outputs.
 struct Case {
   std::string name;
   Document document;
-  /// The same JSON, whatever the order of properties.
+  /// The expected JSON. The order of properties is ignored.
   std::string_view text;
-  /// The outputs after `apply`; without them it is enough that the configuration is valid.
+  /// The outputs after `apply`. If absent, the configuration only has to be valid.
   std::optional<std::string_view> outputs = std::nullopt;
 };
 
@@ -46,7 +46,7 @@ Document output_of(const ValueView& value) { return document_of(Output("o").valu
 
 Resource data_named(std::string_view name) { return {"terraform_data", name}; }
 
-/// Resources, references to them and what changes them.
+/// Returns cases about resources, references and meta-arguments.
 std::vector<Case> cases_of_resources() {
   const Resource a = data_named("a");
   const Resource counted = data_named("a").count(1);
@@ -119,7 +119,7 @@ std::vector<Case> cases_of_resources() {
   };
 }
 
-/// Text that looks like a template, and templates.
+/// Returns cases about templates and strings that look like templates.
 std::vector<Case> cases_of_templates() {
   const Expr p = local("p");
   return {
@@ -155,7 +155,7 @@ std::vector<Case> cases_of_templates() {
   };
 }
 
-/// Values inside expressions.
+/// Returns cases about values inside expressions.
 std::vector<Case> cases_of_expressions() {
   return {
       {"newline_in_a_string_of_an_expression", output_of(fn::length("a\nb")),
@@ -179,7 +179,7 @@ std::vector<Case> cases_of_expressions() {
   };
 }
 
-/// Other blocks, and what holds for all.
+/// Returns cases about other blocks and whole files.
 std::vector<Case> cases_of_files() {
   const auto t = [](const auto&... blocks) {
     return document_of(
@@ -234,7 +234,7 @@ std::vector<Case> all_cases() {
   return all;
 }
 
-/// What only the root module may hold.
+/// Returns the case for `import`, which only the root module may contain.
 Case import_case() {
   const Resource a = data_named("a").for_each(List{"k"});
   return {"import", document_of(a, Import(a[each::key]).for_each({{"k", "v"}}).id(each::value)),
@@ -249,20 +249,20 @@ void check_text(const Case& c) {
 
 BOOST_AUTO_TEST_SUITE(bug_cases)
 
-BOOST_AUTO_TEST_CASE(have_the_right_form) {
+BOOST_AUTO_TEST_CASE(cases_are_written_in_the_expected_form) {
   for (const Case& c : all_cases()) check_text(c);
   check_text(import_case());
 }
 
-BOOST_AUTO_TEST_CASE(have_one_value_on_a_line) {
+BOOST_AUTO_TEST_CASE(cases_are_written_with_one_value_per_line) {
   BOOST_TEST(to_json(document_of(Locals({{"a", local("b")}, {"b", 2}}))) ==
              "{\n  \"locals\": {\n    \"a\": \"${local.b}\",\n    \"b\": 2\n  }\n}\n");
 }
 
 BOOST_AUTO_TEST_SUITE(judged_by_terraform, *needs_terraform())
 
-/// Each case is a module, so that a few processes judge all of them.
-BOOST_AUTO_TEST_CASE(are_valid) {
+/// Each case becomes a child module, so that a few Terraform runs cover all of them.
+BOOST_AUTO_TEST_CASE(terraform_accepts_the_cases) {
   Document root;
   Files files;
   for (const Case& c : all_cases()) {
@@ -274,7 +274,7 @@ BOOST_AUTO_TEST_CASE(are_valid) {
   BOOST_TEST(verdict.valid, verdict);
 }
 
-BOOST_AUTO_TEST_CASE(mean_what_was_meant) {
+BOOST_AUTO_TEST_CASE(cases_produce_the_expected_outputs) {
   Document root;
   Files files;
   for (const Case& c : all_cases()) {
@@ -292,13 +292,13 @@ BOOST_AUTO_TEST_CASE(mean_what_was_meant) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(of_imports_are_valid) {
+BOOST_AUTO_TEST_CASE(terraform_accepts_the_imports) {
   const Verdict verdict =
       TerraformJudge::validate({{"main.tf.json", to_json(import_case().document)}});
   BOOST_TEST(verdict.valid, verdict);
 }
 
-BOOST_AUTO_TEST_CASE(of_tests_are_valid) {
+BOOST_AUTO_TEST_CASE(terraform_accepts_the_test_files) {
   const TestFile tests = TestFile().add(Block(
       "run", {"r"},
       Body()
@@ -319,7 +319,7 @@ BOOST_AUTO_TEST_CASE(of_tests_are_valid) {
 
 BOOST_AUTO_TEST_SUITE_END()
 
-BOOST_AUTO_TEST_CASE(attributes_that_once_were_blocks_have_all_members, *needs_recorded_schemas()) {
+BOOST_AUTO_TEST_CASE(attributes_as_blocks_are_written_with_all_members, *needs_recorded_schemas()) {
   const Document document =
       document_of(Resource("aws_security_group", "s")
                       .set("ingress", List{{{"from_port", 80},
@@ -345,7 +345,7 @@ BOOST_AUTO_TEST_SUITE(wrong_forms)
 
 const Resource a = data_named("a");
 
-BOOST_AUTO_TEST_CASE(of_dependencies) {
+BOOST_AUTO_TEST_CASE(rejects_invalid_dependencies) {
   BOOST_TEST(
       refuses([] { return data_named("b").depends_on("${terraform_data.a}"); }, {"depends_on"}));
   BOOST_TEST(refuses([] { return data_named("b").depends_on(tmpl("{}", a)); }, {"depends_on"}));
@@ -355,13 +355,13 @@ BOOST_AUTO_TEST_CASE(of_dependencies) {
                      {"depends_on", "list"}));
 }
 
-BOOST_AUTO_TEST_CASE(of_addresses) {
+BOOST_AUTO_TEST_CASE(rejects_invalid_addresses) {
   BOOST_TEST(refuses([] { return Import("${terraform_data.a}"); }, {"import", "to"}));
   BOOST_TEST(refuses([] { return Moved("${terraform_data.z}", a); }, {"moved", "from"}));
   BOOST_TEST(refuses([] { return Removed("terraform_data.z[0]"); }, {"removed", "from"}));
 }
 
-BOOST_AUTO_TEST_CASE(of_ignored_changes) {
+BOOST_AUTO_TEST_CASE(rejects_invalid_ignore_changes) {
   BOOST_TEST(refuses([] { return Lifecycle().ignore_changes({"all"}); }, {"ignore_changes"}));
   BOOST_TEST(refuses([] { return Lifecycle().ignore_changes("*"); }, {"ignore_changes"}));
   BOOST_TEST(refuses([] { return Lifecycle().ignore_changes({"*"}); }, {"ignore_changes"}));
@@ -373,7 +373,7 @@ BOOST_AUTO_TEST_CASE(of_ignored_changes) {
   BOOST_TEST(refuses([] { return Lifecycle().ignore_changes({"${input}"}); }, {"ignore_changes"}));
 }
 
-BOOST_AUTO_TEST_CASE(of_literals) {
+BOOST_AUTO_TEST_CASE(rejects_invalid_literals) {
   const Document protected_by_variable =
       document_of(data_named("a").lifecycle(Lifecycle().prevent_destroy(var("v"))));
   BOOST_TEST(refuses([&] { return to_json(protected_by_variable); }, {"prevent_destroy"}));
@@ -385,14 +385,14 @@ BOOST_AUTO_TEST_CASE(of_literals) {
                      {"run", "plan, apply"}));
 }
 
-BOOST_AUTO_TEST_CASE(of_provider_configurations) {
+BOOST_AUTO_TEST_CASE(rejects_invalid_provider_configurations) {
   BOOST_TEST(refuses([] { return document_of(Provider("t"), Provider("t")); },
                      {"provider \"t\"", "twice"}));
   BOOST_TEST(refuses([] { return document_of(Provider("t").alias("b"), Provider("t").alias("b")); },
                      {"provider \"t\"", "twice"}));
 }
 
-BOOST_AUTO_TEST_CASE(of_text_and_numbers) {
+BOOST_AUTO_TEST_CASE(rejects_invalid_strings_and_numbers) {
   BOOST_TEST(refuses(
       [] {
         return output_of(
@@ -406,7 +406,7 @@ BOOST_AUTO_TEST_CASE(of_text_and_numbers) {
   BOOST_TEST(refuses([] { return output_of(fn::upper("a\xff")); }, {"UTF-8"}));
 }
 
-BOOST_AUTO_TEST_CASE(of_duplicates) {
+BOOST_AUTO_TEST_CASE(rejects_duplicates) {
   BOOST_TEST(refuses([] { return output_of({{"k", 1}, {"k", 2}}); }, {"\"k\"", "twice"}));
   BOOST_TEST(refuses([] { return Locals({{"a", 1}, {"a", 2}}); }, {"a", "twice"}));
   BOOST_TEST(refuses(
@@ -418,7 +418,7 @@ BOOST_AUTO_TEST_CASE(of_duplicates) {
              R"({"resource":{"terraform_data":{"a":{"input":2}}}})");
 }
 
-BOOST_AUTO_TEST_CASE(of_comments) {
+BOOST_AUTO_TEST_CASE(rejects_invalid_comments) {
   BOOST_TEST(refuses([] { return Resource("//", "c"); }, {"//"}));
   BOOST_TEST(refuses([] { return Resource("terraform_data", "//"); }, {"//"}));
   BOOST_TEST(refuses([] { return Variable("//"); }, {"//"}));
@@ -430,13 +430,13 @@ BOOST_AUTO_TEST_CASE(of_comments) {
       {"//", "comment"}));
 }
 
-BOOST_AUTO_TEST_CASE(of_file_names) {
+BOOST_AUTO_TEST_CASE(rejects_invalid_file_names) {
   const TemporaryDirectory folder;
   const auto save = [&](const char* name) {
     return [&folder, name] { return output_of(1).save((folder.path() / name).string()); };
   };
   BOOST_TEST(refuses(save("db_override.tf.json"), {"override"}));
-  // Terraform reads this one as native syntax.
+  // Terraform would read this file as native syntax.
   BOOST_TEST(refuses(save("plan.json.tf"), {"plan.json.tf"}));
   BOOST_TEST(save("db.tf.json")());
 }

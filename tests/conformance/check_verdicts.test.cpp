@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
-// What `check` says of references, addresses and settings, against a real terraform: both refuse a
-// file or both accept it, and what is refused is refused in words and at a line that both have.
+// Compares `check` with Terraform on references, addresses and settings. Both must accept or reject
+// each file, and a rejection must agree on a summary and a line.
 #include "support/checked.hpp"
 #include "support/terraform.hpp"
 
@@ -14,7 +14,7 @@ namespace terraform_check_verdicts_tests {
 
 using namespace tfpp_test;
 
-/// A managed resource `b` beside `a` with these items.
+/// Returns a module with the resources `a` and `b`, where `b` contains `items`.
 std::string resource(const std::string& items) {
   return R"({"resource": {"terraform_data": {"b": {}, "a": {)" + items +
          R"(}}}, "variable": {"v": {"default": 1}}, "locals": {"l": 1}})";
@@ -132,7 +132,7 @@ bool has_same(const Verdict& verdict, const tfpp::Diagnostic& own) {
   });
 }
 
-void hold_to_terraform(const std::vector<std::string>& texts) {
+void compare_with_terraform(const std::vector<std::string>& texts) {
   for (const std::string& text : texts) {
     const Files files = {{"main.tf.json", text}};
     tfpp::Diagnostics errors;
@@ -140,7 +140,7 @@ void hold_to_terraform(const std::vector<std::string>& texts) {
          tfpp::check(tfpp::load(text), {.target = tfpp::Target{tfpp::Product::terraform, {1, 11}}}))
       if (one.severity == tfpp::Severity::error) errors.add(one);
     Verdict verdict = TerraformJudge::validate(files);
-    // Some of what `check` tells, Terraform tells when it plans.
+    // Terraform reports some of these errors only when it plans.
     if (verdict.valid && !errors.empty()) verdict = TerraformJudge::plan(files);
     BOOST_TEST_CONTEXT(text) {
       BOOST_TEST(errors.empty() == verdict.valid, errors << " is told; Terraform: " << verdict);
@@ -154,17 +154,17 @@ void hold_to_terraform(const std::vector<std::string>& texts) {
 
 BOOST_AUTO_TEST_SUITE(check_verdicts, *needs_terraform())
 
-BOOST_AUTO_TEST_CASE(of_meta_arguments_are_those_of_terraform) {
-  hold_to_terraform(depending());
-  hold_to_terraform(triggered());
+BOOST_AUTO_TEST_CASE(agrees_with_terraform_on_meta_arguments) {
+  compare_with_terraform(depending());
+  compare_with_terraform(triggered());
 }
-BOOST_AUTO_TEST_CASE(of_addresses_are_those_of_terraform) {
-  hold_to_terraform(moved());
-  hold_to_terraform(removed());
-  hold_to_terraform(imported());
+BOOST_AUTO_TEST_CASE(agrees_with_terraform_on_addresses) {
+  compare_with_terraform(moved());
+  compare_with_terraform(removed());
+  compare_with_terraform(imported());
 }
-BOOST_AUTO_TEST_CASE(of_providers_are_those_of_terraform) { hold_to_terraform(required()); }
-BOOST_AUTO_TEST_CASE(of_conditions_are_those_of_terraform) { hold_to_terraform(conditions()); }
+BOOST_AUTO_TEST_CASE(agrees_with_terraform_on_providers) { compare_with_terraform(required()); }
+BOOST_AUTO_TEST_CASE(agrees_with_terraform_on_conditions) { compare_with_terraform(conditions()); }
 
 BOOST_AUTO_TEST_SUITE_END()
 

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-// Documents that were edited, judged by Terraform: what is renamed with its references yields what
-// it did before.
+// Runs Terraform on edited documents. Renaming an object must not change any value.
 #include "support/terraform.hpp"
 #include <tfpp/edit.hpp>
 #include <tfpp/tfpp.hpp>
@@ -19,7 +18,7 @@ using namespace tfpp_test;
 
 using Outputs = std::map<std::string, boost::json::value>;
 
-/// Refers to each of its objects in every way that there is.
+/// Returns a document that refers to its objects in every possible way.
 Document sample() {
   const auto env = Variable("env").default_("dev").validation(var("env") != "", "no");
   const auto a = Resource("terraform_data", "a").set("input", env.ref());
@@ -56,7 +55,7 @@ Outputs outputs_of(const Document& document) {
 
 BOOST_AUTO_TEST_SUITE(terraform_editing, *needs_terraform())
 
-BOOST_AUTO_TEST_CASE(renamed_objects_yield_the_same_values) {
+BOOST_AUTO_TEST_CASE(renaming_preserves_all_values) {
   Document renamed = sample();
   renamed.rename("var.env", "var.environment_name")
       .rename("local.prefix", "local.p")

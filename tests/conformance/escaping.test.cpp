@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
-// Hostile texts in every place where a text can stand: Terraform must read each as exactly what the
-// C++ string was.
+// Puts hostile strings in every position that takes a string. Terraform must read back exactly the
+// original C++ string.
 #include "support/questions.hpp"
 #include <tfpp/tfpp.hpp>
 
@@ -23,7 +23,7 @@ using tfpp_test::Random;
 using tfpp_test::visible;
 namespace json = boost::json;
 
-/// Known traps, then random texts; no text twice.
+/// Returns known tricky strings followed by random strings, without duplicates.
 std::vector<std::string> texts(Random& random, std::size_t count) {
   std::vector<std::string> result = {"",
                                      " ",
@@ -97,7 +97,7 @@ BOOST_AUTO_TEST_CASE(plain_values_keep_their_text, *tfpp_test::random_test()) {
   Questions q;
   std::size_t i = 0;
   auto all = texts(random, 60);
-  all.push_back(std::string(5000, '$') + '{');  // more than the writer looks at in one go
+  all.push_back(std::string(5000, '$') + '{');  // Longer than the writer's chunk size.
   for (const std::string& text : all) {
     const std::string name = "n" + std::to_string(i++);
     q.ask("value " + visible(text), text, js(text));
@@ -121,7 +121,7 @@ BOOST_AUTO_TEST_CASE(plain_values_keep_their_text, *tfpp_test::random_test()) {
   q.check();
 }
 
-BOOST_AUTO_TEST_CASE(texts_inside_expressions_keep_their_text, *tfpp_test::random_test()) {
+BOOST_AUTO_TEST_CASE(strings_inside_expressions_keep_their_text, *tfpp_test::random_test()) {
   Random random(2);
   Questions q;
   std::size_t i = 0;
@@ -152,7 +152,7 @@ BOOST_AUTO_TEST_CASE(texts_inside_expressions_keep_their_text, *tfpp_test::rando
   q.check();
 }
 
-BOOST_AUTO_TEST_CASE(keys_of_instances_keep_their_text, *tfpp_test::random_test()) {
+BOOST_AUTO_TEST_CASE(instance_keys_keep_their_text, *tfpp_test::random_test()) {
   Random random(3);
   Questions q;
   Object instances;
@@ -253,7 +253,7 @@ Piece grow(Random& random, int depth) {
   return {std::move(pieces).expr(), value};
 }
 
-BOOST_AUTO_TEST_CASE(templates_of_random_pieces, *tfpp_test::random_test()) {
+BOOST_AUTO_TEST_CASE(random_templates_evaluate_to_the_expected_string, *tfpp_test::random_test()) {
   Random random(5);
   Questions q;
   for (int i = 0; i < 400; ++i) {
@@ -263,7 +263,7 @@ BOOST_AUTO_TEST_CASE(templates_of_random_pieces, *tfpp_test::random_test()) {
   q.check();
 }
 
-BOOST_AUTO_TEST_CASE(raw_text_is_what_terraform_makes_of_it) {
+BOOST_AUTO_TEST_CASE(raw_text_is_evaluated_by_terraform) {
   Questions q;
   q.document.add(Locals({{"a", "x"}}));
   q.ask("interpolation", raw("<${local.a}>"), "<x>");

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
-// What the evaluator says of random expressions is what Terraform says: the same value of the same
-// type, or faults with the same summaries at the same places. TFPP_TEST_ROUNDS=50 in the
-// environment asks about fifty times as many.
+// Compares the evaluator with Terraform on random expressions. Both must produce the same value and
+// type, or errors with the same summaries and locations. Set TFPP_TEST_ROUNDS=50 to test fifty
+// times as many.
 #include "support/evaluated.hpp"
 #include "support/random_expression.hpp"
 #include "support/terraform.hpp"
@@ -37,7 +37,7 @@ constexpr std::pair<std::string_view, std::string_view> locals[] = {
     {"objects", "[{ a = 1, b = 2 }, { a = 3, b = 4 }]"},
 };
 
-/// What Terraform does not know while it validates, and the types of it.
+/// The names and types of variables, whose values are unknown during validation.
 constexpr std::pair<std::string_view, std::string_view> variables[] = {
     {"any", "any"},
     {"text", "string"},
@@ -50,7 +50,7 @@ constexpr std::pair<std::string_view, std::string_view> variables[] = {
 
 std::string in_template(std::string_view native) { return "${" + std::string(native) + "}"; }
 
-/// The scope of a module with these, and names of what can be referred to.
+/// A module with these declarations: its scope and the names that expressions may refer to.
 class Module {
  public:
   Module(bool has_variables) {
@@ -72,7 +72,7 @@ class Module {
   NamedValues& scope() { return scope_; }
   [[nodiscard]] const std::vector<std::string>& references() const { return text_; }
 
-  /// The file, and where the text of each output starts in it.
+  /// Returns the text of the file and stores the offset of each output in `starts`.
   std::string file(const std::vector<std::string>& outputs, std::vector<std::size_t>& starts) {
     std::string text = "{\"locals\": " + json::serialize(locals_) + ",\n";
     if (!variables_.empty()) text += "\"variable\": " + json::serialize(variables_) + ",\n";
@@ -95,7 +95,7 @@ class Module {
 
 BOOST_AUTO_TEST_SUITE(terraform_evaluate, *tfpp_test::needs_terraform())
 
-BOOST_AUTO_TEST_CASE(values_of_random_expressions_are_those_of_terraform,
+BOOST_AUTO_TEST_CASE(agrees_with_terraform_on_the_values_of_random_expressions,
                      *tfpp_test::random_test()) {
   Random random(11);
   std::size_t known = 0;
@@ -126,7 +126,7 @@ BOOST_AUTO_TEST_CASE(values_of_random_expressions_are_those_of_terraform,
         TerraformJudge::outputs({{"main.tf.json", module.file(questions, starts)}});
     for (std::size_t i = 0; i < texts.size(); ++i) {
       const json::value& answer = answers.at("q" + std::to_string(i));
-      // Functions that are not calculated may fail.
+      // Functions that tfpp does not compute may fail in Terraform.
       if (expected[i] == "same" && answer == "fails") {
         ++missed;
         continue;
@@ -144,7 +144,7 @@ BOOST_AUTO_TEST_CASE(values_of_random_expressions_are_those_of_terraform,
   BOOST_TEST(missed * 100 < count);
 }
 
-/// The summaries of an output's faults and where they are, in one order.
+/// Returns the sorted summaries and locations of an output's errors.
 std::vector<std::string> said(const std::vector<Complaint>& diagnostics) {
   std::vector<std::string> all;
   for (const Complaint& d : diagnostics) all.push_back(d.summary + " @" + std::to_string(d.offset));
@@ -152,7 +152,7 @@ std::vector<std::string> said(const std::vector<Complaint>& diagnostics) {
   return all;
 }
 
-BOOST_AUTO_TEST_CASE(faults_of_random_expressions_are_those_of_terraform,
+BOOST_AUTO_TEST_CASE(agrees_with_terraform_on_the_errors_in_random_expressions,
                      *tfpp_test::random_test()) {
   Random random(12);
   std::size_t faulty = 0;
@@ -185,8 +185,7 @@ BOOST_AUTO_TEST_CASE(faults_of_random_expressions_are_those_of_terraform,
       faulty += result.ok() ? 0 : 1;
       const auto ours_said = said(ours);
       const auto theirs_said = said(theirs[i]);
-      // Two results whose types do not suit each other hide what else is wrong; we may not know
-      // these types.
+      // Inconsistent result types hide other errors, and tfpp may not know those types.
       const bool is_hidden =
           !result.ok() && std::any_of(theirs_said.begin(), theirs_said.end(), [](const auto& text) {
             return text.starts_with("Inconsistent conditional result types");

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
-// Random expressions built with C++ operators: Terraform must find the value that C++ finds, which
-// proves every parenthesis.
+// Builds random expressions with C++ operators. Terraform must compute the same value as C++, which
+// verifies the placement of parentheses.
 #include "support/questions.hpp"
 #include <tfpp/tfpp.hpp>
 
@@ -24,13 +24,13 @@ struct Number {
   Expr expr;
   std::int64_t value;
 };
-/// A truth expression and its value.
+/// A Boolean expression and its value.
 struct Truth {
   Expr expr;
   bool value;
 };
 
-/// `text` with white space, comments and line breaks wherever there was a blank.
+/// Replaces each space in `text` with random whitespace or a comment.
 std::string spread(Random& random, std::string_view text) {
   constexpr std::string_view blanks[] = {
       " ", "  ", "\t", "\n", "\r\n", " /* ) + \" */ ", " # ( \"\n", " // \" ]\n"};
@@ -72,7 +72,7 @@ class Grower {
         return {cond(c.expr, a.expr, b.expr), c.value ? a.value : b.value};
       }
       case 8: {
-        // As text: how tightly it binds must be found out again.
+        // Pass it as text, so that its precedence has to be determined by parsing.
         const Number a = number(depth - 1);
         return {expr(spread(random_, to_native(a.expr))), a.value};
       }
@@ -168,7 +168,7 @@ class Grower {
     }
   }
 
-  /// Only where nothing is lost, and never by zero.
+  /// Divides only if the result is exact and the divisor is not zero.
   Number division(const Number& a, const Number& b) {
     if (b.value == 0) return a;
     if (random_.flip()) return {a.expr % b.expr, a.value % b.value};
@@ -210,7 +210,7 @@ void add_names(Document& document) {
 
 BOOST_AUTO_TEST_SUITE(terraform_evaluation, *tfpp_test::needs_terraform())
 
-BOOST_AUTO_TEST_CASE(of_random_arithmetic_and_logic_is_that_of_cpp, *tfpp_test::random_test()) {
+BOOST_AUTO_TEST_CASE(random_arithmetic_and_logic_evaluate_as_in_cpp, *tfpp_test::random_test()) {
   Random random(1);
   Grower grower(random);
   Questions q;
@@ -224,7 +224,7 @@ BOOST_AUTO_TEST_CASE(of_random_arithmetic_and_logic_is_that_of_cpp, *tfpp_test::
   q.check();
 }
 
-BOOST_AUTO_TEST_CASE(of_expressions_as_parts_of_each_other) {
+BOOST_AUTO_TEST_CASE(nested_expressions_keep_their_values) {
   Questions q;
   add_names(q.document);
   const Expr one = local("p1");
@@ -257,7 +257,7 @@ BOOST_AUTO_TEST_CASE(of_expressions_as_parts_of_each_other) {
   q.check();
 }
 
-BOOST_AUTO_TEST_CASE(of_variables_follows_their_type) {
+BOOST_AUTO_TEST_CASE(variables_evaluate_according_to_their_type) {
   using boost::json::array;
   using boost::json::object;
   Questions q;

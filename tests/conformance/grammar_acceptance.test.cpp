@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
-// Every block type and argument that the grammar lists for Terraform 1.11, written through the
-// typed classes and accepted by Terraform itself.
+// Writes every block type and argument that the grammar lists for Terraform 1.11 with the typed
+// classes, and checks that Terraform accepts the result.
 #include "support/terraform.hpp"
 #include "support/written.hpp"
 #include <tfpp/test_file.hpp>
@@ -34,7 +34,7 @@ std::string text_of(const Blocks&... blocks) {
   return to_json(document, {.target = terraform_1_11});
 }
 
-/// As `text_of`, for another kind of file.
+/// Like `text_of`, but for another kind of file.
 template <class File, class... Blocks>
 std::string text_in(const Blocks&... blocks) {
   File file;
@@ -42,7 +42,7 @@ std::string text_in(const Blocks&... blocks) {
   return to_json(file, {.target = terraform_1_11});
 }
 
-// What is written.
+// Sample configurations.
 
 const Expr anything = path::module != "";
 const Lifecycle conditions =
@@ -289,7 +289,7 @@ Files cloud() {
        text_of(Terraform().cloud(Cloud().organization("o").workspaces({{"tags", List{"a"}}})))}};
 }
 
-/// What asks for something that is not there, and has nothing else wrong with it.
+/// Returns a configuration that is valid except that it depends on unavailable components.
 Files unavailable() {
   return {
       {"main.tf.json",
@@ -311,7 +311,7 @@ Files unavailable() {
            Body().block("module", {{"source", "hashicorp/consul/aws"}, {"version", "0.1.0"}})))}};
 }
 
-/// Released versions refuse any experiment.
+/// Returns a configuration with an experiment, which stable releases always reject.
 Files experimental() { return {{"main.tf.json", text_of(Terraform().experiments(List{"none"}))}}; }
 
 Files ephemeral() {
@@ -329,13 +329,13 @@ Files ephemeral() {
                    Ephemeral("random_password", "b").for_each(List{"k"}).set("length", 8))}};
 }
 
-// What the grammar lists.
+// Grammar coverage.
 
 using Row = const grammar::BlockType*;
 /// A row, and the name of an argument or nested block in it.
 using Place = std::pair<Row, std::string_view>;
 
-/// Each place that Terraform 1.11 has, with the path to it.
+/// Every argument and nested block of Terraform 1.11, with its path.
 class Places {
  public:
   Places() {
@@ -373,7 +373,7 @@ class Places {
   std::map<Place, std::string> places_{};
 };
 
-/// Crosses off what a file holds.
+/// Marks the arguments and blocks of a file as covered.
 class Reader {
  public:
   explicit Reader(Places& places) : places_(places) {}
@@ -391,9 +391,8 @@ class Reader {
         read_blocks(value, *nested, nested->labels.size());
       } else if (row.content == grammar::Content::provider_schema &&
                  grammar::find_argument(row, name) == nullptr) {
-        read_body(
-            value,
-            grammar::provider_nested_block);  // a nested block, or a value, which does no harm
+        read_body(value,
+                  grammar::provider_nested_block);  // Harmless if this is really a value.
       }
     }
   }
@@ -472,7 +471,7 @@ Files with_schema() {
                        .dynamic(Dynamic("disk").for_each(List{6}).content({{"size", size}}))))}};
 }
 
-/// Whether everything that Terraform says against a configuration is among these summaries.
+/// Checks that Terraform reports nothing but the given summaries.
 boost::test_tools::assertion_result has_only(const Verdict& verdict,
                                              const std::set<std::string>& expected) {
   std::set<std::string> said;
@@ -486,7 +485,7 @@ boost::test_tools::assertion_result has_only(const Verdict& verdict,
 
 BOOST_AUTO_TEST_SUITE(grammar_acceptance)
 
-BOOST_AUTO_TEST_CASE(nothing_is_left_out) {
+BOOST_AUTO_TEST_CASE(the_samples_cover_the_whole_grammar) {
   Places places;
   Reader reader(places);
   for (const Files& files : {full_module(), full_tests(), cloud(), unavailable(), experimental(),
@@ -498,30 +497,30 @@ BOOST_AUTO_TEST_CASE(nothing_is_left_out) {
 
 BOOST_AUTO_TEST_SUITE(judged_by_terraform, *needs_terraform())
 
-BOOST_AUTO_TEST_CASE(modules) {
+BOOST_AUTO_TEST_CASE(terraform_accepts_the_modules) {
   const Verdict verdict = TerraformJudge::init_and_validate(full_module());
   BOOST_TEST(verdict.valid, verdict);
 }
 
-BOOST_AUTO_TEST_CASE(tests_and_mocks) {
+BOOST_AUTO_TEST_CASE(terraform_accepts_the_tests_and_mocks) {
   const Verdict verdict = TerraformJudge::init_and_validate(full_tests());
   BOOST_TEST(verdict.valid, verdict);
 }
 
-BOOST_AUTO_TEST_CASE(state_in_the_cloud) {
+BOOST_AUTO_TEST_CASE(terraform_reads_the_cloud_settings) {
   for (const auto& [name, text] : cloud()) {
     const Verdict verdict = TerraformJudge::validate({{"main.tf.json", text}});
     BOOST_TEST(verdict.valid, verdict);
   }
 }
 
-BOOST_AUTO_TEST_CASE(what_is_not_there) {
+BOOST_AUTO_TEST_CASE(terraform_reports_only_the_unavailable_components) {
   BOOST_TEST(has_only(TerraformJudge::validate(unavailable()), {"Module not installed"}));
   BOOST_TEST(
       has_only(TerraformJudge::validate(experimental()), {"Module uses experimental features"}));
 }
 
-BOOST_AUTO_TEST_CASE(ephemeral_resources_of_a_provider_that_is_not_there) {
+BOOST_AUTO_TEST_CASE(terraform_reads_ephemeral_resources_of_a_missing_provider) {
   BOOST_TEST(has_only(TerraformJudge::validate(ephemeral()), {"Missing required provider"}));
 }
 
@@ -529,13 +528,13 @@ BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE(judged_by_recorded_schemas, *needs_recorded_schemas())
 
-BOOST_AUTO_TEST_CASE(ephemeral_resources) {
+BOOST_AUTO_TEST_CASE(terraform_accepts_ephemeral_resources) {
   const Verdict verdict =
       ReplayJudge("random-ephemeral__terraform-json.json").validate(ephemeral());
   BOOST_TEST(verdict.valid, verdict);
 }
 
-BOOST_AUTO_TEST_CASE(nested_and_generated_blocks_in_their_order) {
+BOOST_AUTO_TEST_CASE(nested_and_generated_blocks_keep_their_order) {
   const TemporaryDirectory folder;
   folder.write({{"toy.json", std::string(toy_schema)}});
   const auto plan = ReplayJudge((folder.path() / "toy.json").string()).plan(with_schema());

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-// Which characters make an identifier: Terraform decides, at every edge of every range.
+// Compares the identifier character ranges with Terraform at every range boundary.
 #include "support/hostile_text.hpp"
 #include "support/terraform.hpp"
 #include <tfpp/text/identifier.hpp>
@@ -26,11 +26,11 @@ std::string encode(std::uint32_t code) {
   return {byte(0xF0 | code >> 18), tail(12), tail(6), tail(0)};
 }
 
-/// Code points around those where an answer of ours changes, and some at random.
+/// Returns the code points around each range boundary, plus a random sample.
 std::set<std::uint32_t> interesting_code_points() {
   std::set<std::uint32_t> codes;
   const auto add = [&](std::uint32_t code) {
-    // Terraform would read what is around a break, a blank or a comment as something else.
+    // These characters would change how Terraform tokenizes the surrounding text.
     const bool separates = code < 0x21 || code == '#' || code == '/' || code == '=' || code == '"';
     if (!separates && code < 0x110000 && (code < 0xD800 || code > 0xDFFF)) codes.insert(code);
   };
@@ -45,8 +45,7 @@ std::set<std::uint32_t> interesting_code_points() {
   return codes;
 }
 
-BOOST_AUTO_TEST_CASE(terraform_identifiers_begin_and_end_where_ours_do,
-                     *tfpp_test::needs_terraform()) {
+BOOST_AUTO_TEST_CASE(identifier_ranges_match_those_of_terraform, *tfpp_test::needs_terraform()) {
   std::vector<std::string> names;
   for (const std::uint32_t code : interesting_code_points()) {
     names.push_back(encode(code) + "x");

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
-// Malformed JSON: the scanner finds what Terraform finds, in the same order, at the same places.
-// TFPP_TEST_ROUNDS=50 in the environment asks about fifty times as many texts.
+// Checks that the scanner reports the same errors in malformed JSON as Terraform, in the same order
+// and at the same locations. Set TFPP_TEST_ROUNDS=50 to test fifty times as many inputs.
 #include "support/json_texts.hpp"
 #include "support/random_json.hpp"
 #include "support/temporary_directory.hpp"
@@ -24,7 +24,7 @@ namespace terraform_json_scanner_tests {
 
 using namespace tfpp_test;
 
-/// What is wrong, and where.
+/// The summary and location of an error.
 struct Fault {
   std::string summary{};
   std::size_t offset = 0;
@@ -42,7 +42,7 @@ std::ostream& operator<<(std::ostream& out, const std::vector<Fault>& faults) {
   return out;
 }
 
-/// Whether a diagnostic is about JSON, not about what it means to Terraform.
+/// Returns whether a diagnostic is a JSON syntax error.
 bool is_about_json(std::string_view summary) {
   constexpr std::string_view summaries[] = {"Extraneous data after value",
                                             "Invalid JSON keyword",
@@ -70,8 +70,8 @@ std::string file_name(std::size_t index) {
   return "t" + std::to_string(100000 + index) + ".tf.json";
 }
 
-/// One run of Terraform for all texts, each a file of its own.
-std::vector<std::vector<Fault>> terraform_faults(const std::vector<std::string>& texts) {
+/// Returns the errors in each input. A single Terraform run reads them all as separate files.
+std::vector<std::vector<Fault>> terraform_errors(const std::vector<std::string>& texts) {
   Files files;
   for (std::size_t i = 0; i < texts.size(); ++i) files[file_name(i)] = texts[i];
   files["z.tf.json"] = "{,}";
@@ -100,11 +100,11 @@ std::vector<Fault> our_faults(std::string_view text) {
   return result;
 }
 
-/// Where we know better than Terraform what the line and column of a byte are.
-bool counts_otherwise(std::string_view text, const Fault& fault) {
-  // Inside a string Terraform counts bytes to the mistake, not letters.
+/// Returns whether Terraform is known to miscount the line or column of this error.
+bool is_miscounted(std::string_view text, const Fault& fault) {
+  // Inside a string, Terraform counts bytes rather than characters.
   if (fault.summary == "Invalid JSON string") return true;
-  // A letter that is not UTF-8 hides a line break.
+  // An invalid UTF-8 sequence can hide a line break.
   return tfpp::detail::text::find_invalid_utf8(text) != std::string_view::npos &&
          text.find('\n') != std::string_view::npos;
 }
@@ -114,7 +114,7 @@ void compare(const std::string& text, std::vector<Fault> theirs) {
   const bool is_ascii = std::all_of(text.begin(), text.end(),
                                     [](char c) { return static_cast<signed char>(c) >= 0; });
   for (std::size_t i = 0; i < std::min(ours.size(), theirs.size()); ++i) {
-    if (is_ascii || !counts_otherwise(text, theirs[i])) continue;
+    if (is_ascii || !is_miscounted(text, theirs[i])) continue;
     theirs[i].line = ours[i].line;
     theirs[i].column = ours[i].column;
   }
@@ -123,7 +123,7 @@ void compare(const std::string& text, std::vector<Fault> theirs) {
 }
 
 void compare_all(const std::vector<std::string>& texts) {
-  const auto faults = terraform_faults(texts);
+  const auto faults = terraform_errors(texts);
   std::size_t broken = 0;
   for (std::size_t i = 0; i < texts.size(); ++i) {
     compare(texts[i], faults[i]);
@@ -132,7 +132,7 @@ void compare_all(const std::vector<std::string>& texts) {
   BOOST_TEST_MESSAGE(texts.size() << " texts, " << broken << " of them malformed");
 }
 
-/// `text` with one to three mistakes.
+/// Returns `text` with one to three random mistakes.
 std::string mutate(Random& random, std::string text) {
   constexpr std::string_view strays[] = {"{",
                                          "}",
@@ -216,7 +216,7 @@ std::string mutate(Random& random, std::string text) {
         text.replace(at, 1, stray);
         break;
       case 6:
-        // Directly before a quote, where some letters are of consequence.
+        // Insert directly before a quote, where some characters affect tokenization.
         if (const auto quote = text.find('"', at); quote != std::string::npos) {
           text.insert(quote, random.pick(cluster_pieces));
           break;
@@ -231,14 +231,14 @@ std::string mutate(Random& random, std::string text) {
 
 BOOST_AUTO_TEST_SUITE(terraform_json_scanner, *tfpp_test::needs_terraform())
 
-BOOST_AUTO_TEST_CASE(on_texts_that_were_thought_of) {
+BOOST_AUTO_TEST_CASE(agrees_on_handwritten_inputs) {
   std::vector<std::string> texts;
   for (const std::string_view text : valid_json_texts) texts.emplace_back(text);
   for (const std::string_view text : malformed_json_texts) texts.emplace_back(text);
   compare_all(texts);
 }
 
-BOOST_AUTO_TEST_CASE(on_broken_texts, *tfpp_test::random_test()) {
+BOOST_AUTO_TEST_CASE(agrees_on_mutated_inputs, *tfpp_test::random_test()) {
   Random random(1);
   for (std::size_t round = 0; round < test_rounds(); ++round) {
     std::vector<std::string> texts;
@@ -246,7 +246,7 @@ BOOST_AUTO_TEST_CASE(on_broken_texts, *tfpp_test::random_test()) {
       RandomJson json(random);
       std::string text;
       if (random.between(0, 19) == 0) {
-        // Long enough for places that are far from where the search for them starts.
+        // Use an input long enough to have errors far from the start.
         for (int count = 40; count > 0; --count)
           text += (text.empty() ? "[" : ",") + json.document(2);
         text += ']';
@@ -260,8 +260,8 @@ BOOST_AUTO_TEST_CASE(on_broken_texts, *tfpp_test::random_test()) {
   }
 }
 
-// The column of what is wrong behind a string tells how many clusters Terraform saw in it.
-BOOST_AUTO_TEST_CASE(on_columns_behind_clusters, *tfpp_test::random_test()) {
+// The column of an error after a string reveals how many grapheme clusters Terraform counted.
+BOOST_AUTO_TEST_CASE(agrees_on_columns_after_grapheme_clusters, *tfpp_test::random_test()) {
   Random random(2);
   for (std::size_t round = 0; round < test_rounds(); ++round) {
     std::vector<std::string> texts;
@@ -276,7 +276,7 @@ BOOST_AUTO_TEST_CASE(on_columns_behind_clusters, *tfpp_test::random_test()) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(on_columns_behind_many_letters, *tfpp_test::random_test()) {
+BOOST_AUTO_TEST_CASE(agrees_on_columns_after_many_characters, *tfpp_test::random_test()) {
   std::vector<std::string> texts;
   Random random(3);
   for (std::size_t i = 0; i < 800 * test_rounds(); ++i) {
@@ -288,13 +288,13 @@ BOOST_AUTO_TEST_CASE(on_columns_behind_many_letters, *tfpp_test::random_test()) 
   compare_all(texts);
 }
 
-BOOST_AUTO_TEST_CASE(on_collected_cases, *tfpp_test::needs_collected_configurations()) {
+BOOST_AUTO_TEST_CASE(agrees_on_collected_cases, *tfpp_test::needs_collected_configurations()) {
   std::vector<std::string> texts;
   for (const auto& entry :
        std::filesystem::directory_iterator(collected_configurations("spec/cases"))) {
     if (!entry.path().string().ends_with(".tf.json")) continue;
     texts.push_back(read_file(entry.path()));
-    // Other files of a case are missing, which does no harm; but the version must suit Terraform.
+    // The other files of a case are not needed, but a version mismatch would stop Terraform.
     if (texts.back().find("required_version") != std::string::npos) texts.pop_back();
   }
   BOOST_TEST(texts.size() > 60);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
-// Configurations that others wrote: tfpp loads what Terraform loads, and what it writes back is the
-// same to Terraform.
+// Tests third-party configurations. tfpp must load every file that Terraform loads, and write it
+// back without changing its meaning.
 #include "support/collected_files.hpp"
 #include "support/hostile_text.hpp"
 #include "support/terraform.hpp"
@@ -28,8 +28,8 @@ namespace json = boost::json;
 
 const tfpp::Target terraform_1_11{tfpp::Product::terraform, {1, 11}};
 
-/// What Terraform refuses although nothing is wrong with syntax or structure: something else is
-/// missing, or it takes another version or backend.
+/// Errors that concern neither syntax nor structure: a dependency is missing, or the file needs
+/// another version or backend.
 constexpr std::string_view beyond_loading[] = {
     "Unsupported Terraform Core version",     "Invalid backend type",
     "Invalid registry module source address", "Invalid import provider argument",
@@ -37,9 +37,9 @@ constexpr std::string_view beyond_loading[] = {
     "Missing data resource to override",      "Missing resource to override",
 };
 
-/// Terraform reads templates when it evaluates them, and `dynamic` when it knows the schema: both
-/// come after what the collection calls loading.
-constexpr std::string_view told_earlier[] = {
+/// Errors that tfpp reports earlier than Terraform, which parses templates only when it evaluates
+/// them and `dynamic` blocks only when it knows the schema.
+constexpr std::string_view reported_earlier[] = {
     "Invalid escape sequence", "Unterminated template string", "Extraneous JSON object property"};
 
 bool starts_with_any(std::string_view text, const auto& summaries) {
@@ -47,7 +47,8 @@ bool starts_with_any(std::string_view text, const auto& summaries) {
                              [&](std::string_view summary) { return text.starts_with(summary); });
 }
 
-/// Whether a diagnostic is the first that Terraform gave: `Summary (line 12, in block): detail`.
+/// Returns whether a diagnostic matches Terraform's first error, which has the form `Summary (line
+/// 12, in block): detail`.
 bool agrees(const tfpp::Diagnostics& diagnostics, const std::string& first_error) {
   return std::ranges::any_of(diagnostics, [&](const tfpp::Diagnostic& one) {
     const std::string line = std::to_string(one.range.start.line);
@@ -59,7 +60,7 @@ bool agrees(const tfpp::Diagnostics& diagnostics, const std::string& first_error
 
 BOOST_AUTO_TEST_SUITE(terraform_load_corpus)
 
-BOOST_AUTO_TEST_CASE(what_terraform_loads_is_loaded_and_written_back_for_good,
+BOOST_AUTO_TEST_CASE(loads_and_round_trips_every_file_that_terraform_loads,
                      *needs_collected_configurations()) {
   std::size_t loaded_files = 0;
   std::size_t refused = 0;
@@ -78,10 +79,11 @@ BOOST_AUTO_TEST_CASE(what_terraform_loads_is_loaded_and_written_back_for_good,
         BOOST_TEST((*again == *loaded));
         BOOST_TEST(to_json(*again) == written);
       } else if (file.loads()) {
-        BOOST_TEST(starts_with_any(loaded.diagnostics()[0].summary, told_earlier), told);
+        BOOST_TEST(starts_with_any(loaded.diagnostics()[0].summary, reported_earlier), told);
       } else {
         ++refused;
-        // Of broken JSON Terraform goes on with what it has; the first fault may be one of that.
+        // Terraform continues after malformed JSON, so its first error may be a consequence of
+        // that.
         const bool is_broken = loaded.diagnostics()[0].rule == "json-syntax";
         BOOST_TEST((is_broken || agrees(loaded.diagnostics(), file.first_error)),
                    told << "Terraform finds " << file.first_error);
@@ -92,7 +94,7 @@ BOOST_AUTO_TEST_CASE(what_terraform_loads_is_loaded_and_written_back_for_good,
   BOOST_TEST(refused > 30U);
 }
 
-/// Files of a sample, in which each has the same chance; all of them in longer runs.
+/// Returns a uniform random sample of the files, or all of them in longer runs.
 std::vector<CollectedFile> sample(std::vector<CollectedFile> files, std::size_t size) {
   size *= test_rounds();
   Random random(5);
@@ -104,7 +106,7 @@ std::vector<CollectedFile> sample(std::vector<CollectedFile> files, std::size_t 
   return files;
 }
 
-/// Whatever does not depend on the layout.
+/// Returns the parts of a verdict that do not depend on the layout.
 std::vector<std::string> summaries(const Verdict& verdict) {
   std::vector<std::string> out;
   for (const Complaint& one : verdict.diagnostics) out.push_back(one.severity + one.summary);
@@ -122,7 +124,7 @@ std::vector<CollectedFile> files_that_load() {
   return files;
 }
 
-BOOST_AUTO_TEST_CASE(what_is_written_back_gets_the_same_verdict,
+BOOST_AUTO_TEST_CASE(a_rewritten_file_gets_the_same_verdict,
                      *needs_collected_configurations() * needs_terraform()) {
   for (const CollectedFile& file : sample(files_that_load(), 40)) {
     BOOST_TEST_CONTEXT(file.name << ", TFPP_TEST_SEED=" << test_seed()) {
@@ -138,8 +140,8 @@ BOOST_AUTO_TEST_CASE(what_is_written_back_gets_the_same_verdict,
   }
 }
 
-/// A plan without what is different every time.
-json::value lasting(json::value plan) {
+/// Returns a plan without the parts that change from run to run.
+json::value stable_part(json::value plan) {
   if (json::object* object = plan.if_object()) {
     object->erase("timestamp");
     object->erase("applyable");
@@ -147,7 +149,7 @@ json::value lasting(json::value plan) {
   return plan;
 }
 
-BOOST_AUTO_TEST_CASE(what_is_written_back_is_planned_alike,
+BOOST_AUTO_TEST_CASE(a_rewritten_file_produces_the_same_plan,
                      *needs_collected_configurations() * needs_recorded_schemas()) {
   std::vector<CollectedFile> files = files_that_load();
   std::erase_if(files, [](const CollectedFile& file) {
@@ -171,8 +173,8 @@ BOOST_AUTO_TEST_CASE(what_is_written_back_is_planned_alike,
       const ReplayJudge::Plan rewritten = judge.plan({{"main.tf.json", to_json(*loaded)}});
       const ReplayJudge::Plan expected = original.get();
       BOOST_TEST(summaries(expected.verdict) == summaries(rewritten.verdict), rewritten.verdict);
-      BOOST_TEST(json::serialize(lasting(expected.planned)) ==
-                 json::serialize(lasting(rewritten.planned)));
+      BOOST_TEST(json::serialize(stable_part(expected.planned)) ==
+                 json::serialize(stable_part(rewritten.planned)));
       planned += expected.verdict.valid ? 1U : 0U;
     }
   }

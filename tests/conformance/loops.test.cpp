@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-// Loops, directives and expansions built in C++: what Terraform makes of them.
+// Checks how Terraform evaluates loops, directives and expansions that are built in C++.
 #include "support/questions.hpp"
 #include <tfpp/tfpp.hpp>
 
@@ -23,7 +23,7 @@ using tfpp_test::Questions;
 using tfpp_test::Random;
 using tfpp_test::visible;
 
-/// `xs`, `m` and `on`, which the questions are about.
+/// Declares `xs`, `m` and `on`, which the tested expressions refer to.
 void add_names(Document& document) {
   document.add(Locals({{"xs", List{3, 1, 2, 1}},
                        {"m",
@@ -40,7 +40,7 @@ boost::json::value text(const std::string& s) { return boost::json::string(s); }
 
 BOOST_AUTO_TEST_SUITE(terraform_loops, *tfpp_test::needs_terraform())
 
-BOOST_AUTO_TEST_CASE(for_expressions) {
+BOOST_AUTO_TEST_CASE(for_expressions_evaluate_as_expected) {
   Questions q;
   add_names(q.document);
   q.ask("list", for_list(xs, [](Expr v) { return v * 2; }), array{6, 2, 4, 2});
@@ -91,7 +91,7 @@ BOOST_AUTO_TEST_CASE(for_expressions) {
   q.check();
 }
 
-BOOST_AUTO_TEST_CASE(variables_mean_what_the_lambda_saw) {
+BOOST_AUTO_TEST_CASE(loop_variables_bind_like_lambda_parameters) {
   Questions q;
   add_names(q.document);
   const Expr doubled = for_list(List{1, 2}, [](Expr v) { return v * 2; });
@@ -140,7 +140,7 @@ BOOST_AUTO_TEST_CASE(variables_mean_what_the_lambda_saw) {
   q.check();
 }
 
-BOOST_AUTO_TEST_CASE(directives) {
+BOOST_AUTO_TEST_CASE(directives_evaluate_as_expected) {
   Questions q;
   add_names(q.document);
   const Expr on = local("on");
@@ -172,7 +172,7 @@ BOOST_AUTO_TEST_CASE(directives) {
   q.check();
 }
 
-BOOST_AUTO_TEST_CASE(hostile_text_in_directives_is_exact, *tfpp_test::random_test()) {
+BOOST_AUTO_TEST_CASE(directives_preserve_hostile_text, *tfpp_test::random_test()) {
   Questions q;
   add_names(q.document);
   Random random(7);
@@ -193,7 +193,7 @@ BOOST_AUTO_TEST_CASE(hostile_text_in_directives_is_exact, *tfpp_test::random_tes
   q.check();
 }
 
-BOOST_AUTO_TEST_CASE(expansions) {
+BOOST_AUTO_TEST_CASE(expansions_evaluate_as_expected) {
   Questions q;
   add_names(q.document);
   q.ask("max", fn::max(expand(xs)), 3);
@@ -211,7 +211,7 @@ BOOST_AUTO_TEST_CASE(expansions) {
   q.check();
 }
 
-BOOST_AUTO_TEST_CASE(splats_and_steps) {
+BOOST_AUTO_TEST_CASE(splats_and_traversals_evaluate_as_expected) {
   Questions q;
   add_names(q.document);
   const Expr rows = to_expr(List{{{"a", {{"b", List{1, 2}}}}}, {{"a", {{"b", List{3, 4}}}}}});

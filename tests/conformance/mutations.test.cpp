@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
-// The recorded cases, changed at random: `check` refuses what `terraform validate` refuses, and
-// nothing else. TFPP_TEST_ROUNDS=50 in the environment asks about fifty times as many.
+// Mutates the recorded cases at random. `check` must reject exactly the configurations that
+// `terraform validate` rejects. Set TFPP_TEST_ROUNDS=50 to test fifty times as many.
 #include "known_differences.hpp"
 #include "support/mutated_case.hpp"
 #include "support/terraform.hpp"
@@ -21,7 +21,7 @@ namespace mutations_tests {
 
 using namespace tfpp_test;
 
-/// The keys of a path.
+/// Splits a path into its keys.
 std::vector<std::string_view> keys_of(std::string_view path) {
   std::vector<std::string_view> out;
   while (!path.empty()) {
@@ -36,8 +36,8 @@ bool is_any_of(std::string_view text, std::initializer_list<std::string_view> te
   return std::ranges::find(texts, text) != texts.end();
 }
 
-/// Whether the schema of a plugin decides what stands there: bodies of resources and the like, but
-/// for what Terraform itself reads in them.
+/// Returns whether a plugin's schema governs `path`, as it does for everything in a resource body
+/// except the meta-arguments.
 bool is_in_plugin_body(std::string_view path) {
   const auto keys = keys_of(path);
   if (keys.empty()) return false;
@@ -53,8 +53,8 @@ bool is_in_plugin_body(std::string_view path) {
   return at(0) == "terraform" && is_any_of(at(1), {"backend", "provider_meta"});
 }
 
-/// What no configuration tells by itself: plugins, their schemas, what is installed.
-bool is_left_aside(const Complaint& said, const PrintedTree& printed) {
+/// Returns whether an error depends on plugins, their schemas or installed modules.
+bool is_out_of_scope(const Complaint& said, const PrintedTree& printed) {
   if (is_any_of(said.summary,
                 {"Missing required provider", "Missing required provisioner plugin",
                  "Module not installed", "Invalid resource type", "Invalid data source",
@@ -82,15 +82,15 @@ bool is_left_aside(const Complaint& said, const PrintedTree& printed) {
          (said.filename != "main.tf.json" || is_in_plugin_body(printed.path_at(said.line)));
 }
 
-/// What tfpp and Terraform say of one configuration.
+/// The result of comparing tfpp with Terraform on one configuration.
 struct Judged {
   enum class Result { same, undecided, false_alarm, missed, exception };
   Result result = Result::same;
-  /// tfpp's rule or Terraform's summary, whoever refuses.
+  /// tfpp's rule or Terraform's summary, depending on which of them rejects the configuration.
   std::string what{};
   std::string detail{};
   std::string file{};
-  /// Keys of the root, separated by dots.
+  /// The keys from the root to the error, separated by dots.
   std::string path{};
 
   [[nodiscard]] bool differs() const { return result > Result::undecided; }
@@ -107,7 +107,7 @@ Files files_of(const RecordedCase& one, const PrintedTree& printed) {
   return files;
 }
 
-/// Whether modules are called, all of them from folders; others would need the network.
+/// Returns whether the configuration calls local modules and none that need the network.
 bool needs_modules(const JsonTree& root) {
   bool any = false;
   std::vector<const JsonTree*> values;
@@ -117,7 +117,7 @@ bool needs_modules(const JsonTree& root) {
       if (value->keys[i] != "source" || !value->children[i].is_text()) continue;
       const std::string source = value->children[i].as_text();
       if (!source.starts_with("./") && !source.starts_with("../")) {
-        // The source of a provider.
+        // Anything without a colon may be a provider source.
         if (source.find("::") != std::string::npos || source.find(':') != std::string::npos)
           return false;
         continue;
@@ -164,10 +164,10 @@ Judged judge(const RecordedCase& one) {
                                                   : TerraformJudge::validate(files);
   const Complaint* first = nullptr;
   for (const Complaint& said : verdict.diagnostics) {
-    if (said.severity == "error" && !is_left_aside(said, printed) && first == nullptr)
+    if (said.severity == "error" && !is_out_of_scope(said, printed) && first == nullptr)
       first = &said;
   }
-  // What files in native syntax declare is not known, nor what they lack.
+  // tfpp cannot know what files in native syntax declare.
   const bool has_native_files =
       std::ranges::any_of(files, [](const auto& file) { return file.first.ends_with(".tf"); });
   if (verdict.valid) {
@@ -189,7 +189,7 @@ bool is_known(const Judged& judged) {
   });
 }
 
-/// As little of the case as shows the same difference.
+/// Reduces a case to the smallest input that shows the same difference.
 RecordedCase smallest(RecordedCase one, const Judged& judged) {
   for (const auto& [path, content] : Files(one.more)) {
     RecordedCase fewer = one;
@@ -214,7 +214,7 @@ std::string explain(const RecordedCase& one, const Judged& judged) {
 
 BOOST_AUTO_TEST_SUITE(terraform_mutations, *needs_terraform())
 
-BOOST_AUTO_TEST_CASE(of_recorded_cases_have_the_verdict_of_terraform, *tfpp_test::random_test()) {
+BOOST_AUTO_TEST_CASE(check_agrees_with_terraform_on_mutated_cases, *tfpp_test::random_test()) {
   Random random(71);
   const std::vector<RecordedCase> cases = recorded_cases();
   CaseMutator mutator(random, cases);
@@ -227,7 +227,7 @@ BOOST_AUTO_TEST_CASE(of_recorded_cases_have_the_verdict_of_terraform, *tfpp_test
     if (judged.result != Judged::Result::undecided) ++decided;
     if (!judged.differs() || is_known(judged)) continue;
     ++differing;
-    // Two of a kind are enough to mend it.
+    // Two examples of each kind are enough for debugging.
     if (++kinds[judged.name()] <= 2) BOOST_ERROR(explain(one, judged));
   }
   for (const auto& [kind, count] : kinds) BOOST_TEST_MESSAGE(count << " times " << kind);

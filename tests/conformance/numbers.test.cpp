@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-// Numbers as Terraform reads them: no digit may be lost on the way.
+// Checks that numbers reach Terraform without losing a digit.
 #include "support/questions.hpp"
 #include <tfpp/tfpp.hpp>
 
@@ -20,12 +20,12 @@ using namespace tfpp;
 using tfpp_test::Questions;
 using tfpp_test::Random;
 
-/// As text, for a reader of JSON would round it.
+/// Converts a number to a string, because a JSON parser would round it.
 Expr digits(const ValueView& value) { return fn::tostring(value); }
 
 BOOST_AUTO_TEST_SUITE(terraform_numbers, *tfpp_test::needs_terraform())
 
-BOOST_AUTO_TEST_CASE(keep_every_digit, *tfpp_test::random_test()) {
+BOOST_AUTO_TEST_CASE(numbers_keep_every_digit, *tfpp_test::random_test()) {
   Random random(1);
   Questions q;
   const auto ask = [&](const std::string& text, const std::string& decimal) {
@@ -59,7 +59,7 @@ BOOST_AUTO_TEST_CASE(keep_every_digit, *tfpp_test::random_test()) {
   q.check();
 }
 
-BOOST_AUTO_TEST_CASE(of_cpp_types_are_read_as_the_same_number, *tfpp_test::random_test()) {
+BOOST_AUTO_TEST_CASE(cpp_numbers_keep_their_value, *tfpp_test::random_test()) {
   Random random(2);
   Questions q;
   q.ask("int64 min", digits(std::numeric_limits<std::int64_t>::min()), "-9223372036854775808");
@@ -73,7 +73,7 @@ BOOST_AUTO_TEST_CASE(of_cpp_types_are_read_as_the_same_number, *tfpp_test::rando
     q.ask(std::to_string(value) + " in an expression", to_expr(value), value);
     const auto real = std::bit_cast<double>(random.between<std::uint64_t>(0, UINT64_MAX));
     if (!std::isfinite(real)) continue;
-    // Terraform says all digits of it; what C++ makes of them must be the number that it was.
+    // Terraform prints all digits, and they must parse back to the original number.
     const std::string text(detail::text::NumberText(real).view());
     q.ask(text, digits(real) == digits(number(text)), true);
     q.ask(text + " in an expression", number(text) == to_expr(real), true);
@@ -81,7 +81,7 @@ BOOST_AUTO_TEST_CASE(of_cpp_types_are_read_as_the_same_number, *tfpp_test::rando
   q.check();
 }
 
-BOOST_AUTO_TEST_CASE(that_are_real_come_back_bit_by_bit, *tfpp_test::random_test()) {
+BOOST_AUTO_TEST_CASE(floating_point_numbers_round_trip_exactly, *tfpp_test::random_test()) {
   Random random(3);
   std::vector<double> reals;
   Document document;

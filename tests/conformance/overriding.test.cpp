@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-// One file that `apply_override` made, and the files that Terraform merges itself, yield the same.
+// Checks that `apply_override` gives the same result as Terraform's own merging of override files.
 #include "support/loaded.hpp"
 #include "support/terraform.hpp"
 #include <tfpp/merge.hpp>
@@ -31,17 +31,17 @@ std::string content(const std::filesystem::path& path) {
   return {std::istreambuf_iterator<char>(file), {}};
 }
 
-bool says_uninitialised(const Verdict& verdict) {
+bool says_uninitialized(const Verdict& verdict) {
   for (const auto& diagnostic : verdict.diagnostics)
     if (diagnostic.summary == "Module not installed") return true;
   return false;
 }
 
-/// What Terraform makes of files: the outputs, or its summary of what is wrong.
+/// Returns the outputs of a configuration, or Terraform's error summary.
 std::string result_of(const Files& files) {
   Verdict verdict = TerraformJudge::validate(files);
-  // Only modules and backends need more.
-  if (verdict.valid || says_uninitialised(verdict))
+  // Only modules and backends need initialization.
+  if (verdict.valid || says_uninitialized(verdict))
     verdict = TerraformJudge::init_and_validate(files);
   if (!verdict.valid) {
     for (const auto& diagnostic : verdict.diagnostics)
@@ -68,7 +68,7 @@ struct Case {
 const std::string_view child =
     R"({"variable":{"v":{"default":1}},"output":{"o":{"value":"${var.v}"}}})";
 
-/// The summary of the first problem, or what Terraform makes of the one file.
+/// Merges the files and returns the first error summary, or Terraform's result for the merged file.
 std::string merged_result(Document base, const std::vector<Document>& overrides) {
   for (const Document& override : overrides) {
     const std::vector<OverrideProblem> problems = apply_override(base, override);
@@ -79,7 +79,7 @@ std::string merged_result(Document base, const std::vector<Document>& overrides)
 
 BOOST_AUTO_TEST_SUITE(terraform_overriding, *needs_terraform())
 
-BOOST_AUTO_TEST_CASE(one_file_yields_what_terraform_merges) {
+BOOST_AUTO_TEST_CASE(merges_files_as_terraform_does) {
   const Case cases[] = {
       // Arguments.
       {R"({"resource":{"terraform_data":{"a":{"input":1,"triggers_replace":2}}},
@@ -97,7 +97,7 @@ BOOST_AUTO_TEST_CASE(one_file_yields_what_terraform_merges) {
        R"({"module":{"m":{"v":3}}})"},
       {R"({"module":{"m":{"source":"./child","depends_on":["path.module"]}}})",
        R"({"module":{"m":{"depends_on":[]}}})"},
-      // Repetition: of both, the number counts.
+      // If both `count` and `for_each` are set, `count` wins.
       {R"({"resource":{"terraform_data":{"a":{"count":2}}},
            "output":{"o":{"value":"${length(terraform_data.a)}"}}})",
        R"({"resource":{"terraform_data":{"a":{"for_each":{"x":1}}}}})"},
@@ -140,7 +140,7 @@ BOOST_AUTO_TEST_CASE(one_file_yields_what_terraform_merges) {
            "output":{"o":{"value":1}}})",
        R"({"terraform":{"backend":{"local":{}}}})"},
       {R"({"output":{"o":{"value":1}}})", R"({"provider":{"terraform":{}}})"},
-      // What is refused.
+      // Invalid overrides.
       {R"({"variable":{"v":{}}})",
        R"({"variable":{"v":{"validation":{"condition":"${var.v == 1}","error_message":"x"}}}})"},
       {R"({"output":{"o":{"value":1}}})", R"({"output":{"o":{"depends_on":["path.module"]}}})"},
@@ -159,7 +159,7 @@ BOOST_AUTO_TEST_CASE(one_file_yields_what_terraform_merges) {
   }
 }
 
-/// Cases that others collected: every one whose name tells that it is about overrides.
+/// Runs every collected case whose name mentions overrides.
 BOOST_AUTO_TEST_CASE(collected_cases_are_merged_as_terraform_does,
                      *needs_collected_configurations()) {
   int done = 0;
@@ -172,7 +172,7 @@ BOOST_AUTO_TEST_CASE(collected_cases_are_merged_as_terraform_does,
     if (expected.contains("stub") || !expected.contains("files") || !expected.contains("as"))
       continue;
     const std::string stem = name.substr(0, name.size() - suffix.size());
-    // Terraform does not look for unknown arguments in what was overridden; in one file it does.
+    // Terraform ignores unknown arguments in an overridden block, but not in a merged file.
     if (stem.ends_with("hides-unknown-arguments")) continue;
     Files files;
     for (const auto& [file, text] : expected.at("files").as_object())

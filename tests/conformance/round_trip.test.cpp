@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
-// Random modules: Terraform accepts them as they were written, and as they are written again in
-// another order after they were loaded. TFPP_TEST_ROUNDS=50 in the environment asks about fifty
-// times as many.
+// Checks that Terraform accepts random modules, both as first written and after they are loaded and
+// written in another order. Set TFPP_TEST_ROUNDS=50 to test fifty times as many.
 #include "support/random_module.hpp"
 #include "support/terraform.hpp"
 #include <tfpp/compare.hpp>
@@ -26,7 +25,7 @@ constexpr const char* leaf_file = R"({
   "output": {"x": {"value": "${var.a}"}}
 })";
 
-/// The two texts of one random module.
+/// The original and the rewritten text of a random module.
 struct Texts {
   std::string written{};
   std::string rewritten{};
@@ -47,7 +46,7 @@ Texts texts_of(std::uint32_t number, const char* leaf, bool is_root) {
   return texts;
 }
 
-/// Looks at all configurations, two at a time.
+/// Validates the configurations, two at a time.
 std::vector<Verdict> judge(const std::vector<Files>& configurations) {
   std::vector<Verdict> verdicts(configurations.size());
   const auto work = [&](std::size_t first) {
@@ -60,7 +59,7 @@ std::vector<Verdict> judge(const std::vector<Files>& configurations) {
   return verdicts;
 }
 
-/// What Terraform said against the configurations, with the file of the first fault.
+/// Fails the test with Terraform's errors and the first file that has an error.
 void check(const std::vector<Files>& configurations) {
   const std::vector<Verdict> verdicts = judge(configurations);
   for (std::size_t i = 0; i < verdicts.size(); ++i) {
@@ -78,8 +77,8 @@ void check(const std::vector<Files>& configurations) {
 
 BOOST_AUTO_TEST_SUITE(round_trip_judged, *needs_terraform())
 
-/// Many modules are called by one, so that Terraform starts once.
-BOOST_AUTO_TEST_CASE(of_modules_that_others_call, *tfpp_test::random_test()) {
+/// One root module calls many children, so that Terraform starts only once.
+BOOST_AUTO_TEST_CASE(terraform_accepts_random_child_modules, *tfpp_test::random_test()) {
   constexpr std::uint32_t in_a_batch = 45;
   std::vector<Files> configurations;
   for (std::uint32_t batch = 0; batch < 6 * test_rounds(); ++batch) {
@@ -101,7 +100,7 @@ BOOST_AUTO_TEST_CASE(of_modules_that_others_call, *tfpp_test::random_test()) {
   check(configurations);
 }
 
-BOOST_AUTO_TEST_CASE(of_modules_that_nobody_calls, *tfpp_test::random_test()) {
+BOOST_AUTO_TEST_CASE(terraform_accepts_random_root_modules, *tfpp_test::random_test()) {
   std::vector<Files> configurations;
   for (std::uint32_t i = 0; i < 30 * test_rounds(); ++i) {
     const Texts texts = texts_of(1'000'000 + i, "./leaf", true);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-// Templates that others wrote: what Terraform loads is taken, and printed for good.
+// Tests third-party templates. Every template that Terraform loads must parse and round-trip.
 #include "support/collected_files.hpp"
 #include "support/hostile_text.hpp"
 #include "support/syntax.hpp"
@@ -28,7 +28,7 @@ std::string content(const std::filesystem::path& path) {
   return {std::istreambuf_iterator<char>(file), {}};
 }
 
-/// Every text with markers in a file, names of properties too; nothing of what is not JSON.
+/// Returns every string and property name with template markers, or nothing for invalid JSON.
 std::vector<std::string> templates_in(const std::string& text) {
   const json::parse_options options{.max_depth = 1000};
   json::error_code error;
@@ -55,8 +55,8 @@ std::vector<std::string> templates_in(const std::string& text) {
   return result;
 }
 
-/// Takes it, prints it, reads that back as the same.
-void check_taken(const std::string& about, const std::string& text) {
+/// Checks that a template parses and that its printed form parses to the same tree.
+void check_round_trip(const std::string& about, const std::string& text) {
   const tfpp::ParsedSyntax parsed = tfpp::parse_template(text);
   BOOST_TEST(parsed.ok(), about << ": " << visible(text) << ' ' << problems(parsed));
   if (!parsed.ok()) return;
@@ -69,19 +69,20 @@ void check_taken(const std::string& about, const std::string& text) {
 
 BOOST_AUTO_TEST_SUITE(terraform_syntax_corpus)
 
-BOOST_AUTO_TEST_CASE(templates_that_terraform_loads_are_taken, *needs_collected_configurations()) {
+BOOST_AUTO_TEST_CASE(accepts_every_template_that_terraform_loads,
+                     *needs_collected_configurations()) {
   std::size_t count = 0;
   for (const CollectedFile& file : collected_files()) {
     if (!file.loads() || file.first_error.find("Invalid escape") != std::string::npos) continue;
     for (const std::string& text : templates_in(file.text())) {
-      check_taken(file.name, text);
+      check_round_trip(file.name, text);
       ++count;
     }
   }
   BOOST_TEST(count > 1000U);
 }
 
-BOOST_AUTO_TEST_CASE(templates_of_the_cases_are_judged_as_terraform_does,
+BOOST_AUTO_TEST_CASE(agrees_with_terraform_on_the_templates_of_the_recorded_cases,
                      *needs_collected_configurations()) {
   std::size_t taken = 0;
   std::size_t refused = 0;
@@ -89,7 +90,7 @@ BOOST_AUTO_TEST_CASE(templates_of_the_cases_are_judged_as_terraform_does,
   for (const auto& entry : std::filesystem::directory_iterator(folder)) {
     std::string name = entry.path().filename().string();
     if (!name.ends_with(".tf.json")) continue;
-    // Text that Terraform does not read as a template, and an error of which it says nothing.
+    // Skip strings that Terraform reads literally, and an error that it does not report.
     if (name.find("-is-literal") != std::string::npos ||
         name.find("-is-masked") != std::string::npos)
       continue;
@@ -104,7 +105,7 @@ BOOST_AUTO_TEST_CASE(templates_of_the_cases_are_judged_as_terraform_does,
     for (const std::string& found : templates_in(text)) {
       const tfpp::ParsedSyntax parsed = tfpp::parse_template(found);
       if (parsed.ok() || is_valid) {
-        check_taken(name, found);
+        check_round_trip(name, found);
         ++taken;
         continue;
       }
@@ -119,7 +120,7 @@ BOOST_AUTO_TEST_CASE(templates_of_the_cases_are_judged_as_terraform_does,
   BOOST_TEST(refused > 10U);
 }
 
-BOOST_AUTO_TEST_CASE(escapes_that_are_none_are_found_where_terraform_finds_them,
+BOOST_AUTO_TEST_CASE(reports_invalid_escapes_where_terraform_does,
                      *needs_collected_configurations() * needs_terraform()) {
   std::size_t count = 0;
   for (const CollectedFile& file : collected_files()) {
@@ -133,7 +134,7 @@ BOOST_AUTO_TEST_CASE(escapes_that_are_none_are_found_where_terraform_finds_them,
       BOOST_REQUIRE(quote != std::string::npos);
       const auto line = static_cast<std::size_t>(
           std::count(text.begin(), text.begin() + static_cast<std::ptrdiff_t>(quote), '\n'));
-      // Of the first character behind the quote, from 1.
+      // The 1-based column of the first character after the quote.
       const std::size_t column = quote - (text.rfind('\n', quote) + 1) + 2;
       for (const tfpp::SyntaxProblem& problem : parsed.problems())
         found.emplace_back(line + problem.line,

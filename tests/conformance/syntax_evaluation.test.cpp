@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
-// What the printer makes of an expression has the value of the expression, says Terraform.
-// TFPP_TEST_ROUNDS=50 in the environment asks about fifty times as many.
+// Checks with Terraform that printing an expression preserves its value. Set TFPP_TEST_ROUNDS=50 to
+// test fifty times as many.
 #include "support/random_syntax.hpp"
 #include "support/syntax.hpp"
 #include "support/terraform.hpp"
@@ -19,7 +19,7 @@ namespace terraform_syntax_evaluation_tests {
 using namespace tfpp_test;
 namespace json = boost::json;
 
-/// What the texts that were thought of refer to.
+/// The local values that the handwritten expressions refer to.
 constexpr std::string_view locals = R"({
   "yes": true,
   "k": "key",
@@ -29,7 +29,7 @@ constexpr std::string_view locals = R"({
   "text": "t"
 })";
 
-/// Outputs of one configuration, in order.
+/// Evaluates the templates as the outputs of one configuration.
 std::vector<json::value> evaluate(const std::vector<std::string>& templates) {
   json::object outputs;
   for (std::size_t i = 0; i < templates.size(); ++i)
@@ -45,7 +45,7 @@ std::vector<json::value> evaluate(const std::vector<std::string>& templates) {
 
 BOOST_AUTO_TEST_SUITE(terraform_syntax_evaluation, *tfpp_test::needs_terraform())
 
-BOOST_AUTO_TEST_CASE(of_texts_that_were_thought_of_is_that_of_their_canonical_form) {
+BOOST_AUTO_TEST_CASE(printing_preserves_the_value_of_handwritten_expressions) {
   const std::vector<std::string> texts = {
       // operators
       "${1 + 2 * 3 - 4 / 2 % 3}", "${(1 + 2) * 3}", "${1 - (2 - 3)}", "${-(1 + 2)}", "${- -1}",
@@ -119,7 +119,7 @@ BOOST_AUTO_TEST_CASE(of_texts_that_were_thought_of_is_that_of_their_canonical_fo
   }
 }
 
-BOOST_AUTO_TEST_CASE(of_random_expressions_is_that_of_their_canonical_form,
+BOOST_AUTO_TEST_CASE(printing_preserves_the_value_of_random_expressions,
                      *tfpp_test::random_test()) {
   Random random(1);
   std::size_t count = 0;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
-// Texts, valid and broken: the parser takes what Terraform takes, and finds the first fault where
-// Terraform finds it. TFPP_TEST_ROUNDS=50 in the environment asks about fifty times as many.
+// Checks that the parser accepts the same inputs as Terraform and reports the first error at the
+// same location. Set TFPP_TEST_ROUNDS=50 to test fifty times as many.
 #include "known_differences.hpp"
 #include "support/random_syntax.hpp"
 #include "support/syntax.hpp"
@@ -26,7 +26,7 @@ namespace terraform_syntax_verdicts_tests {
 
 using namespace tfpp_test;
 
-/// Where something is wrong, and what Terraform calls it.
+/// The location and summary of an error.
 struct Fault {
   std::size_t line = 0;
   std::size_t column = 0;
@@ -40,7 +40,7 @@ struct Fault {
   }
 };
 
-/// Whether a diagnostic is about the syntax, not about what came of evaluating it.
+/// Returns whether a diagnostic is a syntax error rather than an evaluation error.
 bool is_about_syntax(std::string_view summary) {
   constexpr std::string_view summaries[] = {"Ambiguous attribute key",
                                             "Extra characters after interpolation expression",
@@ -82,10 +82,10 @@ bool is_about_syntax(std::string_view summary) {
          (summary.starts_with("Unexpected ") && summary.ends_with(" directive"));
 }
 
-/// The syntax errors that Terraform finds in each text, from the first on; one run for all.
-std::vector<std::vector<Fault>> terraform_faults(const std::vector<std::string>& texts) {
-  // Each text is a local on a line of its own. A text of several lines is counted as such, though
-  // it stands on one in JSON.
+/// Returns the syntax errors in each input, in order, from a single Terraform run.
+std::vector<std::vector<Fault>> terraform_errors(const std::vector<std::string>& texts) {
+  // Each input is a local value on its own line. Terraform counts escaped line breaks as lines of
+  // the file.
   constexpr std::string_view broken = "${1 +}";
   std::string json = "{\"locals\": {\n\"broken\": \"" + std::string(broken) + "\"";
   std::size_t line = 3;
@@ -114,7 +114,7 @@ std::vector<std::vector<Fault>> terraform_faults(const std::vector<std::string>&
     result[static_cast<std::size_t>(next - lines.begin()) - 1].push_back(
         {line_in_text, line_in_text == 1 ? said.column - column : said.column, said.summary});
   }
-  // Else Terraform had given up before it looked at them.
+  // If this error is missing, Terraform stopped before it parsed the inputs.
   BOOST_REQUIRE(found_broken);
   for (std::vector<Fault>& faults : result) std::sort(faults.begin(), faults.end());
   return result;
@@ -157,11 +157,11 @@ void compare(const std::string& text, const std::vector<Fault>& theirs) {
 }
 
 void compare_all(const std::vector<std::string>& texts) {
-  const auto faults = terraform_faults(texts);
+  const auto faults = terraform_errors(texts);
   for (std::size_t i = 0; i < texts.size(); ++i) compare(texts[i], faults[i]);
 }
 
-/// The tokens of a template, with the white space before them.
+/// Splits a template into tokens, each with its leading whitespace.
 std::vector<std::string> tokens(std::string_view text) {
   tfpp::detail::Lexer lexer(text, tfpp::detail::Lexer::Start::template_text);
   std::vector<std::string> result;
@@ -177,7 +177,7 @@ std::vector<std::string> tokens(std::string_view text) {
   return result;
 }
 
-/// `text` with a token deleted, doubled, swapped with its neighbour, replaced or put in.
+/// Returns `text` with a token deleted, doubled, swapped with its neighbor, replaced or inserted.
 std::string mutate(Random& random, const std::string& text) {
   constexpr std::string_view strays[] = {"(",
                                          ")",
@@ -271,11 +271,11 @@ std::string mutate(Random& random, const std::string& text) {
 
 BOOST_AUTO_TEST_SUITE(terraform_syntax_verdicts, *tfpp_test::needs_terraform())
 
-BOOST_AUTO_TEST_CASE(on_texts_that_were_thought_of) {
+BOOST_AUTO_TEST_CASE(agrees_on_handwritten_inputs) {
   compare_all({std::begin(syntax_texts), std::end(syntax_texts)});
 }
 
-BOOST_AUTO_TEST_CASE(on_broken_texts, *tfpp_test::random_test()) {
+BOOST_AUTO_TEST_CASE(agrees_on_mutated_inputs, *tfpp_test::random_test()) {
   Random random(1);
   for (std::size_t round = 0; round < test_rounds(); ++round) {
     std::vector<std::string> texts;

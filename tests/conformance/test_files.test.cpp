@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
-// Modules and their tests, both built here: `terraform test` passes where it should, and fails
-// where it should.
+// Builds modules and their test files, and checks that `terraform test` passes or fails as
+// expected.
 #include "support/terraform.hpp"
 #include <tfpp/test_file.hpp>
 #include <tfpp/tfpp.hpp>
@@ -46,7 +46,7 @@ TestReport judged(const TestFile& tests, Files files = module_files()) {
 
 BOOST_AUTO_TEST_SUITE(terraform_test_files, *needs_terraform())
 
-BOOST_AUTO_TEST_CASE(pass_on_a_module_of_the_same_program) {
+BOOST_AUTO_TEST_CASE(a_generated_test_passes_on_a_generated_module) {
   const auto first = Run("applies").assert_(output(input) == 2, tmpl("got {}", output(input)));
   TestFile tests;
   tests.comment("Generated.").add(Variables({{"size", expr("1 + 1")}}), first);
@@ -67,7 +67,7 @@ BOOST_AUTO_TEST_CASE(pass_on_a_module_of_the_same_program) {
   BOOST_TEST((report.runs == expected), report);
 }
 
-BOOST_AUTO_TEST_CASE(fail_with_an_assertion) {
+BOOST_AUTO_TEST_CASE(a_false_assertion_fails_the_test) {
   TestFile tests;
   tests.add(Run("right").assert_(output(input) == 1, "is one"),
             Run("wrong").assert_(output(input) == 2, tmpl("got {}, ${{x}}", output(input))),
@@ -81,7 +81,7 @@ BOOST_AUTO_TEST_CASE(fail_with_an_assertion) {
   BOOST_TEST(report.diagnostics[0].detail == "got 1, ${x}");
 }
 
-BOOST_AUTO_TEST_CASE(expect_failures_of_variables_outputs_and_checks) {
+BOOST_AUTO_TEST_CASE(tests_can_expect_failures_of_variables_outputs_and_checks) {
   TestFile tests;
   tests.add(Run("variable").command(Command::plan).variables({{"size", 12}}).expect_failures(size),
             Run("output").command(Command::plan).variables({{"size", 7}}).expect_failures(checked),
@@ -94,7 +94,7 @@ BOOST_AUTO_TEST_CASE(expect_failures_of_variables_outputs_and_checks) {
   BOOST_TEST(!other.passed, other);
 }
 
-BOOST_AUTO_TEST_CASE(override_objects_and_mock_providers) {
+BOOST_AUTO_TEST_CASE(tests_can_override_objects_and_mock_providers) {
   const auto fake =
       MockProvider("terraform")
           .alias("fake")
@@ -120,7 +120,7 @@ BOOST_AUTO_TEST_CASE(override_objects_and_mock_providers) {
   BOOST_TEST(report.runs.size() == 2U, report);
 }
 
-BOOST_AUTO_TEST_CASE(run_other_modules_and_use_their_outputs) {
+BOOST_AUTO_TEST_CASE(tests_can_run_other_modules_and_use_their_outputs) {
   Files files = module_files();
   Document setup;
   setup.add(Resource("terraform_data", "id"), Output("size").value(6));
@@ -135,7 +135,7 @@ BOOST_AUTO_TEST_CASE(run_other_modules_and_use_their_outputs) {
   BOOST_TEST(report.runs.size() == 2U, report);
 }
 
-BOOST_AUTO_TEST_CASE(are_found_in_their_folder) {
+BOOST_AUTO_TEST_CASE(terraform_finds_tests_in_the_test_directory) {
   Files files = module_files();
   const TestFile tests = TestFile().add(Run("r").assert_(output(input) == 1, "one"));
   files["tests/a.tftest.json"] = to_json(tests);
@@ -144,7 +144,7 @@ BOOST_AUTO_TEST_CASE(are_found_in_their_folder) {
   BOOST_TEST(report.runs.size() == 2U, report);
 }
 
-BOOST_AUTO_TEST_CASE(take_mock_data_from_files) {
+BOOST_AUTO_TEST_CASE(mocks_can_read_their_data_from_files) {
   Files files = module_files();
   MockFile mocks;
   mocks.add(MockResource("terraform_data").defaults({{"id", "from a file"}}));
@@ -156,8 +156,8 @@ BOOST_AUTO_TEST_CASE(take_mock_data_from_files) {
   BOOST_TEST(report.passed, report);
 }
 
-/// What is told of a text, and what Terraform says.
-BOOST_AUTO_TEST_CASE(are_refused_as_terraform_refuses_them) {
+/// Compares tfpp's diagnostics with Terraform's.
+BOOST_AUTO_TEST_CASE(rejects_the_test_files_that_terraform_rejects) {
   for (const std::string text :
        {R"({"variables": [{}, {}]})", R"({"run": {"r": {"variables": [{}, {}]}}})",
         R"({"run": [{"r": {}}, {"r": {}}]})",

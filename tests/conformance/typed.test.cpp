@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
-// The rules of typed expressions are those of Terraform: what they refuse Terraform refuses, and
-// what they accept of types that are wholly known it accepts.
+// Compares the rules of typed expressions with Terraform. It must reject everything that they
+// reject, and accept everything that they accept if the types are fully known.
 #include "support/questions.hpp"
 #include "support/terraform.hpp"
 #include <tfpp/tfpp.hpp>
@@ -19,7 +19,7 @@ using namespace tfpp;
 using boost::json::array;
 using boost::json::object;
 
-/// A local value of each type, made so that all its texts convert to numbers and truth values.
+/// A local value of a given type. All its strings convert to both numbers and bools.
 struct Sample {
   std::string_view name;
   KnownType type;
@@ -48,7 +48,7 @@ bool is_wholly_known(KnownType type) {
   return type.is_scalar();
 }
 
-/// Expressions in native syntax, each with what our rules say.
+/// Expressions in native syntax, each with the verdict of the type rules.
 class Verdicts {
  public:
   void add(const std::string& native, bool accepted, bool must_be_exact) {
@@ -99,7 +99,7 @@ std::string local_of(const Sample& sample) { return "local." + std::string(sampl
 
 BOOST_AUTO_TEST_SUITE(typed_judged_test, *tfpp_test::needs_terraform())
 
-BOOST_AUTO_TEST_CASE(operators) {
+BOOST_AUTO_TEST_CASE(agrees_on_operators) {
   using detail::converts;
   Verdicts verdicts;
   for (const Sample& x : samples) {
@@ -118,7 +118,7 @@ BOOST_AUTO_TEST_CASE(operators) {
   verdicts.check();
 }
 
-BOOST_AUTO_TEST_CASE(conditionals_and_indexes) {
+BOOST_AUTO_TEST_CASE(agrees_on_conditionals_and_indexes) {
   Verdicts verdicts;
   for (const Sample& x : samples) {
     for (const Sample& y : samples) {
@@ -133,7 +133,7 @@ BOOST_AUTO_TEST_CASE(conditionals_and_indexes) {
   verdicts.check();
 }
 
-BOOST_AUTO_TEST_CASE(steps_behind_splats) {
+BOOST_AUTO_TEST_CASE(agrees_on_traversals_after_splats) {
   Verdicts verdicts;
   for (const Sample& x : samples) {
     const bool is_known = is_wholly_known(x.type);
@@ -148,7 +148,7 @@ BOOST_AUTO_TEST_CASE(steps_behind_splats) {
   verdicts.check();
 }
 
-BOOST_AUTO_TEST_CASE(arguments_of_functions) {
+BOOST_AUTO_TEST_CASE(agrees_on_function_arguments) {
   Verdicts verdicts;
   for (const Sample& x : samples) {
     const auto add = [&](std::string_view name, KnownType parameter) {

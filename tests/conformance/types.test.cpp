@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
-// Random type constraints, right and wrong: `parse_type` accepts what Terraform accepts, refuses
-// what it refuses, and what it prints is accepted again.
+// Compares `parse_type` with Terraform on random valid and invalid type constraints. Terraform must
+// also accept the printed form of each valid constraint.
 #include "support/hostile_text.hpp"
 #include "support/terraform.hpp"
 #include <tfpp/type.hpp>
@@ -21,7 +21,7 @@ namespace terraform_types_tests {
 using namespace tfpp;
 using tfpp_test::Random;
 
-/// Writes types; a few of their parts are wrong.
+/// Generates type constraints with occasional mistakes.
 class TypeWriter {
  public:
   explicit TypeWriter(Random& random) : random_(random) {}
@@ -113,9 +113,9 @@ class TypeWriter {
   Random& random_;
 };
 
-/// Which of these types Terraform refuses. It counts the line breaks within a type as lines of the
-/// file, so each is followed by as many.
-std::set<std::size_t> refused_by_terraform(const std::vector<std::string>& types) {
+/// Returns the indexes of the types that Terraform rejects. It counts escaped line breaks as lines
+/// of the file, so each type is followed by as many real line breaks.
+std::set<std::size_t> rejected_by_terraform(const std::vector<std::string>& types) {
   std::string file = "{\"variable\": {\n";
   std::vector<std::size_t> type_at_line(2);
   for (std::size_t i = 0; i < types.size(); ++i) {
@@ -138,12 +138,12 @@ std::set<std::size_t> refused_by_terraform(const std::vector<std::string>& types
 
 BOOST_AUTO_TEST_SUITE(types_test, *tfpp_test::needs_terraform())
 
-BOOST_AUTO_TEST_CASE(what_is_accepted_and_refused, *tfpp_test::random_test()) {
+BOOST_AUTO_TEST_CASE(accepts_the_same_constraints_as_terraform, *tfpp_test::random_test()) {
   Random random(31);
   TypeWriter writer(random);
   std::vector<std::string> types;
   for (int i = 0; i < 900; ++i) types.push_back(writer.type(1 + i % 4));
-  const std::set<std::size_t> refused = refused_by_terraform(types);
+  const std::set<std::size_t> refused = rejected_by_terraform(types);
   std::vector<std::string> canonical;
   for (std::size_t i = 0; i < types.size(); ++i) {
     const ParsedType parsed = parse_type(types[i]);
@@ -156,7 +156,7 @@ BOOST_AUTO_TEST_CASE(what_is_accepted_and_refused, *tfpp_test::random_test()) {
   }
   BOOST_TEST(refused.size() > 50U);
   BOOST_TEST(canonical.size() > 300U);
-  BOOST_TEST(refused_by_terraform(canonical).empty());
+  BOOST_TEST(rejected_by_terraform(canonical).empty());
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-// Values of variables arrive in Terraform as they are.
+// Checks that variable values reach Terraform unchanged.
 #include "support/hostile_text.hpp"
 #include "support/terraform.hpp"
 #include <tfpp/tfpp.hpp>
@@ -19,7 +19,7 @@ using namespace tfpp_test;
 
 BOOST_AUTO_TEST_SUITE(terraform_variable_values, *needs_terraform())
 
-/// Each text as the value of a variable, as a key, and within a list.
+/// Passes each string as a value, as a key and as a list element, and returns the outputs.
 std::map<std::string, boost::json::value> outputs_of(const std::vector<std::string>& texts) {
   Document module;
   VariableValues values;
@@ -33,7 +33,7 @@ std::map<std::string, boost::json::value> outputs_of(const std::vector<std::stri
       {{"main.tf.json", to_json(module)}, {"terraform.tfvars.json", to_json(values)}});
 }
 
-BOOST_AUTO_TEST_CASE(arrive_whatever_their_text, *tfpp_test::random_test()) {
+BOOST_AUTO_TEST_CASE(strings_arrive_unchanged, *tfpp_test::random_test()) {
   std::vector<std::string> texts{"${x}",     "%{if true}a%{endif}",
                                  "$${x}",    "%%{",
                                  "\"\\\n\t", "\u00e9\u4e2d\U0001F600",
@@ -49,7 +49,7 @@ BOOST_AUTO_TEST_CASE(arrive_whatever_their_text, *tfpp_test::random_test()) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(arrive_with_every_digit) {
+BOOST_AUTO_TEST_CASE(numbers_arrive_with_every_digit) {
   const std::vector<std::string> numbers{"123456789012345678901234567890", "-0.1",
                                          "18446744073709551615", "1e30",
                                          "3.14159265358979323846264338327950288"};

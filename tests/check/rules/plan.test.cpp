@@ -11,7 +11,7 @@ namespace check_planned_tests {
 
 using namespace tfpp_test;
 
-/// The rules that an output breaks which refers to `terraform_data.a`.
+/// Returns the rules violated by an output that refers to `terraform_data.a`.
 std::string rules_of(const std::string& repetition, const std::string& expression) {
   return broken_rules(R"({"resource": {"terraform_data": {"a": {)" + repetition +
                       R"(}}}, "variable": {"v": {}}, "output": {"o": {"value": "${)" + expression +
@@ -85,7 +85,7 @@ BOOST_AUTO_TEST_CASE(knows_the_instances_of_modules) {
              Findings{"main.tf.json:2 Unsupported attribute"});
 }
 
-BOOST_AUTO_TEST_CASE(reports_triggers_that_no_plan_finds) {
+BOOST_AUTO_TEST_CASE(reports_triggers_that_do_not_exist_in_the_plan) {
   const auto rules = [](const std::string& a, const std::string& b, const std::string& element) {
     return broken_rules(R"({"resource": {"terraform_data": {"a": {)" + a + R"(}, "b": {)" + b +
                         R"("lifecycle": {"replace_triggered_by": [")" + element + R"("]}}}}})");
@@ -114,7 +114,7 @@ BOOST_AUTO_TEST_CASE(reports_triggers_that_no_plan_finds) {
              "missing-trigger");
 }
 
-BOOST_AUTO_TEST_CASE(refuses_literals_that_are_no_keys) {
+BOOST_AUTO_TEST_CASE(rejects_literals_that_are_not_valid_keys) {
   for (const std::string key : {"null", "true", "0.5"}) {
     BOOST_TEST(rules_of(R"("count": 1)", "try(terraform_data.a[" + key + "].id, 1)") ==
                    "invalid-instance-key",

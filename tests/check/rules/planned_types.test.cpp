@@ -31,12 +31,12 @@ BOOST_AUTO_TEST_CASE(templates_cannot_contain_lists) {
   BOOST_TEST(broken_rules(variables + R"("locals":{"a":["a ${var.l}"]}})") == "plan-type-mismatch");
 }
 
-BOOST_AUTO_TEST_CASE(values_that_may_be_unknown_in_a_plan_are_left_alone) {
+BOOST_AUTO_TEST_CASE(skips_values_that_may_be_unknown_in_a_plan) {
   BOOST_TEST(value("a ${split(\\\"-\\\", timestamp())}") == "");
   BOOST_TEST(value("${try(\\\"a ${var.l}\\\", 1)}") == "");
 }
 
-BOOST_AUTO_TEST_CASE(conditions_of_outputs_must_be_able_to_be_bools) {
+BOOST_AUTO_TEST_CASE(an_output_precondition_must_be_convertible_to_bool) {
   BOOST_TEST(condition("${var.s} == 1") == "plan-type-mismatch");
   BOOST_TEST(condition("${length(var.l)}") == "plan-type-mismatch");
   BOOST_TEST(condition("t${var.s}") == "");

@@ -13,7 +13,7 @@ using namespace tfpp_test;
 std::string required(const std::string& entry) {
   return R"({"terraform": {"required_providers": {"x": {)" + entry + "}}}}";
 }
-/// A resource with that provider, and what else the file holds.
+/// Returns a file with a resource that uses `provider`, followed by `more`.
 std::string with_provider(const std::string& provider, const std::string& more = "") {
   return R"({"resource": {"terraform_data": {"a": {"provider": ")" + provider + R"("}}})" + more +
          "}";
@@ -21,7 +21,7 @@ std::string with_provider(const std::string& provider, const std::string& more =
 
 BOOST_AUTO_TEST_SUITE(providers)
 
-BOOST_AUTO_TEST_CASE(come_from_somewhere) {
+BOOST_AUTO_TEST_CASE(a_source_must_be_valid) {
   BOOST_TEST(broken_rules(required(R"("source": "hashicorp/aws")")) == "");
   BOOST_TEST(broken_rules(required(R"("source": "terraform.io/builtin/terraform")")) == "");
   BOOST_TEST(broken_rules(required(R"("source": "terraform.io/builtin/aws")")) ==
@@ -30,7 +30,7 @@ BOOST_AUTO_TEST_CASE(come_from_somewhere) {
              "main.tf.json:1:55 provider-source: Invalid provider source string\n");
 }
 
-BOOST_AUTO_TEST_CASE(are_passed_under_their_own_name) {
+BOOST_AUTO_TEST_CASE(a_configuration_alias_must_use_the_local_name_of_its_provider) {
   BOOST_TEST(broken_rules(required(R"("configuration_aliases": ["x.a", "x", "x.b"])")) == "");
   BOOST_TEST(broken_rules(required(R"("configuration_aliases": ["x[0]"])")) ==
              "invalid-configuration-alias");
@@ -39,7 +39,7 @@ BOOST_AUTO_TEST_CASE(are_passed_under_their_own_name) {
       "main.tf.json:1:70 invalid-configuration-alias: Invalid configuration_aliases value\n");
 }
 
-BOOST_AUTO_TEST_CASE(are_configured_under_the_alias_that_is_used) {
+BOOST_AUTO_TEST_CASE(a_referenced_alias_must_be_configured) {
   const std::string west = R"(, "provider": {"terraform": {"alias": "west"}})";
   BOOST_TEST(broken_rules(with_provider("terraform.west", west)) == "");
   BOOST_TEST(broken_rules(with_provider("terraform", west)) == "");
@@ -52,14 +52,14 @@ BOOST_AUTO_TEST_CASE(are_configured_under_the_alias_that_is_used) {
              "Provider configuration not present\n");
 }
 
-BOOST_AUTO_TEST_CASE(are_the_same_under_each_local_name) {
+BOOST_AUTO_TEST_CASE(local_names_of_one_provider_share_its_configurations) {
   BOOST_TEST(
       broken_rules(with_provider("tf.west", R"(, "provider": {"terraform": {"alias": "west"}},
     "terraform": {"required_providers": {"tf": {"source": "terraform.io/builtin/terraform"}}})")) ==
       "");
 }
 
-/// The severities of what is wrong with a configuration of a provider, with more in the module.
+/// Returns the severities of the findings for a provider configuration followed by `more`.
 std::string severities(const std::string& provider, const std::string& more = "",
                        const Files& others = {}) {
   Files files = others;
@@ -72,9 +72,9 @@ std::string severities(const std::string& provider, const std::string& more = ""
   return out;
 }
 
-BOOST_AUTO_TEST_CASE(are_evaluated_only_if_something_uses_them) {
-  const std::string faulty = R"({"a": "${var.nope}"})";
-  const std::string faulty_west = R"({"alias": "west", "a": "${var.nope}"})";
+BOOST_AUTO_TEST_CASE(only_used_configurations_are_evaluated) {
+  const std::string invalid = R"({"a": "${var.nope}"})";
+  const std::string invalid_west = R"({"alias": "west", "a": "${var.nope}"})";
   const std::string used = R"(, "resource": {"terraform_data": {"a": {}}})";
   const std::string west =
       R"(, "resource": {"terraform_data": {"a": {"provider": "terraform.west"}}})";
@@ -84,43 +84,43 @@ BOOST_AUTO_TEST_CASE(are_evaluated_only_if_something_uses_them) {
       BOOST_TEST(severities(R"({"a": ")" + std::string(value) + R"("})") == "warning ");
     }
   }
-  BOOST_TEST(severities(faulty) == "warning ");
-  BOOST_TEST(severities(faulty_west) == "warning ");
-  BOOST_TEST(severities(faulty, used) == "error ");
-  BOOST_TEST(severities(faulty_west, used) == "warning ");
-  BOOST_TEST(severities(faulty_west, west) == "error ");
+  BOOST_TEST(severities(invalid) == "warning ");
+  BOOST_TEST(severities(invalid_west) == "warning ");
+  BOOST_TEST(severities(invalid, used) == "error ");
+  BOOST_TEST(severities(invalid_west, used) == "warning ");
+  BOOST_TEST(severities(invalid_west, west) == "error ");
   BOOST_TEST(
-      severities(faulty, R"(, "data": {"terraform_remote_state": {"a": {"backend": "local"}}})") ==
+      severities(invalid, R"(, "data": {"terraform_remote_state": {"a": {"backend": "local"}}})") ==
       "error ");
   BOOST_TEST(
-      severities(faulty, R"(, "check": {"c": {"assert": {"condition": "${path.module == \"\"}",
+      severities(invalid, R"(, "check": {"c": {"assert": {"condition": "${path.module == \"\"}",
       "error_message": "x"}, "data": {"terraform_remote_state": {"a": {"backend": "local"}}}}})") ==
       "error ");
-  // What is not evaluated is held to other rules.
+  // Meta-arguments are checked even in an unused configuration.
   BOOST_TEST(severities(R"({"depends_on": []})") == "error ");
-  // Files that are not read may use it.
+  // A file that is not loaded may use the configuration.
   BOOST_TEST(severities(R"({"a": "${nofunc(1)}"})", "", {{"a.tf", ""}}) == "warning error ");
 }
 
-BOOST_AUTO_TEST_CASE(may_be_used_by_modules_that_are_called) {
-  const std::string faulty = R"({"a": "${var.nope}"})";
-  const std::string faulty_west = R"({"alias": "west", "a": "${var.nope}"})";
+BOOST_AUTO_TEST_CASE(a_child_module_may_use_a_configuration) {
+  const std::string invalid = R"({"a": "${var.nope}"})";
+  const std::string invalid_west = R"({"alias": "west", "a": "${var.nope}"})";
   const Files user = {{"c/main.tf.json", R"({"resource": {"terraform_data": {"a": {}}}})"}};
   const Files idle = {{"c/main.tf.json", R"({"output": {"o": {"value": 1}}})"}};
   const std::string call = R"(, "module": {"m": {"source": "./c"}})";
   const std::string far = R"(, "module": {"m": {"source": "a/b/c"}})";
   const std::string passing =
       R"(, "module": {"m": {"source": "./c", "providers": {"terraform": "terraform.west"}}})";
-  BOOST_TEST(severities(faulty, call, user) == "error ");
-  BOOST_TEST(severities(faulty, call, idle) == "warning ");
-  BOOST_TEST(severities(faulty_west, call, user) == "warning ");
-  BOOST_TEST(severities(faulty, far) == "error ");
-  // Terraform warns of what is passed without a requirement.
-  BOOST_TEST(severities(faulty_west, passing, user) == "error warning ");
-  BOOST_TEST(severities(faulty_west, passing, idle) == "warning warning ");
+  BOOST_TEST(severities(invalid, call, user) == "error ");
+  BOOST_TEST(severities(invalid, call, idle) == "warning ");
+  BOOST_TEST(severities(invalid_west, call, user) == "warning ");
+  BOOST_TEST(severities(invalid, far) == "error ");
+  // Terraform warns if the child does not declare the provider that it is passed.
+  BOOST_TEST(severities(invalid_west, passing, user) == "error warning ");
+  BOOST_TEST(severities(invalid_west, passing, idle) == "warning warning ");
 }
 
-BOOST_AUTO_TEST_CASE(with_two_names_are_warned_of) {
+BOOST_AUTO_TEST_CASE(warns_about_two_names_for_one_provider) {
   const auto of = [](const std::string& entries, const std::string& more = "") {
     return broken_rules(R"({"terraform": {"required_providers": {)" + entries + "}}" + more + "}");
   };
@@ -134,7 +134,7 @@ BOOST_AUTO_TEST_CASE(with_two_names_are_warned_of) {
   BOOST_TEST(of(R"("a": {"source": "aws"}, "b": {"source": "aws"}, "c": {"source": "aws"})") ==
              twice + " " + twice);
   BOOST_TEST(of(R"("a": {"source": "aws"}, "b": {"source": "acme/aws"})") == "");
-  // Resources use a name, too.
+  // A resource type also implies a local name.
   const std::string tf = R"("tf": {"source": "terraform.io/builtin/terraform"})";
   BOOST_TEST(of(tf, R"(, "resource": {"terraform_data": {"a": {}, "b": {}}})") == twice);
   BOOST_TEST(of(tf, R"(, "resource": {"terraform_data": {"a": {"provider": "tf"}}})") == "");
@@ -143,22 +143,22 @@ BOOST_AUTO_TEST_CASE(with_two_names_are_warned_of) {
              "warning ");
 }
 
-BOOST_AUTO_TEST_CASE(may_be_passed_by_the_calling_module) {
+BOOST_AUTO_TEST_CASE(the_calling_module_may_pass_a_configuration) {
   BOOST_TEST(broken_rules(with_provider("x.a", R"(, "terraform": {"required_providers":
     {"x": {"source": "a/b", "configuration_aliases": ["x.a"]}}})")) == "");
 }
 
-BOOST_AUTO_TEST_CASE(of_overridden_resources_are_those_of_the_override) {
+BOOST_AUTO_TEST_CASE(an_override_replaces_the_provider_of_a_resource) {
   BOOST_TEST(checked({{"main.tf.json", with_provider("terraform.x")},
                       {"override.tf.json", with_provider("terraform")}}) == "");
 }
 
-BOOST_AUTO_TEST_CASE(of_files_that_are_not_read_may_be_configured) {
+BOOST_AUTO_TEST_CASE(an_unloaded_file_may_declare_a_configuration) {
   BOOST_TEST(checked({{"main.tf.json", with_provider("terraform.x")}, {"a.tf", ""}})
                  .find("undeclared-provider-configuration") == std::string::npos);
 }
 
-BOOST_AUTO_TEST_CASE(of_data_sources_imports_and_checks_are_configured_too) {
+BOOST_AUTO_TEST_CASE(checks_the_providers_of_data_sources_imports_and_checks) {
   BOOST_TEST(broken_rules(R"({"data": {"terraform_remote_state": {"r":
     {"backend": "local", "provider": "terraform.x"}}}})") == "undeclared-provider-configuration");
   BOOST_TEST(broken_rules(R"({"import": {"to": "t.a", "id": "x", "provider": "t.x"}})") ==
@@ -169,7 +169,7 @@ BOOST_AUTO_TEST_CASE(of_data_sources_imports_and_checks_are_configured_too) {
                "error_message": "m"}}}})") == "undeclared-provider-configuration");
 }
 
-BOOST_AUTO_TEST_CASE(have_names_that_types_can_begin_with) {
+BOOST_AUTO_TEST_CASE(a_type_prefix_must_be_a_valid_provider_name) {
   const auto rules = [](const std::string& type, const std::string& items = "") {
     return broken_rules(R"({"resource": {")" + type + R"(": {"a": {)" + items + "}}}}");
   };
@@ -181,7 +181,7 @@ BOOST_AUTO_TEST_CASE(have_names_that_types_can_begin_with) {
              "main.tf.json:3:1 implied-provider: Invalid provider local name\n");
 }
 
-BOOST_AUTO_TEST_CASE(are_found_among_many_in_linear_time) {
+BOOST_AUTO_TEST_CASE(checks_many_providers_in_linear_time) {
   std::string text = R"({"provider": {"terraform": [)";
   for (int i = 0; i < 5000; ++i)
     text += (i == 0 ? "" : ",") + std::string(R"({"alias": "a)") + std::to_string(i) + R"("})";

@@ -12,7 +12,7 @@ namespace check_references_tests {
 using namespace tfpp;
 using namespace tfpp_test;
 
-/// What is told of an output with this value, beside some declarations.
+/// Returns the rules violated by an output with this value in a module with a few declarations.
 std::string of_value(const std::string& value) {
   return broken_rules(
       R"({"variable":{"env":{}},"locals":{"name":1},"module":{"net":{"source":"./n"}},
@@ -20,14 +20,14 @@ std::string of_value(const std::string& value) {
     "data":{"t":{"read":{}}},"output":{"o":{"value":")" +
       value + R"("}}})");
 }
-/// What is told of a resource with these members.
+/// Returns the rules violated by a resource with these members.
 std::string of_resource(const std::string& members) {
   return broken_rules(R"({"resource":{"t":{"a":{)" + members + R"(},"b":{}}}})");
 }
 
 BOOST_AUTO_TEST_SUITE(check_references)
 
-BOOST_AUTO_TEST_CASE(what_is_declared_can_be_referred_to) {
+BOOST_AUTO_TEST_CASE(accepts_references_to_declared_objects) {
   for (const std::string_view value :
        {"${var.env}", "${local.name}", "${module.net.id}", "${t.one.id}", "${resource.t.one.id}",
         "${data.t.read.id}", "${t.many[0].id}", "${t.many}", "${t.many[*].id}",
@@ -37,7 +37,7 @@ BOOST_AUTO_TEST_CASE(what_is_declared_can_be_referred_to) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(what_is_not_declared_is_told) {
+BOOST_AUTO_TEST_CASE(reports_references_to_undeclared_objects) {
   BOOST_TEST(of_value("${var.x}") == "undeclared-variable");
   BOOST_TEST(of_value("${local.x}") == "undeclared-local");
   BOOST_TEST(of_value("${module.x.id}") == "undeclared-module");
@@ -47,7 +47,7 @@ BOOST_AUTO_TEST_CASE(what_is_not_declared_is_told) {
   BOOST_TEST(of_value("${var.x + local.y}") == "undeclared-variable undeclared-local");
 }
 
-BOOST_AUTO_TEST_CASE(what_is_no_reference_is_told) {
+BOOST_AUTO_TEST_CASE(reports_malformed_references) {
   for (const std::string_view value :
        {"${var}", "${production}", "${data.t}", "${var[0]}", "${t.one2[0]}", "${path}"}) {
     BOOST_TEST_CONTEXT(value) {
@@ -60,13 +60,13 @@ BOOST_AUTO_TEST_CASE(what_is_no_reference_is_told) {
   BOOST_TEST(of_value("${template.x}") == "reserved-symbol");
 }
 
-BOOST_AUTO_TEST_CASE(instances_are_chosen_where_there_are_some) {
+BOOST_AUTO_TEST_CASE(only_repeated_resources_take_an_instance_key) {
   BOOST_TEST(of_value("${t.many.id}") == "missing-instance-key");
   BOOST_TEST(of_value("${t.each.id}") == "missing-instance-key");
   BOOST_TEST(of_value("${t.one[0].id}") == "unexpected-instance-key");
 }
 
-BOOST_AUTO_TEST_CASE(each_count_and_self_stand_where_they_mean_something) {
+BOOST_AUTO_TEST_CASE(each_count_and_self_are_limited_to_their_contexts) {
   BOOST_TEST(of_resource(R"("x":"${each.key}")") == "each-out-of-place");
   BOOST_TEST(of_resource(R"("for_each":{},"x":"${each.key}")") == "");
   BOOST_TEST(of_resource(R"("for_each":{"a":"${each.key}"})") == "each-out-of-place");
@@ -79,7 +79,7 @@ BOOST_AUTO_TEST_CASE(each_count_and_self_stand_where_they_mean_something) {
   BOOST_TEST(of_resource(R"("connection":{"host":"${self.ip}"})") == "");
 }
 
-BOOST_AUTO_TEST_CASE(names_that_an_expression_makes_are_no_references) {
+BOOST_AUTO_TEST_CASE(loop_variables_are_not_references) {
   BOOST_TEST(of_value("${[for var in [1] : var]}") == "");
   BOOST_TEST(of_value("%{ for s in [1] }${s}%{ endfor }") == "");
   BOOST_TEST(of_resource(R"("dynamic":{"d":{"for_each":[1],"content":{"x":"${d.value}"}}})") == "");
@@ -87,11 +87,11 @@ BOOST_AUTO_TEST_CASE(names_that_an_expression_makes_are_no_references) {
       of_resource(
           R"("dynamic":{"d":{"for_each":[1],"iterator":"i","content":{"x":"${d.value}"}}})") ==
       "undeclared-resource");
-  // But outside of it they are.
+  // Outside the loop body, the same name is a reference.
   BOOST_TEST(of_value("${[for s in s.list : s]}") == "undeclared-resource");
 }
 
-BOOST_AUTO_TEST_CASE(conditions_and_destroy_provisioners_refer_to_little) {
+BOOST_AUTO_TEST_CASE(restricts_references_in_conditions_and_destroy_provisioners) {
   BOOST_TEST(
       of_resource(R"("lifecycle":{"precondition":{"condition":"${t.a.x}","error_message":"e"}})") ==
       "condition-self-reference");
@@ -105,7 +105,7 @@ BOOST_AUTO_TEST_CASE(conditions_and_destroy_provisioners_refer_to_little) {
                  R"("provisioner":{"local-exec":{"when":"destroy","command":"${self.x}"}})") == "");
 }
 
-BOOST_AUTO_TEST_CASE(data_sources_of_checks_belong_to_them) {
+BOOST_AUTO_TEST_CASE(a_scoped_data_source_is_visible_only_in_its_check) {
   const std::string check =
       R"("check":{"c":{"data":{"t":{"x":{}}},"assert":{"condition":"${data.t.x.ok}","error_message":"e"}}})";
   BOOST_TEST(broken_rules("{" + check + "}") == "");
@@ -125,17 +125,17 @@ BOOST_AUTO_TEST_CASE(the_nearest_name_is_suggested) {
   BOOST_TEST(text.find("There is no variable \"q\" in the module.\n") != std::string::npos);
 }
 
-BOOST_AUTO_TEST_CASE(the_place_is_the_reference) {
+BOOST_AUTO_TEST_CASE(locates_the_error_at_the_reference) {
   BOOST_TEST(
       checked({{"main.tf.json",
                 "{\n \"output\": {\n  \"o\": {\"value\": [\"a ${upper(var.x)}\"]}\n }\n}\n"}}) ==
       "main.tf.json:3:30 undeclared-variable: Reference to undeclared input variable\n");
 }
 
-BOOST_AUTO_TEST_CASE(files_of_a_module_are_seen_together) {
+BOOST_AUTO_TEST_CASE(resolves_references_across_files) {
   BOOST_TEST(checked({{"a.tf.json", R"({"variable":{"x":{}}})"},
                       {"b.tf.json", R"({"output":{"o":{"value":"${var.x}"}}})"}}) == "");
-  // What stands in native syntax is not known.
+  // Declarations in native syntax are unknown.
   BOOST_TEST(
       checked({{"a.tf", "variable \"x\" {}"},
                {"b.tf.json", R"({"output":{"o":{"value":"${var.x}${t.a.b}${module.m.o}"}}})"}}) ==

@@ -16,30 +16,30 @@ std::string required(const std::string& version) {
 
 BOOST_AUTO_TEST_SUITE(settings)
 
-BOOST_AUTO_TEST_CASE(require_the_version_that_is_checked_for) {
+BOOST_AUTO_TEST_CASE(required_version_must_allow_the_target) {
   BOOST_TEST(broken_rules(required(R"(">= 1.5")"), for_terraform(11)) == "");
   BOOST_TEST(broken_rules(required(R"(">= 1.12")"), for_terraform(11)) == "required-version");
   BOOST_TEST(broken_rules(required("1"), for_terraform(11)) == "required-version");
-  // Numbers end where they mean no more.
+  // As a JSON number, 1.10 means 1.1.
   BOOST_TEST(broken_rules(required("1.10"), for_terraform(1)) == "");
   BOOST_TEST(checked({{"main.tf.json", "{\"terraform\": {\n\"required_version\": \"< 1\"}}"}},
                      for_terraform(11)) ==
              "main.tf.json:2:1 required-version: Unsupported Terraform Core version\n");
 }
 
-BOOST_AUTO_TEST_CASE(require_any_version_where_none_is_named) {
+BOOST_AUTO_TEST_CASE(accepts_any_required_version_without_a_target) {
   BOOST_TEST(broken_rules(required(R"("< 1")")) == "");
   const tfpp::CheckOptions newest{.target = tfpp::Target{}};
   BOOST_TEST(broken_rules(required(R"("< 1")"), newest) == "");
 }
 
-BOOST_AUTO_TEST_CASE(require_no_prerelease) {
+BOOST_AUTO_TEST_CASE(rejects_a_prerelease_constraint) {
   BOOST_TEST(broken_rules(required(R"(">= 1.5.0-beta1")")) == "required-prerelease");
   BOOST_TEST(broken_rules(required(R"(">= 99.0.0-beta1")"), for_terraform(11)) ==
              "required-prerelease");
 }
 
-BOOST_AUTO_TEST_CASE(require_what_an_override_requires) {
+BOOST_AUTO_TEST_CASE(an_override_replaces_required_version) {
   BOOST_TEST(checked({{"main.tf.json", required(R"("< 1")")},
                       {"override.tf.json", required(R"(">= 1.5")")}},
                      for_terraform(11)) == "");
@@ -49,7 +49,7 @@ BOOST_AUTO_TEST_CASE(require_what_an_override_requires) {
              "override.tf.json:1:16 required-version: Unsupported Terraform Core version\n");
 }
 
-BOOST_AUTO_TEST_CASE(ask_for_no_experiments) {
+BOOST_AUTO_TEST_CASE(rejects_experiments) {
   const std::string text = R"({"terraform": {"experiments": []}})";
   BOOST_TEST(checked({{"main.tf.json", text}}) ==
              "main.tf.json:1:16 experiments: Module uses experimental features\n");

@@ -19,7 +19,7 @@ std::string linted(const std::string& text) {
 
 BOOST_AUTO_TEST_SUITE(check_slips)
 
-BOOST_AUTO_TEST_CASE(names_near_those_of_the_language_are_told) {
+BOOST_AUTO_TEST_CASE(warns_about_misspelled_meta_arguments) {
   const auto resource = [](std::string_view name) {
     return linted(detail::joined({R"({"resource":{"t_x":{"r":{")", name, R"(":"x"}}}})"}));
   };
@@ -40,7 +40,7 @@ BOOST_AUTO_TEST_CASE(names_near_those_of_the_language_are_told) {
   BOOST_TEST(linted(R"({"resource":{"t_x":{"r":{"a":{"depend_on":"x"}}}}})") == "");
 }
 
-BOOST_AUTO_TEST_CASE(objects_in_place_of_their_ids_are_told) {
+BOOST_AUTO_TEST_CASE(warns_about_an_object_in_place_of_its_id) {
   const auto subnet = [](std::string_view argument, std::string_view value) {
     return linted(
         detail::joined({R"({"resource":{"aws_vpc":{"main":{}},"aws_subnet":{"a":{")", argument,
@@ -59,7 +59,7 @@ BOOST_AUTO_TEST_CASE(objects_in_place_of_their_ids_are_told) {
                     R"("aws_subnet":{"a":{"vpc_id":"${aws_vpc.main[0]}"}}}})") == "whole-object");
 }
 
-BOOST_AUTO_TEST_CASE(labels_in_the_wrong_order_are_told) {
+BOOST_AUTO_TEST_CASE(warns_about_swapped_labels) {
   const std::string swapped = R"("resource":{"web":{"aws_instance":{}}}})";
   BOOST_TEST(linted(R"({"provider":{"aws":{}},)" + swapped) == "swapped-labels");
   BOOST_TEST(linted(R"({"terraform":{"required_providers":{"aws":"1"}},)" + swapped) ==
@@ -73,7 +73,7 @@ BOOST_AUTO_TEST_CASE(labels_in_the_wrong_order_are_told) {
   BOOST_TEST(linted(R"({"provider":{"aws":{}},"data":{"http":{"aws_web":{}}}})") == "");
 }
 
-BOOST_AUTO_TEST_CASE(texts_that_look_like_references_are_told) {
+BOOST_AUTO_TEST_CASE(warns_about_strings_that_look_like_references) {
   const auto input = [](std::string_view value) {
     return linted(
         detail::joined({R"({"variable":{"env":{}},"locals":{"l":1},"module":{"m":)",
@@ -91,7 +91,7 @@ BOOST_AUTO_TEST_CASE(texts_that_look_like_references_are_told) {
     BOOST_TEST_CONTEXT(value) { BOOST_TEST(input(value) == ""); }
   }
   BOOST_TEST(linted(R"({"variable":{"env":{"description":"var.env"}}})") == "");
-  // What C++ gives as text is text.
+  // A C++ string is always literal text.
   Document doc;
   doc.add(Variable("env"));
   doc.add(Resource("terraform_data", "a").set("input", "web-${var.env}"));

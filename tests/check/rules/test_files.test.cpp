@@ -36,7 +36,7 @@ Findings check_test(const std::string& text) {
   return check_folder({{"main.tf.json", module}, {"a.tftest.json", text}});
 }
 
-/// The run `one`, with what stands on line 2; before it is the run `zero`, behind it `two`.
+/// Checks the run `one`, whose `body` is on line 2, between the runs `zero` and `two`.
 Findings check_run(const std::string& body, const std::string& more = {}) {
   return check_test("{" + more + R"("run": [{"zero": {}}, {"one": {)" + "\n" + body +
                     "\n}}, {\"two\": {}}]}");
@@ -90,7 +90,7 @@ BOOST_AUTO_TEST_CASE(runs_refer_to_earlier_runs) {
   BOOST_TEST(check_value("local.l") == told("Invalid reference"));
 }
 
-BOOST_AUTO_TEST_CASE(nothing_is_known_of_modules_from_a_registry) {
+BOOST_AUTO_TEST_CASE(assumes_nothing_about_registry_modules) {
   const auto check_remote = [](const std::string& body) {
     return check_run(R"("module": {"source": "a/b/c"}, )" + body);
   };
@@ -100,7 +100,7 @@ BOOST_AUTO_TEST_CASE(nothing_is_known_of_modules_from_a_registry) {
   BOOST_TEST(check_remote(R"("override_resource": {"target": "terraform_data.b"})").empty());
 }
 
-BOOST_AUTO_TEST_CASE(only_what_has_conditions_fails) {
+BOOST_AUTO_TEST_CASE(only_objects_with_conditions_can_be_expected_to_fail) {
   const auto check_expected = [](const std::string& address) {
     return check_run(R"("expect_failures": [")" + address + "\"]");
   };
@@ -117,7 +117,7 @@ BOOST_AUTO_TEST_CASE(only_what_has_conditions_fails) {
     BOOST_TEST(check_expected(free) == told("Missing expected failure"), free);
 }
 
-/// A module with a run that tests the module in the folder `o`.
+/// Checks a run that tests the module in the directory `o`.
 Findings check_other(const std::string& run, const std::string& other) {
   return check_folder(
       {{"main.tf.json", module},
@@ -127,7 +127,7 @@ Findings check_other(const std::string& run, const std::string& other) {
                              "\"condition\": \"${run.one.id == 1}\"}}}]}"}});
 }
 
-BOOST_AUTO_TEST_CASE(runs_of_other_modules_are_held_to_these) {
+BOOST_AUTO_TEST_CASE(checks_a_run_against_its_own_module) {
   const std::string other =
       R"({"variable": {"size": {"default": 1}}, "output": {"id": {"value": "${var.size}"}}})";
   const auto check_condition_of_other = [&](const std::string& condition) {
@@ -152,7 +152,7 @@ BOOST_AUTO_TEST_CASE(modules_of_runs_are_checked) {
              Findings{"o/main.tf.json:2 Reference to undeclared input variable"});
 }
 
-BOOST_AUTO_TEST_CASE(modules_of_runs_are_in_folders_seen_from_the_module) {
+BOOST_AUTO_TEST_CASE(a_run_module_source_is_relative_to_the_root_module) {
   const std::string run = "{\"run\": {\"r\": {\"module\":\n{\"source\": \"./o\"}}}}";
   BOOST_TEST(check_folder({{"main.tf.json", "{}"}, {"a.tftest.json", run}}) ==
              told("Unreadable module directory"));
@@ -207,7 +207,7 @@ BOOST_AUTO_TEST_CASE(overrides_of_mocks_and_files_are_checked) {
       warned("Invalid override target"));
 }
 
-BOOST_AUTO_TEST_CASE(plans_are_narrowed_to_resources) {
+BOOST_AUTO_TEST_CASE(plan_options_must_name_resources) {
   const auto check_option = [](const std::string& option, const std::string& address) {
     return check_run(R"("plan_options": {")" + option + "\": [\"" + address + "\"]}");
   };
@@ -218,14 +218,14 @@ BOOST_AUTO_TEST_CASE(plans_are_narrowed_to_resources) {
   BOOST_TEST(check_option("replace", "module.m") == told("Invalid address"));
 }
 
-BOOST_AUTO_TEST_CASE(runs_are_given_providers_of_their_file) {
+BOOST_AUTO_TEST_CASE(runs_use_only_the_providers_of_their_file) {
   const std::string run = R"("providers": {"terraform": "terraform.x"})";
   BOOST_TEST(check_run(run) == told("Missing provider definition for terraform.x"));
   BOOST_TEST(check_run(run, R"("provider": {"terraform": {"alias": "x"}}, )").empty());
   BOOST_TEST(check_run(run, R"("mock_provider": {"terraform": {"alias": "x"}}, )").empty());
 }
 
-BOOST_AUTO_TEST_CASE(nothing_is_known_of_the_module_of_a_file_alone) {
+BOOST_AUTO_TEST_CASE(assumes_nothing_about_the_module_of_a_lone_test_file) {
   const Loaded loaded = load(
       R"({"run": {"one": {"assert": {"condition": "${var.a == output.b}", "error_message": "m"},
           "expect_failures": ["check.c"]}}})",
@@ -233,7 +233,7 @@ BOOST_AUTO_TEST_CASE(nothing_is_known_of_the_module_of_a_file_alone) {
   BOOST_TEST(tfpp::check(loaded).empty());
 }
 
-BOOST_AUTO_TEST_CASE(terraform_says_the_same_of_what_it_validates, *tfpp_test::needs_terraform()) {
+BOOST_AUTO_TEST_CASE(terraform_validate_reports_the_same_errors, *tfpp_test::needs_terraform()) {
   const std::vector<std::string> bodies = {
       R"("expect_failures": ["local.l"])",
       R"("expect_failures": ["run.zero"])",

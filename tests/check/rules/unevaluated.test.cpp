@@ -20,12 +20,12 @@ Findings error(const std::string& summary) { return {"main.tf.json:1 " + summary
 
 BOOST_AUTO_TEST_SUITE(check_unevaluated)
 
-BOOST_AUTO_TEST_CASE(warns_of_faults_in_provider_configurations_that_nothing_uses) {
+BOOST_AUTO_TEST_CASE(errors_in_unused_provider_configurations_are_warnings) {
   const std::string resource = R"(, "resource": {"terraform_data": {"a": {}}})";
   const auto provider = [](const std::string& members) {
     return R"("provider": {"terraform": {)" + members + "}}";
   };
-  const std::pair<std::string, std::string> faults[] = {
+  const std::pair<std::string, std::string> errors[] = {
       {R"("a": "${var.nope}")", "Reference to undeclared input variable"},
       {R"("a": "${nofunc(1)}")", "Call to unknown function"},
       {R"("a": "${1 + []}")", "Invalid operand"},
@@ -35,7 +35,7 @@ BOOST_AUTO_TEST_CASE(warns_of_faults_in_provider_configurations_that_nothing_use
       {R"("dynamic": [])", "Missing block label"},
       {R"("dynamic": false)", "Incorrect JSON value type"},
   };
-  for (const auto& [members, summary] : faults) {
+  for (const auto& [members, summary] : errors) {
     BOOST_TEST_CONTEXT(members) {
       BOOST_TEST(found(provider(members)).front() == warning(summary).front());
       BOOST_TEST(found(provider(R"("alias": "x", )" + members) + resource).front() ==
@@ -43,12 +43,12 @@ BOOST_AUTO_TEST_CASE(warns_of_faults_in_provider_configurations_that_nothing_use
       BOOST_TEST(found(provider(members) + resource).front() == error(summary).front());
     }
   }
-  // These are read.
+  // Terraform reads these even in an unused configuration.
   BOOST_TEST(found(provider(R"("alias": "a", "alias": "b")")) == error("Duplicate argument"));
   BOOST_TEST(found(provider(R"("lifecycle": false)")) == error("Incorrect JSON value type"));
 }
 
-BOOST_AUTO_TEST_CASE(warns_of_faults_that_count_when_a_resource_is_removed) {
+BOOST_AUTO_TEST_CASE(errors_that_matter_only_on_removal_are_warnings) {
   const auto removed = [](const std::string& members) {
     return R"("removed": {"from": "terraform_data.a", )" + members + "}";
   };
@@ -65,7 +65,7 @@ BOOST_AUTO_TEST_CASE(warns_of_faults_that_count_when_a_resource_is_removed) {
              error("Invalid reference from destroy provisioner"));
 }
 
-BOOST_AUTO_TEST_CASE(warns_of_errors_in_connection_arguments_that_every_provisioner_replaces) {
+BOOST_AUTO_TEST_CASE(errors_in_connection_arguments_that_every_provisioner_replaces_are_warnings) {
   const auto with_inner = [](const std::string& connection) {
     return found(R"("resource": {"terraform_data": {"a": {"connection": {"host": "${var.nope}"},)"
                  R"("provisioner": {"local-exec": {"command": "x", "connection": )" +

@@ -17,7 +17,7 @@ std::string linted(const std::string& text) { return broken_rules(text, {.lint =
 
 BOOST_AUTO_TEST_SUITE(check_unused)
 
-BOOST_AUTO_TEST_CASE(what_nothing_refers_to_is_told) {
+BOOST_AUTO_TEST_CASE(reports_unreferenced_objects) {
   BOOST_TEST(linted(R"({"variable":{"v":{}},"locals":{"l":1},"data":{"t":{"d":{}}}})") ==
              "unused-variable unused-local unused-data");
   BOOST_TEST(linted(R"({"variable":{"v":{}},"locals":{"l":1},"data":{"t":{"d":{}}},
@@ -27,7 +27,7 @@ BOOST_AUTO_TEST_CASE(what_nothing_refers_to_is_told) {
              "main.tf.json:2:3 unused-local: Unused local value\n");
 }
 
-BOOST_AUTO_TEST_CASE(references_count_wherever_they_stand) {
+BOOST_AUTO_TEST_CASE(references_count_in_any_position) {
   for (const std::string_view use : {R"("output":{"o":{"value":1,"depends_on":["data.t.d"]}})",
                                      R"("resource":{"t":{"r":{"a":{"b":["x ${data.t.d.id}"]}}}})",
                                      R"("resource":{"t":{"r":{"tags":{"${data.t.d.id}":1}}}})",
@@ -43,7 +43,7 @@ BOOST_AUTO_TEST_CASE(references_count_wherever_they_stand) {
       "");
 }
 
-BOOST_AUTO_TEST_CASE(references_to_itself_do_not_count) {
+BOOST_AUTO_TEST_CASE(self_references_do_not_count) {
   BOOST_TEST(
       linted(
           R"({"variable":{"v":{"validation":{"condition":"${var.v > 1}","error_message":"No."}}}})") ==
@@ -51,14 +51,14 @@ BOOST_AUTO_TEST_CASE(references_to_itself_do_not_count) {
   BOOST_TEST(linted(R"({"locals":{"b":"${local.a}","a":1}})") == "unused-local");
 }
 
-BOOST_AUTO_TEST_CASE(data_sources_with_conditions_are_there_for_them) {
+BOOST_AUTO_TEST_CASE(data_sources_with_conditions_count_as_used) {
   BOOST_TEST(linted(R"({"data":{"t":{"d":{"lifecycle":{"postcondition":
                         {"condition":"${self.x}","error_message":"e"}}}}}})") == "");
   BOOST_TEST(linted(R"({"check":{"c":{"data":{"t":{"d":{}}},
                         "assert":{"condition":"${path.cwd != 1}","error_message":"e"}}}})") == "");
 }
 
-BOOST_AUTO_TEST_CASE(other_files_count) {
+BOOST_AUTO_TEST_CASE(references_in_other_files_count) {
   BOOST_TEST(checked({{"a.tf.json", R"({"variable":{"v":{}}})"},
                       {"b.tf.json", R"({"output":{"o":{"value":"${var.v}"}}})"}},
                      {.lint = true}) == "");
@@ -66,7 +66,7 @@ BOOST_AUTO_TEST_CASE(other_files_count) {
                      {.lint = true}) == "b.tf:1:1 native-file: File in native syntax\n");
 }
 
-BOOST_AUTO_TEST_CASE(many_are_found_in_linear_time) {
+BOOST_AUTO_TEST_CASE(finds_many_unused_objects_in_linear_time) {
   std::string text = R"({"locals":{"a":0)";
   for (int i = 0; i < 100'000; ++i) {
     const std::string number = std::to_string(i);

@@ -15,7 +15,7 @@ using tfpp_test::Findings;
 
 BOOST_AUTO_TEST_SUITE(check_variable_values)
 
-BOOST_AUTO_TEST_CASE(values_are_for_variables_of_the_root_module) {
+BOOST_AUTO_TEST_CASE(values_must_belong_to_root_module_variables) {
   const tfpp_test::Files files = {
       {"main.tf.json", R"({"variable": {"image": {}}})"},
       {"terraform.tfvars.json", "{\"//\": 1, \"image\": 2,\n\"imag\\u0065e\": {\"a\": 1}}"},
@@ -31,13 +31,13 @@ BOOST_AUTO_TEST_CASE(values_are_for_variables_of_the_root_module) {
              "effect. Did you mean \"image\"?");
 }
 
-BOOST_AUTO_TEST_CASE(native_files_may_declare_them) {
+BOOST_AUTO_TEST_CASE(native_files_may_declare_the_variables) {
   BOOST_TEST(check_folder(
                  {{"main.tf", "variable \"a\" {}\n"}, {"terraform.tfvars.json", R"({"a": 1})"}}) ==
              Findings{"warning main.tf:1 File in native syntax"});
 }
 
-BOOST_AUTO_TEST_CASE(that_look_like_declarations_are_refused) {
+BOOST_AUTO_TEST_CASE(rejects_values_that_look_like_declarations) {
   const auto of = [](const std::string& values) {
     return tfpp_test::checked({{"main.tf.json", R"({"variable":{"variable":{"default":1}}})"},
                                {"terraform.tfvars.json", R"({"variable":)" + values + "}"}});
@@ -53,8 +53,8 @@ BOOST_AUTO_TEST_CASE(that_look_like_declarations_are_refused) {
     BOOST_TEST(of(values) == "", values);
 }
 
-BOOST_AUTO_TEST_CASE(values_fit_the_variables) {
-  const auto faults_of = [](const std::string& variable, const std::string& value) {
+BOOST_AUTO_TEST_CASE(values_must_fit_their_variables) {
+  const auto findings_for = [](const std::string& variable, const std::string& value) {
     return check_folder({{"main.tf.json", R"({"variable": {"v": )" + variable + "}}"},
                          {"terraform.tfvars.json", "{\n\"v\": " + value + "}"}});
   };
@@ -62,18 +62,18 @@ BOOST_AUTO_TEST_CASE(values_fit_the_variables) {
     return Findings{"terraform.tfvars.json:2 " + summary};
   };
   const Findings refused = fault("Invalid value for input variable");
-  BOOST_TEST(faults_of(R"({"type": "number"})", "\"5\"") == Findings{});
-  BOOST_TEST(faults_of(R"({"type": "number"})", "\"x\"") == refused);
-  BOOST_TEST(faults_of(R"~({"type": "list(list(any))"})~", "[[1], [[1]]]") == refused);
-  BOOST_TEST(faults_of(R"~({"type": "object({a = string})"})~", R"({"b": "x"})") == refused);
-  BOOST_TEST(faults_of(R"({"type": "number", "nullable": false})", "null") ==
+  BOOST_TEST(findings_for(R"({"type": "number"})", "\"5\"") == Findings{});
+  BOOST_TEST(findings_for(R"({"type": "number"})", "\"x\"") == refused);
+  BOOST_TEST(findings_for(R"~({"type": "list(list(any))"})~", "[[1], [[1]]]") == refused);
+  BOOST_TEST(findings_for(R"~({"type": "object({a = string})"})~", R"({"b": "x"})") == refused);
+  BOOST_TEST(findings_for(R"({"type": "number", "nullable": false})", "null") ==
              fault("Required variable not set"));
-  BOOST_TEST(faults_of(R"({"type": "number", "nullable": false, "default": 1})", "null") ==
+  BOOST_TEST(findings_for(R"({"type": "number", "nullable": false, "default": 1})", "null") ==
              Findings{});
-  BOOST_TEST(faults_of(R"({"validation": {"condition": "${var.v > 5}", "error_message": "no"}})",
-                       "1") == fault("Invalid value for variable"));
-  // No expressions are written there.
-  BOOST_TEST(faults_of(R"({"type": "string"})", "\"${x\"") == Findings{});
+  BOOST_TEST(findings_for(R"({"validation": {"condition": "${var.v > 5}", "error_message": "no"}})",
+                          "1") == fault("Invalid value for variable"));
+  // Strings in these files are literal.
+  BOOST_TEST(findings_for(R"({"type": "string"})", "\"${x\"") == Findings{});
 }
 
 BOOST_AUTO_TEST_SUITE_END()

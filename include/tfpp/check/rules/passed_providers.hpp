@@ -13,10 +13,10 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Holds the provider configurations that a call passes to what the module expects.
+/// Checks the provider configurations that a call passes against those that the module expects.
 class PassedProviderCheck {
  public:
-  /// @param parent_providers those of the module that calls
+  /// @param parent_providers the providers of the calling module
   PassedProviderCheck(const CheckedModule& parent, const ModuleProviders& parent_providers,
                       const ModuleFolder& child, const Overrides& overrides,
                       CheckProblems& problems)
@@ -40,8 +40,8 @@ class PassedProviderCheck {
       problems_.add(
           {rules::missing_provider_configuration,
            joined({"The module \"", call.label(0), "\" expects a configuration of the provider ",
-                   name, ". Add an entry for it to the argument providers, as in {\"", name,
-                   "\": \"", name.substr(0, name.find('.')), "\"}."})},
+                   name, ". Add it to the providers argument, as in {\"", name, "\": \"",
+                   name.substr(0, name.find('.')), "\"}."})},
           {call.node()});
     }
     check_repetition(call);
@@ -51,12 +51,11 @@ class PassedProviderCheck {
   void check_passed(const BlockView& call, const ObjectMember& member, const ProviderName& name) {
     const std::string full = ModuleProviders::joined_name(name.name, name.alias);
     if (providers_.configured().contains(full)) {
-      problems_.add(
-          {rules::overridden_provider_configuration,
-           joined({"The module \"", call.label(0), "\" configures the provider ", full,
-                   " itself, and cannot be passed another configuration. Remove the entry, or "
-                   "the provider block in the module."})},
-          {member.key.node()});
+      problems_.add({rules::overridden_provider_configuration,
+                     joined({"The module \"", call.label(0), "\" configures the provider ", full,
+                             " itself, so the caller cannot pass a configuration for it. Remove "
+                             "either this entry or the module's provider block."})},
+                    {member.key.node()});
     }
     const bool is_declared = providers_.requires_name(full) ||
                              providers_.expected().contains(full) || providers_.has_empty(full);
@@ -79,22 +78,22 @@ class PassedProviderCheck {
         {member.key.node()}, is_default ? Severity::warning : Severity::error);
   }
 
-  /// Both must be the same provider; a name that is not declared is one of HashiCorp's.
+  /// Checks that both names mean the same provider. An undeclared name implies `hashicorp/NAME`.
   void check_source(const BlockView& call, const ObjectMember& member, const ProviderName& name) {
     const Tag tag = read_node(member.value.node()).tag;
     if (tag != Tag::text) return;
     const std::string given(provider_name(text_of(member.value.node())).name);
-    const std::string due = source_of(providers_, std::string(name.name), is_whole_);
+    const std::string expected = source_of(providers_, std::string(name.name), is_whole_);
     const std::string source = source_of(parent_providers_, given, is_parent_whole_);
-    if (due.empty() || source.empty() || due == source) return;
+    if (expected.empty() || source.empty() || expected == source) return;
     problems_.add({rules::mismatching_provider,
                    joined({"The provider ", given, " is ", source, " here, but ", name.name,
-                           " in the module \"", call.label(0), "\" is ", due,
+                           " in the module \"", call.label(0), "\" is ", expected,
                            ". Pass a configuration of that provider."})},
                   {member.value.node()});
   }
 
-  /// The source of a provider; empty where it may be declared in files that were not loaded.
+  /// Returns a provider's source, or an empty string if a file that was not loaded may declare it.
   static std::string source_of(const ModuleProviders& providers, const std::string& name,
                                bool is_whole) {
     std::string source = providers.source(name);
@@ -102,7 +101,7 @@ class PassedProviderCheck {
     return source;
   }
 
-  /// A module that configures providers itself cannot be repeated.
+  /// Rejects meta-arguments that are incompatible with a module's own provider configurations.
   void check_repetition(const BlockView& call) {
     if (providers_.configured().empty()) return;
     for (const std::string_view name : {"count", "for_each", "depends_on"}) {
@@ -111,9 +110,9 @@ class PassedProviderCheck {
       return problems_.add(
           {rules::repeated_provider_configuration,
            joined({"The module \"", call.label(0),
-                   "\" configures providers itself, so a call of it cannot have ", name,
-                   ". Configure the providers here, and pass them by the argument "
-                   "providers."})},
+                   "\" has its own provider configurations, so the call cannot use ", name,
+                   ". Configure the providers in the calling module and pass them in the providers "
+                   "argument."})},
           {value.node()});
     }
   }

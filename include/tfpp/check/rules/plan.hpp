@@ -19,11 +19,10 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// What the references of a module stand for when Terraform plans: it knows then which instances
-/// there are.
+/// Resolves references as Terraform does during a plan, when it knows which instances exist.
 class PlannedScope : public ModuleScope {
  public:
-  /// @param validated what is known before anything is planned
+  /// @param validated the scope used for validation
   PlannedScope(const CheckedModule& module, const Overrides& overrides, ModuleScope& validated,
                const ChildModuleCheck& children)
       : ModuleScope(module, overrides),
@@ -43,14 +42,14 @@ class PlannedScope : public ModuleScope {
     return {known->second, names};
   }
 
-  /// The instances of a block as the whole module has it; each block is evaluated once.
+  /// Returns the instances of a merged block. The result is cached.
   const Instances& instances(const BlockView& block) {
     const auto [known, is_new] = instances_.try_emplace(block.node());
     if (is_new) known->second = Instances::of(block, validated_);
     return known->second;
   }
 
-  /// The managed resource, data source or module that a reference is to, if it is declared.
+  /// Returns the declaration of the referenced resource, data source or module call, if any.
   [[nodiscard]] BlockView find_block(const ReferenceSteps& steps, const AddressRoot* root) const {
     if (root == nullptr) return module_.find(grammar::resource_block.name, {steps[0], steps[1]});
     if (root->kind == AddressKind::module)
@@ -93,9 +92,9 @@ class PlannedScope : public ModuleScope {
   std::unordered_map<const char*, EvaluatedValue> values_{};
 };
 
-/// Finds what is wrong only once the instances of resources and modules are known: `terraform
-/// validate` accepts it, and every plan fails. For the root module, since others may not be
-/// planned.
+/// Finds errors that appear only once the instances of resources and modules are known. They pass
+/// `terraform validate` but fail every plan. Only the root module is checked, because a child
+/// module may have no instances.
 class PlanCheck {
  public:
   /// @param disabled rules that are not reported
@@ -108,7 +107,8 @@ class PlanCheck {
         planned_(module, overrides, scope, children),
         problems_(problems) {}
 
-  /// Comes after all rules that Terraform holds a module to before it plans. Linear.
+  /// Runs the check in linear time.
+  /// @pre All validation rules have run.
   void check() {
     if (module_.is_for_opentofu() || !has_instances()) return;
     for (const CheckProblem& problem : problems_.list())
@@ -122,7 +122,7 @@ class PlanCheck {
   }
 
  private:
-  /// Whether there is anything that only a plan knows. If not, nothing is evaluated again.
+  /// Returns whether a plan knows more than validation does, which justifies a second evaluation.
   [[nodiscard]] bool has_instances() const {
     for (const BlockView& block : module_.merged().blocks()) {
       const grammar::BlockType& row = block.row();
@@ -142,12 +142,12 @@ class PlanCheck {
     for (CheckProblem& problem : found.list()) {
       if (reported_.contains(problem.part.node) || !is_planned(problem.part.node)) continue;
       problem.rule = &rules::planned_value;
-      problem.detail += " Terraform finds this when it plans.";
+      problem.detail += " Terraform reports this when it plans.";
       problems_.add(std::move(problem));
     }
   }
 
-  /// Whether every plan evaluates what stands there.
+  /// Returns whether every plan evaluates `node`.
   bool is_planned(const char* node) {
     for (const CheckedFile& file : module_.files()) {
       const std::uint32_t entry = entry_around(*file.document, node);
@@ -166,7 +166,7 @@ class PlanCheck {
   bool is_planned_in(const BlockView& block, const char* node) {
     for (const std::string_view name : {"count", "for_each"})
       if (is_in(argument_item_of(block.node(), name), node)) return true;
-    // These run, or may run, when the plan is applied.
+    // These blocks may not be evaluated until the plan is applied.
     for (const BlockView& nested : block.blocks()) {
       const bool is_late = is_row_named(nested.row(), grammar::provisioner_block) ||
                            is_row_named(nested.row(), grammar::connection_block) ||
@@ -197,7 +197,7 @@ class PlanCheck {
           check_trigger(block, own, element, ReferenceSteps(root));
         } else {
           report(element, "Invalid replace_triggered_by expression",
-                 "An element must be a reference, without calculations.");
+                 "Each element must be a plain reference to a resource, such as aws_instance.web.");
         }
       }
     }
@@ -212,8 +212,8 @@ class PlanCheck {
     if (!resource || steps.is_impossible_key(key)) return;
     const Instances& all = planned_.instances(resource);
     const std::string address = resource.address();
-    const bool is_calculated = steps.size() == key && steps.rest();
-    if (is_calculated) return check_calculated_key(own, element, *steps.rest(), address, all);
+    const bool is_computed = steps.size() == key && steps.rest();
+    if (is_computed) return check_computed_key(own, element, *steps.rest(), address, all);
     if (steps.is_key(key)) {
       const bool is_text = steps.kind(key) == ReferenceSteps::Kind::text_key;
       const std::string_view text = steps[key];
@@ -228,7 +228,7 @@ class PlanCheck {
       report_missing(element, address);
   }
 
-  /// Whether there certainly is no instance with that key.
+  /// Returns whether it is certain that no instance has this key.
   static bool lacks(const Instances& all, std::string_view key) {
     return all.kind != Instances::Kind::by_for_each || (all.is_known && !all.has(key));
   }
@@ -241,10 +241,9 @@ class PlanCheck {
     return index && *index >= 0 ? static_cast<std::size_t>(*index) : 0;
   }
 
-  /// Beside literals, only `count.index` and `each.key` can choose an instance.
-  void check_calculated_key(const Instances& own, const ValueReader& element,
-                            const SyntaxNode& step, const std::string& address,
-                            const Instances& all) {
+  /// Checks a key that is not a literal. Only `count.index` and `each.key` are allowed.
+  void check_computed_key(const Instances& own, const ValueReader& element, const SyntaxNode& step,
+                          const std::string& address, const Instances& all) {
     using Kind = Instances::Kind;
     const SyntaxNode key = step.kind() == SyntaxKind::index ? *step.begin() : step;
     const bool is_reference = key.kind() == SyntaxKind::reference;
@@ -261,8 +260,9 @@ class PlanCheck {
       return report(element,
                     is_index ? "Reference to \"count\" in non-counted context"
                              : "Reference to \"each\" in context without for_each",
-                    joined({is_index ? "count.index" : "each.key", " needs ",
-                            is_index ? "count" : "for_each", " in the resource around it."}));
+                    joined({is_index ? "count.index" : "each.key",
+                            " is available only in a resource that sets ",
+                            is_index ? "count." : "for_each."}));
     }
     if (is_index && lacks(all, own.count - 1))
       return report_missing(element, joined({address, "[", std::to_string(own.count - 1), "]"}));
@@ -272,14 +272,14 @@ class PlanCheck {
 
   void report_missing(const ValueReader& element, const std::string& address) {
     report(element, joined({"no change found for ", address, " in the root module"}),
-           joined({"There is no ", address,
-                   ". Name a resource without count and for_each, an "
-                   "instance that exists, or a resource with all its instances."}));
+           joined({"The plan has no instance ", address,
+                   " that could trigger the replacement. Refer to another resource as a whole, or "
+                   "to one of its existing instances."}));
   }
   void report(const ValueReader& element, std::string_view summary, const std::string& detail) {
-    problems_.add(
-        {rules::missing_trigger, summary, joined({detail, " Terraform finds this when it plans."})},
-        {element.node()});
+    problems_.add({rules::missing_trigger, summary,
+                   joined({detail, " Terraform reports this when it plans."})},
+                  {element.node()});
   }
 
   const CheckedModule& module_;
@@ -287,7 +287,7 @@ class PlanCheck {
   const std::vector<std::string>& disabled_;
   PlannedScope planned_;
   CheckProblems& problems_;
-  /// Values with errors that other rules have found.
+  /// Values for which another rule has already reported an error.
   std::unordered_set<const char*> reported_{};
 };
 

@@ -17,10 +17,10 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Holds requirements of providers, and what refers to configurations of providers, to the rules.
+/// Checks provider requirements and references to provider configurations.
 class ProviderCheck {
  public:
-  /// Linear in the settings and provider configurations of the module.
+  /// Takes time linear in the number of requirements and provider configurations.
   ProviderCheck(const CheckedModule& module, CheckProblems& problems)
       : module_(module), problems_(problems), keys_(module) {
     for_each_requirement(module.merged(), [&](std::string_view name, const ValueReader& value) {
@@ -33,7 +33,7 @@ class ProviderCheck {
     }
   }
 
-  /// Looks at the settings in a file.
+  /// Checks the `required_providers` entries of a file.
   void check_requirements(const Document& file) {
     for_each_requirement(file, [&](std::string_view name, const ValueReader& value) {
       if (const ValueReader source = value["source"]) check_source(source);
@@ -41,7 +41,7 @@ class ProviderCheck {
     });
   }
 
-  /// Looks at a block at the top of a file.
+  /// Checks a top-level block.
   void check(const BlockView& block) {
     const grammar::BlockType& row = block.row();
     const bool is_resource = &row == &grammar::resource_block || &row == &grammar::data_block;
@@ -59,7 +59,7 @@ class ProviderCheck {
   }
 
  private:
-  // What is there.
+  // Declared configurations.
 
   void take_aliases(const ValueReader& requirement) {
     for (const ValueReader alias : requirement["configuration_aliases"])
@@ -68,26 +68,26 @@ class ProviderCheck {
 
   // Requirements.
 
-  /// Whether a source is a template to the target.
-  [[nodiscard]] bool is_calculated(std::string_view source) const noexcept {
+  /// Returns whether the target evaluates `source` as a template.
+  [[nodiscard]] bool is_computed(std::string_view source) const noexcept {
     return text::has_template_markers(source) &&
            module_.has(grammar::provider_requirement_expressions_since);
   }
 
   void check_source(const ValueReader& value) {
-    if (!value.is_string() || is_calculated(text_in(value))) return;
+    if (!value.is_string() || is_computed(text_in(value))) return;
     const ProviderSource source = ProviderSource::parse(text_in(value));
     if (source.error) {
       return problems_.add(*source.error, {value.node()});
     }
     if (!source.is_built_in() || source.type == grammar::built_in_provider) return;
     problems_.add({rules::built_in_provider,
-                   "terraform is the only provider that is built in. Others have a source such as "
+                   "The only built-in provider is terraform. Other providers have a source such as "
                    "hashicorp/aws."},
                   {value.node()});
   }
 
-  /// Whether another name stands for the same provider.
+  /// Warns if the provider is already required under another local name.
   void check_repeated(std::string_view name, const ValueReader& value) {
     const auto [first, is_new] =
         required_.try_emplace(keys_.key({name, {}}), Requirement{std::string(name), value.node()});
@@ -97,7 +97,7 @@ class ProviderCheck {
 
   // Configurations.
 
-  /// @param provider of the block with overrides applied
+  /// @param provider the block's `provider` argument, with overrides applied
   void check_configuration(const BlockView& block, const ValueReader& provider) {
     const ValueReader own = block.get("provider");
     if (!own || !module_.is_whole() || text_in(own) != text_in(provider)) return;
@@ -111,12 +111,12 @@ class ProviderCheck {
       }
     });
     problems_.add({rules::undeclared_provider_configuration,
-                   joined({"There is no configuration of the provider \"", name.name,
-                           "\" with the alias \"", name.alias, "\".", near})},
+                   joined({"The provider \"", name.name,
+                           "\" has no configuration with the alias \"", name.alias, "\".", near})},
                   {own.node()});
   }
 
-  /// Whether a provider that is named by nothing but a resource has another name.
+  /// Warns if the provider that a resource type implies is required under another local name.
   void check_implied_name(const BlockView& block, std::string_view name) {
     const std::string key = keys_.key({name, {}});
     const auto other = names_.find(key);
@@ -124,19 +124,19 @@ class ProviderCheck {
     report_repeated(name, {block.node()}, {other->second, nullptr});
   }
 
-  /// Whether the type of a resource begins with what can be the name of its provider.
+  /// Checks that the prefix of a resource type is a valid provider name.
   void check_implied(const BlockView& block) {
     const std::string_view type = block.label(0);
     const std::string_view name = type.substr(0, type.find('_'));
     if (is_provider_part(name)) return check_implied_name(block, name);
-    problems_.add({rules::implied_provider,
-                   joined({"The type ", type, " begins with \"", name,
-                           "\", which can be the name of no provider. Mend the type, or name the ",
-                           "provider in \"provider\"."})},
-                  {block.node()});
+    problems_.add(
+        {rules::implied_provider, joined({"The type ", type, " implies the provider \"", name,
+                                          "\", which is not a valid provider name. Fix the type or "
+                                          "set the provider argument."})},
+        {block.node()});
   }
 
-  /// The first name of a provider in the module.
+  /// The first local name under which a provider is required.
   struct Requirement {
     std::string name;
     const char* node = nullptr;
@@ -145,7 +145,7 @@ class ProviderCheck {
     CheckProblem problem{
         Finding(rules::duplicate_required_provider,
                 joined({"The names \"", first.name, "\" and \"", name,
-                        "\" stand for one provider. Use one of them everywhere."})),
+                        "\" refer to the same provider. Use one name throughout the module."})),
         part};
     problem.severity = Severity::warning;
     problem.related.node = first.node;
@@ -156,10 +156,10 @@ class ProviderCheck {
   const CheckedModule& module_;
   CheckProblems& problems_;
   ProviderKeys keys_;
-  /// By source.
+  /// Requirements by source address.
   std::unordered_map<std::string, Requirement> required_{};
   std::unordered_map<std::string, std::string> names_{};
-  /// The sources for which resources use a name of their own.
+  /// The sources that resource types imply under a second name.
   std::unordered_set<std::string> implied_{};
   std::unordered_set<std::string> configured_{};
 };

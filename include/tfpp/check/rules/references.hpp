@@ -18,7 +18,7 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Which objects can be referred to from an expression, beside those of the whole module.
+/// The context-dependent objects that an expression may refer to, such as `each` and `self`.
 struct ReferenceScope {
   bool has_each = false;
   bool has_count = false;
@@ -47,7 +47,8 @@ inline ReferenceScope scope_of(const CheckedModule& module, const CheckedExpress
   return scope;
 }
 
-/// Holds every reference to what Terraform lets it start with, and to what the module declares.
+/// Checks that every reference is well formed, is allowed in its context, and names a declared
+/// object.
 class ReferenceCheck {
  public:
   ReferenceCheck(const CheckedModule& module, CheckProblems& problems)
@@ -70,7 +71,7 @@ class ReferenceCheck {
                        });
   }
 
-  /// What must hold for the references of an expression that an override file replaces.
+  /// Applies the checks that Terraform runs even on an overridden expression.
   void check_replaced(const CheckedExpression& expression) {
     if (!is_live(expression.reading()) || !is_run_on_destroy(expression)) return;
     for_each_reference(expression.tree, expression.position.local_names,
@@ -80,7 +81,7 @@ class ReferenceCheck {
                        });
   }
 
-  /// One reference.
+  /// Checks a single reference.
   void check_reference(const CheckedExpression& expression, const ReferenceScope& scope,
                        const ReferenceSteps& steps) {
     const std::string_view root = steps[0];
@@ -97,12 +98,12 @@ class ReferenceCheck {
       return;
     }
     if (is_reserved_root(root)) {
-      return report(expression, steps, 0,
-                    {rules::reserved_symbol,
-                     joined({"The name ", root,
-                             " is kept for a later version of the language. If a provider has "
-                             "resources of that type, write resource.",
-                             root, "."})});
+      return report(
+          expression, steps, 0,
+          {rules::reserved_symbol, joined({"The name ", root,
+                                           " is reserved for a future version of the language. To "
+                                           "refer to a resource of that type, write resource.",
+                                           root, "."})});
     }
     check_resource(expression, steps, AddressKind::resource, 0);
   }
@@ -118,7 +119,7 @@ class ReferenceCheck {
 
   // Destroy-time provisioners.
 
-  /// Whether the expression belongs to a provisioner that runs when its resource is destroyed.
+  /// Returns whether the expression belongs to a destroy-time provisioner.
   static bool is_run_on_destroy(const CheckedExpression& expression) {
     const BlockView provisioner = expression.enclosing([](const grammar::BlockType& row) {
       return is_row_named(row, grammar::provisioner_block);
@@ -132,36 +133,35 @@ class ReferenceCheck {
            kind == AddressKind::terraform;
   }
   void report_destroy(const CheckedExpression& expression, const Steps& steps) {
-    report(
-        expression, steps, 0,
-        {rules::destroy_reference,
-         "When a resource is destroyed, its provisioners and their connections can refer to self, "
-         "count.index and each.key only, since other objects may be gone already."});
+    report(expression, steps, 0,
+           {rules::destroy_reference,
+            "A destroy-time provisioner and its connection can refer only to self, count.index and "
+            "each.key, because other objects may already have been destroyed."});
   }
 
   // References.
 
-  /// `self`
+  /// Checks a reference to `self`.
   void check_self(const CheckedExpression& expression, const ReferenceScope& scope,
                   const Steps& steps) {
     if (scope.has_self) return;
     report(expression, steps, 0,
            {rules::self_out_of_place,
-            "self is the resource around it; only provisioners, connections, postconditions and "
-            "action triggers can refer to it. Write the address of the resource elsewhere."});
+            "self is available only in provisioners, connections, postconditions and action "
+            "triggers. Elsewhere, refer to a resource by its address."});
   }
 
-  /// `caller`
+  /// Checks a reference to `caller`.
   void check_caller(const CheckedExpression& expression, const Steps& steps) {
     if (&expression.block().row() == &grammar::action_block && !expression.position.nested.empty())
       return;
-    report(
-        expression, steps, 0,
-        {rules::caller_out_of_place,
-         "caller is the resource that triggers an action; only the config of an action can refer "
-         "to it."});
+    report(expression, steps, 0,
+           {rules::caller_out_of_place,
+            "caller is available only in the config block of an action, where it refers to the "
+            "resource that triggered the action."});
   }
-  /// Whether the module has resources of that type, which the word names if there is no target.
+  /// Returns whether the module declares resources of type `word`. Without a target, these take
+  /// precedence over a keyword of the same name.
   [[nodiscard]] bool is_resource_type(std::string_view word) const {
     if (module_.target()) return false;
     for (const BlockView& block : module_.merged().blocks(grammar::resource_block.name))
@@ -169,15 +169,15 @@ class ReferenceCheck {
     return false;
   }
 
-  /// What is named by one attribute: `var.env`, `each.key`.
+  /// Checks a reference that consists of a root and one name, such as `var.env` or `each.key`.
   void check_object(const CheckedExpression& expression, const ReferenceScope& scope,
                     const Steps& steps, const AddressRoot& root) {
     if (!steps.is_name(1)) {
-      return report(
-          expression, steps, 1,
-          {rules::invalid_reference,
-           joined({"\"", root.word, "\" by itself is no value; name one of its attributes, as in ",
-                   root.word, ".", example_of(root.kind), "."})});
+      return report(expression, steps, 1,
+                    {rules::invalid_reference,
+                     joined({"\"", root.word,
+                             "\" cannot be used on its own. Select one of its attributes, as in ",
+                             root.word, ".", example_of(root.kind), "."})});
     }
     const std::string_view name = steps[1];
     switch (root.kind) {
@@ -219,7 +219,7 @@ class ReferenceCheck {
                                              suggest_label(grammar::variable_block, name)})});
   }
 
-  /// What the first label of a block of that type may be a misspelling of.
+  /// Returns a "did you mean" hint based on the first labels of blocks of this type.
   [[nodiscard]] std::string suggest_label(const grammar::BlockType& row,
                                           std::string_view name) const {
     return CheckedModule::suggestion(name, [&](const auto& consider) {
@@ -247,16 +247,17 @@ class ReferenceCheck {
     }
     if (steps.is_impossible_key(2)) return report_key(expression, steps, 2);
     if (!steps.is_key(2) || !steps.is_key(3)) return;
-    report(expression, steps, 3,
-           {rules::invalid_reference,
-            "The index chooses an instance of the module; the name of an output must follow it."});
+    report(
+        expression, steps, 3,
+        {rules::invalid_reference,
+         "The index selects an instance of the module, so it must be followed by an output name."});
   }
 
-  /// @param key the step with it
+  /// @param key the index of the step that holds the instance key
   void report_key(const CheckedExpression& expression, const Steps& steps, std::size_t key) {
     const std::size_t end = key < steps.size() ? steps.end(key) : steps.rest()->end_offset();
     problems_.add(
-        {rules::invalid_instance_key, "The key of an instance must be a whole number or a string."},
+        {rules::invalid_instance_key, "An instance key must be a whole number or a string."},
         expression.part(steps.end(key - 1), end));
   }
 
@@ -265,13 +266,14 @@ class ReferenceCheck {
     if (!has_built_in_attribute(steps[0], name)) {
       return report(expression, steps, 1,
                     {rules::invalid_each,
-                     joined({"There is no each.", name, ", only each.key and each.value."})});
+                     joined({"There is no each.", name, ". Use each.key or each.value."})});
     }
     if (scope.has_each) return;
-    report(
-        expression, steps, 1,
-        {rules::each_out_of_place, joined({"each.", name, " needs a for_each in the block, which ",
-                                           expression.block().address(), " does not have here."})});
+    report(expression, steps, 1,
+           {rules::each_out_of_place,
+            joined({"each.", name, " is not available at this position in ",
+                    expression.block().address(),
+                    ". It can be used only in arguments that for_each repeats."})});
   }
 
   void check_count(const CheckedExpression& expression, const ReferenceScope& scope,
@@ -279,16 +281,17 @@ class ReferenceCheck {
     if (!has_built_in_attribute(steps[0], name)) {
       return report(
           expression, steps, 1,
-          {rules::invalid_count, joined({"There is no count.", name, ", only count.index."})});
+          {rules::invalid_count, joined({"There is no count.", name, ". Use count.index."})});
     }
     if (scope.has_count) return;
-    report(expression, steps, 1,
-           {rules::count_out_of_place,
-            joined({"count.index needs a count in the block, which ", expression.block().address(),
-                    " does not have here."})});
+    report(
+        expression, steps, 1,
+        {rules::count_out_of_place,
+         joined({"count.index is not available at this position in ", expression.block().address(),
+                 ". It can be used only in arguments that count repeats."})});
   }
 
-  /// `path`, `terraform`
+  /// Checks a reference to an attribute of `path` or `terraform`.
   void check_environment(const CheckedExpression& expression, const Steps& steps,
                          const AddressRoot& root, std::string_view name) {
     const bool is_path = root.kind == AddressKind::path;
@@ -296,26 +299,25 @@ class ReferenceCheck {
     report(expression, steps, 1,
            {is_path ? rules::invalid_path : rules::invalid_terraform,
             joined({"Invalid \"", root.word, "\" attribute"}),
-            joined({"There is no ", root.word, ".", name, "; there are ",
-                    is_path ? "path.module, path.root and path.cwd."
-                            : "terraform.workspace and terraform.applying."})});
+            joined({"There is no ", root.word, ".", name, ". Use ",
+                    is_path ? "path.module, path.root or path.cwd."
+                            : "terraform.workspace or terraform.applying."})});
   }
 
   // Resources.
 
-  /// @param first the step with the type
+  /// @param first the index of the step that holds the resource type
   void check_resource(const CheckedExpression& expression, const Steps& steps, AddressKind kind,
                       std::size_t first) {
     if (steps.size() < first + 2 || !steps.is_name(first) || !steps.is_name(first + 1)) {
       return report(
           expression, steps, first + 1,
           {rules::invalid_reference,
-           first == 0
-               ? joined({"\"", steps[0],
-                         "\" is taken for the type of a resource, which the name of the resource "
-                         "must follow. Text stands in quotes."})
-               : joined({"After ", steps[0], " stand the type and the name, as in ", steps[0],
-                         ".type.name."})});
+           first == 0 ? joined({"\"", steps[0],
+                                "\" is read as a resource type, so it must be followed by a "
+                                "resource name. If you meant a string, put it in quotes."})
+                      : joined({"Expected a type and a name after ", steps[0], ", as in ", steps[0],
+                                ".type.name."})});
     }
     const std::string_view type = steps[first];
     const std::string_view name = steps[first + 1];
@@ -343,7 +345,7 @@ class ReferenceCheck {
            {rules::scoped_resource,
             joined({"The data source \"", scoped.data.label(0), "\" \"", scoped.data.label(1),
                     "\" belongs to ", scoped.check.address(),
-                    " and cannot be referred to from elsewhere."})});
+                    " and cannot be used outside that block."})});
   }
 
   void report_undeclared(const CheckedExpression& expression, const Steps& steps, AddressKind kind,
@@ -366,7 +368,7 @@ class ReferenceCheck {
                                                 name, "\" in the module.", near})});
   }
 
-  /// A condition of a resource refers to it as `self`.
+  /// Rejects a condition that refers to its own resource by address.
   void check_condition(const CheckedExpression& expression, const Steps& steps, std::size_t last,
                        const BlockView& resource) {
     const BlockView condition = expression.enclosing([](const grammar::BlockType& row) {
@@ -378,30 +380,34 @@ class ReferenceCheck {
            {rules::condition_self_reference, joined({"Invalid reference in ", condition.type()}),
             joined({"A ", condition.type(), " of ", resource.address(),
                     &condition.row() == &grammar::postcondition_block
-                        ? " refers to it as self."
-                        : " is held to before the resource is known, and cannot refer to it."})});
+                        ? " must refer to that resource as self."
+                        : " cannot refer to that resource, because it is checked before the "
+                          "resource is evaluated."})});
   }
 
-  /// @param next the step behind type and name
+  /// @param next the index of the step after the type and name
   void check_instance(const CheckedExpression& expression, const Steps& steps, std::size_t next,
                       const BlockView& resource) {
     const bool has_count = resource.get("count").exists();
     const bool has_for_each = resource.get("for_each").exists();
     const std::string address = resource.address();
     if (steps.is_key(next) && !has_count && !has_for_each) {
-      report(expression, steps, next,
-             {rules::unexpected_instance_key,
-              joined({address,
-                      " has neither count nor for_each, so it has no instances to choose "
-                      "from. Remove the index."})});
+      report(
+          expression, steps, next,
+          {rules::unexpected_instance_key,
+           joined(
+               {address,
+                " has neither count nor for_each, so it cannot be indexed. Remove the index."})});
     }
     if (steps.is_name(next) && (has_count || has_for_each)) {
-      report(expression, steps, next - 1,
-             {rules::missing_instance_key,
-              joined({address, " has ", has_count ? "count" : "for_each",
-                      ", so its attributes belong to its instances. Choose one, as in ", address,
-                      has_count ? "[count.index]" : "[each.key]", ", or all, as in ", address,
-                      has_count ? "[*]." : ", which is a map."})});
+      report(
+          expression, steps, next - 1,
+          {rules::missing_instance_key,
+           joined(
+               {address, " has ", has_count ? "count" : "for_each",
+                ", so its attributes must be read from an instance. Select one, as in ", address,
+                has_count ? "[count.index], or all, as in " : "[each.key], or all, as in values(",
+                address, has_count ? "[*]." : ")[*]."})});
     }
   }
 

@@ -13,13 +13,13 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Holds the settings of a module to the version that they are checked for.
+/// Checks the `terraform` blocks of a module against the target version.
 class SettingsCheck {
  public:
   SettingsCheck(const CheckedModule& module, CheckProblems& problems)
       : module_(module), problems_(problems) {}
 
-  /// Looks at the settings of the module. Linear in these.
+  /// Takes time linear in the size of the `terraform` blocks.
   void check() {
     for (const CheckedFile& file : module_.files()) {
       if (file.document->kind() == FileKind::configuration && file.is_override)
@@ -29,7 +29,7 @@ class SettingsCheck {
       if (file.document->kind() != FileKind::configuration) continue;
       for (const BlockView& block : file.document->blocks(grammar::terraform_block.name)) {
         check_experiments(block);
-        // The versions that an override file requires take the place of all others.
+        // A `required_version` in an override file replaces all others.
         if (file.is_override || !is_overridden_) check_required_version(block);
       }
     }
@@ -46,9 +46,9 @@ class SettingsCheck {
     const char* item = argument_item_of(block.node(), "experiments");
     const bool is_unread = module_.target() && module_.has(grammar::experiments_ignored_since);
     if (item == nullptr || is_unread) return;
-    problems_.add(
-        {rules::experiments, "Released versions have no experiments. Remove the argument."},
-        {item});
+    problems_.add({rules::experiments,
+                   "Experiments are not available in stable releases. Remove the argument."},
+                  {item});
   }
 
   void check_required_version(const BlockView& block) {
@@ -62,23 +62,22 @@ class SettingsCheck {
     if (verdict == VersionVerdict::names_prerelease) {
       return problems_.add(
           {rules::required_prerelease,
-           "A constraint cannot name a prerelease; those count as the release that "
-           "they precede. Name the release."},
+           "required_version cannot name a prerelease, because Terraform treats a prerelease as "
+           "the release that follows it. Remove the prerelease suffix."},
           part);
     }
-    // What OpenTofu requires may stand elsewhere.
+    // OpenTofu's version requirement may be declared elsewhere.
     const bool is_known = target.product == Product::terraform && target.version < grammar::latest;
     if (!is_known || verdict != VersionVerdict::rejected) return;
     problems_.add(
         {rules::required_version,
-         joined({"The module does not take Terraform ", std::to_string(target.version.major), ".",
-                 std::to_string(target.version.minor),
-                 ", for which it is checked. Check it for another version, or mend the ",
-                 "constraint."})},
+         joined({"This constraint excludes the target version, Terraform ",
+                 std::to_string(target.version.major), ".", std::to_string(target.version.minor),
+                 ". Change the constraint or choose another target."})},
         part);
   }
 
-  /// The text, or the number as Terraform makes text of it.
+  /// Returns the constraint as a string, converting a number as Terraform does.
   static std::string text_of_constraint(const ValueReader& value) {
     const Tag tag = read_node(value.node()).tag;
     std::string out;

@@ -18,11 +18,11 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Finds slips that Terraform takes, or that only the schema of a provider shows: what
-/// looks like something of the module, or of the language, and is not.
+/// Warns about likely mistakes that Terraform accepts or that only a provider schema would reveal,
+/// such as a misspelled meta-argument or a reference written as plain text.
 class SlipCheck {
  public:
-  /// Linear in the blocks of the module.
+  /// Takes time linear in the number of blocks.
   SlipCheck(const CheckedModule& module, CheckProblems& problems)
       : module_(module), problems_(problems) {
     for (const BlockView& block : module.merged().blocks()) {
@@ -35,7 +35,7 @@ class SlipCheck {
     });
   }
 
-  /// A block at the top of a file.
+  /// Checks a top-level block.
   void check(const BlockView& block) {
     const grammar::BlockType& row = block.row();
     if (is_typed(row)) check_labels(block);
@@ -44,7 +44,7 @@ class SlipCheck {
       check_names(block);
   }
 
-  /// Any value. Text without anything to calculate is no expression.
+  /// Checks a value. This covers plain strings, which are not visited as expressions.
   void check(const ValuePosition& position) {
     const char* value = position.value.node();
     if (position.is_key || read_node(value).tag != Tag::text ||
@@ -55,7 +55,7 @@ class SlipCheck {
     check_escaped({value}, words);
   }
 
-  /// Any expression or template.
+  /// Checks an expression or a template.
   void check(const CheckedExpression& expression) {
     if (expression.position.is_key) return;
     check_whole_object(expression);
@@ -67,12 +67,12 @@ class SlipCheck {
     return is_row_named(row, grammar::resource_block) || is_row_named(row, grammar::data_block) ||
            is_row_named(row, grammar::ephemeral_block);
   }
-  /// The name of the provider that a type belongs to: `aws` of `aws_instance`.
+  /// Returns the provider prefix of a type: `aws` for `aws_instance`.
   static std::string_view provider_part(std::string_view type) noexcept {
     return type.substr(0, type.find('_'));
   }
 
-  // Names near those of the language.
+  // Misspelled meta-arguments.
 
   void check_names(const BlockView& block) {
     block.for_each_item([&](const char* item) {
@@ -83,19 +83,20 @@ class SlipCheck {
       const std::string_view meant = meta_name_near(block.row(), name);
       if (meant.empty()) return;
       problems_.add({rules::near_meta_argument,
-                     joined({"\"", name, "\" is an argument of the ", owner_of(block.row()),
-                             " for Terraform. If \"", meant, "\" was meant, write that."})},
+                     joined({"Terraform passes \"", name, "\" to the ", owner_of(block.row()),
+                             " as an ordinary argument. Did you mean \"", meant, "\"?"})},
                     {item}, Severity::warning);
     });
   }
   static std::string_view owner_of(const grammar::BlockType& row) noexcept {
-    return is_row_named(row, grammar::module_block) ? "module that is called" : "provider";
+    return is_row_named(row, grammar::module_block) ? "child module" : "provider";
   }
-  /// The listed name that differs in one letter, two letters in the wrong order, or underscores.
+  /// Returns the meta-argument that differs from `name` only by one letter, a transposition or
+  /// underscores.
   static std::string_view meta_name_near(const grammar::BlockType& row, std::string_view name) {
     std::string_view near;
     const auto consider = [&](std::string_view listed) {
-      if (near.empty() && is_slip(listed, name)) near = listed;
+      if (near.empty() && is_typo(listed, name)) near = listed;
     };
     if (grammar::find_argument(row, name) != nullptr || grammar::find_block(row, name) != nullptr)
       return near;
@@ -104,8 +105,9 @@ class SlipCheck {
     if (row.content == grammar::Content::provider_schema) consider(grammar::dynamic_block.name);
     return near;
   }
-  /// The plural of a name is another name, and one letter makes other words of short ones.
-  static bool is_slip(std::string_view meant, std::string_view name) {
+  /// Returns whether `name` looks like a typo. Plurals and variants of short names do not count,
+  /// because they are usually different words.
+  static bool is_typo(std::string_view meant, std::string_view name) {
     constexpr std::size_t shortest = 6;
     if (is_plural(meant, name) || is_plural(name, meant)) return false;
     if (meant.size() >= shortest && edit_distance(meant, name, 1) == 1) return true;
@@ -140,20 +142,20 @@ class SlipCheck {
     const bool is_alike = provider_part(name) == provider_part(type);
     if (is_alike || is_common(provider_part(type)) || !is_in_use(provider_part(name), false))
       return;
-    problems_.add(
-        {rules::swapped_labels, joined({"\"", type, "\" is the type here and \"", name,
-                                        "\" the name, but no provider of the module is called \"",
-                                        provider_part(type), "\". The type comes first."})},
-        {block.node()}, Severity::warning);
+    problems_.add({rules::swapped_labels,
+                   joined({"This block has the type \"", type, "\" and the name \"", name,
+                           "\", but the module has no provider \"", provider_part(type),
+                           "\". Write the type first, then the name."})},
+                  {block.node()}, Severity::warning);
   }
-  /// Whether the module declares the provider of a type, or has more of its types than this.
+  /// Returns whether the module declares the type's provider or uses it in another block.
   [[nodiscard]] bool is_in_use(std::string_view type, bool has_type) const {
     const std::string provider(provider_part(type));
     if (providers_.contains(provider)) return true;
     const auto found = types_.find(provider);
     return found != types_.end() && found->second > (has_type ? 1U : 0U);
   }
-  /// Providers that are often used without being declared.
+  /// Returns whether the provider is often used without being declared.
   static bool is_common(std::string_view provider) noexcept {
     constexpr std::string_view names[] = {"archive",  "cloudinit", "dns",  "external",
                                           "http",     "local",     "null", "random",
@@ -163,9 +165,9 @@ class SlipCheck {
     return false;
   }
 
-  // Objects where a text is wanted.
+  // Objects where a string is expected.
 
-  /// `"vpc_id": "${aws_vpc.main}"`.
+  /// Warns about arguments such as `"vpc_id": "${aws_vpc.main}"`.
   void check_whole_object(const CheckedExpression& expression) {
     if (!is_typed(expression.block().row()) || !is_identity(last_name(expression.position.path)))
       return;
@@ -186,11 +188,13 @@ class SlipCheck {
     if (!is_constant || names != own_names + (has_word ? 1U : 0U)) return;
     const std::string_view part =
         last_name(expression.position.path).find("arn") != std::string_view::npos ? "arn" : "id";
-    problems_.add({rules::whole_object,
-                   joined({address.text(), " is an object with all attributes. The argument looks ",
-                           "like one that takes a single attribute, such as ", address.text(), ".",
-                           part, "."})},
-                  expression.part(node), Severity::warning);
+    problems_.add(
+        {rules::whole_object,
+         joined(
+             {address.text(),
+              " is a whole object, but this argument probably expects a single attribute, such as ",
+              address.text(), ".", part, "."})},
+        expression.part(node), Severity::warning);
   }
   static bool is_object(AddressKind kind) noexcept {
     return kind == AddressKind::resource || kind == AddressKind::data ||
@@ -201,7 +205,7 @@ class SlipCheck {
       if (name.ends_with(end)) return true;
     return name == "arn";
   }
-  /// `subnet_ids` of `network[0].subnet_ids[1]`.
+  /// Returns the last name in a path: `subnet_ids` for `network[0].subnet_ids[1]`.
   static std::string_view last_name(std::string_view path) noexcept {
     while (path.ends_with(']')) path = path.substr(0, path.rfind('['));
     return path.substr(path.rfind('.') + 1);
@@ -220,7 +224,7 @@ class SlipCheck {
     }
   }
 
-  /// `"aws_vpc.main.id"`, all of a text.
+  /// Warns if the whole string looks like a reference: `"aws_vpc.main.id"`.
   void check_plain(const DocumentPart& part, std::string_view text) {
     constexpr std::size_t longest = 256;
     if (text.size() > longest || text.find('.') == std::string_view::npos ||
@@ -229,14 +233,14 @@ class SlipCheck {
     const ParsedSyntax parsed = parse_expression(text);
     if (!parsed.ok() || parsed.tree().root().kind() != SyntaxKind::reference) return;
     const Reference reference = read_address(parsed.tree().root());
-    // The address of an object alone may well be meant as a text.
+    // The bare address of an object may well be intended as a string.
     const bool is_value = reference.address.kind == AddressKind::variable ||
                           reference.address.kind == AddressKind::local;
     const bool has_more = reference.end < text.size();
     if ((is_value || has_more) && is_declared(reference.address)) report_text(part, text);
   }
 
-  /// `"web-$${var.env}"`: the text of a template has `${` where `$${` stands.
+  /// Warns about an escaped interpolation such as `"web-$${var.env}"`. `text` is already unescaped.
   void check_escaped(const DocumentPart& part, std::string_view text) {
     for (std::size_t at = text.find("${"); at != std::string_view::npos;
          at = text.find("${", at + 2)) {
@@ -260,12 +264,12 @@ class SlipCheck {
     return refers && is_all_declared;
   }
   void report_text(const DocumentPart& part, std::string_view words) {
-    problems_.add(
-        {rules::reference_in_text,
-         joined({"\"", words, "\" is text here, and the module declares what it seems to ",
-                 "refer to. A reference stands in ${ }, without another $ before it; in ",
-                 "C++ it is an expression, or a piece of tmpl(...)."})},
-        part, Severity::warning);
+    problems_.add({rules::reference_in_text,
+                   joined({"\"", words,
+                           "\" is literal text, but it looks like a reference to an object in this "
+                           "module. To refer to the object, write ${...} with a single $; in C++, "
+                           "pass an expression or use tmpl(...)."})},
+                  part, Severity::warning);
   }
   [[nodiscard]] bool is_declared(const Address& address) const {
     switch (address.kind) {
@@ -287,9 +291,9 @@ class SlipCheck {
 
   const CheckedModule& module_;
   CheckProblems& problems_;
-  /// What the module configures or requires, by local names.
+  /// The local names of configured and required providers.
   std::unordered_set<std::string> providers_{};
-  /// How many resources and the like there are, by the first word of their types.
+  /// The number of blocks for each type prefix.
   std::unordered_map<std::string, std::size_t> types_{};
 };
 

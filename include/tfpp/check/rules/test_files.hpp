@@ -19,7 +19,7 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// What a test file declares.
+/// The names that a test file declares.
 class TestFileNames {
  public:
   TestFileNames(const Document& document, ModulesUnderTest& modules) {
@@ -37,11 +37,11 @@ class TestFileNames {
     }
   }
 
-  /// A `run`.
+  /// A `run` block.
   struct Run {
-    /// Its place in the order.
+    /// The position of the run in its file.
     std::size_t number = 0;
-    /// The module that it tests; null if it is not known.
+    /// The module under test, or null if it is unknown.
     ModuleUnderTest* module = nullptr;
   };
   [[nodiscard]] const Run* run(std::string_view name) const {
@@ -52,7 +52,7 @@ class TestFileNames {
   [[nodiscard]] bool has_provider(const ProviderName& provider) const {
     return providers_.contains(joined({provider.name, ".", provider.alias}));
   }
-  /// Whether any run has a module of its own.
+  /// Returns whether any run has its own `module` block.
   [[nodiscard]] bool has_other_modules() const noexcept { return has_other_modules_; }
 
  private:
@@ -70,11 +70,10 @@ class TestFileNames {
   bool has_other_modules_ = false;
 };
 
-/// Holds the test files of a module to each other and to the module, as loading and running them
-/// does.
+/// Checks test files against the module under test, as `terraform test` does.
 class TestFileCheck {
  public:
-  /// @param folders where the modules that runs name are loaded to
+  /// @param folders loads the modules that runs name
   TestFileCheck(const CheckedModule& module, ModuleFolders& folders, CheckProblems& problems)
       : module_(module), problems_(problems), modules_(module, folders, problems) {
     for (const CheckedFile& file : module.files()) {
@@ -109,7 +108,7 @@ class TestFileCheck {
       const std::string_view text = text_of(position.value.node());
       const ParsedSyntax parsed =
           role == TextRole::native ? parse_expression(text) : parse_template(text);
-      // What does not parse was told when it was loaded.
+      // The loader has already reported syntax errors.
       if (parsed.ok()) check(names, {position, role, parsed.tree()}, module);
     });
   }
@@ -138,14 +137,14 @@ class TestFileCheck {
       problems_.add(
           {rules::undeclared_test_provider, joined({"Missing provider definition for ", text}),
            joined({"The test file has no provider or mock_provider block for ", text,
-                   ". A run can only be given those of its file."})},
+                   ". A run can use only the providers that its file declares."})},
           {member.value.node()});
     }
   }
 
   // Expressions.
 
-  /// @param module the module under test; null if it is not known
+  /// @param module the module under test, or null if it is unknown
   void check(const TestFileNames& names, const CheckedExpression& expression,
              ModuleUnderTest* module) {
     if (&expression.block().row() != &grammar::run_block) return;
@@ -171,15 +170,14 @@ class TestFileCheck {
   bool check_reserved(const CheckedExpression& expression, const ReferenceSteps& steps) {
     if (!is_reserved_test_root(steps[0])) return false;
     report(expression, steps, 0,
-           {rules::reserved_symbol,
-            joined({"The name ", steps[0],
-                    " is kept for a later version of the language. If a provider has resources of "
-                    "that type, write resource.",
-                    steps[0], "."})});
+           {rules::reserved_symbol, joined({"The name ", steps[0],
+                                            " is reserved for a future version of the language. To "
+                                            "refer to a resource of that type, write resource.",
+                                            steps[0], "."})});
     return true;
   }
 
-  /// In conditions and messages.
+  /// Checks a reference in the condition or error message of an assertion.
   void check_asserted(const TestFileNames& names, const CheckedExpression& expression,
                       const ReferenceSteps& steps, ModuleUnderTest* module) {
     if (check_reserved(expression, steps)) return;
@@ -187,9 +185,10 @@ class TestFileCheck {
       return check_run(names, expression, steps, "Reference to undeclared run block",
                        "Reference to unevaluated run block");
     if (steps.starts_with(grammar::check_block) && steps.is_name(1)) {
-      return report(expression, steps, 1,
-                    {rules::check_out_of_place,
-                     "A check block is no value; only expect_failures can name it."});
+      return report(
+          expression, steps, 1,
+          {rules::check_out_of_place,
+           "A check block cannot be used as a value. It can appear only in expect_failures."});
     }
     if (module == nullptr) return;
     if (steps.starts_with(grammar::output_block) && steps.is_name(1))
@@ -216,8 +215,8 @@ class TestFileCheck {
       return report(expression, steps, 1,
                     {rules::later_run, std::string(unavailable),
                      joined({"The run \"", steps[1],
-                             "\" is not over yet. A run can only refer to those before it in the "
-                             "file."})});
+                             "\" has not finished at this point. A run can refer only to earlier "
+                             "runs in the file."})});
     }
     if (run->module != nullptr && steps.is_name(2))
       check_output_of_run(expression, steps, *run->module);
@@ -226,9 +225,9 @@ class TestFileCheck {
                            const ModuleUnderTest& module) {
     if (module.has_output(steps[2])) return;
     report(expression, steps, 2,
-           {rules::unknown_output,
-            joined({"The run \"", steps[1], "\" has no output \"", steps[2],
-                    "\", since its module has none.", module.suggest_output(steps[2])})});
+           {rules::unknown_output, joined({"The run \"", steps[1], "\" has no output \"", steps[2],
+                                           "\", because its module does not declare it.",
+                                           module.suggest_output(steps[2])})});
   }
 
   void check_output(const CheckedExpression& expression, const ReferenceSteps& steps,
@@ -240,7 +239,7 @@ class TestFileCheck {
                     module.suggest_output(steps[1])})});
   }
 
-  /// In the values for variables of a run.
+  /// Checks a reference in the `variables` block of a run.
   void check_value(const TestFileNames& names, const CheckedExpression& expression,
                    const ReferenceSteps& steps) {
     if (steps.starts_with(AddressKind::variable)) return;
@@ -249,8 +248,8 @@ class TestFileCheck {
                        "Reference to unavailable run block");
     report(expression, steps, steps.size() - 1,
            {rules::reference_in_test_variables,
-            "The values that a run gives to variables can only refer to earlier runs, and to "
-            "variables of the file."});
+            "The variables block of a run can refer only to earlier runs and to file-level "
+            "variables."});
   }
 
   void check_expected(const CheckedExpression& expression, const ReferenceSteps& steps,
@@ -264,20 +263,21 @@ class TestFileCheck {
     const bool is_variable = kind == AddressKind::variable;
     if ((!is_output && !is_check && !is_resource && !is_variable) ||
         steps.starts_with(grammar::run_block)) {
-      return report(expression, steps, steps.size() - 1,
-                    {rules::invalid_expected_failure,
-                     "Only variables, outputs, check blocks and resources have conditions that "
-                     "can fail."});
+      return report(
+          expression, steps, steps.size() - 1,
+          {rules::invalid_expected_failure,
+           "expect_failures can list only variables, outputs, check blocks and resources."});
     }
     if (module == nullptr) return;
     const ModuleUnderTest::Expected expected = module->expected(steps);
     if (expected == ModuleUnderTest::Expected::can_fail) return;
-    report(expression, steps, steps.size() - 1,
-           {rules::unknown_expected_failure,
-            expected == ModuleUnderTest::Expected::is_missing
-                ? "There is no such object in the module under test, so it cannot fail."
-                : joined({"It has no ", condition_of(kind, is_output),
-                          ", so it cannot fail as expected. Add one, or remove the entry."})});
+    report(
+        expression, steps, steps.size() - 1,
+        {rules::unknown_expected_failure,
+         expected == ModuleUnderTest::Expected::is_missing
+             ? "There is no such object in the module under test, so it cannot fail."
+             : joined({"This object has no ", condition_of(kind, is_output),
+                       ", so it cannot fail as expected. Add a condition or remove the entry."})});
   }
   static std::string_view condition_of(AddressKind kind, bool is_output) noexcept {
     if (is_output) return "precondition";
@@ -293,7 +293,7 @@ class TestFileCheck {
   const CheckedModule& module_;
   CheckProblems& problems_;
   ModulesUnderTest modules_;
-  /// Variables that files beside give values to.
+  /// The variables that are set in variable definitions files.
   std::unordered_set<std::string_view> given_{};
 };
 

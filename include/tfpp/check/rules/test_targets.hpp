@@ -15,17 +15,17 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// The address of a resource or module as test files name what is replaced or planned alone.
+/// The address of a resource or module that a test overrides, targets or replaces.
 struct TestTarget {
   enum class Kind : std::uint8_t { invalid, module, resource, data, ephemeral };
 
   Kind kind = Kind::invalid;
-  /// The call in the module under test through which it is reached; empty for none.
+  /// The first module call in the address, or empty if there is none.
   std::string_view call{};
   std::string_view type{};
   std::string_view name{};
 
-  /// Views of the tree's text.
+  /// Parses an address. The result refers to the text of the tree.
   static TestTarget read(const SyntaxNode& root) {
     TestTarget out;
     if (root.kind() != SyntaxKind::reference) return out;
@@ -55,35 +55,34 @@ struct TestTarget {
   }
 };
 
-/// Holds the addresses in a test file to the module under test.
+/// Checks the addresses in a test file against the module under test.
 class TestTargetCheck {
  public:
   TestTargetCheck(const CheckedModule& module, CheckProblems& problems)
       : module_(module), problems_(problems) {}
 
-  /// The `target` of `override_resource`, `override_data`, `override_module`.
-  /// @param is_known whether the module under test is the one that is checked
+  /// Checks the `target` of an `override_*` block.
+  /// @param is_known whether the module under test is the module being checked
   void check_override(const BlockView& block, bool is_known) {
     const ValueReader value = block.get("target");
     with_target(value, [&](const TestTarget& target) {
       if (target.kind == TestTarget::Kind::invalid) return report_address(value);
       if (!suits(block, target)) {
         return problems_.add({rules::invalid_override_target,
-                              joined({block.type(), " replaces ", replaced_by(block), " only, but ",
-                                      text_of(value.node()), " is not one of them."})},
+                              joined({block.type(), " applies only to ", replaced_by(block),
+                                      ", so it cannot target ", text_of(value.node()), "."})},
                              {value.node()});
       }
       if (!is_known || !module_.is_whole() || exists(target)) return;
-      problems_.add(
-          {rules::unknown_override_target,
-           joined({"There is no ", text_of(value.node()),
-                   " in the module under test, so nothing is replaced. Mend the address, or "
-                   "remove the block."})},
-          {value.node()}, Severity::warning);
+      problems_.add({rules::unknown_override_target,
+                     joined({"There is no ", text_of(value.node()),
+                             " in the module under test, so this override has no effect. Fix the "
+                             "address or remove the block."})},
+                    {value.node()}, Severity::warning);
     });
   }
 
-  /// `target` and `replace` of `plan_options`.
+  /// Checks `target` and `replace` in `plan_options`.
   void check_options(const BlockView& options) {
     for (const ValueReader value : options.get("target")) {
       with_target(value, [&](const TestTarget& target) {
@@ -121,7 +120,7 @@ class TestTargetCheck {
     return &block.row() == &grammar::override_data_block ? "data sources" : "managed resources";
   }
 
-  /// What is in other modules is taken to be there.
+  /// Returns whether the target is declared. Objects inside child modules are assumed to exist.
   [[nodiscard]] bool exists(const TestTarget& target) const {
     using enum TestTarget::Kind;
     if (!target.call.empty())
@@ -135,11 +134,12 @@ class TestTargetCheck {
   }
 
   void report_address(const ValueReader& value) {
-    problems_.add({rules::invalid_target_address,
-                   joined({text_of(value.node()),
-                           " is not the address of a resource, as in aws_instance.web or "
-                           "module.net.data.aws_vpc.main."})},
-                  {value.node()});
+    problems_.add(
+        {rules::invalid_target_address,
+         joined({text_of(value.node()),
+                 " is not a resource address. Expected an address such as aws_instance.web or "
+                 "module.net.data.aws_vpc.main."})},
+        {value.node()});
   }
   const CheckedModule& module_;
   CheckProblems& problems_;

@@ -16,15 +16,15 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Knows what Terraform does not evaluate: configurations of providers that no resource uses, and
-/// connections that no provisioner uses. What is wrong in them is worth a warning.
+/// Identifies the parts of a module that Terraform does not evaluate, such as unused provider
+/// configurations and connections. Errors in them deserve only a warning.
 class UnevaluatedParts {
  public:
   UnevaluatedParts(const CheckedModule& module, const ChildModuleCheck& child_modules)
       : module_(module), child_modules_(child_modules) {}
 
-  /// Makes warnings of the errors in such parts. Takes time if there are errors only.
-  /// Custom rules apply everywhere, so their errors are kept.
+  /// Downgrades the errors in unevaluated parts to warnings. Custom rules apply everywhere, so
+  /// their errors are kept.
   void soften(std::vector<CheckProblem>& problems) {
     for (CheckProblem& problem : problems) {
       if (problem.severity != Severity::error || problem.rule->level == RuleLevel::custom) continue;
@@ -37,7 +37,7 @@ class UnevaluatedParts {
   }
 
  private:
-  /// What Terraform says of a `removed` block though it does not evaluate it.
+  /// Returns whether Terraform reports the finding without evaluating the block.
   static bool is_found_without_evaluation(const Finding& finding) noexcept {
     return finding.violates(rules::destroy_reference, rules::removed_connection,
                             rules::removed_provisioner);
@@ -52,7 +52,7 @@ class UnevaluatedParts {
       if (&block.row() == &grammar::provider_block && !is_used(block))
         return " No resource uses this configuration, so Terraform does not evaluate it.";
       if (&block.row() == &grammar::resource_block && is_in_unused_connection(block, node))
-        return " No provisioner uses this, so Terraform does not evaluate it.";
+        return " No provisioner uses this value, so Terraform does not evaluate it.";
       if (&block.row() == &grammar::removed_block && is_in_part_of_removed(block, node))
         return " Terraform does not evaluate it until the resource is removed.";
       return {};
@@ -78,8 +78,7 @@ class UnevaluatedParts {
     return false;
   }
 
-  /// Whether a module that is called may use a configuration: one that is passed, or the default
-  /// one, which it inherits.
+  /// Returns whether a child module may use a configuration that it is passed or inherits.
   bool may_be_used_by(const BlockView& call, const std::string& key, bool is_default) {
     const CheckedModule* child = child_modules_.called(call.label(0));
     const bool is_known = child != nullptr && child->is_whole() &&
@@ -145,9 +144,9 @@ class UnevaluatedParts {
   const CheckedModule& module_;
   const ChildModuleCheck& child_modules_;
   std::optional<UsedProviders> used_{};
-  /// Of the modules that are called.
+  /// The configurations that each child module uses.
   std::unordered_map<const CheckedModule*, UsedProviders> children_{};
-  /// Whether a configuration of a provider is used.
+  /// Caches `is_used` for each provider block.
   std::unordered_map<const char*, bool> known_{};
 };
 

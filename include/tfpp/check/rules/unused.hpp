@@ -18,9 +18,9 @@ class UnusedCheck {
   UnusedCheck(const CheckedModule& module, CheckProblems& problems)
       : module_(module), problems_(problems) {}
 
-  /// Linear in the module.
+  /// Takes time linear in the size of the module.
   void check() {
-    // What is not read may refer to anything.
+    // A file that was not loaded may refer to anything.
     if (!module_.is_whole()) return;
     for (const CheckedFile& file : module_.files())
       for (const BlockView& block : file.document->blocks()) collect(block);
@@ -31,7 +31,7 @@ class UnusedCheck {
   }
 
  private:
-  /// What may be a template for some target is taken for one.
+  /// Returns whether any target evaluates arguments with this reading.
   static bool is_live_somewhere(grammar::Reading reading) noexcept {
     return is_live(reading) ||
            grammar::reading_for(reading, {Product::opentofu, grammar::latest}) ==
@@ -53,7 +53,7 @@ class UnusedCheck {
     });
   }
 
-  /// Whether what is referred to is what the reference belongs to.
+  /// Returns whether the reference appears inside the object that it refers to.
   static bool is_own(const ValuePosition& position, const Address& address) {
     const BlockView& block = position.block;
     if (is_row_named(block.row(), grammar::variable_block))
@@ -73,13 +73,12 @@ class UnusedCheck {
     } else if (is_row_named(row, grammar::locals_block)) {
       block.for_each_item([&](const char* item) {
         if (read_node(item).tag == Tag::argument)
-          report(item, rules::unused_local,
-                 BlockAddress::of_local(text_of(item)).text());
+          report(item, rules::unused_local, BlockAddress::of_local(text_of(item)).text());
       });
     }
   }
 
-  /// Some data sources are there for what they find out to be right.
+  /// Returns whether a data source has conditions, which make it useful even if it is unreferenced.
   static bool has_conditions(const BlockView& data) {
     const BlockView lifecycle = data.block(grammar::data_lifecycle_block.name);
     return lifecycle.block(grammar::precondition_block.name).exists() ||
@@ -88,15 +87,14 @@ class UnusedCheck {
 
   void report(const char* node, const Rule& rule, const std::string& address) {
     if (used_.contains(address)) return;
-    problems_.add({rule, joined({"Nothing in the module refers to ", address,
-                                 ". Remove it, or refer to it where it "
-                                 "was meant to be used."})},
-                  {node}, Severity::warning);
+    problems_.add(
+        {rule, joined({"Nothing in the module refers to ", address, ". Use it or remove it."})},
+        {node}, Severity::warning);
   }
 
   const CheckedModule& module_;
   CheckProblems& problems_;
-  /// The addresses that are referred to.
+  /// The addresses of all referenced objects.
   std::unordered_set<std::string> used_{};
 };
 

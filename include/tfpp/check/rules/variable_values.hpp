@@ -11,7 +11,7 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Holds files with values of variables to what the root module declares.
+/// Checks variable definitions files against the variables of the root module.
 class VariableValueCheck {
  public:
   VariableValueCheck(const CheckedModule& module, CheckProblems& problems)
@@ -26,21 +26,20 @@ class VariableValueCheck {
   }
 
  private:
-  /// Values of a variable that is named `variable` must not look like declarations.
+  /// Rejects a `variable` property whose value looks like a declaration.
   void check_declarations(const Document& document) {
     DocumentAccess::header(document).view().for_each_item([&](const char* item) {
       const bool is_named =
           read_node(item).tag == Tag::argument && text_of(item) == grammar::variable_block.name;
       if (!is_named || !has_declaration(value_of_argument(item))) return;
-      problems_.add(
-          {rules::variable_declaration_in_values,
-           "This file has values of variables, as in {\"env\": \"dev\"}. Declare variables "
-           "in a file whose name ends in .tf.json."},
-          {item});
+      problems_.add({rules::variable_declaration_in_values,
+                     "A .tfvars.json file can only assign values, as in {\"env\": \"dev\"}. "
+                     "Declare variables in a .tf.json file."},
+                    {item});
     });
   }
-  /// Whether Terraform finds a block in the value: below a name there is an object, or a list that
-  /// is not empty.
+  /// Returns whether Terraform reads the value as a block, which it does if a name maps to an
+  /// object or a nonempty list.
   static bool has_declaration(const char* value) {
     const Node node = read_node(value);
     const bool is_list = node.tag == Tag::list;
