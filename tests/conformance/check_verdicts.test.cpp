@@ -143,11 +143,11 @@ void compare_with_terraform(const std::vector<std::string>& texts) {
     // Terraform reports some of these errors only when it plans.
     if (verdict.valid && !errors.empty()) verdict = TerraformJudge::plan(files);
     BOOST_TEST_CONTEXT(text) {
-      BOOST_TEST(errors.empty() == verdict.valid, errors << " is told; Terraform: " << verdict);
+      BOOST_TEST(errors.empty() == verdict.valid, errors << " is reported; Terraform: " << verdict);
       BOOST_TEST((verdict.valid ||
                   std::ranges::any_of(
                       errors, [&](const tfpp::Diagnostic& one) { return has_same(verdict, one); })),
-                 errors << " is told; Terraform: " << verdict);
+                 errors << " is reported; Terraform: " << verdict);
     }
   }
 }

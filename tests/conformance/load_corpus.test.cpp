@@ -67,7 +67,7 @@ BOOST_AUTO_TEST_CASE(loads_and_round_trips_every_file_that_terraform_loads,
   for (const CollectedFile& file : collected_files()) {
     BOOST_TEST_CONTEXT(file.name) {
       const Loaded loaded = tfpp::load(file.text(), {.name = file.name, .target = terraform_1_11});
-      const std::string told = loaded.diagnostics().text();
+      const std::string reported = loaded.diagnostics().text();
       if (loaded) {
         ++loaded_files;
         const bool excused =
@@ -79,14 +79,14 @@ BOOST_AUTO_TEST_CASE(loads_and_round_trips_every_file_that_terraform_loads,
         BOOST_TEST((*again == *loaded));
         BOOST_TEST(to_json(*again) == written);
       } else if (file.loads()) {
-        BOOST_TEST(starts_with_any(loaded.diagnostics()[0].summary, reported_earlier), told);
+        BOOST_TEST(starts_with_any(loaded.diagnostics()[0].summary, reported_earlier), reported);
       } else {
         ++refused;
         // Terraform continues after malformed JSON, so its first error may be a consequence of
         // that.
         const bool is_broken = loaded.diagnostics()[0].rule == "json-syntax";
         BOOST_TEST((is_broken || agrees(loaded.diagnostics(), file.first_error)),
-                   told << "Terraform finds " << file.first_error);
+                   reported << "Terraform finds " << file.first_error);
       }
     }
   }

@@ -45,7 +45,7 @@ Findings check_condition(const std::string& condition, const std::string& more =
   return check_run(R"("assert": {"condition": "${)" + condition + R"(}", "error_message": "m"})",
                    more);
 }
-Findings told(const std::string& summary) { return {"a.tftest.json:2 " + summary}; }
+Findings run_error(const std::string& summary) { return {"a.tftest.json:2 " + summary}; }
 Findings warned(const std::string& summary) { return {"warning a.tftest.json:2 " + summary}; }
 
 BOOST_AUTO_TEST_SUITE(check_test_files)
@@ -55,17 +55,19 @@ BOOST_AUTO_TEST_CASE(conditions_refer_to_the_module_under_test) {
        {"var.v == 1", "output.o == 1", "local.l == 1", "terraform_data.a.id != null",
         "terraform_data.c[0].id != null", "run.zero.o == 1", "path.module == \\\".\\\""})
     BOOST_TEST(check_condition(fine).empty(), fine);
-  BOOST_TEST(check_condition("var.w == 1") == told("Reference to undeclared input variable"));
-  BOOST_TEST(check_condition("output.p == 1") == told("Reference to undeclared output value"));
-  BOOST_TEST(check_condition("local.m == 1") == told("Reference to undeclared local value"));
+  BOOST_TEST(check_condition("var.w == 1") == run_error("Reference to undeclared input variable"));
+  BOOST_TEST(check_condition("output.p == 1") == run_error("Reference to undeclared output value"));
+  BOOST_TEST(check_condition("local.m == 1") == run_error("Reference to undeclared local value"));
   BOOST_TEST(check_condition("terraform_data.b.id == 1") ==
-             told("Reference to undeclared resource"));
-  BOOST_TEST(check_condition("terraform_data.c.id == 1") == told("Missing resource instance key"));
+             run_error("Reference to undeclared resource"));
+  BOOST_TEST(check_condition("terraform_data.c.id == 1") ==
+             run_error("Missing resource instance key"));
   BOOST_TEST(check_condition("each.key == 1") ==
-             told("Reference to \"each\" in context without for_each"));
-  BOOST_TEST(check_condition("check.k == 1") == told("Reference to \"check\" in invalid context"));
-  BOOST_TEST(check_condition("plan.x == 1") == told("Reserved symbol name"));
-  BOOST_TEST(check_condition("state.x == 1") == told("Reserved symbol name"));
+             run_error("Reference to \"each\" in context without for_each"));
+  BOOST_TEST(check_condition("check.k == 1") ==
+             run_error("Reference to \"check\" in invalid context"));
+  BOOST_TEST(check_condition("plan.x == 1") == run_error("Reserved symbol name"));
+  BOOST_TEST(check_condition("state.x == 1") == run_error("Reserved symbol name"));
 }
 
 BOOST_AUTO_TEST_CASE(tests_may_have_variables_of_their_own) {
@@ -76,18 +78,18 @@ BOOST_AUTO_TEST_CASE(tests_may_have_variables_of_their_own) {
 }
 
 BOOST_AUTO_TEST_CASE(runs_refer_to_earlier_runs) {
-  BOOST_TEST(check_condition("run.one.o == 1") == told("Reference to unevaluated run block"));
-  BOOST_TEST(check_condition("run.two.o == 1") == told("Reference to unevaluated run block"));
-  BOOST_TEST(check_condition("run.three.o == 1") == told("Reference to undeclared run block"));
-  BOOST_TEST(check_condition("run.zero.p == 1") == told("Unsupported attribute"));
+  BOOST_TEST(check_condition("run.one.o == 1") == run_error("Reference to unevaluated run block"));
+  BOOST_TEST(check_condition("run.two.o == 1") == run_error("Reference to unevaluated run block"));
+  BOOST_TEST(check_condition("run.three.o == 1") == run_error("Reference to undeclared run block"));
+  BOOST_TEST(check_condition("run.zero.p == 1") == run_error("Unsupported attribute"));
   const auto check_value = [](const std::string& value) {
     return check_run(R"("variables": {"v": "${)" + value + "}\"}");
   };
   BOOST_TEST(check_value("run.zero.o").empty());
   BOOST_TEST(check_value("var.w").empty());
-  BOOST_TEST(check_value("run.two.o") == told("Reference to unavailable run block"));
-  BOOST_TEST(check_value("run.three.o") == told("Reference to unknown run block"));
-  BOOST_TEST(check_value("local.l") == told("Invalid reference"));
+  BOOST_TEST(check_value("run.two.o") == run_error("Reference to unavailable run block"));
+  BOOST_TEST(check_value("run.three.o") == run_error("Reference to unknown run block"));
+  BOOST_TEST(check_value("local.l") == run_error("Invalid reference"));
 }
 
 BOOST_AUTO_TEST_CASE(assumes_nothing_about_registry_modules) {
@@ -107,14 +109,14 @@ BOOST_AUTO_TEST_CASE(only_objects_with_conditions_can_be_expected_to_fail) {
   for (const std::string fine :
        {"var.v", "output.o", "check.k", "terraform_data.a", "terraform_data.c[0]"})
     BOOST_TEST(check_expected(fine).empty(), fine);
-  BOOST_TEST(check_expected("local.l") == told("Invalid `expect_failures` reference"));
-  BOOST_TEST(check_expected("module.m") == told("Invalid `expect_failures` reference"));
-  BOOST_TEST(check_expected("run.zero") == told("Invalid `expect_failures` reference"));
-  BOOST_TEST(check_expected("plan.x") == told("Reserved symbol name"));
+  BOOST_TEST(check_expected("local.l") == run_error("Invalid `expect_failures` reference"));
+  BOOST_TEST(check_expected("module.m") == run_error("Invalid `expect_failures` reference"));
+  BOOST_TEST(check_expected("run.zero") == run_error("Invalid `expect_failures` reference"));
+  BOOST_TEST(check_expected("plan.x") == run_error("Reserved symbol name"));
   for (const std::string missing : {"var.w", "output.p", "check.z", "terraform_data.b", "data.x.y"})
-    BOOST_TEST(check_expected(missing) == told("Missing expected failure"), missing);
+    BOOST_TEST(check_expected(missing) == run_error("Missing expected failure"), missing);
   for (const std::string free : {"var.free", "output.free", "terraform_data.free"})
-    BOOST_TEST(check_expected(free) == told("Missing expected failure"), free);
+    BOOST_TEST(check_expected(free) == run_error("Missing expected failure"), free);
 }
 
 /// Checks a run that tests the module in the directory `o`.
@@ -137,11 +139,11 @@ BOOST_AUTO_TEST_CASE(checks_a_run_against_its_own_module) {
   for (const std::string fine : {"output.id == 1", "var.size == 1"})
     BOOST_TEST(check_condition_of_other(fine).empty(), fine);
   BOOST_TEST(check_condition_of_other("output.o == 1") ==
-             told("Reference to undeclared output value"));
+             run_error("Reference to undeclared output value"));
   BOOST_TEST(check_condition_of_other("var.v == 1") ==
-             told("Reference to undeclared input variable"));
+             run_error("Reference to undeclared input variable"));
   BOOST_TEST(check_other(R"("expect_failures": ["var.size"])", other) ==
-             told("Missing expected failure"));
+             run_error("Missing expected failure"));
   BOOST_TEST(check_other(R"("command": "plan")", R"({"output": {"x": {"value": 1}}})") ==
              Findings{"a.tftest.json:4 Unsupported attribute"});
 }
@@ -155,7 +157,7 @@ BOOST_AUTO_TEST_CASE(modules_of_runs_are_checked) {
 BOOST_AUTO_TEST_CASE(a_run_module_source_is_relative_to_the_root_module) {
   const std::string run = "{\"run\": {\"r\": {\"module\":\n{\"source\": \"./o\"}}}}";
   BOOST_TEST(check_folder({{"main.tf.json", "{}"}, {"a.tftest.json", run}}) ==
-             told("Unreadable module directory"));
+             run_error("Unreadable module directory"));
   BOOST_TEST(
       check_folder({{"main.tf.json", "{}"}, {"o/main.tf.json", "{}"}, {"tests/a.tftest.json", run}})
           .empty());
@@ -177,14 +179,16 @@ BOOST_AUTO_TEST_CASE(overrides_need_targets_of_their_kind) {
   BOOST_TEST(check_override("override_resource", "module.m.terraform_data.a") ==
              warned("Invalid override target"));
   BOOST_TEST(check_override("override_module", "module.m") == warned("Invalid override target"));
-  BOOST_TEST(check_override("override_resource", "data.x.y") == told("Invalid override target"));
+  BOOST_TEST(check_override("override_resource", "data.x.y") ==
+             run_error("Invalid override target"));
   BOOST_TEST(check_override("override_data", "terraform_data.a") ==
-             told("Invalid override target"));
+             run_error("Invalid override target"));
   BOOST_TEST(check_override("override_module", "terraform_data.a") ==
-             told("Invalid override target"));
-  BOOST_TEST(check_override("override_resource", "var.v") == told("Invalid address"));
-  BOOST_TEST(check_override("override_resource", "terraform_data") == told("Invalid address"));
-  BOOST_TEST(check_override("override_resource", "terraform_data.a.id") == told("Invalid address"));
+             run_error("Invalid override target"));
+  BOOST_TEST(check_override("override_resource", "var.v") == run_error("Invalid address"));
+  BOOST_TEST(check_override("override_resource", "terraform_data") == run_error("Invalid address"));
+  BOOST_TEST(check_override("override_resource", "terraform_data.a.id") ==
+             run_error("Invalid address"));
 }
 
 BOOST_AUTO_TEST_CASE(ephemeral_resources_are_overridden_in_mocks) {
@@ -194,8 +198,8 @@ BOOST_AUTO_TEST_CASE(ephemeral_resources_are_overridden_in_mocks) {
                       target + R"("}}}, "run": {"one": {}}})");
   };
   BOOST_TEST(check_override("ephemeral.x.y") == warned("Invalid override target"));
-  BOOST_TEST(check_override("terraform_data.a") == told("Invalid override target"));
-  BOOST_TEST(check_override("data.x.y") == told("Invalid override target"));
+  BOOST_TEST(check_override("terraform_data.a") == run_error("Invalid override target"));
+  BOOST_TEST(check_override("data.x.y") == run_error("Invalid override target"));
 }
 
 BOOST_AUTO_TEST_CASE(overrides_of_mocks_and_files_are_checked) {
@@ -213,14 +217,14 @@ BOOST_AUTO_TEST_CASE(plan_options_must_name_resources) {
   };
   BOOST_TEST(check_option("target", "terraform_data.b").empty());
   BOOST_TEST(check_option("target", "module.m").empty());
-  BOOST_TEST(check_option("target", "var.v") == told("Invalid address"));
+  BOOST_TEST(check_option("target", "var.v") == run_error("Invalid address"));
   BOOST_TEST(check_option("replace", "terraform_data.c[1]").empty());
-  BOOST_TEST(check_option("replace", "module.m") == told("Invalid address"));
+  BOOST_TEST(check_option("replace", "module.m") == run_error("Invalid address"));
 }
 
 BOOST_AUTO_TEST_CASE(runs_use_only_the_providers_of_their_file) {
   const std::string run = R"("providers": {"terraform": "terraform.x"})";
-  BOOST_TEST(check_run(run) == told("Missing provider definition for terraform.x"));
+  BOOST_TEST(check_run(run) == run_error("Missing provider definition for terraform.x"));
   BOOST_TEST(check_run(run, R"("provider": {"terraform": {"alias": "x"}}, )").empty());
   BOOST_TEST(check_run(run, R"("mock_provider": {"terraform": {"alias": "x"}}, )").empty());
 }

@@ -67,7 +67,7 @@ class TestTargetCheck {
     const ValueReader value = block.get("target");
     with_target(value, [&](const TestTarget& target) {
       if (target.kind == TestTarget::Kind::invalid) return report_address(value);
-      if (!suits(block, target)) {
+      if (!can_override(block, target)) {
         return problems_.add({rules::invalid_override_target,
                               joined({block.type(), " applies only to ", replaced_by(block),
                                       ", so it cannot target ", text_of(value.node()), "."})},
@@ -107,7 +107,7 @@ class TestTargetCheck {
     if (parsed.ok()) found(TestTarget::read(parsed.tree().root()));
   }
 
-  static bool suits(const BlockView& block, const TestTarget& target) noexcept {
+  static bool can_override(const BlockView& block, const TestTarget& target) noexcept {
     using enum TestTarget::Kind;
     if (&block.row() == &grammar::override_module_block) return target.kind == module;
     if (&block.row() == &grammar::override_data_block) return target.kind == data;
