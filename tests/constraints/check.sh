@@ -27,7 +27,7 @@ fail() {
   failed=$((failed + 1))
 }
 
-output=$(compile "$@") || fail "must compile when no case is chosen, and says:" "$output"
+output=$(compile "$@") || fail "must compile when no case is chosen, but fails with:" "$output"
 
 # One line per case: its name, which lines to match, and its pattern.
 cases=$(awk '
@@ -38,16 +38,16 @@ cases=$(awk '
   name != "" && sub(/^[ \t]*\/\/ expect-error: /, "") { print name " all " $0; name = "" }
   name != "" && sub(/^[ \t]*\/\/ expect-first-error: /, "") { print name " first " $0; name = "" }
   END { if (name != "") print name " " }' "$file")
-[[ -n $cases ]] || fail "holds no case"
+[[ -n $cases ]] || fail "contains no case"
 
 count=0
 while read -r name lines pattern; do
   [[ -n $name ]] || continue
   count=$((count + 1))
   if [[ -z $pattern ]]; then
-    fail "$name says no '// expect-error: ...'"
+    fail "$name has no '// expect-error: ...'"
   elif output=$(compile "$@" "-D$name"); then
-    fail "$name compiles, and must not"
+    fail "$name compiles, but must not"
   elif [[ $lines == first ]] && ! grep -m1 'error:' <<<"$output" | grep -qE -- "$pattern"; then
     fail "$name fails, but its first error does not match '$pattern':" "$output"
   elif ! grep -qE -- "$pattern" <<<"$output"; then

@@ -48,7 +48,7 @@ int a = misspelt;
 // expect-error: misspelt
 #endif
 EOF
-expect fail "CASE_1 says no '// expect-error" <<'EOF'
+expect fail "CASE_1 has no '// expect-error" <<'EOF'
 #ifdef CASE_1
 int a = misspelt;
 #endif
@@ -57,7 +57,7 @@ int a = misspelt;
 int a = misspelt;
 #endif
 EOF
-expect fail 'holds no case' <<'EOF'
+expect fail 'contains no case' <<'EOF'
 int a = 1;
 EOF
 exit "$failed"

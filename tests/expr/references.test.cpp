@@ -97,7 +97,8 @@ BOOST_AUTO_TEST_CASE(substitution_rejects_variable_capture) {
   BOOST_CHECK_EXCEPTION(
       static_cast<void>(substitute(expr("[for x in y.z : var.a + x]"), var_a, expr("x.b"))), Error,
       [](const Error& error) {
-        return std::string_view(error.what()).find("is named x there") != std::string_view::npos;
+        return std::string_view(error.what()).find("variable x would capture") !=
+               std::string_view::npos;
       });
   BOOST_TEST(to_native(substitute(expr("[for x in var.a : x]"), var_a, expr("x.b"))) ==
              "[for x in x.b : x]");

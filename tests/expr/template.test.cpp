@@ -79,7 +79,7 @@ BOOST_AUTO_TEST_CASE(text_must_be_utf8) {
 
 BOOST_AUTO_TEST_SUITE_END()
 
-BOOST_AUTO_TEST_SUITE(pieces_that_meet)
+BOOST_AUTO_TEST_SUITE(adjacent_parts)
 
 BOOST_AUTO_TEST_CASE(a_dollar_before_an_interpolation_is_interpolated_too) {
   BOOST_TEST(text_of(tmpl("${}", x)) == "${\"$\"}${var.x}");

@@ -30,7 +30,7 @@ std::string repeat(std::string_view text, std::size_t count) {
 
 BOOST_AUTO_TEST_SUITE(expr_parser)
 
-BOOST_AUTO_TEST_SUITE(takes)
+BOOST_AUTO_TEST_SUITE(accepts)
 
 BOOST_AUTO_TEST_CASE(keeps_numbers_as_written) {
   for (const std::string_view text :
