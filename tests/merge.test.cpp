@@ -263,7 +263,7 @@ BOOST_AUTO_TEST_CASE(reports_invalid_overrides_and_applies_the_rest) {
 }
 
 BOOST_AUTO_TEST_CASE(conflicts_are_printed_as_their_message) {
-  const MergeConflict conflict{.what = "backend"};
+  const MergeConflict conflict{.declaration = "backend"};
   std::ostringstream text;
   text << conflict;
   BOOST_TEST(text.str() == conflict.message());
