@@ -80,7 +80,8 @@ BOOST_AUTO_TEST_CASE(blocks_are_found_by_type_in_order) {
              boost::test_tools::per_element());
   BOOST_TEST(addresses(doc.providers("aws")) == (Texts{"provider.aws", "provider.aws.west"}),
              boost::test_tools::per_element());
-  BOOST_TEST(addresses(doc.blocks("moved")) == Texts{"moved"}, boost::test_tools::per_element());
+  BOOST_TEST(addresses(doc.blocks("moved")) == Texts{"moved.aws_instance.a"},
+             boost::test_tools::per_element());
   BOOST_TEST(doc.data_sources().size() == 1U);
   BOOST_TEST(doc.ephemerals().size() == 1U);
   BOOST_TEST(doc.variables("e*").size() == 1U);
@@ -398,7 +399,7 @@ BOOST_AUTO_TEST_CASE(references_report_source_target_and_path) {
       refs(doc) ==
           (Texts{"a.b x -> a.list", "a.b x -> local.on", "a.b provider -> provider.aws.west",
                  "a.b dynamic[\"setting\"][0].for_each -> var.settings", "module.m in -> data.d.e",
-                 "moved.module.m from -> module.m", "moved.module.m to -> module.n"}),
+                 "moved.module.m.a.b from -> module.m", "moved.module.m.a.b to -> module.n"}),
       boost::test_tools::per_element());
   BOOST_TEST(doc.references_to("var.settings").size() == 1U);
   BOOST_TEST(doc.references_to("var.settings")[0].where.line() != 0U);

@@ -6,25 +6,33 @@
 #include <string>
 #include <string_view>
 
+/// The rewrite layer: updates a JSON file without disturbing its formatting.
+///
+/// In: JSON text, possibly written by hand, and the document that it should describe. Out: the same
+/// text, changed only where the document differs from it. A program can thus update a file that
+/// people also edit, and produce a small diff. This header also enables `Layout::as_loaded`.
+///
+/// The layer does not know which edits were made; it finds them by comparison. It does not check
+/// the configuration or access files.
+///
+/// @see https://developer.hashicorp.com/terraform/language/syntax/json
 namespace tfpp {
 inline namespace v1 {
 
-/// The document in the layout of a text, which may have been written by hand: what the text says
-/// already stays as it stands there, byte for byte; what is different is laid out like its
-/// neighbours; what the document does not have is gone. So a program can update a file that people
-/// edit, too, and the difference is as small as can be.
+/// Returns `text`, edited to describe `document`. Unchanged parts are preserved byte for byte, and
+/// new parts are formatted like their neighbors. Anything that the document lacks is removed,
+/// including comments.
 ///
-///     const std::string text = rewrite(read("main.tf.json"), doc);
+///     doc.add(Locals().set("a", 2));
+///     rewrite(R"({ "locals" : {"a": 1} })", doc);  // { "locals" : {"a": 2} }
 ///
-/// Blocks are found again by their types and labels, arguments by their names, elements of lists by
-/// what they are. Where order means nothing to Terraform it stays that of the text. Comments are
-/// the document's: those that it does not have are gone, too. To write a document in the layout of
-/// the text that it was loaded from, use `Layout::as_loaded`.
+/// Blocks are matched by type and labels, arguments by name, and list elements by value. The text
+/// keeps its order wherever Terraform ignores order. If the document was loaded from this text, use
+/// `Layout::as_loaded` instead. Takes time linear in the size of the text and the document.
 ///
-/// Linear in the size of the text and the document.
-/// @param options as for `load`, about the text, which is taken for a file of the document's kind.
-///   Their target is that of the document, too.
-/// @throws Error when the text is not JSON, and for what `to_json` refuses.
+/// @param options the file name for messages, and the target for both loading and writing. The file
+///   kind is taken from the document.
+/// @throws Error if `text` is not valid JSON, or if `to_json` would reject the document.
 [[nodiscard]] std::string rewrite(std::string_view text, const Document& document,
                                   const LoadOptions& options = {});
 

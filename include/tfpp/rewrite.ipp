@@ -8,6 +8,7 @@
 #include <string>
 #include <string_view>
 
+/// Defines the functions declared in <tfpp/rewrite.hpp>.
 namespace tfpp {
 inline namespace v1 {
 

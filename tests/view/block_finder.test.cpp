@@ -41,8 +41,9 @@ std::size_t check_diagnostics(const Document& document, const Diagnostics& diagn
     if (diagnostic.address.empty()) continue;
     const BlockView block = document.at(diagnostic.address);
     // The labels of an unknown block type cannot be recovered from JSON.
-    const bool is_known = detail::find_top_level(block.type()) != nullptr;
-    BOOST_TEST((is_known ? block.address() : std::string(block.type())) == diagnostic.address);
+    auto expected = detail::BlockAddress::of(block.node());
+    if (detail::find_top_level(expected.type) == nullptr) expected.labels.clear();
+    BOOST_TEST(expected.text() == diagnostic.address);
     ++count;
   }
   return count;
