@@ -175,11 +175,11 @@ class Diagnostics {
 namespace detail {
 
 /// Converts a finding to a diagnostic. The caller fills in the location.
-inline Diagnostic to_diagnostic(Finding finding) {
+inline Diagnostic to_diagnostic(const Finding& finding) {
   return {.severity = finding.severity,
           .rule = std::string(finding.rule->id),
-          .summary = std::move(finding.summary),
-          .detail = std::move(finding.detail)};
+          .summary = finding.summary,
+          .detail = finding.detail};
 }
 
 constexpr std::string_view word_of(Severity severity) noexcept {

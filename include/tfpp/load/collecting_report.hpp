@@ -128,7 +128,7 @@ class CollectingReport {
     while (word_in(other) != word_in(key)) other = after_value(after_value(other));
     if (other == key) return;
     add(key, {rules::duplicate_provider_address,
-              joined({"A configuration is passed to ", text_of(key), " twice."})});
+              joined({"A configuration is passed to ", word_in(key), " twice."})});
   }
 
   /// Reports `configuration_aliases` that name another provider. Terraform ignores any steps after

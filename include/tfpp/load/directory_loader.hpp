@@ -68,7 +68,7 @@ class DirectoryLoader {
                     "This file is part of the module, but tfpp reads only JSON, so its "
                     "declarations are ignored.");
     finding.severity = Severity::warning;
-    diagnostics_.add(diagnostic_for_path(std::move(finding), path));
+    diagnostics_.add(diagnostic_for_path(finding, path));
   }
 
   void add(const std::string& path, Loaded loaded) {

@@ -93,8 +93,8 @@ class FindingLocator {
 };
 
 /// Returns a diagnostic about a file or directory as a whole.
-inline Diagnostic diagnostic_for_path(Finding finding, std::string path) {
-  Diagnostic diagnostic = to_diagnostic(std::move(finding));
+inline Diagnostic diagnostic_for_path(const Finding& finding, std::string path) {
+  Diagnostic diagnostic = to_diagnostic(finding);
   diagnostic.range.file = std::move(path);
   return diagnostic;
 }

@@ -116,7 +116,7 @@ class ReadingCheck {
       case Reading::all_or_relative_traversals:
         return is_text ? native_text(value) == all_attributes : check_attribute_list(value);
       case Reading::native_expression:
-        if (holds_native(value)) check_syntax(value);
+        if (holds_native(value)) static_cast<void>(check_syntax(value));
         return holds_native(value);
       case Reading::native_expression_list:
         return check_list(Reading::native_expression, value);
@@ -206,7 +206,8 @@ class ReadingCheck {
     return true;
   }
 
-  bool check_syntax(const char* value) const {
+  /// Returns false after reporting syntax errors.
+  [[nodiscard]] bool check_syntax(const char* value) const {
     if (policy.trusts_caller && read_node(value).tag == Tag::expression) return true;
     const ParsedSyntax parsed = parse_expression(text_of(value));
     if (!parsed.ok()) report_.syntax_errors(value, parsed);
