@@ -544,22 +544,24 @@ BOOST_AUTO_TEST_CASE(errors_leave_the_body_unchanged) {
     Body body = numbered(arguments);
     body.block("b", {{"n", 1}}).comment("c").block("b", {{"n", 2}});
     const Body before = body;
-    const auto refused = [&](const auto& change) {
+    const auto check_rejected = [&](const auto& change) {
       BOOST_CHECK_THROW(change(), Error);
       BOOST_TEST((body == before));
       BOOST_TEST(body_text(body) == body_text(before));
     };
-    refused([&] { body.set("new", "a\xff"); });
-    refused([&] { body.set("new", std::numeric_limits<double>::quiet_NaN()); });
-    refused([&] { body.set("new", {{"k", 1}, {"k", 2}}); });
-    refused([&] { body.set("a1", List{1, "\xff"}); });
-    refused([&] { body.set(std::string("no name"), 1); });
-    refused([&] { body.set("a1", {{"deep", List{std::numeric_limits<double>::infinity()}}}); });
-    refused([&] { body.block("b", {{"n", 1}, {"m", "\xff"}}); });
-    refused([&] { body.block("b", {{"n", 1}, {"n", 1}}); });
-    refused([&] { body.block("b", {"\xff"}, {{"n", 1}}); });
-    refused([&] { body.block("b", [](Body& b) { b.set("n", 1).set("m", "\xff"); }); });
-    refused([&] { body.comment("\xff"); });
+    check_rejected([&] { body.set("new", "a\xff"); });
+    check_rejected([&] { body.set("new", std::numeric_limits<double>::quiet_NaN()); });
+    check_rejected([&] { body.set("new", {{"k", 1}, {"k", 2}}); });
+    check_rejected([&] { body.set("a1", List{1, "\xff"}); });
+    check_rejected([&] { body.set(std::string("no name"), 1); });
+    check_rejected([&] {
+      body.set("a1", {{"deep", List{std::numeric_limits<double>::infinity()}}});
+    });
+    check_rejected([&] { body.block("b", {{"n", 1}, {"m", "\xff"}}); });
+    check_rejected([&] { body.block("b", {{"n", 1}, {"n", 1}}); });
+    check_rejected([&] { body.block("b", {"\xff"}, {{"n", 1}}); });
+    check_rejected([&] { body.block("b", [](Body& b) { b.set("n", 1).set("m", "\xff"); }); });
+    check_rejected([&] { body.comment("\xff"); });
     BOOST_CHECK_THROW(body.block("b", [](Body&) { throw 1; }), int);
     BOOST_TEST((body == before));
     // The body is still usable.

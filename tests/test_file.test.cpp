@@ -153,22 +153,23 @@ BOOST_AUTO_TEST_CASE(merges_only_with_other_test_files) {
 }
 
 BOOST_AUTO_TEST_CASE(reports_loaded_duplicates_like_terraform) {
-  const auto told = [](const std::string& text) {
+  const auto reported = [](const std::string& text) {
     std::string out;
     const Loaded loaded = load(text, {.kind = FileKind::test});
     for (const tfpp::Diagnostic& one : loaded.diagnostics())
       out += std::to_string(one.range.start.column) + " " + one.summary + ";";
     return out;
   };
-  BOOST_TEST(told(R"({"variables":[{},{}]})") == "14 Multiple \"variables\" blocks;");
-  BOOST_TEST(told(R"({"run":{"r":{"variables":[{},{}]}}})") == "26 Multiple \"variables\" blocks;");
-  BOOST_TEST(told(R"({"test":[{},{}]})") == "9 Multiple \"test\" blocks;");
-  BOOST_TEST(told(R"({"run":{"r":{"override_data":[{"target":"data.a.b"},)"
-                  R"({"target":"data.a.b"}]}}})") == "30 Duplicate override_data block;");
-  BOOST_TEST(told(R"({"mock_provider":{"a":{"mock_data":{"x":[{},{}]}}}})") ==
+  BOOST_TEST(reported(R"({"variables":[{},{}]})") == "14 Multiple \"variables\" blocks;");
+  BOOST_TEST(reported(R"({"run":{"r":{"variables":[{},{}]}}})") ==
+             "26 Multiple \"variables\" blocks;");
+  BOOST_TEST(reported(R"({"test":[{},{}]})") == "9 Multiple \"test\" blocks;");
+  BOOST_TEST(reported(R"({"run":{"r":{"override_data":[{"target":"data.a.b"},)"
+                      R"({"target":"data.a.b"}]}}})") == "30 Duplicate override_data block;");
+  BOOST_TEST(reported(R"({"mock_provider":{"a":{"mock_data":{"x":[{},{}]}}}})") ==
              "37 Duplicate mock_data block;");
-  BOOST_TEST(told(R"({"mock_provider":[{"a":{"mock_data":{"x":{}}}},)"
-                  R"({"a":{"alias":"b","mock_data":{"x":{}}}}]})") == "");
+  BOOST_TEST(reported(R"({"mock_provider":[{"a":{"mock_data":{"x":{}}}},)"
+                      R"({"a":{"alias":"b","mock_data":{"x":{}}}}]})") == "");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

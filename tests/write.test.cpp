@@ -142,7 +142,8 @@ std::string complete(const Blocks&... blocks) {
 }
 
 BOOST_AUTO_TEST_CASE(rejects_blocks_that_lack_an_argument) {
-  const auto refused = [](const auto& block, std::initializer_list<std::string_view> message) {
+  const auto check_rejected = [](const auto& block,
+                                 std::initializer_list<std::string_view> message) {
     BOOST_TEST(refuses([&] { return complete(block); }, message));
     StreamWriter stream([](const char*, std::size_t) {});
     BOOST_TEST(refuses(
@@ -155,28 +156,30 @@ BOOST_AUTO_TEST_CASE(rejects_blocks_that_lack_an_argument) {
   };
   const Resource resource("t", "a");
   const auto with = [&](const auto& block) { return Resource(resource).block(block); };
-  refused(Output("x"), {"output \"x\"", this_file(), "argument \"value\"", "override_file"});
-  refused(Output("x").sensitive(), {"value"});
-  refused(Module("m").set("x", 1), {"module \"m\"", "source"});
-  refused(Import("t.a"), {"import", "\"id\" or \"identity\""});
-  refused(Block("moved", {}, Body{{"from", "t.a"}}), {"moved", "\"to\""});
-  refused(Block("removed", {}), {"removed", "\"from\""});
-  refused(with(Connection().type("ssh")), {"connection", "in resource \"t\" \"a\"", "host"});
-  refused(with(Provisioner("local-exec")), {"provisioner \"local-exec\"", "command"});
-  refused(with(Provisioner("remote-exec")), {"\"inline\" or \"script\" or \"scripts\""});
-  refused(with(Provisioner("file").set("content", "x")), {"destination"});
-  refused(with(Provisioner("file").set("destination", "x")), {"\"source\" or \"content\""});
-  refused(with(Provisioner("local-exec").set("command", "x").connection(Connection())),
-          {"connection", "in provisioner \"local-exec\"", "host"});
-  refused(with(Lifecycle().block("precondition", {{"condition", true}})),
-          {"precondition", "error_message"});
-  refused(Variable("v").block("validation", {{"error_message", "x"}}), {"validation", "condition"});
-  refused(with(Dynamic("d").content({})), {"dynamic \"d\"", "for_each"});
-  refused(Resource("t", "a").block("b", [](Body& b) { b.dynamic(Dynamic("d").for_each(1)); }),
-          {"dynamic \"d\"", "block \"content\""});
-  refused(Check("c"), {"check \"c\"", "block \"assert\""});
-  refused(Check("c").data(Data("t", "a")), {"assert"});
-  refused(Check("c").block("assert", {}), {"condition"});
+  check_rejected(Output("x"), {"output \"x\"", this_file(), "argument \"value\"", "override_file"});
+  check_rejected(Output("x").sensitive(), {"value"});
+  check_rejected(Module("m").set("x", 1), {"module \"m\"", "source"});
+  check_rejected(Import("t.a"), {"import", "\"id\" or \"identity\""});
+  check_rejected(Block("moved", {}, Body{{"from", "t.a"}}), {"moved", "\"to\""});
+  check_rejected(Block("removed", {}), {"removed", "\"from\""});
+  check_rejected(with(Connection().type("ssh")), {"connection", "in resource \"t\" \"a\"", "host"});
+  check_rejected(with(Provisioner("local-exec")), {"provisioner \"local-exec\"", "command"});
+  check_rejected(with(Provisioner("remote-exec")), {"\"inline\" or \"script\" or \"scripts\""});
+  check_rejected(with(Provisioner("file").set("content", "x")), {"destination"});
+  check_rejected(with(Provisioner("file").set("destination", "x")), {"\"source\" or \"content\""});
+  check_rejected(with(Provisioner("local-exec").set("command", "x").connection(Connection())),
+                 {"connection", "in provisioner \"local-exec\"", "host"});
+  check_rejected(with(Lifecycle().block("precondition", {{"condition", true}})),
+                 {"precondition", "error_message"});
+  check_rejected(Variable("v").block("validation", {{"error_message", "x"}}),
+                 {"validation", "condition"});
+  check_rejected(with(Dynamic("d").content({})), {"dynamic \"d\"", "for_each"});
+  check_rejected(
+      Resource("t", "a").block("b", [](Body& b) { b.dynamic(Dynamic("d").for_each(1)); }),
+      {"dynamic \"d\"", "block \"content\""});
+  check_rejected(Check("c"), {"check \"c\"", "block \"assert\""});
+  check_rejected(Check("c").data(Data("t", "a")), {"assert"});
+  check_rejected(Check("c").block("assert", {}), {"condition"});
 }
 
 BOOST_AUTO_TEST_CASE(accepts_every_way_of_providing_required_items) {

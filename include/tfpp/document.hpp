@@ -218,9 +218,9 @@ class Document : public detail::Printable {
     }
     const auto& before = tree_.entry(collision.earlier);
     const std::string there = to_text(detail::read_head(tape_.at(before.block)).where);
-    if (!collision.beside.empty()) {
+    if (!collision.conflicts_with.empty()) {
       detail::fail({collision.what, ", at ", to_text(where), ", cannot be combined with ",
-                    collision.beside, ", at ", there, "; use only one of them"});
+                    collision.conflicts_with, ", at ", there, "; use only one of them"});
     }
     detail::fail({collision.what, " is declared twice, at ", there, " and at ", to_text(where),
                   "; it must be unique within ", detail::scope_of(collision, kind_)});

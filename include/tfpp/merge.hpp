@@ -109,7 +109,7 @@ class Merger {
           const bool is_own = collision.earlier == into_.tree().entries().size();
           const BlockView earlier(is_own ? block
                                          : base + into_.tree().entry(collision.earlier).block);
-          out.push_back({std::string(collision.what), std::string(collision.beside),
+          out.push_back({std::string(collision.what), std::string(collision.conflicts_with),
                          BlockAddress::of(original).text(), earlier.where(),
                          BlockView(original).where(), same(earlier, BlockView(block))});
         });

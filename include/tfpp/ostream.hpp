@@ -94,7 +94,7 @@ struct Printing<T> {
       const std::size_t count = read_node(body.tape().data()).aux;
       for (std::size_t i = 0; i < count; ++i) labels[i] = body.label(static_cast<int>(i));
       outer.add_block(Name(text_of(type)), {labels, count}, body, body.where());
-      write_labelled(outer.tape().data());
+      write_labeled(outer.tape().data());
     }
   };
 };

@@ -108,7 +108,7 @@ class StreamWriter {
     if (by_label) {
       if (!follows) writer_.open('[');
       writer_.next(!follows);
-      writer_.write_labelled(current_.data());
+      writer_.write_labeled(current_.data());
     } else if (follows) {
       add_to_array();
     } else if (repeats) {

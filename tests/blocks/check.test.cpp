@@ -30,13 +30,13 @@ BOOST_AUTO_TEST_CASE(writes_a_data_source_and_ordered_assertions) {
 
 BOOST_AUTO_TEST_CASE(restricts_its_scoped_data_source) {
   Check health("health");
-  const auto refused = [&](const Data& data, std::string_view named) {
+  const auto check_rejected = [&](const Data& data, std::string_view named) {
     BOOST_TEST(refuses([&] { return health.data(data); },
                        {"check \"health\"", line_of(health), "data", named}));
   };
-  refused(Data("t", "a").count(1), "count");
-  refused(Data("t", "a").for_each(List{"x"}), "for_each");
-  refused(Data("t", "a").lifecycle(Lifecycle()), "lifecycle");
+  check_rejected(Data("t", "a").count(1), "count");
+  check_rejected(Data("t", "a").for_each(List{"x"}), "for_each");
+  check_rejected(Data("t", "a").lifecycle(Lifecycle()), "lifecycle");
   BOOST_TEST((health == Check("health")));
   health.data(
       Data("t", "a").depends_on(resource("t", "b")).escape({{"count", 1}}).block("b", {{"n", 1}}));

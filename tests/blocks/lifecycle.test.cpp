@@ -43,18 +43,18 @@ BOOST_AUTO_TEST_CASE(ignores_all_changes_with_a_keyword) {
 }
 
 BOOST_AUTO_TEST_CASE(rejects_invalid_ignore_changes) {
-  const auto refused = [](const ValueView& value) {
+  const auto check_rejected = [](const ValueView& value) {
     BOOST_TEST(refuses([&] { return Lifecycle().ignore_changes(value); },
                        {"lifecycle", "ignore_changes", "expected \"all\""}));
   };
-  refused("*");
-  refused("ami");
-  refused(List{"*"});
-  refused(List{{{"ami", "k"}}});
-  refused(List{"${ami}"});
-  refused(List{tmpl("{}", var("x"))});
-  refused(List{nullptr});
-  refused(nullptr);
+  check_rejected("*");
+  check_rejected("ami");
+  check_rejected(List{"*"});
+  check_rejected(List{{{"ami", "k"}}});
+  check_rejected(List{"${ami}"});
+  check_rejected(List{tmpl("{}", var("x"))});
+  check_rejected(List{nullptr});
+  check_rejected(nullptr);
 }
 
 BOOST_AUTO_TEST_CASE(rejects_the_keyword_all_in_a_list) {

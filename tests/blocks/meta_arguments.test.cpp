@@ -137,17 +137,17 @@ BOOST_AUTO_TEST_CASE(repeated_calls_append_in_place) {
 BOOST_AUTO_TEST_CASE(rejects_anything_but_whole_objects) {
   const Resource web("aws_instance", "web");
   Resource dependent("t", "a");
-  const auto refused = [&](const ValueView& object, std::string_view named) {
+  const auto check_rejected = [&](const ValueView& object, std::string_view named) {
     BOOST_TEST(refuses([&] { return dependent.depends_on(object); },
                        {"resource \"t\" \"a\"", line_of(dependent), "depends_on", named}));
   };
-  refused(web.attr("id"), "aws_instance.web.id");
-  refused(web[0], "aws_instance.web[0]");
-  refused("${aws_instance.web}", "${aws_instance.web}");
-  refused("aws_instance", "aws_instance");
-  refused(fn::length(web), "length(aws_instance.web)");
-  refused(tmpl("{}", web), "aws_instance.web");
-  refused(List{"aws_instance.web", "not a reference"}, "not a reference");
+  check_rejected(web.attr("id"), "aws_instance.web.id");
+  check_rejected(web[0], "aws_instance.web[0]");
+  check_rejected("${aws_instance.web}", "${aws_instance.web}");
+  check_rejected("aws_instance", "aws_instance");
+  check_rejected(fn::length(web), "length(aws_instance.web)");
+  check_rejected(tmpl("{}", web), "aws_instance.web");
+  check_rejected(List{"aws_instance.web", "not a reference"}, "not a reference");
   BOOST_TEST(refuses([&] { return dependent.depends_on(1); }, {"depends_on"}));
   BOOST_TEST(refuses([&] { return dependent.depends_on(nullptr); }, {"depends_on"}));
   BOOST_TEST(refuses(

@@ -37,17 +37,17 @@ BOOST_AUTO_TEST_CASE(passes_providers) {
 
 BOOST_AUTO_TEST_CASE(rejects_invalid_provider_mappings) {
   const auto west = Provider("aws").alias("west");
-  const auto refused = [](const ValueView& providers) {
+  const auto check_rejected = [](const ValueView& providers) {
     BOOST_TEST(refuses([&] { return Module("m").set("providers", providers); },
                        {"module \"m\"", "providers"}));
   };
-  refused({{"aws", "${aws.west}"}});
-  refused({{"aws.a.b", "aws"}});
-  refused({{"aws", "aws.a.b"}});
-  refused({{"aws", nullptr}});
-  refused({{"//", "comment"}});
-  refused(List{"aws"});
-  refused(nullptr);
+  check_rejected({{"aws", "${aws.west}"}});
+  check_rejected({{"aws.a.b", "aws"}});
+  check_rejected({{"aws", "aws.a.b"}});
+  check_rejected({{"aws", nullptr}});
+  check_rejected({{"//", "comment"}});
+  check_rejected(List{"aws"});
+  check_rejected(nullptr);
   BOOST_TEST(refuses(
       [&] {
         return Module("m").providers({{"no name", west}});

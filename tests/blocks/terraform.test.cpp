@@ -99,21 +99,21 @@ BOOST_AUTO_TEST_CASE(requires_valid_local_names) {
 }
 
 BOOST_AUTO_TEST_CASE(validates_the_members_of_a_requirement) {
-  const auto refused = [](const ValueView& entry, std::string_view named) {
+  const auto check_rejected = [](const ValueView& entry, std::string_view named) {
     BOOST_TEST(refuses(
         [&] {
           return Terraform().block("required_providers", {{"aws", entry}});
         },
         {"terraform", "required_providers", named}));
   };
-  refused({{"sorce", "x"}}, "sorce");
-  refused({{"//", "comment"}}, "//");
-  refused({{"source", nullptr}}, "string");
-  refused({{"source", "x"}, {"version", List{"1"}}}, "version");
-  refused({{"source", var("x")}}, "");
-  refused(List{"x"}, "expected an object");
-  refused(nullptr, "expected an object");
-  refused(1, "expected an object");
+  check_rejected({{"sorce", "x"}}, "sorce");
+  check_rejected({{"//", "comment"}}, "//");
+  check_rejected({{"source", nullptr}}, "string");
+  check_rejected({{"source", "x"}, {"version", List{"1"}}}, "version");
+  check_rejected({{"source", var("x")}}, "");
+  check_rejected(List{"x"}, "expected an object");
+  check_rejected(nullptr, "expected an object");
+  check_rejected(1, "expected an object");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -35,7 +35,7 @@ BOOST_AUTO_TEST_CASE(stores_the_reading_with_each_argument) {
 
 BOOST_AUTO_TEST_CASE(validates_names_where_required) {
   Tape tape;
-  const auto refused = [&](const BlockType& row, const Name& name) {
+  const auto is_rejected = [&](const BlockType& row, const Name& name) {
     const std::size_t size = tape.size();
     try {
       append(tape, row, name, 1);
@@ -45,11 +45,11 @@ BOOST_AUTO_TEST_CASE(validates_names_where_required) {
       return true;
     }
   };
-  BOOST_TEST(!refused(grammar::resource_block, "anything"));
-  BOOST_TEST(!refused(grammar::resource_block, std::string_view("anything")));
-  BOOST_TEST(refused(grammar::resource_block, std::string_view("any thing")));
-  BOOST_TEST(refused(grammar::resource_block, "lifecycle"));
-  BOOST_TEST(refused(grammar::variable_block, "anything"));
+  BOOST_TEST(!is_rejected(grammar::resource_block, "anything"));
+  BOOST_TEST(!is_rejected(grammar::resource_block, std::string_view("anything")));
+  BOOST_TEST(is_rejected(grammar::resource_block, std::string_view("any thing")));
+  BOOST_TEST(is_rejected(grammar::resource_block, "lifecycle"));
+  BOOST_TEST(is_rejected(grammar::variable_block, "anything"));
 }
 
 BOOST_AUTO_TEST_CASE(returns_the_depth_of_the_value) {

@@ -85,7 +85,7 @@ class CompactText {
         writer.write_one(fragment.at);
         break;
       case Fragment::Kind::labeled_block:
-        writer.write_labelled(fragment.at);
+        writer.write_labeled(fragment.at);
         break;
       case Fragment::Kind::comments:
         writer.write_lines(*fragment.comments);

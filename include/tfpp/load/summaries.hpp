@@ -157,9 +157,9 @@ inline std::string collision_summary(const char* block, const Collision& collisi
 
 /// Describes a conflict between the top-level `block` and an earlier declaration.
 inline Finding collision_finding(const char* block, const Collision& collision, FileKind kind) {
-  if (!collision.beside.empty()) {
+  if (!collision.conflicts_with.empty()) {
     return {rules::excluded_block, "Both a backend and cloud configuration are present",
-            joined({collision.what, " cannot be combined with ", collision.beside,
+            joined({collision.what, " cannot be combined with ", collision.conflicts_with,
                     "; use only one of them."})};
   }
   return {rules::duplicate_declaration, collision_summary(block, collision),

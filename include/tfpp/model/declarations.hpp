@@ -19,7 +19,7 @@ struct Collision {
   /// The duplicate or conflicting declaration, such as `provider "aws" with alias "west"`.
   std::string_view what;
   /// The block type that excludes it. Empty for a duplicate.
-  std::string_view beside{};
+  std::string_view conflicts_with{};
   /// The entry of the earlier block, or of the same block if it contains both declarations.
   std::uint32_t earlier = 0;
   /// The offending item in the later block, or null for the block as a whole.

@@ -111,18 +111,18 @@ class JsonWriter : public JsonValueWriter {
   }
 
   /// Writes a block wrapped in one object per label, for use in an array of its type.
-  void write_labelled(const char* block) {
-    write_labelled(block, type_of_block(block), read_node(block).aux);
+  void write_labeled(const char* block) {
+    write_labeled(block, type_of_block(block), read_node(block).aux);
   }
 
  private:
-  void write_labelled(const char* block, const char* label_before, int labels) {
+  void write_labeled(const char* block, const char* label_before, int labels) {
     if (labels == 0) return write_one(block);
     const char* label = after_value(label_before);
     open('{');
     next(true);
     key(label);
-    write_labelled(block, label, labels - 1);
+    write_labeled(block, label, labels - 1);
     close('}', true);
   }
 
@@ -559,7 +559,7 @@ class JsonWriter : public JsonValueWriter {
       next(entry == node.first_entry);
       const char* block = base + tree.entry(entry).block;
       if (by_label) {
-        write_labelled(block);
+        write_labeled(block);
       } else {
         write_element(block);
       }
