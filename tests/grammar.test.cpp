@@ -317,13 +317,13 @@ BOOST_AUTO_TEST_CASE(a_variable_cannot_have_the_name_of_a_module_meta_argument) 
   constexpr const Label& label = variable_block.labels[0];
   for (const auto name : {"source", "version", "providers", "count", "for_each", "depends_on",
                           "lifecycle", "locals", "provider", "_"}) {
-    BOOST_TEST(is_refused(label, name, {}), name);
+    BOOST_TEST(is_rejected(label, name, {}), name);
   }
-  static_assert(!is_refused(label, "region", {}));
-  static_assert(!is_refused(label, "ignore_nested_deprecations", terraform(14)));
-  static_assert(is_refused(label, "ignore_nested_deprecations", terraform(15)));
-  static_assert(!is_refused(output_block.labels[0], "count", {}));
-  static_assert(is_refused(provisioner_block.labels[0], "chef", {}));
+  static_assert(!is_rejected(label, "region", {}));
+  static_assert(!is_rejected(label, "ignore_nested_deprecations", terraform(14)));
+  static_assert(is_rejected(label, "ignore_nested_deprecations", terraform(15)));
+  static_assert(!is_rejected(output_block.labels[0], "count", {}));
+  static_assert(is_rejected(provisioner_block.labels[0], "chef", {}));
 }
 
 BOOST_AUTO_TEST_CASE(nested_blocks_have_occurrence_limits) {

@@ -168,9 +168,10 @@ constexpr bool is_top_level(const BlockType& row) {
 
 /// Returns whether `target` rejects `value` as this label.
 ///
-///     is_refused(variable_block.labels[0], "count", Target());  // true
-[[nodiscard]] constexpr bool is_refused(const Label& label, std::string_view value, Target target) {
-  for (const Word& word : label.refused) {
+///     is_rejected(variable_block.labels[0], "count", Target());  // true
+[[nodiscard]] constexpr bool is_rejected(const Label& label, std::string_view value,
+                                         Target target) {
+  for (const Word& word : label.rejected) {
     if (word.text == value) return available(word.since, target);
   }
   return false;

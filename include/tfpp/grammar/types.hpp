@@ -179,7 +179,7 @@ struct Label {
   std::string_view name;
   NameKind kind = NameKind::identifier;
   /// The values that the label must not have, such as `count` for a variable.
-  List<Word> refused{};
+  List<Word> rejected{};
 };
 
 /// How many blocks of a type one body may hold.
@@ -247,7 +247,7 @@ enum class Uniqueness : std::uint8_t {
 };
 
 /// Returns whether any of the arguments or nested blocks is required.
-constexpr bool demands_items(List<Argument> arguments, List<NestedBlock> blocks) noexcept {
+constexpr bool any_required(List<Argument> arguments, List<NestedBlock> blocks) noexcept {
   for (const Argument& argument : arguments) {
     if (argument.required) return true;
   }
@@ -289,7 +289,7 @@ struct BlockType {
   bool merges = false;
   Since since{};
   /// Whether any argument or nested block is required. Derived from the lists above.
-  bool is_demanding = demands_items(arguments, blocks);
+  bool has_required_items = any_required(arguments, blocks);
 };
 
 }  // namespace grammar

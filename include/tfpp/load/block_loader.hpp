@@ -28,7 +28,7 @@ class BlockLoader : public PropertyLoader {
   void end_file() {
     reporter().set_muted(false);
     if (!reporter().findings().empty()) foreign_document().report(reporter());
-    if (context().file->is_demanding) body_check().check_complete();
+    if (context().file->has_required_items) body_check().check_complete();
     bodies().pop();
     // The arguments have been copied to the header.
     if (holds_values(*context().file)) tape().truncate(0);
@@ -73,7 +73,7 @@ class BlockLoader : public PropertyLoader {
     node.size = node_size(tape().size() - body.at - sizeof node);
     if (body.generates) node.flags |= generates_blocks;
     write_node(tape().at(body.at), node);
-    if (body.row->is_demanding) body_check().check_complete();
+    if (body.row->has_required_items) body_check().check_complete();
     if (bodies().size() > 2) {
       add_to_parent(body);
     } else {

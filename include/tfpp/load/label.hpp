@@ -44,7 +44,7 @@ class LoadedLabel {
       reporter.add({rules::invalid_name, label_summary(row, index),
                     invalid_name_text(label.kind, name) + '.'},
                    token_);
-    } else if (grammar::is_refused(label, name, context.target_or_default())) {
+    } else if (grammar::is_rejected(label, name, context.target_or_default())) {
       reporter.add({rules::reserved_name, reserved_label_summary(row, index, name),
                     joined({"Terraform reserves the name \"", name, "\" here."})},
                    token_);

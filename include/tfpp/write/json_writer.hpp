@@ -83,7 +83,7 @@ class JsonWriter : public JsonValueWriter {
     const BlockHead head = read_head(block);
     const char* const outer = enter_block(block);
     const char* const around = std::exchange(around_, outer);
-    if (head.row->is_demanding && checks_required()) [[unlikely]]
+    if (head.row->has_required_items && checks_required()) [[unlikely]]
       check_complete(block, head, outer, around);
     if (head.row == &grammar::variable_block && checks_required()) [[unlikely]]
       check_default(block, head);

@@ -148,14 +148,14 @@ inline constexpr NestedBlock provisioner_blocks[] = {
     {.type = &argument_escape_block, .occurrence = Occurrence::optional_once},
 };
 
-inline constexpr Word refused_provisioners[] = {
+inline constexpr Word rejected_provisioners[] = {
     {"chef"sv, {{0, 15}}},
     {"habitat"sv, {{0, 15}}},
     {"puppet"sv, {{0, 15}}},
     {"salt-masterless"sv, {{0, 15}}},
 };
 inline constexpr Label provisioner_label[] = {
-    {.name = "type"sv, .kind = NameKind::text, .refused = refused_provisioners},
+    {.name = "type"sv, .kind = NameKind::text, .rejected = rejected_provisioners},
 };
 
 inline constexpr Argument provisioner_arguments[] = {provisioner_when, provisioner_on_failure};

@@ -12,7 +12,7 @@ namespace grammar {
 // variable
 
 /// Variables are set as arguments of a `module` block, which reserves these names.
-inline constexpr Word refused_variable_names[] = {
+inline constexpr Word rejected_variable_names[] = {
     {"source"sv},
     {"version"sv},
     {"providers"sv},
@@ -25,7 +25,7 @@ inline constexpr Word refused_variable_names[] = {
     {"_"sv, {{0, 15}}},
     {"ignore_nested_deprecations"sv, {{1, 15}, never}},
 };
-inline constexpr Label variable_label[] = {{.name = "name"sv, .refused = refused_variable_names}};
+inline constexpr Label variable_label[] = {{.name = "name"sv, .rejected = rejected_variable_names}};
 
 inline constexpr Argument variable_arguments[] = {
     // Bare `list` and `map` are valid types here.
