@@ -30,14 +30,7 @@ inline constexpr KnownCase known_cases_of_check[] = {
     {"457", "Terraform uses the provisioner's schema and reports the label instead of `dynamic`"},
     {"509", "whether a module was installed does not depend on the configuration"},
     {"555", "Terraform points at the backend; tfpp points at the second block"},
-    {"606", "Terraform checks moved blocks only when it plans"},
-    {"607", "Terraform checks moved blocks only when it plans"},
-    {"608", "Terraform checks moved blocks only when it plans"},
-    {"618", "Terraform checks removed blocks only when it plans"},
-    {"723", "Terraform reads variable values only when it plans"},
-    {"724", "Terraform reads variable values only when it plans"},
-    {"726", "Terraform reads variable values only when it plans"},
-    {"827", "Terraform finds a resource that refers to itself only when it plans"},
+    {"607", "`terraform plan` points at the array of moved blocks; tfpp points at the block"},
 };
 
 /// A verdict on a whole configuration that `terraform validate` does not share.

@@ -9,6 +9,7 @@ SOURCE has pairs of files NAME.tf.json and NAME.expect.json. The second can have
     as      the name under which Terraform sees the file (main.tf.json)
     files   other files of the module, path -> text
     init    true: `terraform init` comes first
+    stage   "plan": the diagnostics of `terraform plan` are recorded too
     stub    true: the provider `stub` of stub-provider.js next to SOURCE is available
 
 TARGET gets the configurations and verdicts.json: for each case its other files and the
@@ -32,9 +33,9 @@ def run(env, cwd, *args):
     return done.stdout.decode("utf-8", "replace")
 
 
-def diagnostics(text):
+def diagnostics(entries):
     found = []
-    for entry in json.loads(text)["diagnostics"]:
+    for entry in entries:
         place = entry.get("range") or {}
         start = place.get("start", {})
         one = {"severity": entry["severity"], "summary": entry["summary"]}
@@ -64,7 +65,11 @@ def observe(env, source, name, case):
             run(env, work, "init", "-json", "-input=false")
         verdict = {key: case[key] for key in ("as", "files", "stage") if key in case}
         verdict["terraform"] = case["terraform"]
-        verdict["diagnostics"] = diagnostics(run(env, work, "validate", "-json"))
+        validated = json.loads(run(env, work, "validate", "-json"))
+        verdict["diagnostics"] = diagnostics(validated["diagnostics"])
+        if case.get("stage") == "plan":
+            events = map(json.loads, run(env, work, "plan", "-json", "-input=false").splitlines())
+            verdict["plan"] = diagnostics(e["diagnostic"] for e in events if "diagnostic" in e)
         return verdict
     finally:
         if provider:

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
-// The one part of tfpp that must be compiled, once in a program. The CMake target `tfpp::terraform`
-// does so; without CMake, compile this file, or include it in one of yours.
+// Runs child processes. This is the only part of tfpp that is not header-only. The CMake target
+// `tfpp::terraform` compiles it; without CMake, compile it once per program.
 
-// Else Boost.Process needs the compiled Boost.Filesystem.
+// Without this, Boost.Process needs the compiled Boost.Filesystem library.
 #ifndef BOOST_PROCESS_USE_STD_FS
 #define BOOST_PROCESS_USE_STD_FS
 #endif
@@ -14,7 +14,7 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/post.hpp>
 #include <boost/asio/steady_timer.hpp>
-// The interface that this is written for moved when Boost.Process got its second version.
+// Newer Boost versions moved this interface to v1/.
 #if __has_include(<boost/process/v1/child.hpp>)
 #include <boost/process/v1/args.hpp>
 #include <boost/process/v1/async_pipe.hpp>
@@ -70,34 +70,32 @@ namespace process = boost::process::v1;
 namespace process = boost::process;
 #endif
 
-/// What happens in the new process before the program starts. Only what is safe after fork() in a
-/// program with threads.
+/// Prepares the child process before exec. Only async-signal-safe calls are allowed here.
 struct ChildSetup : process::extend::handler {
   explicit ChildSetup(std::string folder) : directory(std::move(folder)) {}
 
   template <class Executor>
   void on_exec_setup(Executor& executor) const {
-    // A session of its own is a process group of its own, which can be ended as a whole, and has no
-    // terminal to ask for passwords.
+    // A new session can be terminated as a group, and has no terminal to prompt for passwords.
     ::setsid();
 #if defined(__linux__)
-    // Should this process die, Terraform ends in good order.
+    // Terraform shuts down gracefully if the parent dies.
     ::prctl(PR_SET_PDEATHSIG, SIGINT);
 #endif
-    // What this process does about signals is its own business.
+    // The child must not inherit the parent's signal handling.
     for (const int signal : {SIGINT, SIGTERM, SIGPIPE, SIGCHLD, SIGHUP})
       ::signal(signal, SIG_DFL);  // NOLINT(cert-err33-c)
     sigset_t none;
     ::sigemptyset(&none);
     ::sigprocmask(SIG_SETMASK, &none, nullptr);
-    // process::start_dir goes on where it must not if this fails.
+    // process::start_dir would ignore a failure and run in the wrong directory.
     if (::chdir(directory.c_str()) != 0) {
       executor.set_error({errno, std::generic_category()}, "chdir");
       ::_exit(EXIT_FAILURE);
     }
   }
 
-  /// Boost.Process may leave a child behind that could not become the program.
+  /// Reaps the child that Boost.Process may leave after a failed exec.
   template <class Executor>
   void on_error(Executor& executor, const std::error_code&) const {
     if (executor.pid > 0) ::waitpid(executor.pid, nullptr, 0);
@@ -119,10 +117,10 @@ process::environment environment_of(const ProgramCall& call) {
   return result;
 }
 
-/// One stream of the program: all of it, and its lines.
+/// Collects one output stream of the program and splits it into lines.
 struct Stream {
   Stream(asio::io_context& context, bool is_error) : pipe(context), is_error_stream(is_error) {
-    // Programs that others start meanwhile must not keep the pipe open.
+    // Other child processes must not keep the pipe open.
     ::fcntl(pipe.native_source(), F_SETFD, FD_CLOEXEC);
     ::fcntl(pipe.native_sink(), F_SETFD, FD_CLOEXEC);
   }
@@ -131,8 +129,8 @@ struct Stream {
   bool is_error_stream;
   std::array<char, 1U << 16> buffer{};
   std::string text{};
-  /// Bytes whose lines were told, and those that hold no end of a line beyond.
-  std::size_t told = 0;
+  /// The number of bytes already reported as lines, and already searched for a newline.
+  std::size_t reported = 0;
   std::size_t searched = 0;
 };
 
@@ -144,8 +142,8 @@ class ProgramRun {
     start();
     read(out_);
     read(err_);
-    // Waits without reaping, so that the number of the process stays its own as long as signals may
-    // be sent to it. Nothing but a thread can wait for one process and leave others alone.
+    // Waits without reaping, so that the process ID stays valid for signals. A thread is the only
+    // way to wait for this child without affecting others.
     const std::jthread waiter([this] {
       siginfo_t info{};
       while (::waitid(P_PID, static_cast<id_t>(child_.id()), &info, WEXITED | WNOWAIT) != 0 &&
@@ -176,7 +174,7 @@ class ProgramRun {
   void start() {
     std::error_code error;
     try {
-      // Pipes are inherited between their creation and FD_CLOEXEC; not by our own programs.
+      // The lock keeps tfpp's other children from inheriting the pipes before FD_CLOEXEC is set.
       static std::mutex one_at_a_time;
       const std::lock_guard lock(one_at_a_time);
       out_.emplace(context_, false);
@@ -208,14 +206,14 @@ class ProgramRun {
 
   void tell_lines(Stream& stream, bool is_end) {
     if (!call_.on_line) return;
-    while (stream.told < stream.text.size() && !thrown_) {
+    while (stream.reported < stream.text.size() && !thrown_) {
       const std::size_t found = stream.text.find('\n', stream.searched);
       stream.searched = stream.text.size();
       if (found == std::string::npos && !is_end) return;
       const std::size_t end = found == std::string::npos ? stream.text.size() : found;
-      std::string_view line(stream.text.data() + stream.told, end - stream.told);
+      std::string_view line(stream.text.data() + stream.reported, end - stream.reported);
       if (line.ends_with('\r')) line.remove_suffix(1);
-      stream.told = stream.searched = end + 1;
+      stream.reported = stream.searched = end + 1;
       try {
         call_.on_line(line, stream.is_error_stream);
       } catch (...) {
@@ -225,7 +223,7 @@ class ProgramRun {
     }
   }
 
-  /// Asks the program to end; later, makes it.
+  /// Asks the program to exit, and kills it if it does not.
   void stop(ProgramEnd why) {
     if (end_ != ProgramEnd::exited || has_ended_) return;
     end_ = why;
@@ -238,8 +236,7 @@ class ProgramRun {
 
   void signal(int number) const { ::kill(-child_.id(), number); }
 
-  /// The program is there no more. What it left in the pipes is read still; but what it started may
-  /// live on and keep them open.
+  /// Handles the program's exit. Drains the pipes, which its own children may still hold open.
   void ended() {
     has_ended_ = true;
     deadline_.cancel();

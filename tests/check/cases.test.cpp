@@ -52,9 +52,9 @@ std::ostream& operator<<(std::ostream& out, const Findings& findings) {
   return out;
 }
 
-Findings recorded(const json::value& verdict) {
+Findings recorded(const json::value& diagnostics) {
   Findings out;
-  for (const json::value& one : verdict.at("diagnostics").as_array()) {
+  for (const json::value& one : diagnostics.as_array()) {
     if (one.at("severity").as_string() != "error") continue;
     const json::value* file = one.as_object().if_contains("file");
     const json::value* line = one.as_object().if_contains("line");
@@ -120,11 +120,12 @@ BOOST_AUTO_TEST_CASE(agree_with_terraform_on_summaries_and_lines) {
       json::parse(tfpp_test::read_file(cases_folder / "verdicts.json"), {}, {.max_depth = 100});
   std::size_t judged = 0;
   std::size_t agreed = 0;
+  std::size_t plan_errors = 0;
   for (const auto& [key, verdict] : verdicts.as_object()) {
     const std::string name(key);
     const std::string_view number = std::string_view(name).substr(0, 3);
     BOOST_TEST_CONTEXT(name) {
-      const Findings terraform = recorded(verdict);
+      const Findings terraform = recorded(verdict.at("diagnostics"));
       const Findings own = CaseFolder(name, verdict).check();
       if (std::ranges::count(needs_provider, number) != 0) {
         BOOST_TEST(!terraform.empty(), "the case needs no excuse");
@@ -132,7 +133,13 @@ BOOST_AUTO_TEST_CASE(agree_with_terraform_on_summaries_and_lines) {
         continue;
       }
       ++judged;
-      const bool is_same = terraform.empty() ? own.empty() : agree(own, terraform);
+      // `check` may report an error that `terraform validate` misses, if `terraform plan` has it.
+      const json::value* plan = verdict.as_object().if_contains("plan");
+      const bool is_plan_error =
+          terraform.empty() && plan != nullptr && agree(own, recorded(*plan));
+      if (is_plan_error) ++plan_errors;
+      const bool is_same =
+          is_plan_error || (terraform.empty() ? own.empty() : agree(own, terraform));
       if (is_same) ++agreed;
       const bool is_excused = std::ranges::count(tfpp_test::known_cases_of_check, number,
                                                  &tfpp_test::KnownCase::number) != 0;
@@ -143,7 +150,8 @@ BOOST_AUTO_TEST_CASE(agree_with_terraform_on_summaries_and_lines) {
   BOOST_TEST(judged + std::size(needs_provider) == 594U);
   if (std::getenv("TFPP_SHOW_AGREEMENT") != nullptr) {
     std::cout << "check agrees with Terraform on " << agreed << " of " << judged
-              << " cases that need no provider\n";
+              << " cases that need no provider (" << agreed - plan_errors << " with validate, "
+              << plan_errors << " with plan only)\n";
   }
 }
 
