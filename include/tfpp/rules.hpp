@@ -48,14 +48,14 @@ struct Rule {
 namespace rules {
 #define TFPP_RULE(name, id, stage, level, summary) \
   inline constexpr Rule name{id, summary, RuleLevel::level, RuleStage::stage};
-#include <tfpp/diagnostic/rules.def>
+#include <tfpp/rules.def>
 #undef TFPP_RULE
 }  // namespace rules
 
 /// All built-in rules, sorted by stage and then by id.
 inline constexpr Rule all_rules[] = {
 #define TFPP_RULE(name, id, stage, level, summary) rules::name,
-#include <tfpp/diagnostic/rules.def>
+#include <tfpp/rules.def>
 #undef TFPP_RULE
 };
 
