@@ -44,7 +44,8 @@ struct ModuleText {
 ///
 /// @param options Only `target` applies; the file names determine the rest.
 /// @see https://developer.hashicorp.com/terraform/language/files
-[[nodiscard]] LoadedDirectory load_directory(const std::string& path, LoadOptions options = {});
+[[nodiscard]] LoadedDirectory load_directory(const std::string& path,
+                                             const LoadOptions& options = {});
 
 }  // namespace v1
 }  // namespace tfpp

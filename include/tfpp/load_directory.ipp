@@ -23,9 +23,7 @@ TFPP_INLINE LoadedDirectory load_module(std::string path, std::vector<ModuleText
 
 }  // namespace detail
 
-TFPP_INLINE LoadedDirectory load_directory(const std::string& path, LoadOptions options) {
-  options.kind.reset();
-  options.override_file.reset();
+TFPP_INLINE LoadedDirectory load_directory(const std::string& path, const LoadOptions& options) {
   detail::DirectoryLoader loader(options);
   loader.add_directory(path);
   return std::move(loader).finish(path);
