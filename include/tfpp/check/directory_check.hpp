@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/check/configuration.hpp>
+#include <tfpp/check/load_errors.hpp>
+#include <tfpp/check/module/unread_parts.hpp>
+#include <tfpp/load_directory.hpp>
+
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Checks a loaded module. The result includes its load diagnostics.
+inline Diagnostics check_directory(const LoadedDirectory& directory, const CheckOptions& options) {
+  check_names(options);
+  Diagnostics out = enabled(directory.diagnostics(), options);
+  const LoadErrors errors(out);
+  if (errors.are_fatal()) return out;
+  std::vector<const Document*> documents;
+  for (const LoadedFile& file : directory.files()) documents.push_back(&file.document);
+  const CheckedModule module = checked_module(directory, options.target, !errors.may_lack_blocks());
+  out = UnreadParts(module).downgrade(out);
+  const CheckOptions adapted = errors.adapted(options);
+  out.add(
+      enabled(LoadErrors(out).elsewhere(
+                  ConfigurationCheck(adapted, options.target).run(module, std::move(documents))),
+              options));
+  return out;
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
