@@ -78,6 +78,10 @@ BOOST_AUTO_TEST_CASE(a_result_that_does_not_convert_after_all_is_an_error) {
   BOOST_TEST(detail_of("true ? tomap({ a = \"x\" }) : { a = 1, b = true }") == "");
 }
 
+BOOST_AUTO_TEST_CASE(an_unknown_condition_of_the_wrong_type_causes_no_further_errors) {
+  BOOST_TEST(yields("(2 + 0.1 ? 1 : 2).a") == "unknown(dynamic)");
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace evaluate_conditional_evaluator_tests

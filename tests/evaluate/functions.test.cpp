@@ -76,6 +76,12 @@ BOOST_AUTO_TEST_CASE(marks_are_set_and_removed) {
   BOOST_TEST(yields("ephemeralasnull(var.e)", scope) == "tostring(null)");
 }
 
+BOOST_AUTO_TEST_CASE(converting_an_unknown_collection_forgets_its_element_type) {
+  NamedValues scope;
+  scope.set("var.l", EvaluatedValue::unknown(EvaluatedType::list(EvaluatedType::number())));
+  BOOST_TEST(yields("tolist(var.l)[0].b", scope) == "unknown(dynamic)");
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace evaluate_functions_tests

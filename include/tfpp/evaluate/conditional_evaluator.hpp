@@ -43,6 +43,8 @@ class ConditionalEvaluator : public OperatorEvaluator {
     }
     const EvaluatedMarks marks = choice.marks() | branch_marks;
     if (!choice.is_known()) {
+      // Terraform may know a value that tfpp does not compute, and stop here with an error.
+      if (!converted(choice, EvaluatedType::boolean()).ok()) return Value().with_marks(marks);
       const bool are_null = yes.value.is_null() && no.value.is_null();
       return (are_null ? Value::null(common.type) : Value::unknown(common.type)).with_marks(marks);
     }

@@ -67,6 +67,8 @@ class Functions {
   CallResult to_type(const Value& given, const EvaluatedType& type) {
     Converted result = convert(given, type, budget_);
     if (!result.ok()) return fail(result.fault->text(), 0);
+    // Terraform does not infer the element type of an unknown collection.
+    if (!given.is_known()) return {Value::unknown(type).with_marks(given.marks()), {}};
     return {std::move(result.value), {}};
   }
   CallResult to_bool(const Arguments& a) { return to_type(a[0], EvaluatedType::boolean()); }

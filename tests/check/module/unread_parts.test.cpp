@@ -65,6 +65,17 @@ BOOST_AUTO_TEST_CASE(child_modules_have_unread_parts_too) {
                   .has_errors());
 }
 
+BOOST_AUTO_TEST_CASE(an_override_replaces_arguments_of_the_escape_block) {
+  BOOST_TEST(overridden(resource(R"("_":{"input":"${"})"), resource(R"("input":1)")) ==
+             warning("Missing expression"));
+}
+
+BOOST_AUTO_TEST_CASE(a_provisioner_replaces_arguments_of_the_outer_connection) {
+  const std::string text = resource(R"("connection":{"host":"${"},"provisioner":{"local-exec":)"
+                                    R"({"command":"x","connection":{"host":"h"}}})");
+  BOOST_TEST(check_folder({{"main.tf.json", text}}) == warning("Missing expression"));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace check_unread_parts_tests

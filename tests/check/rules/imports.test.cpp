@@ -61,6 +61,17 @@ BOOST_AUTO_TEST_CASE(the_index_must_fit_the_resource) {
              "invalid-expression");
 }
 
+BOOST_AUTO_TEST_CASE(an_index_can_use_only_each) {
+  const auto indexed = [](const std::string& index) {
+    const std::string for_each = R"("for_each": {"k": 1})";
+    return rules_of(R"("id": "x", "to": "terraform_data.a[)" + index + "]\", " + for_each,
+                    for_each);
+  };
+  BOOST_TEST(indexed("var.v") == "import-index");
+  BOOST_TEST(indexed("lower(each.key)") == "import-index");
+  BOOST_TEST(indexed("true ? each.key : var.v") == "");
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace check_imports_tests

@@ -123,6 +123,18 @@ BOOST_AUTO_TEST_CASE(a_key_in_a_child_module_makes_it_a_move_of_one_instance) {
       rules(R"("a":{"count":1})", moved("terraform_data.a", "module.m.terraform_data.a[0]")) == "");
 }
 
+BOOST_AUTO_TEST_CASE(a_number_key_differs_from_a_string_key) {
+  const std::string number = "terraform_data.a[0]";
+  const std::string string = R"(terraform_data.a[\"0\"])";
+  BOOST_TEST(rules(R"("a":{"for_each":{"0":1}})", moved(number, string)) == "");
+  BOOST_TEST(rules(R"("a":{"count":1})", moved(string, number)) == "");
+}
+
+BOOST_AUTO_TEST_CASE(moves_of_an_instance_and_of_its_resource_are_not_ambiguous) {
+  BOOST_TEST(rules(R"("a":{})", moved("terraform_data.a[0]", "terraform_data.a") + "," +
+                                    moved("terraform_data.b", "terraform_data.a")) == "");
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace check_moves_tests

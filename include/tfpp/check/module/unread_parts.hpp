@@ -18,6 +18,16 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
+/// Returns whether any provisioner reads `argument` from the connection of its resource.
+inline bool is_inherited_by_provisioner(const BlockView& resource, std::string_view argument) {
+  const bool is_listed = grammar::find_argument(grammar::connection_block, argument) != nullptr;
+  for (const BlockView& provisioner : resource.blocks(grammar::provisioner_block.name)) {
+    const BlockView own = provisioner.block(grammar::connection_block.name);
+    if (!own || (is_listed && argument_item_of(own.node(), argument) == nullptr)) return true;
+  }
+  return false;
+}
+
 /// Downgrades load errors to warnings in the parts of a module that Terraform never reads.
 ///
 /// The loader sees one file at a time and checks all of it. Terraform decodes bodies and parses
@@ -62,6 +72,8 @@ class UnreadParts {
       return " An override file replaces this, so Terraform does not read it.";
     if (is_in_merged_connection(error, position))
       return " Terraform accepts this because another file gives the resource a connection.";
+    if (is_in_replaced_connection_argument(error, position))
+      return " Every provisioner replaces this value, so Terraform does not read it.";
     return {};
   }
 
@@ -84,7 +96,8 @@ class UnreadParts {
   }
 
   [[nodiscard]] bool is_overridden(const Diagnostic& error, const Position& position) const {
-    const std::string_view item = position.key(0);
+    const bool is_escaped = position.key(0) == grammar::argument_escape_block.name;
+    const std::string_view item = position.key(is_escaped ? 1 : 0);
     if (item.empty() || !overrides_.replace(position.block, item)) return false;
     const grammar::BlockType& row = position.block.row();
     if (const grammar::Argument* argument = grammar::find_argument(row, item))
@@ -101,6 +114,13 @@ class UnreadParts {
     return is_schema_violation(error) && position.key(0) == grammar::provisioner_block.name &&
            position.key(2) == grammar::connection_block.name &&
            module_.merged_block(position.block).block(grammar::connection_block.name).exists();
+  }
+
+  [[nodiscard]] bool is_in_replaced_connection_argument(const Diagnostic& error,
+                                                        const Position& position) const {
+    return is_in_value(error) && &position.block.row() == &grammar::resource_block &&
+           position.key(0) == grammar::connection_block.name &&
+           !is_inherited_by_provisioner(module_.merged_block(position.block), position.key(1));
   }
 
   static bool is_in_value(const Diagnostic& error) {

@@ -5,6 +5,7 @@
 #include <tfpp/check/module/scope.hpp>
 #include <tfpp/check/module/value_problem.hpp>
 #include <tfpp/evaluate/argument_rules.hpp>
+#include <tfpp/evaluate/certain_references.hpp>
 #include <tfpp/grammar/address_words.hpp>
 #include <tfpp/grammar/feature_versions.hpp>
 
@@ -72,7 +73,9 @@ class ImportCheck {
       return;
     }
     // Terraform skips the evaluation if the elements are unknown.
-    for (const EachScope::Pair& pair : pairs_of(scope_.evaluate(for_each).value)) {
+    const std::vector<EachScope::Pair> pairs = pairs_of(scope_.evaluate(for_each).value);
+    if (parsed && !pairs.empty() && !check_index_scope(to, parsed->tree().root())) return;
+    for (const EachScope::Pair& pair : pairs) {
       EachScope each(scope_, pair);
       if (target && !check_to(to, *target, each)) return;
       if (!check_id(id, each)) return;
@@ -178,6 +181,30 @@ class ImportCheck {
   }
 
   // to
+
+  /// Checks that the indexes in `to` use only `each`, and returns whether they do.
+  bool check_index_scope(const ValueReader& to, const SyntaxNode& address) {
+    // Without a target, the module may be meant for OpenTofu, which has no such restriction.
+    if (!module_.target()) return true;
+    std::vector<SyntaxNode> pending;
+    push_evaluated(pending, address);
+    while (!pending.empty()) {
+      const SyntaxNode node = pending.back();
+      pending.pop_back();
+      const bool is_call = node.kind() == SyntaxKind::call;
+      if (is_call ||
+          (node.kind() == SyntaxKind::reference && root_kind(node.text()) != AddressKind::each)) {
+        problems_.add(
+            {rules::import_index, is_call ? "Function calls not allowed" : "Unknown variable",
+             "An index in \"to\" can use only each.key and each.value. Compute the key in for_each "
+             "instead."},
+            {to.node(), node.begin_offset(), node.end_offset() - node.begin_offset()});
+        return false;
+      }
+      push_evaluated(pending, node);
+    }
+    return true;
+  }
 
   /// Checks `to` and returns whether it is valid.
   bool check_to(const ValueReader& to, const Target& target, EvaluationScope& scope) {

@@ -49,6 +49,7 @@ class MoveCheck {
     BlockView block{};
     const CheckedModule* module = nullptr;
     bool has_key = false;
+    bool has_string_key = false;
     std::string key{};
     bool is_valid = false;
   };
@@ -72,12 +73,15 @@ class MoveCheck {
       if (steps.is_name(i)) {
         place.text += place.text.empty() ? "" : ".";
         place.text += steps[i];
+      } else if (steps.kind(i) == ReferenceSteps::Kind::text_key) {
+        place.text += joined({"[\"", steps[i], "\"]"});
       } else {
         place.text += joined({"[", steps[i], "]"});
       }
     }
     place.is_valid = steps.is_name(first) && steps.is_name(first + 1);
     place.has_key = steps.is_key(steps.size() - 1);
+    place.has_string_key = steps.kind(steps.size() - 1) == ReferenceSteps::Kind::text_key;
     if (place.has_key) place.key = steps[steps.size() - 1];
     if (place.is_valid) resolve(place, steps, first);
     return place;
@@ -135,6 +139,8 @@ class MoveCheck {
     const ValueReader for_each = from.block.get("for_each");
     const bool has_instances = count.exists() || for_each.exists();
     if (!from.has_key) return !to.has_key || !has_instances;
+    if (from.has_string_key)
+      return for_each.exists() && for_each.is_object() && for_each[from.key].exists();
     if (count.exists() && read_node(count.node()).tag == Tag::number) {
       const auto instances = count.try_as<int>();
       const auto is_digit = [](char c) { return c >= '0' && c <= '9'; };
@@ -142,7 +148,7 @@ class MoveCheck {
                             std::all_of(from.key.begin(), from.key.end(), is_digit);
       return instances && is_index && std::stoi(from.key) < *instances;
     }
-    return for_each.exists() && for_each.is_object() && for_each[from.key].exists();
+    return false;
   }
 
   // removed
@@ -177,8 +183,10 @@ class MoveCheck {
     std::unordered_map<std::string, const Move*> by_from;
     std::unordered_map<std::string, const Move*> by_to;
     for (const Move& move : moves) {
-      const Move* same_from = by_from.emplace(move.from.text, &move).first->second;
-      const Move* same_to = by_to.emplace(move.to.text, &move).first->second;
+      // A move of one instance does not conflict with a move of the whole resource or call.
+      const std::string level = move.from.has_key || move.to.has_key ? "instance " : "";
+      const Move* same_from = by_from.emplace(level + move.from.text, &move).first->second;
+      const Move* same_to = by_to.emplace(level + move.to.text, &move).first->second;
       if (same_from->to.text != move.to.text) {
         report_ambiguous(move, *same_from,
                          joined({move.from.text, " is moved to both ", same_from->to.text, " and ",

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/check/module/module.hpp>
+#include <tfpp/check/module/unread_parts.hpp>
 #include <tfpp/check/module/used_providers.hpp>
 #include <tfpp/check/rules/child_modules.hpp>
 
@@ -107,7 +108,8 @@ class UnevaluatedParts {
   [[nodiscard]] bool is_in_unused_connection(const BlockView& block, const char* node) const {
     const BlockView resource = module_.merged_block(block);
     const BlockView outer = block.block(grammar::connection_block.name);
-    if (is_around(outer, node)) return !is_inherited(resource, argument_around(outer, node));
+    if (is_around(outer, node))
+      return !is_inherited_by_provisioner(resource, argument_around(outer, node));
     if (!resource.block(grammar::connection_block.name)) return false;
     for (const BlockView& provisioner : block.blocks(grammar::provisioner_block.name)) {
       const BlockView own = provisioner.block(grammar::connection_block.name);
@@ -117,16 +119,6 @@ class UnevaluatedParts {
   }
   static bool is_around(const BlockView& block, const char* node) noexcept {
     return block && block.node() <= node && node < after_item(block.node());
-  }
-  /// Returns whether any provisioner reads `argument` from the resource's connection.
-  static bool is_inherited(const BlockView& resource, std::string_view argument) {
-    for (const BlockView& provisioner : resource.blocks(grammar::provisioner_block.name)) {
-      const BlockView own = provisioner.block(grammar::connection_block.name);
-      if (!own ||
-          (!is_unknown_argument(argument) && argument_item_of(own.node(), argument) == nullptr))
-        return true;
-    }
-    return false;
   }
   static bool is_unknown_argument(std::string_view name) noexcept {
     return grammar::find_argument(grammar::connection_block, name) == nullptr;
