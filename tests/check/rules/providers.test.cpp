@@ -192,6 +192,15 @@ BOOST_AUTO_TEST_CASE(checks_many_providers_in_linear_time) {
   BOOST_TEST(broken_rules(text + "}}}") == "");
 }
 
+BOOST_AUTO_TEST_CASE(an_overridden_built_in_provider_need_not_exist) {
+  const auto built_in = [](const std::string& type) {
+    return R"({"terraform":{"required_providers":{"t":{"source":"terraform.io/builtin/)" + type +
+           "\"}}}}";
+  };
+  BOOST_TEST(checked({{"main.tf.json", built_in("x")},
+                      {"override.tf.json", built_in("terraform")}}) == "");
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace check_providers_tests

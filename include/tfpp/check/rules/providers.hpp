@@ -36,7 +36,7 @@ class ProviderCheck {
   /// Checks the `required_providers` entries of a file.
   void check_requirements(const Document& file) {
     for_each_requirement(file, [&](std::string_view name, const ValueReader& value) {
-      if (const ValueReader source = value["source"]) check_source(source);
+      if (const ValueReader source = value["source"]) check_source(name, source);
       check_repeated(name, value);
     });
   }
@@ -74,13 +74,15 @@ class ProviderCheck {
            module_.has(grammar::provider_requirement_expressions_since);
   }
 
-  void check_source(const ValueReader& value) {
+  void check_source(std::string_view name, const ValueReader& value) {
     if (!value.is_string() || is_computed(text_in(value))) return;
     const ProviderSource source = ProviderSource::parse(text_in(value));
     if (source.error) {
       return problems_.add(*source.error, {value.node()});
     }
     if (!source.is_built_in() || source.type == grammar::built_in_provider) return;
+    // Terraform parses an overridden source, but does not look for the provider.
+    if (!keys_.key({name, {}}).starts_with(source.text() + " ")) return;
     problems_.add({rules::built_in_provider,
                    "The only built-in provider is terraform. Other providers have a source such as "
                    "hashicorp/aws."},
