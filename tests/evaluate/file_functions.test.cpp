@@ -21,7 +21,7 @@ class Files final : public EvaluationScope {
       : files_(std::move(files)) {}
   ReferencedFile file_at(std::string_view path) override {
     using enum ReferencedFile::Kind;
-    if (path == "d") return {folder, {}};
+    if (path == "d") return {directory, {}};
     const auto found = files_.find(path);
     return found == files_.end() ? ReferencedFile{missing, {}}
                                  : ReferencedFile{file, found->second};
