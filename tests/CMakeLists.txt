@@ -233,7 +233,7 @@ tfpp_add_test(check
   check/module/required_version.test.cpp
   rules.test.cpp
   check/rules/settings.test.cpp
-  check/rules/slips.test.cpp
+  check/rules/likely_mistakes.test.cpp
   check/module/target_address.test.cpp
   check/module/unread_parts.test.cpp
   check/rules/test_files.test.cpp

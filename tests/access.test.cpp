@@ -112,7 +112,7 @@ BOOST_AUTO_TEST_CASE(every_block_is_found_at_its_address) {
 
 BOOST_AUTO_TEST_CASE(rejects_a_missing_address_and_suggests_a_similar_one) {
   const auto at = [](std::string_view address) {
-    return refusal([&] { return sample().at(address).exists(); });
+    return rejection([&] { return sample().at(address).exists(); });
   };
   BOOST_TEST(at("aws_instance.wab") ==
              "there is no aws_instance.wab in the document; did you mean aws_instance.web?");
@@ -149,7 +149,7 @@ BOOST_AUTO_TEST_CASE(arguments_come_in_order_with_their_values) {
   BOOST_TEST(web.get("count_of").as_int() == 7);
   BOOST_TEST(!web.get("x"));
   BOOST_TEST(web.at("ami").is_expr());
-  BOOST_TEST(refuses(
+  BOOST_TEST(rejects(
       [&] { return web.at("amy").exists(); },
       {"resource \"aws_instance\" \"web\"", "has no argument \"amy\"", "did you mean \"ami\"?"}));
 }
@@ -205,17 +205,17 @@ BOOST_AUTO_TEST_CASE(reads_values_of_every_kind) {
 BOOST_AUTO_TEST_CASE(a_conversion_error_names_the_block_and_argument) {
   const Resource r =
       Resource("a", "b").set("e", var("x")).set("big", number("1e400")).set("h", 1.5);
-  BOOST_TEST(refuses(
+  BOOST_TEST(rejects(
       [&] { return r.get("e").as_string(); },
       {"resource \"a\" \"b\" (access.test.cpp:", ", e: ", "the expression `var.x`", "as_expr()"}));
-  BOOST_TEST(refuses([&] { return r.get("h").as_string(); },
+  BOOST_TEST(rejects([&] { return r.get("h").as_string(); },
                      {"h: expected a string, but found a number"}));
-  BOOST_TEST(refuses([&] { return r.get("h").as_int(); }, {"1.5 is not an integer"}));
-  BOOST_TEST(refuses([&] { return r.get("big").as_double(); }, {"is out of range for a double"}));
-  BOOST_TEST(refuses([&] { return r.get("x").as_bool(); }, {"is not set", "value_or"}));
+  BOOST_TEST(rejects([&] { return r.get("h").as_int(); }, {"1.5 is not an integer"}));
+  BOOST_TEST(rejects([&] { return r.get("big").as_double(); }, {"is out of range for a double"}));
+  BOOST_TEST(rejects([&] { return r.get("x").as_bool(); }, {"is not set", "value_or"}));
   BOOST_TEST(
-      refuses([&] { return r.get("h").as<std::vector<int>>().size(); }, {"expected a list"}));
-  BOOST_TEST(refuses([&] { return r.get("h").as<std::uint8_t>(); }, {"from 0 to 255"}));
+      rejects([&] { return r.get("h").as<std::vector<int>>().size(); }, {"expected a list"}));
+  BOOST_TEST(rejects([&] { return r.get("h").as<std::uint8_t>(); }, {"from 0 to 255"}));
 }
 
 BOOST_AUTO_TEST_CASE(absent_values_have_defaults) {
@@ -227,7 +227,7 @@ BOOST_AUTO_TEST_CASE(absent_values_have_defaults) {
   BOOST_TEST(r.get("i").try_as<int>().value() == 5);
   BOOST_TEST(!r.get("s").try_as<int>().has_value());
   BOOST_TEST(!r.get("x").try_as<int>().has_value());
-  BOOST_TEST(refuses([&] { return r.get("s").value_or(1); }, {"expected a number"}));
+  BOOST_TEST(rejects([&] { return r.get("s").value_or(1); }, {"expected a number"}));
 }
 
 BOOST_AUTO_TEST_CASE(reads_any_value_as_an_expression) {
@@ -310,7 +310,7 @@ BOOST_AUTO_TEST_CASE(copies_a_block_into_its_class) {
   web.block("ebs_block_device", {{"size", 3}}).set("ami", "x");
   BOOST_TEST(web.blocks("ebs_block_device").size() == 3U);
   BOOST_TEST(says(written(web), {"\"ami\":\"x\"", "[{\"size\":1},{\"size\":2},{\"size\":3}]"}));
-  BOOST_TEST(refuses([&] { return web.lifecycle(Lifecycle().prevent_destroy(true)); },
+  BOOST_TEST(rejects([&] { return web.lifecycle(Lifecycle().prevent_destroy(true)); },
                      {"one lifecycle block"}));
 }
 
@@ -337,11 +337,11 @@ BOOST_AUTO_TEST_CASE(every_class_takes_blocks_of_its_type_only) {
   static_cast<void>(at("moved").copy<Moved>());
   static_cast<void>(at("aws_instance.web").block("lifecycle").copy<Lifecycle>());
   BOOST_TEST(at("aws_s3_bucket.logs").copy<Bucket>().bucket("c").get("bucket").as_string() == "c");
-  BOOST_TEST(refuses([&] { return at("aws_instance.web").copy<Bucket>(); },
+  BOOST_TEST(rejects([&] { return at("aws_instance.web").copy<Bucket>(); },
                      {"aws_instance", "is not of the type"}));
-  BOOST_TEST(refuses([&] { return at("var.env").copy<Resource>(); }, {"variable \"env\""}));
-  BOOST_TEST(refuses([&] { return at("moved").copy<Removed>(); }, {"moved", ", removed"}));
-  BOOST_TEST(refuses([&] { return BlockView().copy<Block>(); },
+  BOOST_TEST(rejects([&] { return at("var.env").copy<Resource>(); }, {"variable \"env\""}));
+  BOOST_TEST(rejects([&] { return at("moved").copy<Removed>(); }, {"moved", ", removed"}));
+  BOOST_TEST(rejects([&] { return BlockView().copy<Block>(); },
                      {"cannot copy a block that does not exist"}));
 }
 

@@ -42,15 +42,15 @@ BOOST_AUTO_TEST_CASE(round_trips_through_a_file) {
 BOOST_AUTO_TEST_CASE(is_one_object_of_names_and_values) {
   BOOST_TEST(says(load("[]", {.kind = FileKind::backend}).diagnostics().text(),
                   {"settings of a backend", "one JSON object"}));
-  BOOST_TEST(refuses(
+  BOOST_TEST(rejects(
       [] {
         return BackendConfig({{"a", 1}, {"a", 2}});
       },
       {"the value of a is set twice"}));
-  BOOST_TEST(refuses([] { return BackendConfig(Document()); },
+  BOOST_TEST(rejects([] { return BackendConfig(Document()); },
                      {"a configuration file is not a backend configuration file"}));
   BackendConfig into;
-  BOOST_TEST(refuses([&] { return merge(into, BackendConfig()); }, {"cannot be merged"}));
+  BOOST_TEST(rejects([&] { return merge(into, BackendConfig()); }, {"cannot be merged"}));
 }
 
 BOOST_AUTO_TEST_CASE(requires_a_json_file_name) {
@@ -61,9 +61,9 @@ BOOST_AUTO_TEST_CASE(requires_a_json_file_name) {
   };
   BOOST_TEST(save("prod.s3.tfbackend.json")());
   BOOST_TEST(save("backend.json")());
-  BOOST_TEST(refuses(save("prod.s3.tfbackend"), {"tfbackend.json"}));
-  BOOST_TEST(refuses(save("main.tf.json"), {"a configuration file"}));
-  BOOST_TEST(refuses(save("prod.tfvars.json"), {"variable definitions"}));
+  BOOST_TEST(rejects(save("prod.s3.tfbackend"), {"tfbackend.json"}));
+  BOOST_TEST(rejects(save("main.tf.json"), {"a configuration file"}));
+  BOOST_TEST(rejects(save("prod.tfvars.json"), {"variable definitions"}));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

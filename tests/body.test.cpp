@@ -83,26 +83,26 @@ BOOST_AUTO_TEST_CASE(an_absent_value_removes_the_argument) {
 }
 
 BOOST_AUTO_TEST_CASE(rejects_duplicate_arguments_in_braces) {
-  BOOST_TEST(refuses(
+  BOOST_TEST(rejects(
       [] {
         return Body().block("x", {{"a", 1}, {"b", 2}, {"a", 3}});
       },
       {"a", "twice"}));
-  BOOST_TEST(refuses([] { return Body({{"a", 1}, {"b", 2}, {"a", 3}}); }, {"a", "twice"}));
+  BOOST_TEST(rejects([] { return Body({{"a", 1}, {"b", 2}, {"a", 3}}); }, {"a", "twice"}));
 }
 
 BOOST_AUTO_TEST_CASE(argument_names_must_be_identifiers) {
   for (const char* name : {"", "1a", "a b", "a.b", "//", "${x}", "-a", "a\xff"}) {
-    BOOST_TEST(refuses([&] { return Body().set(name, 1); }, {name, "identifier"}), name);
-    BOOST_TEST(refuses([&] { return Body().block(name, {}); }, {name, "identifier"}), name);
+    BOOST_TEST(rejects([&] { return Body().set(name, 1); }, {name, "identifier"}), name);
+    BOOST_TEST(rejects([&] { return Body().block(name, {}); }, {name, "identifier"}), name);
   }
   BOOST_TEST(body_text(Body().set(std::string("für-alle"), 1)) == R"({"für-alle":1})");
 }
 
 BOOST_AUTO_TEST_CASE(rejects_an_expression_as_an_argument_name) {
   const Expr name = var("x");
-  BOOST_TEST(refuses([&] { return Body({{name, 1}}); }, {"argument name must be a string"}));
-  BOOST_TEST(refuses(
+  BOOST_TEST(rejects([&] { return Body({{name, 1}}); }, {"argument name must be a string"}));
+  BOOST_TEST(rejects(
       [&] {
         return Body().block("x", {{name, 1}});
       },
@@ -174,7 +174,7 @@ BOOST_AUTO_TEST_CASE(comments_preserve_existing_items) {
 }
 
 BOOST_AUTO_TEST_CASE(comments_must_be_utf8) {
-  BOOST_TEST(refuses([] { return Body().comment("a\xff"); }, {"UTF-8", "byte 1"}));
+  BOOST_TEST(rejects([] { return Body().comment("a\xff"); }, {"UTF-8", "byte 1"}));
 }
 
 BOOST_AUTO_TEST_SUITE_END()
@@ -249,12 +249,12 @@ BOOST_AUTO_TEST_CASE(blocks_appended_to_an_argument_keep_their_contents) {
 
 BOOST_AUTO_TEST_CASE(rejects_a_block_and_an_incompatible_argument_of_the_same_name) {
   BOOST_TEST(
-      refuses([] { return Resource("t", "a").set("tags", "x").block("tags", {}); },
+      rejects([] { return Resource("t", "a").set("tags", "x").block("tags", {}); },
               {"resource \"t\" \"a\"", this_file(), "tags", "the argument", "erase(\"tags\")"}));
-  BOOST_TEST(refuses([] { return Resource("t", "a").set("tags", var("x")).block("tags", Body()); },
+  BOOST_TEST(rejects([] { return Resource("t", "a").set("tags", var("x")).block("tags", Body()); },
                      {"tags", "the argument"}));
   BOOST_TEST(
-      refuses([] { return Resource("t", "a").block("tags", {}).set("tags", Object{}); },
+      rejects([] { return Resource("t", "a").block("tags", {}).set("tags", Object{}); },
               {"resource \"t\" \"a\"", this_file(), "tags", "block", "erase_blocks(\"tags\")"}));
   Body body;
   body.block("tags", {});
@@ -283,14 +283,14 @@ BOOST_AUTO_TEST_CASE(builds_blocks_from_objects_maps_and_ranges) {
       body_text(Body().block("v", List{Object{{"a", var("x")}}}).block("v", Value(Object()))) ==
       R"({"v":[{"a":"${var.x}"},{}]})");
   BOOST_TEST(body_text(Body().block("v", std::vector<Body>())) == "{}");
-  BOOST_TEST(refuses([] { return Body().block("v", List{1}); }, {"v", "object"}));
-  BOOST_TEST(refuses([] { return Body().block("v", Value(var("x"))); }, {"v", "object"}));
-  BOOST_TEST(refuses(
+  BOOST_TEST(rejects([] { return Body().block("v", List{1}); }, {"v", "object"}));
+  BOOST_TEST(rejects([] { return Body().block("v", Value(var("x"))); }, {"v", "object"}));
+  BOOST_TEST(rejects(
       [] {
         return Body().block("v", Object{{var("x"), 1}});
       },
       {"v", "must be a string"}));
-  BOOST_TEST(refuses([] { return Body().block("v", Object{{"a b", 1}}); }, {"a b", "identifier"}));
+  BOOST_TEST(rejects([] { return Body().block("v", Object{{"a b", 1}}); }, {"a b", "identifier"}));
 }
 
 BOOST_AUTO_TEST_CASE(block_in_list_always_writes_a_list) {
@@ -340,13 +340,13 @@ BOOST_AUTO_TEST_CASE(limits_nesting_to_a_thousand_levels) {
   };
   const std::string text = body_text(nested(1000));
   BOOST_TEST(std::count(text.begin(), text.end(), '{') == 1001);
-  BOOST_TEST(refuses([&] { return nested(1001); }, {"nested more than 1000 deep"}));
+  BOOST_TEST(rejects([&] { return nested(1001); }, {"nested more than 1000 deep"}));
   // Values count too.
   Value deep = 1;
   for (int i = 0; i < 500; ++i) deep = Value(List<1>{deep});
   Body body = Body().set("v", deep);
   for (int i = 0; i < 500; ++i) body = Body().block("b", body);
-  BOOST_TEST(refuses([&] { return Body().block("b", body); }, {"nested more than 1000 deep"}));
+  BOOST_TEST(rejects([&] { return Body().block("b", body); }, {"nested more than 1000 deep"}));
 }
 
 BOOST_AUTO_TEST_SUITE_END()
@@ -419,7 +419,7 @@ BOOST_AUTO_TEST_CASE(renames_an_iterator_that_would_shadow_another) {
 }
 
 BOOST_AUTO_TEST_CASE(rejects_an_iterator_that_shadows_or_follows_the_content) {
-  BOOST_TEST(refuses(
+  BOOST_TEST(rejects(
       [] {
         return Dynamic("a").iterator("it").content([](Body& body, const Iterator&) {
           body.dynamic(Dynamic("b").iterator("it").content([](Body&, const Iterator&) {}));
@@ -429,7 +429,7 @@ BOOST_AUTO_TEST_CASE(rejects_an_iterator_that_shadows_or_follows_the_content) {
   Dynamic filled("a");
   filled.content([](Body& body, const Iterator& it) { body.set("k", it.key); });
   for (const bool by_set : {false, true}) {
-    BOOST_TEST(refuses(
+    BOOST_TEST(rejects(
         [&]() -> auto& { return by_set ? filled.set("iterator", "it") : filled.iterator("it"); },
         {"dynamic \"a\"", this_file(), "iterator() before content()"}));
   }
@@ -438,15 +438,15 @@ BOOST_AUTO_TEST_CASE(rejects_an_iterator_that_shadows_or_follows_the_content) {
 }
 
 BOOST_AUTO_TEST_CASE(requires_one_content_block_and_a_valid_iterator) {
-  BOOST_TEST(refuses([] { return Dynamic("s").iterator("a b"); },
+  BOOST_TEST(rejects([] { return Dynamic("s").iterator("a b"); },
                      {"dynamic \"s\"", "iterator", "identifier"}));
-  BOOST_TEST(refuses(
+  BOOST_TEST(rejects(
       [] {
         return Dynamic("s").content({{"n", 1}}).content({{"n", 2}});
       },
       {"dynamic \"s\"", "content"}));
-  BOOST_TEST(refuses([] { return Dynamic("s").set("content", 1); }, {"nested block"}));
-  BOOST_TEST(refuses([] { return Dynamic("s").set("other", 1); }, {"other"}));
+  BOOST_TEST(rejects([] { return Dynamic("s").set("content", 1); }, {"nested block"}));
+  BOOST_TEST(rejects([] { return Dynamic("s").set("other", 1); }, {"other"}));
 }
 
 /// A block in a test sequence: its type, whether it is generated, and a distinguishing value.
@@ -585,26 +585,26 @@ BOOST_AUTO_TEST_CASE(errors_name_the_block_argument_and_line) {
   Block block("x", {"label"});
   const std::string line = line_of(block);
   BOOST_TEST(
-      refuses([&] { return block.set("size", "\xff"); }, {"x \"label\"", line, "size", "UTF-8"}));
-  BOOST_TEST(refuses(
+      rejects([&] { return block.set("size", "\xff"); }, {"x \"label\"", line, "size", "UTF-8"}));
+  BOOST_TEST(rejects(
       [&] {
         return block.block("disk", {{"size", "\xff"}});
       },
       {"x \"label\"", line, "disk", "size", "UTF-8"}));
-  BOOST_TEST(refuses(
+  BOOST_TEST(rejects(
       [&] {
         return block.block("disk", {"l"}, {{"size", "\xff"}});
       },
       {"x \"label\"", line, "disk", "size", "UTF-8"}));
-  BOOST_TEST(refuses(
+  BOOST_TEST(rejects(
       [&] {
         return block.block("disk", {{"size", 1}, {"size", 2}});
       },
       {"x \"label\"", line, "disk", "size", "twice"}));
-  BOOST_TEST(refuses([&] { return block.comment("\xff"); }, {"x \"label\"", line, "UTF-8"}));
-  BOOST_TEST(refuses([] { return Body().set("size", "\xff"); }, {"size", "UTF-8"}));
+  BOOST_TEST(rejects([&] { return block.comment("\xff"); }, {"x \"label\"", line, "UTF-8"}));
+  BOOST_TEST(rejects([] { return Body().set("size", "\xff"); }, {"size", "UTF-8"}));
   BOOST_TEST(
-      refuses([] { return Body().block("disk", Body().set("size", "\xff")); }, {"size", "UTF-8"}));
+      rejects([] { return Body().block("disk", Body().set("size", "\xff")); }, {"size", "UTF-8"}));
 }
 
 BOOST_AUTO_TEST_CASE(errors_name_the_line_that_created_the_block) {
@@ -666,16 +666,16 @@ BOOST_AUTO_TEST_CASE(using_a_moved_from_block_throws) {
   Resource from("t", "a");
   Resource to = std::move(from);
   // NOLINTBEGIN(bugprone-use-after-move)
-  BOOST_TEST(refuses([&]() -> auto& { return from.set("x", 1); },
+  BOOST_TEST(rejects([&]() -> auto& { return from.set("x", 1); },
                      {"cannot add the argument \"x\" to a moved-from block"}));
-  BOOST_TEST(refuses([&]() -> auto& { return from.set("count", 1); }, {"moved-from block"}));
-  BOOST_TEST(refuses([&]() -> auto& { return from.block("b", {}); },
+  BOOST_TEST(rejects([&]() -> auto& { return from.set("count", 1); }, {"moved-from block"}));
+  BOOST_TEST(rejects([&]() -> auto& { return from.block("b", {}); },
                      {"cannot add the block \"b\" to a moved-from block"}));
-  BOOST_TEST(refuses([&]() -> auto& { return from.lifecycle(Lifecycle()); }, {"moved-from block"}));
-  BOOST_TEST(refuses([&]() -> auto& { return from.comment("c"); }, {"moved-from block"}));
-  BOOST_TEST(refuses([&] { return Document().add(from); }, {"cannot add a moved-from block"}));
-  BOOST_TEST(refuses([&] { return Body().block(from); }, {"cannot add a moved-from block"}));
-  BOOST_TEST(refuses([&] { return from.ref(); }, {"cannot refer to a moved-from block"}));
+  BOOST_TEST(rejects([&]() -> auto& { return from.lifecycle(Lifecycle()); }, {"moved-from block"}));
+  BOOST_TEST(rejects([&]() -> auto& { return from.comment("c"); }, {"moved-from block"}));
+  BOOST_TEST(rejects([&] { return Document().add(from); }, {"cannot add a moved-from block"}));
+  BOOST_TEST(rejects([&] { return Body().block(from); }, {"cannot add a moved-from block"}));
+  BOOST_TEST(rejects([&] { return from.ref(); }, {"cannot refer to a moved-from block"}));
   const auto refers_when_moved_from = [](auto block) {
     const auto other = std::move(block);
     return block.ref();
@@ -684,14 +684,14 @@ BOOST_AUTO_TEST_CASE(using_a_moved_from_block_throws) {
            [&] { return refers_when_moved_from(Action("t", "a")); },
            [&] { return refers_when_moved_from(KeyProvider("t", "a")); },
            [&] { return refers_when_moved_from(EncryptionMethod("t", "a")); }})
-    BOOST_TEST(refuses(refer, {"cannot refer to a moved-from block"}));
+    BOOST_TEST(rejects(refer, {"cannot refer to a moved-from block"}));
   BOOST_TEST(
-      refuses([&] { return Output("o").value(from); }, {"cannot refer to a moved-from block"}));
+      rejects([&] { return Output("o").value(from); }, {"cannot refer to a moved-from block"}));
   from = Resource("t", "b");
   BOOST_TEST(written(from.set("x", 1)) == R"({"resource":{"t":{"b":{"x":1}}}})");
   Provider provider("p");
   const Provider gone = std::move(provider);
-  BOOST_TEST(refuses([&] { return Resource("t", "a").provider(provider); }, {"moved-from block"}));
+  BOOST_TEST(rejects([&] { return Resource("t", "a").provider(provider); }, {"moved-from block"}));
   // NOLINTEND(bugprone-use-after-move)
   std::swap(from, to);
   BOOST_TEST(written(from, to) == R"({"resource":{"t":{"a":{},"b":{"x":1}}}})");
@@ -700,12 +700,12 @@ BOOST_AUTO_TEST_CASE(using_a_moved_from_block_throws) {
 BOOST_AUTO_TEST_CASE(using_a_moved_from_value_throws) {
   const auto check = [](auto value) {
     const auto to = std::move(value);
-    BOOST_TEST(refuses(
+    BOOST_TEST(rejects(
         [&] {
           return Body{{"x", value}};
         },  // NOLINT(bugprone-use-after-move)
         {"cannot use a moved-from"}));
-    BOOST_TEST(refuses(
+    BOOST_TEST(rejects(
         [&] {
           return Body{{"x", List{Object{{"k", value}}}}};
         },

@@ -93,12 +93,12 @@ BOOST_AUTO_TEST_CASE(treats_files_in_memory_like_files_in_a_directory) {
 
 BOOST_AUTO_TEST_CASE(requires_unique_file_names) {
   const Document one;
-  BOOST_TEST(refuses(
+  BOOST_TEST(rejects(
       [&] {
         return tfpp::check({{"x.tf.json", &one}, {"x.tf.json", &one}});
       },
       {"two files of the module are named x.tf.json"}));
-  BOOST_TEST(refuses([&] { return tfpp::check({&one, nullptr}); }, {"is null"}));
+  BOOST_TEST(rejects([&] { return tfpp::check({&one, nullptr}); }, {"is null"}));
   BOOST_TEST(tfpp::check(ModuleFiles(std::initializer_list<ModuleFile>{})).empty());
   BOOST_TEST(tfpp::check({&one, &one}).empty());
 }
@@ -286,7 +286,7 @@ BOOST_AUTO_TEST_CASE(disables_rules_of_any_kind) {
 BOOST_AUTO_TEST_CASE(throws_when_disabling_an_unknown_rule) {
   const Document doc;
   BOOST_TEST(
-      refuses([&] { return tfpp::check(doc, {.disabled = {"undeclared-variabel"}}); },
+      rejects([&] { return tfpp::check(doc, {.disabled = {"undeclared-variabel"}}); },
               {"cannot disable unknown rule \"undeclared-variabel\"", "undeclared-variable"}));
 }
 

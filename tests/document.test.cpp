@@ -28,7 +28,7 @@ std::string text_of(const Document& document) {
 
 /// Returns whether adding the block throws.
 template <class B>
-bool is_refused(const B& block) {
+bool is_rejected(const B& block) {
   try {
     Document().add(block);
   } catch (const Error&) {
@@ -78,7 +78,7 @@ BOOST_AUTO_TEST_CASE(has_comments_at_its_top) {
              R"({"//":["Generated;","edit main.cpp instead."],"locals":{"a":1}})");
   document.comment("More.");
   BOOST_TEST(says(text_of(document), {R"("edit main.cpp instead.","More.")"}));
-  BOOST_TEST(refuses([&] { return document.comment("\xff"); }, {"UTF-8"}));
+  BOOST_TEST(rejects([&] { return document.comment("\xff"); }, {"UTF-8"}));
   BOOST_TEST(text_of(Document().comment("only ${this}")) == R"({"//":"only ${this}"})");
 }
 
@@ -99,12 +99,12 @@ BOOST_AUTO_TEST_CASE(may_hold_every_block_type_and_the_comments_of_each) {
 }
 
 BOOST_AUTO_TEST_CASE(rejects_blocks_that_are_not_top_level) {
-  BOOST_TEST(is_refused(Lifecycle()));
-  BOOST_TEST(is_refused(Connection()));
-  BOOST_TEST(is_refused(Provisioner("file")));
-  BOOST_TEST(is_refused(Dynamic("x")));
-  BOOST_TEST(is_refused(Cloud()));
-  BOOST_TEST(!is_refused(Locals()));
+  BOOST_TEST(is_rejected(Lifecycle()));
+  BOOST_TEST(is_rejected(Connection()));
+  BOOST_TEST(is_rejected(Provisioner("file")));
+  BOOST_TEST(is_rejected(Dynamic("x")));
+  BOOST_TEST(is_rejected(Cloud()));
+  BOOST_TEST(!is_rejected(Locals()));
 }
 
 BOOST_AUTO_TEST_SUITE(duplicates)
@@ -117,7 +117,7 @@ void check_duplicate(const First& first, const Second& second, std::string_view 
   const Document before = document;
   const std::string text = text_of(document);
   BOOST_TEST(
-      refuses([&] { return document.add(second); }, {what, line_of(first), line_of(second)}));
+      rejects([&] { return document.add(second); }, {what, line_of(first), line_of(second)}));
   BOOST_TEST((document == before));
   BOOST_TEST(text_of(document) == text);
   // Blocks added before the rejected block remain, and the document is still usable.
@@ -305,14 +305,14 @@ BOOST_AUTO_TEST_CASE(output_does_not_depend_on_hash_order) {
 BOOST_AUTO_TEST_CASE(rejects_duplicate_declarations_within_one_block) {
   const auto twice = Terraform().provider_meta("aws", {{"a", 1}}).provider_meta("aws", {{"b", 2}});
   Document document;
-  BOOST_TEST(refuses([&] { return document.add(twice).size(); },
+  BOOST_TEST(rejects([&] { return document.add(twice).size(); },
                      {"provider_meta \"aws\" is declared twice", line_of(twice)}));
   BOOST_TEST(document.empty());
 }
 
 BOOST_AUTO_TEST_CASE(rejects_blocks_of_one_type_with_different_label_counts) {
   const auto mixed = Resource("t", "n").block("rule", {"a"}, {{"b", 1}}).block("rule", {{"c", 2}});
-  BOOST_TEST(refuses([&] { return written(mixed); }, {"rule", this_file(), "as many"}));
+  BOOST_TEST(rejects([&] { return written(mixed); }, {"rule", this_file(), "as many"}));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

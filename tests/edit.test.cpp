@@ -160,7 +160,7 @@ BOOST_AUTO_TEST_CASE(nested_blocks_are_edited_the_same_built_and_loaded) {
   Resource r = Resource("t", "a").block("disk", {{"size", 1}});
   const Resource before = r;
   BOOST_TEST(
-      refuses([&] { return r.edit_blocks("disk", [](Body& b) { b.set(std::string("a b"), 1); }); },
+      rejects([&] { return r.edit_blocks("disk", [](Body& b) { b.set(std::string("a b"), 1); }); },
               {"identifier"}));
   BOOST_TEST((r == before));
   Body body = Body().block("disk", {{"size", 1}}).set("x", 1);
@@ -186,11 +186,11 @@ BOOST_AUTO_TEST_CASE(an_exception_changes_nothing) {
                                          throw std::runtime_error("no");
                                        }),
                     std::runtime_error);
-  BOOST_TEST(refuses([&] { return doc.edit<Variable>("t.a", [](Variable&) {}).size(); },
+  BOOST_TEST(rejects([&] { return doc.edit<Variable>("t.a", [](Variable&) {}).size(); },
                      {"is not of the type"}));
-  BOOST_TEST(refuses([&] { return doc.edit<Resource>("t.aa", [](Resource&) {}).size(); },
+  BOOST_TEST(rejects([&] { return doc.edit<Resource>("t.aa", [](Resource&) {}).size(); },
                      {"did you mean t.a?"}));
-  BOOST_TEST(refuses(
+  BOOST_TEST(rejects(
       [&] { return doc.edit<Resource>("t.a", [](Resource& r) { r = Resource("t", "b"); }).size(); },
       {"changed its type or labels", "rename()"}));
   BOOST_TEST(same_document(doc, before));
@@ -200,13 +200,13 @@ BOOST_AUTO_TEST_CASE(edits_keep_declarations_unique) {
   Document doc = document_of(Provider("aws"), Provider("aws").alias("a"), Locals({{"x", 1}}),
                              Locals({{"y", 1}}), Terraform().backend("s3", {}), Terraform());
   const Document before = doc;
-  BOOST_TEST(refuses(
+  BOOST_TEST(rejects(
       [&] {
         return doc.edit<Provider>("provider.aws.a", [](Provider& p) { p.erase("alias"); }).size();
       },
       {"provider \"aws\"", "is declared twice"}));
   BOOST_TEST(
-      refuses([&] { return doc.edit<Locals>("local.y", [](Locals& l) { l.set("x", 2); }).size(); },
+      rejects([&] { return doc.edit<Locals>("local.y", [](Locals& l) { l.set("x", 2); }).size(); },
               {"locals value \"x\" is declared twice"}));
   BOOST_TEST(same_document(doc, before));
   BOOST_TEST(doc.find("provider.aws.a").exists());
@@ -218,10 +218,10 @@ BOOST_AUTO_TEST_CASE(edits_keep_declarations_unique) {
   doc.edit<Locals>("local.y", [](Locals& l) { l.set("x", 2); });
   doc.edit<Provider>("provider.aws.a", [](Provider& p) { p.alias("b"); });
   doc.add(Provider("aws").alias("a"));
-  BOOST_TEST(refuses([&] { return doc.add(Locals({{"x", 1}})).size(); }, {"declared twice"}));
-  BOOST_TEST(refuses([&] { return doc.add(Provider("aws").alias("b")).size(); }, {"twice"}));
+  BOOST_TEST(rejects([&] { return doc.add(Locals({{"x", 1}})).size(); }, {"declared twice"}));
+  BOOST_TEST(rejects([&] { return doc.add(Provider("aws").alias("b")).size(); }, {"twice"}));
   doc.edit<Terraform>("terraform", [](Terraform& t) { t.comment("no backend"); });
-  BOOST_TEST(refuses([&] { return doc.add(Terraform().backend("gcs", {})).size(); }, {"backend"}));
+  BOOST_TEST(rejects([&] { return doc.add(Terraform().backend("gcs", {})).size(); }, {"backend"}));
 }
 
 BOOST_AUTO_TEST_CASE(blocks_are_erased) {
@@ -233,7 +233,7 @@ BOOST_AUTO_TEST_CASE(blocks_are_erased) {
   doc.erase("local.y");
   BOOST_TEST(text_of(doc) == R"({"variable":{"v":{}},"resource":{"t":{"b":{}}}})");
   doc.add(Locals({{"x", 1}}), Resource("t", "a"));
-  BOOST_TEST(refuses([&] { return doc.erase("t.c").size(); }, {"there is no t.c"}));
+  BOOST_TEST(rejects([&] { return doc.erase("t.c").size(); }, {"there is no t.c"}));
   BOOST_TEST(doc.erase_if([](const BlockView& b) { return b.type() == "resource"; }) == 2U);
   BOOST_TEST(text_of(doc) == R"({"variable":{"v":{}},"locals":{"x":1}})");
 }
@@ -278,7 +278,7 @@ BOOST_AUTO_TEST_CASE(a_block_moves_to_another_document) {
   BOOST_TEST(text_of(to) == R"({"resource":{"t":{"b":{},"a":{"x":1}}},"locals":{"l":1}})");
   from.add(Resource("t", "b"));
   const Document before = from;
-  BOOST_TEST(refuses([&] { return move_block(from, "t.b", to), 0; }, {"declared twice"}));
+  BOOST_TEST(rejects([&] { return move_block(from, "t.b", to), 0; }, {"declared twice"}));
   BOOST_TEST(same_document(from, before));
 }
 
@@ -373,7 +373,7 @@ BOOST_AUTO_TEST_CASE(renaming_back_writes_no_cycle_of_moves) {
 
 BOOST_AUTO_TEST_CASE(renaming_rejects_the_former_name_of_another_object) {
   const Document doc = document_of(Resource("t", "a"), Moved("t.b", "t.c"));
-  BOOST_TEST(refuses([&] { return renamed(doc, "t.a", "t.b", {.moved = true}).size(); },
+  BOOST_TEST(rejects([&] { return renamed(doc, "t.a", "t.b", {.moved = true}).size(); },
                      {"already maps that name to t.c"}));
 }
 
@@ -384,7 +384,7 @@ BOOST_AUTO_TEST_CASE(rejects_invalid_renames) {
                   Check("k").data(Data("t", "d")).assert_(data("t", "d").attr("x"), "no"));
   const auto rename = [&](std::string_view from, std::string_view to,
                           const RenameOptions& options = {}) {
-    return refusal([&] { return renamed(doc, from, to, options).size(); });
+    return rejection([&] { return renamed(doc, from, to, options).size(); });
   };
   BOOST_TEST(
       says(rename("t.a", "t.b"), {"cannot rename t.a to t.b", "already used by the block at"}));
@@ -392,7 +392,7 @@ BOOST_AUTO_TEST_CASE(rejects_invalid_renames) {
   BOOST_TEST(says(rename("t.a", "u.a"), {"type must stay the same"}));
   BOOST_TEST(says(rename("t.a", "var.a"), {"different kinds"}));
   BOOST_TEST(says(rename("t.a", "t.1"), {"not a valid identifier"}));
-  BOOST_TEST(says(rename("var.v", "var.count"), {"refuses"}));
+  BOOST_TEST(says(rename("var.v", "var.count"), {"rejects"}));
   BOOST_TEST(says(rename("provider.p", "provider.p.r"), {"different kinds"}));
   BOOST_TEST(says(rename("provider.p.q", "provider.r.q"), {"only the alias"}));
   BOOST_TEST(says(rename("terraform", "terraform"), {"no name"}));

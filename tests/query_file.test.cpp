@@ -21,9 +21,9 @@ BOOST_AUTO_TEST_CASE(accepts_the_blocks_of_a_query) {
 }
 
 BOOST_AUTO_TEST_CASE(rejects_other_blocks) {
-  BOOST_TEST(refuses([] { return QueryFile().add(Block("run", {"r"})); },
+  BOOST_TEST(rejects([] { return QueryFile().add(Block("run", {"r"})); },
                      {"run \"r\"", "a query file", "a test file"}));
-  BOOST_TEST(refuses([] { return Document().add(ListResource("a", "b")); },
+  BOOST_TEST(rejects([] { return Document().add(ListResource("a", "b")); },
                      {"list \"a\" \"b\"", "a query file (*.tfquery.json)"}));
 }
 

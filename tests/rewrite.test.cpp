@@ -63,12 +63,12 @@ BOOST_AUTO_TEST_CASE(all_ways_of_writing_keep_the_text) {
 
 BOOST_AUTO_TEST_CASE(rejects_invalid_json) {
   const Loaded loaded = load("{\"locals\": {\"a\": 1,}}", {.name = "main.tf.json"});
-  BOOST_TEST(refuses([&] { return to_json(*loaded, as_loaded); },
+  BOOST_TEST(rejects([&] { return to_json(*loaded, as_loaded); },
                      {"main.tf.json", "as it was loaded", "Trailing comma"}));
-  BOOST_TEST(refuses([] { return rewrite("", Document()); }, {"the text", "Missing value"}));
+  BOOST_TEST(rejects([] { return rewrite("", Document()); }, {"the text", "Missing value"}));
   const std::string deep =
       "{\"locals\":{\"a\":" + std::string(2000, '[') + std::string(2000, ']') + "}}";
-  BOOST_TEST(refuses([&] { return to_json(*load(deep), as_loaded); }, {"too deep"}));
+  BOOST_TEST(rejects([&] { return to_json(*load(deep), as_loaded); }, {"too deep"}));
 }
 
 BOOST_AUTO_TEST_CASE(preserves_text_that_terraform_rejects) {

@@ -188,11 +188,11 @@ BOOST_AUTO_TEST_CASE(rejects_the_name_of_another_kind_of_file) {
   const auto path = [&](const char* name) { return (folder.path() / name).string(); };
   for (const char* name : {"a.tftest.json", "a.tofutest.json", "a.tfmock.json", "a.tfquery.json",
                            "a.tfvars.json", "a.tfvars", "a.tftest.hcl"}) {
-    BOOST_TEST(refuses([&] { return sample().save(path(name)); }, {name, "*.tf.json"}));
+    BOOST_TEST(rejects([&] { return sample().save(path(name)); }, {name, "*.tf.json"}));
   }
   const TestFile tests = TestFile().add(Run("r"));
   for (const char* name : {"a.tf.json", "a.tfmock.json", "a.tftest.hcl", "a.json", "tftest.json"})
-    BOOST_TEST(refuses([&] { return tests.save(path(name)); }, {name, ".tftest.json"}));
+    BOOST_TEST(rejects([&] { return tests.save(path(name)); }, {name, ".tftest.json"}));
   BOOST_TEST(files_in(folder.path()) == 0);
   BOOST_TEST(tests.save(path("a.tftest.json")));
   BOOST_TEST(tests.save(path("a.tofutest.json")));
@@ -206,15 +206,15 @@ BOOST_AUTO_TEST_CASE(requires_a_name_that_terraform_recognizes) {
        {".tf.json", "main.json", "noext", "main", "main.tf.jsn", "MAIN.TF.JSON", "x.TF.json",
         "terraform.tfstate", "x.tf.json~", ".hidden.tf.json", ".x.tofu.json", "x.tf.json#",
         "#x.tf.json#", "x.tf.json.bak", "tf.json", "x.tf.json/"}) {
-    BOOST_TEST(refuses([&] { return sample().save(path(name)); }, {name, "any_name"}), name);
-    BOOST_TEST(refuses([&] { return sample().save(path(name)); }, {name}), name);
+    BOOST_TEST(rejects([&] { return sample().save(path(name)); }, {name, "any_name"}), name);
+    BOOST_TEST(rejects([&] { return sample().save(path(name)); }, {name}), name);
   }
   for (const char* name : {".tftest.json", ".x.tftest.json", "x.json", "x"})
-    BOOST_TEST(refuses([&] { return TestFile().save(path(name)); }, {name, "any_name"}), name);
+    BOOST_TEST(rejects([&] { return TestFile().save(path(name)); }, {name, "any_name"}), name);
   for (const char* name : {".tfmock.json", "x.json", "x"})
-    BOOST_TEST(refuses([&] { return MockFile().save(path(name)); }, {name, "any_name"}), name);
+    BOOST_TEST(rejects([&] { return MockFile().save(path(name)); }, {name, "any_name"}), name);
   for (const char* name : {".tfquery.json", "x.json", "x"})
-    BOOST_TEST(refuses([&] { return QueryFile().save(path(name)); }, {name, "any_name"}), name);
+    BOOST_TEST(rejects([&] { return QueryFile().save(path(name)); }, {name, "any_name"}), name);
   BOOST_TEST(files_in(folder.path()) == 0);
   for (const char* name : {"main", ".hidden.tf.json", "x.txt", "x.tftest.json"})
     BOOST_TEST(sample().save(path(name), {.any_name = true}), name);
@@ -283,9 +283,9 @@ void check_untouched(const Failing& failing, std::initializer_list<std::string_v
   const Identity before(path);
   {
     [[maybe_unused]] const auto condition = failing(folder.path());
-    BOOST_TEST(refuses([&] { return document.save(path.string()); }, message));
+    BOOST_TEST(rejects([&] { return document.save(path.string()); }, message));
     BOOST_TEST(
-        refuses([&] { return document.save((folder.path() / "new.tf.json").string()); }, message));
+        rejects([&] { return document.save((folder.path() / "new.tf.json").string()); }, message));
   }
   BOOST_TEST(read_file(path) == to_json(sample()));
   BOOST_TEST(Identity(path).inode == before.inode);
@@ -321,7 +321,7 @@ BOOST_AUTO_TEST_CASE(reports_an_unwritable_directory) {
   fs::permissions(folder.path(), fs::perms(0555));
   {
     const WithoutPrivileges nobody;
-    BOOST_TEST(refuses([&] { return sample(2).save(path.string()); },
+    BOOST_TEST(rejects([&] { return sample(2).save(path.string()); },
                        {"cannot create", path.string(), "ermission"}));
   }
   fs::permissions(folder.path(), fs::perms(0755));
@@ -332,16 +332,16 @@ BOOST_AUTO_TEST_CASE(reports_an_unwritable_directory) {
 BOOST_AUTO_TEST_CASE(reports_a_missing_directory) {
   const TemporaryDirectory folder;
   const std::string path = (folder.path() / "none/main.tf.json").string();
-  BOOST_TEST(refuses([&] { return sample().save(path); }, {"cannot create", path, "No such file"}));
-  BOOST_TEST(refuses([&] { return sample().save(""); }, {"cannot", "any_name"}));
-  BOOST_TEST(refuses([&] { return sample().save("", {.any_name = true}); }, {"cannot"}));
+  BOOST_TEST(rejects([&] { return sample().save(path); }, {"cannot create", path, "No such file"}));
+  BOOST_TEST(rejects([&] { return sample().save(""); }, {"cannot", "any_name"}));
+  BOOST_TEST(rejects([&] { return sample().save("", {.any_name = true}); }, {"cannot"}));
 }
 
 BOOST_AUTO_TEST_CASE(does_not_replace_a_directory) {
   const TemporaryDirectory folder;
   const auto path = folder.path() / "main.tf.json";
   fs::create_directory(path);
-  BOOST_TEST(refuses([&] { return sample().save(path.string()); }, {"cannot", path.string()}));
+  BOOST_TEST(rejects([&] { return sample().save(path.string()); }, {"cannot", path.string()}));
   BOOST_TEST(fs::is_directory(path));
   BOOST_TEST(files_in(folder.path()) == 1);
 }
@@ -353,7 +353,7 @@ BOOST_AUTO_TEST_CASE(does_not_replace_a_special_file) {
   BOOST_REQUIRE(::mkfifo(path.c_str(), 0600) == 0);
   // Opening a pipe blocks unless it has both a reader and a writer.
   const int both = ::open(path.c_str(), O_RDWR | O_CLOEXEC);
-  BOOST_TEST(refuses([&] { return sample().save(path.string()); }, {"cannot", path.string()}));
+  BOOST_TEST(rejects([&] { return sample().save(path.string()); }, {"cannot", path.string()}));
   ::close(both);
   BOOST_TEST(fs::is_fifo(path));
   BOOST_TEST(files_in(folder.path()) == 1);
@@ -368,7 +368,7 @@ BOOST_AUTO_TEST_CASE(rejects_override_names_by_default) {
   for (const char* name :
        {"override.tf.json", "db_override.tf.json", "_override.tf.json", "x_override.tofu.json"}) {
     const std::string path = (folder.path() / name).string();
-    BOOST_TEST(refuses([&] { return sample().save(path); }, {path, "override"}), name);
+    BOOST_TEST(rejects([&] { return sample().save(path); }, {path, "override"}), name);
     BOOST_TEST(!fs::exists(path));
     BOOST_TEST(sample().save(path, {.override_file = true}), name);
     BOOST_TEST(read_file(path) == to_json(sample()));
@@ -383,7 +383,7 @@ BOOST_AUTO_TEST_CASE(allows_incomplete_blocks_in_override_files) {
   BOOST_TEST(document.save(path, {.override_file = true}));
   BOOST_TEST(
       document.save((folder.path() / "a.tf.json").string(), {.write = {.override_file = true}}));
-  BOOST_TEST(refuses([&] { return document.save((folder.path() / "b.tf.json").string()); },
+  BOOST_TEST(rejects([&] { return document.save((folder.path() / "b.tf.json").string()); },
                      {"output \"o\"", this_file(), "value"}));
 }
 

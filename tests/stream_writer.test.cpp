@@ -81,25 +81,25 @@ BOOST_AUTO_TEST_CASE(rejects_reopening_a_group) {
   StreamWriter out([&](const char* data, std::size_t size) { text.append(data, size); });
   out.add(Resource("a", "x")).add(Resource("b", "x"));
   const Resource again("a", "y");
-  BOOST_TEST(refuses([&]() -> auto& { return out.add(again); },
+  BOOST_TEST(rejects([&]() -> auto& { return out.add(again); },
                      {"resource \"a\" \"y\"", "group \"a\"", "already closed"}));
   StreamWriter other([&](const char*, std::size_t) {});
   other.add(Output("o").value(1)).add(Variable("v"));
-  BOOST_TEST(refuses([&]() -> auto& { return other.add(Output("p")); },
+  BOOST_TEST(rejects([&]() -> auto& { return other.add(Output("p")); },
                      {"output \"p\"", "group \"output\"", "already closed"}));
   StreamWriter third([&](const char*, std::size_t) {});
   third.add(Locals()).add(Variable("v"));
-  BOOST_TEST(refuses([&]() -> auto& { return third.add(Locals()); }, {"locals", "already closed"}));
+  BOOST_TEST(rejects([&]() -> auto& { return third.add(Locals()); }, {"locals", "already closed"}));
 }
 
 BOOST_AUTO_TEST_CASE(rejects_duplicate_names) {
   StreamWriter out([](const char*, std::size_t) {});
   for (int i = 0; i < 1000; ++i) out.add(Resource("a", "n" + std::to_string(i)));
-  BOOST_TEST(refuses([&]() -> auto& { return out.add(Resource("a", "n7")); },
+  BOOST_TEST(rejects([&]() -> auto& { return out.add(Resource("a", "n7")); },
                      {"resource \"a\" \"n7\"", this_file(), "already written"}));
   StreamWriter outputs([](const char*, std::size_t) {});
   outputs.add(Resource("a", "x")).add(Resource("b", "x")).add(Output("x").value(1));
-  BOOST_TEST(refuses([&]() -> auto& { return outputs.add(Output("x").value(2)); },
+  BOOST_TEST(rejects([&]() -> auto& { return outputs.add(Output("x").value(2)); },
                      {"output \"x\"", "already written"}));
 }
 
@@ -107,7 +107,7 @@ BOOST_AUTO_TEST_CASE(rejects_blocks_of_one_type_with_different_label_counts) {
   const auto check = [](const Block& one, const Block& two) {
     StreamWriter out([](const char*, std::size_t) {});
     out.add(one);
-    BOOST_TEST(refuses([&]() -> auto& { return out.add(two); }, {"g", this_file(), "labels"}));
+    BOOST_TEST(rejects([&]() -> auto& { return out.add(two); }, {"g", this_file(), "labels"}));
   };
   check(Block("g", {}), Block("g", {"x"}));
   check(Block("g", {"x"}), Block("g", {}));
@@ -117,7 +117,7 @@ BOOST_AUTO_TEST_CASE(rejects_blocks_of_one_type_with_different_label_counts) {
 
 BOOST_AUTO_TEST_CASE(rejects_the_same_blocks_as_to_json) {
   StreamWriter out([](const char*, std::size_t) {});
-  BOOST_TEST(refuses([&]() -> auto& { return out.add(Module("m").source("./${x}")); },
+  BOOST_TEST(rejects([&]() -> auto& { return out.add(Module("m").source("./${x}")); },
                      {"module \"m\"", this_file(), "source", "target"}));
   BOOST_TEST(streamed({.layout = Layout::compact, .target = Target{}},
                       Module("m").source("./${x}")) == R"({"module":{"m":{"source":"./$${x}"}}})");

@@ -66,22 +66,22 @@ BOOST_AUTO_TEST_CASE(differs_from_a_file_of_another_kind) {
 BOOST_AUTO_TEST_CASE(rejects_blocks_of_other_file_kinds) {
   const Resource web("a", "web");
   Loaded loaded = load("{}", {.kind = FileKind::test});
-  BOOST_TEST(refuses([&] { return loaded->add(web); },
+  BOOST_TEST(rejects([&] { return loaded->add(web); },
                      {"resource \"a\" \"web\"", line_of(web), "a test file (*.tftest.json)",
                       "a configuration file (*.tf.json)"}));
   BOOST_TEST(loaded->empty());
   const Run run("r");
-  BOOST_TEST(refuses([&] { return Document().add(run); },
+  BOOST_TEST(rejects([&] { return Document().add(run); },
                      {"run \"r\"", line_of(run), "a configuration file (*.tf.json)",
                       "a test file (*.tftest.json)"}));
-  BOOST_TEST(refuses([&] { return Document().add_or_replace(run); }, {"run \"r\"", "test file"}));
-  BOOST_TEST(refuses([&] { return TestFile().add(Block("locals", {})); }, {"locals", "test file"}));
-  BOOST_TEST(refuses([&] { return Document().add(RunPlanOptions()); },
+  BOOST_TEST(rejects([&] { return Document().add_or_replace(run); }, {"run \"r\"", "test file"}));
+  BOOST_TEST(rejects([&] { return TestFile().add(Block("locals", {})); }, {"locals", "test file"}));
+  BOOST_TEST(rejects([&] { return Document().add(RunPlanOptions()); },
                      {"plan_options", "must be nested in another block"}));
-  BOOST_TEST(refuses([&] { return MockFile().add(Block("run", {"r"})); }, {"run", "mock data"}));
+  BOOST_TEST(rejects([&] { return MockFile().add(Block("run", {"r"})); }, {"run", "mock data"}));
   std::string out;
   StreamWriter stream([&](const char* data, std::size_t size) { out.append(data, size); });
-  BOOST_TEST(refuses(
+  BOOST_TEST(rejects(
       [&] {
         stream.add(run);
         return 0;
@@ -97,7 +97,7 @@ BOOST_AUTO_TEST_CASE(accepts_unknown_block_types) {
 BOOST_AUTO_TEST_CASE(reads_a_provider_as_test_files_do) {
   TestFile file;
   file.add(Provider("aws").alias("a").set("region", "x"));
-  BOOST_TEST(refuses([&] { return file.add(Provider("aws").alias("a")); },
+  BOOST_TEST(rejects([&] { return file.add(Provider("aws").alias("a")); },
                      {"provider \"aws\" with alias \"a\" is declared twice"}));
   BOOST_TEST(file.at("provider.aws.a").get("region").as_string() == "x");
   BOOST_TEST(file.providers("aws").size() == 1U);
@@ -114,12 +114,12 @@ BOOST_AUTO_TEST_CASE(reads_a_provider_as_test_files_do) {
 BOOST_AUTO_TEST_CASE(rejects_repeated_singleton_blocks) {
   const Variables one;
   const Variables two;
-  BOOST_TEST(refuses(
+  BOOST_TEST(rejects(
       [&] { return TestFile().add(one, two); },
       {"variables is declared twice", line_of(one), line_of(two), "unique within a test file"}));
-  BOOST_TEST(refuses([&] { return TestFile().add(Test(), Test()); }, {"test is declared twice"}));
+  BOOST_TEST(rejects([&] { return TestFile().add(Test(), Test()); }, {"test is declared twice"}));
   BOOST_TEST(
-      refuses([&] { return TestFile().add(Run("a"), Run("a")); }, {"run \"a\" is declared twice"}));
+      rejects([&] { return TestFile().add(Run("a"), Run("a")); }, {"run \"a\" is declared twice"}));
 }
 
 BOOST_AUTO_TEST_CASE(is_read_and_changed_like_any_document) {
@@ -149,7 +149,7 @@ BOOST_AUTO_TEST_CASE(merges_only_with_other_test_files) {
   BOOST_TEST(into.size() == 2U);
   BOOST_TEST(merge(into, TestFile().add(Run("b"))).size() == 1U);
   BOOST_TEST(
-      refuses([&] { return merge(into, Document()); }, {"a configuration file", "a test file"}));
+      rejects([&] { return merge(into, Document()); }, {"a configuration file", "a test file"}));
 }
 
 BOOST_AUTO_TEST_CASE(reports_loaded_duplicates_like_terraform) {

@@ -87,16 +87,16 @@ BOOST_AUTO_TEST_CASE(sorts_values_on_request) {
 }
 
 BOOST_AUTO_TEST_CASE(rejects_invalid_content) {
-  BOOST_TEST(refuses([] { return VariableValues({{"a", 1}, {"a", 2}}); }, {"a", "twice"}));
-  BOOST_TEST(refuses([] { return VariableValues().set(std::string("a b"), 1); }, {"a b"}));
-  BOOST_TEST(refuses([] { return VariableValues().set("a", Value(var("x"))); }, {"var.x"}));
-  BOOST_TEST(refuses([] { return VariableValues({{"a", Value(var("x"))}}); }, {"var.x"}));
-  BOOST_TEST(refuses([] { return VariableValues(Document()); }, {"a configuration file"}));
+  BOOST_TEST(rejects([] { return VariableValues({{"a", 1}, {"a", 2}}); }, {"a", "twice"}));
+  BOOST_TEST(rejects([] { return VariableValues().set(std::string("a b"), 1); }, {"a b"}));
+  BOOST_TEST(rejects([] { return VariableValues().set("a", Value(var("x"))); }, {"var.x"}));
+  BOOST_TEST(rejects([] { return VariableValues({{"a", Value(var("x"))}}); }, {"var.x"}));
+  BOOST_TEST(rejects([] { return VariableValues(Document()); }, {"a configuration file"}));
   Document document = sample();
-  BOOST_TEST(refuses([&] { return document.add(Variable("v")); },
+  BOOST_TEST(rejects([&] { return document.add(Variable("v")); },
                      {"variable \"v\"", "a variable definitions file (*.tfvars.json)"}));
-  BOOST_TEST(refuses([&] { return document.add(Block("widget", {})); }, {"cannot contain blocks"}));
-  BOOST_TEST(refuses([&] { return merge(document, sample()); }, {"variable definitions"}));
+  BOOST_TEST(rejects([&] { return document.add(Block("widget", {})); }, {"cannot contain blocks"}));
+  BOOST_TEST(rejects([&] { return merge(document, sample()); }, {"variable definitions"}));
 }
 
 BOOST_AUTO_TEST_CASE(keeps_the_loaded_text) {
@@ -117,7 +117,7 @@ BOOST_AUTO_TEST_CASE(requires_a_json_file_name) {
   for (const char* name : {"terraform.tfvars.json", "x.auto.tfvars.json", "prod.json"})
     BOOST_TEST(values.save(path(name)), name);
   for (const char* name : {"a.tf.json", "a.tftest.json", "a.tfvars", "a.txt", "a.tofu.json"}) {
-    BOOST_TEST(refuses([&] { return values.save(path(name)); }, {name, ".tfvars.json"}));
+    BOOST_TEST(rejects([&] { return values.save(path(name)); }, {name, ".tfvars.json"}));
     BOOST_TEST(!std::filesystem::exists(path(name)), name);
   }
   BOOST_TEST((VariableValues(*load_file(path("terraform.tfvars.json"))) == values));

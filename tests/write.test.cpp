@@ -144,9 +144,9 @@ std::string complete(const Blocks&... blocks) {
 BOOST_AUTO_TEST_CASE(rejects_blocks_that_lack_an_argument) {
   const auto check_rejected = [](const auto& block,
                                  std::initializer_list<std::string_view> message) {
-    BOOST_TEST(refuses([&] { return complete(block); }, message));
+    BOOST_TEST(rejects([&] { return complete(block); }, message));
     StreamWriter stream([](const char*, std::size_t) {});
-    BOOST_TEST(refuses(
+    BOOST_TEST(rejects(
         [&]() -> auto& {
           stream.add(block).finish();  // repeatable blocks are written only by finish
           return stream;
@@ -276,7 +276,7 @@ BOOST_AUTO_TEST_CASE(the_target_resolves_version_dependent_readings) {
       Block("mock_provider", {"p"},
             Body().block("mock_resource", {"t"}, {{"defaults", {{"a", "${x}"}}}})),
       Block("override_data", {}, Body().set("target", "data.t.a").set("values", {{"${k}", 1}})));
-  BOOST_TEST(refuses([&] { return to_json(document); },
+  BOOST_TEST(rejects([&] { return to_json(document); },
                      {"mock_resource \"t\"", this_file(), "defaults", "${x}", "target"}));
   const auto text = [&](const Target& target) {
     return to_json(document, {.layout = Layout::compact, .target = target});

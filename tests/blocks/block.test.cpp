@@ -38,12 +38,12 @@ BOOST_AUTO_TEST_CASE(an_unknown_type_accepts_up_to_four_labels) {
              R"({"locals":[{"x":1},{"y":1}],)" + text + '}');
   BOOST_TEST(written(Resource("t", "a").block(block)) ==
              R"({"resource":{"t":{"a":{)" + text + "}}}}");
-  BOOST_TEST(refuses(
+  BOOST_TEST(rejects(
       [] {
         return Block("gizmo", {"a", "b", "c", "d", "e"});
       },
       {"gizmo", this_file(), "labels"}));
-  BOOST_TEST(refuses(
+  BOOST_TEST(rejects(
       [] {
         return Body().block("gizmo", {"a", "b", "c", "d", "e"}, {});
       },
@@ -73,12 +73,12 @@ BOOST_AUTO_TEST_CASE(recognizes_action_blocks) {
                         .block("config", {{"payload", var("p")}})),
               Block("action", {"aws_lambda_invoke", "cool"}, Body())) ==
       R"({"action":{"aws_lambda_invoke":{"warm":{"count":1,"provider":"aws.west","config":{"payload":"${var.p}"}},"cool":{}}}})");
-  BOOST_TEST(refuses(
+  BOOST_TEST(rejects(
       [] {
         return Block("action", {"a", "b"}, Body().set("payload", 1));
       },
       {"action \"a\" \"b\"", this_file(), "payload"}));
-  BOOST_TEST(refuses(
+  BOOST_TEST(rejects(
       [] {
         return written(Block("action", {"a", "b"}), Block("action", {"a", "b"}));
       },
@@ -97,7 +97,7 @@ BOOST_AUTO_TEST_CASE(a_known_type_equals_its_typed_class) {
                           .set("depends_on", List{resource("t", "b")}));
   BOOST_TEST(written(generic) == written(typed));
   BOOST_TEST((static_cast<const tfpp::detail::BodyStore&>(generic) == typed));
-  BOOST_TEST(refuses([&] { return written(typed, generic); }, {"resource \"t\" \"a\"", "twice"}));
+  BOOST_TEST(rejects([&] { return written(typed, generic); }, {"resource \"t\" \"a\"", "twice"}));
 }
 
 BOOST_AUTO_TEST_CASE(a_known_type_follows_the_grammar) {
@@ -119,28 +119,28 @@ BOOST_AUTO_TEST_CASE(a_known_type_follows_the_grammar) {
 }
 
 BOOST_AUTO_TEST_CASE(a_known_type_is_validated_like_its_typed_class) {
-  BOOST_TEST(refuses([] { return Block("variable", {"v"}, Body().set("defualt", 1)); },
+  BOOST_TEST(rejects([] { return Block("variable", {"v"}, Body().set("defualt", 1)); },
                      {"variable \"v\"", this_file(), "did you mean \"default\"?"}));
-  BOOST_TEST(refuses([] { return Block("variable", {"v"}, Body().set("default", var("x"))); },
+  BOOST_TEST(rejects([] { return Block("variable", {"v"}, Body().set("default", var("x"))); },
                      {"variable \"v\"", this_file(), "default", "literally"}));
-  BOOST_TEST(refuses(
+  BOOST_TEST(rejects(
       [] {
         return Block("variable", {"v"}, Body().set("default", {{"k", List{var("x")}}}));
       },
       {"variable \"v\"", this_file(), "default", "literally"}));
-  BOOST_TEST(refuses([] { return Block("output", {"o"}, Body().set("description", var("x"))); },
+  BOOST_TEST(rejects([] { return Block("output", {"o"}, Body().set("description", var("x"))); },
                      {"output \"o\"", this_file(), "description"}));
-  BOOST_TEST(refuses([] { return Block("resource", {"t"}, Body()); },
+  BOOST_TEST(rejects([] { return Block("resource", {"t"}, Body()); },
                      {"resource", this_file(), "2 labels"}));
   BOOST_TEST(
-      refuses([] { return Block("locals", {"x"}, Body()); }, {"locals", this_file(), "0 labels"}));
-  BOOST_TEST(refuses(
+      rejects([] { return Block("locals", {"x"}, Body()); }, {"locals", this_file(), "0 labels"}));
+  BOOST_TEST(rejects(
       [] {
         return Block("resource", {"t", "a"},
                      Body().block("lifecycle", Body().block("precondition", {{"nope", 1}})));
       },
       {"resource \"t\" \"a\"", this_file(), "nope"}));
-  BOOST_TEST(refuses(
+  BOOST_TEST(rejects(
       [] {
         return Block("terraform", {}, Body().block("required_providers", {{"a_b", "1"}}));
       },
@@ -148,22 +148,22 @@ BOOST_AUTO_TEST_CASE(a_known_type_is_validated_like_its_typed_class) {
 }
 
 BOOST_AUTO_TEST_CASE(a_known_type_rejects_repeated_and_conflicting_items) {
-  BOOST_TEST(refuses(
+  BOOST_TEST(rejects(
       [] {
         return Block("resource", {"t", "a"}, Body().set("count", 1).set("for_each", var("x")));
       },
       {"resource \"t\" \"a\"", this_file(), "count"}));
-  BOOST_TEST(refuses(
+  BOOST_TEST(rejects(
       [] {
         return Block("resource", {"t", "a"}, Body().block("lifecycle", {}).block("lifecycle", {}));
       },
       {"resource \"t\" \"a\"", this_file(), "lifecycle"}));
-  BOOST_TEST(refuses(
+  BOOST_TEST(rejects(
       [] {
         return Block("resource", {"t", "a"}, Body().block("count", {}));
       },
       {"resource \"t\" \"a\"", this_file(), "count"}));
-  BOOST_TEST(refuses(
+  BOOST_TEST(rejects(
       [] {
         return Block("resource", {"t", "a"}, Body().block("connection", {}))
             .block("connection", {});
@@ -186,7 +186,7 @@ BOOST_AUTO_TEST_CASE(recognizes_blocks_of_mock_files) {
 
 BOOST_AUTO_TEST_CASE(requires_an_identifier_as_type) {
   for (const char* type : {"", "1", "a b", "//"})
-    BOOST_TEST(refuses([&] { return Block(type, {}); }, {type, "identifier"}));
+    BOOST_TEST(rejects([&] { return Block(type, {}); }, {type, "identifier"}));
 }
 
 BOOST_AUTO_TEST_CASE(nests_in_other_blocks) {

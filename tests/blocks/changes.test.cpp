@@ -46,17 +46,17 @@ BOOST_AUTO_TEST_CASE(rejects_invalid_addresses) {
   for (const char* text :
        {"${a.b}", "a", "", "a.b[each.key]", "a.b[*]", "a.0", "a b.c", "a.b[\"${x}\"]"}) {
     BOOST_TEST(
-        refuses([&] { return Moved(text, web); }, {"moved", this_file(), "from", "reference"}),
+        rejects([&] { return Moved(text, web); }, {"moved", this_file(), "from", "reference"}),
         text);
-    BOOST_TEST(refuses([&] { return Moved(web, text); }, {"moved", this_file(), "to", "reference"}),
+    BOOST_TEST(rejects([&] { return Moved(web, text); }, {"moved", this_file(), "to", "reference"}),
                text);
   }
-  BOOST_TEST(refuses([] { return Moved(web, web[each::key]); }, {"to", "reference"}));
-  BOOST_TEST(refuses([] { return Moved(web, tmpl("{}", web)); }, {"to", "reference"}));
-  BOOST_TEST(refuses([] { return Moved(nullptr, web); }, {"from", "reference"}));
-  BOOST_TEST(refuses([] { return Moved(List{web}, web); }, {"from", "reference"}));
+  BOOST_TEST(rejects([] { return Moved(web, web[each::key]); }, {"to", "reference"}));
+  BOOST_TEST(rejects([] { return Moved(web, tmpl("{}", web)); }, {"to", "reference"}));
+  BOOST_TEST(rejects([] { return Moved(nullptr, web); }, {"from", "reference"}));
+  BOOST_TEST(rejects([] { return Moved(List{web}, web); }, {"from", "reference"}));
   BOOST_TEST(
-      refuses([] { return Moved(web, web).set("form", "x.y"); }, {"did you mean \"from\"?"}));
+      rejects([] { return Moved(web, web).set("form", "x.y"); }, {"did you mean \"from\"?"}));
 }
 
 BOOST_AUTO_TEST_SUITE_END()
@@ -84,25 +84,25 @@ BOOST_AUTO_TEST_CASE(has_provisioners_and_a_connection) {
 }
 
 BOOST_AUTO_TEST_CASE(rejects_other_settings_of_a_lifecycle) {
-  BOOST_TEST(refuses(
+  BOOST_TEST(rejects(
       [] {
         return Removed("a.b").block("lifecycle", {{"prevent_destroy", true}});
       },
       {"removed", this_file(), "lifecycle", "prevent_destroy"}));
-  BOOST_TEST(refuses(
+  BOOST_TEST(rejects(
       [] {
         return Removed("a.b").block("lifecycle", {{"destroy", nullptr}});
       },
       {"removed", "lifecycle", "true or false"}));
-  BOOST_TEST(refuses([] { return Removed("${a.b}"); }, {"removed", "from", "reference"}));
+  BOOST_TEST(rejects([] { return Removed("${a.b}"); }, {"removed", "from", "reference"}));
 }
 
 BOOST_AUTO_TEST_CASE(rejects_instances) {
   // Terraform accepts only whole resources and modules here.
   BOOST_TEST(
-      refuses([] { return Removed("a.b[0]"); }, {"removed", this_file(), "from", "instance"}));
+      rejects([] { return Removed("a.b[0]"); }, {"removed", this_file(), "from", "instance"}));
   BOOST_TEST(
-      refuses([] { return Removed(web["k"]); }, {"removed", this_file(), "from", "instance"}));
+      rejects([] { return Removed(web["k"]); }, {"removed", this_file(), "from", "instance"}));
   BOOST_TEST(says(written(Removed("module.m.a.b")), {"module.m.a.b"}));
 }
 
@@ -129,7 +129,7 @@ BOOST_AUTO_TEST_CASE(repeats_for_a_list_or_a_map) {
 BOOST_AUTO_TEST_CASE(rejects_duplicate_addresses) {
   const Import one = Import(web).id("x");
   const Import two = Import(web).id("y");
-  BOOST_TEST(refuses([&] { return written(one, Import(web[0]).id("z"), two); },
+  BOOST_TEST(rejects([&] { return written(one, Import(web[0]).id("z"), two); },
                      {"import", "aws_instance.web", line_of(one), line_of(two)}));
   BOOST_TEST(
       written(Import(web[0]).id("x"), Import(web[1]).id("y")) ==
@@ -144,12 +144,12 @@ BOOST_AUTO_TEST_CASE(allows_the_same_address_with_for_each) {
 }
 
 BOOST_AUTO_TEST_CASE(accepts_either_an_id_or_an_identity) {
-  BOOST_TEST(refuses(
+  BOOST_TEST(rejects(
       [] {
         return Import(web).id("x").identity({{"a", 1}});
       },
       {"import", this_file(), "identity", "id"}));
-  BOOST_TEST(refuses(
+  BOOST_TEST(rejects(
       [] {
         return Import(web).identity({{"a", 1}}).id("x");
       },
@@ -157,9 +157,9 @@ BOOST_AUTO_TEST_CASE(accepts_either_an_id_or_an_identity) {
 }
 
 BOOST_AUTO_TEST_CASE(rejects_markers_in_the_address) {
-  BOOST_TEST(refuses([] { return Import("${aws_instance.web}"); }, {"import", this_file(), "to"}));
-  BOOST_TEST(refuses([] { return Import(tmpl("{}", web)); }, {"import", this_file(), "to"}));
-  BOOST_TEST(refuses([] { return Import(nullptr); }, {"import", this_file(), "to"}));
+  BOOST_TEST(rejects([] { return Import("${aws_instance.web}"); }, {"import", this_file(), "to"}));
+  BOOST_TEST(rejects([] { return Import(tmpl("{}", web)); }, {"import", this_file(), "to"}));
+  BOOST_TEST(rejects([] { return Import(nullptr); }, {"import", this_file(), "to"}));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

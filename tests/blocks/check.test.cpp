@@ -31,7 +31,7 @@ BOOST_AUTO_TEST_CASE(writes_a_data_source_and_ordered_assertions) {
 BOOST_AUTO_TEST_CASE(restricts_its_scoped_data_source) {
   Check health("health");
   const auto check_rejected = [&](const Data& data, std::string_view named) {
-    BOOST_TEST(refuses([&] { return health.data(data); },
+    BOOST_TEST(rejects([&] { return health.data(data); },
                        {"check \"health\"", line_of(health), "data", named}));
   };
   check_rejected(Data("t", "a").count(1), "count");
@@ -47,7 +47,7 @@ BOOST_AUTO_TEST_CASE(restricts_its_scoped_data_source) {
 BOOST_AUTO_TEST_CASE(rejects_a_second_data_source) {
   const Data one("t", "a");
   const Data two("t", "b");
-  BOOST_TEST(refuses([&] { return Check("c").data(one).data(two); },
+  BOOST_TEST(rejects([&] { return Check("c").data(one).data(two); },
                      {"check \"c\"", "data", line_of(one), line_of(two)}));
 }
 
@@ -55,10 +55,10 @@ BOOST_AUTO_TEST_CASE(shares_the_names_of_data_sources_with_the_module) {
   const Data scoped("t", "a");
   const Check check = Check("c").data(scoped);
   const Data data("t", "a");
-  BOOST_TEST(refuses([&] { return written(check, data); },
+  BOOST_TEST(rejects([&] { return written(check, data); },
                      {"data \"t\" \"a\"", "declared twice", line_of(data)}));
-  BOOST_TEST(refuses([&] { return written(data, check); }, {"data \"t\" \"a\"", line_of(data)}));
-  BOOST_TEST(refuses([&] { return written(check, Check("d").data(Data("t", "a"))); },
+  BOOST_TEST(rejects([&] { return written(data, check); }, {"data \"t\" \"a\"", line_of(data)}));
+  BOOST_TEST(rejects([&] { return written(check, Check("d").data(Data("t", "a"))); },
                      {"data \"t\" \"a\""}));
   BOOST_TEST(
       says(written(check, Data("t", "b"), Check("d").data(Data("t", "c"))), {"\"d\"", "\"b\""}));
@@ -68,8 +68,8 @@ BOOST_AUTO_TEST_CASE(rejects_a_duplicate_declaration) {
   const Check one("c");
   const Check two("c");
   BOOST_TEST(
-      refuses([&] { return written(one, two); }, {"check \"c\"", line_of(one), line_of(two)}));
-  BOOST_TEST(refuses([] { return Check("c").set("x", 1); }, {"check \"c\"", this_file(), "x"}));
+      rejects([&] { return written(one, two); }, {"check \"c\"", line_of(one), line_of(two)}));
+  BOOST_TEST(rejects([] { return Check("c").set("x", 1); }, {"check \"c\"", this_file(), "x"}));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

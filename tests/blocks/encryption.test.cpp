@@ -45,14 +45,14 @@ BOOST_AUTO_TEST_CASE(stores_metadata_under_another_name) {
 BOOST_AUTO_TEST_CASE(only_state_and_plan_can_be_enforced) {
   const EncryptionMethod aes("aes_gcm", "m");
   BOOST_TEST(
-      refuses([&] { return Encryption().remote_states(EncryptionTarget(aes).enforced(true)); },
+      rejects([&] { return Encryption().remote_states(EncryptionTarget(aes).enforced(true)); },
               {"default", "enforced"}));
 }
 
 BOOST_AUTO_TEST_CASE(writes_the_language_of_a_module) {
   BOOST_TEST(written(Language().compatible_with(">= 1.12").edition("tofu2024")) ==
              R"({"language":{"compatible_with":{"opentofu":">= 1.12"},"edition":"tofu2024"}})");
-  BOOST_TEST(refuses([] { return Language().compatible_with("new"); },
+  BOOST_TEST(rejects([] { return Language().compatible_with("new"); },
                      {"compatible_with", "opentofu", "constraint"}));
 }
 
@@ -61,7 +61,7 @@ BOOST_AUTO_TEST_CASE(providers_can_be_required_by_templates) {
                  "x", {.source = "a.io/${var.o}/x", .version = "${local.v}"})) ==
              R"({"terraform":{"required_providers":{"x":{"source":"a.io/${var.o}/x",)"
              R"("version":"${local.v}"}}}})");
-  BOOST_TEST(refuses([] { return Terraform().required_provider("x", {.version = "new"}); },
+  BOOST_TEST(rejects([] { return Terraform().required_provider("x", {.version = "new"}); },
                      {"constraint"}));
 }
 

@@ -44,7 +44,7 @@ BOOST_AUTO_TEST_CASE(ignores_all_changes_with_a_keyword) {
 
 BOOST_AUTO_TEST_CASE(rejects_invalid_ignore_changes) {
   const auto check_rejected = [](const ValueView& value) {
-    BOOST_TEST(refuses([&] { return Lifecycle().ignore_changes(value); },
+    BOOST_TEST(rejects([&] { return Lifecycle().ignore_changes(value); },
                        {"lifecycle", "ignore_changes", "expected \"all\""}));
   };
   check_rejected("*");
@@ -60,7 +60,7 @@ BOOST_AUTO_TEST_CASE(rejects_invalid_ignore_changes) {
 BOOST_AUTO_TEST_CASE(rejects_the_keyword_all_in_a_list) {
   // Terraform would read it as an attribute called `all`.
   BOOST_TEST(
-      refuses([] { return Lifecycle().ignore_changes({"all"}); }, {"ignore_changes", "all"}));
+      rejects([] { return Lifecycle().ignore_changes({"all"}); }, {"ignore_changes", "all"}));
 }
 
 BOOST_AUTO_TEST_CASE(writes_replacement_triggers) {
@@ -78,11 +78,11 @@ BOOST_AUTO_TEST_CASE(writes_replacement_triggers) {
 BOOST_AUTO_TEST_CASE(rejects_triggers_that_are_not_native_expressions) {
   for (const char* text : {"${x.y}", "x.y[", "", "x.y z"})
     BOOST_TEST(
-        refuses([&] { return Lifecycle().replace_triggered_by(text); }, {"replace_triggered_by"}),
+        rejects([&] { return Lifecycle().replace_triggered_by(text); }, {"replace_triggered_by"}),
         text);
-  BOOST_TEST(refuses([] { return Lifecycle().replace_triggered_by(tmpl("a-{}", var("x"))); },
+  BOOST_TEST(rejects([] { return Lifecycle().replace_triggered_by(tmpl("a-{}", var("x"))); },
                      {"replace_triggered_by"}));
-  BOOST_TEST(refuses([] { return Lifecycle().replace_triggered_by(1); }, {"replace_triggered_by"}));
+  BOOST_TEST(rejects([] { return Lifecycle().replace_triggered_by(1); }, {"replace_triggered_by"}));
 }
 
 BOOST_AUTO_TEST_CASE(checks_conditions_in_order) {
@@ -98,14 +98,14 @@ BOOST_AUTO_TEST_CASE(checks_conditions_in_order) {
 
 BOOST_AUTO_TEST_CASE(accepts_literals_where_terraform_does) {
   const Expr x = var("x");
-  BOOST_TEST(refuses([&] { return Lifecycle().set("create_before_destroy", x); },
+  BOOST_TEST(rejects([&] { return Lifecycle().set("create_before_destroy", x); },
                      {"create_before_destroy", "var.x"}));
-  BOOST_TEST(refuses([] { return Lifecycle().set("create_before_destroy", "yes"); },
+  BOOST_TEST(rejects([] { return Lifecycle().set("create_before_destroy", "yes"); },
                      {"create_before_destroy", "true or false"}));
-  BOOST_TEST(refuses([] { return Lifecycle().set("create_before_destroy", nullptr); },
+  BOOST_TEST(rejects([] { return Lifecycle().set("create_before_destroy", nullptr); },
                      {"create_before_destroy", "true or false"}));
   BOOST_TEST(
-      refuses([] { return Lifecycle().prevent_destroy(1); }, {"prevent_destroy", "true or false"}));
+      rejects([] { return Lifecycle().prevent_destroy(1); }, {"prevent_destroy", "true or false"}));
   BOOST_TEST(lifecycle_text(Lifecycle().set("create_before_destroy", "true")) ==
              R"({"create_before_destroy":"true"})");
 }
@@ -119,9 +119,9 @@ BOOST_AUTO_TEST_CASE(writes_opentofu_settings_for_an_opentofu_target) {
   BOOST_TEST(
       to_json(document, {.layout = Layout::compact, .target = opentofu}) ==
       R"({"resource":{"t":{"a":{"lifecycle":{"prevent_destroy":"${var.p}","destroy":false,"enabled":"${var.e}"}}}}})");
-  BOOST_TEST(refuses([&] { return to_json(document, {.target = Target{}}); },
+  BOOST_TEST(rejects([&] { return to_json(document, {.target = Target{}}); },
                      {"lifecycle", "prevent_destroy", "var.p"}));
-  BOOST_TEST(refuses([&] { return to_json(document); }, {"lifecycle", "prevent_destroy", "var.p"}));
+  BOOST_TEST(rejects([&] { return to_json(document); }, {"lifecycle", "prevent_destroy", "var.p"}));
 }
 
 BOOST_AUTO_TEST_CASE(allows_only_conditions_on_read_only_objects) {
@@ -132,25 +132,25 @@ BOOST_AUTO_TEST_CASE(allows_only_conditions_on_read_only_objects) {
   BOOST_TEST(says(written(Ephemeral("t", "a").lifecycle(conditions)),
                   {"\"ephemeral\"", "precondition", "postcondition"}));
   const Lifecycle managed = Lifecycle().ignore_all_changes();
-  BOOST_TEST(refuses([&] { return Data("t", "a").lifecycle(managed); },
+  BOOST_TEST(rejects([&] { return Data("t", "a").lifecycle(managed); },
                      {"data \"t\" \"a\"", "lifecycle", "ignore_changes"}));
-  BOOST_TEST(refuses([&] { return Ephemeral("t", "a").lifecycle(managed); },
+  BOOST_TEST(rejects([&] { return Ephemeral("t", "a").lifecycle(managed); },
                      {"ephemeral \"t\" \"a\"", "lifecycle", "ignore_changes"}));
 }
 
 BOOST_AUTO_TEST_CASE(may_appear_only_once) {
   const Lifecycle one;
   const Lifecycle two;
-  BOOST_TEST(refuses([&] { return Resource("t", "a").lifecycle(one).lifecycle(two); },
+  BOOST_TEST(rejects([&] { return Resource("t", "a").lifecycle(one).lifecycle(two); },
                      {"resource \"t\" \"a\"", "lifecycle", line_of(one), line_of(two)}));
 }
 
 BOOST_AUTO_TEST_CASE(suggests_similar_names) {
-  BOOST_TEST(refuses([] { return Lifecycle().set("ignore_change", "all"); },
+  BOOST_TEST(rejects([] { return Lifecycle().set("ignore_change", "all"); },
                      {"lifecycle", "ignore_change", "did you mean \"ignore_changes\"?"}));
-  BOOST_TEST(refuses([] { return Lifecycle().block("preconditions", {}); },
+  BOOST_TEST(rejects([] { return Lifecycle().block("preconditions", {}); },
                      {"lifecycle", "did you mean \"precondition\"?"}));
-  BOOST_TEST(refuses([] { return Lifecycle().set("precondition", 1); },
+  BOOST_TEST(rejects([] { return Lifecycle().set("precondition", 1); },
                      {"lifecycle", "precondition", "block"}));
 }
 

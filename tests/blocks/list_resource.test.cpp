@@ -36,8 +36,8 @@ BOOST_AUTO_TEST_CASE(returns_references) {
 }
 
 BOOST_AUTO_TEST_CASE(accepts_config_once_and_count_or_for_each) {
-  BOOST_TEST(refuses([] { return ListResource("a", "b").config({}).config({}); }, {"config"}));
-  BOOST_TEST(refuses([] { return ListResource("a", "b").count(1).for_each(List{"a"}); },
+  BOOST_TEST(rejects([] { return ListResource("a", "b").config({}).config({}); }, {"config"}));
+  BOOST_TEST(rejects([] { return ListResource("a", "b").count(1).for_each(List{"a"}); },
                      {"for_each", "count"}));
 }
 

@@ -43,7 +43,7 @@ BOOST_AUTO_TEST_CASE(rejects_duplicate_names_across_blocks) {
   const Locals two({{"c", 3}, {"b", 4}});
   document.add(one);
   BOOST_TEST(
-      refuses([&] { return document.add(two); }, {"locals", "\"b\"", line_of(one), line_of(two)}));
+      rejects([&] { return document.add(two); }, {"locals", "\"b\"", line_of(one), line_of(two)}));
   BOOST_TEST(to_json(document, {.layout = Layout::compact}) == R"({"locals":{"a":1,"b":2}})");
   // The rejected block leaves no declarations behind.
   document.add(Locals({{"c", 3}}));
@@ -51,20 +51,20 @@ BOOST_AUTO_TEST_CASE(rejects_duplicate_names_across_blocks) {
 }
 
 BOOST_AUTO_TEST_CASE(rejects_duplicate_names_in_braces) {
-  BOOST_TEST(refuses([] { return Locals({{"a", 1}, {"b", 1}, {"a", 2}}); }, {"a", "twice"}));
+  BOOST_TEST(rejects([] { return Locals({{"a", 1}, {"b", 1}, {"a", 2}}); }, {"a", "twice"}));
 }
 
 BOOST_AUTO_TEST_CASE(rejects_invalid_names_and_nested_blocks) {
-  BOOST_TEST(refuses([] { return Locals().set(std::string("a b"), 1); },
+  BOOST_TEST(rejects([] { return Locals().set(std::string("a b"), 1); },
                      {"locals", this_file(), "a b", "identifier"}));
-  BOOST_TEST(refuses([] { return Locals().block("x", {}); }, {"locals", this_file(), "x"}));
-  BOOST_TEST(refuses([] { return Locals().block("dynamic", {"x"}, {}); },
+  BOOST_TEST(rejects([] { return Locals().block("x", {}); }, {"locals", this_file(), "x"}));
+  BOOST_TEST(rejects([] { return Locals().block("dynamic", {"x"}, {}); },
                      {"locals", this_file(), "dynamic"}));
 }
 
 BOOST_AUTO_TEST_CASE(returns_a_reference_by_name) {
   BOOST_TEST(to_native(Locals::ref("a")) == "local.a");
-  BOOST_TEST(refuses([] { return Locals::ref("a b"); }, {"a b"}));
+  BOOST_TEST(rejects([] { return Locals::ref("a b"); }, {"a b"}));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

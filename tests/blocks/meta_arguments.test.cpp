@@ -50,7 +50,7 @@ BOOST_AUTO_TEST_CASE(a_list_is_a_set_of_strings_however_it_is_set) {
              R"({"module":{"m":{"for_each":"${toset([\"1\"])}"}}})");
   BOOST_TEST(body_text(a().for_each(raw(List{"${var.x}"}))) == R"({"for_each":["${var.x}"]})");
   for (const Value& element : {Value(nullptr), Value(List{"x"}), Value(Object{{"k", 1}})})
-    BOOST_TEST(refuses([&] { return a().for_each(List{element}); },
+    BOOST_TEST(rejects([&] { return a().for_each(List{element}); },
                        {"resource", "for_each", "must be strings"}));
 }
 
@@ -90,14 +90,14 @@ BOOST_AUTO_TEST_CASE(modules_accept_count_and_for_each) {
 
 BOOST_AUTO_TEST_CASE(count_and_for_each_are_mutually_exclusive) {
   Resource counted = a().count(2);
-  BOOST_TEST(refuses([&] { return counted.for_each(List{"x"}); },
+  BOOST_TEST(rejects([&] { return counted.for_each(List{"x"}); },
                      {"resource", line_of(counted), "for_each", "count"}));
   BOOST_TEST(body_text(counted) == R"({"count":2})");
-  BOOST_TEST(refuses([] { return a().for_each(List{"x"}).count(2); }, {"count", "for_each"}));
+  BOOST_TEST(rejects([] { return a().for_each(List{"x"}).count(2); }, {"count", "for_each"}));
   BOOST_TEST(
-      refuses([] { return Module("m").count(1).for_each(List{"x"}); }, {"for_each", "count"}));
+      rejects([] { return Module("m").count(1).for_each(List{"x"}); }, {"for_each", "count"}));
   BOOST_TEST(
-      refuses([] { return Data("t", "a").count(1).for_each(List{"x"}); }, {"for_each", "count"}));
+      rejects([] { return Data("t", "a").count(1).for_each(List{"x"}); }, {"for_each", "count"}));
   // Either can be set once the other has been removed.
   BOOST_TEST(body_text(counted.set("count", std::optional<int>()).for_each(var("x"))) ==
              R"({"for_each":"${var.x}"})");
@@ -138,7 +138,7 @@ BOOST_AUTO_TEST_CASE(rejects_anything_but_whole_objects) {
   const Resource web("aws_instance", "web");
   Resource dependent("t", "a");
   const auto check_rejected = [&](const ValueView& object, std::string_view named) {
-    BOOST_TEST(refuses([&] { return dependent.depends_on(object); },
+    BOOST_TEST(rejects([&] { return dependent.depends_on(object); },
                        {"resource \"t\" \"a\"", line_of(dependent), "depends_on", named}));
   };
   check_rejected(web.attr("id"), "aws_instance.web.id");
@@ -148,9 +148,9 @@ BOOST_AUTO_TEST_CASE(rejects_anything_but_whole_objects) {
   check_rejected(fn::length(web), "length(aws_instance.web)");
   check_rejected(tmpl("{}", web), "aws_instance.web");
   check_rejected(List{"aws_instance.web", "not a reference"}, "not a reference");
-  BOOST_TEST(refuses([&] { return dependent.depends_on(1); }, {"depends_on"}));
-  BOOST_TEST(refuses([&] { return dependent.depends_on(nullptr); }, {"depends_on"}));
-  BOOST_TEST(refuses(
+  BOOST_TEST(rejects([&] { return dependent.depends_on(1); }, {"depends_on"}));
+  BOOST_TEST(rejects([&] { return dependent.depends_on(nullptr); }, {"depends_on"}));
+  BOOST_TEST(rejects(
       [&] {
         return dependent.depends_on(Value{{"k", "aws_instance.web"}});
       },
@@ -184,12 +184,12 @@ BOOST_AUTO_TEST_CASE(selects_a_provider_configuration) {
 
 BOOST_AUTO_TEST_CASE(rejects_invalid_provider_references) {
   BOOST_TEST(
-      refuses([] { return a().provider(ProviderReference("Aws")); }, {"provider", "aws.west"}));
-  BOOST_TEST(refuses([] { return a().provider(ProviderReference("aws", "no alias")); },
+      rejects([] { return a().provider(ProviderReference("Aws")); }, {"provider", "aws.west"}));
+  BOOST_TEST(rejects([] { return a().provider(ProviderReference("aws", "no alias")); },
                      {"provider", "aws.west"}));
   BOOST_TEST(
-      refuses([] { return a().set("provider", tmpl("{}", var("x"))); }, {"provider", "aws.west"}));
-  BOOST_TEST(refuses([] { return a().set("provider", nullptr); }, {"provider", "aws.west"}));
+      rejects([] { return a().set("provider", tmpl("{}", var("x"))); }, {"provider", "aws.west"}));
+  BOOST_TEST(rejects([] { return a().set("provider", nullptr); }, {"provider", "aws.west"}));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -58,7 +58,7 @@ BOOST_AUTO_TEST_CASE(supports_for_each_in_opentofu) {
 
 BOOST_AUTO_TEST_CASE(rejects_mocking_a_type_twice) {
   const auto twice = MockProvider("a").mock_data(MockData("b")).mock_data(MockData("b"));
-  BOOST_TEST(refuses([&] { return TestFile().add(twice); },
+  BOOST_TEST(rejects([&] { return TestFile().add(twice); },
                      {"mock_provider \"a\": mock_data \"b\" is declared twice", line_of(twice),
                       "unique within a block"}));
   const auto other = MockProvider("a").mock_data(MockData("b")).mock_resource(MockResource("b"));
@@ -68,7 +68,7 @@ BOOST_AUTO_TEST_CASE(rejects_mocking_a_type_twice) {
 BOOST_AUTO_TEST_CASE(configurations_differ_by_alias_and_have_addresses) {
   TestFile file;
   file.add(MockProvider("a"), MockProvider("a").alias("x").source("./m"));
-  BOOST_TEST(refuses([&] { return file.add(MockProvider("a").alias("x")); },
+  BOOST_TEST(rejects([&] { return file.add(MockProvider("a").alias("x")); },
                      {"mock_provider \"a\" with alias \"x\" is declared twice"}));
   BOOST_TEST(file.at("mock_provider.a.x").get("source").as_string() == "./m");
   BOOST_TEST(!file.at("mock_provider.a").get("source"));

@@ -38,7 +38,7 @@ BOOST_AUTO_TEST_CASE(passes_providers) {
 BOOST_AUTO_TEST_CASE(rejects_invalid_provider_mappings) {
   const auto west = Provider("aws").alias("west");
   const auto check_rejected = [](const ValueView& providers) {
-    BOOST_TEST(refuses([&] { return Module("m").set("providers", providers); },
+    BOOST_TEST(rejects([&] { return Module("m").set("providers", providers); },
                        {"module \"m\"", "providers"}));
   };
   check_rejected({{"aws", "${aws.west}"}});
@@ -48,13 +48,13 @@ BOOST_AUTO_TEST_CASE(rejects_invalid_provider_mappings) {
   check_rejected({{"//", "comment"}});
   check_rejected(List{"aws"});
   check_rejected(nullptr);
-  BOOST_TEST(refuses(
+  BOOST_TEST(rejects(
       [&] {
         return Module("m").providers({{"no name", west}});
       },
       {"module \"m\"", "no name"}));
   // Terraform rejects duplicate addresses.
-  BOOST_TEST(refuses(
+  BOOST_TEST(rejects(
       [&] {
         return Module("m").providers({{"aws", west}, {"aws", Provider("aws")}});
       },
@@ -64,7 +64,7 @@ BOOST_AUTO_TEST_CASE(rejects_invalid_provider_mappings) {
 BOOST_AUTO_TEST_CASE(has_a_source_whose_reading_depends_on_the_version) {
   Document document;
   document.add(Module("m").source("./m/${x}"));
-  BOOST_TEST(refuses([&] { return to_json(document); },
+  BOOST_TEST(rejects([&] { return to_json(document); },
                      {"module \"m\"", this_file(), "source", "./m/${x}", "target"}));
   const auto text = [&](Product product, std::uint8_t minor) {
     return to_json(document, {.layout = Layout::compact, .target = Target{product, {1, minor}}});
@@ -87,23 +87,23 @@ BOOST_AUTO_TEST_CASE(accepts_expressions_for_source_and_version_where_the_target
   BOOST_TEST(text(Product::opentofu, 8) ==
              R"({"module":{"m":{"source":"./${var.x}","version":"${var.v}"}}})");
   BOOST_TEST(
-      refuses([&] { return text(Product::terraform, 11); }, {"module \"m\"", "source", "var.x"}));
-  BOOST_TEST(refuses([&] { return to_json(document); }, {"module \"m\"", "source", "var.x"}));
-  BOOST_TEST(refuses([] { return Module("m").source(1); }, {"source"}));
-  BOOST_TEST(refuses([] { return Module("m").source(nullptr); }, {"source"}));
-  BOOST_TEST(refuses([] { return Module("m").version(List{"1"}); }, {"version"}));
+      rejects([&] { return text(Product::terraform, 11); }, {"module \"m\"", "source", "var.x"}));
+  BOOST_TEST(rejects([&] { return to_json(document); }, {"module \"m\"", "source", "var.x"}));
+  BOOST_TEST(rejects([] { return Module("m").source(1); }, {"source"}));
+  BOOST_TEST(rejects([] { return Module("m").source(nullptr); }, {"source"}));
+  BOOST_TEST(rejects([] { return Module("m").version(List{"1"}); }, {"version"}));
 }
 
 BOOST_AUTO_TEST_CASE(rejects_reserved_names) {
   for (const char* name : {"locals", "provider"}) {
     BOOST_TEST(
-        refuses([&] { return Module("m").set(name, 1); }, {"module \"m\"", "reserves", name}));
+        rejects([&] { return Module("m").set(name, 1); }, {"module \"m\"", "reserves", name}));
     BOOST_TEST(
-        refuses([&] { return Module("m").block(name, {}); }, {"module \"m\"", "reserves", name}));
+        rejects([&] { return Module("m").block(name, {}); }, {"module \"m\"", "reserves", name}));
   }
   BOOST_TEST(
-      refuses([] { return Module("m").block("anything", {}); }, {"module \"m\"", "anything"}));
-  BOOST_TEST(refuses([] { return Module("m").dynamic(Dynamic("x").for_each(List{1}).content({})); },
+      rejects([] { return Module("m").block("anything", {}); }, {"module \"m\"", "anything"}));
+  BOOST_TEST(rejects([] { return Module("m").dynamic(Dynamic("x").for_each(List{1}).content({})); },
                      {"module \"m\"", "dynamic"}));
   BOOST_TEST(
       written(Module("m").source("./m").escape(Body().set("count", "c").set("dynamic", 1))) ==
@@ -121,8 +121,8 @@ BOOST_AUTO_TEST_CASE(rejects_a_duplicate_declaration) {
   const Module one("m");
   const Module two("m");
   BOOST_TEST(
-      refuses([&] { return written(one, two); }, {"module \"m\"", line_of(one), line_of(two)}));
-  BOOST_TEST(refuses([] { return Module("a.b"); }, {"module", this_file(), "a.b", "identifier"}));
+      rejects([&] { return written(one, two); }, {"module \"m\"", line_of(one), line_of(two)}));
+  BOOST_TEST(rejects([] { return Module("a.b"); }, {"module", this_file(), "a.b", "identifier"}));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -40,30 +40,30 @@ BOOST_AUTO_TEST_CASE(has_preconditions_and_no_postconditions) {
       written(Output("o").precondition(var("x") == 1, "m").precondition(true, "n").value(1)) ==
       R"({"output":{"o":{"precondition":[{"condition":"${var.x == 1}","error_message":"m"},)"
       R"({"condition":true,"error_message":"n"}],"value":1}}})");
-  BOOST_TEST(refuses([] { return Output("o").block("postcondition", {}); },
+  BOOST_TEST(rejects([] { return Output("o").block("postcondition", {}); },
                      {"output \"o\"", "postcondition"}));
 }
 
 BOOST_AUTO_TEST_CASE(reads_literals_literally) {
-  BOOST_TEST(refuses([] { return Output("o").set("sensitive", var("x")); },
+  BOOST_TEST(rejects([] { return Output("o").set("sensitive", var("x")); },
                      {"output \"o\"", "sensitive", "var.x"}));
-  BOOST_TEST(refuses([] { return Output("o").set("sensitive", nullptr); },
+  BOOST_TEST(rejects([] { return Output("o").set("sensitive", nullptr); },
                      {"sensitive", "true or false"}));
   BOOST_TEST(
-      refuses([] { return Output("o").set("description", List{1}); }, {"description", "string"}));
+      rejects([] { return Output("o").set("description", List{1}); }, {"description", "string"}));
 }
 
 BOOST_AUTO_TEST_CASE(rejects_a_duplicate_declaration) {
   const Output one("o");
   const Output two("o");
   BOOST_TEST(
-      refuses([&] { return written(one, two); }, {"output \"o\"", line_of(one), line_of(two)}));
+      rejects([&] { return written(one, two); }, {"output \"o\"", line_of(one), line_of(two)}));
 }
 
 BOOST_AUTO_TEST_CASE(suggests_similar_names) {
-  BOOST_TEST(refuses([] { return Output("o").set("valeu", 1); },
+  BOOST_TEST(rejects([] { return Output("o").set("valeu", 1); },
                      {"output \"o\"", this_file(), "valeu", "did you mean \"value\"?"}));
-  BOOST_TEST(refuses([] { return Output("1"); }, {"output", this_file(), "\"1\"", "identifier"}));
+  BOOST_TEST(rejects([] { return Output("1"); }, {"output", this_file(), "\"1\"", "identifier"}));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -31,15 +31,15 @@ BOOST_AUTO_TEST_CASE(writes_resource_data_and_module_overrides) {
 
 BOOST_AUTO_TEST_CASE(requires_an_address_as_target) {
   BOOST_TEST(
-      refuses([] { return OverrideResource("web"); }, {"target", "expected a static reference"}));
-  BOOST_TEST(refuses([] { return OverrideModule(var("a") + 1); },
+      rejects([] { return OverrideResource("web"); }, {"target", "expected a static reference"}));
+  BOOST_TEST(rejects([] { return OverrideModule(var("a") + 1); },
                      {"target", "expected a static reference"}));
 }
 
 BOOST_AUTO_TEST_CASE(version_dependent_strings_require_a_target) {
   TestFile file;
   file.add(OverrideResource(resource("a", "b")).values({{"id", "${x}"}, {"n", 1}}));
-  BOOST_TEST(refuses([&] { return to_json(file); }, {"override_resource", "values"}));
+  BOOST_TEST(rejects([&] { return to_json(file); }, {"override_resource", "values"}));
   const auto written = [&](grammar::Version version) {
     return to_json(
         file, {.layout = Layout::compact, .target = Target{grammar::Product::terraform, version}});
@@ -51,7 +51,7 @@ BOOST_AUTO_TEST_CASE(version_dependent_strings_require_a_target) {
 BOOST_AUTO_TEST_CASE(rejects_overriding_a_target_twice_in_a_file) {
   const OverrideResource one(resource("a", "b"));
   const OverrideResource two(resource("a", "b"));
-  BOOST_TEST(refuses([&] { return TestFile().add(one, two); },
+  BOOST_TEST(rejects([&] { return TestFile().add(one, two); },
                      {"override_resource with target \"a.b\"", line_of(one), line_of(two),
                       "unique within a test file"}));
   BOOST_TEST((written_in<TestFile>(one, OverrideData(data("a", "b"))) != ""));

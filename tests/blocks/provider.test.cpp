@@ -33,9 +33,9 @@ BOOST_AUTO_TEST_CASE(requires_distinct_aliases) {
   const Provider plain("aws");
   const Provider plain_again = Provider("aws").set("x", 1);
   document.add(one, plain, Provider("google").alias("west"), Provider("google"));
-  BOOST_TEST(refuses([&] { return document.add(two); },
+  BOOST_TEST(rejects([&] { return document.add(two); },
                      {"provider \"aws\"", "alias \"west\"", line_of(one), line_of(two)}));
-  BOOST_TEST(refuses([&] { return document.add(plain_again); },
+  BOOST_TEST(rejects([&] { return document.add(plain_again); },
                      {"provider \"aws\"", "without alias", line_of(plain), line_of(plain_again)}));
   BOOST_TEST(document.size() == 4U);
   document.add(Provider("aws").alias("east"));
@@ -50,24 +50,24 @@ BOOST_AUTO_TEST_CASE(returns_a_reference) {
 BOOST_AUTO_TEST_CASE(requires_a_valid_local_name) {
   for (const char* name : {"", "Aws", "a_b", "-a", "a-", "a--b", "a.b", "a b"})
     BOOST_TEST(
-        refuses([&] { return Provider(name); }, {"provider", this_file(), name, "local name"}));
+        rejects([&] { return Provider(name); }, {"provider", this_file(), name, "local name"}));
   for (const char* name : {"aws", "google-beta", "a1", "3scale"})
     BOOST_TEST(says(written(Provider(name)), {name}));
 }
 
 BOOST_AUTO_TEST_CASE(requires_a_literal_identifier_as_alias) {
-  BOOST_TEST(refuses([] { return Provider("aws").alias("us west"); },
+  BOOST_TEST(rejects([] { return Provider("aws").alias("us west"); },
                      {"provider \"aws\"", "alias", "identifier"}));
-  BOOST_TEST(refuses([] { return Provider("aws").set("alias", var("x")); }, {"alias", "var.x"}));
+  BOOST_TEST(rejects([] { return Provider("aws").set("alias", var("x")); }, {"alias", "var.x"}));
   BOOST_TEST(
-      refuses([] { return Provider("aws").set("alias", nullptr); }, {"alias", "identifier"}));
+      rejects([] { return Provider("aws").set("alias", nullptr); }, {"alias", "identifier"}));
 }
 
 BOOST_AUTO_TEST_CASE(rejects_names_that_terraform_reserves) {
   for (const char* name : {"count", "depends_on", "source", "lifecycle", "locals"}) {
-    BOOST_TEST(refuses([&] { return Provider("aws").set(name, 1); },
+    BOOST_TEST(rejects([&] { return Provider("aws").set(name, 1); },
                        {"provider \"aws\"", "reserves", name}));
-    BOOST_TEST(refuses([&] { return Provider("aws").block(name, {}); },
+    BOOST_TEST(rejects([&] { return Provider("aws").block(name, {}); },
                        {"provider \"aws\"", "reserves", name}));
   }
   BOOST_TEST(written(Provider("aws").escape(Body().set("count", 1).set("source", "s"))) ==

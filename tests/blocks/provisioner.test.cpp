@@ -60,20 +60,20 @@ BOOST_AUTO_TEST_CASE(writes_keywords_without_markers) {
   BOOST_TEST(body_text(a().provisioner(
                  Provisioner("local-exec").when(When::create).on_failure(OnFailure::fail))) ==
              R"({"provisioner":[{"local-exec":{"when":"create","on_failure":"fail"}}]})");
-  BOOST_TEST(refuses([] { return Provisioner("local-exec").set("when", "${destroy}"); },
+  BOOST_TEST(rejects([] { return Provisioner("local-exec").set("when", "${destroy}"); },
                      {"provisioner \"local-exec\"", "when", "create, destroy"}));
-  BOOST_TEST(refuses([] { return Provisioner("local-exec").set("when", expr("destroy")); },
+  BOOST_TEST(rejects([] { return Provisioner("local-exec").set("when", expr("destroy")); },
                      {"when", "destroy"}));
-  BOOST_TEST(refuses([] { return Provisioner("local-exec").set("on_failure", "halt"); },
+  BOOST_TEST(rejects([] { return Provisioner("local-exec").set("on_failure", "halt"); },
                      {"on_failure", "fail, continue"}));
 }
 
 BOOST_AUTO_TEST_CASE(validates_the_arguments_of_built_in_types) {
-  BOOST_TEST(refuses([] { return Provisioner("local-exec").set("comand", "x"); },
+  BOOST_TEST(rejects([] { return Provisioner("local-exec").set("comand", "x"); },
                      {"local-exec", "comand", "did you mean \"command\"?"}));
-  BOOST_TEST(refuses([] { return Provisioner("remote-exec").set("command", "x"); },
+  BOOST_TEST(rejects([] { return Provisioner("remote-exec").set("command", "x"); },
                      {"remote-exec", "command"}));
-  BOOST_TEST(refuses([] { return Provisioner("file").set("dest", "x"); }, {"file", "dest"}));
+  BOOST_TEST(rejects([] { return Provisioner("file").set("dest", "x"); }, {"file", "dest"}));
   BOOST_TEST(
       body_text(a().provisioner(Provisioner("custom").set("anything", 1).set("when", "destroy"))) ==
       R"({"provisioner":[{"custom":{"anything":1,"when":"destroy"}}]})");
@@ -81,25 +81,25 @@ BOOST_AUTO_TEST_CASE(validates_the_arguments_of_built_in_types) {
 
 BOOST_AUTO_TEST_CASE(rejects_conflicting_sources) {
   BOOST_TEST(
-      refuses([] { return Provisioner("remote-exec").set("inline", List{"a"}).set("script", "s"); },
+      rejects([] { return Provisioner("remote-exec").set("inline", List{"a"}).set("script", "s"); },
               {"remote-exec", "script", "inline"}));
-  BOOST_TEST(refuses(
+  BOOST_TEST(rejects(
       [] { return Provisioner("remote-exec").set("scripts", List{"s"}).set("inline", List{"a"}); },
       {"remote-exec", "inline", "scripts"}));
-  BOOST_TEST(refuses([] { return Provisioner("file").set("source", "s").set("content", "c"); },
+  BOOST_TEST(rejects([] { return Provisioner("file").set("source", "s").set("content", "c"); },
                      {"file", "content", "source"}));
 }
 
 BOOST_AUTO_TEST_CASE(rejects_discontinued_types) {
   for (const char* type : {"chef", "habitat", "puppet", "salt-masterless"})
     BOOST_TEST(
-        refuses([&] { return Provisioner(type); }, {"provisioner", this_file(), "type", type}));
+        rejects([&] { return Provisioner(type); }, {"provisioner", this_file(), "type", type}));
 }
 
 BOOST_AUTO_TEST_CASE(has_no_lifecycle_and_no_generated_blocks) {
-  BOOST_TEST(refuses([] { return Provisioner("local-exec").block("lifecycle", {}); },
+  BOOST_TEST(rejects([] { return Provisioner("local-exec").block("lifecycle", {}); },
                      {"provisioner", "reserves", "lifecycle"}));
-  BOOST_TEST(refuses(
+  BOOST_TEST(rejects(
       [] { return Provisioner("local-exec").dynamic(Dynamic("x").for_each(List{1}).content({})); },
       {"provisioner", "dynamic"}));
 }
@@ -125,18 +125,18 @@ BOOST_AUTO_TEST_CASE(accepts_expressions_for_all_arguments) {
 }
 
 BOOST_AUTO_TEST_CASE(rejects_unknown_arguments) {
-  BOOST_TEST(refuses([] { return Connection().set("hots", "x"); },
+  BOOST_TEST(rejects([] { return Connection().set("hots", "x"); },
                      {"connection", "hots", "did you mean \"host\"?"}));
   BOOST_TEST(
-      refuses([] { return Connection().block("host", {}); }, {"connection", "host", "argument"}));
+      rejects([] { return Connection().block("host", {}); }, {"connection", "host", "argument"}));
 }
 
 BOOST_AUTO_TEST_CASE(may_appear_only_once) {
   const Connection one = Connection().host("x");
   const Connection two = Connection().host("y");
-  BOOST_TEST(refuses([&] { return a().connection(one).connection(two); },
+  BOOST_TEST(rejects([&] { return a().connection(one).connection(two); },
                      {"connection", line_of(one), line_of(two)}));
-  BOOST_TEST(refuses([&] { return Provisioner("file").connection(one).connection(two); },
+  BOOST_TEST(rejects([&] { return Provisioner("file").connection(one).connection(two); },
                      {"connection", line_of(one), line_of(two)}));
 }
 

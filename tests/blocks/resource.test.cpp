@@ -61,28 +61,28 @@ BOOST_AUTO_TEST_CASE(returns_references) {
 
 BOOST_AUTO_TEST_CASE(requires_identifiers_as_type_and_name) {
   for (const char* name : {"", "1x", "a b", "a.b", "x/y", "//"}) {
-    BOOST_TEST(refuses([&] { return Resource(name, "a"); },
+    BOOST_TEST(rejects([&] { return Resource(name, "a"); },
                        {"resource", this_file(), name, "identifier"}));
-    BOOST_TEST(refuses([&] { return Resource("t", name); },
+    BOOST_TEST(rejects([&] { return Resource("t", name); },
                        {"resource", this_file(), name, "identifier"}));
-    BOOST_TEST(refuses([&] { return Data("t", name); }, {"data", this_file(), name, "identifier"}));
-    BOOST_TEST(refuses([&] { return Ephemeral(name, "a"); },
+    BOOST_TEST(rejects([&] { return Data("t", name); }, {"data", this_file(), name, "identifier"}));
+    BOOST_TEST(rejects([&] { return Ephemeral(name, "a"); },
                        {"ephemeral", this_file(), name, "identifier"}));
   }
   BOOST_TEST(
-      refuses([] { return Resource("t", "\xff"); }, {"resource", this_file(), "identifier"}));
+      rejects([] { return Resource("t", "\xff"); }, {"resource", this_file(), "identifier"}));
   BOOST_TEST(written(Resource("_x-1", "für-alle")) == R"({"resource":{"_x-1":{"für-alle":{}}}})");
 }
 
 BOOST_AUTO_TEST_CASE(knows_which_names_are_blocks_or_arguments) {
   const auto a = [] { return Resource("t", "a"); };
-  BOOST_TEST(refuses([&] { return a().set("lifecycle", {{"x", 1}}); }, {"lifecycle", "block"}));
-  BOOST_TEST(refuses([&] { return a().set("provisioner", 1); }, {"provisioner", "block"}));
-  BOOST_TEST(refuses([&] { return a().set("dynamic", 1); }, {"dynamic", "block"}));
-  BOOST_TEST(refuses([&] { return a().set("locals", 1); }, {"reserves", "locals"}));
-  BOOST_TEST(refuses([&] { return a().block("locals", {}); }, {"reserves", "locals"}));
+  BOOST_TEST(rejects([&] { return a().set("lifecycle", {{"x", 1}}); }, {"lifecycle", "block"}));
+  BOOST_TEST(rejects([&] { return a().set("provisioner", 1); }, {"provisioner", "block"}));
+  BOOST_TEST(rejects([&] { return a().set("dynamic", 1); }, {"dynamic", "block"}));
+  BOOST_TEST(rejects([&] { return a().set("locals", 1); }, {"reserves", "locals"}));
+  BOOST_TEST(rejects([&] { return a().block("locals", {}); }, {"reserves", "locals"}));
   for (const char* name : {"count", "for_each", "provider", "depends_on"})
-    BOOST_TEST(refuses([&] { return a().block(name, {}); }, {name, "argument"}));
+    BOOST_TEST(rejects([&] { return a().block(name, {}); }, {name, "argument"}));
 }
 
 BOOST_AUTO_TEST_CASE(escapes_names_of_meta_arguments) {
@@ -95,24 +95,24 @@ BOOST_AUTO_TEST_CASE(escapes_names_of_meta_arguments) {
                  Body().dynamic(Dynamic("s").for_each(List{1}).content({})))) ==
              R"({"resource":{"t":{"a":{"_":{"dynamic":{"s":{"for_each":[1],"content":{}}}}}}}})");
   BOOST_TEST(
-      refuses([] { return Resource("t", "a").escape(Body().block("_", {})); }, {"_", "reserves"}));
+      rejects([] { return Resource("t", "a").escape(Body().block("_", {})); }, {"_", "reserves"}));
   Resource twice("t", "a");
   twice.escape({{"count", 1}});
-  BOOST_TEST(refuses([&] { return twice.escape({{"provider", 1}}); }, {"_", this_file()}));
+  BOOST_TEST(rejects([&] { return twice.escape({{"provider", 1}}); }, {"_", this_file()}));
 }
 
 BOOST_AUTO_TEST_CASE(rejects_nested_top_level_blocks) {
-  BOOST_TEST(refuses([] { return Resource("t", "a").block(Resource("t", "b")); },
+  BOOST_TEST(rejects([] { return Resource("t", "a").block(Resource("t", "b")); },
                      {"resource \"t\" \"a\"", "resource"}));
 }
 
 BOOST_AUTO_TEST_CASE(errors_name_block_argument_and_line) {
   Resource web("aws_instance", "web");
-  BOOST_TEST(refuses([&] { return web.set("ami", "\xff"); },
+  BOOST_TEST(rejects([&] { return web.set("ami", "\xff"); },
                      {"resource \"aws_instance\" \"web\"", line_of(web), "ami", "UTF-8"}));
-  BOOST_TEST(refuses([&] { return web.set("provider", 1); },
+  BOOST_TEST(rejects([&] { return web.set("provider", 1); },
                      {"resource \"aws_instance\" \"web\"", line_of(web), "provider"}));
-  BOOST_TEST(refuses(
+  BOOST_TEST(rejects(
       [&] {
         return web.lifecycle(Lifecycle().block("action_trigger", {{"events", List{"never"}}}));
       },

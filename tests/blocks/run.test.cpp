@@ -44,7 +44,7 @@ BOOST_AUTO_TEST_CASE(expects_failures_of_blocks_and_references) {
                       .expect_failures(Resource("a", "b"), output("x"), "check.y", "var.z")) ==
              R"({"expect_failures":["var.env","output.ip","check.health","a.b","output.x",)"
              R"("check.y","var.z"]})");
-  BOOST_TEST(refuses([] { return Run("r").expect_failures("no reference"); },
+  BOOST_TEST(rejects([] { return Run("r").expect_failures("no reference"); },
                      {"run \"r\"", "expect_failures", "references"}));
 }
 
@@ -67,7 +67,7 @@ BOOST_AUTO_TEST_CASE(runs_another_module) {
   BOOST_TEST(body(Run("r").module("a/b/c", "~> 1.0")) ==
              R"({"module":{"source":"a/b/c","version":"~> 1.0"}})");
   BOOST_TEST(body(Run("r").module("./${literal}")) == R"({"module":{"source":"./${literal}"}})");
-  BOOST_TEST(refuses([] { return Run("r").module("a/b/c", "new"); }, {"module", "version"}));
+  BOOST_TEST(rejects([] { return Run("r").module("a/b/c", "new"); }, {"module", "version"}));
 }
 
 BOOST_AUTO_TEST_CASE(chooses_providers) {
@@ -85,7 +85,7 @@ BOOST_AUTO_TEST_CASE(overrides_objects) {
              R"("override_module":{"target":"module.m"}})");
   const OverrideResource b(resource("a", "b"));
   BOOST_TEST(
-      refuses([&] { return TestFile().add(Run("r").override_resource(b).override_resource(b)); },
+      rejects([&] { return TestFile().add(Run("r").override_resource(b).override_resource(b)); },
               {"run \"r\": override_resource with target \"a.b\" is declared twice"}));
   BOOST_TEST((
       written_in<TestFile>(Run("r").override_resource(b), Run("s").override_resource(b), b) != ""));
@@ -99,10 +99,10 @@ BOOST_AUTO_TEST_CASE(writes_its_remaining_settings) {
 }
 
 BOOST_AUTO_TEST_CASE(rejects_repeated_singleton_blocks) {
-  BOOST_TEST(refuses([] { return Run("r").variables({}).variables(Variables()); },
+  BOOST_TEST(rejects([] { return Run("r").variables({}).variables(Variables()); },
                      {"run \"r\"", "variables", this_file()}));
-  BOOST_TEST(refuses([] { return Run("r").module("./a").module("./b"); }, {"module"}));
-  BOOST_TEST(refuses([] { return Run("not a name"); }, {"run", "not a name"}));
+  BOOST_TEST(rejects([] { return Run("r").module("./a").module("./b"); }, {"module"}));
+  BOOST_TEST(rejects([] { return Run("not a name"); }, {"run", "not a name"}));
 }
 
 BOOST_AUTO_TEST_CASE(is_referred_to_by_later_runs) {
@@ -110,7 +110,7 @@ BOOST_AUTO_TEST_CASE(is_referred_to_by_later_runs) {
   BOOST_TEST(same(Run("setup").ref(), expr("run.setup")));
   BOOST_TEST(same(run("setup").attr("id"), expr("run.setup.id")));
   BOOST_TEST(same(output(Output("ip")), expr("output.ip")));
-  BOOST_TEST(refuses([] { return output("a b"); }, {"a b"}));
+  BOOST_TEST(rejects([] { return output("a b"); }, {"a b"}));
 }
 
 BOOST_AUTO_TEST_SUITE_END()
@@ -122,7 +122,7 @@ BOOST_AUTO_TEST_CASE(writes_file_level_blocks) {
                                   Variables({{"a", 1}}).set("b", var("c"))) ==
              R"({"test":{"parallel":true,"skip_cleanup":true},)"
              R"("variables":{"a":1,"b":"${var.c}"}})");
-  BOOST_TEST(refuses([] { return Variables({{"a", 1}, {"a", 2}}); }, {"a", "twice"}));
+  BOOST_TEST(rejects([] { return Variables({{"a", 1}, {"a", 2}}); }, {"a", "twice"}));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

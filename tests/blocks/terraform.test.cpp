@@ -25,11 +25,11 @@ BOOST_AUTO_TEST_CASE(holds_settings_in_order) {
       body_text(Terraform().comment("why").required_version(">= 1.5").experiments(List{"x"}).set(
           "language", "TF2021")) ==
       R"({"//":"why","required_version":">= 1.5","experiments":["x"],"language":"TF2021"})");
-  BOOST_TEST(refuses([] { return Terraform().set("language", "TF2022"); },
+  BOOST_TEST(rejects([] { return Terraform().set("language", "TF2022"); },
                      {"terraform", this_file(), "language", "TF2021"}));
-  BOOST_TEST(refuses([] { return Terraform().set("required_version", var("x")); },
+  BOOST_TEST(rejects([] { return Terraform().set("required_version", var("x")); },
                      {"required_version", "var.x"}));
-  BOOST_TEST(refuses([] { return Terraform().experiments("x"); }, {"experiments", "list"}));
+  BOOST_TEST(rejects([] { return Terraform().experiments("x"); }, {"experiments", "list"}));
 }
 
 BOOST_AUTO_TEST_SUITE(required_providers)
@@ -53,7 +53,7 @@ BOOST_AUTO_TEST_CASE(a_repeated_provider_is_replaced_in_place) {
 }
 
 BOOST_AUTO_TEST_CASE(required_providers_form_a_single_block) {
-  BOOST_TEST(refuses(
+  BOOST_TEST(rejects(
       [] {
         return Terraform()
             .block("required_providers", {{"a", "1"}})
@@ -76,7 +76,7 @@ BOOST_AUTO_TEST_CASE(writes_configuration_aliases) {
       body_text(Terraform().required_provider(
           "aws", {.source = "hashicorp/aws", .configuration_aliases = {"aws.a", "aws.b"}})) ==
       R"({"required_providers":{"aws":{"source":"hashicorp/aws","configuration_aliases":["aws.a","aws.b"]}}})");
-  BOOST_TEST(refuses(
+  BOOST_TEST(rejects(
       [] { return Terraform().required_provider("aws", {.configuration_aliases = {"aws"}}); },
       {"terraform", "aws", "aws.west"}));
 }
@@ -84,9 +84,9 @@ BOOST_AUTO_TEST_CASE(writes_configuration_aliases) {
 BOOST_AUTO_TEST_CASE(requires_valid_local_names) {
   for (const char* name : {"Aws", "a_b", "", "a--b"}) {
     Terraform settings;
-    BOOST_TEST(refuses([&] { return settings.required_provider(name, {.version = "1"}); },
+    BOOST_TEST(rejects([&] { return settings.required_provider(name, {.version = "1"}); },
                        {"terraform", line_of(settings), name, "local name"}));
-    BOOST_TEST(refuses(
+    BOOST_TEST(rejects(
         [&] {
           return settings.block("required_providers",
                                 Body().set(std::string("x") + name, "1").set("A", "1"));
@@ -100,7 +100,7 @@ BOOST_AUTO_TEST_CASE(requires_valid_local_names) {
 
 BOOST_AUTO_TEST_CASE(validates_the_members_of_a_requirement) {
   const auto check_rejected = [](const ValueView& entry, std::string_view named) {
-    BOOST_TEST(refuses(
+    BOOST_TEST(rejects(
         [&] {
           return Terraform().block("required_providers", {{"aws", entry}});
         },
@@ -134,7 +134,7 @@ BOOST_AUTO_TEST_CASE(has_arguments_whose_reading_depends_on_the_product) {
   Document document;
   document.add(Terraform().backend(
       "s3", Body().set("key", "${x}").block("assume_role", {{"role_arn", "%{y}"}})));
-  BOOST_TEST(refuses([&] { return to_json(document); },
+  BOOST_TEST(rejects([&] { return to_json(document); },
                      {"backend \"s3\"", this_file(), "key", "${x}", "target"}));
   const auto text = [&](const Target& target) {
     return to_json(document, {.layout = Layout::compact, .target = target});
@@ -156,9 +156,9 @@ BOOST_AUTO_TEST_CASE(accepts_expressions_for_opentofu_only) {
   BOOST_TEST(
       to_json(document, {.layout = Layout::compact, .target = Target{Product::opentofu, {1, 8}}}) ==
       R"({"terraform":{"backend":{"s3":{"key":"${var.k}","more":{"list":["${var.l}"]}}}}})");
-  BOOST_TEST(refuses([&] { return to_json(document, {.target = Target{}}); },
+  BOOST_TEST(rejects([&] { return to_json(document, {.target = Target{}}); },
                      {"backend \"s3\"", "key", "var.k"}));
-  BOOST_TEST(refuses([&] { return to_json(document); }, {"backend \"s3\"", "key", "var.k"}));
+  BOOST_TEST(rejects([&] { return to_json(document); }, {"backend \"s3\"", "key", "var.k"}));
 }
 
 BOOST_AUTO_TEST_CASE(writes_a_cloud_block) {
@@ -167,7 +167,7 @@ BOOST_AUTO_TEST_CASE(writes_a_cloud_block) {
           Cloud().comment("why").organization("o").hostname("h").token("t").workspaces(
               {{"name", "n"}}))) ==
       R"({"cloud":{"//":"why","organization":"o","hostname":"h","token":"t","workspaces":{"name":"n"}}})");
-  BOOST_TEST(refuses(
+  BOOST_TEST(rejects(
       [] {
         return Cloud().workspaces({{"nmae", "n"}});
       },
@@ -175,25 +175,25 @@ BOOST_AUTO_TEST_CASE(writes_a_cloud_block) {
 }
 
 BOOST_AUTO_TEST_CASE(allows_only_one_backend_or_cloud_block) {
-  BOOST_TEST(refuses([] { return Terraform().backend("s3", {}).cloud(Cloud()); },
+  BOOST_TEST(rejects([] { return Terraform().backend("s3", {}).cloud(Cloud()); },
                      {"terraform", this_file(), "backend"}));
-  BOOST_TEST(refuses([] { return Terraform().cloud(Cloud()).backend("s3", {}); },
+  BOOST_TEST(rejects([] { return Terraform().cloud(Cloud()).backend("s3", {}); },
                      {"terraform", this_file(), "cloud"}));
   BOOST_TEST(
-      refuses([] { return written(Terraform().cloud(Cloud()), Terraform().backend("s3", {})); },
+      rejects([] { return written(Terraform().cloud(Cloud()), Terraform().backend("s3", {})); },
               {"backend", this_file(), this_file()}));
-  BOOST_TEST(refuses(
+  BOOST_TEST(rejects(
       [] {
         return Cloud().workspaces({{"name", "n"}, {"tags", List{"t"}}});
       },
       {"cloud", this_file(), "tags"}));
   const Terraform one = Terraform().backend("s3", {});
   const Terraform two = Terraform().backend("gcs", {});
-  BOOST_TEST(refuses([&] { return written(one, two); }, {"backend", line_of(one), line_of(two)}));
-  BOOST_TEST(refuses([&] { return Terraform().backend("s3", {}).backend("gcs", {}); },
+  BOOST_TEST(rejects([&] { return written(one, two); }, {"backend", line_of(one), line_of(two)}));
+  BOOST_TEST(rejects([&] { return Terraform().backend("s3", {}).backend("gcs", {}); },
                      {"terraform", "backend", this_file()}));
   BOOST_TEST(
-      refuses([&] { return written(Terraform().cloud(Cloud()), Terraform().cloud(Cloud())); },
+      rejects([&] { return written(Terraform().cloud(Cloud()), Terraform().cloud(Cloud())); },
               {"cloud", this_file(), this_file()}));
 }
 
@@ -205,7 +205,7 @@ BOOST_AUTO_TEST_CASE(writes_provider_meta) {
                            .provider_meta("google", {{"x", "${t}"}})) ==
              R"({"provider_meta":{"aws":{"module_name":"${var.m}"},"google":{"x":"$${t}"}}})");
   BOOST_TEST(
-      refuses([] { return Terraform().provider_meta("A", {}); }, {"provider_meta", "local name"}));
+      rejects([] { return Terraform().provider_meta("A", {}); }, {"provider_meta", "local name"}));
 }
 
 BOOST_AUTO_TEST_CASE(writes_encryption_for_opentofu) {
@@ -231,23 +231,23 @@ BOOST_AUTO_TEST_CASE(rejects_settings_repeated_within_a_module) {
   const Terraform one = Terraform().required_provider("a", {.version = "1"}).provider_meta("a", {});
   const Terraform two = Terraform().required_provider("b", {.version = "1"});
   const Terraform three = Terraform().provider_meta("a", {});
-  BOOST_TEST(refuses([&] { return written(one, two); },
+  BOOST_TEST(rejects([&] { return written(one, two); },
                      {"required_providers", line_of(one), line_of(two)}));
-  BOOST_TEST(refuses([&] { return written(one, three); },
+  BOOST_TEST(rejects([&] { return written(one, three); },
                      {"provider_meta \"a\"", line_of(one), line_of(three)}));
   BOOST_TEST(says(written(one, Terraform().provider_meta("b", {})), {"\"a\":{}", "\"b\":{}"}));
 }
 
 BOOST_AUTO_TEST_CASE(suggests_similar_names) {
-  BOOST_TEST(refuses([] { return Terraform().set("required_versoin", ">= 1"); },
+  BOOST_TEST(rejects([] { return Terraform().set("required_versoin", ">= 1"); },
                      {"terraform", "did you mean \"required_version\"?"}));
-  BOOST_TEST(refuses([] { return Terraform().block("required_provider", {}); },
+  BOOST_TEST(rejects([] { return Terraform().block("required_provider", {}); },
                      {"terraform", "did you mean \"required_providers\"?"}));
 }
 
 BOOST_AUTO_TEST_CASE(rejects_a_malformed_provider_source) {
   for (const char* source : {"app.example.io/org_name/x", "a/b/c/d", "a//b", "/b", "a/", "a b"}) {
-    BOOST_TEST(refuses([&] { return Terraform().required_provider("x", {.source = source}); },
+    BOOST_TEST(rejects([&] { return Terraform().required_provider("x", {.source = source}); },
                        {this_file(), source, "[HOST/][NAMESPACE/]TYPE"}));
   }
   for (const char* source : {"aws", "Acme/Kafka", "example.com:8443/a-b/c", "${var.my_org}/x"})

@@ -49,19 +49,19 @@ BOOST_AUTO_TEST_CASE(has_a_literal_default) {
   BOOST_TEST(body_text(v().default_({{"BusinessOwner", "x"}, {"a.b/c", "y"}})) ==
              R"({"default":{"BusinessOwner":"x","a.b/c":"y"}})");
   static_assert(!detail::Viewable<Expr, false>);
-  BOOST_TEST(refuses([] { return v().default_(Value(List{var("x")})); },
+  BOOST_TEST(rejects([] { return v().default_(Value(List{var("x")})); },
                      {"expression", "literally", "var.x"}));
   BOOST_TEST(
-      refuses([] { return v().set("default", var("x")); }, {"variable \"v\"", "default", "var.x"}));
+      rejects([] { return v().set("default", var("x")); }, {"variable \"v\"", "default", "var.x"}));
 }
 
 BOOST_AUTO_TEST_CASE(has_literal_strings) {
   BOOST_TEST(body_text(v().description("uses ${x}")) == R"({"description":"uses ${x}"})");
-  BOOST_TEST(refuses([] { return v().set("description", var("x")); }, {"description", "var.x"}));
-  BOOST_TEST(refuses([] { return v().set("description", List{"x"}); }, {"description", "string"}));
-  BOOST_TEST(refuses([] { return v().set("description", nullptr); }, {"description", "string"}));
-  BOOST_TEST(refuses([] { return v().set("sensitive", "maybe"); }, {"sensitive", "true or false"}));
-  BOOST_TEST(refuses([] { return v().set("type", 1); }, {"type", "type constraint"}));
+  BOOST_TEST(rejects([] { return v().set("description", var("x")); }, {"description", "var.x"}));
+  BOOST_TEST(rejects([] { return v().set("description", List{"x"}); }, {"description", "string"}));
+  BOOST_TEST(rejects([] { return v().set("description", nullptr); }, {"description", "string"}));
+  BOOST_TEST(rejects([] { return v().set("sensitive", "maybe"); }, {"sensitive", "true or false"}));
+  BOOST_TEST(rejects([] { return v().set("type", 1); }, {"type", "type constraint"}));
 }
 
 BOOST_AUTO_TEST_CASE(writes_validations_in_order) {
@@ -104,10 +104,10 @@ BOOST_AUTO_TEST_CASE(acts_as_its_reference_in_operators) {
 BOOST_AUTO_TEST_CASE(rejects_names_reserved_in_module_blocks) {
   for (const char* name : {"source", "version", "providers", "count", "for_each", "depends_on",
                            "lifecycle", "locals", "provider", "_"})
-    BOOST_TEST(refuses([&] { return Variable(name); }, {"variable", this_file(), name}));
+    BOOST_TEST(rejects([&] { return Variable(name); }, {"variable", this_file(), name}));
   for (const char* name : {"", "1", "a b"})
     BOOST_TEST(
-        refuses([&] { return Variable(name); }, {"variable", this_file(), name, "identifier"}));
+        rejects([&] { return Variable(name); }, {"variable", this_file(), name, "identifier"}));
   // Only later versions reserve this name.
   BOOST_TEST(says(written(Variable("ignore_nested_deprecations")), {"ignore_nested_deprecations"}));
 }
@@ -115,18 +115,18 @@ BOOST_AUTO_TEST_CASE(rejects_names_reserved_in_module_blocks) {
 BOOST_AUTO_TEST_CASE(rejects_a_duplicate_declaration) {
   const Variable one("v");
   const Variable two = Variable("v").default_(1);
-  BOOST_TEST(refuses([&] { return written(one, Variable("w"), two); },
+  BOOST_TEST(rejects([&] { return written(one, Variable("w"), two); },
                      {"variable \"v\"", line_of(one), line_of(two)}));
 }
 
 BOOST_AUTO_TEST_CASE(suggests_similar_names) {
-  BOOST_TEST(refuses([] { return v().set("desciption", "x"); },
+  BOOST_TEST(rejects([] { return v().set("desciption", "x"); },
                      {"variable \"v\"", "desciption", "did you mean \"description\"?"}));
-  BOOST_TEST(refuses([] { return v().block("validations", {}); },
+  BOOST_TEST(rejects([] { return v().block("validations", {}); },
                      {"variable \"v\"", "did you mean \"validation\"?"}));
-  BOOST_TEST(refuses([] { return v().set("validation", 1); }, {"validation", "block"}));
-  BOOST_TEST(refuses([] { return v().block("default", {}); }, {"default", "argument"}));
-  BOOST_TEST(refuses([] { return v().set("frobnicate", 1); }, {"frobnicate", "raw"}));
+  BOOST_TEST(rejects([] { return v().set("validation", 1); }, {"validation", "block"}));
+  BOOST_TEST(rejects([] { return v().block("default", {}); }, {"default", "argument"}));
+  BOOST_TEST(rejects([] { return v().set("frobnicate", 1); }, {"frobnicate", "raw"}));
   BOOST_TEST(body_text(v().set("frobnicate", raw("${x}"))) == R"({"frobnicate":"${x}"})");
 }
 

@@ -347,53 +347,53 @@ const Resource a = data_named("a");
 
 BOOST_AUTO_TEST_CASE(rejects_invalid_dependencies) {
   BOOST_TEST(
-      refuses([] { return data_named("b").depends_on("${terraform_data.a}"); }, {"depends_on"}));
-  BOOST_TEST(refuses([] { return data_named("b").depends_on(tmpl("{}", a)); }, {"depends_on"}));
-  BOOST_TEST(refuses([] { return data_named("b").depends_on(a.attr("id")); },
+      rejects([] { return data_named("b").depends_on("${terraform_data.a}"); }, {"depends_on"}));
+  BOOST_TEST(rejects([] { return data_named("b").depends_on(tmpl("{}", a)); }, {"depends_on"}));
+  BOOST_TEST(rejects([] { return data_named("b").depends_on(a.attr("id")); },
                      {"depends_on", "whole objects"}));
-  BOOST_TEST(refuses([] { return data_named("b").set("depends_on", "terraform_data.a"); },
+  BOOST_TEST(rejects([] { return data_named("b").set("depends_on", "terraform_data.a"); },
                      {"depends_on", "list"}));
 }
 
 BOOST_AUTO_TEST_CASE(rejects_invalid_addresses) {
-  BOOST_TEST(refuses([] { return Import("${terraform_data.a}"); }, {"import", "to"}));
-  BOOST_TEST(refuses([] { return Moved("${terraform_data.z}", a); }, {"moved", "from"}));
-  BOOST_TEST(refuses([] { return Removed("terraform_data.z[0]"); }, {"removed", "from"}));
+  BOOST_TEST(rejects([] { return Import("${terraform_data.a}"); }, {"import", "to"}));
+  BOOST_TEST(rejects([] { return Moved("${terraform_data.z}", a); }, {"moved", "from"}));
+  BOOST_TEST(rejects([] { return Removed("terraform_data.z[0]"); }, {"removed", "from"}));
 }
 
 BOOST_AUTO_TEST_CASE(rejects_invalid_ignore_changes) {
-  BOOST_TEST(refuses([] { return Lifecycle().ignore_changes({"all"}); }, {"ignore_changes"}));
-  BOOST_TEST(refuses([] { return Lifecycle().ignore_changes("*"); }, {"ignore_changes"}));
-  BOOST_TEST(refuses([] { return Lifecycle().ignore_changes({"*"}); }, {"ignore_changes"}));
-  BOOST_TEST(refuses(
+  BOOST_TEST(rejects([] { return Lifecycle().ignore_changes({"all"}); }, {"ignore_changes"}));
+  BOOST_TEST(rejects([] { return Lifecycle().ignore_changes("*"); }, {"ignore_changes"}));
+  BOOST_TEST(rejects([] { return Lifecycle().ignore_changes({"*"}); }, {"ignore_changes"}));
+  BOOST_TEST(rejects(
       [] {
         return Lifecycle().ignore_changes({Value{{"input", "k"}}});
       },
       {"ignore_changes"}));
-  BOOST_TEST(refuses([] { return Lifecycle().ignore_changes({"${input}"}); }, {"ignore_changes"}));
+  BOOST_TEST(rejects([] { return Lifecycle().ignore_changes({"${input}"}); }, {"ignore_changes"}));
 }
 
 BOOST_AUTO_TEST_CASE(rejects_invalid_literals) {
   const Document protected_by_variable =
       document_of(data_named("a").lifecycle(Lifecycle().prevent_destroy(var("v"))));
-  BOOST_TEST(refuses([&] { return to_json(protected_by_variable); }, {"prevent_destroy"}));
-  BOOST_TEST(refuses([&] { return to_json(protected_by_variable, {.target = Target{}}); },
+  BOOST_TEST(rejects([&] { return to_json(protected_by_variable); }, {"prevent_destroy"}));
+  BOOST_TEST(rejects([&] { return to_json(protected_by_variable, {.target = Target{}}); },
                      {"prevent_destroy"}));
-  BOOST_TEST(refuses([] { return Provisioner("local-exec").set("when", "${destroy}"); },
+  BOOST_TEST(rejects([] { return Provisioner("local-exec").set("when", "${destroy}"); },
                      {"when", "create, destroy"}));
-  BOOST_TEST(refuses([] { return Block("run", {"r"}, Body().set("command", "${plan}")); },
+  BOOST_TEST(rejects([] { return Block("run", {"r"}, Body().set("command", "${plan}")); },
                      {"run", "plan, apply"}));
 }
 
 BOOST_AUTO_TEST_CASE(rejects_invalid_provider_configurations) {
-  BOOST_TEST(refuses([] { return document_of(Provider("t"), Provider("t")); },
+  BOOST_TEST(rejects([] { return document_of(Provider("t"), Provider("t")); },
                      {"provider \"t\"", "twice"}));
-  BOOST_TEST(refuses([] { return document_of(Provider("t").alias("b"), Provider("t").alias("b")); },
+  BOOST_TEST(rejects([] { return document_of(Provider("t").alias("b"), Provider("t").alias("b")); },
                      {"provider \"t\"", "twice"}));
 }
 
 BOOST_AUTO_TEST_CASE(rejects_invalid_strings_and_numbers) {
-  BOOST_TEST(refuses(
+  BOOST_TEST(rejects(
       [] {
         return output_of(
             "a\xff"
@@ -401,15 +401,15 @@ BOOST_AUTO_TEST_CASE(rejects_invalid_strings_and_numbers) {
       },
       {"value", "UTF-8", "byte 1"}));
   BOOST_TEST(
-      refuses([] { return output_of(std::numeric_limits<double>::quiet_NaN()); }, {"value"}));
-  BOOST_TEST(refuses([] { return output_of(std::numeric_limits<double>::infinity()); }, {"value"}));
-  BOOST_TEST(refuses([] { return output_of(fn::upper("a\xff")); }, {"UTF-8"}));
+      rejects([] { return output_of(std::numeric_limits<double>::quiet_NaN()); }, {"value"}));
+  BOOST_TEST(rejects([] { return output_of(std::numeric_limits<double>::infinity()); }, {"value"}));
+  BOOST_TEST(rejects([] { return output_of(fn::upper("a\xff")); }, {"UTF-8"}));
 }
 
 BOOST_AUTO_TEST_CASE(rejects_duplicates) {
-  BOOST_TEST(refuses([] { return output_of({{"k", 1}, {"k", 2}}); }, {"\"k\"", "twice"}));
-  BOOST_TEST(refuses([] { return Locals({{"a", 1}, {"a", 2}}); }, {"a", "twice"}));
-  BOOST_TEST(refuses(
+  BOOST_TEST(rejects([] { return output_of({{"k", 1}, {"k", 2}}); }, {"\"k\"", "twice"}));
+  BOOST_TEST(rejects([] { return Locals({{"a", 1}, {"a", 2}}); }, {"a", "twice"}));
+  BOOST_TEST(rejects(
       [] {
         return document_of(Locals({{"a", 1}}), Locals({{"a", 2}}));
       },
@@ -419,11 +419,11 @@ BOOST_AUTO_TEST_CASE(rejects_duplicates) {
 }
 
 BOOST_AUTO_TEST_CASE(rejects_invalid_comments) {
-  BOOST_TEST(refuses([] { return Resource("//", "c"); }, {"//"}));
-  BOOST_TEST(refuses([] { return Resource("terraform_data", "//"); }, {"//"}));
-  BOOST_TEST(refuses([] { return Variable("//"); }, {"//"}));
-  BOOST_TEST(refuses([] { return data_named("a").set(std::string("//"), "c"); }, {"//"}));
-  BOOST_TEST(refuses(
+  BOOST_TEST(rejects([] { return Resource("//", "c"); }, {"//"}));
+  BOOST_TEST(rejects([] { return Resource("terraform_data", "//"); }, {"//"}));
+  BOOST_TEST(rejects([] { return Variable("//"); }, {"//"}));
+  BOOST_TEST(rejects([] { return data_named("a").set(std::string("//"), "c"); }, {"//"}));
+  BOOST_TEST(rejects(
       [] {
         return Terraform().block("required_providers", {{"t", {{"//", "c"}, {"source", "x"}}}});
       },
@@ -435,9 +435,9 @@ BOOST_AUTO_TEST_CASE(rejects_invalid_file_names) {
   const auto save = [&](const char* name) {
     return [&folder, name] { return output_of(1).save((folder.path() / name).string()); };
   };
-  BOOST_TEST(refuses(save("db_override.tf.json"), {"override"}));
+  BOOST_TEST(rejects(save("db_override.tf.json"), {"override"}));
   // Terraform would read this file as native syntax.
-  BOOST_TEST(refuses(save("plan.json.tf"), {"plan.json.tf"}));
+  BOOST_TEST(rejects(save("plan.json.tf"), {"plan.json.tf"}));
   BOOST_TEST(save("db.tf.json")());
 }
 

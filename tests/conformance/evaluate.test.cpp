@@ -139,7 +139,8 @@ BOOST_AUTO_TEST_CASE(agrees_with_terraform_on_the_values_of_random_expressions,
                                    << (ours.ok() ? "" : ours.problems.front().summary));
     }
   }
-  BOOST_TEST_MESSAGE(known << " of " << count << " are known, " << missed << " faults were missed");
+  BOOST_TEST_MESSAGE(known << " of " << count << " are known, " << missed
+                           << " problems were missed");
   BOOST_TEST(known > count * 9 / 10);
   BOOST_TEST(missed * 100 < count);
 }
@@ -180,8 +181,8 @@ BOOST_AUTO_TEST_CASE(agrees_with_terraform_on_the_errors_in_random_expressions,
     for (std::size_t i = 0; i < texts.size(); ++i) {
       const Evaluated result = evaluated(texts[i], module.scope());
       std::vector<Complaint> ours;
-      for (const EvaluationProblem& fault : result.problems)
-        ours.push_back({"error", fault.summary, fault.detail, {}, 0, 0, fault.begin});
+      for (const EvaluationProblem& problem : result.problems)
+        ours.push_back({"error", problem.summary, problem.detail, {}, 0, 0, problem.begin});
       faulty += result.ok() ? 0 : 1;
       const auto ours_said = said(ours);
       const auto theirs_said = said(theirs[i]);
@@ -201,7 +202,7 @@ BOOST_AUTO_TEST_CASE(agrees_with_terraform_on_the_errors_in_random_expressions,
       }
     }
   }
-  BOOST_TEST_MESSAGE(faulty << " are faulty, " << missed << " faults were missed");
+  BOOST_TEST_MESSAGE(faulty << " are faulty, " << missed << " problems were missed");
   BOOST_TEST(faulty > 100 * test_rounds());
   BOOST_TEST(missed * 20 < faulty);
 }

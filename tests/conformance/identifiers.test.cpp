@@ -65,7 +65,7 @@ BOOST_AUTO_TEST_CASE(identifier_ranges_match_those_of_terraform, *tfpp_test::nee
   for (std::size_t i = 0; i < names.size(); ++i) {
     if (detail::text::is_identifier(names[i]) != accepted[i].as_bool())
       BOOST_ERROR("TFPP_TEST_SEED=" << tfpp_test::test_seed() << ": terraform "
-                                    << (accepted[i].as_bool() ? "accepts " : "refuses ") << names[i]
+                                    << (accepted[i].as_bool() ? "accepts " : "rejects ") << names[i]
                                     << ' ' << tfpp_test::visible(names[i]));
   }
 }

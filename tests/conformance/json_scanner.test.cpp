@@ -32,13 +32,13 @@ struct Fault {
   std::size_t column = 0;
 
   friend bool operator==(const Fault&, const Fault&) = default;
-  friend std::ostream& operator<<(std::ostream& out, const Fault& fault) {
-    return out << fault.line << ':' << fault.column << " (byte " << fault.offset << ") "
-               << fault.summary;
+  friend std::ostream& operator<<(std::ostream& out, const Fault& problem) {
+    return out << problem.line << ':' << problem.column << " (byte " << problem.offset << ") "
+               << problem.summary;
   }
 };
-std::ostream& operator<<(std::ostream& out, const std::vector<Fault>& faults) {
-  for (const Fault& fault : faults) out << "\n  " << fault;
+std::ostream& operator<<(std::ostream& out, const std::vector<Fault>& problems) {
+  for (const Fault& problem : problems) out << "\n  " << problem;
   return out;
 }
 
@@ -101,9 +101,9 @@ std::vector<Fault> our_faults(std::string_view text) {
 }
 
 /// Returns whether Terraform is known to miscount the line or column of this error.
-bool is_miscounted(std::string_view text, const Fault& fault) {
+bool is_miscounted(std::string_view text, const Fault& problem) {
   // Inside a string, Terraform counts bytes rather than characters.
-  if (fault.summary == "Invalid JSON string") return true;
+  if (problem.summary == "Invalid JSON string") return true;
   // An invalid UTF-8 sequence can hide a line break.
   return tfpp::detail::text::find_invalid_utf8(text) != std::string_view::npos &&
          text.find('\n') != std::string_view::npos;
@@ -123,11 +123,11 @@ void compare(const std::string& text, std::vector<Fault> theirs) {
 }
 
 void compare_all(const std::vector<std::string>& texts) {
-  const auto faults = terraform_errors(texts);
+  const auto problems = terraform_errors(texts);
   std::size_t broken = 0;
   for (std::size_t i = 0; i < texts.size(); ++i) {
-    compare(texts[i], faults[i]);
-    broken += faults[i].empty() ? 0 : 1;
+    compare(texts[i], problems[i]);
+    broken += problems[i].empty() ? 0 : 1;
   }
   BOOST_TEST_MESSAGE(texts.size() << " texts, " << broken << " of them malformed");
 }

@@ -63,7 +63,7 @@ BOOST_AUTO_TEST_SUITE(terraform_load_corpus)
 BOOST_AUTO_TEST_CASE(loads_and_round_trips_every_file_that_terraform_loads,
                      *needs_collected_configurations()) {
   std::size_t loaded_files = 0;
-  std::size_t refused = 0;
+  std::size_t rejected = 0;
   for (const CollectedFile& file : collected_files()) {
     BOOST_TEST_CONTEXT(file.name) {
       const Loaded loaded = tfpp::load(file.text(), {.name = file.name, .target = terraform_1_11});
@@ -81,7 +81,7 @@ BOOST_AUTO_TEST_CASE(loads_and_round_trips_every_file_that_terraform_loads,
       } else if (file.loads()) {
         BOOST_TEST(starts_with_any(loaded.diagnostics()[0].summary, reported_earlier), reported);
       } else {
-        ++refused;
+        ++rejected;
         // Terraform continues after malformed JSON, so its first error may be a consequence of
         // that.
         const bool is_broken = loaded.diagnostics()[0].rule == "json-syntax";
@@ -91,7 +91,7 @@ BOOST_AUTO_TEST_CASE(loads_and_round_trips_every_file_that_terraform_loads,
     }
   }
   BOOST_TEST(loaded_files > 300U);
-  BOOST_TEST(refused > 30U);
+  BOOST_TEST(rejected > 30U);
 }
 
 /// Returns a uniform random sample of the files, or all of them in longer runs.

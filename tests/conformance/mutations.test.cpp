@@ -142,20 +142,20 @@ Judged judge(const RecordedCase& one) {
   const TemporaryDirectory directory;
   directory.write(files);
   Judged out;
-  bool refuses = false;
+  bool rejects = false;
   try {
     const tfpp::Target target{tfpp::Product::terraform, {1, 11}};
     for (const tfpp::Diagnostic& each :
          tfpp::check(tfpp::load_directory(directory.path().string(), {.target = target}),
                      {.target = target})) {
       if (each.severity != tfpp::Severity::error) continue;
-      if (!refuses) {
+      if (!rejects) {
         out.what = each.rule;
         out.detail = each.summary + ": " + each.detail;
         out.file = each.range.file;
         out.path = path_at(printed, each.range);
       }
-      refuses = true;
+      rejects = true;
     }
   } catch (const std::exception& error) {
     return {Judged::Result::exception, error.what(), {}, {}, {}};
@@ -171,10 +171,10 @@ Judged judge(const RecordedCase& one) {
   const bool has_native_files =
       std::ranges::any_of(files, [](const auto& file) { return file.first.ends_with(".tf"); });
   if (verdict.valid) {
-    if (refuses) out.result = Judged::Result::false_alarm;
-  } else if (first == nullptr || (!refuses && has_native_files)) {
+    if (rejects) out.result = Judged::Result::false_alarm;
+  } else if (first == nullptr || (!rejects && has_native_files)) {
     out.result = Judged::Result::undecided;
-  } else if (!refuses) {
+  } else if (!rejects) {
     return {Judged::Result::missed, first->summary, first->detail, first->filename, {}};
   }
   return out;

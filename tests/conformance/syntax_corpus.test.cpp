@@ -85,7 +85,7 @@ BOOST_AUTO_TEST_CASE(accepts_every_template_that_terraform_loads,
 BOOST_AUTO_TEST_CASE(agrees_with_terraform_on_the_templates_of_the_recorded_cases,
                      *needs_collected_configurations()) {
   std::size_t taken = 0;
-  std::size_t refused = 0;
+  std::size_t rejected = 0;
   const std::filesystem::path folder = collected_configurations("spec/cases");
   for (const auto& entry : std::filesystem::directory_iterator(folder)) {
     std::string name = entry.path().filename().string();
@@ -109,7 +109,7 @@ BOOST_AUTO_TEST_CASE(agrees_with_terraform_on_the_templates_of_the_recorded_case
         ++taken;
         continue;
       }
-      ++refused;
+      ++rejected;
       for (const tfpp::SyntaxProblem& problem : parsed.problems())
         names_fault = names_fault || problem.summary == summary;
       BOOST_TEST(names_fault, name << ": " << visible(found) << ' ' << problems(parsed)
@@ -117,7 +117,7 @@ BOOST_AUTO_TEST_CASE(agrees_with_terraform_on_the_templates_of_the_recorded_case
     }
   }
   BOOST_TEST(taken > 300U);
-  BOOST_TEST(refused > 10U);
+  BOOST_TEST(rejected > 10U);
 }
 
 BOOST_AUTO_TEST_CASE(reports_invalid_escapes_where_terraform_does,

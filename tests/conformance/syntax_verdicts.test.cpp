@@ -35,8 +35,8 @@ struct Fault {
   friend bool operator<(const Fault& a, const Fault& b) {
     return std::tie(a.line, a.column, a.summary) < std::tie(b.line, b.column, b.summary);
   }
-  friend std::ostream& operator<<(std::ostream& out, const Fault& fault) {
-    return out << fault.line << ':' << fault.column << ' ' << fault.summary;
+  friend std::ostream& operator<<(std::ostream& out, const Fault& problem) {
+    return out << problem.line << ':' << problem.column << ' ' << problem.summary;
   }
 };
 
@@ -116,7 +116,7 @@ std::vector<std::vector<Fault>> terraform_errors(const std::vector<std::string>&
   }
   // If this error is missing, Terraform stopped before it parsed the inputs.
   BOOST_REQUIRE(found_broken);
-  for (std::vector<Fault>& faults : result) std::sort(faults.begin(), faults.end());
+  for (std::vector<Fault>& problems : result) std::sort(problems.begin(), problems.end());
   return result;
 }
 
@@ -135,19 +135,20 @@ void compare(const std::string& text, const std::vector<Fault>& theirs) {
   }
   // Terraform finds an ambiguous key only when it evaluates the object.
   const std::string_view evaluated = "Ambiguous attribute key";
-  const bool evaluates = std::any_of(
-      theirs.begin(), theirs.end(), [&](const Fault& fault) { return fault.summary == evaluated; });
+  const bool evaluates = std::any_of(theirs.begin(), theirs.end(), [&](const Fault& problem) {
+    return problem.summary == evaluated;
+  });
   const auto problem = std::find_if(
       parsed.problems().begin(), parsed.problems().end(),
       [&](const tfpp::SyntaxProblem& one) { return evaluates || one.summary != evaluated; });
   if (problem == parsed.problems().end()) return;
   const Fault ours{problem->line, problem->column, std::string(problem->summary)};
-  BOOST_TEST(!theirs.empty(), about << " is refused, " << ours << ", but not by Terraform");
+  BOOST_TEST(!theirs.empty(), about << " is rejected, " << ours << ", but not by Terraform");
   if (theirs.empty()) return;
-  const auto named = std::find_if(theirs.begin(), theirs.end(), [&](const Fault& fault) {
-    return fault.summary == ours.summary &&
-           (has_no_certain_place(fault.summary) ||
-            (fault.line == ours.line && fault.column == ours.column));
+  const auto named = std::find_if(theirs.begin(), theirs.end(), [&](const Fault& problem) {
+    return problem.summary == ours.summary &&
+           (has_no_certain_place(problem.summary) ||
+            (problem.line == ours.line && problem.column == ours.column));
   });
   BOOST_TEST((named != theirs.end()),
              about << ": " << ours << ", but Terraform says " << theirs.front());
@@ -157,8 +158,8 @@ void compare(const std::string& text, const std::vector<Fault>& theirs) {
 }
 
 void compare_all(const std::vector<std::string>& texts) {
-  const auto faults = terraform_errors(texts);
-  for (std::size_t i = 0; i < texts.size(); ++i) compare(texts[i], faults[i]);
+  const auto problems = terraform_errors(texts);
+  for (std::size_t i = 0; i < texts.size(); ++i) compare(texts[i], problems[i]);
 }
 
 /// Splits a template into tokens, each with its leading whitespace.

@@ -67,23 +67,23 @@ class Verdicts {
                  "},\n";
     }
     outputs += R"("last": {"value": 1}}})";
-    std::set<std::size_t> refused;
+    std::set<std::size_t> rejected;
     for (const auto& diagnostic :
          tfpp_test::TerraformJudge::validate(
              {{"main.tf.json", to_json(document)}, {"outputs.tf.json", outputs}})
              .diagnostics) {
       BOOST_REQUIRE_EQUAL(diagnostic.filename, "outputs.tf.json");
-      refused.insert(diagnostic.line - 2);
+      rejected.insert(diagnostic.line - 2);
     }
     for (std::size_t i = 0; i < expressions_.size(); ++i) {
       const Expression& e = expressions_[i];
       const bool agrees =
-          e.accepted ? !e.must_be_exact || !refused.contains(i) : refused.contains(i);
-      BOOST_TEST(agrees, e.native << " is " << (e.accepted ? "accepted" : "refused")
+          e.accepted ? !e.must_be_exact || !rejected.contains(i) : rejected.contains(i);
+      BOOST_TEST(agrees, e.native << " is " << (e.accepted ? "accepted" : "rejected")
                                   << " by tfpp, not by Terraform");
     }
-    BOOST_TEST(!refused.empty());
-    BOOST_TEST(refused.size() < expressions_.size());
+    BOOST_TEST(!rejected.empty());
+    BOOST_TEST(rejected.size() < expressions_.size());
   }
 
  private:

@@ -127,13 +127,13 @@ std::set<std::size_t> rejected_by_terraform(const std::vector<std::string>& type
     type_at_line.insert(type_at_line.end(), breaks + 1, i);
   }
   file += R"("last": {}}})";
-  std::set<std::size_t> refused;
+  std::set<std::size_t> rejected;
   const auto verdict = tfpp_test::TerraformJudge::validate({{"main.tf.json", file}});
   for (const auto& diagnostic : verdict.diagnostics) {
     BOOST_REQUIRE(diagnostic.line >= 2);
-    refused.insert(type_at_line.at(diagnostic.line));
+    rejected.insert(type_at_line.at(diagnostic.line));
   }
-  return refused;
+  return rejected;
 }
 
 BOOST_AUTO_TEST_SUITE(types_test, *tfpp_test::needs_terraform())
@@ -143,18 +143,18 @@ BOOST_AUTO_TEST_CASE(accepts_the_same_constraints_as_terraform, *tfpp_test::rand
   TypeWriter writer(random);
   std::vector<std::string> types;
   for (int i = 0; i < 900; ++i) types.push_back(writer.type(1 + i % 4));
-  const std::set<std::size_t> refused = rejected_by_terraform(types);
+  const std::set<std::size_t> rejected = rejected_by_terraform(types);
   std::vector<std::string> canonical;
   for (std::size_t i = 0; i < types.size(); ++i) {
     const ParsedType parsed = parse_type(types[i]);
-    BOOST_TEST(parsed.ok() != refused.contains(i),
+    BOOST_TEST(parsed.ok() != rejected.contains(i),
                "TFPP_TEST_SEED=" << tfpp_test::test_seed() << ": Terraform "
-                                 << (refused.contains(i) ? "refuses " : "accepts ") << types[i]);
+                                 << (rejected.contains(i) ? "rejects " : "accepts ") << types[i]);
     if (!parsed.ok()) continue;
     canonical.emplace_back(parsed.type().text());
     BOOST_TEST(type(canonical.back()).text() == canonical.back());
   }
-  BOOST_TEST(refused.size() > 50U);
+  BOOST_TEST(rejected.size() > 50U);
   BOOST_TEST(canonical.size() > 300U);
   BOOST_TEST(rejected_by_terraform(canonical).empty());
 }

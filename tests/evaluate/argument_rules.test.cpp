@@ -26,8 +26,8 @@ using namespace tfpp_test;
 EvaluatedValue value_of(std::string_view native) {
   return evaluated("${" + std::string(native) + "}").value;
 }
-std::string said(const std::optional<Finding>& fault) {
-  return fault ? fault->summary + ": " + fault->detail : "";
+std::string said(const std::optional<Finding>& problem) {
+  return problem ? problem->summary + ": " + problem->detail : "";
 }
 std::string count(std::string_view native) { return said(check_count(value_of(native))); }
 std::string import_for_each(std::string_view native) {

@@ -20,11 +20,11 @@ EvaluatedType type_named(std::string_view words) {
   return detail::type_of_words(parse_expression(words).tree().root());
 }
 
-/// The value of `native` converted to a type, or what is wrong with it.
+/// Converts `native` to a type. Returns the result or the error.
 std::string converted(std::string_view native, std::string_view type) {
   const Converted result =
       convert(evaluated("${" + std::string(native) + "}").value, type_named(type));
-  return result.ok() ? native_text(result.value).value_or("?") : result.fault->text();
+  return result.ok() ? native_text(result.value).value_or("?") : result.problem->text();
 }
 
 BOOST_AUTO_TEST_SUITE(evaluate_convert)
@@ -101,14 +101,14 @@ BOOST_AUTO_TEST_CASE(errors_deep_inside_come_with_their_path) {
 BOOST_AUTO_TEST_CASE(an_error_makes_a_sentence_about_the_value) {
   const Converted result = convert(EvaluatedValue::string("x"), EvaluatedType::number());
   BOOST_REQUIRE(!result.ok());
-  BOOST_TEST(result.fault->about("count") ==
+  BOOST_TEST(result.problem->about("count") ==
              "count is invalid: expected a number, but this string is not numeric.");
 }
 
 BOOST_AUTO_TEST_CASE(an_unknown_value_is_an_error_only_if_no_value_converts) {
   const auto of = [](std::string_view from, std::string_view to) {
     const Converted result = convert(EvaluatedValue::unknown(type_named(from)), type_named(to));
-    return result.ok() ? native_text(result.value).value_or("?") : result.fault->text();
+    return result.ok() ? native_text(result.value).value_or("?") : result.problem->text();
   };
   BOOST_TEST(of("string", "number") == "unknown(number)");
   BOOST_TEST(of("any", "number") == "unknown(number)");

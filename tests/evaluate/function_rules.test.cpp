@@ -13,7 +13,7 @@ using namespace tfpp;
 using namespace tfpp_test;
 
 /// `var.list`, `var.set`, `var.map`, `var.number`, `var.text` and `var.pair` (an object) are
-/// unknown of these types, `var.any` of no type.
+/// unknown values of those types. The type of `var.any` is unknown too.
 struct TypedValues {
   TypedValues() {
     const EvaluatedType text = EvaluatedType::string();
@@ -28,11 +28,11 @@ struct TypedValues {
   NamedValues values{};
 
   std::string result(std::string_view native) { return yields(native, values); }
-  /// Whether the call is at fault as a whole.
+  /// Returns true if the error is reported for the whole call.
   bool fails(std::string_view native) {
     return result(native).starts_with("Error in function call");
   }
-  /// Whether an argument is at fault.
+  /// Returns true if the error is reported for an argument.
   bool fails_argument(std::string_view native) {
     return result(native).starts_with("Invalid function argument");
   }

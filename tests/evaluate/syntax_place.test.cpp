@@ -11,7 +11,7 @@ namespace evaluate_syntax_place_tests {
 
 using namespace tfpp;
 
-/// The first child of the expression: all of it, and from where Terraform says that it starts.
+/// Returns the text of the expression's first child, in full and from Terraform's start position.
 std::string first_child(std::string_view text) {
   const ParsedSyntax parsed = parse_expression(text);
   const detail::SyntaxPlaces places(text);

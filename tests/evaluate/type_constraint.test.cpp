@@ -19,7 +19,7 @@ using namespace tfpp_test;
 std::string converted(std::string_view native, std::string_view constraint) {
   const TypeConstraint held(type(constraint));
   const Converted result = held.convert(evaluated("${" + std::string(native) + "}").value);
-  return result.ok() ? native_text(result.value).value_or("?") : result.fault->text();
+  return result.ok() ? native_text(result.value).value_or("?") : result.problem->text();
 }
 
 BOOST_AUTO_TEST_SUITE(evaluate_type_constraint)

@@ -20,7 +20,8 @@ EvaluatedType type_named(std::string_view words) {
   return detail::type_of_words(parse_expression(words).tree().root());
 }
 
-/// Whether all of these become `expected`, or nothing if that is empty.
+/// Returns true if the types unify to `expected`. An empty `expected` means that they must not
+/// unify.
 bool unify_to(std::initializer_list<std::string_view> types, std::string_view expected) {
   EvaluationBudget budget;
   const TypeRules rules(budget, TypeRules::Dynamic::is_null);

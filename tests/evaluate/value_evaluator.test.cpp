@@ -17,7 +17,7 @@ using detail::EvaluatedArgument;
 using detail::ValueProblem;
 using namespace tfpp_test;
 
-/// What the value of an output yields that is this JSON; of faults each with its place.
+/// Evaluates JSON as an output's value. Returns the result, or each error with its location.
 std::string yields_json(std::string_view json, std::string_view block = "output",
                         std::string_view argument = "value") {
   const std::string file = "{\"" + std::string(block) + "\": {\"o\": {\"" + std::string(argument) +
@@ -30,10 +30,10 @@ std::string yields_json(std::string_view json, std::string_view block = "output"
       document.at(block == "output" ? "output.o" : "var.o").get(argument), nothing);
   if (result.ok()) return native_text(result.value).value_or("?");
   std::string out;
-  for (const ValueProblem& fault : result.problems) {
+  for (const ValueProblem& problem : result.problems) {
     if (!out.empty()) out += "; ";
-    out += fault.summary + " at " + fault.path + (fault.is_key ? " key" : "");
-    if (!fault.is_whole) out += " " + std::to_string(fault.begin);
+    out += problem.summary + " at " + problem.path + (problem.is_key ? " key" : "");
+    if (!problem.is_whole) out += " " + std::to_string(problem.begin);
   }
   return out;
 }
@@ -77,11 +77,11 @@ BOOST_AUTO_TEST_CASE(a_duplicate_points_to_the_earlier_key) {
   const EvaluatedArgument result =
       detail::evaluate_value(document.at("output.o").get("value"), nothing);
   BOOST_REQUIRE(result.problems.size() == 1U);
-  const ValueProblem& fault = result.problems.front();
-  BOOST_TEST(fault.is_key);
-  BOOST_TEST(fault.is_whole);
-  BOOST_TEST(fault.detail == "The object already has the key \"a\". Remove one of the two.");
-  BOOST_TEST(fault.earlier.as_string() == "a");
+  const ValueProblem& problem = result.problems.front();
+  BOOST_TEST(problem.is_key);
+  BOOST_TEST(problem.is_whole);
+  BOOST_TEST(problem.detail == "The object already has the key \"a\". Remove one of the two.");
+  BOOST_TEST(problem.earlier.as_string() == "a");
 }
 
 BOOST_AUTO_TEST_CASE(a_missing_value_evaluates_to_nothing) {

@@ -28,7 +28,7 @@ struct Case {
   std::vector<std::string_view> labels;
   std::string_view argument;
   std::vector<Value> accepted;
-  std::vector<Value> refused;
+  std::vector<Value> rejected;
 };
 
 std::vector<Case> cases() {
@@ -193,7 +193,7 @@ std::vector<Case> cases() {
 }
 
 std::string set_in_block(const Case& c, const Value& value) {
-  return refusal([&] {
+  return rejection([&] {
     detail::BodyStore block(c.row, Name(c.row.name), {c.labels.data(), c.labels.size()},
                             std::source_location::current());
     block.set(c.argument, value);
@@ -206,18 +206,18 @@ BOOST_AUTO_TEST_CASE(each_reading_accepts_only_values_that_fit) {
   for (const Case& c : cases()) {
     BOOST_REQUIRE((grammar::reading_of(c.row, c.argument) == c.reading));
     for (std::size_t i = 0; i < c.accepted.size(); ++i)
-      BOOST_TEST(set_in_block(c, c.accepted[i]) == "(nothing was refused)",
+      BOOST_TEST(set_in_block(c, c.accepted[i]) == "(nothing was rejected)",
                  c.row.name << ' ' << c.argument << " accepts " << i);
-    for (std::size_t i = 0; i < c.refused.size(); ++i)
-      BOOST_TEST(says(set_in_block(c, c.refused[i]), {c.row.name, this_file(), c.argument}),
-                 c.row.name << ' ' << c.argument << " refuses " << i);
+    for (std::size_t i = 0; i < c.rejected.size(); ++i)
+      BOOST_TEST(says(set_in_block(c, c.rejected[i]), {c.row.name, this_file(), c.argument}),
+                 c.row.name << ' ' << c.argument << " rejects " << i);
   }
 }
 
 BOOST_AUTO_TEST_CASE(checks_a_standalone_body_when_it_is_added) {
   for (const Case& c : cases()) {
     const auto adopted = [&](const Value& value) {
-      return refusal([&] {
+      return rejection([&] {
         Body body;
         body.set(c.argument, value);
         detail::BodyStore block(c.row, Name(c.row.name), {c.labels.data(), c.labels.size()},
@@ -226,11 +226,11 @@ BOOST_AUTO_TEST_CASE(checks_a_standalone_body_when_it_is_added) {
       });
     };
     for (std::size_t i = 0; i < c.accepted.size(); ++i)
-      BOOST_TEST(adopted(c.accepted[i]) == "(nothing was refused)",
+      BOOST_TEST(adopted(c.accepted[i]) == "(nothing was rejected)",
                  c.row.name << ' ' << c.argument << " accepts " << i);
-    for (std::size_t i = 0; i < c.refused.size(); ++i)
-      BOOST_TEST(says(adopted(c.refused[i]), {c.row.name, this_file(), c.argument}),
-                 c.row.name << ' ' << c.argument << " refuses " << i);
+    for (std::size_t i = 0; i < c.rejected.size(); ++i)
+      BOOST_TEST(says(adopted(c.rejected[i]), {c.row.name, this_file(), c.argument}),
+                 c.row.name << ' ' << c.argument << " rejects " << i);
   }
 }
 
@@ -242,7 +242,7 @@ BOOST_AUTO_TEST_CASE(the_cases_cover_every_reading) {
                                 c.reading == Reading::backend_argument ||
                                 c.reading == Reading::mock_data;
     BOOST_TEST(!c.accepted.empty());
-    BOOST_TEST(c.refused.empty() == takes_anything);
+    BOOST_TEST(c.rejected.empty() == takes_anything);
   }
   BOOST_TEST(tried.size() == static_cast<std::size_t>(Reading::mock_data) + 1);
 }
@@ -250,37 +250,37 @@ BOOST_AUTO_TEST_CASE(the_cases_cover_every_reading) {
 BOOST_AUTO_TEST_CASE(accepts_raw_values_everywhere) {
   for (const Case& c : cases()) {
     for (const Value& value : {raw("${anything}"), raw(List{"${anything}"})})
-      BOOST_TEST(set_in_block(c, value) == "(nothing was refused)",
+      BOOST_TEST(set_in_block(c, value) == "(nothing was rejected)",
                  c.row.name << ' ' << c.argument);
   }
 }
 
 BOOST_AUTO_TEST_CASE(rejects_unknown_names_with_a_suggestion) {
-  BOOST_TEST(refuses(
+  BOOST_TEST(rejects(
       [] {
         detail::fail_unknown(grammar::output_block, "argument", "valeu");
         return 0;
       },
       {"argument", "\"valeu\"", "did you mean \"value\"?"}));
-  BOOST_TEST(refuses(
+  BOOST_TEST(rejects(
       [] {
         detail::fail_unknown(grammar::output_block, "block", "value");
         return 0;
       },
       {"\"value\"", "is an argument here"}));
-  BOOST_TEST(refuses(
+  BOOST_TEST(rejects(
       [] {
         detail::fail_unknown(grammar::output_block, "argument", "precondition");
         return 0;
       },
       {"\"precondition\"", "is a nested block here"}));
-  BOOST_TEST(refuses(
+  BOOST_TEST(rejects(
       [] {
         detail::fail_unknown(grammar::output_block, "argument", "ami");
         return 0;
       },
       {"\"ami\"", "raw()"}));
-  BOOST_TEST(refuses(
+  BOOST_TEST(rejects(
       [] {
         detail::fail_unknown(grammar::output_block, "block", "postcondition");
         return 0;
@@ -289,44 +289,44 @@ BOOST_AUTO_TEST_CASE(rejects_unknown_names_with_a_suggestion) {
 }
 
 /// Returns the error message without the block and its location.
-std::string refusal(const std::function<void()>& set) {
+std::string rejection(const std::function<void()>& set) {
   try {
     set();
   } catch (const Error& error) {
     const std::string message = error.what();
     return message.substr(std::min(message.find("), ") + 3, message.size()));
   }
-  return "(nothing was refused)";
+  return "(nothing was rejected)";
 }
 
 BOOST_AUTO_TEST_CASE(messages_say_what_is_expected) {
   const auto resource_with = [](const char* name, const Value& value) {
-    return refusal([&] { Resource("t_x", "y").set(name, value); });
+    return rejection([&] { Resource("t_x", "y").set(name, value); });
   };
   const auto lifecycle_with = [](const char* name, const Value& value) {
-    return refusal([&] { Resource("t_x", "y").lifecycle(Lifecycle().set(name, value)); });
+    return rejection([&] { Resource("t_x", "y").lifecycle(Lifecycle().set(name, value)); });
   };
   BOOST_TEST(resource_with("depends_on", List{"a"}) ==
              "depends_on: expected a list of references; write depends_on(other), or "
              "List{resource(\"aws_instance\", \"web\")}");
-  BOOST_TEST(refusal([] { Run("r").set("expect_failures", 1); }) ==
+  BOOST_TEST(rejection([] { Run("r").set("expect_failures", 1); }) ==
              "expect_failures: expected a list of references; write expect_failures(other), or "
              "List{resource(\"aws_instance\", \"web\")}");
-  BOOST_TEST(refusal([] {
+  BOOST_TEST(rejection([] {
                Terraform().block("required_providers", {{"aws", {{"configuration_aliases", "x"}}}});
              })
                  .ends_with("expected a list of provider configurations, such as "
                             "List{\"aws.west\"}"));
   BOOST_TEST(resource_with("provider", 1) ==
              "provider: expected a provider configuration, such as aws or aws.west");
-  BOOST_TEST(refusal([] { Variable("v").set("sensitive", "x"); }) ==
+  BOOST_TEST(rejection([] { Variable("v").set("sensitive", "x"); }) ==
              "sensitive: expected true or false");
-  BOOST_TEST(refusal([] { Variable("v").set("description", List{"x"}); }) ==
+  BOOST_TEST(rejection([] { Variable("v").set("description", List{"x"}); }) ==
              "description: expected a string");
-  BOOST_TEST(refusal([] {
+  BOOST_TEST(rejection([] {
                Variable("v").set("description", var("x"));
              }).starts_with("description: an expression is not allowed here"));
-  BOOST_TEST(refusal([] { Variable("v").set("type", 1); }) ==
+  BOOST_TEST(rejection([] { Variable("v").set("type", 1); }) ==
              "type: expected a type constraint, such as list(string)");
   BOOST_TEST(lifecycle_with("ignore_changes", "tags")
                  .ends_with("ignore_changes: expected \"all\", or a list of attributes of the "
@@ -334,13 +334,13 @@ BOOST_AUTO_TEST_CASE(messages_say_what_is_expected) {
   BOOST_TEST(lifecycle_with("replace_triggered_by", 1)
                  .ends_with("replace_triggered_by: expected a list of expressions, such as "
                             "resource(\"aws_instance\", \"web\")"));
-  BOOST_TEST(refusal([] { Run("r").set("command", "destroy"); }) ==
+  BOOST_TEST(rejection([] { Run("r").set("command", "destroy"); }) ==
              "command: expected one of these keywords: plan, apply");
-  BOOST_TEST(refusal([] {
+  BOOST_TEST(rejection([] {
                Terraform().set("required_version", "x");
              }).ends_with("expected a version constraint, such as >= 1.5 or ~> 5.0"));
-  BOOST_TEST(resource_with("count", 1) == "(nothing was refused)");
-  BOOST_TEST(refusal([] { Resource("t_x", "y").count(1).for_each(List{"a"}); }) ==
+  BOOST_TEST(resource_with("count", 1) == "(nothing was rejected)");
+  BOOST_TEST(rejection([] { Resource("t_x", "y").count(1).for_each(List{"a"}); }) ==
              "for_each: cannot be combined with count; use only one of them");
 }
 

@@ -35,14 +35,14 @@ BOOST_AUTO_TEST_CASE(the_parent_determines_the_row_of_a_nested_block) {
 
 BOOST_AUTO_TEST_CASE(rejects_blocks_that_the_parent_does_not_allow) {
   BOOST_TEST(
-      refuses([] { return &row_in(grammar::variable_block, "validations"); }, {"validation"}));
+      rejects([] { return &row_in(grammar::variable_block, "validations"); }, {"validation"}));
   BOOST_TEST(
-      refuses([] { return &row_in(grammar::resource_block, "count"); }, {"count", "argument"}));
+      rejects([] { return &row_in(grammar::resource_block, "count"); }, {"count", "argument"}));
   BOOST_TEST(
-      refuses([] { return &row_in(grammar::resource_block, "locals"); }, {"reserves", "locals"}));
-  BOOST_TEST(refuses([] { return &row_in(grammar::module_block, "dynamic", {"x"}); }, {"dynamic"}));
+      rejects([] { return &row_in(grammar::resource_block, "locals"); }, {"reserves", "locals"}));
+  BOOST_TEST(rejects([] { return &row_in(grammar::module_block, "dynamic", {"x"}); }, {"dynamic"}));
   BOOST_TEST(
-      refuses([] { return &row_in(grammar::resource_block, "a b"); }, {"a b", "identifier"}));
+      rejects([] { return &row_in(grammar::resource_block, "a b"); }, {"a b", "identifier"}));
 }
 
 BOOST_AUTO_TEST_CASE(identifies_blocks_that_may_appear_only_once) {
@@ -60,14 +60,14 @@ BOOST_AUTO_TEST_CASE(rejects_mutually_exclusive_items) {
   const char* first = block.tape().at(block.items());
   const char* end = block.tape().at(block.tape().size());
   const auto check = [&](std::string_view excludes) {
-    return refusal([&] {
+    return rejection([&] {
       detail::check_excludes(excludes, first, end);
       return 0;
     });
   };
-  BOOST_TEST(check("") == "(nothing was refused)");
-  BOOST_TEST(check("four") == "(nothing was refused)");
-  BOOST_TEST(check("on thre") == "(nothing was refused)");
+  BOOST_TEST(check("") == "(nothing was rejected)");
+  BOOST_TEST(check("four") == "(nothing was rejected)");
+  BOOST_TEST(check("on thre") == "(nothing was rejected)");
   BOOST_TEST(says(check("four one"), {"combined with one"}));
   BOOST_TEST(says(check("two four"), {"combined with two"}));
   BOOST_TEST(says(check("four three five"), {"combined with three"}));

@@ -11,8 +11,8 @@ namespace tfpp_test {
 
 namespace {
 
-std::string told(bool is_warning, const std::string& file, std::size_t line,
-                 const std::string& summary) {
+std::string format_finding(bool is_warning, const std::string& file, std::size_t line,
+                           const std::string& summary) {
   return (is_warning ? "warning " : "") + file + ":" + std::to_string(line) + " " + summary;
 }
 
@@ -35,8 +35,8 @@ Findings check_folder(const Files& files, const tfpp::CheckOptions& options) {
                                                     : std::filesystem::path(one.range.file)
                                                           .lexically_relative(directory.path())
                                                           .generic_string();
-    out.push_back(
-        told(one.severity == tfpp::Severity::warning, file, one.range.start.line, one.summary));
+    out.push_back(format_finding(one.severity == tfpp::Severity::warning, file,
+                                 one.range.start.line, one.summary));
   }
   return out;
 }
@@ -44,7 +44,7 @@ Findings check_folder(const Files& files, const tfpp::CheckOptions& options) {
 Findings findings_of(const Verdict& verdict) {
   Findings out;
   for (const Complaint& one : verdict.diagnostics)
-    out.push_back(told(one.severity == "warning", one.filename, one.line, one.summary));
+    out.push_back(format_finding(one.severity == "warning", one.filename, one.line, one.summary));
   std::ranges::sort(out);
   return out;
 }

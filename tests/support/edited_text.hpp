@@ -17,14 +17,14 @@ namespace tfpp_test {
 [[nodiscard]] inline std::string without_space(std::string_view text) {
   using tfpp::detail::JsonTokenType;
   std::string out;
-  bool is_due = false;
+  bool needs_comma = false;
   for (const auto& [type, begin, end] : tfpp::detail::scan_json(text).tokens) {
     const bool closes = type == JsonTokenType::object_end || type == JsonTokenType::array_end;
-    if (is_due && !closes) out += ',';
+    if (needs_comma && !closes) out += ',';
     out += text.substr(begin, end - begin);
     if (type == JsonTokenType::name) out += ':';
-    is_due = type != JsonTokenType::name && type != JsonTokenType::object_begin &&
-             type != JsonTokenType::array_begin;
+    needs_comma = type != JsonTokenType::name && type != JsonTokenType::object_begin &&
+                  type != JsonTokenType::array_begin;
   }
   return out;
 }

@@ -19,10 +19,10 @@ std::string yields(std::string_view native, tfpp::EvaluationScope& scope) {
   const tfpp::Evaluated result = tfpp::evaluate(parsed.tree(), native, scope);
   if (result.ok()) return native_text(result.value).value_or("?");
   std::string out;
-  for (const tfpp::EvaluationProblem& fault : result.problems) {
+  for (const tfpp::EvaluationProblem& problem : result.problems) {
     if (!out.empty()) out += "; ";
-    out += fault.summary + " `" + std::string(native.substr(fault.begin, fault.end - fault.begin)) +
-           "`";
+    out += problem.summary + " `" +
+           std::string(native.substr(problem.begin, problem.end - problem.begin)) + "`";
   }
   return out;
 }

@@ -13,9 +13,10 @@
 
 namespace tfpp {
 
-/// Shows faults in messages of tests.
-inline std::ostream& operator<<(std::ostream& out, const EvaluationProblem& fault) {
-  return out << fault.summary << ": " << fault.detail << " @" << fault.begin << '-' << fault.end;
+/// Prints a problem for a failure message.
+inline std::ostream& operator<<(std::ostream& out, const EvaluationProblem& problem) {
+  return out << problem.summary << ": " << problem.detail << " @" << problem.begin << '-'
+             << problem.end;
 }
 
 }  // namespace tfpp

@@ -152,7 +152,7 @@ class RandomBlocks {
       if (message.find("declared twice") == std::string_view::npos &&
           message.find("cannot be combined with") == std::string_view::npos)
         throw;
-      ++out_.refused;
+      ++out_.rejected;
     }
   }
 

@@ -22,7 +22,7 @@ struct RandomDocument {
   /// as raw, because they might later be written for another target.
   bool is_decided_by_target = false;
   /// The number of blocks rejected because they conflict with earlier blocks.
-  std::size_t refused = 0;
+  std::size_t rejected = 0;
 };
 
 /// Returns a document of any file kind with anything the API can build, in any order. The same seed

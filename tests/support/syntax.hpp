@@ -34,7 +34,7 @@ inline std::string structure(const tfpp::SyntaxNode& node) {
 }
 
 inline std::string structure(const tfpp::ParsedSyntax& parsed) {
-  if (!parsed.ok()) return "refused";
+  if (!parsed.ok()) return "rejected";
   return structure(parsed.tree().root());
 }
 

@@ -23,13 +23,13 @@ template <class... Blocks>
 
 /// The message of the `tfpp::Error` that the call throws.
 template <class F>
-[[nodiscard]] std::string refusal(const F& call) {
+[[nodiscard]] std::string rejection(const F& call) {
   try {
     static_cast<void>(call());
   } catch (const tfpp::Error& error) {
     return error.what();
   }
-  return "(nothing was refused)";
+  return "(nothing was rejected)";
 }
 
 /// Checks that a string contains these parts in order.
@@ -52,9 +52,9 @@ template <class F>
 
 /// Checks that the call throws a `tfpp::Error` whose message contains these parts in order.
 template <class F>
-[[nodiscard]] boost::test_tools::assertion_result refuses(
+[[nodiscard]] boost::test_tools::assertion_result rejects(
     const F& call, std::initializer_list<std::string_view> parts) {
-  return says(refusal(call), parts);
+  return says(rejection(call), parts);
 }
 
 /// Returns the C++ location of a block as messages print it: `body.test.cpp:12`.

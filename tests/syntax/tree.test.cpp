@@ -43,7 +43,7 @@ BOOST_AUTO_TEST_CASE(trees_reflect_the_structure_of_an_expression) {
 BOOST_AUTO_TEST_CASE(operators_bind_as_in_terraform) {
   const auto same_as = [](std::string_view text, std::string_view parenthesised) {
     BOOST_TEST(tree(text) == tree(parenthesised));
-    BOOST_TEST(tree(text) != "refused");
+    BOOST_TEST(tree(text) != "rejected");
   };
   same_as("a || b && c", "a || (b && c)");
   same_as("a && b == c", "a && (b == c)");

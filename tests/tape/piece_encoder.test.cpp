@@ -49,7 +49,7 @@ BOOST_AUTO_TEST_CASE(markers_matter_in_plain_text_only) {
 }
 
 /// Returns whether `KeyCheck` rejects `count` numbered keys followed by the given last key.
-bool refuses(int count, std::string_view last) {
+bool rejects(int count, std::string_view last) {
   Tape tape;
   PieceEncoder pieces(tape, EncodeMode::any);
   KeyCheck check(0);
@@ -71,9 +71,9 @@ bool refuses(int count, std::string_view last) {
 
 BOOST_AUTO_TEST_CASE(rejects_duplicate_keys) {
   for (const int count : {1, 2, 10, 31, 32, 33, 200}) {
-    BOOST_TEST(refuses(count, "0"));
-    BOOST_TEST(refuses(count, std::to_string(count - 1)));
-    BOOST_TEST(!refuses(count, std::to_string(count)));
+    BOOST_TEST(rejects(count, "0"));
+    BOOST_TEST(rejects(count, std::to_string(count - 1)));
+    BOOST_TEST(!rejects(count, std::to_string(count)));
   }
 }
 

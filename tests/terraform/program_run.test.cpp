@@ -243,6 +243,9 @@ BOOST_AUTO_TEST_CASE(many_threads_may_run_programs) {
   {
     // If this process inherited the other processes' pipes, their runs would wait for it.
     const FakeProgram slow("exec sleep 100");
+    // Write the script before any thread forks. A child would inherit the open file, and running
+    // the script would then fail with "Text file busy".
+    const FakeProgram noisy("yes | head -c 300000");
     std::stop_source source;
     const std::jthread slow_one([&] {
       ProgramCall call = call_of(slow);
@@ -252,8 +255,8 @@ BOOST_AUTO_TEST_CASE(many_threads_may_run_programs) {
     {
       std::vector<std::jthread> threads;
       for (ProgramOutcome& outcome : outcomes) {
-        threads.emplace_back([&outcome] {
-          for (int round = 0; round < 5; ++round) outcome = run("yes | head -c 300000");
+        threads.emplace_back([&outcome, &noisy] {
+          for (int round = 0; round < 5; ++round) outcome = run_program(call_of(noisy));
         });
       }
     }

@@ -18,7 +18,7 @@ void check_all(bool (*holds)(std::string_view), bool expected,
                std::initializer_list<std::string_view> texts) {
   for (const std::string_view text : texts)
     BOOST_TEST(holds(text) == expected,
-               '"' << text << "\" is " << (expected ? "refused" : "taken"));
+               '"' << text << "\" is " << (expected ? "rejected" : "taken"));
 }
 
 bool identifier(std::string_view text) { return is_identifier(text); }

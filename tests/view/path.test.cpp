@@ -17,7 +17,7 @@ std::string steps(std::string_view path) {
   return out;
 }
 
-std::string refused(std::string_view path) {
+std::string rejected(std::string_view path) {
   try {
     return "accepted: " + steps(path);
   } catch (const Error& error) {
@@ -41,24 +41,24 @@ BOOST_AUTO_TEST_CASE(parses_names_indexes_and_keys) {
 }
 
 BOOST_AUTO_TEST_CASE(rejects_a_malformed_path_with_a_reason) {
-  BOOST_TEST(refused(".a") == "\".a\" is not a valid path: a name is missing");
-  BOOST_TEST(refused("a.") == "\"a.\" is not a valid path: a name is missing");
-  BOOST_TEST(refused("a..b") == "\"a..b\" is not a valid path: a name is missing");
-  BOOST_TEST(refused("a[0]b") == "\"a[0]b\" is not a valid path: expected a dot between names");
-  BOOST_TEST(refused("a[0") == "\"a[0\" is not a valid path: a bracket is not closed");
-  BOOST_TEST(refused("a[") ==
+  BOOST_TEST(rejected(".a") == "\".a\" is not a valid path: a name is missing");
+  BOOST_TEST(rejected("a.") == "\"a.\" is not a valid path: a name is missing");
+  BOOST_TEST(rejected("a..b") == "\"a..b\" is not a valid path: a name is missing");
+  BOOST_TEST(rejected("a[0]b") == "\"a[0]b\" is not a valid path: expected a dot between names");
+  BOOST_TEST(rejected("a[0") == "\"a[0\" is not a valid path: a bracket is not closed");
+  BOOST_TEST(rejected("a[") ==
              "\"a[\" is not a valid path: expected an index or a quoted key in the brackets");
-  BOOST_TEST(refused("a[-1]") ==
+  BOOST_TEST(rejected("a[-1]") ==
              "\"a[-1]\" is not a valid path: expected an index or a quoted key in the brackets");
   BOOST_TEST(
-      refused("a[99999999999999999999]") ==
+      rejected("a[99999999999999999999]") ==
       "\"a[99999999999999999999]\" is not a valid path: expected an index or a quoted key in the "
       "brackets");
-  BOOST_TEST(refused("a[\"b]") ==
+  BOOST_TEST(rejected("a[\"b]") ==
              "\"a[\"b]\" is not a valid path: expected a quoted key in the brackets");
-  BOOST_TEST(refused("a[\"${b}\"]") ==
+  BOOST_TEST(rejected("a[\"${b}\"]") ==
              "\"a[\"${b}\"]\" is not a valid path: expected a quoted key in the brackets");
-  BOOST_TEST(refused("a]") == "\"a]\" is not a valid path: expected a dot between names");
+  BOOST_TEST(rejected("a]") == "\"a]\" is not a valid path: expected a dot between names");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -109,7 +109,7 @@ BOOST_AUTO_TEST_CASE(splits_only_bodies_that_need_it) {
 BOOST_AUTO_TEST_CASE(names_block_line_and_argument_when_it_cannot_write) {
   Document document;
   document.add(Terraform().backend("s3", Body().block("assume_role", {{"role_arn", "${x}"}})));
-  BOOST_TEST(refuses([&] { return to_json(document); },
+  BOOST_TEST(rejects([&] { return to_json(document); },
                      {"assume_role", this_file(), "role_arn", "`${x}`", "WriteOptions::target"}));
 }
 

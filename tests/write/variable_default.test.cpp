@@ -59,7 +59,7 @@ BOOST_AUTO_TEST_CASE(accepts_values_that_terraform_converts) {
 BOOST_AUTO_TEST_CASE(checks_the_default_when_a_variable_is_written) {
   const auto text = [](const Variable& variable) { return to_json(Document().add(variable)); };
   const Variable count = Variable("n").type(types::number).default_("abc");
-  BOOST_TEST(refuses([&] { return text(count); },
+  BOOST_TEST(rejects([&] { return text(count); },
                      {"variable \"n\"", "default: expected a number, because the type is number"}));
   BOOST_TEST(!text(Variable("n").type(types::number).default_("12")).empty());
 }

@@ -13,6 +13,7 @@
 #include <tfpp/check/rules/encryption.hpp>
 #include <tfpp/check/rules/evaluation.hpp>
 #include <tfpp/check/rules/features.hpp>
+#include <tfpp/check/rules/likely_mistakes.hpp>
 #include <tfpp/check/rules/lint.hpp>
 #include <tfpp/check/rules/marks.hpp>
 #include <tfpp/check/rules/meta_arguments.hpp>
@@ -25,7 +26,6 @@
 #include <tfpp/check/rules/providers.hpp>
 #include <tfpp/check/rules/references.hpp>
 #include <tfpp/check/rules/settings.hpp>
-#include <tfpp/check/rules/slips.hpp>
 #include <tfpp/check/rules/test_files.hpp>
 #include <tfpp/check/rules/unevaluated.hpp>
 #include <tfpp/check/rules/unused.hpp>
@@ -60,7 +60,7 @@ class ModuleCheck {
   [[nodiscard]] const ChildModuleCheck& child_modules() const noexcept { return child_modules_; }
 
   [[nodiscard]] CheckProblems run() {
-    if (options_.lint) slips_.emplace(module_, problems_);
+    if (options_.lint) likely_mistakes_.emplace(module_, problems_);
     settings_.check();
     EncryptionCheck(module_, problems_).check();
     MoveCheck(module_, folders_, problems_).check();
@@ -102,9 +102,9 @@ class ModuleCheck {
     module_sources_.check(block);
     module_constants_.check(block);
     features_.check(block);
-    if (slips_) {
+    if (likely_mistakes_) {
       lint_.check(block);
-      slips_->check(block);
+      likely_mistakes_->check(block);
       computed_keys_.check(block);
     }
     check_values(block);
@@ -114,9 +114,9 @@ class ModuleCheck {
     walk_block(block.node(), [&](const ValuePosition& position) {
       if (problems_.is_full()) return;
       features_.check(position);
-      if (slips_) {
+      if (likely_mistakes_) {
         lint_.check(position);
-        slips_->check(position);
+        likely_mistakes_->check(position);
       }
       const TextRole role = role_at(position);
       if (role != TextRole::native && role != TextRole::template_text) return;
@@ -140,9 +140,9 @@ class ModuleCheck {
     child_modules_.check(expression);
     cycles_.check(expression);
     features_.check(expression);
-    if (slips_) {
+    if (likely_mistakes_) {
       lint_.check(expression);
-      slips_->check(expression);
+      likely_mistakes_->check(expression);
     }
   }
 
@@ -167,7 +167,7 @@ class ModuleCheck {
   LintCheck lint_{problems_};
   ComputedKeyCheck computed_keys_{module_, problems_};
   /// Set only if linting is enabled.
-  std::optional<SlipCheck> slips_{};
+  std::optional<LikelyMistakeCheck> likely_mistakes_{};
   UnusedCheck unused_{module_, problems_};
   ChildModuleCheck child_modules_;
   MarkCheck marks_;

@@ -20,7 +20,7 @@ namespace detail {
 inline std::optional<Finding> check_count(const EvaluatedValue& value) {
   const Rule& rule = rules::invalid_count_argument;
   const Converted number = convert(value, EvaluatedType::number());
-  if (!number.ok()) return Finding{rules::value_type, number.fault->about("count")};
+  if (!number.ok()) return Finding{rules::value_type, number.problem->about("count")};
   if (has_mark(number.value.marks(), EvaluatedMarks::ephemeral)) {
     return Finding{rule,
                    "count must not depend on an ephemeral value, because Terraform stores "
@@ -51,7 +51,7 @@ inline std::optional<Finding> check_enabled(const EvaluatedValue& value) {
   }
   if (value.is_null()) return Finding{rule, "enabled is null; it must be true or false."};
   const Converted on = convert(value, EvaluatedType::boolean());
-  if (!on.ok()) return Finding{rule, on.fault->about("enabled")};
+  if (!on.ok()) return Finding{rule, on.problem->about("enabled")};
   return std::nullopt;
 }
 
@@ -116,7 +116,7 @@ inline std::optional<Finding> check_default(const EvaluatedValue& value, const T
                                             bool nullable) {
   const Rule& rule = rules::invalid_default;
   const Converted converted = type.convert(value);
-  if (!converted.ok()) return Finding{rule, converted.fault->about("The default")};
+  if (!converted.ok()) return Finding{rule, converted.problem->about("The default")};
   if (nullable || !converted.value.is_null()) return std::nullopt;
   return Finding{rule,
                  "The default is null, but the variable is not nullable. Set another default, "
@@ -127,7 +127,7 @@ inline std::optional<Finding> check_default(const EvaluatedValue& value, const T
 inline std::optional<Finding> check_import_id(const EvaluatedValue& value) {
   const Rule& rule = rules::invalid_import_id;
   const Converted id = convert(value, EvaluatedType::string());
-  if (!id.ok()) return Finding{rules::value_type, id.fault->about("id")};
+  if (!id.ok()) return Finding{rules::value_type, id.problem->about("id")};
   const std::string expected = "; it must be the provider's ID of the object to import.";
   if (id.value.is_null()) return Finding{rule, "id is null" + expected};
   if (!id.value.is_known() || !id.value.as_string().empty()) return std::nullopt;
@@ -141,14 +141,14 @@ inline std::optional<Finding> check_condition(const EvaluatedValue& value) {
   if (!value.is_known()) return std::nullopt;
   const Converted truth = convert(value, EvaluatedType::boolean());
   if (truth.ok()) return std::nullopt;
-  return Finding{rule, truth.fault->about("The condition")};
+  return Finding{rule, truth.problem->about("The condition")};
 }
 
 /// Checks the `error_message` of a condition.
 inline std::optional<Finding> check_error_message(const EvaluatedValue& value) {
   const Rule& rule = rules::invalid_error_message;
   const Converted message = convert(value, EvaluatedType::string());
-  if (!message.ok()) return Finding{rule, message.fault->about("error_message")};
+  if (!message.ok()) return Finding{rule, message.problem->about("error_message")};
   if (!message.value.is_null()) return std::nullopt;
   return Finding{rule, "error_message is null; it must be a string."};
 }

@@ -26,7 +26,7 @@ class BaseEvaluator {
 
  protected:
   using Value = EvaluatedValue;
-  using Faults = std::vector<EvaluationProblem>;
+  using Problems = std::vector<EvaluationProblem>;
 
   BaseEvaluator(std::string_view source, EvaluationScope& scope, EvaluationBudget& budget) noexcept
       : scope_(scope), budget_(budget), places_(source) {}
@@ -37,38 +37,38 @@ class BaseEvaluator {
 
   // ---- Errors
 
-  void fault(SyntaxPlace place, const Rule& rule, std::string detail) {
+  void report(SyntaxPlace place, const Rule& rule, std::string detail) {
     // Errors use memory, so they count against the budget.
     budget_.spend(16);
-    faults_.push_back({{rule, std::move(detail)}, place.begin, place.end});
+    problems_.push_back({{rule, std::move(detail)}, place.begin, place.end});
   }
-  void fault(const SyntaxNode& node, const Rule& rule, std::string detail) {
-    fault(places_.whole(node), rule, std::move(detail));
+  void report(const SyntaxNode& node, const Rule& rule, std::string detail) {
+    report(places_.whole(node), rule, std::move(detail));
   }
 
   /// A value and the errors found while evaluating it.
   struct Outcome {
     Value value{};
-    Faults problems{};
+    Problems problems{};
     [[nodiscard]] bool failed() const noexcept { return !problems.empty(); }
   };
   /// Evaluates a node without reporting its errors.
   Outcome attempt(const SyntaxNode& node) {
-    Faults before = std::exchange(faults_, {});
+    Problems before = std::exchange(problems_, {});
     Outcome outcome{value(node), {}};
-    outcome.problems = std::exchange(faults_, std::move(before));
+    outcome.problems = std::exchange(problems_, std::move(before));
     return outcome;
   }
-  void report(Faults faults) {
-    faults_.insert(faults_.end(), std::make_move_iterator(faults.begin()),
-                   std::make_move_iterator(faults.end()));
+  void report(Problems problems) {
+    problems_.insert(problems_.end(), std::make_move_iterator(problems.begin()),
+                     std::make_move_iterator(problems.end()));
   }
 
   /// Evaluates a node and sets `failed` if that reported an error.
   Value value(const SyntaxNode& node, bool& failed) {
-    const std::size_t before = faults_.size();
+    const std::size_t before = problems_.size();
     Value result = value(node);
-    failed = faults_.size() != before;
+    failed = problems_.size() != before;
     return result;
   }
 
@@ -110,7 +110,7 @@ class BaseEvaluator {
   EvaluationScope& scope_;
   EvaluationBudget& budget_;
   SyntaxPlaces places_;
-  Faults faults_{};
+  Problems problems_{};
 
  private:
   std::vector<Variable> variables_{};

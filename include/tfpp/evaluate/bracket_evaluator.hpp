@@ -38,7 +38,7 @@ class BracketEvaluator : public StepEvaluator {
       Value member = value(value_node);
       if (!has_no_key && key.is_null()) {
         // Terraform reports this at the value, not at the key.
-        fault(value_node, rules::null_key, "The key is null; it must be a string.");
+        report(value_node, rules::null_key, "The key is null; it must be a string.");
         has_no_key = true;
       }
       if (has_no_key) {
@@ -47,7 +47,7 @@ class BracketEvaluator : public StepEvaluator {
       }
       marks = marks | key.marks();
       const Converted name = converted(key.unmarked(), EvaluatedType::string());
-      if (!name.ok()) fault(key_node, rules::key_type, name.fault->about("The key"));
+      if (!name.ok()) report(key_node, rules::key_type, name.problem->about("The key"));
       if (name.ok() && name.value.is_known()) {
         members.push_back({name.value.as_string(), std::move(member)});
       } else {
@@ -63,7 +63,7 @@ class BracketEvaluator : public StepEvaluator {
     Loop loop(node);
     const Value all = value(*loop.collection);
     if (all.is_null()) {
-      fault(
+      report(
           *loop.collection, rules::null_iteration,
           "A for expression cannot iterate over null; expected a list, set, map, tuple or object.");
       return {};
@@ -71,9 +71,9 @@ class BracketEvaluator : public StepEvaluator {
     if (all.type().is_dynamic()) return {};
     loop.marks = all.marks();
     if (all.type().is_primitive()) {
-      fault(*loop.collection, rules::not_iterable,
-            "A for expression cannot iterate over " + with_article(all.type().name()) +
-                "; expected a list, set, map, tuple or object.");
+      report(*loop.collection, rules::not_iterable,
+             "A for expression cannot iterate over " + with_article(all.type().name()) +
+                 "; expected a list, set, map, tuple or object.");
       return {};
     }
     if (loop.condition && !has_sound_condition(loop)) return {};
@@ -139,13 +139,13 @@ class BracketEvaluator : public StepEvaluator {
     bool failed = false;
     const Value condition = value(*loop.condition, failed);
     if (condition.is_null()) {
-      fault(*loop.condition, rules::null_for_condition, std::string(null_condition));
+      report(*loop.condition, rules::null_for_condition, std::string(null_condition));
       return false;
     }
     loop.marks = loop.marks | condition.marks();
     const Converted truth = converted(condition, EvaluatedType::boolean());
     if (!truth.ok()) {
-      fault(*loop.condition, rules::invalid_for_condition, truth.fault->about("The condition"));
+      report(*loop.condition, rules::invalid_for_condition, truth.problem->about("The condition"));
     }
     return truth.ok() && !failed;
   }
@@ -167,7 +167,7 @@ class BracketEvaluator : public StepEvaluator {
     const auto fail = [&](std::string_view detail) {
       // Only the first such error is reported.
       if (loop.is_known) {
-        fault(*loop.condition, rules::invalid_for_condition, std::string(detail));
+        report(*loop.condition, rules::invalid_for_condition, std::string(detail));
       }
       return loop.is_known = false;
     };
@@ -175,7 +175,7 @@ class BracketEvaluator : public StepEvaluator {
     loop.marks = loop.marks | condition.marks();
     if (!condition.is_known() && !loop.key) return loop.is_known = false;
     const Converted truth = converted(condition, EvaluatedType::boolean());
-    if (!truth.ok()) return fail(truth.fault->about("The condition"));
+    if (!truth.ok()) return fail(truth.problem->about("The condition"));
     if (!truth.value.is_known()) return loop.is_known = false;
     return truth.value.as_bool();
   }
@@ -183,7 +183,7 @@ class BracketEvaluator : public StepEvaluator {
   std::optional<std::string> member_name(Loop& loop) {
     const Value key = value(*loop.key);
     const auto fail = [&](std::string_view detail) {
-      if (loop.is_known) fault(*loop.key, rules::invalid_object_key, std::string(detail));
+      if (loop.is_known) report(*loop.key, rules::invalid_object_key, std::string(detail));
       loop.is_known = false;
       return std::nullopt;
     };
@@ -191,7 +191,7 @@ class BracketEvaluator : public StepEvaluator {
     loop.marks = loop.marks | key.marks();
     if (key.is_known()) {
       const Converted name = converted(key, EvaluatedType::string());
-      if (!name.ok()) return fail(name.fault->about("The key"));
+      if (!name.ok()) return fail(name.problem->about("The key"));
       if (name.value.is_known()) return name.value.as_string();
     }
     loop.is_known = false;
@@ -204,10 +204,10 @@ class BracketEvaluator : public StepEvaluator {
       group.push_back(std::move(member));
       return;
     }
-    fault(*loop.key, rules::duplicate_object_key,
-          "The key " + quoted_text(name) +
-              " appears more than once. Make the keys unique, or write ... after the value to "
-              "group the values by key.");
+    report(*loop.key, rules::duplicate_object_key,
+           "The key " + quoted_text(name) +
+               " appears more than once. Make the keys unique, or write ... after the value to "
+               "group the values by key.");
   }
 
   static Value collected(Loop& loop) {

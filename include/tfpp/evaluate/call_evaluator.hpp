@@ -65,9 +65,9 @@ class CallEvaluator : public TemplateEvaluator {
   Value call_other(const SyntaxNode& node, std::string_view core_name) {
     if (scope_.may_have_function(core_name)) return call_unknown(node);
     if (grammar::is_removed_function(core_name)) {
-      fault(places_.inner(node), rules::function_error,
-            "The functions list and map were removed in Terraform 0.15. Use tolist([...]) or "
-            "tomap({...}).");
+      report(places_.inner(node), rules::function_error,
+             "The functions list and map were removed in Terraform 0.15. Use tolist([...]) or "
+             "tomap({...}).");
       return {};
     }
     const std::string_view name = node.text();
@@ -76,7 +76,7 @@ class CallEvaluator : public TemplateEvaluator {
       std::string detail = "There is no function " + quoted_text(name) + ".";
       const std::string_view similar = similar_function(name);
       if (!similar.empty()) detail += " Did you mean " + quoted_text(similar) + "?";
-      fault(name_place(node), rules::unknown_function, std::move(detail));
+      report(name_place(node), rules::unknown_function, std::move(detail));
       return {};
     }
     const std::string form = "provider::NAME::FUNCTION";
@@ -117,7 +117,7 @@ class CallEvaluator : public TemplateEvaluator {
   }
 
   Value fail_provider(const SyntaxNode& node, std::string detail) {
-    fault(name_place(node), rules::unknown_provider_function, std::move(detail));
+    report(name_place(node), rules::unknown_provider_function, std::move(detail));
     return {};
   }
 
@@ -135,9 +135,9 @@ class CallEvaluator : public TemplateEvaluator {
       return outcome.value.is_wholly_known() ? outcome.value : Value();
     }
     if (budget_.is_exhausted()) return {};
-    fault(places_.inner(node), rules::function_error,
-          node.empty() ? "try needs at least one argument."
-                       : "Every argument of try fails. Add a fallback value, such as null.");
+    report(places_.inner(node), rules::function_error,
+           node.empty() ? "try needs at least one argument."
+                        : "Every argument of try fails. Add a fallback value, such as null.");
     return {};
   }
 
@@ -174,11 +174,11 @@ class CallEvaluator : public TemplateEvaluator {
     bool failed = false;
     const Value all = value(last, failed);
     if (failed) return std::nullopt;
-    const bool suits = all.type().is_dynamic() || all.type().is_sequence();
-    if (!suits || all.is_null()) {
-      fault(last, rules::invalid_expansion,
-            "Expected a list, set or tuple before ..., but found " +
-                (suits ? "null" : with_article(all.type().name())) + ".");
+    const bool is_expandable = all.type().is_dynamic() || all.type().is_sequence();
+    if (!is_expandable || all.is_null()) {
+      report(last, rules::invalid_expansion,
+             "Expected a list, set or tuple before ..., but found " +
+                 (is_expandable ? "null" : with_article(all.type().name())) + ".");
       return std::nullopt;
     }
     if (!all.is_known() || !all.has_known_order() || !budget_.spend(all.size()))
@@ -195,8 +195,8 @@ class CallEvaluator : public TemplateEvaluator {
         std::to_string(signature.count) + (signature.count == 1 ? " argument" : " arguments") +
         ", but the call has " + std::to_string(count);
     if (count < signature.count) {
-      fault({node.end_offset() - 1, node.end_offset()}, rules::too_few_arguments,
-            difference + ": " + quoted_text(parameter(signature, count).name) + " is missing.");
+      report({node.end_offset() - 1, node.end_offset()}, rules::too_few_arguments,
+             difference + ": " + quoted_text(parameter(signature, count).name) + " is missing.");
       return false;
     }
     if (count <= signature.count || signature.is_variadic) return true;
@@ -207,8 +207,8 @@ class CallEvaluator : public TemplateEvaluator {
       if (++next == node.end()) break;
       argument = next;
     }
-    fault(places_.start(*argument), rules::too_many_arguments,
-          difference + ". Remove the extra arguments.");
+    report(places_.start(*argument), rules::too_many_arguments,
+           difference + ". Remove the extra arguments.");
     return false;
   }
 
@@ -218,23 +218,23 @@ class CallEvaluator : public TemplateEvaluator {
 
   bool evaluate_arguments(const FunctionSignature& signature,
                           const std::vector<Argument>& arguments, std::vector<Value>& values) {
-    const std::size_t before = faults_.size();
+    const std::size_t before = problems_.size();
     for (std::size_t i = 0; i < arguments.size(); ++i) {
       const FunctionParameter& wanted = parameter(signature, i);
       const Value given = arguments[i].value ? *arguments[i].value : value(arguments[i].node);
       Converted input =
           wanted.type == "any" ? Converted{given, {}} : converted(given, type_named(wanted.type));
-      if (!input.ok()) fail_argument(arguments[i], wanted, input.fault->text());
+      if (!input.ok()) fail_argument(arguments[i], wanted, input.problem->text());
       values.push_back(std::move(input.value));
     }
-    return faults_.size() == before;
+    return problems_.size() == before;
   }
 
   void fail_argument(const Argument& argument, const FunctionParameter& wanted,
                      const std::string& reason) {
-    fault(argument.value ? places_.whole(argument.node) : places_.start(argument.node),
-          rules::invalid_function_argument,
-          "The argument " + quoted_text(wanted.name) + " is invalid: " + reason + ".");
+    report(argument.value ? places_.whole(argument.node) : places_.start(argument.node),
+           rules::invalid_function_argument,
+           "The argument " + quoted_text(wanted.name) + " is invalid: " + reason + ".");
   }
 
   // ---- the call itself
@@ -253,20 +253,20 @@ class CallEvaluator : public TemplateEvaluator {
     }
     if (!budget_.spend()) return {};
     if (signature.name == "encode_tfvars" && !is_tfvars(values.front())) {
-      return fail_call(
-          node, signature, arguments,
-          {CallFault::no_argument, "expected an object whose attributes are named like variables"});
+      return fail_call(node, signature, arguments,
+                       {CallProblem::no_argument,
+                        "expected an object whose attributes are named like variables"});
     }
     const EvaluatedMarks marks = certain_marks(signature.name, values);
     if (has_dynamic && !FunctionRules::takes_unknown_type(signature.name))
       return Value().with_marks(marks);
     CallResult result = Functions(budget_).call(signature.name, values);
-    if (!result.value && !result.fault)
+    if (!result.value && !result.problem)
       result = FileFunctions(scope_, budget_).call(signature.name, values);
     const bool is_calculated = result.value.has_value();
-    if (!is_calculated && !result.fault)
+    if (!is_calculated && !result.problem)
       result = FunctionRules(budget_).call(signature.name, values);
-    if (result.fault) return fail_call(node, signature, arguments, *result.fault);
+    if (result.problem) return fail_call(node, signature, arguments, *result.problem);
     if (budget_.is_exhausted()) return {};
     if (is_calculated) return std::move(*result.value);
     if (result.value) return result.value->with_marks(marks);
@@ -303,13 +303,13 @@ class CallEvaluator : public TemplateEvaluator {
   }
 
   Value fail_call(const SyntaxNode& node, const FunctionSignature& signature,
-                  const std::vector<Argument>& arguments, const CallFault& why) {
-    if (why.argument != CallFault::no_argument) {
+                  const std::vector<Argument>& arguments, const CallProblem& why) {
+    if (why.argument != CallProblem::no_argument) {
       fail_argument(arguments[why.argument], parameter(signature, why.argument), why.message);
       return {};
     }
-    fault(places_.inner(node), rules::function_error,
-          "The arguments are invalid: " + why.message + ".");
+    report(places_.inner(node), rules::function_error,
+           "The arguments are invalid: " + why.message + ".");
     return {};
   }
 };

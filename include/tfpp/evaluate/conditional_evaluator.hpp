@@ -27,10 +27,10 @@ class ConditionalEvaluator : public OperatorEvaluator {
     Outcome no = attempt(if_not);
     const Common common = common_type(yes, no);
     if (!common.exists) {
-      fault({places_.whole(if_so).begin, places_.whole(if_not).end},
-            rules::inconsistent_conditional,
-            "The two results have no type in common: " +
-                conditional_mismatch(yes.value.type(), no.value.type()) + ". Convert one of them.");
+      report(
+          {places_.whole(if_so).begin, places_.whole(if_not).end}, rules::inconsistent_conditional,
+          "The two results have no type in common: " +
+              conditional_mismatch(yes.value.type(), no.value.type()) + ". Convert one of them.");
       return {};
     }
     const EvaluatedMarks branch_marks = yes.value.marks() | no.value.marks();
@@ -38,7 +38,7 @@ class ConditionalEvaluator : public OperatorEvaluator {
     if (common.is_open) return Value().with_marks(branch_marks | attempt(condition).value.marks());
     const Value choice = value(condition);
     if (choice.is_null()) {
-      fault(condition, rules::null_condition, "The condition is null; it must be true or false.");
+      report(condition, rules::null_condition, "The condition is null; it must be true or false.");
       return Value::unknown(common.type);
     }
     const EvaluatedMarks marks = choice.marks() | branch_marks;
@@ -50,7 +50,7 @@ class ConditionalEvaluator : public OperatorEvaluator {
     }
     Converted converted_choice = converted(choice, EvaluatedType::boolean());
     if (!converted_choice.ok()) {
-      fault(condition, rules::condition_type, converted_choice.fault->about("The condition"));
+      report(condition, rules::condition_type, converted_choice.problem->about("The condition"));
       return Value::unknown(common.type);
     }
     if (!converted_choice.value.is_known()) return Value().with_marks(marks);
@@ -103,7 +103,7 @@ class ConditionalEvaluator : public OperatorEvaluator {
     Converted out = converted(chosen, common.type);
     if (common.may_change) return {};
     if (out.ok()) return std::move(out.value);
-    fault(node, rules::inconsistent_conditional, out.fault->about(which));
+    report(node, rules::inconsistent_conditional, out.problem->about(which));
     return Value::unknown(common.type);
   }
 };

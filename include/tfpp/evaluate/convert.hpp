@@ -18,7 +18,7 @@ inline namespace v1 {
 namespace detail {
 
 /// Why a value does not convert.
-struct ConversionFault {
+struct ConversionProblem {
   /// The mismatch: `expected a number, but found a tuple`.
   std::string message{};
   /// The path within the value, such as `.name[0]["key"]`; empty for the value itself.
@@ -36,9 +36,9 @@ struct ConversionFault {
 struct Converted {
   /// Unknown if the conversion failed.
   EvaluatedValue value{};
-  std::optional<ConversionFault> fault{};
+  std::optional<ConversionProblem> problem{};
 
-  [[nodiscard]] bool ok() const noexcept { return !fault; }
+  [[nodiscard]] bool ok() const noexcept { return !problem; }
 };
 
 class Converter {
@@ -51,7 +51,8 @@ class Converter {
     const EvaluatedValue& value = value_;
     if (value.type() == type.without_optional()) return {value, {}};
     if (!rules_.converts(value.type(), type)) {
-      return {EvaluatedValue::unknown(), ConversionFault{mismatch(rules_, value.type(), type), {}}};
+      return {EvaluatedValue::unknown(),
+              ConversionProblem{mismatch(rules_, value.type(), type), {}}};
     }
     std::optional<EvaluatedValue> result = apply(value, type);
     // An unknown part may determine the type of the other parts.
@@ -59,7 +60,7 @@ class Converter {
                             value.type().has_dynamic() && type.has_dynamic();
     if (rules_.is_guess() || may_change || budget_.is_exhausted())
       return {EvaluatedValue::unknown().with_marks(value.deep_marks()), {}};
-    if (!result) return {EvaluatedValue::unknown(), std::move(fault_)};
+    if (!result) return {EvaluatedValue::unknown(), std::move(problem_)};
     return {std::move(*result), {}};
   }
 
@@ -90,7 +91,7 @@ class Converter {
   };
 
   std::nullopt_t fail(std::string message) {
-    fault_ = ConversionFault{std::move(message), path_};
+    problem_ = ConversionProblem{std::move(message), path_};
     return std::nullopt;
   }
 
@@ -299,7 +300,7 @@ class Converter {
   EvaluationBudget& budget_;
   TypeRules rules_;
   std::string path_{};
-  std::optional<ConversionFault> fault_{};
+  std::optional<ConversionProblem> problem_{};
 };
 
 /// Converts a value to a type, as Terraform does for function arguments and variable defaults:

@@ -31,7 +31,7 @@ class Evaluator final : public CallEvaluator {
 
   Evaluated evaluate(const SyntaxNode& root) {
     Value result = value(root);
-    return {std::move(result), std::move(faults_)};
+    return {std::move(result), std::move(problems_)};
   }
 
  private:

@@ -89,8 +89,8 @@ class FileFunctions {
   }
 
  private:
-  static CallResult fail(std::string message, std::size_t argument = CallFault::no_argument) {
-    return {{}, CallFault{argument, std::move(message)}};
+  static CallResult fail(std::string message, std::size_t argument = CallProblem::no_argument) {
+    return {{}, CallProblem{argument, std::move(message)}};
   }
 
   static bool reads_file(std::string_view name) {
@@ -116,7 +116,7 @@ class FileFunctions {
                                  const Value& path) {
     // Hash functions report the error at the call, not at an argument.
     const bool is_hash = name != "file" && name != "filebase64" && name != "templatefile";
-    const std::size_t argument = is_hash ? CallFault::no_argument : 0;
+    const std::size_t argument = is_hash ? CallProblem::no_argument : 0;
     if (file.kind == ReferencedFile::Kind::directory)
       return fail(shown(path) + " is a directory, not a file", argument);
     // `${path.module}` starts with a dot. Paths that start with / or ~ need no hint either.

@@ -49,11 +49,11 @@ class FunctionRules {
 
   static Function find(std::string_view name) noexcept;
 
-  static CallResult fail(std::string message, std::size_t argument = CallFault::no_argument) {
-    return {{}, CallFault{argument, std::move(message)}};
+  static CallResult fail(std::string message, std::size_t argument = CallProblem::no_argument) {
+    return {{}, CallProblem{argument, std::move(message)}};
   }
   static CallResult fail_type(std::string_view expected, const Value& given,
-                              std::size_t argument = CallFault::no_argument) {
+                              std::size_t argument = CallProblem::no_argument) {
     return fail(std::string("expected ").append(expected) + ", but found " +
                     with_article(given.type().name()),
                 argument);
@@ -134,7 +134,7 @@ class FunctionRules {
     }
     const EvaluatedType& type = from.type().element();
     Converted otherwise = a.size() == 3 ? convert(a[2], type, budget_) : Converted();
-    if (!otherwise.ok()) return fail(otherwise.fault->text(), 2);
+    if (!otherwise.ok()) return fail(otherwise.problem->text(), 2);
     if (!from.is_known() || !key.is_known()) return unknown(type);
     const std::size_t i = from.find(key.as_string());
     if (i != from.size()) return calculated(from.elements()[i], a);

@@ -19,7 +19,7 @@ inline namespace v1 {
 namespace detail {
 
 /// An error in one argument of a call, or in the call as a whole.
-struct CallFault {
+struct CallProblem {
   static constexpr std::size_t no_argument = static_cast<std::size_t>(-1);
   std::size_t argument = no_argument;
   std::string message{};
@@ -28,7 +28,7 @@ struct CallFault {
 /// The result of a call: a value, an error, or neither if tfpp does not compute the function.
 struct CallResult {
   std::optional<EvaluatedValue> value{};
-  std::optional<CallFault> fault{};
+  std::optional<CallProblem> problem{};
 };
 
 class Functions {
@@ -49,11 +49,11 @@ class Functions {
 
   static Function find(std::string_view name) noexcept;
 
-  static CallResult fail(std::string message, std::size_t argument = CallFault::no_argument) {
-    return {{}, CallFault{argument, std::move(message)}};
+  static CallResult fail(std::string message, std::size_t argument = CallProblem::no_argument) {
+    return {{}, CallProblem{argument, std::move(message)}};
   }
   static CallResult fail_type(std::string expected, const Value& given,
-                              std::size_t argument = CallFault::no_argument) {
+                              std::size_t argument = CallProblem::no_argument) {
     return fail(
         "expected " + std::move(expected) + ", but found " + with_article(given.type().name()),
         argument);
@@ -66,7 +66,7 @@ class Functions {
 
   CallResult to_type(const Value& given, const EvaluatedType& type) {
     Converted result = convert(given, type, budget_);
-    if (!result.ok()) return fail(result.fault->text(), 0);
+    if (!result.ok()) return fail(result.problem->text(), 0);
     // Terraform does not infer the element type of an unknown collection.
     if (!given.is_known()) return {Value::unknown(type).with_marks(given.marks()), {}};
     return {std::move(result.value), {}};

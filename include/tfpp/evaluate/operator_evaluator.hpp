@@ -23,7 +23,7 @@ class OperatorEvaluator : public BaseEvaluator {
     Value operand = value(*node.begin(), failed);
     Converted input = converted(operand, type);
     if (!input.ok())
-      fault(*node.begin(), rules::invalid_operand, input.fault->about("The operand"));
+      report(*node.begin(), rules::invalid_operand, input.problem->about("The operand"));
     if (failed || !input.ok()) return Value::unknown(type);
     if (input.value.is_null()) return fail_null(node, type);
     // Terraform drops the marks of an unknown operand.
@@ -70,13 +70,13 @@ class OperatorEvaluator : public BaseEvaluator {
   bool convert_operand(const SyntaxNode& node, std::string_view which, SyntaxOperator op,
                        Value& operand) {
     Converted input = converted(operand, operand_type(op));
-    if (!input.ok()) fault(node, rules::invalid_operand, input.fault->about(which));
+    if (!input.ok()) report(node, rules::invalid_operand, input.problem->about(which));
     operand = std::move(input.value);
     return input.ok();
   }
 
   Value fail_operation(const SyntaxNode& node, std::string detail) {
-    fault(places_.inner(node), rules::operation_failed, std::move(detail));
+    report(places_.inner(node), rules::operation_failed, std::move(detail));
     return Value::unknown(result_type(node.op()));
   }
   Value fail_null(const SyntaxNode& node, const EvaluatedType& type) {

@@ -19,7 +19,7 @@ class StepEvaluator : public ConditionalEvaluator {
   using ConditionalEvaluator::ConditionalEvaluator;
 
   Value reference(const SyntaxNode& node) {
-    const Steps all{node, node.begin(), node.end(), faults_.size()};
+    const Steps all{node, node.begin(), node.end(), problems_.size()};
     if (const Value* local = variable(node.text())) return steps(Value(*local), all);
     ReferencedValue found = scope_.value_of(node);
     Steps rest = all;
@@ -28,7 +28,7 @@ class StepEvaluator : public ConditionalEvaluator {
   }
 
   Value postfix(const SyntaxNode& node) {
-    Steps rest{node, node.begin(), node.end(), faults_.size()};
+    Steps rest{node, node.begin(), node.end(), problems_.size()};
     Value start = value(*rest.first);
     ++rest.first;
     return steps(std::move(start), rest);
@@ -58,10 +58,10 @@ class StepEvaluator : public ConditionalEvaluator {
           break;
         }
         default: {
-          Steps each{all.node, step, step, faults_.size()};
+          Steps each{all.node, step, step, problems_.size()};
           while (each.end != all.end && belongs_to(current, *each.end)) ++each.end;
           step = each.end;
-          at = faults_.size() == all.problems ? splat(at, current, each) : Value();
+          at = problems_.size() == all.problems ? splat(at, current, each) : Value();
         }
       }
     }
@@ -76,7 +76,7 @@ class StepEvaluator : public ConditionalEvaluator {
   }
 
   Value fail_step(const SyntaxNode& step, const Rule& rule, std::string detail) {
-    fault(SyntaxPlace{step.begin_offset(), step.end_offset()}, rule, std::move(detail));
+    report(SyntaxPlace{step.begin_offset(), step.end_offset()}, rule, std::move(detail));
     return {};
   }
 
@@ -166,7 +166,7 @@ class StepEvaluator : public ConditionalEvaluator {
 
   Value element(const SyntaxNode& step, const Value& from, const Value& key) {
     const Converted place = converted(key, EvaluatedType::number());
-    if (!place.ok()) return fail_index(step, place.fault->about("The index"));
+    if (!place.ok()) return fail_index(step, place.problem->about("The index"));
     const bool is_list = from.kind() == EvaluatedKind::list;
     if (!place.value.is_known() || (is_list && !from.is_known())) {
       return Value::unknown(is_list ? from.type().element() : EvaluatedType())
@@ -194,7 +194,7 @@ class StepEvaluator : public ConditionalEvaluator {
 
   Value member(const SyntaxNode& step, const Value& from, const Value& key) {
     const Converted name = converted(key, EvaluatedType::string());
-    if (!name.ok()) return fail_index(step, name.fault->about("The index"));
+    if (!name.ok()) return fail_index(step, name.problem->about("The index"));
     const bool is_map = from.kind() == EvaluatedKind::map;
     if (!name.value.is_known() || !from.is_known()) {
       return Value::unknown(is_map ? from.type().element() : EvaluatedType())
@@ -216,8 +216,8 @@ class StepEvaluator : public ConditionalEvaluator {
     const bool is_sequence = from.type().is_sequence();
     if (from.is_null()) {
       if (!is_sequence) return Value::tuple({}).with_marks(from.marks());
-      fault(SyntaxPlace{places_.inner(each.node).begin, marker.begin_offset()}, rules::null_splat,
-            "A splat cannot be applied to null. Use coalesce() to provide a fallback.");
+      report(SyntaxPlace{places_.inner(each.node).begin, marker.begin_offset()}, rules::null_splat,
+             "A splat cannot be applied to null. Use coalesce() to provide a fallback.");
       return {};
     }
     if (from.type().is_dynamic()) return Value().with_marks(from.marks());
@@ -226,14 +226,14 @@ class StepEvaluator : public ConditionalEvaluator {
       return Value::unknown(splat_type(from.type(), each)).with_marks(from.marks());
     const std::vector<Value> alone{from};
     std::vector<Value> results;
-    const std::size_t before = faults_.size();
+    const std::size_t before = problems_.size();
     for (const Value& element : is_sequence ? from.elements() : alone) {
       if (!budget_.spend()) return {};
-      results.push_back(steps(element, {each.node, each.first, each.end, faults_.size()}));
+      results.push_back(steps(element, {each.node, each.first, each.end, problems_.size()}));
     }
     // An unknown scalar may be null, so the result has zero or one elements.
     if (!from.is_known() || !from.has_known_order()) return Value().with_marks(from.marks());
-    if (faults_.size() != before) return failed_splat(from, each);
+    if (problems_.size() != before) return failed_splat(from, each);
     if (!is_typed) return Value::tuple(std::move(results)).with_marks(from.marks());
     if (results.empty()) {
       return Value::list(splat_type(from.type(), each).element(), {}).with_marks(from.marks());
@@ -248,7 +248,7 @@ class StepEvaluator : public ConditionalEvaluator {
   /// Infers the result type of a splat by applying its steps to unknown elements.
   EvaluatedType splat_type(const EvaluatedType& from, const Steps& each) {
     const auto type_of = [&](const EvaluatedType& element) {
-      return steps(Value::unknown(element), {each.node, each.first, each.end, faults_.size()})
+      return steps(Value::unknown(element), {each.node, each.first, each.end, problems_.size()})
           .type();
     };
     if (from.is(EvaluatedKind::list) || from.is(EvaluatedKind::set))
@@ -264,9 +264,9 @@ class StepEvaluator : public ConditionalEvaluator {
 
   /// Returns the result of a splat whose errors were already reported. Its type is still useful.
   Value failed_splat(const Value& from, const Steps& each) {
-    const Faults reported = faults_;
+    const Problems reported = problems_;
     Value result = Value::unknown(splat_type(from.type(), each));
-    faults_ = reported;
+    problems_ = reported;
     return result.with_marks(from.marks());
   }
 };

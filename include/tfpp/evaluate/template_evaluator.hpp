@@ -17,7 +17,7 @@ class TemplateEvaluator : public BracketEvaluator {
   using BracketEvaluator::BracketEvaluator;
 
   Value template_text(const SyntaxNode& node) {
-    const std::size_t before = faults_.size();
+    const std::size_t before = problems_.size();
     std::string text;
     bool is_known = true;
     EvaluatedMarks marks = EvaluatedMarks::none;
@@ -34,11 +34,11 @@ class TemplateEvaluator : public BracketEvaluator {
       }
       const Converted converted_piece = converted(piece, EvaluatedType::string());
       if (!converted_piece.ok()) {
-        fail_piece(part, converted_piece.fault->about("The value"));
+        fail_piece(part, converted_piece.problem->about("The value"));
       } else if (!converted_piece.value.is_known() ||
                  !budget_.spend(converted_piece.value.weight())) {
         is_known = false;
-      } else if (is_known && faults_.size() == before) {
+      } else if (is_known && problems_.size() == before) {
         text += converted_piece.value.as_string();
       }
     }
@@ -60,7 +60,7 @@ class TemplateEvaluator : public BracketEvaluator {
 
  private:
   void fail_piece(const SyntaxNode& part, std::string detail) {
-    fault(part, rules::invalid_interpolation, std::move(detail));
+    report(part, rules::invalid_interpolation, std::move(detail));
   }
 
   static Value finish(bool is_known, const std::string& text) {

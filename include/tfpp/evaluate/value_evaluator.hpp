@@ -51,7 +51,7 @@ class ValueEvaluator {
     EvaluatedArgument out;
     if (!value.exists()) return out;
     out.value = evaluated(value, 0);
-    out.problems = std::move(faults_);
+    out.problems = std::move(problems_);
     return out;
   }
 
@@ -98,8 +98,8 @@ class ValueEvaluator {
                         const ParsedSyntax& parsed) {
     if (!parsed.ok()) return {};
     Evaluated result = tfpp::evaluate(parsed.tree(), source, scope_, budget_);
-    for (EvaluationProblem& fault : result.problems)
-      faults_.push_back({std::move(fault), reader, path_, is_key, false, {}});
+    for (EvaluationProblem& problem : result.problems)
+      problems_.push_back({std::move(problem), reader, path_, is_key, false, {}});
     return std::move(result.value);
   }
 
@@ -126,7 +126,7 @@ class ValueEvaluator {
       EvaluatedValue value = evaluated(member.value, depth + 1);
       const Converted name = convert(key, EvaluatedType::string(), budget_);
       if (!name.ok()) {
-        fail_key(member, rules::invalid_object_key_expression, name.fault->about("The key"));
+        fail_key(member, rules::invalid_object_key_expression, name.problem->about("The key"));
       } else if (name.value.is_null()) {
         fail_key(member, rules::invalid_object_key_expression,
                  "The key is null; it must be a string.");
@@ -137,7 +137,7 @@ class ValueEvaluator {
         fail_key(member, rules::duplicate_object_attribute,
                  "The object already has the key " + quoted_text(place->first) +
                      ". Remove one of the two.");
-        faults_.back().earlier = place->second;
+        problems_.back().earlier = place->second;
       } else {
         members.push_back({place->first, std::move(value)});
       }
@@ -147,7 +147,7 @@ class ValueEvaluator {
   }
 
   void fail_key(const ObjectMember& member, const Rule& rule, std::string detail) {
-    faults_.push_back({{{rule, std::move(detail)}, 0, 0}, member.key, path_, true, true, {}});
+    problems_.push_back({{{rule, std::move(detail)}, 0, 0}, member.key, path_, true, true, {}});
   }
 
   void append_name(std::string_view name) {
@@ -161,7 +161,7 @@ class ValueEvaluator {
   EvaluationScope& scope_;
   EvaluationBudget& budget_;
   std::string path_{};
-  std::vector<ValueProblem> faults_{};
+  std::vector<ValueProblem> problems_{};
 };
 
 /// Evaluates an argument's value, or part of it, as Terraform does at that position.

@@ -42,12 +42,12 @@ BOOST_AUTO_TEST_CASE(rejects_values_that_look_like_declarations) {
     return tfpp_test::checked({{"main.tf.json", R"({"variable":{"variable":{"default":1}}})"},
                                {"terraform.tfvars.json", R"({"variable":)" + values + "}"}});
   };
-  const std::string refused =
+  const std::string rejected =
       "terraform.tfvars.json:1:2 variable-declaration-in-values: "
       "Variable declaration in .tfvars file\n";
   for (const std::string values : {R"({"a":{"default":1}})", R"([{"a":{}}])", R"({"a":{},"b":1})",
                                    R"({"a":[{}]})", R"([{"a":{}},{}])", R"({"a b":{}})"})
-    BOOST_TEST(of(values) == refused, values);
+    BOOST_TEST(of(values) == rejected, values);
   for (const std::string values : {R"("x")", R"({"a":1})", "[]", "{}", "null", R"({"a":null})",
                                    R"({"a":[]})", "[{}]", R"([{"a":1}])", "[1]"})
     BOOST_TEST(of(values) == "", values);
@@ -58,20 +58,20 @@ BOOST_AUTO_TEST_CASE(values_must_fit_their_variables) {
     return check_folder({{"main.tf.json", R"({"variable": {"v": )" + variable + "}}"},
                          {"terraform.tfvars.json", "{\n\"v\": " + value + "}"}});
   };
-  const auto fault = [](const std::string& summary) {
+  const auto problem = [](const std::string& summary) {
     return Findings{"terraform.tfvars.json:2 " + summary};
   };
-  const Findings refused = fault("Invalid value for input variable");
+  const Findings rejected = problem("Invalid value for input variable");
   BOOST_TEST(findings_for(R"({"type": "number"})", "\"5\"") == Findings{});
-  BOOST_TEST(findings_for(R"({"type": "number"})", "\"x\"") == refused);
-  BOOST_TEST(findings_for(R"~({"type": "list(list(any))"})~", "[[1], [[1]]]") == refused);
-  BOOST_TEST(findings_for(R"~({"type": "object({a = string})"})~", R"({"b": "x"})") == refused);
+  BOOST_TEST(findings_for(R"({"type": "number"})", "\"x\"") == rejected);
+  BOOST_TEST(findings_for(R"~({"type": "list(list(any))"})~", "[[1], [[1]]]") == rejected);
+  BOOST_TEST(findings_for(R"~({"type": "object({a = string})"})~", R"({"b": "x"})") == rejected);
   BOOST_TEST(findings_for(R"({"type": "number", "nullable": false})", "null") ==
-             fault("Required variable not set"));
+             problem("Required variable not set"));
   BOOST_TEST(findings_for(R"({"type": "number", "nullable": false, "default": 1})", "null") ==
              Findings{});
   BOOST_TEST(findings_for(R"({"validation": {"condition": "${var.v > 5}", "error_message": "no"}})",
-                          "1") == fault("Invalid value for variable"));
+                          "1") == problem("Invalid value for variable"));
   // Strings in these files are literal.
   BOOST_TEST(findings_for(R"({"type": "string"})", "\"${x\"") == Findings{});
 }

@@ -153,7 +153,7 @@ class EvaluationCheck {
     if (expected.empty()) return std::nullopt;
     const Converted converted = TypeConstraint(tfpp::type(expected)).convert(value);
     if (converted.ok()) return std::nullopt;
-    return Finding(rules::argument_type, converted.fault->about(name));
+    return Finding(rules::argument_type, converted.problem->about(name));
   }
 
   /// Returns whether Terraform is certain to evaluate `error_message`. It skips the message when it

@@ -79,7 +79,7 @@ class GivenValues {
     if (!converted.ok()) {
       return problems.add({rules::invalid_variable_value,
                            joined({"The value does not fit the type of ", variable.block.address(),
-                                   ": ", converted.fault->text(), "."})},
+                                   ": ", converted.problem->text(), "."})},
                           part);
     }
     const bool is_nullable =

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/checked.hpp"
-#include <tfpp/check/rules/slips.hpp>
+#include <tfpp/check/rules/likely_mistakes.hpp>
 
 #include <boost/test/unit_test.hpp>
 
 #include <string>
 #include <string_view>
 
-namespace check_slips_tests {
+namespace check_likely_mistakes_tests {
 
 using namespace tfpp;
 using namespace tfpp_test;
@@ -17,7 +17,7 @@ std::string linted(const std::string& text) {
       text, {.lint = true, .disabled = {"unused-variable", "unused-local", "unused-data"}});
 }
 
-BOOST_AUTO_TEST_SUITE(check_slips)
+BOOST_AUTO_TEST_SUITE(check_likely_mistakes)
 
 BOOST_AUTO_TEST_CASE(warns_about_misspelled_meta_arguments) {
   const auto resource = [](std::string_view name) {
@@ -102,4 +102,4 @@ BOOST_AUTO_TEST_CASE(warns_about_strings_that_look_like_references) {
 
 BOOST_AUTO_TEST_SUITE_END()
 
-}  // namespace check_slips_tests
+}  // namespace check_likely_mistakes_tests

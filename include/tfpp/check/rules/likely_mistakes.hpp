@@ -20,10 +20,10 @@ namespace detail {
 
 /// Warns about likely mistakes that Terraform accepts or that only a provider schema would reveal,
 /// such as a misspelled meta-argument or a reference written as plain text.
-class SlipCheck {
+class LikelyMistakeCheck {
  public:
   /// Takes time linear in the number of blocks.
-  SlipCheck(const CheckedModule& module, CheckProblems& problems)
+  LikelyMistakeCheck(const CheckedModule& module, CheckProblems& problems)
       : module_(module), problems_(problems) {
     for (const BlockView& block : module.merged().blocks()) {
       const grammar::BlockType& row = block.row();
