@@ -25,20 +25,20 @@ namespace terraform_json_scanner_tests {
 using namespace tfpp_test;
 
 /// The summary and location of an error.
-struct Fault {
+struct ReportedError {
   std::string summary{};
   std::size_t offset = 0;
   std::size_t line = 0;
   std::size_t column = 0;
 
-  friend bool operator==(const Fault&, const Fault&) = default;
-  friend std::ostream& operator<<(std::ostream& out, const Fault& problem) {
+  friend bool operator==(const ReportedError&, const ReportedError&) = default;
+  friend std::ostream& operator<<(std::ostream& out, const ReportedError& problem) {
     return out << problem.line << ':' << problem.column << " (byte " << problem.offset << ") "
                << problem.summary;
   }
 };
-std::ostream& operator<<(std::ostream& out, const std::vector<Fault>& problems) {
-  for (const Fault& problem : problems) out << "\n  " << problem;
+std::ostream& operator<<(std::ostream& out, const std::vector<ReportedError>& problems) {
+  for (const ReportedError& problem : problems) out << "\n  " << problem;
   return out;
 }
 
@@ -71,11 +71,11 @@ std::string file_name(std::size_t index) {
 }
 
 /// Returns the errors in each input. A single Terraform run reads them all as separate files.
-std::vector<std::vector<Fault>> terraform_errors(const std::vector<std::string>& texts) {
+std::vector<std::vector<ReportedError>> terraform_errors(const std::vector<std::string>& texts) {
   Files files;
   for (std::size_t i = 0; i < texts.size(); ++i) files[file_name(i)] = texts[i];
   files["z.tf.json"] = "{,}";
-  std::vector<std::vector<Fault>> result(texts.size());
+  std::vector<std::vector<ReportedError>> result(texts.size());
   bool looked_at_all = false;
   for (const Complaint& said : TerraformJudge::validate(files).diagnostics) {
     if (said.filename == "z.tf.json") looked_at_all = true;
@@ -87,9 +87,9 @@ std::vector<std::vector<Fault>> terraform_errors(const std::vector<std::string>&
   return result;
 }
 
-std::vector<Fault> our_faults(std::string_view text) {
+std::vector<ReportedError> our_faults(std::string_view text) {
   const tfpp::detail::SourceText source({}, text);
-  std::vector<Fault> result;
+  std::vector<ReportedError> result;
   for (const tfpp::detail::JsonFinding& problem : tfpp::detail::scan_json(text).problems) {
     const tfpp::SourcePosition position = source.position(problem.begin);
     result.push_back({problem.summary, position.offset, position.line, position.column});
@@ -101,7 +101,7 @@ std::vector<Fault> our_faults(std::string_view text) {
 }
 
 /// Returns whether Terraform is known to miscount the line or column of this error.
-bool is_miscounted(std::string_view text, const Fault& problem) {
+bool is_miscounted(std::string_view text, const ReportedError& problem) {
   // Inside a string, Terraform counts bytes rather than characters.
   if (problem.summary == "Invalid JSON string") return true;
   // An invalid UTF-8 sequence can hide a line break.
@@ -109,8 +109,8 @@ bool is_miscounted(std::string_view text, const Fault& problem) {
          text.find('\n') != std::string_view::npos;
 }
 
-void compare(const std::string& text, std::vector<Fault> theirs) {
-  std::vector<Fault> ours = our_faults(text);
+void compare(const std::string& text, std::vector<ReportedError> theirs) {
+  std::vector<ReportedError> ours = our_faults(text);
   const bool is_ascii = std::all_of(text.begin(), text.end(),
                                     [](char c) { return static_cast<signed char>(c) >= 0; });
   for (std::size_t i = 0; i < std::min(ours.size(), theirs.size()); ++i) {

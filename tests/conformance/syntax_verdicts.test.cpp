@@ -27,15 +27,15 @@ namespace terraform_syntax_verdicts_tests {
 using namespace tfpp_test;
 
 /// The location and summary of an error.
-struct Fault {
+struct ReportedError {
   std::size_t line = 0;
   std::size_t column = 0;
   std::string summary{};
 
-  friend bool operator<(const Fault& a, const Fault& b) {
+  friend bool operator<(const ReportedError& a, const ReportedError& b) {
     return std::tie(a.line, a.column, a.summary) < std::tie(b.line, b.column, b.summary);
   }
-  friend std::ostream& operator<<(std::ostream& out, const Fault& problem) {
+  friend std::ostream& operator<<(std::ostream& out, const ReportedError& problem) {
     return out << problem.line << ':' << problem.column << ' ' << problem.summary;
   }
 };
@@ -83,7 +83,7 @@ bool is_about_syntax(std::string_view summary) {
 }
 
 /// Returns the syntax errors in each input, in order, from a single Terraform run.
-std::vector<std::vector<Fault>> terraform_errors(const std::vector<std::string>& texts) {
+std::vector<std::vector<ReportedError>> terraform_errors(const std::vector<std::string>& texts) {
   // Each input is a local value on its own line. Terraform counts escaped line breaks as lines of
   // the file.
   constexpr std::string_view broken = "${1 +}";
@@ -104,7 +104,7 @@ std::vector<std::vector<Fault>> terraform_errors(const std::vector<std::string>&
   }
   json += "\n}}\n";
 
-  std::vector<std::vector<Fault>> result(texts.size());
+  std::vector<std::vector<ReportedError>> result(texts.size());
   bool found_broken = false;
   for (const Complaint& said : TerraformJudge::validate({{"main.tf.json", json}}).diagnostics) {
     if (said.line == 2) found_broken = true;
@@ -116,7 +116,7 @@ std::vector<std::vector<Fault>> terraform_errors(const std::vector<std::string>&
   }
   // If this error is missing, Terraform stopped before it parsed the inputs.
   BOOST_REQUIRE(found_broken);
-  for (std::vector<Fault>& problems : result) std::sort(problems.begin(), problems.end());
+  for (std::vector<ReportedError>& problems : result) std::sort(problems.begin(), problems.end());
   return result;
 }
 
@@ -125,27 +125,27 @@ bool has_no_certain_place(std::string_view summary) {
       known_places, [&](const KnownPlace& known) { return summary.starts_with(known.summary); });
 }
 
-void compare(const std::string& text, const std::vector<Fault>& theirs) {
+void compare(const std::string& text, const std::vector<ReportedError>& theirs) {
   const tfpp::ParsedSyntax parsed = tfpp::parse_template(text);
   const std::string about = "TFPP_TEST_SEED=" + std::to_string(test_seed()) + ' ' + visible(text);
   if (parsed.ok()) {
-    const Fault first = theirs.empty() ? Fault{} : theirs.front();
+    const ReportedError first = theirs.empty() ? ReportedError{} : theirs.front();
     BOOST_TEST(theirs.empty(), about << " is taken, but Terraform says " << first);
     return;
   }
   // Terraform finds an ambiguous key only when it evaluates the object.
   const std::string_view evaluated = "Ambiguous attribute key";
-  const bool evaluates = std::any_of(theirs.begin(), theirs.end(), [&](const Fault& problem) {
-    return problem.summary == evaluated;
-  });
+  const bool evaluates =
+      std::any_of(theirs.begin(), theirs.end(),
+                  [&](const ReportedError& problem) { return problem.summary == evaluated; });
   const auto problem = std::find_if(
       parsed.problems().begin(), parsed.problems().end(),
       [&](const tfpp::SyntaxProblem& one) { return evaluates || one.summary != evaluated; });
   if (problem == parsed.problems().end()) return;
-  const Fault ours{problem->line, problem->column, std::string(problem->summary)};
+  const ReportedError ours{problem->line, problem->column, std::string(problem->summary)};
   BOOST_TEST(!theirs.empty(), about << " is rejected, " << ours << ", but not by Terraform");
   if (theirs.empty()) return;
-  const auto named = std::find_if(theirs.begin(), theirs.end(), [&](const Fault& problem) {
+  const auto named = std::find_if(theirs.begin(), theirs.end(), [&](const ReportedError& problem) {
     return problem.summary == ours.summary &&
            (has_no_certain_place(problem.summary) ||
             (problem.line == ours.line && problem.column == ours.column));
