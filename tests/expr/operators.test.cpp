@@ -327,6 +327,10 @@ BOOST_AUTO_TEST_CASE(templates_remain_templates) {
 
 BOOST_AUTO_TEST_SUITE_END()
 
+BOOST_AUTO_TEST_CASE(to_native_rejects_invalid_utf8) {
+  BOOST_CHECK_THROW(static_cast<void>(tfpp::to_native(std::string("\xff"))), tfpp::Error);
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace expr_operators_tests

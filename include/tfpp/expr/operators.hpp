@@ -76,11 +76,12 @@ inline void append_before_steps(text::ShortText& out, const ExprView& e) {
 /// Terraform parses `TF_VAR_x` and `-var x=...` as native syntax if the variable's type is a list,
 /// map, set, object, tuple or `any`. If the type is `string`, `number`, `bool` or unspecified, it
 /// takes the string literally, so pass it without quotes.
-/// @throws Error if `value` contains NaN or infinity.
+/// @throws Error if `value` contains invalid UTF-8, NaN or infinity.
 /// @see https://developer.hashicorp.com/terraform/language/values/variables
 [[nodiscard]] inline std::string to_native(const ValueView& value) {
   detail::text::ShortText out;
   detail::append_operand(out, value, Precedence::conditional);
+  detail::text::scan(out.view());
   return std::string(out.view());
 }
 
