@@ -312,7 +312,8 @@ BOOST_AUTO_TEST_CASE(rejects_duplicate_declarations_within_one_block) {
 
 BOOST_AUTO_TEST_CASE(rejects_blocks_of_one_type_with_different_label_counts) {
   const auto mixed = Resource("t", "n").block("rule", {"a"}, {{"b", 1}}).block("rule", {{"c", 2}});
-  BOOST_TEST(rejects([&] { return written(mixed); }, {"rule", this_file(), "as many"}));
+  BOOST_TEST(
+      rejects([&] { return written(mixed); }, {"rule", this_file(), "same number of labels"}));
 }
 
 BOOST_AUTO_TEST_SUITE_END()
