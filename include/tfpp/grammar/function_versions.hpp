@@ -42,7 +42,7 @@ inline constexpr FunctionVersion function_versions[] = {
     {"ephemeralasnull"sv, {{1, 10}, {1, 11}}},
     {"issensitive"sv, {{1, 8}, {1, 7}}},
     {"nonsensitive"sv, {{0, 15}}},
-    {"function"sv, {{0, 15}}},
+    {"one"sv, {{0, 15}}},
     {"plantimestamp"sv, {{1, 5}}},
     {"sensitive"sv, {{0, 15}}},
     {"startswith"sv, {{1, 3}}},
