@@ -338,7 +338,7 @@ BOOST_AUTO_TEST_CASE(every_class_takes_blocks_of_its_type_only) {
   static_cast<void>(at("aws_instance.web").block("lifecycle").copy<Lifecycle>());
   BOOST_TEST(at("aws_s3_bucket.logs").copy<Bucket>().bucket("c").get("bucket").as_string() == "c");
   BOOST_TEST(rejects([&] { return at("aws_instance.web").copy<Bucket>(); },
-                     {"aws_instance", "is not of the type"}));
+                     {"aws_instance", "does not have the requested block type"}));
   BOOST_TEST(rejects([&] { return at("var.env").copy<Resource>(); }, {"variable \"env\""}));
   BOOST_TEST(rejects([&] { return at("moved").copy<Removed>(); }, {"moved", ", removed"}));
   BOOST_TEST(rejects([&] { return BlockView().copy<Block>(); },

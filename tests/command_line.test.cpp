@@ -210,6 +210,14 @@ BOOST_AUTO_TEST_CASE(graph_prints_an_edge_for_each_reference) {
   BOOST_TEST(has(result.out, "  \"local.a\" -> \"var.x\";\n  \"output.o\" -> \"local.a\";\n"));
 }
 
+BOOST_AUTO_TEST_CASE(graph_does_not_mark_blocks_without_labels_as_undeclared) {
+  const ProcessResult result = tfpp_with_input("graph -", R"({
+    "variable": {"id": {}}, "resource": {"terraform_data": {"a": {}}},
+    "import": {"to": "terraform_data.a", "id": "${var.id}"}})");
+  BOOST_TEST(has(result.out, "\"import.terraform_data.a\" -> \"var.id\""));
+  BOOST_TEST(!has(result.out, "color=red"));
+}
+
 BOOST_AUTO_TEST_CASE(graph_omits_permitted_self_references) {
   const Folder folder(Files{{"main.tf.json", R"({
     "variable": {"v": {"validation": {"condition": "${var.v > 1}", "error_message": "m"}}},

@@ -187,7 +187,7 @@ BOOST_AUTO_TEST_CASE(an_exception_changes_nothing) {
                                        }),
                     std::runtime_error);
   BOOST_TEST(rejects([&] { return doc.edit<Variable>("t.a", [](Variable&) {}).size(); },
-                     {"is not of the type"}));
+                     {"does not have the requested block type"}));
   BOOST_TEST(rejects([&] { return doc.edit<Resource>("t.aa", [](Resource&) {}).size(); },
                      {"did you mean t.a?"}));
   BOOST_TEST(rejects(

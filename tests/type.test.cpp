@@ -88,11 +88,12 @@ BOOST_AUTO_TEST_CASE(attribute_names_must_be_unique_identifiers) {
                  std::string_view::npos;
         });
   }
-  BOOST_CHECK_EXCEPTION(static_cast<void>(t::object({{"a", t::any}, {"b", t::any}, {"a", t::any}})),
-                        Error, [](const Error& error) {
-                          return std::string_view(error.what()).find("two attributes \"a\"") !=
-                                 std::string_view::npos;
-                        });
+  BOOST_CHECK_EXCEPTION(
+      static_cast<void>(t::object({{"a", t::any}, {"b", t::any}, {"a", t::any}})), Error,
+      [](const Error& error) {
+        return std::string_view(error.what()).find("two attributes named \"a\"") !=
+               std::string_view::npos;
+      });
 }
 
 BOOST_AUTO_TEST_CASE(defaults_must_fit_their_attributes) {

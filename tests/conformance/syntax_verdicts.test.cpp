@@ -145,10 +145,10 @@ void compare(const std::string& text, const std::vector<ReportedError>& theirs) 
   const ReportedError ours{problem->line, problem->column, std::string(problem->summary)};
   BOOST_TEST(!theirs.empty(), about << " is rejected, " << ours << ", but not by Terraform");
   if (theirs.empty()) return;
-  const auto named = std::find_if(theirs.begin(), theirs.end(), [&](const ReportedError& problem) {
-    return problem.summary == ours.summary &&
-           (has_no_certain_place(problem.summary) ||
-            (problem.line == ours.line && problem.column == ours.column));
+  const auto named = std::find_if(theirs.begin(), theirs.end(), [&](const ReportedError& error) {
+    return error.summary == ours.summary &&
+           (has_no_certain_place(error.summary) ||
+            (error.line == ours.line && error.column == ours.column));
   });
   BOOST_TEST((named != theirs.end()),
              about << ": " << ours << ", but Terraform says " << theirs.front());

@@ -34,7 +34,8 @@ class ReferenceGraph {
     for (const tfpp::BlockReference& reference : module.references()) {
       const std::string from = origin(reference);
       if (from == reference.to && allows_self_reference(reference.path)) continue;
-      add(from, "");
+      // Blocks without labels, such as `import`, appear only if they refer to something.
+      add(from, "block");
       add(reference.to, "");
       edges_.emplace(from, reference.to);
     }

@@ -50,7 +50,8 @@ class LoadReporter {
   /// Reports an error in the native syntax inside the string at `token`.
   [[gnu::cold]] LoadFinding& syntax_error(const Rule& rule, const SyntaxProblem& problem,
                                           TokenIndex token) {
-    LoadFinding& finding = add({rule, problem.summary, std::string(problem.detail)}, token);
+    LoadFinding& finding = add(
+        {rule, problem.summary, joined({"This string is invalid: ", problem.detail, "."})}, token);
     finding.begin = problem.offset;
     finding.size = problem.length;
     return finding;
