@@ -75,7 +75,7 @@ BOOST_AUTO_TEST_CASE(depends_on_must_name_whole_objects) {
     "a": {"depends_on": [
       "terraform_data.b.id"]}}}})"}}) ==
              "main.tf.json:3:8 depends-on-attribute: Invalid depends_on reference\n");
-  BOOST_TEST(details(depending("terraform_data.b.id")).find("part of terraform_data.b,") !=
+  BOOST_TEST(details(depending("terraform_data.b.id")).find("Write terraform_data.b instead.") !=
              std::string::npos);
 }
 
