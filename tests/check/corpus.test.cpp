@@ -45,6 +45,12 @@ constexpr std::string_view wrong_beyond_loading[] = {
     "petros-marko__tie-policies-to-code__terraform__main.tf.json",
 };
 
+/// A file that passes `terraform validate`, and the error with which every plan of it fails.
+constexpr std::string_view unplannable_file =
+    "hashicorp__terraform-cdk__snap__cdktf__variable__"
+    "validation-block-variable-self-reference-1.tf.json";
+constexpr std::string_view plan_error = "Invalid variable validation result (line 7)";
+
 /// Returns whether the error can be caused by the absence of the module's other files.
 bool needs_other_files(const tfpp::Diagnostic& one) {
   return one.rule.starts_with("undeclared-") || one.rule == "unreadable-module" ||
@@ -99,6 +105,7 @@ BOOST_AUTO_TEST_CASE(agrees_with_terraform_on_summaries_and_lines,
   std::size_t agreed = 0;
   for (const CollectedFile& file : tfpp_test::collected_files()) {
     std::string_view expected = file.first_error;
+    if (file.name == unplannable_file) expected = plan_error;
     if (constexpr std::string_view stage = "validate: "; expected.starts_with(stage))
       expected.remove_prefix(stage.size());
     if (!has_verdict(file) || starts_with_any(expected, needs_more)) continue;

@@ -26,7 +26,6 @@ BOOST_AUTO_TEST_CASE(functions_that_another_version_may_have_are_unknown) {
   NamedValues scope;
   BOOST_TEST(yields("newer(1)", scope) == "unknown(dynamic)");
   BOOST_TEST(yields("core::newer(1)", scope) == "unknown(dynamic)");
-  BOOST_TEST(yields("core::list(1)") == "unknown(dynamic)");
   BOOST_TEST(yields("newer([][0])", scope) == "Invalid index `[0]`");
   BOOST_TEST(yields("newer(1)") == "Call to unknown function `newer`");
 }
@@ -112,6 +111,7 @@ BOOST_AUTO_TEST_CASE(an_uncomputed_call_is_unknown_of_its_type) {
 
 BOOST_AUTO_TEST_CASE(calls_of_removed_functions_fail) {
   BOOST_TEST(yields("list(1)").starts_with("Error in function call"));
+  BOOST_TEST(yields("core::list(1)") == "Error in function call `core::list(1)`");
   BOOST_TEST(yields("map()").starts_with("Error in function call"));
 }
 

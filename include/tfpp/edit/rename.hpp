@@ -172,7 +172,8 @@ class Renamer {
       const ProviderName provider = provider_name(text);
       if (provider.name != from_.labels[0] || provider.alias != from_.identity) return std::nullopt;
       std::string out(text);
-      return out.replace(provider.name.size() + 1, provider.alias.size(), to_.identity);
+      const auto offset = static_cast<std::size_t>(provider.alias.data() - text.data());
+      return out.replace(offset, provider.alias.size(), to_.identity);
     }
     if (!reference_) return std::nullopt;
     const std::string_view old_name = last_name(from_);

@@ -85,11 +85,17 @@ struct ProviderName {
   std::string_view alias;
 };
 
+/// Splits `NAME.ALIAS`, ignoring whitespace and any instance key. The result refers to `text`.
 inline ProviderName provider_name(std::string_view text) noexcept {
+  const auto trimmed = [](std::string_view word) {
+    constexpr std::string_view spaces = " \t\r\n";
+    word = word.substr(0, word.find_last_not_of(spaces) + 1);
+    return word.empty() ? word : word.substr(word.find_first_not_of(spaces));
+  };
   text = text.substr(0, text.find('['));
   const std::size_t dot = text.find('.');
-  if (dot == std::string_view::npos) return {text, {}};
-  return {text.substr(0, dot), text.substr(dot + 1)};
+  if (dot == std::string_view::npos) return {trimmed(text), {}};
+  return {trimmed(text.substr(0, dot)), trimmed(text.substr(dot + 1))};
 }
 
 }  // namespace detail

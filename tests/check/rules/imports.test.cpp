@@ -72,6 +72,11 @@ BOOST_AUTO_TEST_CASE(an_index_can_use_only_each) {
   BOOST_TEST(indexed("true ? each.key : var.v") == "");
 }
 
+BOOST_AUTO_TEST_CASE(ignores_whitespace_in_a_provider_reference) {
+  BOOST_TEST(rules_of(R"("to": "terraform_data.a", "id": "x", "provider": "terraform")",
+                      R"("provider": " terraform ")") == "");
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace check_imports_tests
