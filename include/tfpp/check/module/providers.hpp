@@ -61,7 +61,9 @@ class ModuleProviders {
         text::has_template_markers(text) ? std::string() : full_source(text);
     for (const ValueReader alias : entry.value["configuration_aliases"]) {
       const Tag tag = read_node(alias.node()).tag;
-      if (tag == Tag::text || tag == Tag::expression) expected_.emplace(text_of(alias.node()));
+      if (tag != Tag::text && tag != Tag::expression) continue;
+      const ProviderName provider = provider_name(text_of(alias.node()));
+      expected_.insert(joined_name(provider.name, provider.alias));
     }
   }
   static std::string full_source(const std::string& source) {
