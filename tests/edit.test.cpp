@@ -392,7 +392,7 @@ BOOST_AUTO_TEST_CASE(rejects_invalid_renames) {
   BOOST_TEST(says(rename("t.a", "u.a"), {"type must stay the same"}));
   BOOST_TEST(says(rename("t.a", "var.a"), {"different kinds"}));
   BOOST_TEST(says(rename("t.a", "t.1"), {"not a valid identifier"}));
-  BOOST_TEST(says(rename("var.v", "var.count"), {"rejects"}));
+  BOOST_TEST(says(rename("var.v", "var.count"), {"does not allow the name \"count\""}));
   BOOST_TEST(says(rename("provider.p", "provider.p.r"), {"different kinds"}));
   BOOST_TEST(says(rename("provider.p.q", "provider.r.q"), {"only the alias"}));
   BOOST_TEST(says(rename("terraform", "terraform"), {"no name"}));

@@ -45,6 +45,7 @@ struct KnownVerdict {
   std::string_view path{};
   std::string_view why{};
 };
+/// Child modules are checked as if they had an instance, so "every plan" excludes `count = 0`.
 inline constexpr KnownVerdict known_verdicts[] = {
     {.rule = "self-referential-block",
      .why = "every plan fails; `terraform validate` does not detect self-references"},

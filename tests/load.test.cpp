@@ -4,7 +4,7 @@
 #include <tfpp/access.hpp>
 #include <tfpp/compare.hpp>
 #include <tfpp/load.hpp>
-#include <tfpp/load/finding.hpp>
+#include <tfpp/load/problem.hpp>
 #include <tfpp/tfpp.hpp>
 
 #include <boost/test/unit_test.hpp>
@@ -365,7 +365,7 @@ BOOST_AUTO_TEST_CASE(a_diagnostic_address_can_be_passed_to_at) {
              "provider.aws.west");
   BOOST_TEST(address_in(R"({"provider":{"aws":[{},{"alias":"west","count":1}]}})") ==
              "provider.aws.west");
-  BOOST_TEST(address_in(R"({"moved":{"x":1,"from":"a.b","to":"a.c"}})") == "moved");
+  BOOST_TEST(address_in(R"({"moved":{"x":1,"from":"a.b","to":"a.c"}})") == "moved.a.b");
   BOOST_TEST(address_in(R"({"variable":{"v":{"x":1}}})") == "var.v");
 }
 

@@ -120,7 +120,7 @@ BOOST_AUTO_TEST_CASE(agrees_with_terraform_on_summaries_and_lines,
   BOOST_TEST(judged > 150U);
   if (std::getenv("TFPP_SHOW_AGREEMENT") != nullptr) {
     std::cout << "check agrees with Terraform on " << agreed << " of " << judged
-              << " collected files that need no provider\n";
+              << " collected files that need no provider (1 is compared with its plan)\n";
   }
 }
 

@@ -90,7 +90,7 @@ std::vector<std::vector<ReportedError>> terraform_errors(const std::vector<std::
 std::vector<ReportedError> our_faults(std::string_view text) {
   const tfpp::detail::SourceText source({}, text);
   std::vector<ReportedError> result;
-  for (const tfpp::detail::JsonFinding& problem : tfpp::detail::scan_json(text).problems) {
+  for (const tfpp::detail::JsonProblem& problem : tfpp::detail::scan_json(text).problems) {
     const tfpp::SourcePosition position = source.position(problem.begin);
     result.push_back({problem.summary, position.offset, position.line, position.column});
     BOOST_TEST(!problem.detail.empty());

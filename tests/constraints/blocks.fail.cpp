@@ -51,7 +51,7 @@ void f() { Provider("aws").depends_on(web); }
 // expect-error: no member named .count.
 void f() { Provider("aws").count(2); }
 #elif defined(CASE_provider_as_a_reference)
-// expect-error: no member named .ref.
+// expect-error: conversion from .*ProviderReference
 Expr e = Provider("aws").ref();
 #elif defined(CASE_resource_as_a_provider)
 // expect-error: no matching (member )?function

@@ -195,11 +195,13 @@ BOOST_AUTO_TEST_CASE(building_can_continue_after_calling_expr) {
 
 BOOST_AUTO_TEST_CASE(an_empty_optional_is_rejected_with_its_placeholder) {
   const std::optional<int> none;
-  BOOST_CHECK_EXCEPTION(static_cast<void>(tmpl("x-{}-{}", 1, none)), Error, [](const Error& e) {
-    return std::string_view(e.what()) ==
-           "placeholder 2 of \"x-{}-{}\" is an empty optional; provide a fallback with "
-           "optional.value_or(\"...\")";
-  });
+  const std::string line = std::to_string(__LINE__ + 1);
+  const auto fill = [&] { return tmpl("x-{}-{}", 1, none); };
+  const std::string expected =
+      "tmpl (template.test.cpp:" + line +
+      "): placeholder 2 of \"x-{}-{}\" is an empty optional; provide a fallback with "
+      "optional.value_or(\"...\")";
+  BOOST_CHECK_EXCEPTION(fill(), Error, [&](const Error& e) { return e.what() == expected; });
   BOOST_TEST(text_of(tmpl("x-{}", std::optional(1))) == "x-1");
 }
 

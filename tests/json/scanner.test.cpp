@@ -17,7 +17,7 @@
 namespace detail_json_scanner_tests {
 
 using namespace std::string_view_literals;
-using tfpp::detail::JsonFinding;
+using tfpp::detail::JsonProblem;
 using tfpp::detail::JsonScan;
 using tfpp::detail::JsonToken;
 using tfpp::detail::JsonTokenType;
@@ -38,7 +38,7 @@ std::string tokens(std::string_view text) {
 /// Formats problems as byte ranges and summaries: `3-4 Missing value; ...`.
 std::string problems(std::string_view text) {
   std::string out;
-  for (const JsonFinding& problem : scan_json(text).problems) {
+  for (const JsonProblem& problem : scan_json(text).problems) {
     if (!out.empty()) out += "; ";
     out +=
         std::to_string(problem.begin) + '-' + std::to_string(problem.end) + ' ' + problem.summary;
@@ -277,7 +277,7 @@ BOOST_AUTO_TEST_CASE(survives_arbitrary_bytes, *tfpp_test::random_test()) {
     const JsonScan scan = scan_json(text);
     for (const JsonToken& token : scan.tokens)
       BOOST_TEST((token.begin < token.end && token.end <= text.size()));
-    for (const JsonFinding& problem : scan.problems)
+    for (const JsonProblem& problem : scan.problems)
       BOOST_TEST((problem.begin <= problem.end && problem.end <= text.size() &&
                   problem.cause <= text.size()));
   }

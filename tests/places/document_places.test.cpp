@@ -87,7 +87,7 @@ BOOST_AUTO_TEST_CASE(finds_the_block_at_an_offset) {
   };
   BOOST_TEST(block_at("ignore_changes") == "t.a");
   BOOST_TEST(block_at("{}") == "t.b");
-  BOOST_TEST(block_at("\"id\"") == "import");
+  BOOST_TEST(block_at("\"id\"") == "import.t.a");
   BOOST_TEST(block_at("a comment") == "none");
 }
 

@@ -50,8 +50,7 @@ std::vector<File> files_in(const std::filesystem::path& folder) {
 }
 
 std::vector<File> all_files() {
-  const std::filesystem::path here = std::filesystem::path(__FILE__).parent_path();
-  std::vector<File> files = files_in(here / "cases");
+  std::vector<File> files = files_in(TFPP_TEST_CASES);
   if (const char* shared = std::getenv("TFPP_SHARED")) {
     for (File& file : files_in(std::filesystem::path(shared) / "corpus" / "tfjson"))
       files.push_back(std::move(file));

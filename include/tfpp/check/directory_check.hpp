@@ -3,7 +3,7 @@
 
 #include <tfpp/check/configuration.hpp>
 #include <tfpp/check/load_errors.hpp>
-#include <tfpp/check/module/unread_parts.hpp>
+#include <tfpp/check/module/folders.hpp>
 #include <tfpp/load_directory.hpp>
 
 #include <utility>
@@ -22,7 +22,7 @@ inline Diagnostics check_directory(const LoadedDirectory& directory, const Check
   std::vector<const Document*> documents;
   for (const LoadedFile& file : directory.files()) documents.push_back(&file.document);
   const CheckedModule module = checked_module(directory, options.target, !errors.may_lack_blocks());
-  out = UnreadParts(module).downgrade(out);
+  out = downgrade_unread(module, out);
   const CheckOptions adapted = errors.adapted(options);
   out.add(
       enabled(LoadErrors(out).elsewhere(

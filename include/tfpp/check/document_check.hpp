@@ -4,7 +4,7 @@
 #include <tfpp/check/built_document.hpp>
 #include <tfpp/check/configuration.hpp>
 #include <tfpp/check/load_errors.hpp>
-#include <tfpp/check/module/unread_parts.hpp>
+#include <tfpp/check/module/folders.hpp>
 #include <tfpp/load.hpp>
 #include <tfpp/rewrite.hpp>
 #include <tfpp/write.hpp>
@@ -56,7 +56,7 @@ class DocumentCheck {
       const bool is_whole =
           document_.kind() == FileKind::configuration && !errors.may_lack_blocks();
       const CheckedModule module(*loaded, {{&*loaded}}, target_, options_.directory, is_whole);
-      found = UnreadParts(module).downgrade(found);
+      found = downgrade_unread(module, found);
       const CheckOptions options = errors.adapted(options_);
       found.add(
           enabled(errors.elsewhere(ConfigurationCheck(options, target_).run(module, {&*loaded})),

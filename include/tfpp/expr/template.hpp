@@ -10,6 +10,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <source_location>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -160,8 +161,9 @@ template <std::size_t Arguments>
 class TemplateFormat {
  public:
   template <std::size_t N>
-  consteval TemplateFormat(const char (&text)[N])  // NOLINT(google-explicit-constructor)
-      : text_(text, N - 1) {
+  consteval TemplateFormat(const char (&text)[N],  // NOLINT(google-explicit-constructor)
+                           std::source_location where = std::source_location::current())
+      : text_(text, N - 1), where_(where) {
     std::size_t found = 0;
     for (std::size_t i = 0; i + 1 < N; ++i) {
       const auto byte = static_cast<unsigned char>(text[i]);
@@ -181,19 +183,23 @@ class TemplateFormat {
   [[nodiscard]] std::string_view view() const noexcept { return text_; }
   /// Returns whether the format is ASCII that needs no escaping.
   [[nodiscard]] bool is_plain() const noexcept { return is_plain_; }
+  [[nodiscard]] std::source_location where() const noexcept { return where_; }
 
  private:
   std::string_view text_;
+  std::source_location where_;
   bool is_plain_ = true;
 };
 
 [[noreturn, gnu::noinline]] inline void fail_empty_placeholder(std::string_view format,
-                                                               std::size_t number) {
-  fail({"placeholder ", text::NumberText(number).view(), " of \"", format,
-        "\" is an empty optional; provide a fallback with optional.value_or(\"...\")"});
+                                                               std::size_t number,
+                                                               std::source_location where) {
+  fail({"tmpl (", to_text(where), "): placeholder ", text::NumberText(number).view(), " of \"",
+        format, "\" is an empty optional; provide a fallback with optional.value_or(\"...\")"});
 }
 
-inline Expr fill_template(std::string_view format, bool is_plain, const ValueView* values) {
+inline Expr fill_template(std::string_view format, bool is_plain, const ValueView* values,
+                          std::source_location where) {
   Template out;
   std::size_t count = 0;
   for (std::size_t start = 0; start < format.size();) {
@@ -210,7 +216,7 @@ inline Expr fill_template(std::string_view format, bool is_plain, const ValueVie
     }
     if (placeholder) {
       if (values[count].is_absent()) [[unlikely]]
-        fail_empty_placeholder(format, count + 1);
+        fail_empty_placeholder(format, count + 1, where);
       out.interpolate(values[count++]);
     }
     start = at < format.size() ? at + 2 : at;
@@ -235,7 +241,7 @@ template <class... Arguments>
                         const Arguments&... arguments) {
   (detail::check_template_operand<Arguments>(), ...);
   const ValueView values[] = {ValueView(arguments)..., ValueView(nullptr)};
-  return detail::fill_template(format.view(), format.is_plain(), values);
+  return detail::fill_template(format.view(), format.is_plain(), values, format.where());
 }
 
 }  // namespace v1

@@ -52,7 +52,7 @@ struct JsonToken {
 };
 
 /// A JSON syntax error, located by byte offsets.
-struct JsonFinding : Finding {
+struct JsonProblem : Finding {
   /// The range that Terraform points at. It may be empty at the end of the text.
   std::size_t begin = 0;
   std::size_t end = 0;
@@ -64,7 +64,7 @@ struct JsonScan {
   /// The tokens before the first error, one per event of `boost::json::basic_parser`.
   std::vector<JsonToken> tokens{};
   /// The errors, in the order in which Terraform finds them.
-  std::vector<JsonFinding> problems{};
+  std::vector<JsonProblem> problems{};
 };
 
 /// Limits the errors per text. Terraform reports one for every unclosed bracket.
@@ -387,7 +387,7 @@ inline JsonScan scan_json(std::string_view text) {
   if (text.size() > std::numeric_limits<std::uint32_t>::max()) {
     const Finding too_long(rules::json_syntax, "Text too long",
                            "Files of 4 GiB or more are not supported; split the file.");
-    return {.problems = {JsonFinding{too_long}}};
+    return {.problems = {JsonProblem{too_long}}};
   }
   return JsonScanner(text).scan();
 }

@@ -73,7 +73,7 @@ class CollectingReport {
 
   void syntax_errors(const char* value, const ParsedSyntax& parsed) {
     for (const SyntaxProblem& problem : parsed.problems()) {
-      LoadFinding& finding =
+      LoadProblem& finding =
           reporter_.syntax_error(rules::expression_syntax, problem, state_.token_of(value));
       if (text_of(value).substr(problem.offset).starts_with("${"))
         finding.detail = expectation(Reading::traversal).detail;

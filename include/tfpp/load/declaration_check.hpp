@@ -29,7 +29,7 @@ class DeclarationCheck {
     // In an override file, the last duplicate wins.
     if (state_.context().is_override) return;
     const BlockTree& tree = state_.document().tree();
-    LoadFinding& finding = reporter_.add(
+    LoadProblem& finding = reporter_.add(
         collision_finding(state_.tape().at(body.at), collision, state_.document().kind()),
         token_of_item(collision, body));
     if (collision.earlier < tree.entries().size())

@@ -78,7 +78,7 @@ class DocumentLoader : public BlockLoader {
   }
 
   /// Closes anything that a syntax error left open, and returns the findings.
-  [[nodiscard]] std::vector<LoadFinding> finish() {
+  [[nodiscard]] std::vector<LoadProblem> finish() {
     drop_name_without_value();
     while (!frames().empty()) {
       if (in_value()) {

@@ -73,10 +73,10 @@ class FileLoader {
     if (error_ && !scan.problems.empty()) {
       // Terraform reports nothing else for malformed JSON.
       findings_.clear();
-      for (const JsonFinding& finding : scan.problems) diagnostics.add(locator.locate(finding));
+      for (const JsonProblem& finding : scan.problems) diagnostics.add(locator.locate(finding));
     } else if (error_) {
       const std::size_t at = stopped_at_ < scan.tokens.size() ? scan.tokens[stopped_at_].begin : 0;
-      diagnostics.add(locator.locate(JsonFinding{exceeded_limit(), at, at + 1}));
+      diagnostics.add(locator.locate(JsonProblem{exceeded_limit(), at, at + 1}));
     }
     if (findings_.size() > max_load_problems) {
       // Use the last token, so that this finding sorts last.
@@ -84,7 +84,7 @@ class FileLoader {
           {rules::too_many_problems, "This file has more problems, which are not shown."},
           static_cast<TokenIndex>(scan.tokens.size() - 1)};
     }
-    for (const LoadFinding& finding : findings_) diagnostics.add(locator.locate(finding));
+    for (const LoadProblem& finding : findings_) diagnostics.add(locator.locate(finding));
     diagnostics.sort();
   }
 
@@ -101,7 +101,7 @@ class FileLoader {
   Source source_;
   LoadContext context_;
   Document document_;
-  std::vector<LoadFinding> findings_{};
+  std::vector<LoadProblem> findings_{};
   boost::json::error_code error_{};
   /// The last token that the parser delivered.
   TokenIndex stopped_at_ = no_token;

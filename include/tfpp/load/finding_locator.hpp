@@ -6,7 +6,7 @@
 #include <tfpp/json/scanner.hpp>
 #include <tfpp/json/source_text.hpp>
 #include <tfpp/json/string.hpp>
-#include <tfpp/load/finding.hpp>
+#include <tfpp/load/problem.hpp>
 #include <tfpp/view/block_address.hpp>
 
 #include <cstddef>
@@ -29,20 +29,20 @@ class FindingLocator {
 
   [[nodiscard]] const JsonScan& scan() const noexcept { return scan_; }
 
-  [[nodiscard]] Diagnostic locate(const JsonFinding& finding) const {
+  [[nodiscard]] Diagnostic locate(const JsonProblem& finding) const {
     Diagnostic diagnostic = to_diagnostic(finding);
     source_.locate(diagnostic, finding.begin, finding.end);
     return diagnostic;
   }
 
-  [[nodiscard]] Diagnostic locate(const LoadFinding& finding) const {
+  [[nodiscard]] Diagnostic locate(const LoadProblem& finding) const {
     Diagnostic diagnostic = to_diagnostic(finding);
-    if (finding.block != LoadFinding::no_offset)
+    if (finding.block != LoadProblem::no_offset)
       diagnostic.address = BlockAddress::of(document_.tape().at(finding.block)).text();
     if (finding.earlier < scan_.tokens.size()) diagnostic.related = range(finding.earlier);
     if (finding.token >= scan_.tokens.size()) return diagnostic;
     const JsonToken& token = scan_.tokens[finding.token];
-    if (finding.begin == LoadFinding::no_offset) {
+    if (finding.begin == LoadProblem::no_offset) {
       source_.locate(diagnostic, token.begin, token.end);
     } else {
       const std::string_view quoted = spelling(token);

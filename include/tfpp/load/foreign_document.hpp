@@ -23,8 +23,8 @@ class ForeignDocument {
   [[gnu::cold]] void report(LoadReporter& reporter) const {
     const std::string_view format = description();
     if (format.empty()) return;
-    std::erase_if(reporter.findings(), [](const LoadFinding& finding) {
-      return finding.violates(rules::unknown_property) && finding.block == LoadFinding::no_offset;
+    std::erase_if(reporter.findings(), [](const LoadProblem& finding) {
+      return finding.violates(rules::unknown_property) && finding.block == LoadProblem::no_offset;
     });
     reporter.add({rules::not_a_configuration, joined({"This is ", format, ", not a configuration"}),
                   joined({"The file looks like ", format,

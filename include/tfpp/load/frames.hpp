@@ -4,7 +4,7 @@
 // The records that the loader keeps for each open bracket, body and property.
 
 #include <tfpp/grammar/types.hpp>
-#include <tfpp/load/finding.hpp>
+#include <tfpp/load/problem.hpp>
 #include <tfpp/load/seen_names.hpp>
 #include <tfpp/load/string_encoder.hpp>
 

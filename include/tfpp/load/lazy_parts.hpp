@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/load/finding.hpp>
+#include <tfpp/load/problem.hpp>
 #include <tfpp/load/state.hpp>
 #include <tfpp/model/placement.hpp>
 
@@ -32,17 +32,17 @@ class LazyParts {
   }
 
   /// Drops or downgrades the findings of the top-level block that has just been completed.
-  void resolve(std::vector<LoadFinding>& findings) const {
+  void resolve(std::vector<LoadProblem>& findings) const {
     const OpenBody& block = bodies_[1];
     if (findings.back().block != block.at) return;
     const Usage usage = usage_in(state_.tape().at(block.at));
     std::erase_if(findings,
-                  [&](const LoadFinding& finding) { return is_merged_away(finding, usage); });
+                  [&](const LoadProblem& finding) { return is_merged_away(finding, usage); });
 
     const bool is_resource = block.row == &grammar::resource_block;
     // The provisioners of an override file's resource may be in another file.
     const bool is_used = is_resource && (usage.has_provisioner || state_.context().is_override);
-    for (LoadFinding& finding : findings) {
+    for (LoadProblem& finding : findings) {
       if (std::exchange(finding.part, LazyPart::none) == LazyPart::none || is_used) continue;
       finding.severity = Severity::warning;
       if (!finding.detail.ends_with('.') && !finding.detail.ends_with('?')) finding.detail += '.';
@@ -74,7 +74,7 @@ class LazyParts {
 
   /// Terraform merges a provisioner's connection over the resource's and ignores unknown names in
   /// the result. Only the resource's connection must be complete by itself.
-  static bool is_merged_away(const LoadFinding& finding, const Usage& usage) noexcept {
+  static bool is_merged_away(const LoadProblem& finding, const Usage& usage) noexcept {
     if (finding.part == LazyPart::resource_connection) {
       return usage.has_provisioner && !usage.has_provisioner_without_connection &&
              finding.violates(rules::unknown_property);

@@ -50,7 +50,7 @@ class ModuleAssembler {
       if (grammar::role_of(grammar::resource_block, problem.item) == grammar::Role::dependencies)
         token = locator.first_element(token);
       Diagnostic diagnostic =
-          locator.locate(LoadFinding{static_cast<const Finding&>(problem), token});
+          locator.locate(LoadProblem{static_cast<const Finding&>(problem), token});
       diagnostic.range.file = DocumentAccess::source(file).name;
       diagnostic.address = problem.address;
       diagnostics_.add(std::move(diagnostic));
@@ -83,7 +83,7 @@ class ModuleAssembler {
     const std::string_view item = name_of(collision.item);
     const FindingLocator here(*origin.file);
     Diagnostic diagnostic =
-        here.locate(LoadFinding{collision_finding(block, collision, FileKind::configuration),
+        here.locate(LoadProblem{collision_finding(block, collision, FileKind::configuration),
                                 here.find_item(origin.token, item)});
     diagnostic.address = BlockView(block).address();
     const Origin& earlier = origins_[collision.earlier];

@@ -2,8 +2,8 @@
 #pragma once
 
 #include <tfpp/grammar/version_text.hpp>
-#include <tfpp/load/finding.hpp>
 #include <tfpp/load/lazy_parts.hpp>
+#include <tfpp/load/problem.hpp>
 #include <tfpp/load/state.hpp>
 #include <tfpp/load/summaries.hpp>
 
@@ -24,15 +24,15 @@ class LoadReporter {
   explicit LoadReporter(const LoadState& state) : state_(state) {}
 
   /// Returns the findings. More than `max_load_problems` means that some were dropped.
-  [[nodiscard]] std::vector<LoadFinding>& findings() noexcept { return findings_; }
+  [[nodiscard]] std::vector<LoadProblem>& findings() noexcept { return findings_; }
 
   /// While muted, findings are dropped. Terraform does not look inside an unknown block.
   [[nodiscard]] bool is_muted() const noexcept { return is_muted_; }
   void set_muted(bool muted) noexcept { is_muted_ = muted; }
 
   /// Records a finding in the current block. The result is valid until the next call.
-  [[gnu::cold]] LoadFinding& add(Finding finding, TokenIndex token) {
-    LoadFinding located{std::move(finding), token};
+  [[gnu::cold]] LoadProblem& add(Finding finding, TokenIndex token) {
+    LoadProblem located{std::move(finding), token};
     if (is_muted_ || findings_.size() > max_load_problems)
       return dropped_.emplace(std::move(located));
     if (state_.bodies().size() > 1) {
@@ -48,9 +48,9 @@ class LoadReporter {
   }
 
   /// Reports an error in the native syntax inside the string at `token`.
-  [[gnu::cold]] LoadFinding& syntax_error(const Rule& rule, const SyntaxProblem& problem,
+  [[gnu::cold]] LoadProblem& syntax_error(const Rule& rule, const SyntaxProblem& problem,
                                           TokenIndex token) {
-    LoadFinding& finding = add(
+    LoadProblem& finding = add(
         {rule, problem.summary, joined({"This string is invalid: ", problem.detail, "."})}, token);
     finding.begin = problem.offset;
     finding.size = problem.length;
@@ -95,9 +95,9 @@ class LoadReporter {
   }
 
   const LoadState& state_;
-  std::vector<LoadFinding> findings_{};
+  std::vector<LoadProblem> findings_{};
   /// Gives `add` something to return when it drops a finding.
-  std::optional<LoadFinding> dropped_{};
+  std::optional<LoadProblem> dropped_{};
   bool is_muted_ = false;
 };
 

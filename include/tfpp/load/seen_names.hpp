@@ -2,7 +2,7 @@
 #pragma once
 
 #include <tfpp/base/plain_array.hpp>
-#include <tfpp/load/finding.hpp>
+#include <tfpp/load/problem.hpp>
 #include <tfpp/tape/offset_index.hpp>
 #include <tfpp/tape/piece_encoder.hpp>
 

@@ -186,7 +186,7 @@ class StringEncoder {
     }
     append_raw(text);
     // A template that exceeds the parser's depth limit may still be valid.
-    if (parsed.problems().front().summary == Parser::too_deep) return true;
+    if (parsed.problems().front().is_too_deep) return true;
     problems_ = parsed.problems();
     return false;
   }

@@ -46,6 +46,9 @@ class ThrowingReport {
     fail_syntax("expression", text_of(value), parsed.problems());
   }
   [[noreturn]] static void unknown_requirement_member(const char* key) {
+    if (text_of(key) == "//")
+      fail(
+          {"\"//\" is not a comment inside a required_providers entry; comment the block instead"});
     fail({"\"", text_of(key),
           "\" is not allowed in a required_providers entry; use source, version or "
           "configuration_aliases"});

@@ -18,8 +18,6 @@ class TokenReader {
  public:
   /// The maximum nesting depth of brackets, templates and conditionals. Prevents stack overflow.
   static constexpr std::size_t max_depth = 256;
-  /// The summary reported beyond `max_depth`. Terraform itself may accept such an expression.
-  static constexpr std::string_view too_deep = "Expression nested too deeply";
   static constexpr std::size_t max_problems = 20;
 
   TokenReader(const TokenReader&) = delete;
@@ -111,8 +109,13 @@ class TokenReader {
 
   constexpr SyntaxIndex fail_depth() {
     static_assert(max_depth == 256);
-    return fail(peek(), too_deep,
-                "brackets, templates and conditionals cannot be nested more than 256 levels deep");
+    const auto token = peek();
+    const std::size_t before = problems_.size();
+    const SyntaxIndex failed =
+        fail(token, "Expression nested too deeply",
+             "brackets, templates and conditionals cannot be nested more than 256 levels deep");
+    if (problems_.size() > before) problems_.back().is_too_deep = true;
+    return failed;
   }
 
   [[nodiscard]] constexpr bool has_problem_after(std::size_t offset) const noexcept {

@@ -91,6 +91,8 @@ struct SyntaxProblem {
   std::size_t length = 0;  ///< The length of the offending source, in bytes.
   std::string_view summary{};
   std::string_view detail{};
+  /// Whether the input exceeds tfpp's nesting limit. Terraform may still accept it.
+  bool is_too_deep = false;
 };
 
 namespace detail {

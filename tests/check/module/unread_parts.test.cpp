@@ -76,6 +76,15 @@ BOOST_AUTO_TEST_CASE(a_provisioner_replaces_arguments_of_the_outer_connection) {
   BOOST_TEST(check_folder({{"main.tf.json", text}}) == warning("Missing expression"));
 }
 
+BOOST_AUTO_TEST_CASE(a_provider_is_unread_unless_a_child_module_uses_it) {
+  const std::string root =
+      R"({"provider":{"terraform":{"a":"${"}},"module":{"m":{"source":"./c"}}})";
+  BOOST_TEST(check_folder({{"main.tf.json", root}, {"c/main.tf.json", "{}"}}) ==
+             warning("Missing expression"));
+  BOOST_TEST(check_folder({{"main.tf.json", root}, {"c/main.tf.json", resource("")}}) ==
+             error("Missing expression"));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace check_unread_parts_tests

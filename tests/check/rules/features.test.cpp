@@ -189,6 +189,12 @@ BOOST_AUTO_TEST_CASE(ephemeral_resources_can_be_mocked_since_terraform_1_17) {
   BOOST_TEST(summaries(mock, for_opentofu(12)) == "unknown-property;unknown-property;");
 }
 
+BOOST_AUTO_TEST_CASE(terraform_data_accepts_a_store_block_in_terraform_1_16) {
+  BOOST_TEST(
+      tfpp_test::broken_rules(R"({"resource":{"terraform_data":{"a":{"store":{"input":1}}}}})",
+                              {.target = tfpp::target(tfpp::terraform, "1.16")}) == "");
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace check_features_tests

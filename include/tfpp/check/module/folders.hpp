@@ -111,6 +111,14 @@ class ModuleFolders {
     return at->second;
   }
 
+  /// Returns the local module that `call` in `parent` refers to, or null.
+  const CheckedModule* child_of(const CheckedModule& parent, const BlockView& call) {
+    const std::string source = call.get("source").try_as<std::string>().value_or("");
+    if (parent.folder().empty() || !is_local(source)) return nullptr;
+    const ModuleFolder* child = find(path_of(parent.folder(), source));
+    return child == nullptr ? nullptr : child->module();
+  }
+
   /// Returns the number of directories loaded so far. They are indexed in load order.
   [[nodiscard]] std::size_t size() const noexcept { return folders_.size(); }
   [[nodiscard]] const ModuleFolder& operator[](std::size_t i) const noexcept { return folders_[i]; }
@@ -133,6 +141,13 @@ class ModuleFolders {
   std::unordered_map<std::string, const ModuleFolder*> paths_{};
   std::unordered_map<std::string, const ModuleFolder*> known_{};
 };
+
+/// Turns the root module's load errors into warnings in the parts that Terraform never reads.
+inline Diagnostics downgrade_unread(const CheckedModule& root, const Diagnostics& loaded) {
+  ModuleFolders folders(root.target());
+  const auto child_of = [&](const BlockView& call) { return folders.child_of(root, call); };
+  return UnreadParts(root, child_of).downgrade(loaded);
+}
 
 }  // namespace detail
 }  // namespace v1

@@ -35,7 +35,8 @@ inline bool is_inherited_by_provisioner(const BlockView& resource, std::string_v
 /// provider configurations and in anything that an override file replaces.
 class UnreadParts {
  public:
-  explicit UnreadParts(const CheckedModule& module) : module_(module), overrides_(module) {}
+  explicit UnreadParts(const CheckedModule& module, ChildLookup child_of = {})
+      : module_(module), overrides_(module), providers_(module, std::move(child_of)) {}
 
   /// Returns `loaded` with the errors in unread parts turned into warnings.
   [[nodiscard]] Diagnostics downgrade(const Diagnostics& loaded) {
@@ -88,11 +89,7 @@ class UnreadParts {
         !error.violates(rules::duplicate_argument, rules::missing_argument, rules::missing_block,
                         rules::missing_label, rules::wrong_json_type))
       return false;
-    // A child module or a file that was not loaded may use the configuration.
-    const auto calls = module_.merged().blocks(grammar::module_block.name);
-    if (!module_.is_whole() || calls.begin() != calls.end()) return false;
-    if (!used_) used_.emplace(module_);
-    return !used_->has(used_->keys().key({provider.label(0), alias_of(provider.node())}));
+    return !providers_.is_used(provider);
   }
 
   [[nodiscard]] bool is_overridden(const Diagnostic& error, const Position& position) const {
@@ -159,7 +156,7 @@ class UnreadParts {
 
   const CheckedModule& module_;
   Overrides overrides_;
-  std::optional<UsedProviders> used_{};
+  ProviderUsage providers_;
   std::unordered_map<const Document*, DocumentPlaces> places_{};
 };
 

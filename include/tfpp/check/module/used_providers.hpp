@@ -5,10 +5,13 @@
 #include <tfpp/check/module/module.hpp>
 #include <tfpp/check/module/provider_source.hpp>
 
+#include <functional>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <unordered_map>
 #include <unordered_set>
+#include <utility>
 
 namespace tfpp {
 inline namespace v1 {
@@ -87,6 +90,60 @@ class UsedProviders {
 
   ProviderKeys keys_;
   std::unordered_set<std::string> used_{};
+};
+
+/// Returns the module that a `module` block calls, or null if it is unknown.
+using ChildLookup = std::function<const CheckedModule*(const BlockView& call)>;
+
+/// Decides whether a provider configuration is used by a module or by the modules that it calls.
+class ProviderUsage {
+ public:
+  /// @param child_of if empty, all child modules are unknown
+  ProviderUsage(const CheckedModule& module, ChildLookup child_of)
+      : module_(module), child_of_(std::move(child_of)) {}
+
+  /// Returns false only if the configuration is certainly unused.
+  bool is_used(const BlockView& provider) {
+    const auto [at, is_new] = known_.try_emplace(provider.node(), true);
+    if (is_new) at->second = find_use(provider);
+    return at->second;
+  }
+
+ private:
+  bool find_use(const BlockView& provider) {
+    if (!module_.is_whole()) return true;
+    if (!used_) used_.emplace(module_);
+    const std::string_view alias = alias_of(provider.node());
+    const std::string key = used_->keys().key({provider.label(0), alias});
+    if (used_->has(key)) return true;
+    for (const BlockView& call : module_.merged().blocks(grammar::module_block.name))
+      if (may_be_used_by(call, key, alias.empty())) return true;
+    return false;
+  }
+
+  /// Returns whether a child module may use a configuration that it is passed or inherits.
+  bool may_be_used_by(const BlockView& call, const std::string& key, bool is_default) {
+    const CheckedModule* child = child_of_ ? child_of_(call) : nullptr;
+    const bool is_known = child != nullptr && child->is_whole() &&
+                          child->merged().blocks(grammar::module_block.name).begin() ==
+                              child->merged().blocks(grammar::module_block.name).end();
+    if (!is_known) return true;
+    const UsedProviders& used = children_.try_emplace(child, *child).first->second;
+    if (is_default && used.has(key)) return true;
+    for (const ObjectMember& member : call.get("providers").members()) {
+      if (used_->keys().key(provider_name(text_in(member.value))) != key) continue;
+      if (used.has(used.keys().key(provider_name(member.name)))) return true;
+    }
+    return false;
+  }
+
+  const CheckedModule& module_;
+  ChildLookup child_of_;
+  std::optional<UsedProviders> used_{};
+  /// The configurations that each child module uses.
+  std::unordered_map<const CheckedModule*, UsedProviders> children_{};
+  /// Caches `is_used` for each provider block.
+  std::unordered_map<const char*, bool> known_{};
 };
 
 }  // namespace detail

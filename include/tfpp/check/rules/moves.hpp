@@ -105,12 +105,9 @@ class MoveCheck {
   /// Returns the local module that `call` instantiates exactly once, or null.
   [[nodiscard]] const CheckedModule* single_child(const CheckedModule& parent,
                                                   const BlockView& call) const {
-    const std::string source = call.get("source").try_as<std::string>().value_or("");
     const bool is_single = !call.get("count") && !call.get("for_each") &&
                            !call.block(grammar::resource_lifecycle_block.name);
-    if (!is_single || parent.folder().empty() || !ModuleFolders::is_local(source)) return nullptr;
-    const ModuleFolder* child = folders_.find(ModuleFolders::path_of(parent.folder(), source));
-    return child == nullptr ? nullptr : child->module();
+    return is_single ? folders_.child_of(parent, call) : nullptr;
   }
 
   void take(std::vector<Move>& moves, const BlockView& block) {

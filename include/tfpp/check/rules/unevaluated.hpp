@@ -22,7 +22,9 @@ namespace detail {
 class UnevaluatedParts {
  public:
   UnevaluatedParts(const CheckedModule& module, const ChildModuleCheck& child_modules)
-      : module_(module), child_modules_(child_modules) {}
+      : module_(module), providers_(module, [&child_modules](const BlockView& call) {
+          return child_modules.called(call.label(0));
+        }) {}
 
   /// Downgrades the errors in unevaluated parts to warnings. Custom rules apply everywhere, so
   /// their errors are kept.
@@ -50,7 +52,7 @@ class UnevaluatedParts {
       if (entry == BlockTree::none) continue;
       const BlockView block(file.document->tape().at(file.document->tree().entry(entry).block));
       if (block.node() == node) return {};
-      if (&block.row() == &grammar::provider_block && !is_used(block))
+      if (&block.row() == &grammar::provider_block && !providers_.is_used(block))
         return " No resource uses this configuration, so Terraform does not evaluate it.";
       if (&block.row() == &grammar::resource_block && is_in_unused_connection(block, node))
         return " No provisioner uses this value, so Terraform does not evaluate it.";
@@ -60,42 +62,6 @@ class UnevaluatedParts {
     }
     return {};
   }
-
-  // Providers.
-
-  bool is_used(const BlockView& provider) {
-    const auto [at, is_new] = known_.try_emplace(provider.node(), true);
-    if (is_new) at->second = find_use(provider);
-    return at->second;
-  }
-  bool find_use(const BlockView& provider) {
-    if (!module_.is_whole()) return true;
-    if (!used_) used_.emplace(module_);
-    const std::string_view alias = alias_of(provider.node());
-    const std::string key = used_->keys().key({provider.label(0), alias});
-    if (used_->has(key)) return true;
-    for (const BlockView& call : module_.merged().blocks(grammar::module_block.name))
-      if (may_be_used_by(call, key, alias.empty())) return true;
-    return false;
-  }
-
-  /// Returns whether a child module may use a configuration that it is passed or inherits.
-  bool may_be_used_by(const BlockView& call, const std::string& key, bool is_default) {
-    const CheckedModule* child = child_modules_.called(call.label(0));
-    const bool is_known = child != nullptr && child->is_whole() &&
-                          child->merged().blocks(grammar::module_block.name).begin() ==
-                              child->merged().blocks(grammar::module_block.name).end();
-    if (!is_known) return true;
-    const UsedProviders& used = children_.try_emplace(child, *child).first->second;
-    if (is_default && used.has(key)) return true;
-    for (const ObjectMember& member : call.get("providers").members()) {
-      if (used_->keys().key(provider_name(text_in(member.value))) != key) continue;
-      if (used.has(used.keys().key(provider_name(member.name)))) return true;
-    }
-    return false;
-  }
-
-  // Connections and provisioners.
 
   static bool is_in_part_of_removed(const BlockView& removed, const char* node) {
     if (is_around(removed.block(grammar::connection_block.name), node)) return true;
@@ -134,12 +100,7 @@ class UnevaluatedParts {
   }
 
   const CheckedModule& module_;
-  const ChildModuleCheck& child_modules_;
-  std::optional<UsedProviders> used_{};
-  /// The configurations that each child module uses.
-  std::unordered_map<const CheckedModule*, UsedProviders> children_{};
-  /// Caches `is_used` for each provider block.
-  std::unordered_map<const char*, bool> known_{};
+  ProviderUsage providers_;
 };
 
 }  // namespace detail

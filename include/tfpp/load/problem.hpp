@@ -25,7 +25,7 @@ enum class LazyPart : std::uint8_t {
 
 /// A finding located by token. The loader does not track lines and columns; `FindingLocator`
 /// computes them afterward.
-struct LoadFinding : Finding {
+struct LoadProblem : Finding {
   static constexpr std::size_t no_offset = static_cast<std::size_t>(-1);
 
   TokenIndex token = no_token;
