@@ -260,6 +260,7 @@ tfpp_add_test(syntax RANDOM
 tfpp_add_test(value
   tape/offset_index.test.cpp
   tape/piece_encoder.test.cpp
+  base/exchange.test.cpp
   base/plain_array.test.cpp
   tape/tape.test.cpp
   tape/tape_encoder.test.cpp

@@ -25,7 +25,9 @@ namespace detail {
 
 /// A function that fills a body: `[](Body& body) { ... }`.
 template <class F>
-concept BodyFunction = std::invocable<F, Body&> && !std::derived_from<F, BodyStore>;
+concept BodyFunction = !std::derived_from<F, BodyStore> && requires(F & fill, Body& body) {
+  fill(body);
+};
 
 /// A non-copyable `B`, which binds to an `auto&` parameter but not to an `auto` parameter.
 template <class B>

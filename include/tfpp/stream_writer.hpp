@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/exchange.hpp>
 #include <tfpp/body.hpp>
 #include <tfpp/write/json_writer.hpp>
 
@@ -53,7 +54,7 @@ class NameHashes {
   }
   void grow() {
     PlainArray<std::uint64_t> old(slots_.empty() ? 16 : slots_.size() * 2, 0);
-    std::swap(old, slots_);
+    swap_values(old, slots_);
     for (const std::uint64_t hash : old) {
       if (hash != 0) put(hash);
     }
@@ -207,13 +208,13 @@ class StreamWriter {
   void remember_group(const detail::BodyStore& block) {
     std::string path;
     for (const Level& level : levels_) path.append(level.key).push_back('\0');
-    for (const std::string& group : groups_) {
-      if (group != path) continue;
+    for (const Group& group : groups_) {
+      if (group.path != path) continue;
       detail::fail({block.describe(), " (", detail::to_text(block.where()), "): the group \"",
                     levels_.back().key,
                     "\" is already closed; add all blocks of a group consecutively"});
     }
-    groups_.push_back(std::move(path));
+    groups_.push_back({std::move(path)});
   }
 
   void leave(std::size_t depth) {
@@ -229,13 +230,18 @@ class StreamWriter {
     }
   }
 
+  /// A nested type, so that its vector is compiled only in programs that use the writer.
+  struct Group {
+    std::string path;
+  };
+
   Write write_;
   detail::ChunkOutput<Write> out_;
   detail::JsonWriter writer_;
   detail::Tape current_{};
   detail::Tape waiting_{};
   std::vector<Level> levels_{};
-  std::vector<std::string> groups_{};
+  std::vector<Group> groups_{};
   detail::NameHashes names_{};
   std::string failed_at_{};
   bool is_waiting_ = false;

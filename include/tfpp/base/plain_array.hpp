@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/exchange.hpp>
+
 #include <cstddef>
 #include <cstdlib>
 #include <cstring>
@@ -24,7 +26,8 @@ namespace detail {
 template <class T>
 class PlainArray {
  public:
-  static_assert(std::is_trivially_copyable_v<T>);
+  // The standard trait would instantiate 17 classes for each element type.
+  static_assert(__is_trivially_copyable(T));
 
   constexpr PlainArray() noexcept = default;
   /// Creates an array with `size` copies of `item`.
@@ -41,9 +44,9 @@ class PlainArray {
   constexpr ~PlainArray() { release(); }
 
   constexpr void swap(PlainArray& other) noexcept {
-    std::swap(data_, other.data_);
-    std::swap(size_, other.size_);
-    std::swap(capacity_, other.capacity_);
+    swap_values(data_, other.data_);
+    swap_values(size_, other.size_);
+    swap_values(capacity_, other.capacity_);
   }
 
   [[nodiscard]] constexpr std::size_t size() const noexcept { return size_; }

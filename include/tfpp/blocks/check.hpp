@@ -38,7 +38,8 @@ class Check : public FluentBody<Check> {
   Check& assert_(const ValueView& condition, const ValueView& error_message,
                  const std::source_location& where = std::source_location::current())
       TFPP_LIFETIMEBOUND {
-    return block("assert", {{"condition", condition}, {"error_message", error_message}}, where);
+    add_block("assert", {}, {{"condition", condition}, {"error_message", error_message}}, where);
+    return *this;
   }
 };
 

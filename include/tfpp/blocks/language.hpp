@@ -27,7 +27,8 @@ class Language : public FluentBody<Language> {
   Language& compatible_with(std::string_view opentofu_versions,
                             const std::source_location& where = std::source_location::current())
       TFPP_LIFETIMEBOUND {
-    return block("compatible_with", {{"opentofu", opentofu_versions}}, where);
+    add_block("compatible_with", {}, {{"opentofu", opentofu_versions}}, where);
+    return *this;
   }
 
   /// Selects the language edition.

@@ -180,8 +180,9 @@ class Lifecycle : public FluentBody<Lifecycle>, public WithPreconditions<Lifecyc
   Lifecycle& postcondition(const ValueView& condition, const ValueView& error_message,
                            const std::source_location& where = std::source_location::current())
       TFPP_LIFETIMEBOUND {
-    return block("postcondition", {{"condition", condition}, {"error_message", error_message}},
-                 where);
+    add_block("postcondition", {}, {{"condition", condition}, {"error_message", error_message}},
+              where);
+    return *this;
   }
 };
 

@@ -88,7 +88,9 @@ class Variable : public FluentBody<Variable> {
   Variable& validation(const ValueView& condition, const ValueView& error_message,
                        const std::source_location& where = std::source_location::current())
       TFPP_LIFETIMEBOUND {
-    return block("validation", {{"condition", condition}, {"error_message", error_message}}, where);
+    add_block("validation", {}, {{"condition", condition}, {"error_message", error_message}},
+              where);
+    return *this;
   }
 
   /// Returns a reference to this variable.

@@ -32,6 +32,9 @@ struct Finding {
   Finding(const Rule& violated, std::string_view headline, std::string explanation)
       : rule(&violated), summary(headline), detail(std::move(explanation)) {}
 
+  /// Returns the finding without the location that a derived struct adds.
+  [[nodiscard]] const Finding& finding() const noexcept { return *this; }
+
   /// Returns whether this is a violation of any of the given rules.
   template <class... Rules>
   [[nodiscard]] bool violates(const Rules&... candidates) const noexcept {

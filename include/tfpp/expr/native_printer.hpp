@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/exchange.hpp>
 #include <tfpp/expr/value_view.hpp>
 
 #include <string>
@@ -89,7 +90,7 @@ class NativePrinter final : public ValueSink {
     out_ += word;
   }
   void begin_element() {
-    if (depth_ == 0 && std::exchange(has_value_, true)) fail_emission();
+    if (depth_ == 0 && exchange_value(has_value_, true)) fail_emission();
     if (!after_opening_ && !after_key_ && depth_ > 0) out_ += ", ";
     after_opening_ = after_key_ = false;
   }

@@ -6,8 +6,8 @@
 #include <concepts>
 #include <cstddef>
 #include <initializer_list>
-#include <tuple>
 #include <type_traits>
+#include <utility>
 
 /// Compile-time errors for C++ types that do not convert to a value. Each message is designed to be
 /// the first error that the compiler prints.

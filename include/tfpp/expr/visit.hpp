@@ -43,10 +43,10 @@ enum class Visit : std::uint8_t {
 ///     int calls = 0;
 ///     visit(tree.root(), [&](SyntaxNode node) { calls += node.kind() == SyntaxKind::call; });
 ///     calls   // 2
-template <std::invocable<SyntaxNode> Visitor>
+template <class Visitor>
 void visit(const SyntaxNode& root, Visitor&& visitor) {
   const auto call = [&](const SyntaxNode& node) {
-    if constexpr (std::same_as<std::invoke_result_t<Visitor&, SyntaxNode>, void>) {
+    if constexpr (std::same_as<decltype(visitor(node)), void>) {
       visitor(node);
       return Visit::inside;
     } else {

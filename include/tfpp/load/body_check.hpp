@@ -44,7 +44,7 @@ class BodyCheck {
   }
 
   /// Reports each earlier argument that excludes the current one.
-  void check_excluded_arguments() const {
+  [[gnu::noinline]] void check_excluded_arguments() const {
     const OpenProperty& property = state_.property();
     const char* end = tape_.at(property.at);
     for (std::string_view names = property.listed->excludes; !names.empty();) {

@@ -173,12 +173,12 @@ class PropertyLoader : public ValueLoader {
   }
 
   /// Copies a top-level argument or leading comment to the document's header.
-  void move_to_header() {
+  [[gnu::noinline]] void move_to_header() {
     DocumentAccess::header(document())
         .append_items(tape().at(property().at), tape().size() - property().at);
   }
 
-  void finish_comment() {
+  [[gnu::noinline]] void finish_comment() {
     std::string lines;
     if (read_comment_lines(lines)) {
       tape().truncate(property().at);

@@ -77,7 +77,7 @@ class ValueLoader : public LoadState {
   }
 
   /// Appends a key to the innermost object.
-  void append_key(std::string_view name) {
+  [[gnu::always_inline]] void append_key(std::string_view name) {
     LoadFrame& frame = top();
     // If the object turns out to be a block, this member is a comment, so keep it verbatim.
     is_comment_member_ = frame.is_open && name == comment_property;

@@ -31,7 +31,7 @@ class ArgumentIndex {
   /// Returns false if no argument is called `name`, which is the common case. May give false
   /// positives.
   [[nodiscard]] bool may_hold(const text::KeyText& name) const noexcept {
-    const std::uint32_t bit = name.hash() & 127U;
+    const std::uint32_t bit = name.hash() % filter_bits;
     return (seen_[bit / 64] >> (bit % 64) & 1U) != 0;
   }
 
@@ -90,14 +90,16 @@ class ArgumentIndex {
  private:
   /// Bodies with more arguments than this get a hash table.
   static constexpr std::uint32_t linear_search_limit = 48;
+  /// Each false positive of the filter costs a linear search.
+  static constexpr std::uint32_t filter_bits = 256;
 
   void see(std::uint32_t hash) noexcept {
-    const std::uint32_t bit = hash & 127U;
+    const std::uint32_t bit = hash % filter_bits;
     seen_[bit / 64] |= std::uint64_t{1} << (bit % 64);
   }
 
   /// A filter with one bit set per argument name, selected by its hash.
-  std::uint64_t seen_[2] = {0, 0};
+  std::uint64_t seen_[filter_bits / 64] = {};
   /// The same kind of filter for nested block types.
   std::uint64_t blocks_ = 0;
   std::uint32_t count_ = 0;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/exchange.hpp>
 #include <tfpp/base/included.hpp>
 #include <tfpp/fwd.hpp>
 #include <tfpp/model/argument_encoder.hpp>
@@ -58,14 +59,14 @@ class BodyStore : public ExpressionOperators {
 
   void swap(BodyStore& other) noexcept {
     tape_.swap(other.tape_);
-    std::swap(row_, other.row_);
-    std::swap(items_, other.items_);
-    std::swap(first_block_, other.first_block_);
-    std::swap(last_block_, other.last_block_);
-    std::swap(arguments_, other.arguments_);
-    std::swap(depth_, other.depth_);
-    std::swap(generates_, other.generates_);
-    std::swap(needs_validation_, other.needs_validation_);
+    swap_values(row_, other.row_);
+    swap_values(items_, other.items_);
+    swap_values(first_block_, other.first_block_);
+    swap_values(last_block_, other.last_block_);
+    swap_values(arguments_, other.arguments_);
+    swap_values(depth_, other.depth_);
+    swap_values(generates_, other.generates_);
+    swap_values(needs_validation_, other.needs_validation_);
   }
 
   BodyStore(const grammar::BlockType& row, const Name& type, Labels labels,

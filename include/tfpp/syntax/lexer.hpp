@@ -426,7 +426,7 @@ class Lexer {
     const auto is_space = [](char c) { return c == ' ' || (c >= '\t' && c <= '\r'); };
     while (!line.empty() && is_space(line.front())) line.remove_prefix(1);
     while (!line.empty() && is_space(line.back())) line.remove_suffix(1);
-    return line == std::string_view(text_.data() + frame_.marker_begin, frame_.marker_size);
+    return line == text_.substr(frame_.marker_begin, frame_.marker_size);
   }
 
   std::string_view text_{};

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/exchange.hpp>
 #include <tfpp/base/plain_array.hpp>
 #include <tfpp/syntax/tree.hpp>
 #include <tfpp/text/escape.hpp>
@@ -81,7 +82,7 @@ class SyntaxPrinter {
   }
   void reverse_from(std::size_t first) {
     for (std::size_t last = tasks_.size(); first + 1 < last; ++first)
-      std::swap(tasks_[first], tasks_[--last]);
+      swap_values(tasks_[first], tasks_[--last]);
   }
 
   void perform(const Task& task) {

@@ -262,7 +262,7 @@ constexpr const detail::SyntaxNodeData& SyntaxNode::data() const noexcept {
 }
 
 constexpr std::string_view SyntaxNode::text() const noexcept {
-  return {tree_->text_.data() + data().text_begin, data().text_size};
+  return {tree_->text_.data() + data().text_begin, std::size_t{data().text_size}};
 }
 
 constexpr SyntaxNode::Iterator& SyntaxNode::Iterator::operator++() noexcept {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/exchange.hpp>
 #include <tfpp/base/plain_array.hpp>
 #include <tfpp/error.hpp>
 #include <tfpp/text/key_text.hpp>
@@ -158,9 +159,9 @@ class Tape {
   }
 
   void swap(Tape& other) noexcept {
-    std::swap(data_, other.data_);
-    std::swap(size_, other.size_);
-    std::swap(capacity_, other.capacity_);
+    swap_values(data_, other.data_);
+    swap_values(size_, other.size_);
+    swap_values(capacity_, other.capacity_);
   }
 
   /// Gives an empty tape a buffer that is large enough for most blocks.

@@ -228,7 +228,8 @@ template <std::uint8_t Mask = json_escape | template_escape>
   constexpr bool markers = (Mask & template_escape) != 0;
   if (copy_plain<markers>(to, text.data(), text.size())) [[likely]]
     return nothing;
-  return scan_slow_path({to, text.size()}) & Mask;
+  // With exact argument types, g++ skips the costly iterator constructor of string_view.
+  return scan_slow_path({static_cast<const char*>(to), text.size()}) & Mask;
 }
 
 /// Like `copy_scanned`, for the contents of a JSON string that has no backslash. Source and
@@ -238,7 +239,7 @@ template <std::uint8_t Mask = json_escape | template_escape>
   constexpr bool markers = (Mask & template_escape) != 0;
   if (copy_unescaped_padded<markers>(to, text.data(), text.size())) [[likely]]
     return nothing;
-  return scan_slow_path({to, text.size()}) & Mask;
+  return scan_slow_path({static_cast<const char*>(to), text.size()}) & Mask;
 }
 
 /// Like `scan_padded`, but requires no padding.

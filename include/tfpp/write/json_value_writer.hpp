@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/exchange.hpp>
 #include <tfpp/base/output.hpp>
 #include <tfpp/grammar.hpp>
 #include <tfpp/model/block_node.hpp>
@@ -380,7 +381,7 @@ class JsonValueWriter {
   }
 
   /// Sets the current block, which error messages name. Returns the previous block.
-  const char* enter_block(const char* block) noexcept { return std::exchange(block_, block); }
+  const char* enter_block(const char* block) noexcept { return exchange_value(block_, block); }
   [[nodiscard]] const grammar::BlockType& row() const noexcept { return *read_head(block_).row; }
 
   /// Uses `decision` for all positions whose form is undecided because no target is set.

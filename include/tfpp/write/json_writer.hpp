@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/exchange.hpp>
 #include <tfpp/model/block_tree.hpp>
 #include <tfpp/model/comment_lines.hpp>
 #include <tfpp/model/generated_order.hpp>
@@ -61,8 +62,12 @@ class JsonWriter : public JsonValueWriter {
   const char* write_comments(const char* item, const char* end, bool& first) {
     if (item == end || read_node(item).tag != Tag::comment) [[likely]]
       return item;
+    return write_comment_run(item, end, first);
+  }
+  /// Out of line, so that bodies without comments pay only for the test above.
+  [[gnu::noinline]] const char* write_comment_run(const char* item, const char* end, bool& first) {
     if (comments_apart_) return write_comments_apart(item, end, first);
-    if (!std::exchange(comments_.written, true)) {
+    if (!exchange_value(comments_.written, true)) {
       next(first);
       first = false;
       out().append(is_pretty() ? "\"//\": " : "\"//\":");
@@ -82,7 +87,7 @@ class JsonWriter : public JsonValueWriter {
   void write_block(const char* block) {
     const BlockHead head = read_head(block);
     const char* const outer = enter_block(block);
-    const char* const around = std::exchange(around_, outer);
+    const char* const around = exchange_value(around_, outer);
     if (head.row->has_required_items && checks_required()) [[unlikely]]
       check_complete(block, head, outer, around);
     if (head.row == &grammar::variable_block && checks_required()) [[unlikely]]
@@ -267,7 +272,7 @@ class JsonWriter : public JsonValueWriter {
   }
 
   void write_body(const char* item, const char* end) {
-    const Comments outer = std::exchange(comments_, {nullptr, end, false});
+    const Comments outer = exchange_value(comments_, {nullptr, end, false});
     open('{');
     bool first = true;
     item = write_comments(item, end, first);
@@ -584,7 +589,7 @@ class JsonWriter : public JsonValueWriter {
       } else {
         // When reordering, all arguments go into the first part. Each later part starts with the
         // block that forced the split.
-        const Comments around = std::exchange(comments_, {nullptr, part_end, false});
+        const Comments around = exchange_value(comments_, {nullptr, part_end, false});
         open('{');
         bool first = true;
         const char* const item = write_comments(part, part_end, first);

@@ -11,7 +11,7 @@ namespace detail {
 
 /// Locates an evaluation error in the document that contains the value.
 inline CheckProblem to_check_problem(const ValueProblem& error) {
-  CheckProblem problem{error, {error.at.node()}};
+  CheckProblem problem{error.finding(), {error.at.node()}};
   if (!error.is_whole) {
     problem.part.offset = error.begin;
     problem.part.size = error.end - error.begin;

@@ -50,7 +50,7 @@ class AddressCheck {
 
   void report_problem(const Text& text, const ReferenceSteps& steps, const TargetProblem& problem) {
     const std::size_t begin = steps.node().begin_offset();
-    problems_.add(problem, {text.node, begin, steps.end(problem.step) - begin});
+    problems_.add(problem.finding(), {text.node, begin, steps.end(problem.step) - begin});
   }
 
   // moved

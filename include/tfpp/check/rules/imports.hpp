@@ -227,7 +227,8 @@ class ImportCheck {
     if (!parsed.ok()) return true;
     const Evaluated key = tfpp::evaluate(parsed.tree(), source, scope, scope_.budget());
     for (const EvaluationProblem& problem : key.problems) {
-      problems_.add(problem, {to.node(), begin + problem.begin, problem.end - problem.begin});
+      problems_.add(problem.finding(),
+                    {to.node(), begin + problem.begin, problem.end - problem.begin});
     }
     if (!key.ok()) return false;
     if (!key.value.is_known()) return true;
