@@ -1,42 +1,62 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: BSL-1.0
-"""Prints how much of each folder the tests reach, from `llvm-cov export --summary-only`.
+"""Merges lcov reports and prints the coverage of each folder, or the uncovered lines of each FILE.
 
-    llvm-cov export ... | coverage_table.py FOLDER
+    llvm-cov export --format=lcov ... | coverage_table.py FOLDER [FILE...]
+
+A line or branch is covered if any report covers it.
 """
 
 import collections
-import json
-import os
 import sys
+from pathlib import Path
 
 
-def main() -> int:
-    top = os.path.abspath(sys.argv[1])
-    folders = collections.defaultdict(collections.Counter)
-    for file in json.load(sys.stdin)["data"][0]["files"]:
-        path = os.path.relpath(file["filename"], top)
-        if path.startswith(".."):
-            continue
-        for name in (os.path.dirname(path) or ".", "all"):
-            for kind in ("lines", "branches"):
-                folders[name][kind] += file["summary"][kind]["count"]
-                folders[name]["reached " + kind] += file["summary"][kind]["covered"]
-    if not folders:
-        print("No file of the library was measured.", file=sys.stderr)
-        return 1
+def read_reports(records):
+    """Returns {file: {"lines" or "branches": {position: whether it ran}}}."""
+    files = collections.defaultdict(lambda: {"lines": {}, "branches": {}})
+    for record in records:
+        key, _, value = record.strip().partition(":")
+        if key == "SF":
+            file = files[Path(value).resolve()]
+        elif key in ("DA", "BRDA"):
+            position, _, count = value.rpartition(",")
+            covered = file["lines" if key == "DA" else "branches"]
+            covered[position] = covered.get(position, False) or count not in ("0", "-")
+    return files
 
-    def share(counts: collections.Counter, kind: str) -> str:
-        count = counts[kind]
-        return f"{100 * counts['reached ' + kind] / count:6.2f} %" if count else "       -"
 
-    print(f"{'folder':<20}{'lines':>8}{'reached':>10}{'branches':>10}{'reached':>10}")
-    for name in sorted(folders, key=lambda name: (name == "all", name)):
-        counts = folders[name]
-        print(f"{name:<20}{counts['lines']:>8}{share(counts, 'lines'):>10}"
-              f"{counts['branches']:>10}{share(counts, 'branches'):>10}")
-    return 0
+def print_table(files, top):
+    def columns(group, kind):
+        covered = [ran for file in group for ran in file[kind].values()]
+        share = f"{100 * sum(covered) / len(covered):.2f} %" if covered else "-"
+        return f"{len(covered):>10}{share:>10}"
+
+    folders = collections.defaultdict(list)
+    for path, file in files.items():
+        folders[str(path.parent.relative_to(top))].append(file)
+    print(f"{'folder':<18}{'lines':>10}{'covered':>10}{'branches':>10}{'covered':>10}")
+    for name, group in [*sorted(folders.items()), ("all", files.values())]:
+        print(f"{name:<18}{columns(group, 'lines')}{columns(group, 'branches')}")
+
+
+def print_uncovered(files, path):
+    covered = files.get(path.resolve(), {}).get("lines", {})
+    for number, line in enumerate(path.read_text(encoding="utf-8").split("\n"), 1):
+        if not covered.get(str(number), True):
+            print(f"{path}:{number}: {line.strip()}")
+
+
+def main():
+    top = Path(sys.argv[1]).resolve()
+    files = {path: file for path, file in read_reports(sys.stdin).items() if top in path.parents}
+    if not files:
+        sys.exit("No file of the library was measured.")
+    if len(sys.argv) == 2:
+        print_table(files, top)
+    for name in sys.argv[2:]:
+        print_uncovered(files, Path(name))
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    main()
