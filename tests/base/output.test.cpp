@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace detail_output_tests {
+namespace base_output_tests {
 
 using namespace tfpp::detail;
 
@@ -65,4 +65,4 @@ BOOST_AUTO_TEST_CASE(chunk_output_propagates_exceptions) {
 
 BOOST_AUTO_TEST_SUITE_END()
 
-}  // namespace detail_output_tests
+}  // namespace base_output_tests

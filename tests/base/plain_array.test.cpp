@@ -9,11 +9,11 @@
 #include <utility>
 #include <vector>
 
-namespace detail_plain_array_tests {
+namespace base_plain_array_tests {
 
 using tfpp::detail::PlainArray;
 
-BOOST_AUTO_TEST_SUITE(detail_plain_array)
+BOOST_AUTO_TEST_SUITE(base_plain_array)
 
 BOOST_AUTO_TEST_CASE(keeps_its_items_as_it_grows) {
   PlainArray<std::size_t> array;
@@ -82,4 +82,4 @@ BOOST_AUTO_TEST_CASE(sorts_like_stable_sort) {
 
 BOOST_AUTO_TEST_SUITE_END()
 
-}  // namespace detail_plain_array_tests
+}  // namespace base_plain_array_tests

@@ -7,7 +7,7 @@
 
 #include <string>
 
-namespace detail_body_comparison_tests {
+namespace compare_body_comparison_tests {
 
 using namespace tfpp;
 
@@ -281,4 +281,4 @@ BOOST_AUTO_TEST_CASE(compares_blocks_at_the_maximum_depth) {
 
 BOOST_AUTO_TEST_SUITE_END()
 
-}  // namespace detail_body_comparison_tests
+}  // namespace compare_body_comparison_tests

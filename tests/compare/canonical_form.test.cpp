@@ -12,7 +12,7 @@
 #include <string>
 #include <string_view>
 
-namespace detail_meaning_tests {
+namespace compare_canonical_form_tests {
 
 using namespace tfpp;
 using grammar::Reading;
@@ -307,4 +307,4 @@ BOOST_AUTO_TEST_CASE(deep_values_are_compared) {
 
 BOOST_AUTO_TEST_SUITE_END()
 
-}  // namespace detail_meaning_tests
+}  // namespace compare_canonical_form_tests

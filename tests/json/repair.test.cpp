@@ -7,12 +7,12 @@
 #include <string>
 #include <string_view>
 
-namespace detail_json_mending_tests {
+namespace json_repair_tests {
 
 using namespace std::string_view_literals;
 using tfpp::detail::repair_json_text;
 
-BOOST_AUTO_TEST_SUITE(detail_json_mending)
+BOOST_AUTO_TEST_SUITE(json_repair)
 
 BOOST_AUTO_TEST_CASE(leaves_valid_text_unchanged) {
   for (const std::string_view text :
@@ -50,4 +50,4 @@ BOOST_AUTO_TEST_CASE(produces_text_that_boost_json_accepts) {
 
 BOOST_AUTO_TEST_SUITE_END()
 
-}  // namespace detail_json_mending_tests
+}  // namespace json_repair_tests

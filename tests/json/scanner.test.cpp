@@ -14,7 +14,7 @@
 #include <string_view>
 #include <vector>
 
-namespace detail_json_scanner_tests {
+namespace json_scanner_tests {
 
 using namespace std::string_view_literals;
 using tfpp::detail::JsonProblem;
@@ -52,7 +52,7 @@ std::string detail(std::string_view text) {
   return scan.problems.empty() ? "" : scan.problems.front().detail;
 }
 
-BOOST_AUTO_TEST_SUITE(detail_json_scanner)
+BOOST_AUTO_TEST_SUITE(json_scanner)
 
 BOOST_AUTO_TEST_CASE(returns_tokens_in_order) {
   BOOST_TEST(tokens("{}") == "{}");
@@ -285,4 +285,4 @@ BOOST_AUTO_TEST_CASE(survives_arbitrary_bytes, *tfpp_test::random_test()) {
 
 BOOST_AUTO_TEST_SUITE_END()
 
-}  // namespace detail_json_scanner_tests
+}  // namespace json_scanner_tests

@@ -7,12 +7,12 @@
 #include <string>
 #include <string_view>
 
-namespace detail_source_text_tests {
+namespace json_source_text_tests {
 
 using tfpp::SourcePosition;
 using tfpp::detail::SourceText;
 
-BOOST_AUTO_TEST_SUITE(detail_source_text)
+BOOST_AUTO_TEST_SUITE(json_source_text)
 
 BOOST_AUTO_TEST_CASE(converts_offsets_to_lines_and_columns) {
   const SourceText text("main.tf.json", "{\n  \"a\": 1,\r\n\t\"b\": 2\n}");
@@ -117,4 +117,4 @@ BOOST_AUTO_TEST_CASE(crops_the_snippet_of_a_long_line) {
 
 BOOST_AUTO_TEST_SUITE_END()
 
-}  // namespace detail_source_text_tests
+}  // namespace json_source_text_tests

@@ -7,7 +7,7 @@
 #include <cstdint>
 #include <vector>
 
-namespace detail_argument_encoder_tests {
+namespace model_argument_encoder_tests {
 
 using namespace tfpp;
 using namespace tfpp::detail;
@@ -24,7 +24,7 @@ Reading reading_of(const BlockType& row, const Name& name, const ValueView& valu
   return static_cast<Reading>(read_node(tape.data()).aux & 0xFFU);
 }
 
-BOOST_AUTO_TEST_SUITE(detail_argument_encoder)
+BOOST_AUTO_TEST_SUITE(model_argument_encoder)
 
 BOOST_AUTO_TEST_CASE(stores_the_reading_with_each_argument) {
   BOOST_TEST((reading_of(grammar::resource_block, "ami", "a") == Reading::expression));
@@ -60,4 +60,4 @@ BOOST_AUTO_TEST_CASE(returns_the_depth_of_the_value) {
 
 BOOST_AUTO_TEST_SUITE_END()
 
-}  // namespace detail_argument_encoder_tests
+}  // namespace model_argument_encoder_tests

@@ -7,7 +7,7 @@
 #include <string>
 #include <string_view>
 
-namespace detail_argument_index_tests {
+namespace model_argument_index_tests {
 
 using namespace tfpp::detail;
 using tfpp::detail::text::KeyText;
@@ -21,7 +21,7 @@ std::size_t append(Tape& tape, std::string_view name) {
   return at;
 }
 
-BOOST_AUTO_TEST_SUITE(detail_argument_index)
+BOOST_AUTO_TEST_SUITE(model_argument_index)
 
 BOOST_AUTO_TEST_CASE(finds_arguments_in_bodies_of_any_size) {
   for (const int count : {0, 1, 2, 47, 48, 49, 50, 300}) {
@@ -71,4 +71,4 @@ BOOST_AUTO_TEST_CASE(follows_items_that_moved) {
 
 BOOST_AUTO_TEST_SUITE_END()
 
-}  // namespace detail_argument_index_tests
+}  // namespace model_argument_index_tests

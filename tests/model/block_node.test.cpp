@@ -5,7 +5,7 @@
 
 #include <boost/test/unit_test.hpp>
 
-namespace detail_block_node_tests {
+namespace model_block_node_tests {
 
 using namespace tfpp;
 using namespace tfpp_test;
@@ -47,4 +47,4 @@ BOOST_AUTO_TEST_CASE(keeps_its_head) {
 
 BOOST_AUTO_TEST_SUITE_END()
 
-}  // namespace detail_block_node_tests
+}  // namespace model_block_node_tests

@@ -7,7 +7,7 @@
 #include <cstddef>
 #include <string>
 
-namespace detail_block_tree_tests {
+namespace model_block_tree_tests {
 
 using namespace tfpp;
 using detail::BlockTree;
@@ -118,4 +118,4 @@ BOOST_AUTO_TEST_CASE(keeps_comments_separate_from_block_types) {
 
 BOOST_AUTO_TEST_SUITE_END()
 
-}  // namespace detail_block_tree_tests
+}  // namespace model_block_tree_tests

@@ -11,7 +11,7 @@
 #include <string>
 #include <string_view>
 
-namespace detail_body_store_tests {
+namespace model_body_store_tests {
 
 using namespace tfpp;
 using namespace tfpp_test;
@@ -107,4 +107,4 @@ BOOST_AUTO_TEST_CASE(accepts_the_items_of_another_body) {
 
 BOOST_AUTO_TEST_SUITE_END()
 
-}  // namespace detail_body_store_tests
+}  // namespace model_body_store_tests

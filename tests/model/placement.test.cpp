@@ -8,7 +8,7 @@
 #include <initializer_list>
 #include <string_view>
 
-namespace detail_placement_tests {
+namespace model_placement_tests {
 
 using namespace tfpp;
 using namespace tfpp_test;
@@ -75,4 +75,4 @@ BOOST_AUTO_TEST_CASE(rejects_mutually_exclusive_items) {
 
 BOOST_AUTO_TEST_SUITE_END()
 
-}  // namespace detail_placement_tests
+}  // namespace model_placement_tests

@@ -9,7 +9,7 @@
 #include <string>
 #include <string_view>
 
-namespace detail_document_places_tests {
+namespace places_document_places_tests {
 
 using namespace tfpp;
 using namespace tfpp::detail;
@@ -26,7 +26,7 @@ std::string place(const Document& document, const DocumentPart& part) {
   return span ? text.substr(span->begin, span->end - span->begin) : "nothing";
 }
 
-BOOST_AUTO_TEST_SUITE(detail_document_places)
+BOOST_AUTO_TEST_SUITE(places_document_places)
 
 BOOST_AUTO_TEST_CASE(locates_a_block_at_its_brace_and_an_argument_at_its_name) {
   const Document document = *load(text);
@@ -93,4 +93,4 @@ BOOST_AUTO_TEST_CASE(finds_the_block_at_an_offset) {
 
 BOOST_AUTO_TEST_SUITE_END()
 
-}  // namespace detail_document_places_tests
+}  // namespace places_document_places_tests

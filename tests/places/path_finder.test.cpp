@@ -11,7 +11,7 @@
 #include <string>
 #include <string_view>
 
-namespace detail_path_at_tests {
+namespace places_path_finder_tests {
 
 using namespace tfpp;
 using namespace tfpp::detail;
@@ -79,4 +79,4 @@ BOOST_AUTO_TEST_CASE(paths_lead_back_to_the_value_at_the_offset, *tfpp_test::ran
 
 BOOST_AUTO_TEST_SUITE_END()
 
-}  // namespace detail_path_at_tests
+}  // namespace places_path_finder_tests

@@ -5,7 +5,7 @@
 
 #include <cstdint>
 
-namespace detail_offset_index_tests {
+namespace tape_offset_index_tests {
 
 using tfpp::detail::OffsetIndex;
 
@@ -13,7 +13,7 @@ std::uint32_t find(const OffsetIndex& index, std::uint32_t hash, std::uint32_t v
   return index.find(hash, [value](std::uint32_t found) { return found == value; });
 }
 
-BOOST_AUTO_TEST_SUITE(detail_offset_index)
+BOOST_AUTO_TEST_SUITE(tape_offset_index)
 
 BOOST_AUTO_TEST_CASE(finds_nothing_when_empty) {
   const OffsetIndex index;
@@ -64,4 +64,4 @@ BOOST_AUTO_TEST_CASE(can_be_cleared) {
 
 BOOST_AUTO_TEST_SUITE_END()
 
-}  // namespace detail_offset_index_tests
+}  // namespace tape_offset_index_tests

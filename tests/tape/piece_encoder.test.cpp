@@ -7,14 +7,14 @@
 #include <string>
 #include <string_view>
 
-namespace detail_piece_encoder_tests {
+namespace tape_piece_encoder_tests {
 
 using namespace tfpp::detail;
 using tfpp::Error;
 using tfpp::ExprView;
 using tfpp::detail::text::KeyText;
 
-BOOST_AUTO_TEST_SUITE(detail_piece_encoder)
+BOOST_AUTO_TEST_SUITE(tape_piece_encoder)
 
 BOOST_AUTO_TEST_CASE(stores_literal_keys_as_pointers) {
   Tape tape;
@@ -79,4 +79,4 @@ BOOST_AUTO_TEST_CASE(rejects_duplicate_keys) {
 
 BOOST_AUTO_TEST_SUITE_END()
 
-}  // namespace detail_piece_encoder_tests
+}  // namespace tape_piece_encoder_tests

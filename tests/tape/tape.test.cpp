@@ -8,7 +8,7 @@
 #include <string_view>
 #include <utility>
 
-namespace detail_tape_tests {
+namespace tape_tape_tests {
 
 using namespace tfpp::detail;
 using tfpp::Error;
@@ -21,7 +21,7 @@ Node text_node(std::string_view text) {
   return {Tag::text, 0, 0, static_cast<std::uint32_t>(text.size())};
 }
 
-BOOST_AUTO_TEST_SUITE(detail_tape)
+BOOST_AUTO_TEST_SUITE(tape_tape)
 
 BOOST_AUTO_TEST_CASE(keeps_its_bytes_while_it_grows) {
   Tape tape;
@@ -128,4 +128,4 @@ BOOST_AUTO_TEST_CASE(rejects_sizes_that_overflow_the_header) {
 
 BOOST_AUTO_TEST_SUITE_END()
 
-}  // namespace detail_tape_tests
+}  // namespace tape_tape_tests

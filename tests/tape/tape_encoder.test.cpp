@@ -10,7 +10,7 @@
 #include <string_view>
 #include <vector>
 
-namespace detail_tape_encoder_tests {
+namespace tape_tape_encoder_tests {
 
 using namespace tfpp;
 using detail::EncodeMode;
@@ -37,7 +37,7 @@ std::string there_and_back(const ValueView& value, EncodeMode mode = EncodeMode:
   return printed(tape.data());
 }
 
-BOOST_AUTO_TEST_SUITE(detail_tape_encoder)
+BOOST_AUTO_TEST_SUITE(tape_tape_encoder)
 
 BOOST_AUTO_TEST_CASE(emits_stored_values_unchanged) {
   BOOST_TEST(there_and_back(nullptr) == "null");
@@ -136,4 +136,4 @@ BOOST_AUTO_TEST_CASE(tracks_keys_separately_at_each_level) {
 
 BOOST_AUTO_TEST_SUITE_END()
 
-}  // namespace detail_tape_encoder_tests
+}  // namespace tape_tape_encoder_tests

@@ -3,7 +3,7 @@
 
 #include <boost/test/unit_test.hpp>
 
-namespace detail_terraform_events_tests {
+namespace terraform_events_tests {
 
 using namespace tfpp;
 using namespace tfpp::detail;
@@ -74,4 +74,4 @@ BOOST_AUTO_TEST_CASE(groups_runs_by_test_file) {
 
 BOOST_AUTO_TEST_SUITE_END()
 
-}  // namespace detail_terraform_events_tests
+}  // namespace terraform_events_tests

@@ -7,7 +7,7 @@
 
 #include <string>
 
-namespace detail_terraform_json_tests {
+namespace terraform_json_output_tests {
 
 using namespace tfpp;
 using namespace tfpp::detail;
@@ -160,4 +160,4 @@ BOOST_AUTO_TEST_CASE(state_includes_resources_of_child_modules) {
 
 BOOST_AUTO_TEST_SUITE_END()
 
-}  // namespace detail_terraform_json_tests
+}  // namespace terraform_json_output_tests

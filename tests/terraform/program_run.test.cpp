@@ -15,7 +15,7 @@
 #include <thread>
 #include <vector>
 
-namespace detail_program_run_tests {
+namespace terraform_program_run_tests {
 
 using namespace std::chrono_literals;
 using tfpp::detail::ProgramCall;
@@ -268,4 +268,4 @@ BOOST_AUTO_TEST_CASE(many_threads_may_run_programs) {
 
 BOOST_AUTO_TEST_SUITE_END()
 
-}  // namespace detail_program_run_tests
+}  // namespace terraform_program_run_tests

@@ -3,7 +3,7 @@
 
 #include <boost/test/unit_test.hpp>
 
-namespace detail_terraform_text_tests {
+namespace terraform_text_output_tests {
 
 using tfpp::Diagnostics;
 using tfpp::Severity;
@@ -57,4 +57,4 @@ BOOST_AUTO_TEST_CASE(finds_no_diagnostics_in_other_text) {
 
 BOOST_AUTO_TEST_SUITE_END()
 
-}  // namespace detail_terraform_text_tests
+}  // namespace terraform_text_output_tests

@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-namespace detail_block_address_tests {
+namespace view_block_address_tests {
 
 using namespace tfpp;
 using detail::BlockAddress;
@@ -71,4 +71,4 @@ BOOST_AUTO_TEST_CASE(rejects_malformed_addresses_and_instances) {
 
 BOOST_AUTO_TEST_SUITE_END()
 
-}  // namespace detail_block_address_tests
+}  // namespace view_block_address_tests

@@ -11,7 +11,7 @@
 #include <cstddef>
 #include <string>
 
-namespace detail_json_writer_tests {
+namespace write_json_writer_tests {
 
 using namespace tfpp;
 using namespace tfpp_test;
@@ -115,4 +115,4 @@ BOOST_AUTO_TEST_CASE(names_block_line_and_argument_when_it_cannot_write) {
 
 BOOST_AUTO_TEST_SUITE_END()
 
-}  // namespace detail_json_writer_tests
+}  // namespace write_json_writer_tests

@@ -9,7 +9,7 @@
 
 #include <string>
 
-namespace detail_variable_default_tests {
+namespace write_variable_default_tests {
 
 using namespace tfpp;
 using namespace tfpp_test;
@@ -18,7 +18,7 @@ std::string expected(const Type& type, const Value& value) {
   return std::string(detail::expected_instead(type.text(), value.node()));
 }
 
-BOOST_AUTO_TEST_SUITE(detail_variable_default)
+BOOST_AUTO_TEST_SUITE(write_variable_default)
 
 BOOST_AUTO_TEST_CASE(detects_mismatched_primitive_types) {
   BOOST_TEST(expected(types::number, "abc") == "a number");
@@ -66,4 +66,4 @@ BOOST_AUTO_TEST_CASE(checks_the_default_when_a_variable_is_written) {
 
 BOOST_AUTO_TEST_SUITE_END()
 
-}  // namespace detail_variable_default_tests
+}  // namespace write_variable_default_tests

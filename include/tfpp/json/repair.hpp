@@ -20,6 +20,8 @@ inline std::string repair_json_text(std::string_view text) {
   while (!text.empty()) {
     const JsonCharacter character =
         in_string ? read_json_character(text) : JsonCharacter{.size = 1};
+    // An invalid escape cannot be repaired, so the parser will stop here anyway.
+    if (character.error != StringError::none && text.front() == '\\') return repaired.append(text);
     const std::size_t size = character.error == StringError::none ? character.size : 1;
     if (character.is_replaced) {
       repaired += text.front() == '\\' ? "\\ufffd" : "\xEF\xBF\xBD";

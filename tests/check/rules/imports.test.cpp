@@ -77,6 +77,13 @@ BOOST_AUTO_TEST_CASE(ignores_whitespace_in_a_provider_reference) {
                       R"("provider": " terraform ")") == "");
 }
 
+BOOST_AUTO_TEST_CASE(a_repeated_resource_needs_an_index) {
+  const std::string whole = R"("to": "terraform_data.a", "id": "x")";
+  BOOST_TEST(rules_of(whole) == "");
+  BOOST_TEST(rules_of(whole, R"("count": 1)") == "import-instance");
+  BOOST_TEST(rules_of(whole, R"("for_each": {"k": 1})") == "import-instance");
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace check_imports_tests
