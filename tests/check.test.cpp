@@ -309,17 +309,19 @@ BOOST_AUTO_TEST_CASE(tolerates_invalid_text_when_its_rules_are_disabled) {
 }
 
 BOOST_AUTO_TEST_CASE(reports_the_first_of_very_many_problems_quickly) {
-  std::string text = R"({"locals":{"a":0)";
-  for (int i = 0; i < 100'000; ++i)
-    text += ",\"b" + std::to_string(i) + "\":\"${var.x" + std::to_string(i) + "}\"";
-  text += "}}";
   Diagnostics found;
-  const double seconds = tfpp_test::processor_seconds([&] { found = tfpp::check(load(text)); }, 1);
+  const auto check_locals = [&](int size) {
+    std::string text = R"({"locals":{"a":0)";
+    for (int i = 0; i < size; ++i)
+      text += ",\"b" + std::to_string(i) + "\":\"${var.x" + std::to_string(i) + "}\"";
+    text += "}}";
+    found = tfpp::check(load(text));
+  };
+  tfpp_test::hold_to_linear_time(check_locals, 400);
   BOOST_TEST(found.size() == 1001U);
   std::size_t too_many = 0;
   for (const tfpp::Diagnostic& one : found) too_many += one.rule == "too-many-problems" ? 1U : 0U;
   BOOST_TEST(too_many == 1U);
-  BOOST_TEST(seconds < 60);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -67,17 +67,17 @@ BOOST_AUTO_TEST_CASE(references_in_other_files_count) {
 }
 
 BOOST_AUTO_TEST_CASE(finds_many_unused_objects_in_linear_time) {
-  std::string text = R"({"locals":{"a":0)";
-  for (int i = 0; i < 100'000; ++i) {
-    const std::string number = std::to_string(i);
-    text +=
-        ",\"b" + number + "\":\"${local." + (i == 0 ? "a" : "b" + std::to_string(i - 1)) + "}\"";
-  }
-  text += "}}";
-  std::string rules;
-  const double seconds = tfpp_test::processor_seconds([&] { rules = linted(text); }, 1);
-  BOOST_TEST(rules == "unused-local");
-  BOOST_TEST(seconds < 30);
+  const auto lint_chain = [](int size) {
+    std::string text = R"({"locals":{"a":0)";
+    for (int i = 0; i < size; ++i) {
+      const std::string number = std::to_string(i);
+      text +=
+          ",\"b" + number + "\":\"${local." + (i == 0 ? "a" : "b" + std::to_string(i - 1)) + "}\"";
+    }
+    text += "}}";
+    BOOST_TEST(linted(text) == "unused-local");
+  };
+  hold_to_linear_time(lint_chain, 400);
 }
 
 BOOST_AUTO_TEST_SUITE_END()
