@@ -554,6 +554,14 @@ BOOST_AUTO_TEST_CASE(override_files_may_omit_required_arguments) {
   BOOST_TEST(reported(text, {.override_file = true}) == "");
 }
 
+BOOST_AUTO_TEST_CASE(a_traversal_has_no_legacy_indexes_or_parentheses) {
+  for (const std::string traversal : {"a.b.0", "a.b[0].c.0", "(a.b)", "a.b[(0)]"}) {
+    BOOST_TEST(reported(R"({"resource":{"a":{"c":{"lifecycle":{"ignore_changes":[")" + traversal +
+                        R"("]}}}}})") == "1:55 Invalid expression",
+               traversal);
+  }
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE(load_files)

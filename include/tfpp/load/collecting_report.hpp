@@ -44,9 +44,12 @@ class CollectingReport {
     if (text::is_short_dotted_name(text) || traversal_shape(text).is_traversal) return true;
     const ParsedSyntax parsed = parse_expression(text);
     if (!parsed.ok() || parsed.tree().root().kind() != SyntaxKind::reference) return false;
+    if (parsed.tree().root().has(enclosed)) return false;
     for (const SyntaxNode& step : parsed.tree().root()) {
       if (step.kind() == SyntaxKind::attribute) continue;
-      if (step.kind() != SyntaxKind::index || step.has(dotted)) return false;
+      if (step.kind() != SyntaxKind::index || text[step.begin_offset()] != '[' ||
+          (*step.begin()).has(enclosed))
+        return false;
       const SyntaxKind key = (*step.begin()).kind();
       if (key != SyntaxKind::number && key != SyntaxKind::text) return false;
     }
