@@ -91,7 +91,7 @@ class ArgumentIndex {
   /// Bodies with more arguments than this get a hash table.
   static constexpr std::uint32_t linear_search_limit = 48;
   /// Each false positive of the filter costs a linear search.
-  static constexpr std::uint32_t filter_bits = 256;
+  static constexpr std::uint32_t filter_bits = 512;
 
   void see(std::uint32_t hash) noexcept {
     const std::uint32_t bit = hash % filter_bits;

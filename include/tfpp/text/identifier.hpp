@@ -112,7 +112,7 @@ constexpr bool may_start_identifier(char c) noexcept {
 /// there. Requires `begin <= text.size()`.
 constexpr std::size_t identifier_end(std::string_view text, std::size_t begin) noexcept {
   std::size_t at = begin;
-  unsigned use = 1;  // the `identifier_bytes` bit that the next byte must have
+
 #ifdef __SSE2__
   if (!std::is_constant_evaluated() && text.size() >= 16 && begin != text.size()) {
     // Near the end of the string, start the load before `begin` to stay in bounds.
@@ -121,22 +121,24 @@ constexpr std::size_t identifier_end(std::string_view text, std::size_t begin) n
     const IdentifierMasks masks = identifier_masks(load16(text.data() + from));
     if ((masks.starts >> (begin - from) & 1U) != 0) {
       at += static_cast<std::size_t>(std::countr_one(masks.continues >> (begin - from)));
-      use = 2;
     }
   }
 #endif
+  if (at == begin && at != text.size() &&
+      (identifier_bytes.use[static_cast<unsigned char>(text[at])] & 1U) != 0)
+    ++at;
   while (true) {
-    while (at != text.size() &&
-           (identifier_bytes.use[static_cast<unsigned char>(text[at])] & use) != 0) {
-      ++at;
-      use = 2;
+    if (at != begin) {
+      while (at != text.size() &&
+             (identifier_bytes.use[static_cast<unsigned char>(text[at])] & 2U) != 0)
+        ++at;
     }
     if (at == text.size() || static_cast<unsigned char>(text[at]) < 0x80) return at;
     const CodePoint code = decode_utf8(text, at);
     if (code.length == 0) return at;
-    if (!(use == 1 ? starts_identifier(code.value) : continues_identifier(code.value))) return at;
+    if (!(at == begin ? starts_identifier(code.value) : continues_identifier(code.value)))
+      return at;
     at += code.length;
-    use = 2;
   }
 }
 
