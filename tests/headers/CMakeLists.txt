@@ -21,10 +21,9 @@ foreach(order IN ITEMS forwards backwards)
   file(CONFIGURE OUTPUT all_headers_${order}.hpp CONTENT "#pragma once\n@includes@" @ONLY)
 endforeach()
 
-# This test runs no programs, so it does not need run_program.cpp.
-add_executable(tfpp_all_headers forwards.cpp backwards.cpp)
+# Each file compiles the whole library, so only the target check_headers builds them. The program
+# does not run Terraform, so it does not need run_program.cpp.
+add_executable(tfpp_all_headers EXCLUDE_FROM_ALL forwards.cpp backwards.cpp)
 target_include_directories(tfpp_all_headers PRIVATE ${CMAKE_CURRENT_BINARY_DIR})
 target_link_libraries(tfpp_all_headers PRIVATE tfpp::tfpp tfpp_developer_warnings)
-add_test(NAME headers/together COMMAND tfpp_all_headers)
-# The label lets builds with other compilers skip this test.
-set_tests_properties(headers/together PROPERTIES LABELS headers)
+add_custom_target(check_headers COMMAND tfpp_all_headers)
