@@ -11,7 +11,7 @@ function(tfpp_add_compiled folder)
   target_link_libraries(tfpp_compiled PUBLIC tfpp::tfpp)
   # With its default inlining limits, g++ leaves parts of Boost.JSON's parser out of line, which
   # makes loading 10 % slower.
-  set_source_files_properties(${folder}/load.cpp PROPERTIES COMPILE_OPTIONS
+  set_source_files_properties(${folder}/load.cpp ${folder}/schema.cpp PROPERTIES COMPILE_OPTIONS
     "$<$<CXX_COMPILER_ID:GNU>:-fno-semantic-interposition;--param=inline-unit-growth=400;--param=max-inline-insns-single=400>")
   add_library(tfpp::compiled ALIAS tfpp_compiled)
 endfunction()

@@ -226,7 +226,7 @@ tfpp_add_test(check
   check/module/overrides.test.cpp
   check/rules/planned_types.test.cpp
   check/rules/plan.test.cpp
-  check/module/provider_source.test.cpp
+  schema/provider_source.test.cpp
   check/rules/providers.test.cpp
   check/module/reference_steps.test.cpp
   check/rules/references.test.cpp
@@ -247,6 +247,23 @@ tfpp_add_test(check
   places/document_places.test.cpp)
 set_tests_properties(check PROPERTIES COST 30)
 target_compile_definitions(tfpp_check_tests PRIVATE TFPP_DOCS="${PROJECT_SOURCE_DIR}/docs")
+tfpp_add_test(schema RANDOM
+  base/mapped_file.test.cpp
+  base/opaque.test.cpp
+  check/rules/attribute_paths.test.cpp
+  check/rules/attributes.test.cpp
+  check/rules/planned_scope.test.cpp
+  check/rules/provider_bodies.test.cpp
+  check/rules/schema_names.test.cpp
+  places/built_lines.test.cpp
+  schema.test.cpp
+  schema/conformer.test.cpp
+  schema/item.test.cpp
+  schema/module_schemas.test.cpp
+  schema/packed.test.cpp
+  schema/reader.test.cpp
+  schema/version.test.cpp
+  schema_diff.test.cpp)
 tfpp_add_test(round_trip RANDOM
   load/round_trip.test.cpp)
 tfpp_add_test(syntax RANDOM
@@ -317,6 +334,8 @@ tfpp_add_test(grammar_judged JUDGED
   conformance/grammar_acceptance.test.cpp)
 tfpp_add_test(check_judged JUDGED
   conformance/check_verdicts.test.cpp)
+tfpp_add_test(schemas_judged JUDGED RANDOM
+  conformance/schemas.test.cpp)
 tfpp_add_test(mutations_judged JUDGED RANDOM
   conformance/mutations.test.cpp)
 tfpp_add_test(evaluation JUDGED RANDOM

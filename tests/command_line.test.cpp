@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 // End-to-end tests of the `tfpp` executable.
+#include "support/fake_program.hpp"
 #include "support/process.hpp"
 #include "support/temporary_directory.hpp"
 
@@ -316,6 +317,62 @@ BOOST_AUTO_TEST_CASE(check_promotes_rules_to_errors) {
   const Folder folder(Files{{"main.tf.json", R"({"variable": {"x": {}}})"}});
   BOOST_TEST(tfpp({"check", "--lint", folder.path()}).status == 0);
   BOOST_TEST(tfpp({"check", "--lint", "--error", "unused-variable", folder.path()}).status == 1);
+}
+
+constexpr const char* shapes = TFPP_TEST_CASES "/../schema/shapes.json";
+constexpr const char* misspelled =
+    R"({"resource": {"shapes_server": {"a": {"name": "a", "sise": 1}}}})";
+
+BOOST_AUTO_TEST_CASE(check_uses_the_given_schemas_or_else_the_packed_file_of_the_module) {
+  const Folder folder(Files{{"main.tf.json", misspelled}});
+  BOOST_TEST(tfpp({"check", folder.path()}).status == 0);
+  BOOST_TEST(
+      has(tfpp({"check", "--schemas", shapes, folder.path()}).out, "Did you mean \"size\"?"));
+  BOOST_TEST(tfpp({"check", "--schemas", folder.path("main.tf.json"), folder.path()}).status == 2);
+  BOOST_TEST(tfpp({"schema", "pack", shapes, "-o", folder.path(".tfpp-schemas"),
+                   "--provider-version", "shapes=3.0.0"})
+                 .out == "hashicorp/shapes 3.0.0\n");
+  BOOST_TEST(tfpp({"check", folder.path()}).status == 1);
+  BOOST_TEST(tfpp({"check", "--no-schemas", folder.path()}).status == 0);
+}
+
+BOOST_AUTO_TEST_CASE(schema_pack_asks_terraform_for_schemas_and_versions) {
+  const tfpp_test::FakeProgram program(
+      std::string("[ $1 = version ] || exec cat ") + shapes +
+      R"(; echo '{"provider_selections": {"registry.terraform.io/hashicorp/shapes": "4.5.6"}}')");
+  const std::string command = "cd " + program.folder().string() +
+                              " && " TFPP_COMMAND " schema pack --program " +
+                              program.path().string();
+  BOOST_TEST(
+      tfpp_test::run_process({"sh", "-c", command}, tfpp_test::environment_without("NO_COLOR"))
+          .out == "hashicorp/shapes 4.5.6\n");
+  BOOST_TEST(std::filesystem::exists(program.folder() / ".tfpp-schemas"));
+}
+
+BOOST_AUTO_TEST_CASE(schema_show_prints_a_schema_or_lists_matches) {
+  const auto show = [](const char* what) {
+    return tfpp({"schema", "show", what, "--schemas", shapes});
+  };
+  BOOST_TEST(show("shapes_server.disk").out ==
+             "shapes_server.disk: list of blocks\n"
+             "  backup  list of blocks, at most 2\n"
+             "    days  number, optional\n"
+             "  serial  string, read-only\n"
+             "  size    number, required\n");
+  BOOST_TEST(show("function.upper").out ==
+             "function.upper: (first: bool, more: number...) -> list(string)\n");
+  BOOST_TEST(show("data.*").out == "data.shapes_image\ndata.terraform_remote_state\n");
+  BOOST_TEST(has(show("shapes_sever").err, "Did you mean \"shapes_server\"?"));
+}
+
+BOOST_AUTO_TEST_CASE(schema_diff_lists_the_changes_that_affect_a_module) {
+  const Folder folder(
+      Files{{"main.tf.json", misspelled}, {"new.json", R"({"provider_schemas": {"shapes": {}}})"}});
+  BOOST_TEST(tfpp({"schema", "diff", shapes, shapes}).status == 0);
+  const ProcessResult result =
+      tfpp({"schema", "diff", shapes, folder.path("new.json"), "--used-by", folder.path()});
+  BOOST_TEST(result.status == 1);
+  BOOST_TEST(result.out == "! shapes_server: removed (used by shapes_server.a)\n");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -43,6 +43,10 @@ struct KnownVerdict {
   std::string_view file{};
   /// The prefix of the error's path, such as `terraform.backend`. Empty matches any path.
   std::string_view path{};
+  /// Text on the line of Terraform's error, if only Terraform rejects the configuration.
+  std::string_view subject{};
+  /// Whether tfpp's error is in the content of a `dynamic` block that has no elements.
+  bool is_in_empty_dynamic = false;
   std::string_view why{};
 };
 /// Child modules are checked as if they had an instance, so "every plan" excludes `count = 0`.
@@ -65,8 +69,19 @@ inline constexpr KnownVerdict known_verdicts[] = {
      .why = "every plan fails; `terraform validate` does not know which instances exist"},
     {.rule = "missing-trigger",
      .why = "every plan fails; `terraform validate` does not resolve replace_triggered_by"},
+    {.summary = "Invalid backend configuration",
+     .why = "tfpp does not know the settings of the backend that terraform_remote_state reads"},
+    {.summary = "Missing region value",
+     .why = "the s3 backend reports this for terraform_remote_state"},
+    {.subject = "terraform.workspace",
+     .why = "Terraform knows the name of the selected workspace; tfpp allows any name"},
+    {.is_in_empty_dynamic = true,
+     .why = "Terraform skips the content until for_each has an element; tfpp checks its syntax "
+            "anyway"},
     {.path = "terraform.backend",
      .why = "every `terraform init` fails; `terraform validate` does not read the backend"},
+    {.path = "terraform.provider_meta",
+     .why = "planning a resource of that provider fails; `terraform validate` skips the values"},
     {.path = "terraform.cloud",
      .why = "every `terraform init` fails; `terraform validate` does not read the settings"},
     {.rule = "duplicate-object-attribute",

@@ -3,6 +3,7 @@
 // The page's invalid example must violate only that rule, and its valid example must pass.
 // `TFPP_UPDATE_GOLDEN=1` regenerates the index.
 #include "support/checked.hpp"
+#include "support/shapes.hpp"
 #include "support/temporary_directory.hpp"
 #include <tfpp/grammar/version_text.hpp>
 
@@ -29,9 +30,9 @@ using tfpp_test::Files;
 const std::filesystem::path pages = std::filesystem::path(TFPP_DOCS) / "rules";
 
 /// Rules that cannot be demonstrated in a few lines of JSON.
-constexpr std::string_view without_example[] = {"json-limit",      "not-writable",
-                                                "too-deep",        "too-many-problems",
-                                                "unreadable-file", "unreadable-folder"};
+constexpr std::string_view without_example[] = {
+    "invalid-schemas",   "json-limit",      "not-writable",     "too-deep",
+    "too-many-problems", "unreadable-file", "unreadable-folder"};
 
 /// An example from a page: the code blocks between a line that begins with `word` and a line that
 /// begins with `until`. A file name in backticks names the block below it; the default is
@@ -39,6 +40,7 @@ constexpr std::string_view without_example[] = {"json-limit",      "not-writable
 struct Example {
   Files files{};
   std::optional<Target> target{};
+  const Schemas* schemas = nullptr;
 };
 
 Example example(const std::string& page, std::string_view word, std::string_view until) {
@@ -50,6 +52,7 @@ Example example(const std::string& page, std::string_view word, std::string_view
   while (std::getline(lines, line)) {
     if (line.starts_with(word) && line.ends_with(':')) {
       is_inside = true;
+      if (line.find("shapes.json") != std::string::npos) out.schemas = &tfpp_test::shapes();
       for (const Product product : {terraform, opentofu}) {
         const std::string marker = " for " + std::string(grammar::product_name(product)) + " ";
         if (const std::size_t at = line.find(marker); at != std::string::npos) {
@@ -84,7 +87,8 @@ std::vector<Diagnostic> found(const Example& example, const Rule& about) {
   folder.write(example.files);
   const LoadedDirectory loaded = load_directory(folder.path().string(), {.target = example.target});
   std::vector<Diagnostic> out;
-  for (const Diagnostic& one : tfpp::check(loaded, {.target = example.target, .lint = true})) {
+  for (const Diagnostic& one :
+       tfpp::check(loaded, {.target = example.target, .schemas = example.schemas, .lint = true})) {
     const Rule* rule = find_rule(one.rule);
     if (rule == nullptr || rule->level != RuleLevel::lint || rule->id == about.id)
       out.push_back(one);
@@ -151,6 +155,7 @@ BOOST_AUTO_TEST_CASE(examples_behave_as_documented) {
         BOOST_TEST((one.severity == Severity::warning) == is_warning);
       }
       if (!accepted.target) accepted.target = wrong.target;
+      accepted.schemas = wrong.schemas;
       for (const Diagnostic& one : found(accepted, rule))
         BOOST_ERROR(one.rule << ": " << one.summary << ". " << one.detail);
     }

@@ -4,6 +4,8 @@
 #define BOOST_TEST_MODULE network
 #include "network.hpp"
 
+#include <tfpp/check.hpp>
+#include <tfpp/schema.hpp>
 #include <tfpp/testing.hpp>
 
 #include <boost/test/unit_test.hpp>
@@ -76,6 +78,21 @@ BOOST_AUTO_TEST_CASE(opening_a_network_adds_the_gateway_and_nothing_else) {
                  .set("tags", {{"network", "lab"}}));
   const Document open = network({.name = "lab", .zones = {"a", "b"}, .open_to_internet = true});
   BOOST_TEST(diff(opened, open) == no_changes);
+}
+
+// With the provider's schemas, a wrong argument fails the test and is reported at its C++ line.
+BOOST_AUTO_TEST_CASE(every_argument_exists_in_the_provider) {
+  const LoadedSchemas aws =
+      load_schemas(std::filesystem::path(__FILE__).replace_filename("schemas.json"));
+  BOOST_TEST_REQUIRE(aws.diagnostics().empty(), aws);
+  BOOST_TEST(checks_clean(everything, {.schemas = &*aws}));
+
+  const Resource typo = Resource("aws_vpc", "other").set("enable_dns_suport", true);
+  const unsigned line = __LINE__ - 1;
+  const Diagnostics found = check(Document().add(typo), {.schemas = &*aws});
+  BOOST_TEST_REQUIRE(found.size() == 1U);
+  BOOST_TEST(found[0].detail.ends_with("Did you mean \"enable_dns_support\"?"));
+  BOOST_TEST(found[0].built_at.value().start.line == line);
 }
 
 BOOST_AUTO_TEST_CASE(errors_name_the_invalid_zone) {

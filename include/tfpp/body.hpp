@@ -94,8 +94,10 @@ class FluentBody : public detail::BodyStore {
   /// @throws Error if the block does not allow `name`, if the value does not fit the argument (such
   ///   as an expression where Terraform requires a literal), or if it contains invalid UTF-8,
   ///   duplicate keys, NaN or infinity. The body is then unchanged.
-  Derived& set(const Name& name, const ValueView& value) TFPP_LIFETIMEBOUND {
-    BodyStore::set(name, value);
+  /// @param where the C++ line that `check` reports for this argument
+  Derived& set(const Name& name, const ValueView& value,
+               std::source_location where = std::source_location::current()) TFPP_LIFETIMEBOUND {
+    BodyStore::set(name, value, where);
     return self();
   }
 
@@ -466,7 +468,7 @@ class Dynamic : public FluentBody<Dynamic> {
   ///
   ///     .for_each(List{80, 443})  // "for_each": [80, 443]
   Dynamic& for_each(const ValueView& collection) TFPP_LIFETIMEBOUND {
-    return set("for_each", collection);
+    return set("for_each", collection, detail::no_location);
   }
 
   /// Sets the name by which the content refers to the current element. Call this before `content`.
@@ -474,17 +476,22 @@ class Dynamic : public FluentBody<Dynamic> {
   ///     .iterator("port")  // "iterator": "port"
   ///
   /// @throws Error if a function has already built the content with a different iterator name.
-  Dynamic& iterator(std::string_view name) TFPP_LIFETIMEBOUND { return set("iterator", name); }
+  Dynamic& iterator(std::string_view name) TFPP_LIFETIMEBOUND {
+    return set("iterator", name, detail::no_location);
+  }
   /// Like `FluentBody::set`, but setting "iterator" fails in the same way as `iterator`.
-  Dynamic& set(const Name& name, const ValueView& value) TFPP_LIFETIMEBOUND {
+  Dynamic& set(const Name& name, const ValueView& value,
+               std::source_location where = std::source_location::current()) TFPP_LIFETIMEBOUND {
     if (name.view() == "iterator") check_iterator(value);
-    return FluentBody::set(name, value);
+    return FluentBody::set(name, value, where);
   }
 
   /// Sets the labels of the generated blocks, for block types that have labels.
   ///
   ///     .labels(List{expr("tag.key")})  // "labels": ["${tag.key}"]
-  Dynamic& labels(const ValueView& labels) TFPP_LIFETIMEBOUND { return set("labels", labels); }
+  Dynamic& labels(const ValueView& labels) TFPP_LIFETIMEBOUND {
+    return set("labels", labels, detail::no_location);
+  }
 
   /// Sets the body of each generated block. Required.
   ///

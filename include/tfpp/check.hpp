@@ -7,7 +7,7 @@
 // Out: `Diagnostics` with Terraform's summaries, located in the JSON text and in the C++ source.
 //
 // This layer runs the rules in check/rules/ over the model in check/module/, then orders and
-// locates their findings. It knows nothing about provider schemas, state or remote modules.
+// locates their findings. It knows nothing about state or remote modules.
 //
 // See docs/architecture/check.md and
 // https://developer.hashicorp.com/terraform/cli/commands/validate
@@ -21,7 +21,8 @@ inline namespace v1 {
 
 /// Checks a document against the rules that Terraform applies without consulting a provider: that
 /// references are declared, that `each`, `count` and `self` are in scope, and the rest of
-/// docs/rules. The document is treated as a complete module.
+/// docs/rules. With `CheckOptions::schemas`, it also checks resources against their providers'
+/// schemas. The document is treated as a complete module.
 ///
 ///     if (const Diagnostics found = check(doc); found.has_errors()) std::cerr << found;
 ///

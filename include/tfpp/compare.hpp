@@ -13,7 +13,7 @@
 /// header defines `==`; it is not part of <tfpp/tfpp.hpp> because it is expensive to compile.
 ///
 /// The layer parses expressions but never evaluates them, so `1 + 1` differs from `2`. It knows
-/// nothing about source text, file layout or provider schemas.
+/// nothing about source text or file layout. Schemas are applied before it sees a document.
 ///
 /// @see https://developer.hashicorp.com/terraform/language/syntax/json
 namespace tfpp {
@@ -24,9 +24,23 @@ struct CompareOptions {
   /// Whether to compare comments. The order of a body's comment lines matters, but their position
   /// among the other items does not.
   bool comments = true;
+  /// Provider schemas to which both documents are conformed first; see `conform`. With them,
+  /// `{...}` equals `[{...}]` for a nested block, and its `"//"` is a comment. Blocks and bodies
+  /// outside a document are compared without schemas.
+  SchemasOption schemas{};
 };
 
 namespace detail {
+/// Calls `compare` with both documents, conformed to the schemas in the options.
+template <class Compare>
+auto with_conformed(const Document& a, const Document& b, const CompareOptions& options,
+                    const Compare& compare) {
+  return options.schemas.with(a, [&](const Document& x) {
+    return options.schemas.with(b,
+                                [&](const Document& y) { return compare(x, y, options.comments); });
+  });
+}
+
 bool equal_documents(const Document& a, const Document& b, bool with_comments);
 bool equal_bodies(const BodyStore& a, const BodyStore& b, bool with_comments);
 bool equal_values(const StoredValue& a, const StoredValue& b);
@@ -54,7 +68,7 @@ bool equal_values(const StoredValue& a, const StoredValue& b);
 /// `std::bad_alloc`.
 template <std::derived_from<Document> T>
 [[nodiscard]] bool equal(const T& a, const Document& b, const CompareOptions& options = {}) {
-  return detail::equal_documents(a, b, options.comments);
+  return detail::with_conformed(a, b, options, detail::equal_documents);
 }
 
 /// Returns whether two blocks have the same type, the same labels and equal bodies, or whether two

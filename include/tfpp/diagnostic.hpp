@@ -67,7 +67,8 @@ struct Diagnostic {
   /// The path within the block, such as `tags.Name`; empty for the whole block or if unknown.
   std::string path{};
   SourceRange range{};
-  /// The C++ line that built the block, if this program built it. The column is 0.
+  /// The C++ line of the `set` call for the argument, or else the line that built the innermost
+  /// enclosing block, if this program built it. The column is 0.
   std::optional<SourceRange> built_at{};
   /// A second location, such as the first of two conflicting declarations.
   std::optional<SourceRange> related{};
@@ -180,6 +181,13 @@ inline Diagnostic to_diagnostic(const Finding& finding) {
           .rule = std::string(finding.rule->id),
           .summary = finding.summary,
           .detail = finding.detail};
+}
+
+/// Returns a diagnostic about a file or directory as a whole.
+inline Diagnostic diagnostic_for_path(const Finding& finding, std::string path) {
+  Diagnostic diagnostic = to_diagnostic(finding);
+  diagnostic.range.file = std::move(path);
+  return diagnostic;
 }
 
 constexpr std::string_view word_of(Severity severity) noexcept {

@@ -112,7 +112,7 @@ Difference difference_between(const Document& before, const Document& after, boo
 template <std::derived_from<Document> T>
 [[nodiscard]] Difference diff(const T& before, const Document& after,
                               const DiffOptions& options = {}) {
-  return detail::difference_between(before, after, options.comments);
+  return detail::with_conformed(before, after, options, detail::difference_between);
 }
 
 }  // namespace v1

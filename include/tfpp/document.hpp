@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/base/included.hpp>
+#include <tfpp/base/opaque.hpp>
 #include <tfpp/body.hpp>
 #include <tfpp/file_kind.hpp>
 #include <tfpp/model/declarations.hpp>
@@ -32,6 +33,8 @@ struct Source {
   std::optional<Target> target{};
   /// Distinguishes an empty text from a document that was built.
   bool is_loaded = false;
+  /// The schemas that were used for loading; see `schemas_of`.
+  Opaque schemas{};
 };
 
 struct DocumentAccess;

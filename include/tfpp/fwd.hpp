@@ -36,6 +36,7 @@ class BlockView;
 struct ArgumentView;
 struct BlockReference;
 struct RenameOptions;
+class Schemas;
 
 }  // namespace v1
 }  // namespace tfpp

@@ -4,6 +4,7 @@
 #include <tfpp/access.hpp>
 #include <tfpp/document.hpp>
 #include <tfpp/expr/visit.hpp>
+#include <tfpp/grammar/built_ins.hpp>
 
 #include <string>
 #include <string_view>
@@ -63,7 +64,7 @@ class ImpliedProviders {
                           row == &grammar::scoped_data_block;
     if (!has_type || block.get("provider")) return;
     const std::string_view type = block.label(0);
-    add(type.substr(0, type.find('_')));
+    add(grammar::implied_local_name(type));
   }
 
   /// Adds the providers of calls such as `provider::aws::arn_parse(...)`.

@@ -31,6 +31,10 @@ struct LoadOptions {
   /// Whether this is an override file, which may omit required arguments. By default, it is
   /// inferred from the name.
   std::optional<bool> override_file{};
+  /// Provider schemas that decide which properties are nested blocks, and so where `"//"` is a
+  /// comment. The document keeps a copy for `check` and `Layout::as_loaded`. The text is read
+  /// twice, because a block's provider may be declared after it.
+  const Schemas* schemas = nullptr;
 };
 
 /// The result of loading: a document and its diagnostics.
@@ -68,11 +72,21 @@ class Loaded {
   Diagnostics diagnostics_;
 };
 
+namespace detail {
+
+/// Loads a text with the target and schemas that `source` records.
+Loaded load_source(Source source, FileKind kind, bool is_override);
+
+/// Like `load`, but applies the built-in provider's schema even if `options.schemas` is null.
+Loaded load_with_schemas(std::string text, const LoadOptions& options);
+
+}  // namespace detail
+
 /// Reads Terraform's JSON syntax into a document, in linear time.
 ///
 /// Block order, comments and the spelling of numbers are preserved. A property that only a
-/// provider's schema could identify as a nested block is stored as an argument; views and
-/// comparisons treat both forms alike.
+/// provider's schema could identify as a nested block is stored as an argument unless
+/// `options.schemas` describes it; views and comparisons treat both forms alike.
 ///
 ///     const Loaded loaded = load(R"({"output": {"id": {}}})");
 ///     loaded.diagnostics()[0].summary   // "Missing required argument"

@@ -17,20 +17,42 @@ inline namespace v1 {
 namespace detail {
 
 TFPP_INLINE Reloaded reload(const Source& like, FileKind kind, std::string text) {
-  return FileLoader({.text = std::move(text), .target = like.target}, kind, true).reload();
+  return FileLoader({.text = std::move(text), .target = like.target, .schemas = like.schemas}, kind,
+                    true)
+      .reload();
+}
+
+TFPP_INLINE Loaded load_source(Source source, FileKind kind, bool is_override) {
+  Diagnostics diagnostics;
+  Document document = FileLoader(std::move(source), kind, is_override).load(diagnostics);
+  return {std::move(document), std::move(diagnostics)};
+}
+
+inline bool is_override_file(const LoadOptions& options) noexcept {
+  return options.override_file ? *options.override_file : is_override_name(options.name);
+}
+
+inline Loaded load_without_schemas(std::string text, const LoadOptions& options) {
+  return load_source(
+      {.name = options.name, .text = std::move(text), .target = options.target, .is_loaded = true},
+      options.kind ? *options.kind : file_kind(options.name), is_override_file(options));
+}
+
+TFPP_INLINE Loaded load_with_schemas(std::string text, const LoadOptions& options) {
+  Loaded first = load_without_schemas(std::move(text), options);
+  const auto schemas =
+      std::make_shared<const ModuleSchemas>(*first, options.schemas, options.target);
+  Source& source = DocumentAccess::source(*first);
+  set_schemas(source, schemas);
+  if (!schemas->describes(*first)) return first;
+  return load_source(std::move(source), first->kind(), is_override_file(options));
 }
 
 }  // namespace detail
 
 TFPP_INLINE Loaded load(std::string text, const LoadOptions& options) {
-  const bool is_override =
-      options.override_file ? *options.override_file : detail::is_override_name(options.name);
-  const FileKind kind = options.kind ? *options.kind : file_kind(options.name);
-  detail::Source source{
-      .name = options.name, .text = std::move(text), .target = options.target, .is_loaded = true};
-  Diagnostics diagnostics;
-  Document document = detail::FileLoader(std::move(source), kind, is_override).load(diagnostics);
-  return {std::move(document), std::move(diagnostics)};
+  if (options.schemas != nullptr) return detail::load_with_schemas(std::move(text), options);
+  return detail::load_without_schemas(std::move(text), options);
 }
 
 TFPP_INLINE Loaded load_file(const std::string& path, LoadOptions options) {

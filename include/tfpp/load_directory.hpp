@@ -27,6 +27,9 @@ struct ModuleText {
 [[nodiscard]] LoadedDirectory load_module(std::string path, std::vector<ModuleText> files,
                                           const LoadOptions& options);
 
+/// Loads a directory's files again with `options.schemas` and the built-in provider's schema.
+LoadedDirectory with_schemas(const LoadedDirectory& directory, const LoadOptions& options);
+
 }  // namespace detail
 
 /// Loads a module from a directory, as Terraform does.
@@ -42,7 +45,7 @@ struct ModuleText {
 /// Unreadable or invalid files produce diagnostics, not exceptions. A declaration that appears in
 /// two files is reported with both locations. A file in native syntax is skipped with a warning.
 ///
-/// @param options Only `target` applies; the file names determine the rest.
+/// @param options Only `target` and `schemas` apply; the file names determine the rest.
 /// @see https://developer.hashicorp.com/terraform/language/files
 [[nodiscard]] LoadedDirectory load_directory(const std::string& path,
                                              const LoadOptions& options = {});

@@ -21,12 +21,21 @@ TFPP_INLINE LoadedDirectory load_module(std::string path, std::vector<ModuleText
   return std::move(loader).finish(std::move(path));
 }
 
+TFPP_INLINE LoadedDirectory with_schemas(const LoadedDirectory& directory,
+                                         const LoadOptions& options) {
+  DirectoryLoader loader(options);
+  loader.add_with_schemas(directory);
+  return std::move(loader).finish(directory.path());
+}
+
 }  // namespace detail
 
 TFPP_INLINE LoadedDirectory load_directory(const std::string& path, const LoadOptions& options) {
   detail::DirectoryLoader loader(options);
   loader.add_directory(path);
-  return std::move(loader).finish(path);
+  LoadedDirectory loaded = std::move(loader).finish(path);
+  if (options.schemas == nullptr) return loaded;
+  return detail::with_schemas(loaded, options);
 }
 
 }  // namespace v1

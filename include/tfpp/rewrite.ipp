@@ -14,7 +14,10 @@ inline namespace v1 {
 
 TFPP_INLINE std::string rewrite(std::string_view text, const Document& document,
                                 const LoadOptions& options) {
-  const detail::Source source{options.name, std::string(text), options.target};
+  const detail::Source source{.name = options.name,
+                              .text = std::string(text),
+                              .target = options.target,
+                              .schemas = detail::DocumentAccess::source(document).schemas};
   detail::StringOutput out(text.size() + text.size() / 8 + 256);
   detail::DocumentRewriter(source, {.target = options.target}).write(document, false, out);
   return out.take();

@@ -85,7 +85,7 @@ class StreamWriter {
  public:
   /// @param write Receives the text in chunks, as `write(const char* data, std::size_t size)`.
   explicit StreamWriter(Write write, const WriteOptions& options = {})
-      : write_(std::move(write)), out_(write_), writer_(out_, options) {
+      : write_(std::move(write)), out_(write_), writer_(out_, options), schemas_(options.schemas) {
     writer_.open('{');
   }
   StreamWriter(const StreamWriter&) = delete;
@@ -102,6 +102,7 @@ class StreamWriter {
     const grammar::BlockType& row = top_level_row(FileKind::configuration, block);
     current_.truncate(0);
     append_top_level(current_, block, row);
+    if (schemas_.get() != nullptr) conform_current(block);
     const Node node = read_node(current_.data());
     const bool by_label = row.ordered && node.aux != 0;
     const bool repeats = by_label || row.uniqueness != grammar::Uniqueness::labels;
@@ -152,6 +153,20 @@ class StreamWriter {
   };
 
   /// Writes a block that has the same type and labels as the previous one.
+  /// Conforms a block to its schema. Only the `terraform` blocks written so far select providers.
+  template <class B>
+  void conform_current(const B& block) {
+    if (&block.row() == &grammar::terraform_block) {
+      settings_.add(block);
+      return;
+    }
+    schemas_.with(Document(settings_).add(block), [this](const Document& conformed) {
+      const std::size_t at = conformed.tree().entries()[settings_.size()].block;
+      current_.truncate(0);
+      current_.append(conformed.tape().at(at), conformed.tape().size() - at);
+    });
+  }
+
   void add_to_array() {
     if (is_waiting_) {
       writer_.open('[');
@@ -238,6 +253,8 @@ class StreamWriter {
   Write write_;
   detail::ChunkOutput<Write> out_;
   detail::JsonWriter writer_;
+  SchemasOption schemas_;
+  Document settings_{};
   detail::Tape current_{};
   detail::Tape waiting_{};
   std::vector<Level> levels_{};

@@ -22,10 +22,12 @@ struct LayoutAccess {
 };
 
 inline void write_document(Output& out, const Document& document, const WriteOptions& options) {
-  const auto rewriter = LayoutAccess::rewriter(options.layout);
-  if (rewriter != nullptr && DocumentAccess::source(document).is_loaded)
-    return rewriter(out, document, options);
-  JsonWriter(out, options).write_document(document.header(), document.tape(), document.tree());
+  options.schemas.with(document, [&](const Document& written) {
+    const auto rewriter = LayoutAccess::rewriter(options.layout);
+    if (rewriter != nullptr && DocumentAccess::source(written).is_loaded)
+      return rewriter(out, written, options);
+    JsonWriter(out, options).write_document(written.header(), written.tape(), written.tree());
+  });
 }
 
 }  // namespace detail

@@ -109,6 +109,29 @@ enum class Order : std::uint8_t {
   canonical,
 };
 
+/// A `const Schemas*` in the options of the writer and of comparisons: `{.schemas = &schemas}`.
+/// Only programs that set it compile the code for schemas. Requires <tfpp/schema.hpp>.
+class SchemasOption {
+ public:
+  constexpr SchemasOption() noexcept = default;
+  template <detail::Included Header = detail::SchemaHeader>
+  constexpr SchemasOption(const Schemas* schemas) noexcept
+      : schemas_(schemas), conform_(Header::conform) {}
+
+  /// Returns the schemas, or null.
+  [[nodiscard]] constexpr const Schemas* get() const noexcept { return schemas_; }
+
+  /// Internal. Calls `use` with the document, after conforming it to the schemas if there are any.
+  template <class D, class Use>
+  auto with(const D& document, const Use& use) const {
+    return schemas_ == nullptr ? use(document) : use(conform_(document, *schemas_));
+  }
+
+ private:
+  const Schemas* schemas_ = nullptr;
+  Document (*conform_)(const Document&, const Schemas&) = nullptr;
+};
+
 /// Options for `to_json`, `write`, `write_chunks` and `StreamWriter`.
 ///
 ///     to_json(doc, {.layout = Layout::compact, .order = Order::sorted});
@@ -121,6 +144,8 @@ struct WriteOptions {
   /// Allows blocks to omit required arguments and nested blocks, as they may in an override file.
   /// Implied by `SaveOptions::override_file`.
   bool override_file = false;
+  /// Provider schemas that decide how arguments and nested blocks are spelled; see `conform`.
+  SchemasOption schemas{};
 };
 
 /// Options for `Document::save`.

@@ -30,13 +30,8 @@ namespace json = boost::json;
 
 const std::filesystem::path cases_folder = TFPP_TEST_CASES;
 
-/// Errors that only a provider, a backend or an installed plugin can detect.
-constexpr std::string_view needs_provider[] = {
-    "433", "437", "455", "463", "465", "467", "469", "470", "474", "475", "479",
-    "480", "482", "826", "908", "909", "910", "911", "912", "913", "915", "919",
-    "921", "922", "923", "937", "938", "950", "951", "952", "953", "954", "961",
-    "962", "963", "967", "969", "971", "974", "975", "979", "981", "989",
-};
+/// Errors that only a backend or the installed plugins can reveal.
+constexpr std::string_view needs_provider[] = {"455", "475", "480"};
 
 struct Finding {
   std::string file;
@@ -103,7 +98,9 @@ class CaseFolder {
     directory_.write(files);
   }
   [[nodiscard]] Findings check() const {
-    const CheckOptions options{.target = Target{Product::terraform, {1, 11}}};
+    // The provider with which the cases were recorded.
+    static const Schemas stub = *load_schemas(cases_folder / "../schema/stub.json");
+    const CheckOptions options{.target = Target{Product::terraform, {1, 11}}, .schemas = &stub};
     const LoadedDirectory loaded =
         load_directory(directory_.path().string(), {.target = options.target});
     return found(tfpp::check(loaded, options), directory_.path());
@@ -149,9 +146,8 @@ BOOST_AUTO_TEST_CASE(agree_with_terraform_on_summaries_and_lines) {
   }
   BOOST_TEST(judged + std::size(needs_provider) == 594U);
   if (std::getenv("TFPP_SHOW_AGREEMENT") != nullptr) {
-    std::cout << "check agrees with Terraform on " << agreed << " of " << judged
-              << " cases that need no provider (" << agreed - plan_errors << " with validate, "
-              << plan_errors << " with plan only)\n";
+    std::cout << "check agrees with Terraform on " << agreed << " of " << judged << " cases ("
+              << agreed - plan_errors << " with validate, " << plan_errors << " with plan only)\n";
   }
 }
 

@@ -21,6 +21,8 @@ namespace mutations_tests {
 
 using namespace tfpp_test;
 
+constexpr const char* stub_path = TFPP_TEST_CASES "/../schema/stub.json";
+
 /// Splits a path into its keys.
 std::vector<std::string_view> keys_of(std::string_view path) {
   std::vector<std::string_view> out;
@@ -36,50 +38,13 @@ bool is_any_of(std::string_view text, std::initializer_list<std::string_view> te
   return std::ranges::find(texts, text) != texts.end();
 }
 
-/// Returns whether a plugin's schema governs `path`, as it does for everything in a resource body
-/// except the meta-arguments.
-bool is_in_plugin_body(std::string_view path) {
-  const auto keys = keys_of(path);
-  if (keys.empty()) return false;
-  const auto at = [&](std::size_t i) { return i < keys.size() ? keys[i] : std::string_view(); };
-  if (is_any_of(at(0), {"resource", "data", "ephemeral", "check"})) {
-    const std::size_t body = at(0) == "check" ? 5 : 3;
-    if (at(0) == "check" && at(2) != "data") return false;
-    if (at(0) == "resource" && at(body) == "provisioner")
-      return at(body + 2) != "connection" && keys.size() >= body + 2;
-    return !is_any_of(at(body), {"lifecycle", "count", "for_each", "depends_on", "provider"});
-  }
-  if (at(0) == "provider") return !is_any_of(at(2), {"alias", "version"});
-  return at(0) == "terraform" && is_any_of(at(1), {"backend", "provider_meta"});
-}
-
-/// Returns whether an error depends on plugins, their schemas or installed modules.
-bool is_out_of_scope(const Complaint& said, const PrintedTree& printed) {
-  if (is_any_of(said.summary,
-                {"Missing required provider", "Missing required provisioner plugin",
-                 "Module not installed", "Invalid resource type", "Invalid data source",
-                 "Failed to load plugin schemas", "Unknown provider function",
-                 "Inconsistent dependency lock file", "Unreadable module directory",
-                 "Invalid ephemeral resource", "Failed to read module directory"}))
-    return true;
-  // The built-in provider's attributes.
-  if (said.summary == "Unsupported attribute" &&
-      said.detail.find("exported attribute named") != std::string::npos)
-    return true;
-  const bool is_about_schema =
-      is_any_of(
-          said.summary,
-          {"Unsupported argument", "Extraneous JSON object property", "Missing required argument",
-           "Duplicate argument", "Incorrect attribute value type", "Unsupported block type",
-           "Incorrect JSON value type", "Missing required block",
-           "Invalid read-only attribute value", "Value for unconfigurable attribute",
-           "Unset configuration attribute", "Invalid backend configuration",
-           "Invalid default values", "Unsupported backend type",
-           "Backend initialization required"}) ||
-      said.summary.ends_with("attribute is read-only") ||
-      said.detail.find("provider schema") != std::string::npos;
-  return is_about_schema &&
-         (said.filename != "main.tf.json" || is_in_plugin_body(printed.path_at(said.line)));
+/// Returns whether an error depends on which plugins and modules are installed.
+bool is_out_of_scope(const Complaint& said) {
+  return is_any_of(said.summary,
+                   {"Missing required provider", "Missing required provisioner plugin",
+                    "Module not installed", "Failed to load plugin schemas",
+                    "Inconsistent dependency lock file", "Unreadable module directory",
+                    "Failed to read module directory", "Backend initialization required"});
 }
 
 /// The result of comparing tfpp with Terraform on one configuration.
@@ -92,6 +57,9 @@ struct Judged {
   std::string file{};
   /// The keys from the root to the error, separated by dots.
   std::string path{};
+  /// The line at which Terraform reports an error that tfpp missed.
+  std::string line{};
+  bool is_in_empty_dynamic = false;
 
   [[nodiscard]] bool differs() const { return result > Result::undecided; }
   [[nodiscard]] std::string name() const {
@@ -136,7 +104,13 @@ std::string path_at(const PrintedTree& printed, const tfpp::SourceRange& range) 
   return out;
 }
 
-Judged judge(const RecordedCase& one) {
+/// Returns the schemas of the provider with which the cases were recorded.
+const tfpp::Schemas& stub() {
+  static const tfpp::Schemas schemas = *tfpp::load_schemas(stub_path);
+  return schemas;
+}
+
+Judged judge(const RecordedCase& one, bool has_stub) {
   const PrintedTree printed = print(one.root);
   const Files files = files_of(one, printed);
   const TemporaryDirectory directory;
@@ -147,25 +121,28 @@ Judged judge(const RecordedCase& one) {
     const tfpp::Target target{tfpp::Product::terraform, {1, 11}};
     for (const tfpp::Diagnostic& each :
          tfpp::check(tfpp::load_directory(directory.path().string(), {.target = target}),
-                     {.target = target})) {
+                     {.target = target, .schemas = has_stub ? &stub() : nullptr})) {
       if (each.severity != tfpp::Severity::error) continue;
       if (!rejects) {
         out.what = each.rule;
         out.detail = each.summary + ": " + each.detail;
         out.file = each.range.file;
         out.path = path_at(printed, each.range);
+        out.is_in_empty_dynamic = out.path.find(".content") != std::string::npos &&
+                                  (printed.text.find(R"("for_each": [])") != std::string::npos ||
+                                   printed.text.find(R"("for_each": {})") != std::string::npos);
       }
       rejects = true;
     }
   } catch (const std::exception& error) {
     return {Judged::Result::exception, error.what(), {}, {}, {}};
   }
-  const Verdict verdict = needs_modules(one.root) ? TerraformJudge::get_and_validate(files)
-                                                  : TerraformJudge::validate(files);
+  const Verdict verdict = has_stub                  ? ReplayJudge(stub_path).validate(files)
+                          : needs_modules(one.root) ? TerraformJudge::get_and_validate(files)
+                                                    : TerraformJudge::validate(files);
   const Complaint* first = nullptr;
   for (const Complaint& said : verdict.diagnostics) {
-    if (said.severity == "error" && !is_out_of_scope(said, printed) && first == nullptr)
-      first = &said;
+    if (said.severity == "error" && !is_out_of_scope(said) && first == nullptr) first = &said;
   }
   // tfpp cannot know what files in native syntax declare.
   const bool has_native_files =
@@ -175,7 +152,14 @@ Judged judge(const RecordedCase& one) {
   } else if (first == nullptr || (!rejects && has_native_files)) {
     out.result = Judged::Result::undecided;
   } else if (!rejects) {
-    return {Judged::Result::missed, first->summary, first->detail, first->filename, {}};
+    const std::string text = files.contains(first->filename) ? files.at(first->filename) : "";
+    const std::size_t begin = text.rfind('\n', first->offset) + 1;
+    return {Judged::Result::missed,
+            first->summary,
+            first->detail,
+            first->filename,
+            {},
+            text.substr(begin, text.find('\n', begin) - begin)};
   }
   return out;
 }
@@ -183,6 +167,8 @@ Judged judge(const RecordedCase& one) {
 bool is_known(const Judged& judged) {
   const bool missed = judged.result == Judged::Result::missed;
   return std::ranges::any_of(known_verdicts, [&](const KnownVerdict& each) {
+    if (each.is_in_empty_dynamic) return judged.is_in_empty_dynamic;
+    if (!each.subject.empty()) return judged.line.find(each.subject) != std::string::npos;
     const std::string_view what = missed ? each.summary : each.rule;
     return missed == !each.summary.empty() && (what.empty() || what == judged.what) &&
            judged.file.ends_with(each.file) && judged.path.starts_with(each.path);
@@ -190,49 +176,68 @@ bool is_known(const Judged& judged) {
 }
 
 /// Reduces a case to the smallest input that shows the same difference.
-RecordedCase smallest(RecordedCase one, const Judged& judged) {
+RecordedCase smallest(RecordedCase one, const Judged& judged, bool has_stub) {
   for (const auto& [path, content] : Files(one.more)) {
     RecordedCase fewer = one;
     fewer.more.erase(path);
-    if (judge(fewer).name() == judged.name()) one = fewer;
+    if (judge(fewer, has_stub).name() == judged.name()) one = fewer;
   }
   one.root = reduced(one.root, [&](const JsonTree& candidate) {
     RecordedCase smaller = one;
     smaller.root = candidate;
-    return judge(smaller).name() == judged.name();
+    return judge(smaller, has_stub).name() == judged.name();
   });
   return one;
 }
 
-std::string explain(const RecordedCase& one, const Judged& judged) {
+std::string explain(const RecordedCase& one, const Judged& judged, bool has_stub) {
   std::string out = "TFPP_TEST_SEED=" + std::to_string(test_seed()) + ' ' + judged.name() + " (" +
                     judged.detail + ") at " + judged.path + ", of " + one.name + '\n';
-  const RecordedCase small = smallest(one, judged);
+  const RecordedCase small = smallest(one, judged, has_stub);
   for (const auto& [path, content] : small.more) out += path + ": " + content + '\n';
   return out + print(small.root).text;
+}
+
+void compare_mutants(const std::vector<RecordedCase>& cases, std::size_t count, bool has_stub) {
+  Random random(71);
+  CaseMutator mutator(random, cases);
+  std::size_t decided = 0;
+  std::size_t differing = 0;
+  std::map<std::string, std::size_t> kinds;
+  for (std::size_t round = 0; round < count; ++round) {
+    const RecordedCase one = mutator.next();
+    const Judged judged = judge(one, has_stub);
+    if (judged.result != Judged::Result::undecided) ++decided;
+    if (!judged.differs()) continue;
+    if (is_known(judged)) {
+      ++kinds["known " + judged.name()];
+      continue;
+    }
+    ++differing;
+    // Two examples of each kind are enough for debugging.
+    if (++kinds[judged.name()] <= 2) BOOST_ERROR(explain(one, judged, has_stub));
+  }
+  for (const auto& [kind, times] : kinds) BOOST_TEST_MESSAGE(times << " times " << kind);
+  BOOST_TEST_MESSAGE(decided << " verdicts, " << differing << " differ");
+  BOOST_TEST(decided > count / 2);
 }
 
 BOOST_AUTO_TEST_SUITE(terraform_mutations, *needs_terraform())
 
 BOOST_AUTO_TEST_CASE(check_agrees_with_terraform_on_mutated_cases, *tfpp_test::random_test()) {
-  Random random(71);
-  const std::vector<RecordedCase> cases = recorded_cases();
-  CaseMutator mutator(random, cases);
-  std::size_t decided = 0;
-  std::size_t differing = 0;
-  std::map<std::string, std::size_t> kinds;
-  for (std::size_t round = 0; round < 200 * test_rounds(); ++round) {
-    const RecordedCase one = mutator.next();
-    const Judged judged = judge(one);
-    if (judged.result != Judged::Result::undecided) ++decided;
-    if (!judged.differs() || is_known(judged)) continue;
-    ++differing;
-    // Two examples of each kind are enough for debugging.
-    if (++kinds[judged.name()] <= 2) BOOST_ERROR(explain(one, judged));
-  }
-  for (const auto& [kind, count] : kinds) BOOST_TEST_MESSAGE(count << " times " << kind);
-  BOOST_TEST_MESSAGE(decided << " verdicts, " << differing << " differ");
-  BOOST_TEST(decided > 100 * test_rounds());
+  compare_mutants(recorded_cases(), 200 * test_rounds(), /*has_stub=*/false);
+}
+
+BOOST_AUTO_TEST_CASE(check_agrees_on_mutated_cases_that_use_a_provider,
+                     *tfpp_test::random_test() * needs_recorded_schemas()) {
+  std::vector<RecordedCase> cases = recorded_cases();
+  // A recorded provider cannot run functions.
+  std::erase_if(cases, [](const RecordedCase& one) {
+    const std::string text = print(one.root).text;
+    return text.find("stub_") == std::string::npos ||
+           text.find("provider::") != std::string::npos || needs_modules(one.root);
+  });
+  compare_mutants(cases, 10 * test_rounds(), /*has_stub=*/true);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -32,6 +32,9 @@ void f(Body& body) { body.set_in("tags.Name", "web"); }
 #elif defined(CASE_as_loaded)
 // expect-first-error: include <tfpp/rewrite.hpp> to
 WriteOptions f() { return {.layout = Layout::as_loaded}; }
+#elif defined(CASE_schemas)
+// expect-first-error: include <tfpp/schema.hpp> to
+WriteOptions f(const Schemas* schemas) { return {.schemas = schemas}; }
 #elif defined(CASE_save)
 // expect-first-error: include <tfpp/save.hpp> to
 void f(const Document& doc) { doc.save("main.tf.json"); }

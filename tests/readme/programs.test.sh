@@ -3,11 +3,11 @@
 # Compiles and runs each C++ block of the README. A JSON block after it must match the main.tf.json
 # it writes, and a text block must match its output.
 #   programs.test.sh README COMPILER FLAG... -- LIBRARY...
-# A source file among the libraries is compiled once.
 set -euo pipefail
 readme=$(realpath "$1")
 cd "$(dirname "${BASH_SOURCE[0]}")"
 source fences.sh
+schemas=$(realpath ../../examples/unit_tested/schemas.json)
 compile=()
 libraries=()
 for argument in "${@:2}"; do
@@ -24,18 +24,13 @@ trap 'rm -rf "$work"' EXIT
 split_fences "$readme" "$work"
 cd "$work"
 
-for ((i = 1; i < ${#libraries[@]}; ++i)); do
-  [[ ${libraries[i]} == *.cpp ]] || continue
-  "${compile[@]}" -c "${libraries[i]}" -o "library$i.o"
-  libraries[i]=$work/library$i.o
-done
-
 programs=0
 outputs=0
 for program in [0-9]*.cpp; do
   mkdir run
   # The programs print their source file name.
   cp "$program" run/main.cpp
+  cp "$schemas" run
   (cd run && "${compile[@]}" main.cpp -o main "${libraries[@]:1}" && ./main >printed)
   next=$(printf '%02d' $((10#${program%.cpp} + 1)))
   if [[ -e $next.json ]]; then

@@ -3,6 +3,7 @@
 #include "support/terraform.hpp"
 #include "support/without_settings.hpp"
 #include <tfpp/backend_config.hpp>
+#include <tfpp/schema_diff.hpp>
 #include <tfpp/terraform/working_directory.hpp>
 #include <tfpp/tfpp.hpp>
 #include <tfpp/variable_values.hpp>
@@ -80,6 +81,18 @@ BOOST_AUTO_TEST_CASE(a_valid_configuration_is_valid, *needs_terraform()) {
   BOOST_TEST(outcome.json.at("valid").as_bool());
 }
 
+BOOST_AUTO_TEST_CASE(the_compiled_in_schema_matches_the_one_that_terraform_prints,
+                     *needs_terraform()) {
+  Fixture directory;
+  directory->save("main.tf.json", Document().add(Resource("terraform_data", "a")));
+  const Schemas printed = directory->schemas(directory.run());
+  BOOST_TEST(!!printed.resource("terraform_data"));
+  // An older Terraform has a subset.
+  for (const SchemaChange& change : diff(printed, Schemas().add(built_in_schema())))
+    BOOST_TEST((change.aspect == SchemaChange::Aspect::added), change.text());
+  BOOST_TEST(diff(printed, *load_packed(directory->path() / ".tfpp-schemas")).empty());
+}
+
 BOOST_AUTO_TEST_CASE(diagnostics_name_the_block_the_path_and_the_cpp_line, *needs_terraform()) {
   Fixture directory;
   Document doc;
@@ -109,7 +122,7 @@ BOOST_AUTO_TEST_CASE(diagnostics_name_the_block_the_path_and_the_cpp_line, *need
   BOOST_TEST(input.range.file == "main.tf.json");
   BOOST_TEST_REQUIRE(input.built_at.has_value());
   BOOST_TEST(input.built_at->file == __FILE__);
-  BOOST_TEST(input.built_at->start.line == made);
+  BOOST_TEST(input.built_at->start.line == made + 1);
   BOOST_TEST(input.text().find("the block was built here") != std::string::npos);
 
   const Diagnostic condition = with_path("lifecycle.precondition[0].condition");

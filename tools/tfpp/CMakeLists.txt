@@ -9,8 +9,8 @@ if(NOT (CLI11_FOUND AND DTL_INCLUDE_DIR))
 endif()
 
 add_executable(tfpp_command
-  check_command.cpp diff_command.cpp documentation.cpp files.cpp format_command.cpp graph_command.cpp main.cpp sarif.cpp target.cpp
-  terminal.cpp)
+  check_command.cpp diff_command.cpp documentation.cpp files.cpp format_command.cpp graph_command.cpp main.cpp sarif.cpp
+  schema_command.cpp target.cpp terminal.cpp)
 set_target_properties(tfpp_command PROPERTIES OUTPUT_NAME tfpp)
 target_include_directories(tfpp_command SYSTEM PRIVATE ${DTL_INCLUDE_DIR})
 target_link_libraries(tfpp_command

@@ -146,17 +146,25 @@ Exit check(const CheckArguments& arguments) {
   options.disabled = arguments.disabled;
   options.errors = arguments.errors;
   const std::vector<Request> requests = requests_of(arguments);
+  std::optional<tfpp::Schemas> schemas;
+  if (!arguments.schemas.empty()) schemas = read_schemas(arguments.schemas);
+  const auto use_schemas_for = [&](const std::string& directory) {
+    if (arguments.schemas.empty() && !arguments.without_schemas) schemas = kept_schemas(directory);
+    options.schemas = schemas ? &*schemas : nullptr;
+  };
   tfpp::Diagnostics found;
   if (std::ranges::find(arguments.paths, "-") != arguments.paths.end()) {
     tfpp::LoadOptions load_options;
     load_options.name = "<stdin>";
     load_options.target = options.target;
+    use_schemas_for(".");
     found.add(tfpp::check(tfpp::load(read_text("-"), load_options), options));
   }
   {
     Progress progress("checking", requests.size());
     for (const Request& request : requests) {
       progress.next(request.directory);
+      use_schemas_for(request.directory);
       found.add(check_module(request, options));
     }
   }

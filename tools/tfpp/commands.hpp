@@ -4,6 +4,7 @@
 #include "files.hpp"
 #include "outcome.hpp"
 #include "terminal.hpp"
+#include <tfpp/schema.hpp>
 #include <tfpp/write_options.hpp>
 
 #include <CLI/CLI.hpp>
@@ -24,6 +25,8 @@ struct CheckArguments {
   bool lists_rules = false;
   std::vector<std::string> disabled{};
   std::vector<std::string> errors{};
+  std::vector<std::string> schemas{};
+  bool without_schemas = false;
 };
 /// Checks modules, or lists the rules.
 [[nodiscard]] Exit check(const CheckArguments& arguments);
@@ -43,6 +46,7 @@ struct DiffArguments {
   std::string before{};
   std::string after{};
   bool without_comments = false;
+  std::vector<std::string> schemas{};
 };
 /// Prints the differences between two files or directories.
 [[nodiscard]] Exit diff(const DiffArguments& arguments);
@@ -54,6 +58,47 @@ struct GraphArguments {
 };
 /// Prints a module's reference graph.
 [[nodiscard]] Exit graph(const GraphArguments& arguments);
+
+struct SchemaShowArguments {
+  std::string address{};
+  std::vector<std::string> schemas{};
+  std::size_t depth = 3;
+};
+
+/// Prints one schema, or lists the addresses that match a pattern.
+[[nodiscard]] Exit show_schema(const SchemaShowArguments& arguments);
+
+struct SchemaDiffArguments {
+  std::string before{};
+  std::string after{};
+  std::string used_by{};
+  bool only_breaking = false;
+};
+
+/// Prints the differences between two versions of schemas.
+[[nodiscard]] Exit diff_schemas(const SchemaDiffArguments& arguments);
+
+struct SchemaPackArguments {
+  std::vector<std::string> paths{};
+  std::string output{tfpp::packed_schemas_suffix};
+  /// `SOURCE=VERSION`
+  std::vector<std::string> versions{};
+  std::string program = "terraform";
+};
+
+/// Saves schemas in the packed format. Without paths, it asks Terraform for them.
+[[nodiscard]] Exit pack_schemas(const SchemaPackArguments& arguments);
+
+/// Loads and combines schemas from files, directories or standard input.
+/// @throws CommandError after printing the diagnostics, if there are any.
+[[nodiscard]] tfpp::Schemas read_schemas(const std::vector<std::string>& paths);
+
+/// Loads the packed file that an earlier run left in `directory`, if there is one.
+[[nodiscard]] std::optional<tfpp::Schemas> kept_schemas(const std::string& directory);
+
+/// Loads a file, a directory or standard input.
+/// @throws CommandError after printing the diagnostics, if there are errors.
+[[nodiscard]] tfpp::Document document_of(const std::string& path);
 
 /// Parses `terraform:1.9`, `opentofu:1.8`, or a product name alone, which means its latest version.
 /// Returns `std::nullopt` for an empty string.

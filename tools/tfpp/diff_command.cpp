@@ -9,8 +9,6 @@
 
 namespace tfpp_command {
 
-namespace {
-
 tfpp::Document document_of(const std::string& path) {
   std::error_code error;
   if (path != "-" && std::filesystem::is_directory(path, error)) {
@@ -27,15 +25,16 @@ tfpp::Document document_of(const std::string& path) {
   throw CommandError(options.name + " has errors");
 }
 
-}  // namespace
-
 Exit diff(const DiffArguments& arguments) {
   if (arguments.before == "-" && arguments.after == "-")
     throw CommandError("only one of the two paths can be - (standard input)");
   const tfpp::Document before = document_of(arguments.before);
   const tfpp::Document after = document_of(arguments.after);
+  const tfpp::Schemas schemas = read_schemas(arguments.schemas);
   const tfpp::Difference difference =
-      tfpp::diff(before, after, {.comments = !arguments.without_comments});
+      tfpp::diff(before, after,
+                 {.comments = !arguments.without_comments,
+                  .schemas = arguments.schemas.empty() ? nullptr : &schemas});
   if (difference.empty()) return Exit::clean;
   print_changes(std::cout, difference.text());
   return Exit::found;

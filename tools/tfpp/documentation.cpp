@@ -24,9 +24,37 @@ std::vector<const CLI::App*> commands_of(const CLI::App& app) {
   return app.get_subcommands([](const CLI::App*) { return true; });
 }
 
+/// Returns the commands that can be run, replacing a group such as `schema` with its members.
+std::vector<const CLI::App*> runnable_commands(const CLI::App& app) {
+  std::vector<const CLI::App*> out;
+  for (const CLI::App* command : commands_of(app)) {
+    const std::vector<const CLI::App*> members = commands_of(*command);
+    if (members.empty()) out.push_back(command);
+    out.insert(out.end(), members.begin(), members.end());
+  }
+  return out;
+}
+
+/// Returns a name such as `tfpp schema show`.
+std::string full_name(const CLI::App& command) {
+  const CLI::App* parent = command.get_parent();
+  return parent == nullptr ? command.get_name() : full_name(*parent) + ' ' + command.get_name();
+}
+
+/// Returns the options to complete. A group offers those of all its members.
+std::vector<const CLI::Option*> options_of(const CLI::App& command) {
+  std::vector<const CLI::Option*> out = command.get_options();
+  if (command.get_parent() == nullptr) return out;
+  for (const CLI::App* member : commands_of(command)) {
+    for (const CLI::Option* option : member->get_options())
+      if (option != member->get_help_ptr()) out.push_back(option);
+  }
+  return out;
+}
+
 std::string joined_names(const CLI::App& app) {
   std::string out;
-  for (const CLI::Option* option : app.get_options()) {
+  for (const CLI::Option* option : options_of(app)) {
     for (const std::string& name : names_of(*option)) (out += out.empty() ? "" : " ") += name;
   }
   return out;
@@ -43,10 +71,11 @@ std::string bash_script(const CLI::App& app) {
   std::string out =
       "# bash completion for tfpp\n"
       "_tfpp() {\n"
-      "  local word=${COMP_WORDS[COMP_CWORD]} words=\n"
+      "  local word=${COMP_WORDS[COMP_CWORD]} words= members=\n"
       "  case ${COMP_WORDS[1]} in\n";
   for (const CLI::App* command : commands_of(app)) {
-    out += "    " + command->get_name() + ") words='" + joined_names(*command) + "' ;;\n";
+    out += "    " + command->get_name() + ") words='" + joined_names(*command) + "' members='" +
+           joined_commands(*command) + "' ;;\n";
   }
   out +=
       "  esac\n"
@@ -54,6 +83,8 @@ std::string bash_script(const CLI::App& app) {
       "    words='" +
       joined_commands(app) + " " + joined_names(app) +
       "'\n"
+      "  elif ((COMP_CWORD == 2)) && [[ $members ]]; then\n"
+      "    words=$members\n"
       "  elif [[ $word != -* ]]; then\n"
       "    mapfile -t COMPREPLY < <(compgen -f -- \"$word\")\n"
       "    return\n"
@@ -84,7 +115,7 @@ std::string zsh_script(const CLI::App& app) {
   out += "    )\n    _describe command commands\n    return\n  fi\n  case ${words[2]} in\n";
   for (const CLI::App* command : commands_of(app)) {
     out += "    " + command->get_name() + ") _arguments";
-    for (const CLI::Option* option : command->get_options()) {
+    for (const CLI::Option* option : options_of(*command)) {
       for (const std::string& name : names_of(*option)) {
         std::string what;
         for (const char c : option->get_description()) {
@@ -96,6 +127,7 @@ std::string zsh_script(const CLI::App& app) {
         out += shell_quoted(name + "[" + what + "]" + (takes_value(*option) ? ":value:" : ""));
       }
     }
+    if (!commands_of(*command).empty()) out += " '2:command:(" + joined_commands(*command) + ")'";
     out += " '*:file:_files' ;;\n";
   }
   return out += "  esac\n}\n_tfpp \"$@\"\n";
@@ -107,7 +139,10 @@ std::string fish_script(const CLI::App& app) {
     const std::string& name = command->get_name();
     out += "complete -c tfpp -f -n __fish_use_subcommand -a " + name + " -d " +
            shell_quoted(command->get_description()) + "\n";
-    for (const CLI::Option* option : command->get_options()) {
+    if (!commands_of(*command).empty())
+      out += "complete -c tfpp -n '__fish_seen_subcommand_from " + name + "' -a '" +
+             joined_commands(*command) + "'\n";
+    for (const CLI::Option* option : options_of(*command)) {
       if (names_of(*option).empty()) continue;
       out += "complete -c tfpp -n '__fish_seen_subcommand_from " + name + "'";
       for (const std::string& letter : option->get_snames()) out += " -s " + letter;
@@ -160,16 +195,16 @@ std::string manual_page(const CLI::App& app) {
              "configurations in JSON syntax") +
          "\n";
   out += ".SH SYNOPSIS\n";
-  for (const CLI::App* command : commands_of(app)) {
-    out += "\\fBtfpp " + troff(command->get_name()) + "\\fR";
+  for (const CLI::App* command : runnable_commands(app)) {
+    out += "\\fB" + troff(full_name(*command)) + "\\fR";
     for (const CLI::Option* option : command->get_options()) {
       if (names_of(*option).empty()) out += " [\\fI" + troff(option->get_name()) + "\\fR]";
     }
     out += " [\\fIoption\\fR ...]\n.br\n";
   }
   out += ".SH COMMANDS\n";
-  for (const CLI::App* command : commands_of(app)) {
-    out += ".SS \"tfpp " + command->get_name() + "\"\n" + troff(command->get_description()) + ".\n";
+  for (const CLI::App* command : runnable_commands(app)) {
+    out += ".SS \"" + full_name(*command) + "\"\n" + troff(command->get_description()) + ".\n";
     for (const CLI::Option* option : command->get_options()) out += option_entry(*option);
   }
   out += ".SH \"EXIT CODES, COLORS, STANDARD INPUT\"\n.nf\n" + troff(app.get_footer()) + "\n.fi\n";

@@ -28,11 +28,17 @@ struct CommandLine {
   FormatArguments format_arguments{};
   DiffArguments diff_arguments{};
   GraphArguments graph_arguments{};
+  SchemaShowArguments schema_show_arguments{};
+  SchemaDiffArguments schema_diff_arguments{};
+  SchemaPackArguments schema_pack_arguments{};
   std::string shell{};
   CLI::App* check = nullptr;
   CLI::App* fmt = nullptr;
   CLI::App* diff = nullptr;
   CLI::App* graph = nullptr;
+  CLI::App* schema_show = nullptr;
+  CLI::App* schema_diff = nullptr;
+  CLI::App* schema_pack = nullptr;
   CLI::App* completion = nullptr;
   CLI::App* manual = nullptr;
 
@@ -45,6 +51,7 @@ struct CommandLine {
     add_fmt();
     add_diff();
     add_graph();
+    add_schema();
     completion = app.add_subcommand("completion", "Print a shell completion script");
     completion->add_option("shell", shell, "bash, zsh or fish")
         ->required()
@@ -53,6 +60,53 @@ struct CommandLine {
   }
 
  private:
+  static CLI::Option* add_schemas_option(CLI::App& command, std::vector<std::string>& paths) {
+    return command
+        .add_option("--schemas", paths,
+                    "Provider schemas: a JSON file, a packed file or a directory (repeatable)")
+        ->allow_extra_args(false);
+  }
+
+  void add_schema() {
+    CLI::App* schema = app.add_subcommand("schema", "Show, compare and pack provider schemas");
+    schema->require_subcommand(1);
+
+    schema_show =
+        schema->add_subcommand("show", "Print a schema from --schemas or ./.tfpp-schemas");
+    schema_show
+        ->add_option("type", schema_show_arguments.address,
+                     "aws_instance, data.aws_ami.filter, provider.aws, function.arn_parse, or a "
+                     "pattern to list: 'aws_s3_*'")
+        ->required();
+    add_schemas_option(*schema_show, schema_show_arguments.schemas);
+    schema_show->add_option("--depth", schema_show_arguments.depth,
+                            "Levels of nesting to print (default: 3)");
+
+    schema_diff =
+        schema->add_subcommand("diff", "List the changes between two versions of schemas");
+    schema_diff->add_option("before", schema_diff_arguments.before, "File or directory")
+        ->required();
+    schema_diff->add_option("after", schema_diff_arguments.after, "File or directory")->required();
+    schema_diff->add_option("--used-by", schema_diff_arguments.used_by,
+                            "List only changes that affect this module or file");
+    schema_diff->add_flag("--breaking", schema_diff_arguments.only_breaking,
+                          "List only breaking changes");
+
+    schema_pack =
+        schema->add_subcommand("pack", "Save schemas in a form that opens without parsing");
+    schema_pack->add_option(
+        "path", schema_pack_arguments.paths,
+        "Files or directories; without any, runs Terraform in the current directory");
+    schema_pack->add_option("-o,--output", schema_pack_arguments.output,
+                            "File to write (default: .tfpp-schemas)");
+    schema_pack
+        ->add_option("--provider-version", schema_pack_arguments.versions,
+                     "Record a version: hashicorp/aws=6.47.0 (repeatable)")
+        ->allow_extra_args(false);
+    schema_pack->add_option("--program", schema_pack_arguments.program,
+                            "Program to run instead of terraform, such as tofu");
+  }
+
   void add_check() {
     check = app.add_subcommand("check", "Find configuration errors without running Terraform");
     check->add_option("path", check_arguments.paths,
@@ -63,6 +117,11 @@ struct CommandLine {
         ->add_option("--format", check_arguments.format,
                      "text, json (like terraform validate -json), sarif or github")
         ->check(CLI::IsMember({"text", "json", "sarif", "github"}));
+    CLI::Option* schemas = add_schemas_option(*check, check_arguments.schemas);
+    check
+        ->add_flag("--no-schemas", check_arguments.without_schemas,
+                   "Ignore the module's .tfpp-schemas, which is used by default")
+        ->excludes(schemas);
     check->add_flag("--lint", check_arguments.lint, "Also warn about likely mistakes");
     check->add_option("--disable", check_arguments.disabled, "Disable a rule (repeatable)")
         ->allow_extra_args(false);
@@ -96,6 +155,7 @@ struct CommandLine {
     diff->add_option("before", diff_arguments.before, "File or directory")->required();
     diff->add_option("after", diff_arguments.after, "File or directory")->required();
     diff->add_flag("--no-comments", diff_arguments.without_comments, "Ignore comments");
+    add_schemas_option(*diff, diff_arguments.schemas);
   }
 
   void add_graph() {
@@ -112,6 +172,9 @@ Exit run(CommandLine& line) {
   if (line.fmt->parsed()) return format(line.format_arguments);
   if (line.diff->parsed()) return diff(line.diff_arguments);
   if (line.graph->parsed()) return graph(line.graph_arguments);
+  if (line.schema_show->parsed()) return show_schema(line.schema_show_arguments);
+  if (line.schema_diff->parsed()) return diff_schemas(line.schema_diff_arguments);
+  if (line.schema_pack->parsed()) return pack_schemas(line.schema_pack_arguments);
   std::cout << (line.manual->parsed() ? manual_page(line.app)
                                       : completion_script(line.app, line.shell));
   return Exit::clean;

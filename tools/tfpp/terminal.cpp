@@ -71,8 +71,8 @@ void print_changes(std::ostream& out, std::string_view text) {
   for (std::string line; std::getline(lines, line);) {
     const std::size_t first = line.find_first_not_of(' ');
     const char sign = first == std::string::npos ? ' ' : line[first];
-    const std::string_view color = sign == '+' ? green : sign == '-' ? red : yellow;
-    const bool is_marked = sign == '+' || sign == '-' || sign == '~' || sign == '@';
+    const std::string_view color = sign == '+' ? green : sign == '-' || sign == '!' ? red : yellow;
+    const bool is_marked = sign == '+' || sign == '-' || sign == '~' || sign == '!' || sign == '@';
     if (use_color && is_marked) {
       out << color << line << plain << '\n';
     } else {

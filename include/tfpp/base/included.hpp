@@ -21,6 +21,7 @@ struct ViewHeader;     ///< Completed by view/block_view.hpp, which access.hpp i
 struct EditHeader;     ///< Completed by edit.hpp.
 struct RewriteHeader;  ///< Completed by rewrite.hpp.
 struct SaveHeader;     ///< Completed by save.hpp.
+struct SchemaHeader;   ///< Completed by schema.hpp.
 struct TypedHeader;    ///< Completed by expr/typed.hpp, which expr.hpp includes.
 
 /// A class is instantiated during overload resolution, so its message comes before any error about
@@ -36,6 +37,7 @@ struct IncludeCheck : std::true_type {
   static_assert(!lacks<EditHeader>, "include <tfpp/edit.hpp> to edit documents and blocks");
   static_assert(!lacks<RewriteHeader>, "include <tfpp/rewrite.hpp> to use Layout::as_loaded");
   static_assert(!lacks<SaveHeader>, "include <tfpp/save.hpp> to save a document");
+  static_assert(!lacks<SchemaHeader>, "include <tfpp/schema.hpp> to use provider schemas");
   static_assert(!lacks<TypedHeader>, "include <tfpp/expr.hpp> to give an expression a type");
 };
 

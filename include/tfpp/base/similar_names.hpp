@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstddef>
+#include <string>
 #include <string_view>
 
 /// Chooses the name that a "did you mean" message suggests.
@@ -62,6 +63,12 @@ class SimilarNames {
   /// Returns a view of the best candidate, or an empty view if no candidate is similar. If the
   /// candidates are temporaries, copy each one that `consider` accepts instead.
   [[nodiscard]] constexpr std::string_view best() const noexcept { return best_; }
+
+  /// Returns ` Did you mean "image"?`, or an empty string if no candidate is similar.
+  [[nodiscard]] std::string suggestion() const {
+    if (best_.empty()) return {};
+    return std::string(" Did you mean \"").append(best_).append("\"?");
+  }
 
  private:
   static constexpr std::size_t max_edits = 2;

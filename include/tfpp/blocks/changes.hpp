@@ -25,7 +25,8 @@ class Moved : public FluentBody<Moved> {
   Moved(const ValueView& from, const ValueView& to,
         const std::source_location& where = std::source_location::current())
       : FluentBody(grammar::moved_block, "moved", {}, where) {
-    set("from", from).set("to", to);
+    set("from", from, detail::no_location);
+    set("to", to, detail::no_location);
   }
 };
 
@@ -41,7 +42,7 @@ class Removed : public FluentBody<Removed> {
   explicit Removed(const ValueView& from,
                    const std::source_location& where = std::source_location::current())
       : FluentBody(grammar::removed_block, "removed", {}, where) {
-    set("from", from);
+    set("from", from, detail::no_location);
     const std::string_view address = detail::text_of(find_value("from"));
     if (detail::traversal_shape(address).indexes != 0) {
       detail::fail({detail::describe_with_place(tape().data()), ", from: ", address,
@@ -88,7 +89,7 @@ class Import : public FluentBody<Import>, public WithProvider<Import> {
   explicit Import(const ValueView& to,
                   const std::source_location& where = std::source_location::current())
       : FluentBody(grammar::import_block, "import", {}, where) {
-    set("to", to);
+    set("to", to, detail::no_location);
   }
 
   /// Identifies the object by its provider-specific ID.
@@ -96,7 +97,7 @@ class Import : public FluentBody<Import>, public WithProvider<Import> {
   ///     .id(each::value)  // "id": "${each.value}"
   ///
   /// @throws Error if `identity` is set.
-  Import& id(const ValueView& id) TFPP_LIFETIMEBOUND { return set("id", id); }
+  Import& id(const ValueView& id) TFPP_LIFETIMEBOUND { return set("id", id, detail::no_location); }
 
   /// Identifies the object by its attributes (Terraform and OpenTofu 1.12).
   ///
@@ -104,7 +105,7 @@ class Import : public FluentBody<Import>, public WithProvider<Import> {
   ///
   /// @throws Error if `id` is set.
   Import& identity(const ValueView& attributes) TFPP_LIFETIMEBOUND {
-    return set("identity", attributes);
+    return set("identity", attributes, detail::no_location);
   }
 
   /// Imports one object per element. Unlike on a resource, a list is allowed (Terraform and
@@ -112,7 +113,7 @@ class Import : public FluentBody<Import>, public WithProvider<Import> {
   ///
   ///     .for_each(List{"i-1", "i-2"})  // "for_each": ["i-1", "i-2"]
   Import& for_each(const ValueView& collection) TFPP_LIFETIMEBOUND {
-    return set("for_each", collection);
+    return set("for_each", collection, detail::no_location);
   }
 };
 

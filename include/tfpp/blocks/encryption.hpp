@@ -29,7 +29,7 @@ class KeyProvider : public FluentBody<KeyProvider> {
   ///
   ///     .encrypted_metadata_alias("shared")  // "encrypted_metadata_alias": "shared"
   KeyProvider& encrypted_metadata_alias(std::string_view alias) TFPP_LIFETIMEBOUND {
-    return set("encrypted_metadata_alias", alias);
+    return set("encrypted_metadata_alias", alias, detail::no_location);
   }
 
   /// Returns a reference for use in methods and other key providers.

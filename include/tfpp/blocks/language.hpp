@@ -34,7 +34,9 @@ class Language : public FluentBody<Language> {
   /// Selects the language edition.
   ///
   ///     .edition("tofu2024")  // "edition": "tofu2024"
-  Language& edition(std::string_view edition) TFPP_LIFETIMEBOUND { return set("edition", edition); }
+  Language& edition(std::string_view edition) TFPP_LIFETIMEBOUND {
+    return set("edition", edition, detail::no_location);
+  }
 };
 
 }  // namespace v1

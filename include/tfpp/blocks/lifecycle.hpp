@@ -83,7 +83,7 @@ class ActionTrigger : public FluentBody<ActionTrigger> {
   ///
   ///     .condition(var("notify"))  // "condition": "${var.notify}"
   ActionTrigger& condition(const ValueView& condition) TFPP_LIFETIMEBOUND {
-    return set("condition", condition);
+    return set("condition", condition, detail::no_location);
   }
 
   /// Sets the response to a failed action. The default is `halt` (Terraform 1.16).
@@ -91,7 +91,7 @@ class ActionTrigger : public FluentBody<ActionTrigger> {
   ///     .on_failure(ActionFailure::continue_)  // "on_failure": "continue"
   ActionTrigger& on_failure(ActionFailure reaction) TFPP_LIFETIMEBOUND {
     constexpr std::string_view names[] = {"halt", "taint", "continue"};
-    return set("on_failure", names[static_cast<std::size_t>(reaction)]);
+    return set("on_failure", names[static_cast<std::size_t>(reaction)], detail::no_location);
   }
 };
 
@@ -113,7 +113,7 @@ class Lifecycle : public FluentBody<Lifecycle>, public WithPreconditions<Lifecyc
   ///
   ///     .create_before_destroy(true)  // "create_before_destroy": true
   Lifecycle& create_before_destroy(bool on) TFPP_LIFETIMEBOUND {
-    return set("create_before_destroy", on);
+    return set("create_before_destroy", on, detail::no_location);
   }
 
   /// Sets whether plans that would destroy the object are rejected. Terraform requires a literal;
@@ -121,19 +121,23 @@ class Lifecycle : public FluentBody<Lifecycle>, public WithPreconditions<Lifecyc
   ///
   ///     .prevent_destroy(true)  // "prevent_destroy": true
   Lifecycle& prevent_destroy(const ValueView& on) TFPP_LIFETIMEBOUND {
-    return set("prevent_destroy", on);
+    return set("prevent_destroy", on, detail::no_location);
   }
 
   /// Sets whether removing the resource from the configuration destroys the object. Terraform 1.16
   /// requires a literal; OpenTofu 1.12 also accepts an expression.
   ///
   ///     .destroy(false)  // "destroy": false
-  Lifecycle& destroy(const ValueView& on) TFPP_LIFETIMEBOUND { return set("destroy", on); }
+  Lifecycle& destroy(const ValueView& on) TFPP_LIFETIMEBOUND {
+    return set("destroy", on, detail::no_location);
+  }
 
   /// Sets whether the object exists. This is an alternative to `count` (OpenTofu 1.11).
   ///
   ///     .enabled(var("create"))  // "enabled": "${var.create}"
-  Lifecycle& enabled(const ValueView& on) TFPP_LIFETIMEBOUND { return set("enabled", on); }
+  Lifecycle& enabled(const ValueView& on) TFPP_LIFETIMEBOUND {
+    return set("enabled", on, detail::no_location);
+  }
 
   /// Sets the attributes whose changes Terraform ignores, as traversals relative to the resource.
   ///
@@ -141,17 +145,19 @@ class Lifecycle : public FluentBody<Lifecycle>, public WithPreconditions<Lifecyc
   ///
   /// @throws Error if an element is not a traversal.
   Lifecycle& ignore_changes(std::initializer_list<ValueView> attributes) TFPP_LIFETIMEBOUND {
-    return set("ignore_changes", detail::Elements{attributes});
+    return set("ignore_changes", detail::Elements{attributes}, detail::no_location);
   }
   /// Like the overload above, but takes a C++ range.
   Lifecycle& ignore_changes(const ValueView& attributes) TFPP_LIFETIMEBOUND {
-    return set("ignore_changes", attributes);
+    return set("ignore_changes", attributes, detail::no_location);
   }
 
   /// Ignores changes to all attributes.
   ///
   ///     .ignore_all_changes()  // "ignore_changes": "all"
-  Lifecycle& ignore_all_changes() TFPP_LIFETIMEBOUND { return set("ignore_changes", "all"); }
+  Lifecycle& ignore_all_changes() TFPP_LIFETIMEBOUND {
+    return set("ignore_changes", "all", detail::no_location);
+  }
 
   /// Appends to the resources and attributes whose changes cause this object to be replaced.
   ///

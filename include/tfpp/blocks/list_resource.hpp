@@ -30,13 +30,15 @@ class ListResource : public FluentBody<ListResource>,
   ///
   ///     .include_resource(true)  // "include_resource": true
   ListResource& include_resource(const ValueView& on) TFPP_LIFETIMEBOUND {
-    return set("include_resource", on);
+    return set("include_resource", on, detail::no_location);
   }
 
   /// Sets the maximum number of results.
   ///
   ///     .limit(10)  // "limit": 10
-  ListResource& limit(const ValueView& count) TFPP_LIFETIMEBOUND { return set("limit", count); }
+  ListResource& limit(const ValueView& count) TFPP_LIFETIMEBOUND {
+    return set("limit", count, detail::no_location);
+  }
 
   /// Adds the `config` block, which holds the provider-defined search criteria.
   ///

@@ -70,7 +70,7 @@ class WithCountAndForEach {
   ///
   /// @throws Error if `for_each` is set.
   Derived& count(const ValueView& instances) TFPP_LIFETIMEBOUND {
-    return self().set("count", instances);
+    return self().set("count", instances, detail::no_location);
   }
 
   /// Creates one instance per element of a map, an object or a set of strings. Terraform rejects
@@ -81,7 +81,7 @@ class WithCountAndForEach {
   ///
   /// @throws Error if `count` is set, or if a list contains null, a list or an object.
   Derived& for_each(const ValueView& collection) TFPP_LIFETIMEBOUND {
-    return self().set("for_each", collection);
+    return self().set("for_each", collection, detail::no_location);
   }
 
  private:
@@ -133,8 +133,8 @@ class WithProvider {
   ///     .provider(ProviderReference("aws", "east"))  // "provider": "aws.east"
   template <ProviderLike P>
   Derived& provider(const P& provider) TFPP_LIFETIMEBOUND {
-    return static_cast<Derived&>(*this).set("provider",
-                                            detail::provider_reference(provider).text());
+    return static_cast<Derived&>(*this).set("provider", detail::provider_reference(provider).text(),
+                                            detail::no_location);
   }
 };
 

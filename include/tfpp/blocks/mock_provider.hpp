@@ -24,7 +24,7 @@ class MockResource : public FluentBody<MockResource>, public WithOverrideDuring<
       : FluentBody(grammar::mock_resource_block, "mock_resource", {&type, 1}, where) {}
   /// Sets the computed attributes. The restrictions of `OverrideResource::values` apply.
   MockResource& defaults(const ValueView& attributes) TFPP_LIFETIMEBOUND {
-    return set("defaults", attributes);
+    return set("defaults", attributes, detail::no_location);
   }
 };
 
@@ -39,7 +39,7 @@ class MockData : public FluentBody<MockData>, public WithOverrideDuring<MockData
       : FluentBody(grammar::mock_data_block, "mock_data", {&type, 1}, where) {}
   /// Sets the computed attributes. The restrictions of `OverrideResource::values` apply.
   MockData& defaults(const ValueView& attributes) TFPP_LIFETIMEBOUND {
-    return set("defaults", attributes);
+    return set("defaults", attributes, detail::no_location);
   }
 };
 
@@ -55,7 +55,7 @@ class MockEphemeral : public FluentBody<MockEphemeral>, public WithOverrideDurin
       : FluentBody(grammar::mock_ephemeral_block, "mock_ephemeral", {&type, 1}, where) {}
   /// Sets the computed attributes. The restrictions of `OverrideResource::values` apply.
   MockEphemeral& defaults(const ValueView& attributes) TFPP_LIFETIMEBOUND {
-    return set("defaults", attributes);
+    return set("defaults", attributes, detail::no_location);
   }
 };
 
@@ -78,20 +78,22 @@ class MockProvider : public FluentBody<MockProvider>,
   ///     .alias("fake")  // "alias": "fake"
   ///
   /// @throws Error if `alias` is not an identifier.
-  MockProvider& alias(std::string_view alias) TFPP_LIFETIMEBOUND { return set("alias", alias); }
+  MockProvider& alias(std::string_view alias) TFPP_LIFETIMEBOUND {
+    return set("alias", alias, detail::no_location);
+  }
 
   /// Sets the directory that contains the mock data files; see `MockFile` (Terraform 1.7).
   ///
   ///     .source("./mocks")  // "source": "./mocks"
   MockProvider& source(std::string_view directory) TFPP_LIFETIMEBOUND {
-    return set("source", directory);
+    return set("source", directory, detail::no_location);
   }
 
   /// Creates one configuration per element. Requires an alias (OpenTofu 1.11).
   ///
   ///     .for_each(var("regions"))  // "for_each": "${var.regions}"
   MockProvider& for_each(const ValueView& collection) TFPP_LIFETIMEBOUND {
-    return set("for_each", collection);
+    return set("for_each", collection, detail::no_location);
   }
 
   /// Adds default values for a resource type. Each type may be mocked only once.

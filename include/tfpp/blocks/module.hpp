@@ -59,7 +59,9 @@ class Module : public FluentBody<Module>,
   /// Terraform 1.15 and OpenTofu 1.8 accept an expression that is known before planning; earlier
   /// versions read a literal. Writing an expression, or a string with `${` or `%{`, therefore
   /// throws `Error` unless `WriteOptions::target` is set.
-  Module& source(const ValueView& address) TFPP_LIFETIMEBOUND { return set("source", address); }
+  Module& source(const ValueView& address) TFPP_LIFETIMEBOUND {
+    return set("source", address, detail::no_location);
+  }
 
   /// Constrains the version of a registry module.
   ///
@@ -67,7 +69,7 @@ class Module : public FluentBody<Module>,
   ///
   /// @throws Error if a literal `constraint` is not a valid version constraint.
   Module& version(const ValueView& constraint) TFPP_LIFETIMEBOUND {
-    return set("version", constraint);
+    return set("version", constraint, detail::no_location);
   }
 
   /// Passes provider configurations to the child module.
@@ -76,7 +78,7 @@ class Module : public FluentBody<Module>,
   ///
   /// @throws Error if a name is repeated.
   Module& providers(std::initializer_list<ProviderMapping> mappings) TFPP_LIFETIMEBOUND {
-    return set("providers", detail::ProviderMappings{mappings});
+    return set("providers", detail::ProviderMappings{mappings}, detail::no_location);
   }
 
   /// Adds the escape block `_`, for input variables whose names clash with meta-arguments.

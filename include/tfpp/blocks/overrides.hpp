@@ -33,7 +33,8 @@ class WithOverrideDuring {
   ///
   ///     .override_during(Command::plan)  // "override_during": "plan"
   Derived& override_during(Command from) TFPP_LIFETIMEBOUND {
-    return static_cast<Derived&>(*this).set("override_during", detail::command_name(from));
+    return static_cast<Derived&>(*this).set("override_during", detail::command_name(from),
+                                            detail::no_location);
   }
 };
 
@@ -51,7 +52,7 @@ class OverrideResource : public FluentBody<OverrideResource>,
   explicit OverrideResource(const ValueView& target,
                             const std::source_location& where = std::source_location::current())
       : FluentBody(grammar::override_resource_block, "override_resource", {}, where) {
-    set("target", target);
+    set("target", target, detail::no_location);
   }
   /// Sets the computed attributes, given as an object.
   ///
@@ -59,7 +60,7 @@ class OverrideResource : public FluentBody<OverrideResource>,
   /// expression, or a string with `${` or `%{`, therefore throws `Error` unless
   /// `WriteOptions::target` is set.
   OverrideResource& values(const ValueView& attributes) TFPP_LIFETIMEBOUND {
-    return set("values", attributes);
+    return set("values", attributes, detail::no_location);
   }
 };
 
@@ -73,11 +74,11 @@ class OverrideData : public FluentBody<OverrideData>, public WithOverrideDuring<
   explicit OverrideData(const ValueView& target,
                         const std::source_location& where = std::source_location::current())
       : FluentBody(grammar::override_data_block, "override_data", {}, where) {
-    set("target", target);
+    set("target", target, detail::no_location);
   }
   /// Sets the computed attributes. The restrictions of `OverrideResource::values` apply.
   OverrideData& values(const ValueView& attributes) TFPP_LIFETIMEBOUND {
-    return set("values", attributes);
+    return set("values", attributes, detail::no_location);
   }
 };
 
@@ -93,11 +94,11 @@ class OverrideEphemeral : public FluentBody<OverrideEphemeral>,
   explicit OverrideEphemeral(const ValueView& target,
                              const std::source_location& where = std::source_location::current())
       : FluentBody(grammar::override_ephemeral_block, "override_ephemeral", {}, where) {
-    set("target", target);
+    set("target", target, detail::no_location);
   }
   /// Sets the computed attributes. The restrictions of `OverrideResource::values` apply.
   OverrideEphemeral& values(const ValueView& attributes) TFPP_LIFETIMEBOUND {
-    return set("values", attributes);
+    return set("values", attributes, detail::no_location);
   }
 };
 
@@ -114,11 +115,11 @@ class OverrideModule : public FluentBody<OverrideModule>,
   explicit OverrideModule(const ValueView& target,
                           const std::source_location& where = std::source_location::current())
       : FluentBody(grammar::override_module_block, "override_module", {}, where) {
-    set("target", target);
+    set("target", target, detail::no_location);
   }
   /// Sets the output values. The restrictions of `OverrideResource::values` apply.
   OverrideModule& outputs(const ValueView& outputs) TFPP_LIFETIMEBOUND {
-    return set("outputs", outputs);
+    return set("outputs", outputs, detail::no_location);
   }
 };
 

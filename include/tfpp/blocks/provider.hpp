@@ -28,13 +28,15 @@ class Provider : public FluentBody<Provider> {
   ///     .alias("west")  // "alias": "west"
   ///
   /// @throws Error if `alias` is not an identifier.
-  Provider& alias(std::string_view alias) TFPP_LIFETIMEBOUND { return set("alias", alias); }
+  Provider& alias(std::string_view alias) TFPP_LIFETIMEBOUND {
+    return set("alias", alias, detail::no_location);
+  }
 
   /// Creates one configuration per element. Requires an alias (OpenTofu 1.9).
   ///
   ///     .for_each(var("regions"))  // "for_each": "${var.regions}"
   Provider& for_each(const ValueView& collection) TFPP_LIFETIMEBOUND {
-    return set("for_each", collection);
+    return set("for_each", collection, detail::no_location);
   }
 
   /// Adds the escape block `_`, for provider-defined arguments whose names clash with

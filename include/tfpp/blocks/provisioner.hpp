@@ -32,13 +32,17 @@ class Connection : public FluentBody<Connection> {
   /// Sets the protocol: `ssh` (the default) or `winrm`.
   ///
   ///     .type("winrm")  // "type": "winrm"
-  Connection& type(const ValueView& type) TFPP_LIFETIMEBOUND { return set("type", type); }
+  Connection& type(const ValueView& type) TFPP_LIFETIMEBOUND {
+    return set("type", type, detail::no_location);
+  }
 
   /// Sets the address to connect to. Required, unless it is inherited from the resource's
   /// connection.
   ///
   ///     .host("10.0.0.1")  // "host": "10.0.0.1"
-  Connection& host(const ValueView& host) TFPP_LIFETIMEBOUND { return set("host", host); }
+  Connection& host(const ValueView& host) TFPP_LIFETIMEBOUND {
+    return set("host", host, detail::no_location);
+  }
 };
 
 /// A `provisioner` block: a step that runs when a resource is created or destroyed. Provisioners
@@ -60,14 +64,14 @@ class Provisioner : public FluentBody<Provisioner> {
   ///
   ///     .when(When::destroy)  // "when": "destroy"
   Provisioner& when(When when) TFPP_LIFETIMEBOUND {
-    return set("when", when == When::create ? "create" : "destroy");
+    return set("when", when == When::create ? "create" : "destroy", detail::no_location);
   }
 
   /// Sets whether a failure of the provisioner fails the apply (the default) or is ignored.
   ///
   ///     .on_failure(OnFailure::continue_)  // "on_failure": "continue"
   Provisioner& on_failure(OnFailure action) TFPP_LIFETIMEBOUND {
-    return set("on_failure", action == OnFailure::fail ? "fail" : "continue");
+    return set("on_failure", action == OnFailure::fail ? "fail" : "continue", detail::no_location);
   }
 
   /// Adds connection settings that take precedence over those of the resource.

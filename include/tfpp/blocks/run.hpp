@@ -84,14 +84,16 @@ class RunPlanOptions : public FluentBody<RunPlanOptions> {
   ///
   ///     .mode(PlanMode::refresh_only)  // "mode": "refresh-only"
   RunPlanOptions& mode(PlanMode mode) TFPP_LIFETIMEBOUND {
-    return set("mode", mode == PlanMode::normal ? "normal" : "refresh-only");
+    return set("mode", mode == PlanMode::normal ? "normal" : "refresh-only", detail::no_location);
   }
 
   /// Sets whether the state is refreshed before planning. The default is true, which
   /// `PlanMode::refresh_only` requires.
   ///
   ///     .refresh(false)  // "refresh": false
-  RunPlanOptions& refresh(bool on) TFPP_LIFETIMEBOUND { return set("refresh", on); }
+  RunPlanOptions& refresh(bool on) TFPP_LIFETIMEBOUND {
+    return set("refresh", on, detail::no_location);
+  }
 
   /// Appends to the resources or instances that the plan replaces.
   ///
@@ -135,7 +137,7 @@ class Run : public FluentBody<Run>, public WithOverrides<Run> {
   ///
   ///     .command(Command::plan)  // "command": "plan"
   Run& command(Command command) TFPP_LIFETIMEBOUND {
-    return set("command", detail::command_name(command));
+    return set("command", detail::command_name(command), detail::no_location);
   }
 
   /// Sets input variables for this run. They may refer to the outputs of earlier runs.
@@ -196,7 +198,7 @@ class Run : public FluentBody<Run>, public WithOverrides<Run> {
   ///
   /// @throws Error if a name is repeated.
   Run& providers(std::initializer_list<ProviderMapping> mappings) TFPP_LIFETIMEBOUND {
-    return set("providers", detail::ProviderMappings{mappings});
+    return set("providers", detail::ProviderMappings{mappings}, detail::no_location);
   }
 
   /// Adds the `plan_options` block.
@@ -215,17 +217,23 @@ class Run : public FluentBody<Run>, public WithOverrides<Run> {
   /// 1.11).
   ///
   ///     .state_key("main")  // "state_key": "main"
-  Run& state_key(std::string_view key) TFPP_LIFETIMEBOUND { return set("state_key", key); }
+  Run& state_key(std::string_view key) TFPP_LIFETIMEBOUND {
+    return set("state_key", key, detail::no_location);
+  }
 
   /// Allows this run to execute in parallel with others (Terraform 1.12).
   ///
   ///     .parallel()  // "parallel": true
-  Run& parallel(bool on = true) TFPP_LIFETIMEBOUND { return set("parallel", on); }
+  Run& parallel(bool on = true) TFPP_LIFETIMEBOUND {
+    return set("parallel", on, detail::no_location);
+  }
 
   /// Keeps the objects that the run creates (experimental Terraform builds only).
   ///
   ///     .skip_cleanup()  // "skip_cleanup": true
-  Run& skip_cleanup(bool on = true) TFPP_LIFETIMEBOUND { return set("skip_cleanup", on); }
+  Run& skip_cleanup(bool on = true) TFPP_LIFETIMEBOUND {
+    return set("skip_cleanup", on, detail::no_location);
+  }
 
   /// Adds the backend that holds the run's initial state (experimental Terraform builds only).
   ///
@@ -257,12 +265,16 @@ class Test : public FluentBody<Test> {
   explicit Test(const std::source_location& where = std::source_location::current())
       : FluentBody(grammar::test_block, "test", {}, where) {}
   /// Allows runs to execute in parallel unless they opt out with `Run::parallel`.
-  Test& parallel(bool on = true) TFPP_LIFETIMEBOUND { return set("parallel", on); }
+  Test& parallel(bool on = true) TFPP_LIFETIMEBOUND {
+    return set("parallel", on, detail::no_location);
+  }
 
   /// Keeps the objects that the runs create (experimental Terraform builds only).
   ///
   ///     .skip_cleanup()  // "skip_cleanup": true
-  Test& skip_cleanup(bool on = true) TFPP_LIFETIMEBOUND { return set("skip_cleanup", on); }
+  Test& skip_cleanup(bool on = true) TFPP_LIFETIMEBOUND {
+    return set("skip_cleanup", on, detail::no_location);
+  }
 };
 
 }  // namespace v1

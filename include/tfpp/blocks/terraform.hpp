@@ -40,18 +40,22 @@ class Cloud : public FluentBody<Cloud> {
   ///
   ///     .organization("acme")  // "organization": "acme"
   Cloud& organization(const ValueView& name) TFPP_LIFETIMEBOUND {
-    return set("organization", name);
+    return set("organization", name, detail::no_location);
   }
 
   /// Sets the host to connect to. The default is `app.terraform.io`.
   ///
   ///     .hostname("tfe.example.com")  // "hostname": "tfe.example.com"
-  Cloud& hostname(const ValueView& name) TFPP_LIFETIMEBOUND { return set("hostname", name); }
+  Cloud& hostname(const ValueView& name) TFPP_LIFETIMEBOUND {
+    return set("hostname", name, detail::no_location);
+  }
 
   /// Sets the API token. It is written in plain text, so prefer `terraform login`.
   ///
   ///     .token("secret")  // "token": "secret"
-  Cloud& token(const ValueView& token) TFPP_LIFETIMEBOUND { return set("token", token); }
+  Cloud& token(const ValueView& token) TFPP_LIFETIMEBOUND {
+    return set("token", token, detail::no_location);
+  }
 
   /// Selects workspaces by `name` or by `tags`, optionally within a `project`.
   ///
@@ -81,7 +85,7 @@ class Terraform : public FluentBody<Terraform> {
   ///
   /// @throws Error if `constraint` is not a valid version constraint.
   Terraform& required_version(std::string_view constraint) TFPP_LIFETIMEBOUND {
-    return set("required_version", constraint);
+    return set("required_version", constraint, detail::no_location);
   }
 
   /// Adds an entry to `required_providers`, replacing any entry with the same name.
@@ -150,7 +154,7 @@ class Terraform : public FluentBody<Terraform> {
   ///
   ///     .experiments(List{"example"})  // "experiments": ["example"]
   Terraform& experiments(const ValueView& names) TFPP_LIFETIMEBOUND {
-    return set("experiments", names);
+    return set("experiments", names, detail::no_location);
   }
 
   /// Adds an `Encryption` block, which encrypts state and plans (OpenTofu 1.7).

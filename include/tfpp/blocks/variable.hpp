@@ -26,7 +26,9 @@ class Variable : public FluentBody<Variable> {
   /// Sets the type constraint.
   ///
   ///     .type(types::list(types::string))  // "type": "list(string)"
-  Variable& type(const Type& type) TFPP_LIFETIMEBOUND { return set("type", type.text()); }
+  Variable& type(const Type& type) TFPP_LIFETIMEBOUND {
+    return set("type", type.text(), detail::no_location);
+  }
 
   /// Sets the default value, which makes the variable optional. An empty `std::optional` removes
   /// it.
@@ -39,7 +41,7 @@ class Variable : public FluentBody<Variable> {
   ///
   /// @throws Error if `value` is a `Value`, `Object` or `List` that contains an expression.
   Variable& default_(const LiteralView& value) TFPP_LIFETIMEBOUND {
-    if (!value.is_absent()) return set("default", Literal(value));
+    if (!value.is_absent()) return set("default", Literal(value), detail::no_location);
     erase("default");
     return *this;
   }
@@ -50,36 +52,44 @@ class Variable : public FluentBody<Variable> {
   ///
   ///     .description("The environment.")  // "description": "The environment."
   Variable& description(std::string_view text) TFPP_LIFETIMEBOUND {
-    return set("description", text);
+    return set("description", text, detail::no_location);
   }
 
   /// Hides the value in Terraform's output.
   ///
   ///     .sensitive()  // "sensitive": true
-  Variable& sensitive(bool on = true) TFPP_LIFETIMEBOUND { return set("sensitive", on); }
+  Variable& sensitive(bool on = true) TFPP_LIFETIMEBOUND {
+    return set("sensitive", on, detail::no_location);
+  }
 
   /// Sets whether the value may be null. If not, passing null selects the default.
   ///
   ///     .nullable(false)  // "nullable": false
-  Variable& nullable(bool on) TFPP_LIFETIMEBOUND { return set("nullable", on); }
+  Variable& nullable(bool on) TFPP_LIFETIMEBOUND {
+    return set("nullable", on, detail::no_location);
+  }
 
   /// Keeps the value out of plans and state (Terraform 1.10, OpenTofu 1.11).
   ///
   ///     .ephemeral()  // "ephemeral": true
-  Variable& ephemeral(bool on = true) TFPP_LIFETIMEBOUND { return set("ephemeral", on); }
+  Variable& ephemeral(bool on = true) TFPP_LIFETIMEBOUND {
+    return set("ephemeral", on, detail::no_location);
+  }
 
   /// Marks the variable as deprecated (Terraform 1.15, OpenTofu 1.10).
   ///
   ///     .deprecated("Use region instead.")  // "deprecated": "Use region instead."
   Variable& deprecated(std::string_view reason) TFPP_LIFETIMEBOUND {
-    return set("deprecated", reason);
+    return set("deprecated", reason, detail::no_location);
   }
 
   /// Requires the value to be known before planning, so that module sources can use it (Terraform
   /// 1.15, OpenTofu 1.12).
   ///
   ///     .const_()  // "const": true
-  Variable& const_(bool on = true) TFPP_LIFETIMEBOUND { return set("const", on); }
+  Variable& const_(bool on = true) TFPP_LIFETIMEBOUND {
+    return set("const", on, detail::no_location);
+  }
 
   /// Adds a validation rule. The condition must refer to this variable.
   ///

@@ -2,8 +2,7 @@
 #pragma once
 
 #include <tfpp/diagnostic.hpp>
-#include <tfpp/places/document_places.hpp>
-#include <tfpp/places/source_line_finder.hpp>
+#include <tfpp/places/built_lines.hpp>
 #include <tfpp/rules.hpp>
 
 #include <cstdint>
@@ -21,24 +20,6 @@ inline Diagnostic not_writable(const Error& error, const std::string& file) {
   diagnostic.range.file = file;
   return diagnostic;
 }
-
-/// Maps diagnostics in the serialized text back to the C++ lines that built the blocks.
-class BuiltLines {
- public:
-  /// @param loaded the same document, written and loaded again
-  BuiltLines(const Document& built, const Document& loaded)
-      : lines_(SourceLineFinder(built).lines(loaded)), places_(loaded) {}
-
-  /// Sets `built_at` in a diagnostic for this document.
-  void add_to(Diagnostic& diagnostic) const {
-    const std::uint32_t entry = places_.entry_at(diagnostic.range.start.offset);
-    if (entry != BlockTree::none) diagnostic.built_at = range_of(lines_[entry]);
-  }
-
- private:
-  std::vector<std::source_location> lines_;
-  DocumentPlaces places_;
-};
 
 }  // namespace detail
 }  // namespace v1

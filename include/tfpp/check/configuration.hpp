@@ -18,23 +18,23 @@ namespace detail {
 /// Checks a root module and all local modules that it calls, directly or indirectly.
 class ConfigurationCheck {
  public:
-  ConfigurationCheck(const CheckOptions& options, std::optional<Target> target)
-      : options_(options), custom_rules_(options.rules), folders_(target) {}
+  ConfigurationCheck(const CheckOptions& options, const CheckedModule& root)
+      : options_(options), root_(root), custom_rules_(options.rules), folders_(root) {}
 
   /// @param documents the files of the root module
-  [[nodiscard]] Diagnostics run(const CheckedModule& root, std::vector<const Document*> documents) {
+  [[nodiscard]] Diagnostics run(std::vector<const Document*> documents) {
     documents_ = std::move(documents);
-    check(root, root);
+    check(root_);
     Diagnostics out;
     // Checking a module can append to `folders_`.
     for (std::size_t i = 0; i < folders_.size(); ++i) {
       const ModuleFolder& folder = folders_[i];
-      if (is_same_folder(folder.directory().path(), root.folder())) continue;
+      if (is_same_folder(folder.directory().path(), root_.folder())) continue;
       out.add(folder.diagnostics());
       if (folder.module() == nullptr) continue;
       for (const LoadedFile& file : folder.directory().files())
         documents_.push_back(&file.document);
-      check(*folder.module(), root);
+      check(*folder.module());
     }
     CheckProblems cycles(options_.disabled);
     cycles_.finish(cycles);
@@ -51,8 +51,8 @@ class ConfigurationCheck {
   void add(CheckProblems& found) {
     for (CheckProblem& problem : found.list()) problems_.push_back(std::move(problem));
   }
-  void check(const CheckedModule& module, const CheckedModule& root) {
-    ModuleCheck module_check(module, options_, custom_rules_, folders_, root);
+  void check(const CheckedModule& module) {
+    ModuleCheck module_check(module, options_, custom_rules_, folders_, root_);
     CheckProblems found = module_check.run();
     add(found);
     module_check.child_modules().for_each_local_call(
@@ -62,6 +62,7 @@ class ConfigurationCheck {
   }
 
   const CheckOptions& options_;
+  const CheckedModule& root_;
   CustomRules custom_rules_;
   ModuleFolders folders_;
   ModuleCycleCheck cycles_{};

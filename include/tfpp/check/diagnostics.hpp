@@ -39,14 +39,16 @@ enum class CheckPhase : std::uint8_t {
 inline CheckPhase phase_of(const Finding& finding) noexcept {
   if (finding.violates(rules::missing_instance_key, rules::scoped_resource,
                        rules::self_out_of_place, rules::undeclared_module,
-                       rules::undeclared_resource, rules::unexpected_instance_key))
+                       rules::undeclared_resource, rules::unexpected_instance_key,
+                       rules::attribute_path))
     return CheckPhase::objects;
   if (finding.violates(rules::count_out_of_place, rules::each_out_of_place, rules::invalid_count,
                        rules::invalid_each, rules::invalid_instance_key, rules::invalid_path,
                        rules::invalid_reference, rules::invalid_terraform, rules::reserved_symbol,
                        rules::undeclared_local, rules::undeclared_variable))
     return CheckPhase::references;
-  if (finding.rule->stage == RuleStage::evaluation || finding.violates(rules::unknown_output))
+  if (finding.rule->stage == RuleStage::evaluation ||
+      finding.violates(rules::unknown_output, rules::argument_type))
     return CheckPhase::evaluation;
   return CheckPhase::any;
 }
@@ -201,6 +203,8 @@ class CheckDiagnostics {
   [[nodiscard]] Diagnostic report(CheckProblem& problem) {
     Diagnostic diagnostic = to_diagnostic(problem);
     locate(diagnostic, problem.part);
+    // Keep the secret out of logs.
+    if (problem.violates(rules::sensitive_argument)) diagnostic.snippet.clear();
     if (problem.related.node != nullptr) {
       Diagnostic there;
       locate(there, problem.related);

@@ -14,8 +14,11 @@ inline namespace v1 {
 namespace detail {
 
 /// Checks a loaded module. The result includes its load diagnostics.
-inline Diagnostics check_directory(const LoadedDirectory& directory, const CheckOptions& options) {
+inline Diagnostics check_directory(const LoadedDirectory& loaded, const CheckOptions& options) {
   check_names(options);
+  const Schemas* schemas = options.schemas != nullptr ? options.schemas : supplied_schemas(*loaded);
+  const LoadedDirectory directory =
+      with_schemas(loaded, {.target = options.target, .schemas = schemas});
   Diagnostics out = enabled(directory.diagnostics(), options);
   const LoadErrors errors(out);
   if (errors.are_fatal()) return out;
@@ -24,10 +27,9 @@ inline Diagnostics check_directory(const LoadedDirectory& directory, const Check
   const CheckedModule module = checked_module(directory, options.target, !errors.may_lack_blocks());
   out = downgrade_unread(module, out);
   const CheckOptions adapted = errors.adapted(options);
-  out.add(
-      enabled(LoadErrors(out).elsewhere(
-                  ConfigurationCheck(adapted, options.target).run(module, std::move(documents))),
-              options));
+  out.add(enabled(
+      LoadErrors(out).elsewhere(ConfigurationCheck(adapted, module).run(std::move(documents))),
+      options));
   return out;
 }
 

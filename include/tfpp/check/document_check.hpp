@@ -45,11 +45,12 @@ class DocumentCheck {
     options.name = source_.name;
     options.kind = document_.kind();
     options.target = target_;
+    options.schemas = options_.schemas != nullptr ? options_.schemas : supplied_schemas(document_);
     return options;
   }
 
   [[nodiscard]] Diagnostics check_text(std::string text) {
-    const Loaded loaded = load(std::move(text), load_options());
+    const Loaded loaded = load_with_schemas(std::move(text), load_options());
     Diagnostics found = enabled(loaded.diagnostics(), options_);
     const LoadErrors errors(found);
     if (!errors.are_fatal()) {
@@ -59,8 +60,7 @@ class DocumentCheck {
       found = downgrade_unread(module, found);
       const CheckOptions options = errors.adapted(options_);
       found.add(
-          enabled(errors.elsewhere(ConfigurationCheck(options, target_).run(module, {&*loaded})),
-                  options_));
+          enabled(errors.elsewhere(ConfigurationCheck(options, module).run({&*loaded})), options_));
     }
     return with_lines(std::move(found), *loaded);
   }

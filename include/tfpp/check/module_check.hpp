@@ -6,6 +6,7 @@
 #include <tfpp/check/options.hpp>
 #include <tfpp/check/rules/action_triggers.hpp>
 #include <tfpp/check/rules/addresses.hpp>
+#include <tfpp/check/rules/attribute_paths.hpp>
 #include <tfpp/check/rules/child_modules.hpp>
 #include <tfpp/check/rules/computed_keys.hpp>
 #include <tfpp/check/rules/conditions.hpp>
@@ -25,6 +26,7 @@
 #include <tfpp/check/rules/planned_types.hpp>
 #include <tfpp/check/rules/providers.hpp>
 #include <tfpp/check/rules/references.hpp>
+#include <tfpp/check/rules/schema_names.hpp>
 #include <tfpp/check/rules/settings.hpp>
 #include <tfpp/check/rules/test_files.hpp>
 #include <tfpp/check/rules/unevaluated.hpp>
@@ -62,6 +64,7 @@ class ModuleCheck {
   [[nodiscard]] CheckProblems run() {
     if (options_.lint) likely_mistakes_.emplace(module_, problems_);
     settings_.check();
+    schema_names_.check();
     EncryptionCheck(module_, problems_).check();
     MoveCheck(module_, folders_, problems_).check();
     for (const CheckedFile& file : module_.files()) check_file(*file.document);
@@ -70,13 +73,14 @@ class ModuleCheck {
     EvaluationCheck(module_, overrides_, scope_, problems_).check();
     ModuleArgumentCheck(child_modules_, overrides_, scope_, problems_).check();
     marks_.check();
-    cycles_.finish();
+    cycles_.finish([this](const BlockView& call) { return child_modules_.called(call.label(0)); });
     if (is_root_) {
       PlannedTypeCheck(module_, overrides_, scope_, child_modules_, problems_).check();
       TestFileCheck(module_, folders_, problems_).check();
       VariableValueCheck(module_, problems_).check();
-      PlanCheck(module_, overrides_, scope_, child_modules_, options_.disabled, problems_).check();
     }
+    PlanCheck(module_, is_root_, overrides_, scope_, child_modules_, options_.disabled, problems_)
+        .check();
     if (options_.lint) unused_.check();
     UnevaluatedParts(module_, child_modules_).soften(problems_.list());
     return std::move(problems_);
@@ -97,6 +101,7 @@ class ModuleCheck {
     conditions_.check(block);
     addresses_.check(block);
     meta_arguments_.check(block);
+    attribute_paths_.check(block);
     action_triggers_.check(block);
     providers_.check(block);
     module_sources_.check(block);
@@ -136,6 +141,7 @@ class ModuleCheck {
     }
     references_.check(expression);
     meta_arguments_.check(expression);
+    attribute_paths_.check(expression);
     action_triggers_.check(expression);
     child_modules_.check(expression);
     cycles_.check(expression);
@@ -156,6 +162,8 @@ class ModuleCheck {
   ModuleScope scope_;
   ReferenceCheck references_{module_, problems_};
   MetaArgumentCheck meta_arguments_{module_, problems_};
+  SchemaNameCheck schema_names_{module_, problems_};
+  AttributePathCheck attribute_paths_{module_, overrides_, scope_, problems_};
   ActionTriggerCheck action_triggers_{module_, problems_};
   ConditionCheck conditions_{module_, problems_};
   AddressCheck addresses_{module_, problems_};

@@ -30,6 +30,7 @@ class ModuleFilesCheck {
       if (file.name.empty())
         file.name = joined({std::to_string(i + 1), file_row(file.document->kind()).ending});
       if (!options_.target) options_.target = source.target;
+      if (options_.schemas == nullptr) options_.schemas = supplied_schemas(*file.document);
     }
     // Terraform reads files in name order.
     std::sort(files_.begin(), files_.end(),

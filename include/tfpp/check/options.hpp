@@ -6,6 +6,7 @@
 #include <tfpp/check/module/module.hpp>
 #include <tfpp/check/module/report.hpp>
 #include <tfpp/rules.hpp>
+#include <tfpp/schema.hpp>
 
 #include <algorithm>
 #include <cstddef>
@@ -83,6 +84,9 @@ struct CheckRule {
 struct CheckOptions {
   /// The product and version to check against. If unset, features of any version are accepted.
   std::optional<Target> target{};
+  /// The provider schemas to check against; see docs/schemas.md. If null, the schemas with which
+  /// the document was loaded are used, if any. The built-in provider's schema is always used.
+  const Schemas* schemas = nullptr;
   /// Custom rules to apply in addition to the built-in rules.
   std::vector<CheckRule> rules{};
   /// The document's directory, used to find local modules. If empty, local modules are not checked.

@@ -112,7 +112,7 @@ Derived& FluentBody<Derived>::set_in(std::string_view path, const ValueView& val
                   "tags.Name"});
   }
   const Name name(steps.front().name);
-  if (steps.size() == 1) return static_cast<Derived&>(self().set(name, value));
+  if (steps.size() == 1) return static_cast<Derived&>(self().set(name, value, detail::no_location));
   if (value.is_absent() && !BodyStore::get(steps.front().name)) return self();
   BodyStore::set(name, detail::with_value_at(*this, path, steps, value));
   return self();

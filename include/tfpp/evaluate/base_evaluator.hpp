@@ -59,6 +59,14 @@ class BaseEvaluator {
     outcome.problems = std::exchange(problems_, std::move(before));
     return outcome;
   }
+  /// Like `attempt`, for the argument of `try` or `can`, where errors are intended.
+  Outcome attempt_expecting_errors(const SyntaxNode& node) {
+    Problems before = std::exchange(latent_, {});
+    Outcome outcome = attempt(node);
+    latent_ = std::move(before);
+    return outcome;
+  }
+
   void report(Problems problems) {
     problems_.insert(problems_.end(), std::make_move_iterator(problems.begin()),
                      std::make_move_iterator(problems.end()));
@@ -111,6 +119,8 @@ class BaseEvaluator {
   EvaluationBudget& budget_;
   SyntaxPlaces places_;
   Problems problems_{};
+  /// Errors that deserve a warning if they are suppressed, as in an untaken branch.
+  Problems latent_{};
 
  private:
   std::vector<Variable> variables_{};

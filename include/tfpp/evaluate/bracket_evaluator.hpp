@@ -77,6 +77,7 @@ class BracketEvaluator : public StepEvaluator {
       return {};
     }
     if (loop.condition && !has_sound_condition(loop)) return {};
+    if (!all.is_known()) find_latent_errors(loop, all.type());
     if (!all.is_known() || !all.has_known_order()) return Value().with_marks(loop.marks);
     for (std::size_t i = 0; i < all.size(); ++i) {
       if (!budget_.spend()) return {};
@@ -148,6 +149,16 @@ class BracketEvaluator : public StepEvaluator {
       report(*loop.condition, rules::invalid_for_condition, truth.problem->about("The condition"));
     }
     return truth.ok() && !failed;
+  }
+
+  /// Terraform skips a loop over an unknown collection, but a schema says what its elements will
+  /// be.
+  void find_latent_errors(const Loop& loop, const EvaluatedType& collection) {
+    if (!collection.is_collection() || !scope_.is_provider_object(collection.element())) return;
+    Variables variables(*this);
+    set_variables(variables, loop, {}, Value::unknown(collection.element()));
+    for (const std::optional<SyntaxNode>& part : {loop.key, loop.result, loop.condition})
+      if (part) attempt(*part);
   }
 
   void iterate(Loop& loop, Value key, Value element) {

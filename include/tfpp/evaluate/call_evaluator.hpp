@@ -95,19 +95,21 @@ class CallEvaluator : public TemplateEvaluator {
           node, "The call does not name a provider. Write the provider before the function: " +
                     form + ".");
     }
-    if (scope_.is_builtin_provider(provider))
-      return call_builtin_provider(node, name.substr(start + provider.size() + 2));
-    if (scope_.may_have_provider(provider)) return call_unknown(node);
+    if (scope_.may_have_provider(provider))
+      return call_provider(node, provider, name.substr(start + provider.size() + 2));
     return fail_provider(node, "The module does not declare the provider " + quoted_text(provider) +
                                    ". Add it to required_providers.");
   }
 
-  Value call_builtin_provider(const SyntaxNode& node, std::string_view function) {
-    const FunctionSignature* signature = find_builtin_provider_function(function);
-    if (signature != nullptr) return call_signature(node, *signature);
-    return fail_provider(node, "Terraform's built-in provider has no function " +
-                                   quoted_text(function) +
-                                   "; it has decode_tfvars, encode_expr and encode_tfvars.");
+  Value call_provider(const SyntaxNode& node, std::string_view provider,
+                      std::string_view function) {
+    const ProviderFunctions* functions = scope_.functions_of(provider);
+    if (functions == nullptr) return call_unknown(node);
+    if (const FunctionSignature* signature = functions->find(function))
+      return call_signature(node, *signature);
+    if (functions->may_have_others()) return call_unknown(node);
+    return fail_provider(node, "The provider " + quoted_text(provider) + " has no function " +
+                                   quoted_text(function) + "." + functions->suggestion(function));
   }
 
   /// Calls a function whose signature is unknown.
@@ -130,7 +132,7 @@ class CallEvaluator : public TemplateEvaluator {
       return {};
     }
     for (const SyntaxNode argument : node) {
-      const Outcome outcome = attempt(argument);
+      const Outcome outcome = attempt_expecting_errors(argument);
       if (outcome.failed()) continue;
       return outcome.value.is_wholly_known() ? outcome.value : Value();
     }
@@ -149,7 +151,7 @@ class CallEvaluator : public TemplateEvaluator {
       return {};
     }
     if (!has_right_count(node, signature, count)) return {};
-    const Outcome outcome = attempt(*node.begin());
+    const Outcome outcome = attempt_expecting_errors(*node.begin());
     if (outcome.failed()) return Value::boolean(false);
     return outcome.value.is_wholly_known() ? Value::boolean(true)
                                            : Value::unknown(EvaluatedType::boolean());
@@ -252,7 +254,8 @@ class CallEvaluator : public TemplateEvaluator {
       has_dynamic = has_dynamic || values[i].type().is_dynamic();
     }
     if (!budget_.spend()) return {};
-    if (signature.name == "encode_tfvars" && !is_tfvars(values.front())) {
+    if (signature.name == "terraform.io/builtin/terraform::encode_tfvars" &&
+        !is_tfvars(values.front())) {
       return fail_call(node, signature, arguments,
                        {CallProblem::no_argument,
                         "expected an object whose attributes are named like variables"});

@@ -31,6 +31,10 @@ class Evaluator final : public CallEvaluator {
 
   Evaluated evaluate(const SyntaxNode& root) {
     Value result = value(root);
+    if (problems_.empty()) {
+      problems_ = std::move(latent_);
+      for (EvaluationProblem& problem : problems_) problem.severity = Severity::warning;
+    }
     return {std::move(result), std::move(problems_)};
   }
 

@@ -1,30 +1,74 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/similar_names.hpp>
 #include <tfpp/evaluate/function_signature.hpp>
 
+#include <cstdint>
+#include <deque>
+#include <map>
+#include <string>
 #include <string_view>
+#include <utility>
+#include <vector>
 
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-inline constexpr FunctionParameter provider_function_value{"value", "any", false};
-inline constexpr FunctionParameter provider_function_source{"src", "string", false};
+/// The signatures of one provider's functions.
+class ProviderFunctions {
+ public:
+  /// @param source the provider's address; it keeps the names apart from built-in functions
+  ProviderFunctions(std::string_view source, bool may_have_others)
+      : source_(source), may_have_others_(may_have_others) {}
+  ProviderFunctions(const ProviderFunctions&) = delete;
+  ProviderFunctions& operator=(const ProviderFunctions&) = delete;
+  ~ProviderFunctions() = default;
 
-/// The functions of the provider that is built into Terraform, `terraform.io/builtin/terraform`.
-inline constexpr FunctionSignature builtin_provider_functions[] = {
-    {"decode_tfvars", "any", 0, 1, false, &provider_function_source},
-    {"encode_expr", "string", 0, 1, false, &provider_function_value},
-    {"encode_tfvars", "string", 0, 1, false, &provider_function_value},
+  /// Stores a string for as long as this object exists.
+  std::string_view keep(std::string text) { return texts_.emplace_back(std::move(text)); }
+
+  /// Adds a function. All strings must outlive this object.
+  /// @param is_variadic whether the last parameter takes the remaining arguments
+  void add(std::string_view name, std::string_view result,
+           std::vector<FunctionParameter> parameters, bool is_variadic) {
+    Function& function = functions_[name];
+    function.parameters = std::move(parameters);
+    function.signature = {
+        .name = keep(std::string(source_).append("::").append(name)),
+        .result = result,
+        .count = static_cast<std::uint16_t>(function.parameters.size() - (is_variadic ? 1 : 0)),
+        .is_variadic = is_variadic,
+        .own_parameters = function.parameters.data()};
+  }
+
+  /// Returns the function with this name, or null.
+  [[nodiscard]] const FunctionSignature* find(std::string_view name) const {
+    const auto found = functions_.find(name);
+    return found == functions_.end() ? nullptr : &found->second.signature;
+  }
+
+  /// Returns whether the provider may have functions that its schema does not list.
+  [[nodiscard]] bool may_have_others() const noexcept { return may_have_others_; }
+
+  [[nodiscard]] std::string suggestion(std::string_view name) const {
+    SimilarNames similar(name);
+    for (const auto& entry : functions_) similar.consider(entry.first);
+    return similar.suggestion();
+  }
+
+ private:
+  struct Function {
+    std::vector<FunctionParameter> parameters{};
+    FunctionSignature signature{};
+  };
+
+  std::string_view source_;
+  bool may_have_others_;
+  std::map<std::string_view, Function> functions_{};
+  std::deque<std::string> texts_{};
 };
-
-/// Returns the built-in provider's function with this name, or null.
-constexpr const FunctionSignature* find_builtin_provider_function(std::string_view name) noexcept {
-  for (const FunctionSignature& function : builtin_provider_functions)
-    if (function.name == name) return &function;
-  return nullptr;
-}
 
 }  // namespace detail
 }  // namespace v1

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/diagnostic/finding.hpp>
+#include <tfpp/evaluate/provider_functions.hpp>
 #include <tfpp/evaluate/value.hpp>
 #include <tfpp/syntax/tree.hpp>
 
@@ -75,9 +76,16 @@ class EvaluationScope {
   }
   /// Returns whether `templatefile` and `templatestring` are allowed. They cannot be nested.
   virtual bool may_render_templates() { return true; }
-  /// Returns true if this local name certainly refers to Terraform's built-in provider.
-  virtual bool is_builtin_provider(std::string_view local_name) {
+  /// Returns all functions of the provider with this local name, or null if they are unknown.
+  virtual const detail::ProviderFunctions* functions_of(std::string_view local_name) {
     static_cast<void>(local_name);
+    return nullptr;
+  }
+
+  /// Returns true if a provider's schema defines this object type. Reading a missing attribute of
+  /// such an object is a warning even where Terraform may never evaluate it.
+  virtual bool is_provider_object(const EvaluatedType& type) {
+    static_cast<void>(type);
     return false;
   }
 };

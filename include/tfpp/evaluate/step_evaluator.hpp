@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/similar_names.hpp>
 #include <tfpp/evaluate/conditional_evaluator.hpp>
 
 #include <cstddef>
@@ -93,9 +94,7 @@ class StepEvaluator : public ConditionalEvaluator {
     if (from.type().is_dynamic()) return Value().with_marks(from.marks());
     if (from.kind() == object) {
       const std::size_t i = from.type().find(name);
-      if (i == from.type().attributes().size())
-        return fail_attribute(step,
-                              "There is no attribute " + quoted_text(name) + " in the object.");
+      if (i == from.type().attributes().size()) return fail_missing_attribute(step, from.type());
       return (from.is_known() ? from.elements()[i]
                               : Value::unknown(from.type().attributes()[i].type))
           .with_marks(from.marks());
@@ -113,6 +112,17 @@ class StepEvaluator : public ConditionalEvaluator {
 
   Value fail_attribute(const SyntaxNode& step, std::string detail) {
     return fail_step(step, rules::unsupported_attribute, std::move(detail));
+  }
+
+  Value fail_missing_attribute(const SyntaxNode& step, const EvaluatedType& object) {
+    std::string detail = "There is no attribute " + quoted_text(step.text()) + " in the object.";
+    if (!scope_.is_provider_object(object)) return fail_attribute(step, std::move(detail));
+    SimilarNames similar(step.text());
+    for (const EvaluatedType::Attribute& attribute : object.attributes())
+      similar.consider(attribute.name);
+    fail_attribute(step, detail + similar.suggestion());
+    latent_.push_back(problems_.back());
+    return {};
   }
 
   static std::string no_attributes(const EvaluatedType& type) {
@@ -137,7 +147,7 @@ class StepEvaluator : public ConditionalEvaluator {
     if (key.is_null())
       return fail_index(step, "The index is null; it must be a number or a string.");
     if (key.type().is_dynamic() || from.type().is_dynamic())
-      return Value().with_marks(from.marks());
+      return Value::unknown(any_element(from.type())).with_marks(from.marks());
     switch (from.kind()) {
       case list:
       case tuple:
@@ -155,6 +165,17 @@ class StepEvaluator : public ConditionalEvaluator {
     }
   }
 
+  /// Returns the type of the element at an unknown index. Terraform knows nothing about it, but the
+  /// objects that one schema describes are all alike.
+  EvaluatedType any_element(const EvaluatedType& from) {
+    if (from.is_dynamic() || from.is_primitive() ||
+        (from.elements().empty() && from.attributes().empty()))
+      return {};
+    const EvaluatedType& first =
+        from.elements().empty() ? from.attributes().front().type : from.element();
+    return scope_.is_provider_object(first) ? from.shared_element() : EvaluatedType();
+  }
+
   Value fail_index(const SyntaxNode& step, std::string detail) {
     return fail_step(step, rules::invalid_index, std::move(detail));
   }
@@ -169,7 +190,7 @@ class StepEvaluator : public ConditionalEvaluator {
     if (!place.ok()) return fail_index(step, place.problem->about("The index"));
     const bool is_list = from.kind() == EvaluatedKind::list;
     if (!place.value.is_known() || (is_list && !from.is_known())) {
-      return Value::unknown(is_list ? from.type().element() : EvaluatedType())
+      return Value::unknown(is_list ? from.type().element() : any_element(from.type()))
           .with_marks(from.marks());
     }
     // A tuple's length is known even if its elements are not.
@@ -197,7 +218,7 @@ class StepEvaluator : public ConditionalEvaluator {
     if (!name.ok()) return fail_index(step, name.problem->about("The index"));
     const bool is_map = from.kind() == EvaluatedKind::map;
     if (!name.value.is_known() || !from.is_known()) {
-      return Value::unknown(is_map ? from.type().element() : EvaluatedType())
+      return Value::unknown(is_map ? from.type().element() : any_element(from.type()))
           .with_marks(from.marks());
     }
     const std::size_t i = from.find(name.value.as_string());

@@ -72,6 +72,8 @@ class EvaluatedType {
 
   /// Returns the element type of a collection.
   [[nodiscard]] const EvaluatedType& element() const noexcept;
+  /// Returns the type that all elements or attributes have, or `any` if there is no such type.
+  [[nodiscard]] EvaluatedType shared_element() const;
   /// Returns the element types of a tuple.
   [[nodiscard]] const std::vector<EvaluatedType>& elements() const noexcept;
   /// Returns the attributes of an object, sorted by name.
@@ -184,6 +186,16 @@ inline std::size_t EvaluatedType::find(std::string_view name) const noexcept {
                        [](const Attribute& a, std::string_view wanted) { return a.name < wanted; });
   const bool is_found = found != all.end() && found->name == name;
   return is_found ? static_cast<std::size_t>(found - all.begin()) : all.size();
+}
+
+inline EvaluatedType EvaluatedType::shared_element() const {
+  if (!inner_ || (elements().empty() && attributes().empty())) return {};
+  const EvaluatedType& first = elements().empty() ? attributes().front().type : element();
+  for (const EvaluatedType& other : elements())
+    if (other != first) return {};
+  for (const Attribute& other : attributes())
+    if (other.type != first) return {};
+  return first;
 }
 
 inline bool EvaluatedType::has_dynamic() const noexcept {

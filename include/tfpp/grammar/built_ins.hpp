@@ -18,18 +18,21 @@ inline constexpr std::string_view built_in_host = "terraform.io";
 inline constexpr std::string_view built_in_namespace = "builtin";
 inline constexpr std::string_view built_in_provider = "terraform";
 
+/// Returns the local name of the provider that a resource type implies: `aws` for `aws_instance`.
+[[nodiscard]] constexpr std::string_view implied_local_name(std::string_view type) noexcept {
+  return type.substr(0, type.find('_'));
+}
+
 /// A resource type or data source of the built-in provider.
 struct BuiltInResource {
   const BlockType* block = nullptr;
   std::string_view type{};
-  /// The arguments that Terraform saves in the state, separated by spaces.
-  std::string_view stored_arguments{};
   Since since{};
 };
 
 inline constexpr BuiltInResource built_in_resources[] = {
-    {&resource_block, "terraform_data", "input triggers_replace", terraform_data_since},
-    {&data_block, "terraform_remote_state", "backend config defaults workspace"},
+    {&resource_block, "terraform_data", terraform_data_since},
+    {&data_block, "terraform_remote_state"},
 };
 
 /// Returns the built-in resource with this block type and first label, or null.

@@ -39,8 +39,17 @@ inline constexpr Since cross_object_validation_since{{1, 9}, {1, 9}};
 /// Expressions may refer to `terraform.applying`.
 inline constexpr Since applying_since{{1, 10}, {1, 11}};
 
+/// Resources may set write-only arguments.
+inline constexpr Since write_only_since{{1, 11}, {1, 11}};
+
 /// An ephemeral output may have a value that is not ephemeral.
 inline constexpr Since any_ephemeral_output_value_since{{1, 12}};
+
+/// A plan fails if `replace_triggered_by` names an attribute that does not exist.
+inline constexpr Since checked_triggers_since{{1, 15}, never};
+
+/// `terraform_data` has the block `store`.
+inline constexpr Since data_store_since{{1, 16}, never};
 
 /// Child modules may contain `import` blocks.
 inline constexpr Since nested_imports_since{{1, 16}, never};

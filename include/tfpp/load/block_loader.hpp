@@ -47,23 +47,30 @@ class BlockLoader : public PropertyLoader {
     label(max_labels - 1);  // Grow now: growing later would invalidate the views.
     for (std::size_t i = 0; i < labels; ++i) views[i] = label(i).text();
     const grammar::BlockType& row =
-        &listed == &grammar::provisioner_block ? grammar::provisioner_block_of(views[0]) : listed;
-    const bool is_unknown = &row == &grammar::provider_nested_block;
+        &listed == &grammar::provisioner_block    ? grammar::provisioner_block_of(views[0])
+        : &listed == &grammar::provider_map_block ? grammar::provider_nested_block
+                                                  : listed;
+    const bool is_unknown = is_unknown_type(row);
     if (is_unknown && std::exchange(property().is_reserved_block, false)) {
       reporter().unknown_property(*context().file, unknown_type(), property().token);
       reporter().set_muted(true);
     }
     const std::size_t at = tape().size();
-    append_block_head(tape(), row,
-                      text::KeyText::from_text(is_unknown ? unknown_type() : listed.name),
-                      {views, labels}, std::source_location());
+    const std::string_view type = is_unknown ? unknown_type() : block_type(listed);
+    append_block_head(tape(), row, text::KeyText::from_text(type), {views, labels},
+                      std::source_location());
     LoadedLabel* const stored = &label(0);
-    for (std::size_t i = 0; i < labels; ++i) stored[i].check(row, i, context(), reporter());
+    for (std::size_t i = 0; i < labels; ++i) stored[i].check(listed, i, context(), reporter());
     OpenBody& body = push_body(row, token);
     body.begin = this->token();
     body.label = labels == 0 ? no_token : stored[labels - 1].token();
     body.at = at;
     body.items = tape().size();
+    if (context().schemas != nullptr) [[unlikely]] {
+      body.schema = context().schemas->of(parent().schema, row, type, views[0], views[1]);
+      if (&row == &grammar::provider_nested_block && top().kind == Kind::blocks)
+        add_flag(tape().at(at), in_array);
+    }
     if (parent().last_block != OpenBody::no_block) body_check().check_siblings(parent());
   }
 

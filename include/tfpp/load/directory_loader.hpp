@@ -6,6 +6,7 @@
 #include <tfpp/load/finding_locator.hpp>
 #include <tfpp/load/loaded_directory.hpp>
 #include <tfpp/load/module_assembler.hpp>
+#include <tfpp/schema/module_schemas.hpp>
 
 #include <filesystem>
 #include <string>
@@ -45,6 +46,25 @@ class DirectoryLoader {
     add(name, load(std::move(text), {name, kind, options_.target, options_.override_file}));
   }
 
+  /// Loads the files of a directory again, now that the providers of its blocks are known.
+  void add_with_schemas(const LoadedDirectory& directory) {
+    schemas_ = std::make_shared<ModuleSchemas>(*directory, options_.schemas, options_.target);
+    for (const Diagnostic& diagnostic : directory.diagnostics()) {
+      if (diagnostic.violates(rules::native_file, rules::unreadable_file, rules::unreadable_folder))
+        diagnostics_.add(diagnostic);
+    }
+    for (const LoadedFile& file : directory.files()) {
+      if (file.document.kind() == FileKind::query) schemas_->add_blocks(file.document);
+      Source source = DocumentAccess::source(file.document);
+      set_schemas(source, schemas_);
+      if (source.is_loaded) {
+        add(file.path, load_source(std::move(source), file.document.kind(), file.is_override));
+      } else {
+        files_.push_back(file);
+      }
+    }
+  }
+
   /// Combines the files into the module at `path`.
   LoadedDirectory finish(std::string path) && {
     ModuleAssembler assembler(diagnostics_);
@@ -57,8 +77,9 @@ class DirectoryLoader {
         assembler.apply(file.document);
     }
     diagnostics_.sort();
-    return {std::move(path), std::move(assembler).take(), std::move(files_),
-            std::move(diagnostics_)};
+    Document module = std::move(assembler).take();
+    if (schemas_) set_schemas(DocumentAccess::source(module), schemas_);
+    return {std::move(path), std::move(module), std::move(files_), std::move(diagnostics_)};
   }
 
  private:
@@ -79,6 +100,7 @@ class DirectoryLoader {
 
   const LoadOptions& options_;
   FileSelection selection_;
+  std::shared_ptr<ModuleSchemas> schemas_{};
   std::vector<LoadedFile> files_{};
   Diagnostics diagnostics_{};
 };

@@ -6,7 +6,7 @@
 // In: the tokens of a file, in order. Out: nodes appended to the document's tape, and findings
 // located by token index. There is one pass and no intermediate JSON tree.
 //
-// The layer knows the grammar, but not provider schemas, what references resolve to, or how a
+// The layer knows the grammar and any schemas, but not what references resolve to, or how a
 // document is written back. Its four levels (values, properties, blocks, document) derive from each
 // other so that the hot path reaches all of its state through one pointer.
 //
@@ -29,6 +29,10 @@ namespace detail {
 /// a body, a level of labels or a list of blocks.
 class DocumentLoader : public BlockLoader {
  public:
+  /// The parser's depth limit. It leaves room for the blocks and labels around a value.
+  static constexpr std::size_t max_open_brackets = max_depth + 64;
+  static constexpr bool rejects_tokens = false;
+
   /// @param source The text being loaded.
   DocumentLoader(Document& document, std::string_view source, const LoadContext& context)
       : BlockLoader(document, source, context) {
@@ -151,7 +155,7 @@ class DocumentLoader : public BlockLoader {
 
   /// Handles a scalar in place of blocks, after `labels` labels. Null means no blocks.
   void scalar_block(bool is_null, const grammar::BlockType& row, std::size_t labels) {
-    if (&row == &grammar::provider_nested_block) {
+    if (is_unknown_type(row)) {
       if (std::exchange(property().is_reserved_block, false) && !is_null)
         reporter().reserved_scalar(token());
       return;  // Any other unknown name has already been reported.
@@ -160,8 +164,10 @@ class DocumentLoader : public BlockLoader {
       if (labels < row.labels.size()) reporter().missing_label(row, labels, token());
       return;
     }
-    report_type(joined({"Expected an object, or an array of objects, containing the ", row.name,
-                        labels < row.labels.size() ? " blocks by label." : " blocks."}));
+    report_type(joined(
+        {"Expected an object, or an array of objects, containing the ", block_type(row),
+         labels < row.labels.size() ? " blocks by label." : " blocks.",
+         row.name.empty() ? " To create blocks from an expression, use a dynamic block." : ""}));
   }
 
   void open(bool is_object) {

@@ -2,10 +2,10 @@
 #pragma once
 
 #include <tfpp/diagnostic.hpp>
+#include <tfpp/json/handler.hpp>
 #include <tfpp/json/repair.hpp>
 #include <tfpp/load/document_loader.hpp>
 #include <tfpp/load/finding_locator.hpp>
-#include <tfpp/load/json_handler.hpp>
 #include <tfpp/load/reload.hpp>
 
 #include <cstddef>
@@ -24,7 +24,7 @@ class FileLoader {
  public:
   FileLoader(Source source, FileKind kind, bool is_override)
       : source_(std::move(source)),
-        context_{file_row(kind).row, source_.target, is_override},
+        context_{file_row(kind).row, source_.target, is_override, schemas_of(source_)},
         document_(DocumentAccess::make(kind)) {}
 
   /// Returns as much of the document as could be read, and adds any problems to `diagnostics`.
@@ -42,18 +42,10 @@ class FileLoader {
   }
 
  private:
-  /// The parser's depth limit. It leaves room for the blocks and labels around a value.
-  static constexpr std::size_t max_open_brackets = max_depth + 64;
-
   /// Loads `text` up to the first syntax error. Returns whether the parser accepted all of it.
   bool parse(std::string_view text) {
     DocumentLoader loader(document_, text, context_);
-    boost::json::parse_options options;
-    options.max_depth = max_open_brackets;
-    boost::json::basic_parser<JsonHandler> parser(options, loader);
-    const std::size_t read = parser.write_some(false, text.data(), text.size(), error_);
-    if (!error_ && text.find_first_not_of(" \t\r\n", read) != std::string_view::npos)
-      error_ = boost::json::error::extra_data;
+    error_ = parse_json(text, loader).error;
     stopped_at_ = loader.token();
     findings_ = loader.finish();
     return !error_;

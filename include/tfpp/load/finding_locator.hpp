@@ -92,13 +92,6 @@ class FindingLocator {
   JsonScan scan_;
 };
 
-/// Returns a diagnostic about a file or directory as a whole.
-inline Diagnostic diagnostic_for_path(const Finding& finding, std::string path) {
-  Diagnostic diagnostic = to_diagnostic(finding);
-  diagnostic.range.file = std::move(path);
-  return diagnostic;
-}
-
 }  // namespace detail
 }  // namespace v1
 }  // namespace tfpp

@@ -7,6 +7,7 @@
 #include <tfpp/load/problem.hpp>
 #include <tfpp/load/seen_names.hpp>
 #include <tfpp/load/string_encoder.hpp>
+#include <tfpp/schema/item.hpp>
 
 #include <cstddef>
 #include <cstdint>
@@ -78,6 +79,9 @@ struct OpenBody {
   TokenIndex label = no_token;
   /// Whether the body contains a `dynamic` block.
   bool generates = false;
+  /// The schema of the body, and that of its current property. Absent if unknown.
+  SchemaItem schema{};
+  SchemaItem nested{};
   SeenNames names{};
   /// The nested blocks. Recorded only for bodies with `Content::closed`.
   PlainArray<NestedPlace> blocks{};

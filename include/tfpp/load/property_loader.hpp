@@ -52,6 +52,8 @@ class PropertyLoader : public ValueLoader {
         return start_unknown(row, name, hash);
       }
     }
+    if (bodies().top().schema && start_provider_item(name, hash)) [[unlikely]]
+      return;
     start_argument(name, hash, reading);
     if (property().listed != nullptr) return;
     property().is_open =
@@ -108,6 +110,23 @@ class PropertyLoader : public ValueLoader {
         bodies().top().names.add(tape(), property().at, hash, property().token);
     if (before != nullptr) [[unlikely]]
       conflict_ = *before;
+  }
+
+  /// Starts an argument or nested block that the body's schema defines. Returns false if it defines
+  /// neither.
+  [[gnu::noinline]] bool start_provider_item(std::string_view name, std::uint32_t hash) {
+    OpenBody& body = bodies().top();
+    body.nested = provider_item(*body.row, body.schema, name);
+    if (!body.nested) return false;
+    if (body.nested.is_block()) {
+      property().type = PropertyType::block;
+      property().row = body.nested.nesting() == NestingMode::map ? &grammar::provider_map_block
+                                                                 : &grammar::provider_nested_block;
+    } else {
+      start_argument(name, hash, grammar::Reading::expression);
+      if (!body.nested.is_attribute_as_blocks()) add_flag(tape().at(property().at), never_blocks);
+    }
+    return true;
   }
 
   /// Starts a property that Terraform does not allow here. The document keeps it anyway: as a block

@@ -74,8 +74,9 @@ class LoadReporter {
 
   [[gnu::cold]] void missing_label(const grammar::BlockType& row, std::size_t label,
                                    TokenIndex token) {
-    add({rules::missing_label, joined({"Expected at least one property whose name is the ",
-                                       row.name, " block's ", row.labels[label].name, "."})},
+    add({rules::missing_label,
+         joined({"Expected at least one property whose name is the ", state_.block_type(row),
+                 " block's ", row.labels[label].name, "."})},
         token);
   }
 

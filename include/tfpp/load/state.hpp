@@ -5,6 +5,7 @@
 #include <tfpp/load/frames.hpp>
 #include <tfpp/load/reused_stack.hpp>
 #include <tfpp/model/name_check.hpp>
+#include <tfpp/schema/module_schemas.hpp>
 
 #include <optional>
 #include <string_view>
@@ -20,6 +21,8 @@ struct LoadContext {
   std::optional<grammar::Target> target{};
   /// Whether this is an override file, which may omit required items.
   bool is_override = false;
+  /// The schemas that tell arguments from nested blocks, or null.
+  const ModuleSchemas* schemas = nullptr;
 
   /// Returns whether the target has a feature. Without a target, every feature is available.
   [[nodiscard]] bool has(grammar::Since since) const noexcept {
@@ -48,6 +51,15 @@ class LoadState {
   /// Returns the open bodies. Index 0 is the file, and index 1 is a top-level block.
   [[nodiscard]] const ReusedStack<OpenBody>& bodies() const noexcept { return bodies_; }
   [[nodiscard]] const OpenProperty& property() const noexcept { return property_; }
+
+  /// Returns whether blocks of this row are of a top-level type that the grammar does not know.
+  [[nodiscard]] bool is_unknown_type(const grammar::BlockType& row) const noexcept {
+    return &row == &grammar::provider_nested_block && bodies_.size() == 1;
+  }
+  /// Returns the type of the blocks of this row that the innermost body's current property holds.
+  [[nodiscard]] std::string_view block_type(const grammar::BlockType& row) const noexcept {
+    return row.name.empty() ? bodies_.top().nested.name() : row.name;
+  }
 
   /// These two require the current property to be an argument.
   [[nodiscard]] std::string_view property_name() const noexcept {

@@ -24,7 +24,7 @@ class ValueLoader : public LoadState {
       : LoadState(document, context), strings_(tape(), source), reporter_(*this) {}
 
   /// Returns whether a value exceeded the nesting limit. If so, the caller must stop.
-  [[nodiscard]] bool is_too_deep() const noexcept { return is_too_deep_; }
+  [[nodiscard]] bool must_stop() const noexcept { return is_too_deep_; }
 
  protected:
   StringEncoder& strings() noexcept { return strings_; }

@@ -15,18 +15,31 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
+/// The location of an argument that is reported at the line of its block.
+inline constexpr std::source_location no_location{};
+
 /// Appends the header and name of an argument. The value must be appended next.
-[[gnu::always_inline]] inline void append_argument_name(Tape& tape, const text::KeyText& name,
-                                                        grammar::Reading reading) {
+/// @param where The location to store, or null.
+[[gnu::always_inline]] inline void append_argument_name(
+    Tape& tape, const text::KeyText& name, grammar::Reading reading,
+    const std::source_location* where = nullptr) {
   const auto aux =
       static_cast<std::uint16_t>(static_cast<unsigned>(reading) | (name.hash() & 0xFFU) << 8);
+  const std::uint8_t flags = where != nullptr ? has_source_line : 0;
   if (name.is_static()) [[likely]] {
     const auto size = static_cast<std::uint32_t>(name.view().size());
-    tape.append_static(Node{Tag::argument, static_text, aux, size}, name.view().data());
+    tape.append_static(
+        Node{Tag::argument, static_cast<std::uint8_t>(flags | static_text), aux, size},
+        name.view().data());
   } else {
     tape.append_scanned<text::json_escape>(
-        Node{Tag::argument, 0, aux, node_size(name.view().size())}, name.view());
+        Node{Tag::argument, flags, aux, node_size(name.view().size())}, name.view());
   }
+  if (where == nullptr) return;
+  // The padding after the name has room for the location.
+  static_assert(sizeof *where <= text::scan_padding);
+  std::memcpy(tape.at(tape.size()), static_cast<const void*>(where), sizeof *where);
+  tape.advance(sizeof *where);
 }
 
 /// Returns whether `row` accepts any identifier as the name of an unlisted argument.
@@ -90,13 +103,13 @@ inline void make_set_of_instances(Tape& tape, std::size_t at) {
 /// The slow path of `append_argument`, which handles every name and row.
 [[gnu::noinline]] inline std::uint16_t append_checked_argument(
     Tape& tape, const grammar::BlockType& row, const text::KeyText& name, bool is_listed,
-    const ValueView& value, std::size_t items) {
+    const ValueView& value, std::size_t items, const std::source_location* where = nullptr) {
   const bool unlisted = !is_listed && row.content != grammar::Content::closed;
   const grammar::Argument* listed = unlisted ? nullptr : grammar::find_argument(row, name.view());
   const grammar::Reading reading = listed != nullptr ? listed->reading : row.rest;
   check_name(row, name.view(), name.is_identifier());
   const std::size_t at = tape.size();
-  append_argument_name(tape, name, reading);
+  append_argument_name(tape, name, reading, where);
   const EncodeMode mode = is_literal(reading) ? EncodeMode::literal : EncodeMode::any;
   std::uint16_t depth = append_value(tape, mode, value);
   if (listed != nullptr && is_list_of_instances(*listed, value_of_argument(tape.at(at)))) {
@@ -114,17 +127,16 @@ inline void make_set_of_instances(Tape& tape, std::size_t at) {
 
 /// Appends an argument to a body that `row` describes and whose items start at offset `items`.
 /// Returns the nesting depth of the value.
-[[gnu::always_inline]] inline std::uint16_t append_argument(Tape& tape,
-                                                            const grammar::BlockType& row,
-                                                            const text::KeyText& name,
-                                                            bool is_listed, const ValueView& value,
-                                                            std::size_t items) {
+[[gnu::always_inline]] inline std::uint16_t append_argument(
+    Tape& tape, const grammar::BlockType& row, const text::KeyText& name, bool is_listed,
+    const ValueView& value, std::size_t items, const std::source_location* where = nullptr) {
   // Most arguments are defined by a provider and are not listed in the grammar.
-  const bool usual = !is_listed && name.is_identifier() && takes_any_identifier(row) &&
-                     row.rest == grammar::Reading::expression;
+  const bool usual = !is_listed && name.is_identifier() &&
+                     (row.content == grammar::Content::provider_schema ||
+                      (takes_any_identifier(row) && row.rest == grammar::Reading::expression));
   if (!usual) [[unlikely]]
-    return append_checked_argument(tape, row, name, is_listed, value, items);
-  append_argument_name(tape, name, grammar::Reading::expression);
+    return append_checked_argument(tape, row, name, is_listed, value, items, where);
+  append_argument_name(tape, name, grammar::Reading::expression, where);
   return append_value(tape, EncodeMode::any, value);
 }
 

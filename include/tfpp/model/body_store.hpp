@@ -143,10 +143,10 @@ class BodyStore : public ExpressionOperators {
 
   /// Validates and sets an argument. An existing argument keeps its position, and an absent value
   /// removes it. The body is unchanged if this throws.
-  void set(const Name& name, const ValueView& value) {
+  void set(const Name& name, const ValueView& value, std::source_location where = no_location) {
     if (is_read_) [[unlikely]]
-      return set_copy(name, value);
-    set_value(name, value);
+      return set_copy(name, value, where);
+    set_value(name, value, where);
   }
 
   /// Sets an argument from a braced list. Throws `Error` if it is already set.
@@ -197,7 +197,7 @@ class BodyStore : public ExpressionOperators {
         return;
       const std::size_t at = tape_.size();
       append_block_head(tape_, row, type.key(), labels, where);
-      if (body.generates_) mark_generating(tape_.at(at));
+      if (body.generates_) add_flag(tape_.at(at), generates_blocks);
       tape_.append(body.tape_.at(body.items_), body.tape_.size() - body.items_);
       const bool validated = &row == &grammar::provider_nested_block && !body.needs_validation_;
       finish_nested(at, row, type, body.depth_, validated);
@@ -397,10 +397,7 @@ class BodyStore : public ExpressionOperators {
   /// Sets `flag` on the first nested block of `type`, if any.
   void mark_block(std::string_view type, NodeFlag flag) noexcept {
     const std::size_t at = find_block(type);
-    if (at == npos) return;
-    Node node = read_node(tape_.at(at));
-    node.flags |= flag;
-    write_node(tape_.at(at), node);
+    if (at != npos) add_flag(tape_.at(at), flag);
   }
   [[nodiscard]] bool has_marked_block(std::string_view type, NodeFlag flag) const noexcept {
     const std::size_t at = find_block(type);
@@ -430,20 +427,21 @@ class BodyStore : public ExpressionOperators {
  private:
   static constexpr std::size_t npos = ArgumentIndex::none;
 
-  void set_value(const Name& name, const ValueView& value) {
+  void set_value(const Name& name, const ValueView& value, std::source_location where) {
     const std::size_t size = tape_.size();
     try {
       if (arguments_.may_hold(name.key()) || arguments_.may_be_block(name.key()) ||
           value.is_absent()) [[unlikely]] {
         if (const std::size_t existing = find_argument(name);
             existing != npos || value.is_absent()) {
-          return replace_argument(existing, name, value);
+          return replace_argument(existing, name, value, where);
         }
         if (arguments_.may_be_block(name.key()) && find_block(name.view()) != npos)
           fail_block_exists(name.view());
       }
       if (name.is_listed()) needs_validation_ = true;
-      note_depth(append_argument(tape_, *row_, name.key(), name.is_listed(), value, items_));
+      note_depth(
+          append_argument(tape_, *row_, name.key(), name.is_listed(), value, items_, &where));
       arguments_.add(tape_, items_, name.key(), size);
     } catch (...) {
       undo(size, name.view());
@@ -452,11 +450,12 @@ class BodyStore : public ExpressionOperators {
 
   /// Like `set`, but copies `value` first, because it may point into this tape and the tape may
   /// move.
-  [[gnu::noinline]] void set_copy(const Name& name, const ValueView& value) {
-    if (value.is_absent()) return set_value(name, value);
+  [[gnu::noinline]] void set_copy(const Name& name, const ValueView& value,
+                                  std::source_location where) {
+    if (value.is_absent()) return set_value(name, value, where);
     Value copy(nullptr);
     guard(name.view(), [&] { copy = Value(value); });
-    set_value(name, copy);
+    set_value(name, copy, where);
   }
   /// Records that views of this body may exist. The store is atomic to allow concurrent readers.
   void note_read() const noexcept { __atomic_store_n(&is_read_, true, __ATOMIC_RELAXED); }
@@ -551,14 +550,16 @@ class BodyStore : public ExpressionOperators {
     if (depth_ < depth) depth_ = depth;
   }
 
-  void replace_argument(std::size_t existing, const Name& name, const ValueView& value) {
+  void replace_argument(std::size_t existing, const Name& name, const ValueView& value,
+                        std::source_location where = no_location) {
     if (value.is_absent()) {
       if (existing != npos) erase_argument(existing);
       return;
     }
     const std::size_t at = tape_.size();
     if (name.is_listed()) needs_validation_ = true;
-    note_depth(append_checked_argument(tape_, *row_, name.key(), name.is_listed(), value, items_));
+    note_depth(
+        append_checked_argument(tape_, *row_, name.key(), name.is_listed(), value, items_, &where));
     move_last_to(existing, at);
   }
 
@@ -622,12 +623,7 @@ class BodyStore : public ExpressionOperators {
 
   void note_generated_blocks() {
     generates_ = true;
-    if (is_block()) mark_generating(tape_.at(0));
-  }
-  static void mark_generating(char* block) noexcept {
-    Node node = read_node(block);
-    node.flags |= generates_blocks;
-    write_node(block, node);
+    if (is_block()) add_flag(tape_.at(0), generates_blocks);
   }
 
   // Nested blocks.

@@ -50,6 +50,11 @@ struct DocumentPart {
   static constexpr std::size_t whole = static_cast<std::size_t>(-1);
   /// An `offset` that selects the closing brace of a block, where missing items are reported.
   static constexpr std::size_t closing = static_cast<std::size_t>(-2);
+  /// An `offset` that selects where Terraform says a block is defined: its array, or else its
+  /// brace.
+  static constexpr std::size_t definition = static_cast<std::size_t>(-3);
+  /// An `offset` that selects the first label of a block.
+  static constexpr std::size_t first_label = static_cast<std::size_t>(-4);
 };
 
 /// Returns the entry of the top-level block that contains `node`, or `BlockTree::none`. The entries
@@ -130,8 +135,11 @@ class DocumentPlaces {
   [[nodiscard]] TextSpan brace(Id value) const {
     return {layout_.begin(value), layout_.begin(value) + 1};
   }
-  /// Returns the opening or closing brace, whichever `part` selects.
+  /// Returns the brace, bracket or label of a block that `part` selects.
   [[nodiscard]] TextSpan brace(Id body, const DocumentPart& part) const {
+    if (part.offset == DocumentPart::definition) return brace(member_of_block(layout_, body, 0, 0));
+    if (part.offset == DocumentPart::first_label)
+      return name(member_of_block(layout_, body, read_node(part.node).aux, 1));
     if (part.offset != DocumentPart::closing) return brace(body);
     return {layout_.end(body) - 1, layout_.end(body)};
   }

@@ -7,6 +7,7 @@
 #include <tfpp/text/key_text.hpp>
 #include <tfpp/text/short_text.hpp>
 
+#include <bit>
 #include <cstddef>
 #include <cstdint>
 #include <cstdlib>
@@ -30,7 +31,8 @@
 ///     list                       header, element nodes
 ///     object                     header, pairs of key node (text or expression) and value node
 ///     comment                    header, characters (a value node if `verbatim`)
-///     argument                   header, characters of the name (or a pointer), value node
+///     argument                   header, characters of the name (or a pointer), C++ location if
+///                                `has_source_line`, value node
 ///     block                      header, BlockHead, text nodes for the type and labels, items
 ///
 /// A body is a sequence of items. An item is a comment, an argument or a block.
@@ -69,6 +71,12 @@ enum NodeFlag : std::uint8_t {
   names_iterator = 32,
   /// The block has nested blocks of type `dynamic`.
   generates_blocks = 64,
+  /// The block is written in an array even if it is the only one of its type.
+  in_array = 128,
+  /// The argument's name is followed by the `std::source_location` of the call that set it.
+  has_source_line = 16,
+  /// A schema says that the argument's value is data, so it does not represent nested blocks.
+  never_blocks = 64,
 };
 
 /// The header of a node.
@@ -85,6 +93,18 @@ struct Node {
   std::uint32_t size = 0;
 };
 static_assert(sizeof(Node) == 8);
+
+inline void write_node(char* at, Node node) noexcept {
+  if constexpr (std::endian::native == std::endian::little) {
+    // Unlike a copy of the struct, this lets the compiler fold the constant fields.
+    const std::uint64_t word = static_cast<std::uint64_t>(node.tag) |
+                               std::uint64_t{node.flags} << 8 | std::uint64_t{node.aux} << 16 |
+                               std::uint64_t{node.size} << 32;
+    std::memcpy(at, &word, sizeof word);
+  } else {
+    std::memcpy(at, &node, sizeof node);
+  }
+}
 
 /// The maximum nesting depth of values and bodies. It bounds the recursion in the writer.
 inline constexpr std::uint16_t max_depth = 1000;
@@ -201,13 +221,13 @@ class Tape {
     size_ += count;
   }
   [[gnu::always_inline]] void append(Node node) {
-    std::memcpy(reserve(sizeof node), &node, sizeof node);
+    write_node(reserve(sizeof node), node);
     size_ += sizeof node;
   }
   /// Appends a node header followed by `characters`.
   [[gnu::always_inline]] void append(Node node, std::string_view characters) {
     char* out = reserve_for(sizeof node + characters.size(), characters);
-    std::memcpy(out, &node, sizeof node);
+    write_node(out, node);
     text::copy_text(out + sizeof node, characters.data(), characters.size());
     size_ += sizeof node + characters.size();
   }
@@ -218,7 +238,7 @@ class Tape {
     char* out = reserve_for(sizeof node + characters.size(), characters);
     node.flags = static_cast<std::uint8_t>(
         node.flags | text::copy_scanned<Sought>(out + sizeof node, characters));
-    std::memcpy(out, &node, sizeof node);
+    write_node(out, node);
     size_ += sizeof node + characters.size();
   }
   /// Like `append_scanned`, but for the contents of a JSON string without backslashes. `characters`
@@ -229,14 +249,14 @@ class Tape {
     char* out = reserve(sizeof node + characters.size() + text::wide_padding);
     const std::uint8_t needs = text::copy_unescaped_scanned<Sought>(out + sizeof node, characters);
     node.flags = static_cast<std::uint8_t>(node.flags | needs);
-    std::memcpy(out, &node, sizeof node);
+    write_node(out, node);
     size_ += sizeof node + characters.size();
     return needs;
   }
   /// Appends a node header and a pointer to `characters`, which must have static storage duration.
   [[gnu::always_inline]] void append_static(Node node, const char* characters) {
     char* out = reserve(sizeof node + sizeof characters);
-    std::memcpy(out, &node, sizeof node);
+    write_node(out, node);
     std::memcpy(out + sizeof node, &characters, sizeof characters);
     size_ += sizeof node + sizeof characters;
   }
@@ -310,7 +330,11 @@ inline Node read_node(const char* at) noexcept {
   return node;
 }
 
-inline void write_node(char* at, Node node) noexcept { std::memcpy(at, &node, sizeof node); }
+inline void add_flag(char* at, NodeFlag flag) noexcept {
+  Node node = read_node(at);
+  node.flags |= flag;
+  write_node(at, node);
+}
 
 /// Returns the characters of a text, number, expression or comment node, or the name of an
 /// argument.
@@ -348,8 +372,21 @@ inline const char* after_value(const char* at, Node node) noexcept {
 inline const char* after_value(const char* at) noexcept { return after_value(at, read_node(at)); }
 
 /// Returns the value node of the argument at `item`.
+inline const char* value_of_argument(const char* item, Node node) noexcept {
+  const std::size_t location =
+      (node.flags & has_source_line) != 0 ? sizeof(std::source_location) : 0;
+  return item + sizeof node + text_bytes(node) + location;
+}
 inline const char* value_of_argument(const char* item) noexcept {
-  return item + sizeof(Node) + text_bytes(read_node(item));
+  return value_of_argument(item, read_node(item));
+}
+
+/// Returns the C++ location of the call that set the argument at `item`. Its line is 0 if unknown.
+inline std::source_location location_of_argument(const char* item) noexcept {
+  std::source_location where;
+  if ((read_node(item).flags & has_source_line) != 0)
+    std::memcpy(static_cast<void*>(&where), value_of_argument(item) - sizeof where, sizeof where);
+  return where;
 }
 
 /// Returns the position just past the comment, argument or block at `item`.

@@ -5,9 +5,9 @@
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/document.hpp>
 #include <tfpp/load.hpp>
+#include <tfpp/places/built_lines.hpp>
 #include <tfpp/places/document_places.hpp>
 #include <tfpp/places/path_finder.hpp>
-#include <tfpp/places/source_line_finder.hpp>
 
 #include <algorithm>
 #include <cstddef>
@@ -34,9 +34,7 @@ class BuiltBlockLocator {
   /// @param built the document that was saved
   /// @param text the content of the saved file
   BuiltBlockLocator(const Document& built, const std::string& name, std::string text)
-      : loaded_(load(std::move(text), {.name = name})),
-        places_(*loaded_),
-        lines_(SourceLineFinder(built).lines(*loaded_)) {}
+      : loaded_(load(std::move(text), {.name = name})), lines_(built, *loaded_) {}
   BuiltBlockLocator(const BuiltBlockLocator&) = delete;
   BuiltBlockLocator& operator=(const BuiltBlockLocator&) = delete;
 
@@ -51,7 +49,7 @@ class BuiltBlockLocator {
     const JsonLayout& layout = places_.layout();
     diagnostic.path =
         PathFinder(layout, block.node(), layout.at_token(found.origin), offset).text();
-    diagnostic.built_at = range_of(lines_[entry]);
+    diagnostic.built_at = lines_.at(entry, offset);
   }
 
  private:
@@ -66,8 +64,8 @@ class BuiltBlockLocator {
   }
 
   Loaded loaded_;
-  DocumentPlaces places_;
-  std::vector<std::source_location> lines_;
+  BuiltLines lines_;
+  const DocumentPlaces& places_ = lines_.places();
 };
 
 /// Saved documents, keyed by file name.

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/save.hpp>
+#include <tfpp/schema.hpp>
 #include <tfpp/terraform/built_block_locator.hpp>
 #include <tfpp/terraform/command_line.hpp>
 #include <tfpp/terraform/events.hpp>
@@ -105,6 +106,28 @@ class WorkingDirectory {
     result.valid = detail::true_member(*json, "valid");
     result.diagnostics = located(detail::diagnostics_from(detail::member(*json, "diagnostics")));
     result.json = *std::move(json);
+    return result;
+  }
+
+  /// Runs `terraform providers schema` and returns the schemas of the installed providers, with
+  /// their versions. Call `init` first. Also saves them in this directory as `.tfpp-schemas`, where
+  /// `tfpp check` finds them and `load_packed` opens them without Terraform.
+  ///
+  ///     const Schemas schemas = directory.schemas();
+  ///     std::cerr << check(doc, {.schemas = &schemas});
+  ///
+  /// @throws TerraformError (`rejected`) if Terraform cannot load the providers.
+  /// @throws Error if the file cannot be written.
+  Schemas schemas(const RunOptions& options = {}) const {
+    CommandOutput output =
+        program_.run({"providers", "schema", "-json", "-no-color"}, path_, quiet(options));
+    if (output.status != 0)
+      detail::fail_rejected(program_.name_of("providers schema"), std::move(output));
+    LoadedSchemas loaded = parse_schemas(detail::json_in(output.out));
+    if (!loaded) detail::fail_unreadable(program_.name_of("providers schema"), std::move(output));
+    Schemas result = *std::move(loaded);
+    add_versions(result, options);
+    result.save_packed((path_ / packed_schemas_suffix).native());
     return result;
   }
 
@@ -299,6 +322,19 @@ class WorkingDirectory {
     std::vector<std::string> arguments{"show", "-json", "-no-color"};
     if (!file.empty()) arguments.push_back(file.native());
     return run_for_json(arguments, options);
+  }
+
+  /// Records the provider versions from the dependency lock file.
+  void add_versions(Schemas& installed, RunOptions options) const {
+    options.arguments.clear();
+    const JsonOutput parsed = run_for_json({"version", "-json"}, options);
+    const boost::json::object* selections =
+        detail::member(parsed.json, "provider_selections").if_object();
+    if (selections == nullptr) return;
+    for (const auto& [source, selected] : *selections) {
+      if (selected.is_string() && installed.find_provider(source) != nullptr)
+        installed.set_version(source, selected.get_string());
+    }
   }
 
   /// Disables progress callbacks, for commands that do not print events.

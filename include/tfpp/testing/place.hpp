@@ -147,7 +147,8 @@ class Place {
   static Place of_argument(const BlockView& body, std::string_view name, const ValueReader& value) {
     const grammar::Argument* listed = grammar::find_argument(body.row(), name);
     Place out(value.node(), value.place().reading, listed != nullptr && listed->ordered);
-    out.may_be_blocks_ = listed == nullptr && grammar::unlisted_block(body.row()) != nullptr;
+    out.may_be_blocks_ = listed == nullptr && !value.place().is_data &&
+                         grammar::unlisted_block(body.row()) != nullptr;
     return out;
   }
 

@@ -48,8 +48,9 @@ struct ArgumentView {
 ///       std::cout << web.address() << " " << web.get("ami").value_or("none") << '\n';
 ///
 /// Only the provider's schema says whether `"ebs_block_device": {...}` is an argument or a nested
-/// block. The loader stores it as an argument, whereas `.block(...)` stores a block. `blocks(type)`
-/// finds both forms.
+/// block. Without schemas, the loader stores it as an argument, whereas `.block(...)` stores a
+/// block. `blocks(type)` finds both forms. After loading with schemas, or after `conform`, it no
+/// longer mistakes an attribute such as `tags` for a block.
 class BlockView {
  public:
   BlockView() = default;
@@ -247,7 +248,8 @@ class BlockView {
       if (node.tag != detail::Tag::argument) return;
       const auto reading = static_cast<grammar::Reading>(node.aux & 0xFFU);
       const std::string_view name = detail::text_of(item, node);
-      f(name, ValueReader(detail::value_of_argument(item), {this->node(), name, reading}));
+      f(name, ValueReader(detail::value_of_argument(item),
+                          {this->node(), name, reading, (node.flags & detail::never_blocks) != 0}));
     });
   }
 
@@ -297,7 +299,8 @@ inline std::vector<BlockView> BlockView::blocks(std::string_view type) const {
   }
   for_each_item([&](const char* item) {
     if (detail::is_block_of(item, type)) out.emplace_back(item);
-    if (detail::read_node(item).tag == detail::Tag::argument)
+    const detail::Node node = detail::read_node(item);
+    if (node.tag == detail::Tag::argument && (node.flags & detail::never_blocks) == 0)
       add_open(detail::text_of(item), detail::value_of_argument(item));
   });
   return out;

@@ -36,6 +36,8 @@ struct ValuePlace {
   /// The name of the enclosing argument.
   std::string_view name{};
   grammar::Reading reading = grammar::Reading::expression;
+  /// Whether a schema rules out that the argument represents nested blocks.
+  bool is_data = false;
 
   /// Returns the special meaning that the language gives the argument.
   [[nodiscard]] grammar::Role role() const {

@@ -78,7 +78,8 @@ class BlockWalk {
             read_head(block).row == &grammar::dynamic_block &&
             grammar::role_of(grammar::dynamic_block, name) == grammar::Role::generated_labels;
         if (iterates) names_.push_back(iterator_of(block));
-        walk_value(value_of_argument(item), {block, name, reading});
+        walk_value(value_of_argument(item),
+                   {block, name, reading, (node.flags & never_blocks) != 0});
         if (iterates) names_.pop_back();
       } else if (node.tag == Tag::block) {
         path_.append_block(*read_head(block).row, item, numbers);
@@ -123,7 +124,7 @@ class BlockWalk {
 
   /// Returns whether a provider might read this argument as a nested block.
   static bool may_be_block(const ValuePlace& place) noexcept {
-    if (place.block == nullptr) return false;
+    if (place.block == nullptr || place.is_data) return false;
     const grammar::BlockType& row = *read_head(place.block).row;
     return row.content == grammar::Content::provider_schema &&
            grammar::find_argument(row, place.name) == nullptr;

@@ -111,7 +111,8 @@ class JsonValueWriter {
   [[gnu::always_inline]] static char* put_characters(char* out, const char* value,
                                                      Node node) noexcept {
     const char* characters = value + sizeof node;
-    for (std::size_t at = 0; at < node.size; at += text::scan_padding)
+    std::memcpy(out, characters, text::scan_padding);
+    for (std::size_t at = text::scan_padding; at < node.size; at += text::scan_padding)
       std::memcpy(out + at, characters + at, text::scan_padding);
     return out + node.size;
   }
@@ -131,7 +132,8 @@ class JsonValueWriter {
 
   /// Returns the space that `put_piece` needs in addition to `frame_room`.
   static std::size_t piece_room(Node node) noexcept {
-    return node.size < chunk_size ? node.size : chunk_size;
+    // `put_piece` rejects sizes above `chunk_size`, so any bounded result will do for them.
+    return node.size % (2 * chunk_size);
   }
 
   /// Writes a value that needs neither brackets nor escapes, and advances `value` past it. Returns
@@ -181,7 +183,7 @@ class JsonValueWriter {
   [[gnu::always_inline]] const char* write_argument(const char* item, bool first) {
     const Node node = read_node(item);
     const std::string_view name = text_of(item, node);
-    const char* value = item + sizeof node + text_bytes(node);
+    const char* value = value_of_argument(item, node);
     const Node value_node = read_node(value);
     const Form form = forms_[node.aux & 0xFFU];
     char* out = out_.reserve(frame_room() + name.size() + piece_room(value_node));

@@ -99,10 +99,10 @@ class JsonWriter : public JsonValueWriter {
 
   /// Writes a block that is the only one with its type and labels.
   void write_one(const char* block) {
-    if (!is_split(block)) return write_block(block);
+    if ((read_node(block).flags & in_array) == 0 && !is_split(block)) return write_block(block);
     open('[');
     next(true);
-    write_parts(block);
+    write_element(block);
     close(']', true);
   }
 

@@ -50,9 +50,9 @@ BOOST_AUTO_TEST_CASE(skips_replaced_values) {
   BOOST_TEST(merged(R"({"locals":{"a":"${var.gone}"}})", R"({"locals":{"a":1}})") == "");
   BOOST_TEST(merged(R"({"data":{"terraform_remote_state":{"a":{"backend":"${var.gone}"}}}})",
                     R"({"data":{"terraform_remote_state":{"a":{"backend":"local"}}}})") == "");
-  BOOST_TEST(merged(R"({"provider":{"terraform":{"x":"${var.gone}"}},
-                        "resource":{"terraform_data":{"a":{}}}})",
-                    R"({"provider":{"terraform":{"x":1}}})") == "");
+  BOOST_TEST(merged(R"({"provider":{"p":{"x":"${var.gone}"}},
+                        "resource":{"p_r":{"a":{}}}})",
+                    R"({"provider":{"p":{"x":1}}})") == "");
   BOOST_TEST(resource(R"("input":"${var.gone}")", R"("input":1)") == "");
   BOOST_TEST(resource(R"("input":{"x":"${var.gone}"})", R"("input":{})") == "");
   BOOST_TEST(resource(R"("count":"${var.gone}")", R"("count":1)") == "");
@@ -60,7 +60,7 @@ BOOST_AUTO_TEST_CASE(skips_replaced_values) {
   BOOST_TEST(resource(R"("input":"${each.key}")", R"("for_each":{})") == "");
   BOOST_TEST(resource(R"("_":{"input":"${var.gone}"})", R"("input":1)") == "");
   BOOST_TEST(resource(R"("input":"${var.gone}")", R"("_":{"input":1})") == "");
-  BOOST_TEST(resource(R"("timeouts":{"create":"${var.gone}"})", R"("timeouts":{})") == "");
+  BOOST_TEST(resource(R"("store":{"input":"${var.gone}"})", R"("store":{})") == "");
   BOOST_TEST(resource(R"("provisioner":{"local-exec":{"command":"${var.gone}"}})",
                       R"("provisioner":{"local-exec":{"command":"x"}})") == "");
   BOOST_TEST(resource(R"("connection":{"host":"x","user":"${var.gone}"},

@@ -59,7 +59,8 @@ BOOST_AUTO_TEST_CASE(built_in_references_have_their_types) {
   BOOST_TEST((value_of("terraform.workspace", "").type() == EvaluatedType::string()));
   BOOST_TEST((value_of("terraform.applying", "").marks() == EvaluatedMarks::ephemeral));
   BOOST_TEST((value_of("count.index", "").type() == EvaluatedType::number()));
-  BOOST_TEST(value_of("each.key", "").type().is_dynamic());
+  BOOST_TEST(value_of("each.key", "").type().name() == "string");
+  BOOST_TEST(value_of("each.value", "").type().is_dynamic());
   BOOST_TEST(value_of("module.m.o", "").type().is_dynamic());
 }
 

@@ -77,11 +77,11 @@ BOOST_AUTO_TEST_CASE(a_provisioner_replaces_arguments_of_the_outer_connection) {
 }
 
 BOOST_AUTO_TEST_CASE(a_provider_is_unread_unless_a_child_module_uses_it) {
-  const std::string root =
-      R"({"provider":{"terraform":{"a":"${"}},"module":{"m":{"source":"./c"}}})";
+  const std::string root = R"({"provider":{"p":{"a":"${"}},"module":{"m":{"source":"./c"}}})";
   BOOST_TEST(check_folder({{"main.tf.json", root}, {"c/main.tf.json", "{}"}}) ==
              warning("Missing expression"));
-  BOOST_TEST(check_folder({{"main.tf.json", root}, {"c/main.tf.json", resource("")}}) ==
+  BOOST_TEST(check_folder({{"main.tf.json", root},
+                           {"c/main.tf.json", R"({"resource":{"p_r":{"a":{}}}})"}}) ==
              error("Missing expression"));
 }
 

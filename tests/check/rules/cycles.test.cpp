@@ -151,6 +151,20 @@ BOOST_AUTO_TEST_CASE(terraform_agrees, *tfpp_test::needs_terraform()) {
   }
 }
 
+BOOST_AUTO_TEST_CASE(follows_dependencies_from_the_outputs_of_a_child_module_to_its_variables) {
+  const auto feeding = [](const std::string& variable) {
+    return tfpp_test::check_folder(
+        {{"main.tf.json",
+          R"({"module":{"m":{"source":"./c",")" + variable + R"(":"${module.m.o}"}}})"},
+         {"c/c.tf.json", R"({"variable":{"used":{"default":1},"other":{"default":1}},
+            "locals":{"l":"${var.used}"},"output":{"o":{"value":"${local.l}"}}})"}});
+  };
+  BOOST_TEST(feeding("other").empty());
+  BOOST_TEST(feeding("used").at(0) ==
+             "main.tf.json:1 Cycle: module.m.var.used (expand), module.m.output.o (expand), "
+             "module.m.local.l (expand)");
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace check_cycles_tests

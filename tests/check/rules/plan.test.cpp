@@ -98,7 +98,8 @@ BOOST_AUTO_TEST_CASE(reports_triggers_that_do_not_exist_in_the_plan) {
   BOOST_TEST(rules("", "", "terraform_data.b") == "missing-trigger");
   BOOST_TEST(rules("", "", "upper(terraform_data.a.id)") == "missing-trigger");
   BOOST_TEST(rules("", "", "[terraform_data.a]") == "missing-trigger");
-  for (const std::string fine : {"", "[0]", "[0].id", "[0][0]"})
+  BOOST_TEST(rules(one, "", "terraform_data.a[0][0]") == "attribute-path");
+  for (const std::string fine : {"", "[0]", "[0].id"})
     BOOST_TEST(rules(one, "", "terraform_data.a" + fine) == "", fine);
   for (const std::string wrong : {"[1]", "[1].id", ".id", "[\\\"0\\\"]", "[*]", "[-1]", "[1 - 1]",
                                   "[count.index]", "[each.key]"})

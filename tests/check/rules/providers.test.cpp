@@ -63,7 +63,7 @@ BOOST_AUTO_TEST_CASE(local_names_of_one_provider_share_its_configurations) {
 std::string severities(const std::string& provider, const std::string& more = "",
                        const Files& others = {}) {
   Files files = others;
-  files["main.tf.json"] = R"({"provider": {"terraform": )" + provider + "}" + more + "}";
+  files["main.tf.json"] = R"({"provider": {"p": )" + provider + "}" + more + "}";
   const tfpp_test::TemporaryDirectory folder;
   folder.write(files);
   std::string out;
@@ -75,11 +75,10 @@ std::string severities(const std::string& provider, const std::string& more = ""
 BOOST_AUTO_TEST_CASE(only_used_configurations_are_evaluated) {
   const std::string invalid = R"({"a": "${var.nope}"})";
   const std::string invalid_west = R"({"alias": "west", "a": "${var.nope}"})";
-  const std::string used = R"(, "resource": {"terraform_data": {"a": {}}})";
-  const std::string west =
-      R"(, "resource": {"terraform_data": {"a": {"provider": "terraform.west"}}})";
-  for (const std::string_view value : {"${nofunc(1)}", "${1 + []}", "${each.key}",
-                                       "${terraform_data.nope.id}", "${self.x}", "${nope}"}) {
+  const std::string used = R"(, "resource": {"p_r": {"a": {}}})";
+  const std::string west = R"(, "resource": {"p_r": {"a": {"provider": "p.west"}}})";
+  for (const std::string_view value :
+       {"${nofunc(1)}", "${1 + []}", "${each.key}", "${p_r.nope.id}", "${self.x}", "${nope}"}) {
     BOOST_TEST_CONTEXT(value) {
       BOOST_TEST(severities(R"({"a": ")" + std::string(value) + R"("})") == "warning ");
     }
@@ -89,13 +88,10 @@ BOOST_AUTO_TEST_CASE(only_used_configurations_are_evaluated) {
   BOOST_TEST(severities(invalid, used) == "error ");
   BOOST_TEST(severities(invalid_west, used) == "warning ");
   BOOST_TEST(severities(invalid_west, west) == "error ");
-  BOOST_TEST(
-      severities(invalid, R"(, "data": {"terraform_remote_state": {"a": {"backend": "local"}}})") ==
-      "error ");
+  BOOST_TEST(severities(invalid, R"(, "data": {"p_d": {"a": {"backend": "local"}}})") == "error ");
   BOOST_TEST(
       severities(invalid, R"(, "check": {"c": {"assert": {"condition": "${path.module == \"\"}",
-      "error_message": "x"}, "data": {"terraform_remote_state": {"a": {"backend": "local"}}}}})") ==
-      "error ");
+      "error_message": "x"}, "data": {"p_d": {"a": {"backend": "local"}}}}})") == "error ");
   // Meta-arguments are checked even in an unused configuration.
   BOOST_TEST(severities(R"({"depends_on": []})") == "error ");
   // A file that is not loaded may use the configuration.
@@ -105,12 +101,12 @@ BOOST_AUTO_TEST_CASE(only_used_configurations_are_evaluated) {
 BOOST_AUTO_TEST_CASE(a_child_module_may_use_a_configuration) {
   const std::string invalid = R"({"a": "${var.nope}"})";
   const std::string invalid_west = R"({"alias": "west", "a": "${var.nope}"})";
-  const Files user = {{"c/main.tf.json", R"({"resource": {"terraform_data": {"a": {}}}})"}};
+  const Files user = {{"c/main.tf.json", R"({"resource": {"p_r": {"a": {}}}})"}};
   const Files idle = {{"c/main.tf.json", R"({"output": {"o": {"value": 1}}})"}};
   const std::string call = R"(, "module": {"m": {"source": "./c"}})";
   const std::string far = R"(, "module": {"m": {"source": "a/b/c"}})";
   const std::string passing =
-      R"(, "module": {"m": {"source": "./c", "providers": {"terraform": "terraform.west"}}})";
+      R"(, "module": {"m": {"source": "./c", "providers": {"p": "p.west"}}})";
   BOOST_TEST(severities(invalid, call, user) == "error ");
   BOOST_TEST(severities(invalid, call, idle) == "warning ");
   BOOST_TEST(severities(invalid_west, call, user) == "warning ");
@@ -176,7 +172,7 @@ BOOST_AUTO_TEST_CASE(a_type_prefix_must_be_a_valid_provider_name) {
   for (const std::string type : {"a_b", "A_b", "é_b", "a"}) BOOST_TEST(rules(type) == "", type);
   for (const std::string type : {"_x", "x-_y", "a--b_c"})
     BOOST_TEST(rules(type) == "implied-provider", type);
-  BOOST_TEST(rules("_x", R"("provider": "terraform")") == "");
+  BOOST_TEST(rules("_x", R"("provider": "p")") == "");
   BOOST_TEST(checked({{"main.tf.json", "{\"data\": {\"_x\":\n{\"a\":\n{}}}}"}}) ==
              "main.tf.json:3:1 implied-provider: Invalid provider local name\n");
 }

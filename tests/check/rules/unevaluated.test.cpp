@@ -21,9 +21,9 @@ Findings error(const std::string& summary) { return {"main.tf.json:1 " + summary
 BOOST_AUTO_TEST_SUITE(check_unevaluated)
 
 BOOST_AUTO_TEST_CASE(errors_in_unused_provider_configurations_are_warnings) {
-  const std::string resource = R"(, "resource": {"terraform_data": {"a": {}}})";
+  const std::string resource = R"(, "resource": {"p_r": {"a": {}}})";
   const auto provider = [](const std::string& members) {
-    return R"("provider": {"terraform": {)" + members + "}}";
+    return R"("provider": {"p": {)" + members + "}}";
   };
   const std::pair<std::string, std::string> errors[] = {
       {R"("a": "${var.nope}")", "Reference to undeclared input variable"},
@@ -73,6 +73,13 @@ BOOST_AUTO_TEST_CASE(errors_in_connection_arguments_that_every_provisioner_repla
   };
   BOOST_TEST(with_inner(R"({"host": "h"})") == warning("Reference to undeclared input variable"));
   BOOST_TEST(with_inner(R"({"user": "u"})") == error("Reference to undeclared input variable"));
+}
+
+BOOST_AUTO_TEST_CASE(provider_meta_is_evaluated_only_for_the_resources_of_its_provider) {
+  const std::string meta = R"("terraform": {"provider_meta": {"p": {"a": "${local.no}"}}})";
+  BOOST_TEST(found(meta) == warning("Reference to undeclared local value"));
+  BOOST_TEST(found(meta + R"(, "data": {"p_d": {"a": {}}})") ==
+             error("Reference to undeclared local value"));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

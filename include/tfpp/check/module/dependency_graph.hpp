@@ -37,6 +37,8 @@ class DependencyGraph {
   }
   [[nodiscard]] const std::string& name(Node node) const noexcept { return *names_[node]; }
 
+  [[nodiscard]] const std::vector<Edge>& edges() const noexcept { return edges_; }
+
   /// Adds an edge. Self-loops are ignored.
   void add(Node from, Node to, const DocumentPart& part) {
     if (from != to) edges_.push_back({from, to, part});

@@ -84,7 +84,9 @@ class ModuleFolder {
 /// Loads and caches the directories of local modules.
 class ModuleFolders {
  public:
-  explicit ModuleFolders(std::optional<Target> target) : target_(target) {}
+  /// Loads with the target and the schemas of `root`.
+  explicit ModuleFolders(const CheckedModule& root)
+      : options_{.target = root.target(), .schemas = root.schemas().supplied()} {}
 
   /// Returns whether a module source is a local path.
   static bool is_local(std::string_view source) noexcept {
@@ -128,14 +130,13 @@ class ModuleFolders {
     const auto [at, is_new] = known_.try_emplace(identity_of(path), nullptr);
     std::error_code error;
     if (is_new && std::filesystem::is_directory(path, error)) {
-      LoadOptions options;
-      options.target = target_;
-      at->second = &folders_.emplace_back(load_directory(path, options), target_);
+      const LoadedDirectory loaded = load_directory(path, {.target = options_.target});
+      at->second = &folders_.emplace_back(with_schemas(loaded, options_), options_.target);
     }
     return at->second;
   }
 
-  std::optional<Target> target_;
+  LoadOptions options_;
   std::deque<ModuleFolder> folders_{};
   /// Keyed both by the path as given and by its identity.
   std::unordered_map<std::string, const ModuleFolder*> paths_{};
@@ -144,7 +145,7 @@ class ModuleFolders {
 
 /// Turns the root module's load errors into warnings in the parts that Terraform never reads.
 inline Diagnostics downgrade_unread(const CheckedModule& root, const Diagnostics& loaded) {
-  ModuleFolders folders(root.target());
+  ModuleFolders folders(root);
   const auto child_of = [&](const BlockView& call) { return folders.child_of(root, call); };
   return UnreadParts(root, child_of).downgrade(loaded);
 }

@@ -16,9 +16,11 @@
 #include <tfpp/base/similar_names.hpp>
 #include <tfpp/check/module/report.hpp>
 #include <tfpp/load.hpp>
+#include <tfpp/schema/module_schemas.hpp>
 
 #include <cstddef>
 #include <initializer_list>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -62,7 +64,10 @@ class CheckedModule {
         files_(std::move(files)),
         target_(target),
         folder_(std::move(folder)),
-        is_whole_(is_whole) {
+        is_whole_(is_whole),
+        schemas_(std::make_unique<ModuleSchemas>(merged, supplied_schemas(merged), target)) {
+    for (const CheckedFile& file : files_)
+      if (file.document->kind() == FileKind::query) schemas_->add_blocks(*file.document);
     for (const BlockView& check : merged.blocks(grammar::check_block.name)) {
       for (const BlockView& data : check.blocks(grammar::scoped_data_block.name))
         scoped_.emplace(joined({data.label(0), ".", data.label(1)}), ScopedData{check, data});
@@ -71,6 +76,8 @@ class CheckedModule {
 
   [[nodiscard]] const Document& merged() const noexcept { return merged_; }
   [[nodiscard]] const std::vector<CheckedFile>& files() const noexcept { return files_; }
+  /// Returns the schemas with which the module was loaded, and that of the built-in provider.
+  [[nodiscard]] const ModuleSchemas& schemas() const noexcept { return *schemas_; }
   /// Returns the product and version to check against, if any.
   [[nodiscard]] const std::optional<Target>& target() const noexcept { return target_; }
   /// Returns whether the target supports a feature. Always true without a target.
@@ -136,6 +143,7 @@ class CheckedModule {
   std::optional<Target> target_;
   std::string folder_;
   bool is_whole_;
+  std::unique_ptr<ModuleSchemas> schemas_;
   std::unordered_map<std::string, ScopedData> scoped_{};
 };
 

@@ -22,6 +22,7 @@ class Overrides {
       if (!file.is_override) continue;
       for (const BlockView& block : file.document->blocks()) {
         last_[key(block, "")] = block.node();
+        blocks_[block.address()].push_back(block);
         add(block, block);
       }
     }
@@ -52,6 +53,15 @@ class Overrides {
   [[nodiscard]] bool touch(const BlockView& block) const {
     return !last_.empty() && find(block, "") != nullptr;
   }
+  /// Returns `block` followed by the other blocks that override it, in order.
+  [[nodiscard]] std::vector<BlockView> with_overrides(const BlockView& block) const {
+    std::vector<BlockView> out = {block};
+    if (!touch(block)) return out;
+    for (const BlockView& other : blocks_.at(block.address()))
+      if (other.node() != block.node()) out.push_back(other);
+    return out;
+  }
+
   /// Returns whether this is the last override of its base block.
   [[nodiscard]] bool is_last(const BlockView& block) const {
     return find(block, "") == block.node();
@@ -94,6 +104,7 @@ class Overrides {
   }
 
   std::unordered_map<std::string, const char*> last_{};
+  std::unordered_map<std::string, std::vector<BlockView>> blocks_{};
 };
 
 }  // namespace detail

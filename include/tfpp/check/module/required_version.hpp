@@ -4,6 +4,7 @@
 // Tests a `required_version` constraint against the target version.
 
 #include <tfpp/grammar/types.hpp>
+#include <tfpp/schema/version.hpp>
 #include <tfpp/text/version_constraint.hpp>
 
 #include <algorithm>
@@ -18,45 +19,6 @@
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
-
-/// The numeric segments of a version in a constraint.
-struct ConstraintVersion {
-  /// Major, minor and patch. Omitted segments are 0.
-  std::array<std::uint64_t, 3> numbers{};
-  /// The number of segments, including any after the third.
-  std::size_t count = 0;
-  /// Whether any segment after the third is nonzero.
-  bool has_rest = false;
-  bool is_prerelease = false;
-
-  explicit ConstraintVersion(std::string_view text) {
-    if (text.starts_with('v')) text.remove_prefix(1);
-    while (true) {
-      const std::uint64_t number = take_number(text);
-      if (count < numbers.size()) {
-        numbers[count] = number;
-      } else {
-        has_rest = has_rest || number != 0;
-      }
-      ++count;
-      if (!text.starts_with('.')) break;
-      text.remove_prefix(1);
-    }
-    is_prerelease = !text.empty() && text.front() != '+';
-  }
-
- private:
-  static std::uint64_t take_number(std::string_view& text) noexcept {
-    // Larger than any real version number, but small enough not to overflow.
-    constexpr std::uint64_t most = 1'000'000'000'000;
-    std::uint64_t number = 0;
-    while (!text.empty() && text.front() >= '0' && text.front() <= '9') {
-      number = std::min(most, number * 10 + static_cast<std::uint64_t>(text.front() - '0'));
-      text.remove_prefix(1);
-    }
-    return number;
-  }
-};
 
 /// The patch releases of one minor version (1.11.0, 1.11.1, ...) that satisfy a constraint.
 class ReleaseSet {

@@ -4,8 +4,8 @@
 #include <tfpp/check/module/data_files.hpp>
 #include <tfpp/check/module/module.hpp>
 #include <tfpp/check/module/overrides.hpp>
-#include <tfpp/check/module/provider_source.hpp>
 #include <tfpp/check/module/reference_steps.hpp>
+#include <tfpp/check/module/schema_types.hpp>
 #include <tfpp/check/module/value_references.hpp>
 #include <tfpp/evaluate/type_constraint.hpp>
 #include <tfpp/evaluate/value_evaluator.hpp>
@@ -13,6 +13,7 @@
 #include <tfpp/grammar/built_ins.hpp>
 #include <tfpp/grammar/feature_versions.hpp>
 #include <tfpp/grammar/function_versions.hpp>
+#include <tfpp/schema/provider_source.hpp>
 
 #include <cstddef>
 #include <cstdint>
@@ -71,7 +72,12 @@ class ModuleScope : public EvaluationScope {
   const EvaluatedArgument* local(std::string_view name) {
     Local* found = find_local(name);
     if (found == nullptr) return nullptr;
-    if (found->state == Local::State::unseen) resolve(*found);
+    if (found->state == Local::State::unseen) {
+      // A local value does not see the iterators of the block that uses it.
+      auto iterators = std::exchange(iterators_, {});
+      resolve(*found);
+      iterators_ = std::move(iterators);
+    }
     return found->result ? &*found->result : nullptr;
   }
   /// Returns the definition of a local value, or an absent value if it is not declared.
@@ -81,6 +87,7 @@ class ModuleScope : public EvaluationScope {
   }
 
   ReferencedValue value_of(const SyntaxNode& reference) override {
+    if (const EvaluatedValue* iterator = find_iterator(reference.text())) return {*iterator, 0};
     const ReferenceSteps steps(reference);
     const AddressRoot* root = find_address_root(steps[0]);
     // `ReferenceCheck` reports invalid instance keys.
@@ -102,6 +109,10 @@ class ModuleScope : public EvaluationScope {
         return {ephemeral(name, steps[2]), 2};
       case AddressKind::count:
         return {EvaluatedValue::unknown(EvaluatedType::number()), 1};
+      case AddressKind::each:
+        return {EvaluatedValue::unknown(is_instance_key(steps[0], name) ? EvaluatedType::string()
+                                                                        : EvaluatedType()),
+                1};
       case AddressKind::path:
         return {path(name), 1};
       case AddressKind::terraform:
@@ -128,17 +139,31 @@ class ModuleScope : public EvaluationScope {
   }
   ReferencedFile file_at(std::string_view path) override { return files_.find(path); }
 
-  bool is_builtin_provider(std::string_view local_name) override {
-    if (module_.is_for_opentofu()) return false;
-    for (const BlockView& terraform : module_.merged().blocks(grammar::terraform_block.name)) {
-      for (const BlockView& required : terraform.blocks(grammar::required_providers_block.name)) {
-        const ValueReader source = required.get(local_name)["source"];
-        if (!source.exists() || !source.is_string()) continue;
-        const ProviderSource provider = ProviderSource::parse(source.as_string());
-        return provider.is_built_in() && provider.type == grammar::built_in_provider;
-      }
-    }
-    return false;
+  const ProviderFunctions* functions_of(std::string_view local_name) override {
+    const ProviderSchema* provider = module_.schemas().provider(local_name);
+    // In OpenTofu, a provider may gain functions when it is configured.
+    return provider == nullptr ? nullptr
+                               : &types_.functions_of(*provider, module_.is_for_opentofu());
+  }
+
+  [[nodiscard]] SchemaTypes& types() noexcept { return types_; }
+
+  /// Announces that the following values belong to this top-level block.
+  virtual void enter(const BlockView& /*block*/) {}
+
+  /// Calls `f` while `name` refers to `value`, as the iterator of a `dynamic` block does.
+  template <class F>
+  void with_iterator(std::string_view name, EvaluatedValue value, const F& f) {
+    iterators_.emplace_back(name, std::move(value));
+    f();
+    iterators_.pop_back();
+  }
+
+ protected:
+  [[nodiscard]] const EvaluatedValue* find_iterator(std::string_view name) const noexcept {
+    for (std::size_t i = iterators_.size(); i-- != 0;)
+      if (iterators_[i].first == name) return &iterators_[i].second;
+    return nullptr;
   }
 
  private:
@@ -245,6 +270,8 @@ class ModuleScope : public EvaluationScope {
   ModulePlace place_;
   ModuleDataFiles files_;
   EvaluationBudget budget_;
+  SchemaTypes types_{};
+  std::vector<std::pair<std::string_view, EvaluatedValue>> iterators_{};
   std::unordered_map<std::string, Local> locals_{};
   std::unordered_map<std::string, EvaluatedValue> variables_{};
 };

@@ -3,7 +3,8 @@
 #pragma once
 
 #include <tfpp/check/module/module.hpp>
-#include <tfpp/check/module/provider_source.hpp>
+#include <tfpp/grammar/built_ins.hpp>
+#include <tfpp/schema/provider_source.hpp>
 
 #include <functional>
 #include <optional>
@@ -16,22 +17,6 @@
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
-
-/// Calls `f(local_name, value)` for each `required_providers` entry of a document.
-template <class F>
-void for_each_requirement(const Document& document, const F& f) {
-  for (const BlockView& terraform : document.blocks(grammar::terraform_block.name)) {
-    for (const BlockView& required : terraform.blocks(grammar::required_providers_block.name))
-      for (const ArgumentView& entry : required.arguments()) f(entry.name, entry.value);
-  }
-}
-
-/// Returns the text of a string or an expression, or an empty view for other values.
-inline std::string_view text_in(const ValueReader& value) noexcept {
-  if (!value) return {};
-  const Tag tag = read_node(value.node()).tag;
-  return tag == Tag::text || tag == Tag::expression ? text_of(value.node()) : std::string_view();
-}
 
 /// Identifies provider configurations independently of their local names.
 class ProviderKeys {
@@ -85,7 +70,7 @@ class UsedProviders {
   void add(const BlockView& block, std::string_view type) {
     const ValueReader provider = block.get("provider");
     used_.insert(keys_.key(provider ? provider_name(text_in(provider))
-                                    : ProviderName{type.substr(0, type.find('_')), {}}));
+                                    : ProviderName{grammar::implied_local_name(type), {}}));
   }
 
   ProviderKeys keys_;

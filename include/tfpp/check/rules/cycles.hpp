@@ -5,11 +5,15 @@
 #include <tfpp/check/module/module.hpp>
 #include <tfpp/check/module/overrides.hpp>
 #include <tfpp/check/module/reference_steps.hpp>
+#include <tfpp/check/module/used_providers.hpp>
+#include <tfpp/check/module/value_references.hpp>
 #include <tfpp/expr/references.hpp>
+#include <tfpp/grammar/built_ins.hpp>
 
 #include <algorithm>
 #include <cstddef>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <unordered_map>
@@ -22,7 +26,7 @@ namespace detail {
 
 /// Finds dependency cycles. The graph uses Terraform's nodes and their names: each variable
 /// validation, module argument and module output is a separate node, as are the start and end of a
-/// module call. Dependencies inside child modules are ignored.
+/// module call. Dependencies inside local child modules are followed one level deep.
 class CycleCheck {
  public:
   CycleCheck(const CheckedModule& module, const Overrides& overrides, CheckProblems& problems)
@@ -44,7 +48,11 @@ class CycleCheck {
   }
 
   /// Reports the cycles, in linear time. Call this after checking every expression.
-  void finish() {
+  void finish(const ChildLookup& child_of) {
+    for (const std::string& name : read_calls_) {
+      const BlockView call = module_.find(grammar::module_block.name, {name});
+      if (const CheckedModule* child = call ? child_of(call) : nullptr) add_child(name, *child);
+    }
     for (std::vector<Edge>& cycle : graph_.cycles()) {
       if (problems_.is_full()) return;
       report(std::move(cycle));
@@ -113,7 +121,9 @@ class CycleCheck {
     const BlockView& block = expression.block();
     if (is_of(block, grammar::locals_block)) return local_node(expression.argument());
     if (is_resource(block)) return resource_node(prefix_of(block), block.label(0), block.label(1));
-    if (is_of(block, grammar::variable_block)) return validation_node(block.label(0));
+    if (is_child_ && is_of(block, grammar::output_block))
+      return joined({"output.", block.label(0), " (expand)"});
+    if (is_of(block, grammar::variable_block) && !is_child_) return validation_node(block.label(0));
     if (is_of(block, grammar::provider_block))
       return provider_node({block.label(0), alias_of(block.node())});
     if (!is_of(block, grammar::module_block)) return {};
@@ -144,7 +154,7 @@ class CycleCheck {
       const std::string_view type = block.label(0);
       const ProviderName provider = given.exists() && read_node(given.node()).tag == Tag::text
                                         ? provider_name(text_of(given.node()))
-                                        : ProviderName{type.substr(0, type.find('_')), {}};
+                                        : ProviderName{grammar::implied_local_name(type), {}};
       if (module_.find_provider(provider.name, provider.alias)) {
         add(resource_node(prefix_of(block), type, block.label(1)), provider_node(provider), part);
       }
@@ -186,7 +196,7 @@ class CycleCheck {
       case AddressKind::local:
         return local_node(steps[1]);
       case AddressKind::variable:
-        return validation_node(steps[1]);
+        return is_child_ ? joined({"var.", steps[1], " (expand)"}) : validation_node(steps[1]);
       case AddressKind::module:
         return target_in_module(steps, expression);
       case AddressKind::resource:
@@ -207,9 +217,40 @@ class CycleCheck {
     const std::string_view call = steps[1];
     const std::size_t output = steps.is_key(2) ? 3 : 2;
     if (!steps.is_name(output)) return end_of_call_node(call);
+    read_calls_.emplace(call);
     std::string node = output_node(call, steps[output]);
     add(node, call_node(call), part_of(expression, steps));
     return node;
+  }
+
+  // Child modules.
+
+  /// Copies the dependencies of a child module, which lead from its outputs to its variables.
+  void add_child(std::string_view call, const CheckedModule& child) {
+    constexpr std::size_t max_edges = 200'000;
+    if (graph_.edges().size() > max_edges) return;
+    const auto [entry, is_new] = children_.try_emplace(&child);
+    if (is_new) entry->second = graph_of_child(child);
+    const DependencyGraph& inner = entry->second;
+    for (const Edge& edge : inner.edges())
+      add(joined({"module.", call, ".", inner.name(edge.from)}),
+          joined({"module.", call, ".", inner.name(edge.to)}), {});
+  }
+
+  static DependencyGraph graph_of_child(const CheckedModule& child) {
+    const Overrides overrides(child);
+    CheckProblems ignored;
+    CycleCheck inner(child, overrides, ignored);
+    inner.is_child_ = true;
+    for (const CheckedFile& file : child.files()) {
+      if (file.document->kind() != FileKind::configuration) continue;
+      file.document->for_each_value([&](const ValuePosition& position) {
+        with_syntax_of(position.value, position.is_key, [&](const SyntaxTree& tree) {
+          inner.check({position, role_at(position), tree});
+        });
+      });
+    }
+    return std::move(inner.graph_);
   }
 
   // Resources that refer to themselves.
@@ -270,6 +311,8 @@ class CycleCheck {
     const auto reference = std::ranges::find_if(
         cycle, [](const Edge& edge) { return edge.part.offset != DocumentPart::whole; });
     std::rotate(cycle.begin(), reference == cycle.end() ? cycle.begin() : reference, cycle.end());
+    // A cycle within a child module is reported when that module is checked.
+    if (cycle[0].part.node == nullptr) return;
     std::string summary = "Cycle: ";
     for (std::size_t i = 0; i < cycle.size() && i < max_listed; ++i) {
       if (i != 0) summary += ", ";
@@ -288,6 +331,11 @@ class CycleCheck {
   CheckProblems& problems_;
   const Overrides& overrides_;
   DependencyGraph graph_{};
+  /// Whether the graph is built for the module's caller.
+  bool is_child_ = false;
+  /// The module calls whose outputs something depends on.
+  std::set<std::string> read_calls_{};
+  std::unordered_map<const CheckedModule*, DependencyGraph> children_{};
   /// Provider source addresses, by local name.
   std::unordered_map<std::string, std::string> sources_{};
 };

@@ -4,6 +4,7 @@
 #include <tfpp/check/module/scope.hpp>
 #include <tfpp/check/module/value_problem.hpp>
 #include <tfpp/check/rules/imports.hpp>
+#include <tfpp/check/rules/provider_bodies.hpp>
 #include <tfpp/evaluate/argument_rules.hpp>
 #include <tfpp/grammar/provisioner_types.hpp>
 
@@ -35,11 +36,15 @@ class EvaluationCheck {
           check_file(*file.document, is_override);
       }
     }
+    for (const CheckedFile& file : module_.files()) {
+      if (file.document->kind() == FileKind::query && !is_planning_) check_query(*file.document);
+    }
   }
 
   /// Like `check`, but for the expressions that `terraform plan` evaluates.
   void check_planned() {
     is_planning_ = true;
+    provider_bodies_.check_only_references();
     check();
   }
 
@@ -55,7 +60,17 @@ class EvaluationCheck {
     }
   }
 
+  /// A query file has variables and local values of its own.
+  void check_query(const Document& file) {
+    const CheckedModule query(file, {}, module_.target(), {}, /*is_whole=*/false);
+    const Overrides none(query);
+    ModuleScope scope(query, none);
+    ProviderBodyCheck bodies(module_, none, scope, problems_);
+    for (const BlockView& list : file.blocks(grammar::list_block.name)) bodies.check(list);
+  }
+
   void check_top(const BlockView& block) {
+    scope_.enter(block);
     const grammar::BlockType& row = block.row();
     if (&row == &grammar::locals_block) return check_locals(block);
     check_body(block, block);
@@ -106,6 +121,7 @@ class EvaluationCheck {
   /// @param top the top-level block that contains `body`, or `body` itself
   void check_body(const BlockView& top, const BlockView& body) {
     if (&body.row() == &grammar::import_block) ImportCheck(module_, scope_, problems_).check(body);
+    const bool has_schema = provider_bodies_.check(body);
     for (const ArgumentView& argument : body.arguments()) {
       if (!is_live(argument.value.place().reading) || !is_evaluated(body, argument.name)) continue;
       const bool is_top_level_item = body.node() == top.node() || Overrides::is_merged(body.row());
@@ -114,12 +130,13 @@ class EvaluationCheck {
       if (is_listed) {
         check_argument(top, body, argument);
       } else if (body.row().content == grammar::Content::provider_schema) {
-        check_open(argument.value);
+        if (!has_schema) check_open(argument.value);
       } else {
         report(scope_.evaluate(argument.value).problems);
       }
     }
     for (const BlockView& nested : body.blocks()) {
+      if (has_schema && ProviderBodyCheck::covers(nested.row())) continue;
       if (body.node() != top.node() || !overrides_.replace(top, nested)) check_body(top, nested);
     }
   }
@@ -229,6 +246,7 @@ class EvaluationCheck {
   CheckProblems& problems_;
   const Overrides& overrides_;
   ModuleScope& scope_;
+  ProviderBodyCheck provider_bodies_{module_, overrides_, scope_, problems_};
   /// The addresses of the variables whose default was rejected.
   std::unordered_set<std::string> invalid_defaults_{};
   bool is_planning_ = false;

@@ -40,8 +40,8 @@ class EachScope : public EvaluationScope {
   bool may_have_provider(std::string_view local_name) override {
     return module_.may_have_provider(local_name);
   }
-  bool is_builtin_provider(std::string_view local_name) override {
-    return module_.is_builtin_provider(local_name);
+  const ProviderFunctions* functions_of(std::string_view local_name) override {
+    return module_.functions_of(local_name);
   }
 
  private:
@@ -59,13 +59,14 @@ class ImportCheck {
   void check(const BlockView& block) {
     const ValueReader to = block.get("to");
     const ValueReader id = block.get("id");
+    const std::optional<ParsedSyntax> parsed = parse(to);
+    std::optional<Target> target;
+    if (parsed) target = read_target(parsed->tree().root());
+    if (target) check_identity(block, *target);
     if (module_.is_for_opentofu()) {
       check_id(id, scope_);
       return;
     }
-    const std::optional<ParsedSyntax> parsed = parse(to);
-    std::optional<Target> target;
-    if (parsed) target = read_target(parsed->tree().root());
     if (target && report_own_id(id, *target)) return;
     const ValueReader for_each = block.get("for_each");
     if (!for_each.exists()) {
@@ -156,6 +157,31 @@ class ImportCheck {
     const auto problem = check_import_id(result.value);
     if (problem) problems_.add(*problem, {id.node()});
     return !problem;
+  }
+
+  // identity
+
+  void check_identity(const BlockView& block, const Target& target) {
+    const ValueReader identity = block.get("identity");
+    if (!identity) return;
+    std::string_view name = provider_name(text_in(block.get("provider"))).name;
+    if (name.empty()) name = grammar::implied_local_name(target.type);
+    if (target.resource) name = module_.schemas().local_name(target.resource);
+    const ProviderSchema* provider = module_.schemas().provider(name);
+    const SchemaItem schema =
+        provider == nullptr ? SchemaItem() : provider->find(SchemaKind::identity, target.type);
+    const EvaluatedArgument result = scope_.evaluate(identity);
+    if (!schema || !result.ok()) return;
+    const Converted converted =
+        convert(result.value, scope_.types().constraint(schema.type()), scope_.budget());
+    if (!converted.ok()) {
+      problems_.add({rules::value_type, converted.problem->about("The identity of " + target.type)},
+                    {identity.node()});
+    } else if (converted.value.is_null()) {
+      problems_.add({rules::import_identity,
+                     joined({"identity is null; expected ", schema.type().text(), "."})},
+                    {identity.node()});
+    }
   }
 
   // for_each

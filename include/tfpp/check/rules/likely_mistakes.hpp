@@ -6,6 +6,7 @@
 #include <tfpp/check/rules/providers.hpp>
 #include <tfpp/expr/references.hpp>
 #include <tfpp/grammar/address_words.hpp>
+#include <tfpp/grammar/built_ins.hpp>
 
 #include <cstddef>
 #include <string>
@@ -69,7 +70,7 @@ class LikelyMistakeCheck {
   }
   /// Returns the provider prefix of a type: `aws` for `aws_instance`.
   static std::string_view provider_part(std::string_view type) noexcept {
-    return type.substr(0, type.find('_'));
+    return grammar::implied_local_name(type);
   }
 
   // Misspelled meta-arguments.

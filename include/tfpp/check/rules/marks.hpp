@@ -7,7 +7,6 @@
 #include <tfpp/check/module/scope.hpp>
 #include <tfpp/check/module/value_references.hpp>
 #include <tfpp/check/rules/child_modules.hpp>
-#include <tfpp/grammar/built_ins.hpp>
 #include <tfpp/grammar/feature_versions.hpp>
 #include <tfpp/grammar/version_text.hpp>
 
@@ -20,7 +19,7 @@ inline namespace v1 {
 namespace detail {
 
 /// Finds sensitive and ephemeral values in positions that forbid them. `EvaluationCheck` covers
-/// `count` and `for_each`.
+/// `count` and `for_each`, and `AttributeCheck` the arguments of resources.
 class MarkCheck {
  public:
   /// @param is_root whether this is the root module, whose outputs are stored and displayed
@@ -45,12 +44,10 @@ class MarkCheck {
 
  private:
   void check(const BlockView& block) {
+    scope_.enter(block);
     const grammar::BlockType& row = block.row();
     if (&row == &grammar::output_block) check_output(block);
     if (&row == &grammar::module_block) check_call(block);
-    if (row.labels.empty()) return;
-    if (const auto* built_in = grammar::find_built_in_resource(row, block.label(0)))
-      check_stored(block, built_in->stored_arguments);
   }
 
   /// OpenTofu has different rules for ephemeral values.
@@ -130,22 +127,6 @@ class MarkCheck {
     const BlockView variable =
         is_variable ? module_.find(grammar::variable_block.name, {steps[1]}) : BlockView();
     return variable && !is_set(variable, "ephemeral");
-  }
-
-  /// Checks the arguments that are stored in the state; `names` is a space-separated list.
-  void check_stored(const BlockView& block, std::string_view names) {
-    while (!names.empty()) {
-      const std::string_view name = grammar::take_word(names);
-      const ValueReader value = overrides_.get(block, name);
-      if (!value || !is_ephemeral(marks_of(value))) continue;
-      problems_.add(
-          {rules::stored_ephemeral_value,
-           joined(
-               {"The argument \"", name,
-                "\" is stored in the state, so its value cannot be ephemeral. Use ephemeral values "
-                "in write-only arguments, provider configurations, provisioners or connections."})},
-          {value.node()});
-    }
   }
 
   /// Checks the values passed to a child module's variables.

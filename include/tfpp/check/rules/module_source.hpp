@@ -2,7 +2,7 @@
 #pragma once
 
 #include <tfpp/check/module/module.hpp>
-#include <tfpp/check/module/provider_source.hpp>
+#include <tfpp/schema/provider_source.hpp>
 
 #include <algorithm>
 #include <cstddef>

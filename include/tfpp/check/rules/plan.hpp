@@ -4,12 +4,16 @@
 #include <tfpp/check/module/instances.hpp>
 #include <tfpp/check/rules/child_modules.hpp>
 #include <tfpp/check/rules/evaluation.hpp>
+#include <tfpp/check/rules/marks.hpp>
+#include <tfpp/check/rules/planned_scope.hpp>
 #include <tfpp/grammar/address_words.hpp>
 #include <tfpp/places/document_places.hpp>
 
 #include <cstddef>
+#include <set>
 #include <string>
 #include <string_view>
+#include <tuple>
 #include <unordered_map>
 #include <unordered_set>
 #include <utility>
@@ -19,89 +23,18 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Resolves references as Terraform does during a plan, when it knows which instances exist.
-class PlannedScope : public ModuleScope {
- public:
-  /// @param validated the scope used for validation
-  PlannedScope(const CheckedModule& module, const Overrides& overrides, ModuleScope& validated,
-               const ChildModuleCheck& children)
-      : ModuleScope(module, overrides),
-        module_(module),
-        validated_(validated),
-        children_(children) {}
-
-  ReferencedValue value_of(const SyntaxNode& reference) override {
-    const ReferenceSteps steps(reference);
-    const AddressRoot* root = find_address_root(steps[0]);
-    const std::size_t names = root == nullptr ? 1 : root->names;
-    const BlockView block = find_block(steps, root);
-    if (!block || steps.is_impossible_key(names + 1)) return ModuleScope::value_of(reference);
-    const auto [known, is_new] = values_.try_emplace(block.node());
-    if (is_new) known->second = value_of_all(block);
-    if (!known->second.is_known()) return ModuleScope::value_of(reference);
-    return {known->second, names};
-  }
-
-  /// Returns the instances of a merged block. The result is cached.
-  const Instances& instances(const BlockView& block) {
-    const auto [known, is_new] = instances_.try_emplace(block.node());
-    if (is_new) known->second = Instances::of(block, validated_);
-    return known->second;
-  }
-
-  /// Returns the declaration of the referenced resource, data source or module call, if any.
-  [[nodiscard]] BlockView find_block(const ReferenceSteps& steps, const AddressRoot* root) const {
-    if (root == nullptr) return module_.find(grammar::resource_block.name, {steps[0], steps[1]});
-    if (root->kind == AddressKind::module)
-      return module_.find(grammar::module_block.name, {steps[1]});
-    if (root->kind == AddressKind::resource)
-      return module_.find(grammar::resource_block.name, {steps[1], steps[2]});
-    if (root->kind == AddressKind::data)
-      return module_.find(grammar::data_block.name, {steps[1], steps[2]});
-    return {};
-  }
-
- private:
-  EvaluatedValue value_of_all(const BlockView& block) {
-    const Instances& all = instances(block);
-    if (!all.is_known) return {};
-    std::vector<EvaluatedValue::Member> members;
-    switch (all.kind) {
-      case Instances::Kind::by_count:
-        return EvaluatedValue::tuple(std::vector<EvaluatedValue>(all.count));
-      case Instances::Kind::by_for_each:
-        for (const std::string& key : all.keys) members.push_back({key, {}});
-        return EvaluatedValue::object(std::move(members));
-      default:
-        return &block.row() == &grammar::module_block ? outputs_of(block) : EvaluatedValue();
-    }
-  }
-  [[nodiscard]] EvaluatedValue outputs_of(const BlockView& call) const {
-    const CheckedModule* child = children_.called(call.label(0));
-    if (child == nullptr || !child->is_whole()) return {};
-    std::vector<EvaluatedValue::Member> members;
-    for (const BlockView& output : child->merged().blocks(grammar::output_block.name))
-      members.push_back({std::string(output.label(0)), {}});
-    return EvaluatedValue::object(std::move(members));
-  }
-
-  const CheckedModule& module_;
-  ModuleScope& validated_;
-  const ChildModuleCheck& children_;
-  std::unordered_map<const char*, Instances> instances_{};
-  std::unordered_map<const char*, EvaluatedValue> values_{};
-};
-
-/// Finds errors that appear only once the instances of resources and modules are known. They pass
-/// `terraform validate` but fail every plan. Only the root module is checked, because a child
-/// module may have no instances.
+/// Finds errors that appear only once the instances and types of resources are known. They pass
+/// `terraform validate` but fail every plan. In a block that may have no instances, such as any
+/// block of a child module, only type errors are reported, as warnings.
 class PlanCheck {
  public:
   /// @param disabled rules that are not reported
-  PlanCheck(const CheckedModule& module, const Overrides& overrides, ModuleScope& scope,
-            const ChildModuleCheck& children, const std::vector<std::string>& disabled,
-            CheckProblems& problems)
+  PlanCheck(const CheckedModule& module, bool is_root, const Overrides& overrides,
+            ModuleScope& scope, const ChildModuleCheck& children,
+            const std::vector<std::string>& disabled, CheckProblems& problems)
       : module_(module),
+        is_root_(is_root),
+        children_(children),
         overrides_(overrides),
         disabled_(disabled),
         planned_(module, overrides, scope, children),
@@ -110,10 +43,14 @@ class PlanCheck {
   /// Runs the check in linear time.
   /// @pre All validation rules have run.
   void check() {
-    if (module_.is_for_opentofu() || !has_instances()) return;
-    for (const CheckProblem& problem : problems_.list())
+    if (!module_.schemas().describes(module_.merged()) && !(knows_instances() && has_instances()))
+      return;
+    for (const CheckProblem& problem : problems_.list()) {
+      is_new(problem);
       if (problem.severity == Severity::error) reported_.insert(problem.part.node);
+    }
     check_values();
+    if (!knows_instances()) return;
     for (const CheckedFile& file : module_.files()) {
       if (file.document->kind() != FileKind::configuration) continue;
       for (const BlockView& block : file.document->blocks(grammar::resource_block.name))
@@ -122,6 +59,15 @@ class PlanCheck {
   }
 
  private:
+  [[nodiscard]] bool knows_instances() const noexcept {
+    return is_root_ && !module_.is_for_opentofu();
+  }
+
+  /// Returns false if the same rule has already been reported at the same location.
+  bool is_new(const CheckProblem& problem) {
+    return seen_.emplace(problem.part.node, problem.part.offset, problem.rule->id).second;
+  }
+
   /// Returns whether a plan knows more than validation does, which justifies a second evaluation.
   [[nodiscard]] bool has_instances() const {
     for (const BlockView& block : module_.merged().blocks()) {
@@ -139,12 +85,25 @@ class PlanCheck {
   void check_values() {
     CheckProblems found(disabled_);
     EvaluationCheck(module_, overrides_, planned_, found).check_planned();
+    MarkCheck(module_, is_root_, children_, overrides_, planned_, found).check();
     for (CheckProblem& problem : found.list()) {
-      if (reported_.contains(problem.part.node) || !is_planned(problem.part.node)) continue;
-      problem.rule = &rules::planned_value;
-      problem.detail += " Terraform reports this when it plans.";
-      problems_.add(std::move(problem));
+      if (!reported_.contains(problem.part.node) && is_new(problem) &&
+          !planned_.may_have_caused(problem))
+        report_value(std::move(problem));
     }
+  }
+
+  void report_value(CheckProblem problem) {
+    const bool is_about_types = problem.violates(rules::argument_type, rules::unsupported_attribute,
+                                                 rules::sensitive_output);
+    const bool is_certain =
+        problem.severity == Severity::error && is_root_ && is_planned(problem.part.node);
+    if (!is_about_types && !(is_certain && knows_instances())) return;
+    if (!problem.violates(rules::sensitive_output)) problem.rule = &rules::planned_value;
+    problem.severity = is_certain ? Severity::error : Severity::warning;
+    problem.detail += is_certain ? " Terraform reports this when it plans."
+                                 : " A plan fails if it evaluates this expression.";
+    problems_.add(std::move(problem));
   }
 
   /// Returns whether every plan evaluates `node`.
@@ -158,6 +117,7 @@ class PlanCheck {
           &row == &grammar::check_block)
         return true;
       const bool is_repeatable = &row == &grammar::resource_block || &row == &grammar::data_block ||
+                                 &row == &grammar::ephemeral_block ||
                                  &row == &grammar::module_block;
       return is_repeatable && is_planned_in(block, node);
     }
@@ -208,7 +168,7 @@ class PlanCheck {
     const AddressRoot* root = find_address_root(steps[0]);
     if (root != nullptr && root->kind != AddressKind::resource) return;
     const std::size_t key = root == nullptr ? 2 : 3;
-    const BlockView resource = planned_.find_block(steps, root);
+    const BlockView resource = ReferencedBlock::of(module_, steps).block;
     if (!resource || steps.is_impossible_key(key)) return;
     const Instances& all = planned_.instances(resource);
     const std::string address = resource.address();
@@ -283,12 +243,15 @@ class PlanCheck {
   }
 
   const CheckedModule& module_;
+  bool is_root_;
+  const ChildModuleCheck& children_;
   const Overrides& overrides_;
   const std::vector<std::string>& disabled_;
   PlannedScope planned_;
   CheckProblems& problems_;
   /// Values for which another rule has already reported an error.
   std::unordered_set<const char*> reported_{};
+  std::set<std::tuple<const char*, std::size_t, std::string_view>> seen_{};
 };
 
 }  // namespace detail

@@ -2,10 +2,10 @@
 #pragma once
 
 #include <tfpp/check/module/module.hpp>
-#include <tfpp/check/module/provider_source.hpp>
 #include <tfpp/check/module/used_providers.hpp>
 #include <tfpp/grammar/built_ins.hpp>
 #include <tfpp/grammar/feature_versions.hpp>
+#include <tfpp/schema/provider_source.hpp>
 
 #include <string>
 #include <string_view>
@@ -129,7 +129,7 @@ class ProviderCheck {
   /// Checks that the prefix of a resource type is a valid provider name.
   void check_implied(const BlockView& block) {
     const std::string_view type = block.label(0);
-    const std::string_view name = type.substr(0, type.find('_'));
+    const std::string_view name = grammar::implied_local_name(type);
     if (is_provider_part(name)) return check_implied_name(block, name);
     problems_.add(
         {rules::implied_provider, joined({"The type ", type, " implies the provider \"", name,

@@ -8,6 +8,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <unordered_map>
@@ -32,7 +33,7 @@ class UnevaluatedParts {
     for (CheckProblem& problem : problems) {
       if (problem.severity != Severity::error || problem.rule->level == RuleLevel::custom) continue;
       if (is_found_without_evaluation(problem)) continue;
-      const std::string_view why = why_unevaluated(problem.part.node);
+      const std::string_view why = why_unevaluated(problem.part);
       if (why.empty()) continue;
       problem.severity = Severity::warning;
       problem.detail += why;
@@ -46,21 +47,39 @@ class UnevaluatedParts {
                             rules::removed_provisioner);
   }
 
-  std::string_view why_unevaluated(const char* node) {
+  std::string_view why_unevaluated(const DocumentPart& part) {
+    const char* node = part.node;
     for (const CheckedFile& file : module_.files()) {
       const std::uint32_t entry = entry_around(*file.document, node);
       if (entry == BlockTree::none) continue;
       const BlockView block(file.document->tape().at(file.document->tree().entry(entry).block));
-      if (block.node() == node) return {};
+      if (block.node() == node && part.offset != DocumentPart::closing) return {};
       if (&block.row() == &grammar::provider_block && !providers_.is_used(block))
         return " No resource uses this configuration, so Terraform does not evaluate it.";
       if (&block.row() == &grammar::resource_block && is_in_unused_connection(block, node))
         return " No provisioner uses this value, so Terraform does not evaluate it.";
+      if (&block.row() == &grammar::terraform_block && is_in_unused_provider_meta(block, node))
+        return " No resource uses this provider, so Terraform does not evaluate it.";
       if (&block.row() == &grammar::removed_block && is_in_part_of_removed(block, node))
         return " Terraform does not evaluate it until the resource is removed.";
       return {};
     }
     return {};
+  }
+
+  bool is_in_unused_provider_meta(const BlockView& settings, const char* node) {
+    for (const BlockView& meta : settings.blocks(grammar::provider_meta_block.name)) {
+      if (!is_around(meta, node) || meta.node() == node || !module_.is_whole()) continue;
+      if (!local_names_) {
+        local_names_.emplace();
+        for_each_provider_block(module_.merged(), [this](const BlockView& block) {
+          if (&block.row() != &grammar::provider_block)
+            local_names_->insert(module_.schemas().local_name(block));
+        });
+      }
+      return !local_names_->contains(meta.label(0));
+    }
+    return false;
   }
 
   static bool is_in_part_of_removed(const BlockView& removed, const char* node) {
@@ -101,6 +120,8 @@ class UnevaluatedParts {
 
   const CheckedModule& module_;
   ProviderUsage providers_;
+  /// The providers of the module's resources; collected on first use.
+  std::optional<std::set<std::string_view>> local_names_{};
 };
 
 }  // namespace detail

@@ -80,6 +80,15 @@ inline constexpr BlockType provider_nested_block{
     .content = Content::provider_schema,
 };
 
+inline constexpr Label key_label[] = {{.name = "key"sv, .kind = NameKind::text}};
+
+/// The syntax of a block that a schema nests as a map. It is stored as a `provider_nested_block`.
+inline constexpr BlockType provider_map_block{
+    .name = ""sv,
+    .labels = key_label,
+    .content = Content::provider_schema,
+};
+
 /// A body that has not been added to a block yet, and so may contain anything.
 inline constexpr BlockType unplaced_body{
     .name = ""sv,

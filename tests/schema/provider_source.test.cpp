@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/check/module/provider_source.hpp>
+#include <tfpp/schema/provider_source.hpp>
 
 #include <boost/test/unit_test.hpp>
 

@@ -2,8 +2,8 @@
 #pragma once
 
 #include <tfpp/diagnostic/finding.hpp>
+#include <tfpp/error.hpp>
 #include <tfpp/grammar/built_ins.hpp>
-#include <tfpp/tape/tape.hpp>
 #include <tfpp/text/identifier.hpp>
 
 #include <cstddef>
@@ -70,6 +70,10 @@ struct ProviderSource {
 
   /// Returns the normalized address, which is equal for all spellings of the same provider.
   [[nodiscard]] std::string text() const { return joined({host, "/", name_space, "/", type}); }
+  /// Returns the address as people write it, without the hostname of a default registry.
+  [[nodiscard]] std::string short_text() const {
+    return host.empty() ? joined({name_space, "/", type}) : text();
+  }
   [[nodiscard]] bool is_built_in() const noexcept {
     return host == grammar::built_in_host && name_space == grammar::built_in_namespace;
   }

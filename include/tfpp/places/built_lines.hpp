@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/access.hpp>
+#include <tfpp/diagnostic.hpp>
+#include <tfpp/places/document_places.hpp>
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <source_location>
+#include <string>
+#include <unordered_map>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Maps positions in the text of a document back to the C++ lines that built it.
+class BuiltLines {
+ public:
+  /// Matches top-level blocks by type and labels, and then by order.
+  /// @param loaded the same document, written and loaded again; both must outlive this object
+  BuiltLines(const Document& built, const Document& loaded) : loaded_(loaded), places_(loaded) {
+    std::unordered_map<std::string, std::vector<const char*>> blocks;
+    std::vector<BlockView> all = built.blocks();
+    std::reverse(all.begin(), all.end());
+    for (const BlockView& block : all) blocks[describe_block(block.node())].push_back(block.node());
+    for (const BlockView& block : loaded.blocks()) {
+      std::vector<const char*>& alike = blocks[describe_block(block.node())];
+      built_.push_back(alike.empty() ? nullptr : alike.back());
+      if (!alike.empty()) alike.pop_back();
+    }
+  }
+
+  [[nodiscard]] const DocumentPlaces& places() const noexcept { return places_; }
+
+  /// Sets `built_at` in a diagnostic for this document.
+  void add_to(Diagnostic& diagnostic) const {
+    const std::size_t offset = diagnostic.range.start.offset;
+    std::uint32_t entry = places_.entry_at(offset);
+    // The text of a resource's type lies outside the block, and is shared with other blocks.
+    if (entry == BlockTree::none &&
+        diagnostic.violates(rules::unknown_type, rules::redundant_ignore_changes))
+      entry = BlockFinder(loaded_).find(BlockAddress::parse(diagnostic.address));
+    if (entry != BlockTree::none) diagnostic.built_at = at(entry, offset);
+  }
+
+  /// Returns the line of the innermost argument or block at `offset` that has a line. Linear in the
+  /// size of the block.
+  /// @param entry the top-level block of the loaded document
+  [[nodiscard]] std::optional<SourceRange> at(std::uint32_t entry, std::size_t offset) const {
+    std::source_location line;
+    Id value = places_.layout().at_token(loaded_.tree().entry(entry).origin);
+    for (const char* item = built_[entry]; item != nullptr;) {
+      const bool is_block = read_node(item).tag == Tag::block;
+      const std::source_location own =
+          is_block ? read_head(item).where : location_of_argument(item);
+      if (own.line() != 0) line = own;
+      item = is_block ? descend(item, value, offset) : nullptr;
+    }
+    if (line.line() == 0) return std::nullopt;
+    SourceRange range;
+    range.file = line.file_name();
+    range.start.line = range.end.line = line.line();
+    range.start.column = range.end.column = 0;
+    return range;
+  }
+
+ private:
+  using Id = JsonLayout::Id;
+
+  /// Returns the item of `block` at `offset`, or null. Moves `value` from the block's body to that
+  /// of the item.
+  const char* descend(const char* block, Id& value, std::size_t offset) const {
+    const JsonLayout& layout = places_.layout();
+    // A body that is written in several parts does not list its blocks in order.
+    if (value == JsonLayout::none || !layout.is_object(value)) return nullptr;
+    const Id property = child_at(value, offset);
+    if (property == JsonLayout::none) return nullptr;
+    BodyItems candidates = items_of(block);
+    std::erase_if(candidates, [&](const char* item) {
+      const Tag tag = read_node(item).tag;
+      return tag == Tag::comment ||
+             !layout.is_named(property, text_of(tag == Tag::block ? type_of_block(item) : item));
+    });
+    value = property;
+    return choose(std::move(candidates), value, offset);
+  }
+
+  /// Chooses among items of the same name by following the labels and the array index at `offset`.
+  const char* choose(BodyItems items, Id& value, std::size_t offset) const {
+    const JsonLayout& layout = places_.layout();
+    for (std::size_t label = 0; !items.empty() && read_node(items[0]).tag == Tag::block;) {
+      const bool is_array = layout.is_array(value);
+      if (!is_array && label == read_node(items[0]).aux) break;
+      value = child_at(value, offset);
+      if (value == JsonLayout::none) break;
+      if (is_array) {
+        std::size_t index = 0;
+        for (Id other = layout.previous(value); other != JsonLayout::none;
+             other = layout.previous(other))
+          ++index;
+        if (index >= items.size()) return nullptr;
+        items = {items[index]};
+      } else {
+        std::erase_if(items, [&](const char* item) {
+          return !layout.is_named(value, BlockView(item).label(label));
+        });
+        ++label;
+      }
+    }
+    return items.empty() ? nullptr : items[0];
+  }
+
+  [[nodiscard]] Id child_at(Id parent, std::size_t offset) const {
+    const JsonLayout& layout = places_.layout();
+    Id child = layout.first(parent);
+    while (child != JsonLayout::none && layout.end(child) <= offset) child = layout.next(child);
+    return child != JsonLayout::none && layout.item_begin(child) <= offset ? child
+                                                                           : JsonLayout::none;
+  }
+
+  const Document& loaded_;
+  DocumentPlaces places_;
+  /// For each top-level block of the loaded document, the built block or null.
+  std::vector<const char*> built_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: BSL-1.0
+// The schema layer: what providers define, and which schema applies to which block.
+//
+// In: the output of `terraform providers schema -json`, or a packed file.
+// Out: `Schemas`, which the loader, the writer, comparisons and `check` accept as an option, and
+// which you can query for rules and documentation of your own.
+//
+// This layer never runs Terraform or a provider, and does not decide whether a body is valid.
+//
+// See docs/schemas.md and
+// https://developer.hashicorp.com/terraform/cli/commands/providers/schema
+#pragma once
+
+#include <tfpp/diagnostic.hpp>
+#include <tfpp/document.hpp>
+#include <tfpp/schema/built_in.hpp>
+#include <tfpp/schema/schemas.hpp>
+
+#include <string>
+#include <string_view>
+#include <utility>
+
+namespace tfpp {
+inline namespace v1 {
+
+/// The result of loading schemas.
+///
+///     const LoadedSchemas schemas = load_schemas("schemas.json");
+///     if (!schemas) { std::cerr << schemas.diagnostics(); return 1; }
+///     std::cerr << check(doc, {.schemas = &*schemas});
+class LoadedSchemas {
+ public:
+  LoadedSchemas(Schemas schemas, Diagnostics diagnostics)
+      : schemas_(std::move(schemas)), diagnostics_(std::move(diagnostics)) {}
+
+  /// Returns true if there are no errors.
+  [[nodiscard]] explicit operator bool() const noexcept { return !diagnostics_.has_errors(); }
+
+  /// Returns one error for each file that is unreadable or invalid.
+  [[nodiscard]] const Diagnostics& diagnostics() const& noexcept { return diagnostics_; }
+  [[nodiscard]] Diagnostics diagnostics() && noexcept { return std::move(diagnostics_); }
+
+  /// Returns the schemas of the valid files.
+  [[nodiscard]] const Schemas& operator*() const& noexcept { return schemas_; }
+  [[nodiscard]] Schemas operator*() && noexcept { return std::move(schemas_); }
+  [[nodiscard]] const Schemas* operator->() const noexcept { return &schemas_; }
+
+  /// Prints the diagnostics, or `no diagnostics`.
+  template <detail::TextStream Stream>
+  friend Stream& operator<<(Stream& stream, const LoadedSchemas& loaded) {
+    return detail::write_text(
+        stream, loaded.diagnostics_.empty() ? "no diagnostics" : loaded.diagnostics_.text());
+  }
+
+ private:
+  Schemas schemas_;
+  Diagnostics diagnostics_;
+};
+
+/// The suffix of packed files. On its own, it names the file that `WorkingDirectory::schemas` keeps
+/// next to `.terraform` and that `tfpp check` uses by default.
+inline constexpr std::string_view packed_schemas_suffix = ".tfpp-schemas";
+
+/// Reads the output of `terraform providers schema -json` or of its OpenTofu equivalent, in one
+/// pass. A single entry of `provider_schemas` is accepted too. Invalid input produces a diagnostic.
+///
+///     parse_schemas("[]").diagnostics()[0].detail;  // "Expected an object."
+///
+/// @param name the file name to show in diagnostics
+/// @throws Error if the schemas would need more than 256 MiB of memory.
+[[nodiscard]] LoadedSchemas parse_schemas(std::string_view json, const std::string& name = {});
+
+/// Opens a file that `Schemas::save_packed` wrote. The file is mapped into memory and verified, but
+/// nothing is decoded until it is used. A damaged file produces a diagnostic.
+///
+///     load_packed("aws.tfpp-schemas")->resource("aws_instance").version();  // 2
+///
+/// While the schemas are in use, the file may be deleted or replaced, but not modified in place.
+[[nodiscard]] LoadedSchemas load_packed(const std::string& path);
+
+/// Loads a JSON file, a packed file or a directory. For a directory, it combines all `*.json` and
+/// `*.tfpp-schemas` files in name order with `Schemas::add`, and skips Terraform's own kinds of
+/// files, such as `*.tf.json`. Fails like `parse_schemas`.
+///
+///     const Schemas schemas = *load_schemas("schemas/aws.json");
+[[nodiscard]] LoadedSchemas load_schemas(const std::string& path);
+
+/// Returns a copy of a document in which arguments and nested blocks have the form that their
+/// schemas call for, no matter whether `set`, `block` or the loader created them.
+///
+/// - A nested block is stored as a block. It is written as an object if at most one is allowed, and
+///   as an array otherwise.
+/// - An attribute is stored as an argument. A list or set of objects is written as an array, and
+///   attributes that JSON syntax does not let you omit from those objects are set to null.
+///
+///       .block("ingress", {{"to_port", 80}})  // "ingress": [{"to_port": 80, "self": null, ...}]
+///
+/// Anything that does not fit its schema is left unchanged; `check` reports it. The `schemas`
+/// options of the writer and of comparisons call this function. Takes O(n log n) time.
+/// @see https://developer.hashicorp.com/terraform/language/attr-as-blocks#in-json-syntax
+[[nodiscard]] Document conform(const Document& document, const Schemas& schemas);
+
+namespace detail {
+
+/// See base/included.hpp.
+struct SchemaHeader {
+  static constexpr auto conform = &tfpp::conform;
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/schema.ipp>
+#endif

@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: BSL-1.0
+// The kinds of things that a provider defines. Include <tfpp/schema.hpp> to use them.
+#pragma once
+
+#include <tfpp/grammar.hpp>
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace tfpp {
+inline namespace v1 {
+
+/// A kind of thing that a provider defines. Each kind has its own set of names.
+enum class SchemaKind : std::uint8_t {
+  resource,
+  data_source,
+  ephemeral,
+  list,
+  action,
+  state_store,
+  identity,  ///< The attributes that identify an object of a resource type.
+  function,
+};
+
+/// All values of `SchemaKind`.
+inline constexpr SchemaKind schema_kinds[] = {
+    SchemaKind::resource, SchemaKind::data_source, SchemaKind::ephemeral, SchemaKind::list,
+    SchemaKind::action,   SchemaKind::state_store, SchemaKind::identity,  SchemaKind::function};
+
+namespace detail {
+
+struct SchemaKindRow {
+  /// The property in the output of `terraform providers schema -json`.
+  std::string_view property;
+  /// The term for messages.
+  std::string_view noun;
+  /// What precedes the name in an address such as `data.aws_ami`.
+  std::string_view prefix;
+  /// The block whose first label names such a schema, or null.
+  const grammar::BlockType* block = nullptr;
+};
+
+/// The property that holds the schema of a `provider` block.
+inline constexpr std::string_view provider_property = "provider";
+
+inline const SchemaKindRow& row_of(SchemaKind kind) noexcept {
+  static constexpr SchemaKindRow rows[] = {
+      {"resource_schemas", "resource type", "", &grammar::resource_block},
+      {"data_source_schemas", "data source", "data.", &grammar::data_block},
+      {"ephemeral_resource_schemas", "ephemeral resource", "ephemeral.", &grammar::ephemeral_block},
+      {"list_resource_schemas", "list resource", "list.", &grammar::list_block},
+      {"action_schemas", "action type", "action.", &grammar::action_block},
+      {"state_store_schemas", "state store", "state_store."},
+      {"resource_identity_schemas", "resource identity", "identity."},
+      {"functions", "function", "function."},
+  };
+  return rows[static_cast<std::size_t>(kind)];
+}
+
+/// Returns the kind of schema that the first label of such a block names.
+inline std::optional<SchemaKind> schema_kind_of(const grammar::BlockType& row) noexcept {
+  if (&row == &grammar::scoped_data_block) return SchemaKind::data_source;
+  for (const SchemaKind kind : schema_kinds)
+    if (row_of(kind).block == &row) return kind;
+  return std::nullopt;
+}
+
+}  // namespace detail
+
+/// Returns the address of a schema, as differences and the command line show it.
+///
+///     schema_address(SchemaKind::data_source, "aws_ami");  // "data.aws_ami"
+[[nodiscard]] inline std::string schema_address(SchemaKind kind, std::string_view name) {
+  return std::string(detail::row_of(kind).prefix).append(name);
+}
+
+}  // namespace v1
+}  // namespace tfpp

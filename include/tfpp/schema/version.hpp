@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: BSL-1.0
+// Tests a provider's version against a constraint.
+#pragma once
+
+#include <tfpp/text/version_constraint.hpp>
+
+#include <algorithm>
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <string_view>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// The numeric segments of a version in a constraint.
+struct ConstraintVersion {
+  /// Major, minor and patch. Omitted segments are 0.
+  std::array<std::uint64_t, 3> numbers{};
+  /// The number of segments, including any after the third.
+  std::size_t count = 0;
+  /// Whether any segment after the third is nonzero.
+  bool has_rest = false;
+  bool is_prerelease = false;
+
+  explicit ConstraintVersion(std::string_view text) {
+    if (text.starts_with('v')) text.remove_prefix(1);
+    while (true) {
+      const std::uint64_t number = take_number(text);
+      if (count < numbers.size()) {
+        numbers[count] = number;
+      } else {
+        has_rest = has_rest || number != 0;
+      }
+      ++count;
+      if (!text.starts_with('.')) break;
+      text.remove_prefix(1);
+    }
+    is_prerelease = !text.empty() && text.front() != '+';
+  }
+
+ private:
+  static std::uint64_t take_number(std::string_view& text) noexcept {
+    // Larger than any real version number, but small enough not to overflow.
+    constexpr std::uint64_t most = 1'000'000'000'000;
+    std::uint64_t number = 0;
+    while (!text.empty() && text.front() >= '0' && text.front() <= '9') {
+      number = std::min(most, number * 10 + static_cast<std::uint64_t>(text.front() - '0'));
+      text.remove_prefix(1);
+    }
+    return number;
+  }
+};
+
+/// Returns whether a version satisfies one comparison. Prerelease suffixes are ignored.
+inline bool satisfies(const ConstraintVersion& version, const text::VersionComparison& comparison) {
+  const ConstraintVersion bound(comparison.version);
+  const std::string_view op = comparison.op;
+  if (version.numbers == bound.numbers) return op != "!=" && op != "<" && op != ">";
+  if (version.numbers < bound.numbers) return op == "!=" || op.front() == '<';
+  if (op != "~>") return op == "!=" || op.front() == '>';
+  return version.numbers[0] == bound.numbers[0] &&
+         (bound.count < 3 || version.numbers[1] == bound.numbers[1]);
+}
+
+/// Returns whether a provider's version satisfies a constraint such as `~> 5.0, != 5.2.0`.
+/// @see https://developer.hashicorp.com/terraform/language/expressions/version-constraints
+inline bool satisfies(std::string_view version, std::string_view constraint) {
+  const ConstraintVersion own(version);
+  while (true) {
+    const std::size_t comma = constraint.find(',');
+    if (!satisfies(own, text::version_comparison(constraint.substr(0, comma)))) return false;
+    if (comma == std::string_view::npos) return true;
+    constraint.remove_prefix(comma + 1);
+  }
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: BSL-1.0
+// Compares two versions of provider schemas.
+#pragma once
+
+#include <tfpp/schema.hpp>
+#include <tfpp/schema/change.hpp>
+
+#include <algorithm>
+#include <cstddef>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+
+/// Options for comparing schemas.
+struct SchemaDiffOptions {
+  /// If set, only the changes that affect this module are returned: changes to what it sets, reads
+  /// or calls, and new requirements that it does not meet. Where an expression hides what is set or
+  /// read, a change is included if it might apply.
+  const Document* used_by = nullptr;
+};
+
+/// The changes between two sets of schemas, grouped by provider and kind and sorted by name.
+class SchemaDifference {
+ public:
+  explicit SchemaDifference(std::vector<SchemaChange> changes) : changes_(std::move(changes)) {}
+
+  [[nodiscard]] bool empty() const noexcept { return changes_.empty(); }
+  [[nodiscard]] std::size_t size() const noexcept { return changes_.size(); }
+  [[nodiscard]] auto begin() const noexcept { return changes_.begin(); }
+  [[nodiscard]] auto end() const noexcept { return changes_.end(); }
+  /// @pre `index < size()`
+  [[nodiscard]] const SchemaChange& operator[](std::size_t index) const noexcept {
+    return changes_[index];
+  }
+
+  /// Returns whether any change can make a valid configuration invalid.
+  [[nodiscard]] bool has_breaking_changes() const noexcept {
+    return std::any_of(begin(), end(),
+                       [](const SchemaChange& change) { return change.is_breaking; });
+  }
+
+  /// Returns one line for each change, or `no changes`.
+  [[nodiscard]] std::string text() const {
+    std::string out;
+    for (const SchemaChange& change : changes_) (out += change.text()) += '\n';
+    return empty() ? "no changes" : out;
+  }
+
+  template <detail::TextStream Stream>
+  friend Stream& operator<<(Stream& stream, const SchemaDifference& difference) {
+    return detail::write_text(stream, difference.text());
+  }
+
+ private:
+  std::vector<SchemaChange> changes_;
+};
+
+/// Returns the changes from `before` to `after`. Descriptions are ignored. Takes time linear in the
+/// size of the schemas, plus the size of the affected blocks for each change. Throws only
+/// `std::bad_alloc`.
+///
+///     std::cout << diff(aws_5, aws_6, {.used_by = &doc});
+///     // ! aws_eip.vpc: removed (used by aws_eip.nat)
+[[nodiscard]] SchemaDifference diff(const Schemas& before, const Schemas& after,
+                                    const SchemaDiffOptions& options = {});
+
+}  // namespace v1
+}  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/schema_diff.ipp>
+#endif

@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: BSL-1.0
+#include "support/temporary_directory.hpp"
+#include <tfpp/base/mapped_file.hpp>
+
+#include <boost/test/unit_test.hpp>
+
+namespace base_mapped_file_tests {
+
+using namespace tfpp;
+using namespace tfpp_test;
+
+BOOST_AUTO_TEST_SUITE(base_mapped_file)
+
+BOOST_AUTO_TEST_CASE(gives_the_contents_or_the_error) {
+  const tfpp_test::TemporaryDirectory folder;
+  folder.write({{"full", "abc"}, {"empty", ""}});
+  BOOST_TEST(detail::MappedFile(folder.path() / "full").bytes() == "abc");
+  BOOST_TEST(detail::MappedFile(folder.path() / "empty").error() == 0);
+  BOOST_TEST(detail::MappedFile("/dev/null").error() == 0);
+  BOOST_TEST(detail::MappedFile(folder.path() / "missing").error() == ENOENT);
+}
+
+BOOST_AUTO_TEST_SUITE_END()
+
+}  // namespace base_mapped_file_tests
