@@ -4,7 +4,7 @@ if(NOT CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
   message(FATAL_ERROR "TFPP_BUILD_FUZZERS needs clang; try cmake --preset fuzz")
 endif()
 
-foreach(fuzzer IN ITEMS syntax load)
+foreach(fuzzer IN ITEMS syntax load schema)
   add_executable(tfpp_${fuzzer}_fuzzer ${fuzzer}.fuzz.cpp)
   target_link_libraries(tfpp_${fuzzer}_fuzzer PRIVATE tfpp::tfpp tfpp_developer_warnings)
   target_compile_options(tfpp_${fuzzer}_fuzzer PRIVATE -fsanitize=fuzzer)
