@@ -5,6 +5,7 @@
 #include "measure_compile.hpp"
 #include "measure_expressions.hpp"
 #include "measure_load.hpp"
+#include "measure_schemas.hpp"
 #include "measure_size.hpp"
 #include "measure_time.hpp"
 #include "paths.hpp"
@@ -28,10 +29,11 @@ constexpr std::string_view usage =
     "  --quick              up to 10,000 resources, fewer runs\n"
     "  --json               the report as JSON\n"
     "  --gate               fail if a goal is missed\n"
-    "  --only GROUP         build, text, load, memory, growth, instructions, expressions or\n"
-    "                       compile; may be given several times\n"
+    "  --only GROUP         build, text, load, memory, growth, instructions, expressions,\n"
+    "                       schemas or compile; may be given several times\n"
     "  --runs COUNT         runs of each measurement (7; quick: 3)\n"
     "  --memory-limit GIB   memory limit per run (12)\n"
+    "  --schemas FILE       the schemas of the AWS provider, as JSON\n"
     "To override the paths of this build:\n"
     "  --runner FILE        workload_run\n"
     "  --work-dir DIR       for temporary files\n"
@@ -53,8 +55,9 @@ constexpr Group groups[] = {
     {"expressions", bench::measure_expressions},
     {"compile", [](const auto& settings, const auto&,
                    auto& report) { bench::measure_compile(settings, report); }},
-    // Runs last, because child processes inherit this process's peak memory.
+    // These run last, because child processes inherit this process's peak memory.
     {"load", bench::measure_load},
+    {"schemas", bench::measure_schemas},
 };
 
 bench::Settings defaults() {
@@ -100,6 +103,8 @@ bool set_value(bench::Settings& settings, std::string_view option, const char* v
     settings.one_class = value;
   } else if (option == "--two-classes") {
     settings.two_classes = value;
+  } else if (option == "--schemas") {
+    settings.schemas = value;
   } else if (option == "--runs") {
     settings.runs = std::strtoul(value, nullptr, 10);
   } else if (option == "--memory-limit") {

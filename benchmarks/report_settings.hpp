@@ -16,6 +16,8 @@ struct Settings {
   /// Two sources that differ in one generated class. Optional.
   std::string one_class = {};
   std::string two_classes = {};
+  /// The schemas of the AWS provider. Optional.
+  std::string schemas = {};
   std::string work_directory;
   /// Runs per measurement. Zero selects the default.
   std::size_t runs = 0;
