@@ -73,6 +73,19 @@ BOOST_AUTO_TEST_CASE(an_import_must_name_a_managed_resource) {
   BOOST_TEST(broken_rules(imported("terraform_data.a.id")) == "invalid-address");
 }
 
+BOOST_AUTO_TEST_CASE(an_import_address_with_computed_keys_must_name_a_resource) {
+  const auto rules_of = [](const std::string& to) {
+    return broken_rules(imported(to, R"("for_each": {})", R"(, "for_each": [])"));
+  };
+  BOOST_TEST(rules_of("terraform_data.a[each.key]") == "");
+  BOOST_TEST(rules_of("terraform[each.key]") == "invalid-address");
+  BOOST_TEST(rules_of("terraform_data.a.id[each.key]") == "invalid-address");
+  BOOST_TEST(rules_of("terraform_data.a[each.key].id") == "invalid-address");
+  BOOST_TEST(rules_of("data.t.a[each.key]") == "import-address");
+  BOOST_TEST(rules_of("module.m[each.key]") == "import-address");
+  BOOST_TEST(rules_of("terraform_data.a[*]") == "import-address");
+}
+
 BOOST_AUTO_TEST_CASE(an_import_into_a_repeated_resource_must_name_an_instance) {
   BOOST_TEST(broken_rules(imported("terraform_data.a[0]", R"("count": 1)")) == "");
   BOOST_TEST(broken_rules(imported(R"(terraform_data.a[\"k\"])", R"("for_each": {})")) == "");

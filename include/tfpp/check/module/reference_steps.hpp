@@ -19,8 +19,11 @@ namespace detail {
 class ReferenceSteps {
  public:
   enum class Kind : std::uint8_t { name, text_key, number_key };
+  /// What a computed index does to the traversal. Terraform skips them in an import's address.
+  enum class ComputedIndex : std::uint8_t { stop, skip };
 
-  explicit ReferenceSteps(const SyntaxNode& reference) : node_(reference) {
+  explicit ReferenceSteps(const SyntaxNode& reference, ComputedIndex computed = ComputedIndex::stop)
+      : node_(reference) {
     steps_.push_back(
         {reference.text(), Kind::name, reference.begin_offset() + reference.text().size()});
     for (const SyntaxNode step : reference) {
@@ -31,7 +34,7 @@ class ReferenceSteps {
         steps_.push_back({key.text(),
                           key.kind() == SyntaxKind::text ? Kind::text_key : Kind::number_key,
                           step.end_offset()});
-      } else {
+      } else if (step.kind() != SyntaxKind::index || computed == ComputedIndex::stop) {
         rest_ = step;
         break;
       }

@@ -130,11 +130,9 @@ class AddressCheck {
     if (kind == SyntaxKind::postfix) return;
     if (kind != SyntaxKind::reference) return report_import_address(block);
     const ReferenceSteps steps(to.parsed->tree().root());
-    if (!steps.is_whole()) return check_computed_import(block, *steps.rest());
-    TargetReader reader(module_, steps);
-    const std::optional<TargetAddress> address = reader.read_instance();
-    if (!address) return report_problem(to, steps, reader.problem());
-    if (address->kind != AddressKind::resource) return report_import_address(block);
+    if (!steps.is_whole()) return check_computed_import(block, to);
+    const std::optional<TargetAddress> address = read_import_target(block, to, steps);
+    if (!address) return;
     if (!address->call.empty()) return check_import_into_module(block, *address);
     const BlockView resource =
         module_.find(grammar::resource_block.name, {address->type, address->name});
@@ -150,10 +148,26 @@ class AddressCheck {
     }
   }
 
+  std::optional<TargetAddress> read_import_target(const BlockView& block, const Text& to,
+                                                  const ReferenceSteps& steps) {
+    TargetReader reader(module_, steps);
+    std::optional<TargetAddress> address = reader.read_instance();
+    if (address && address->kind == AddressKind::resource) return address;
+    if (address) {
+      report_import_address(block);
+    } else {
+      report_problem(to, steps, reader.problem());
+    }
+    return std::nullopt;
+  }
+
   /// OpenTofu always evaluates the index. Terraform does so only if the block has `for_each`.
-  void check_computed_import(const BlockView& block, const SyntaxNode& step) {
+  void check_computed_import(const BlockView& block, const Text& to) {
+    const ReferenceSteps steps(to.parsed->tree().root(), ReferenceSteps::ComputedIndex::skip);
+    if (!steps.is_whole()) return report_import_address(block);
+    if (!read_import_target(block, to, steps)) return;
     const bool is_terraform = module_.target() && !module_.is_for_opentofu();
-    if (!is_terraform || block.get("for_each") || step.kind() != SyntaxKind::index) return;
+    if (!is_terraform || block.get("for_each")) return;
     report_import(block,
                   {rules::invalid_expression,
                    "Without for_each, the instance key must be a literal number or string."});
