@@ -82,6 +82,19 @@ BOOST_AUTO_TEST_CASE(provider_meta_is_evaluated_only_for_the_resources_of_its_pr
              error("Reference to undeclared local value"));
 }
 
+BOOST_AUTO_TEST_CASE(an_invalid_validation_message_is_a_warning) {
+  const auto validated = [](const std::string& condition, const std::string& message) {
+    return found(R"("variable": {"v": {"validation": [{"condition": ")" + condition +
+                 R"(", "error_message": ")" + message + R"("}]}})");
+  };
+  const std::string valid = "${var.v > 2}";
+  BOOST_TEST(validated(valid, "Got ${var.v.") == warning("Invalid attribute name"));
+  BOOST_TEST(validated(valid, "${nope(1)}") == warning("Call to unknown function"));
+  BOOST_TEST(validated(valid, "${1 + true}") == warning("Invalid operand"));
+  BOOST_TEST(validated(valid, "${var.x}") == error("Reference to undeclared input variable"));
+  BOOST_TEST(validated("${nope(var.v)}", "m") == error("Call to unknown function"));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace check_unevaluated_tests

@@ -18,6 +18,10 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
+/// In JSON syntax, an invalid `error_message` of a variable validation causes only a warning.
+inline constexpr std::string_view literal_message_note =
+    " Terraform falls back to the literal text of this message.";
+
 /// Returns whether any provisioner reads `argument` from the connection of its resource.
 inline bool is_inherited_by_provisioner(const BlockView& resource, std::string_view argument) {
   const bool is_listed = grammar::find_argument(grammar::connection_block, argument) != nullptr;
@@ -75,7 +79,15 @@ class UnreadParts {
       return " Terraform accepts this because another file gives the resource a connection.";
     if (is_in_replaced_connection_argument(error, position))
       return " Every provisioner replaces this value, so Terraform does not read it.";
+    if (is_in_validation_message(error, position)) return literal_message_note;
     return {};
+  }
+
+  static bool is_in_validation_message(const Diagnostic& error, const Position& position) {
+    const grammar::BlockType& row = grammar::validation_block;
+    return error.violates(rules::template_syntax) &&
+           &position.block.row() == &grammar::variable_block && position.key(0) == row.name &&
+           grammar::role_of(row, position.key(1)) == grammar::Role::error_message;
   }
 
   /// Terraform reads only the meta-arguments of an unused provider configuration.

@@ -33,7 +33,7 @@ class UnevaluatedParts {
     for (CheckProblem& problem : problems) {
       if (problem.severity != Severity::error || problem.rule->level == RuleLevel::custom) continue;
       if (is_found_without_evaluation(problem)) continue;
-      const std::string_view why = why_unevaluated(problem.part);
+      const std::string_view why = why_unevaluated(problem);
       if (why.empty()) continue;
       problem.severity = Severity::warning;
       problem.detail += why;
@@ -47,7 +47,8 @@ class UnevaluatedParts {
                             rules::removed_provisioner);
   }
 
-  std::string_view why_unevaluated(const DocumentPart& part) {
+  std::string_view why_unevaluated(const CheckProblem& problem) {
+    const DocumentPart& part = problem.part;
     const char* node = part.node;
     for (const CheckedFile& file : module_.files()) {
       const std::uint32_t entry = entry_around(*file.document, node);
@@ -62,6 +63,9 @@ class UnevaluatedParts {
         return " No resource uses this provider, so Terraform does not evaluate it.";
       if (&block.row() == &grammar::removed_block && is_in_part_of_removed(block, node))
         return " Terraform does not evaluate it until the resource is removed.";
+      if (&block.row() == &grammar::variable_block &&
+          problem.rule->stage == RuleStage::evaluation && is_in_validation_message(block, node))
+        return literal_message_note;
       return {};
     }
     return {};
@@ -78,6 +82,16 @@ class UnevaluatedParts {
         });
       }
       return !local_names_->contains(meta.label(0));
+    }
+    return false;
+  }
+
+  static bool is_in_validation_message(const BlockView& variable, const char* node) {
+    const grammar::BlockType& row = grammar::validation_block;
+    for (const BlockView& validation : variable.blocks(row.name)) {
+      if (is_around(validation, node))
+        return grammar::role_of(row, argument_around(validation, node)) ==
+               grammar::Role::error_message;
     }
     return false;
   }
@@ -109,9 +123,9 @@ class UnevaluatedParts {
     return grammar::find_argument(grammar::connection_block, name) == nullptr;
   }
   /// Returns the name of the argument that contains `node`, or an empty view.
-  static std::string_view argument_around(const BlockView& connection, const char* node) {
+  static std::string_view argument_around(const BlockView& block, const char* node) {
     std::string_view name;
-    connection.for_each_item([&](const char* item) {
+    block.for_each_item([&](const char* item) {
       if (read_node(item).tag == Tag::argument && item <= node && node < after_item(item))
         name = text_of(item);
     });
