@@ -3,6 +3,7 @@
 
 #include <tfpp/base/exchange.hpp>
 #include <tfpp/body.hpp>
+#include <tfpp/document.hpp>
 #include <tfpp/write/json_writer.hpp>
 
 #include <concepts>
