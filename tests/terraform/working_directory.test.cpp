@@ -98,9 +98,9 @@ BOOST_AUTO_TEST_CASE(diagnostics_name_the_block_the_path_and_the_cpp_line, *need
   Document doc;
   doc.add(Resource("terraform_data", "a").set("input", "é"));
   const std::size_t made = line_here() + 1;
-  const auto web = Resource("terraform_data", "web")
-                       .set("input", {{"é é", List{1, expr("nothere.x")}}})
-                       .lifecycle(Lifecycle().precondition(expr("data.no.y.z"), "never"));
+  Resource web("terraform_data", "web");
+  web.set("input", {{"é é", List{1, expr("nothere.x")}}});
+  web.lifecycle(Lifecycle().precondition(expr("data.no.y.z"), "never"));
   doc.add(web);
   doc.add(Locals().set("one", 1), Locals().set("two", expr("var.no")));
   directory->save("main.tf.json", doc);
