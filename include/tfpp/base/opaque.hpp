@@ -27,7 +27,8 @@ class Opaque {
     return out;
   }
 
-  /// Returns the value, or null if there is none. `T` must be the type that was stored.
+  /// Returns a pointer to the stored value, or null if empty.
+  /// @pre The stored value has type `T`.
   template <class T>
   [[nodiscard]] const T* get() const noexcept {
     return box_ == nullptr ? nullptr : &static_cast<const BoxOf<T>*>(box_)->value;

@@ -31,7 +31,7 @@ struct SchemaRecord {
   enum class Sort : std::uint8_t { text, type, item, notes };
 
   /// The kind of a type. Objects contain items sorted by name. A signature contains the result and
-  /// then the parameters, as items.
+  /// then the parameters, as items. Packed files store these numbers, so do not reorder them.
   enum class Kind : std::uint8_t {
     any,
     boolean,

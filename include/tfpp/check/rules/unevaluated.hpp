@@ -19,7 +19,8 @@ inline namespace v1 {
 namespace detail {
 
 /// Identifies the parts of a module that Terraform does not evaluate, such as unused provider
-/// configurations and connections. Errors in them deserve only a warning.
+/// configurations and connections. Errors in them deserve only a warning. So do evaluation errors
+/// in the message of a variable validation, which Terraform tolerates.
 class UnevaluatedParts {
  public:
   UnevaluatedParts(const CheckedModule& module, const ChildModuleCheck& child_modules)
