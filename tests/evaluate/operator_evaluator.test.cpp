@@ -65,6 +65,11 @@ BOOST_AUTO_TEST_CASE(zero_by_zero_is_an_error) {
   BOOST_TEST(detail_of("0 / 0") == "Cannot divide zero by zero.");
 }
 
+BOOST_AUTO_TEST_CASE(a_converted_collection_is_never_a_number) {
+  BOOST_TEST(evaluated("${null % tomap({ b = [1, 2], a = null })}").problems.at(0).summary ==
+             "Invalid operand");
+}
+
 BOOST_AUTO_TEST_CASE(marks_go_from_operands_to_results) {
   BOOST_TEST((evaluated("${sensitive(1) + 2}").value.marks() == EvaluatedMarks::sensitive));
   BOOST_TEST((evaluated("${[sensitive(1)] == 2}").value.marks() == EvaluatedMarks::sensitive));

@@ -69,6 +69,9 @@ class Functions {
     if (!result.ok()) return fail(result.problem->text(), 0);
     // Terraform does not infer the element type of an unknown collection.
     if (!given.is_known()) return {Value::unknown(type).with_marks(given.marks()), {}};
+    // The elements may be beyond tfpp, but the kind of collection is certain.
+    if (result.value.type().is_dynamic())
+      return {Value::unknown(type).with_marks(given.marks()), {}};
     return {std::move(result.value), {}};
   }
   CallResult to_bool(const Arguments& a) { return to_type(a[0], EvaluatedType::boolean()); }

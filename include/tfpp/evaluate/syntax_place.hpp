@@ -86,11 +86,23 @@ class SyntaxPlaces {
     return text.starts_with("}") || text.starts_with("~}");
   }
 
+  /// Returns true if the quoted string at the start of `text` has the form `"${...}"`.
+  static bool is_single_interpolation(std::string_view text) noexcept {
+    if (!text.starts_with("\"${")) return false;
+    std::size_t depth = 0;
+    for (std::size_t at = 0; at < text.size(); ++at) {
+      if (text[at] == '{') ++depth;
+      if (text[at] == '}' && --depth == 0) return text.substr(at).starts_with("}\"");
+    }
+    return false;
+  }
+
   /// Returns the start of a literal, which is inside the quotes if it was interpolated.
   [[nodiscard]] std::size_t start_of_text(std::size_t at) const {
     while (source_.substr(at, 2) == "${") {
       const std::size_t quote = source_.find('"', at);
       if (quote == std::string_view::npos) break;
+      if (is_single_interpolation(source_.substr(quote))) return quote;
       // Empty text starts at its end.
       at = quote + (source_.substr(quote, 2) == "\"\"" ? 2 : 1);
     }
