@@ -31,7 +31,7 @@ class BuiltLines {
     for (const BlockView& block : all) blocks[describe_block(block.node())].push_back(block.node());
     for (const BlockView& block : loaded.blocks()) {
       std::vector<const char*>& alike = blocks[describe_block(block.node())];
-      built_.push_back(alike.empty() ? nullptr : alike.back());
+      built_.push_back(alike.empty() || !has_line(alike.back()) ? nullptr : alike.back());
       if (!alike.empty()) alike.pop_back();
     }
   }
@@ -72,6 +72,15 @@ class BuiltLines {
 
  private:
   using Id = JsonLayout::Id;
+
+  /// Returns whether C++ code built any part of an item. Loaded blocks need not be searched.
+  static bool has_line(const char* item) {
+    const Tag tag = read_node(item).tag;
+    if (tag != Tag::block) return tag == Tag::argument && location_of_argument(item).line() != 0;
+    if (read_head(item).where.line() != 0) return true;
+    const BodyItems items = items_of(item);
+    return std::any_of(items.begin(), items.end(), has_line);
+  }
 
   /// Returns the item of `block` at `offset`, or null. Moves `value` from the block's body to that
   /// of the item.
@@ -126,7 +135,7 @@ class BuiltLines {
 
   const Document& loaded_;
   DocumentPlaces places_;
-  /// For each top-level block of the loaded document, the built block or null.
+  /// For each top-level block of the loaded document, the built block, or null if it has no line.
   std::vector<const char*> built_{};
 };
 
