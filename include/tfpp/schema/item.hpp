@@ -146,6 +146,7 @@ class SchemaItem {
 
   explicit operator bool() const noexcept { return record_.at != 0; }
 
+  /// Returns the name as a configuration spells it: `aws_instance`, `volume_size`.
   [[nodiscard]] std::string_view name() const noexcept {
     return record_.child(Record::name).text();
   }
@@ -207,6 +208,7 @@ class SchemaItem {
   [[nodiscard]] bool is_required() const noexcept {
     return has(Record::required) || min_items() != 0;
   }
+  /// Returns whether a configuration may set the item but does not have to.
   [[nodiscard]] bool is_optional() const noexcept {
     return has(Record::optional) || (is_block() && !is_required());
   }
@@ -216,9 +218,11 @@ class SchemaItem {
   [[nodiscard]] bool is_read_only() const noexcept {
     return is_computed() && !is_optional() && !is_required();
   }
+  /// Returns whether Terraform hides the value in its output.
   [[nodiscard]] bool is_sensitive() const noexcept { return has(Record::sensitive); }
   /// Returns whether the value is kept out of plans and the state, so that it may be ephemeral.
   [[nodiscard]] bool is_write_only() const noexcept { return has(Record::write_only); }
+  /// Returns whether the provider discourages the item; see `deprecation_message`.
   [[nodiscard]] bool is_deprecated() const noexcept { return has(Record::deprecated); }
 
   /// @}
@@ -249,6 +253,7 @@ class SchemaItem {
   [[nodiscard]] SchemaRange<SchemaItem> parameters() const noexcept {
     return is_function() ? SchemaRange<SchemaItem>(type().record(), 1) : SchemaRange<SchemaItem>();
   }
+  /// Returns the type of the result, or `any` if this is not a function.
   [[nodiscard]] SchemaType return_type() const noexcept {
     return is_function() ? SchemaItem(type().record().child(0)).type() : SchemaType();
   }

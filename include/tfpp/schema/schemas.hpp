@@ -91,9 +91,11 @@ class Schemas {
       if (const SchemaItem found = provider.find(kind, name)) return found;
     return {};
   }
+  /// Returns the schema of a resource type, or an absent item: `resource("aws_instance")`.
   [[nodiscard]] SchemaItem resource(std::string_view type) const noexcept {
     return find(SchemaKind::resource, type);
   }
+  /// Returns the schema of a data source, or an absent item: `data_source("aws_ami")`.
   [[nodiscard]] SchemaItem data_source(std::string_view type) const noexcept {
     return find(SchemaKind::data_source, type);
   }
