@@ -359,7 +359,7 @@ inline std::string Diagnostic::text() const {
   }
   if (built_at && !is_nameless) {
     detail::append_location(out += "  ", *built_at);
-    out += "the block was built here\n";
+    out += "built here\n";
   }
   return out;
 }
