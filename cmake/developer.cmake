@@ -25,6 +25,21 @@ if(TFPP_STRICT)
     -Wall -Wextra -Wpedantic -Wconversion -Wshadow -Werror)
 endif()
 
+# The tests are many large programs. These settings halve the time for linking them, and keep g++
+# from collecting garbage below 1 GB.
+if(TFPP_BUILD_TESTS AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+  include(CheckLinkerFlag)
+  foreach(linker IN ITEMS lld gold)
+    check_linker_flag(CXX -fuse-ld=${linker} TFPP_HAS_${linker})
+    if(TFPP_HAS_${linker})
+      set(tfpp_linker_flag -fuse-ld=${linker})
+      add_link_options(${tfpp_linker_flag})
+      break()
+    endif()
+  endforeach()
+  target_compile_options(tfpp_developer_warnings INTERFACE --param=ggc-min-heapsize=1048576)
+endif()
+
 # This target was created before the settings above.
 if(TARGET tfpp_compiled)
   set_target_properties(tfpp_compiled PROPERTIES

@@ -40,18 +40,24 @@ cases=$(awk '
   END { if (name != "") print name " " }' "$file")
 [[ -n $cases ]] || fail "contains no case"
 
+# matches LINES PATTERN OUTPUT
+matches() {
+  if [[ $1 == first ]]; then grep -m1 'error:' <<<"$3" | grep -qE -- "$2"; else grep -qE -- "$2" <<<"$3"; fi
+}
+
 count=0
 while read -r name lines pattern; do
   [[ -n $name ]] || continue
   count=$((count + 1))
   if [[ -z $pattern ]]; then
     fail "$name has no '// expect-error: ...'"
-  elif output=$(compile "$@" "-D$name"); then
+  elif output=$(compile "$@" "-D$name" -Wfatal-errors); then
     fail "$name compiles, but must not"
-  elif [[ $lines == first ]] && ! grep -m1 'error:' <<<"$output" | grep -qE -- "$pattern"; then
-    fail "$name fails, but its first error does not match '$pattern':" "$output"
-  elif ! grep -qE -- "$pattern" <<<"$output"; then
-    fail "$name fails, but nothing matches '$pattern' in:" "$output"
+  elif ! matches "$lines" "$pattern" "$output"; then
+    # Stopping at the first error is much faster, but omits its notes.
+    output=$(compile "$@" "-D$name")
+    [[ $lines == first ]] && complaint='its first error does not match' || complaint='nothing matches'
+    matches "$lines" "$pattern" "$output" || fail "$name fails, but $complaint '$pattern':" "$output"
   fi
 done <<<"$cases"
 
