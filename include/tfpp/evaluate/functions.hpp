@@ -71,7 +71,7 @@ class Functions {
     if (!given.is_known()) return {Value::unknown(type).with_marks(given.marks()), {}};
     // The elements may be beyond tfpp, but the kind of collection is certain.
     if (result.value.type().is_dynamic())
-      return {Value::unknown(type).with_marks(given.marks()), {}};
+      return {Value::unknown(type).with_marks(result.value.marks()), {}};
     return {std::move(result.value), {}};
   }
   CallResult to_bool(const Arguments& a) { return to_type(a[0], EvaluatedType::boolean()); }
