@@ -117,6 +117,14 @@ BOOST_AUTO_TEST_CASE(built_documents_survive_a_round_trip, *tfpp_test::random_te
   }
 }
 
+BOOST_AUTO_TEST_CASE(labels_sort_alike_whether_or_not_they_need_escaping) {
+  tfpp::Document built;
+  built.add(tfpp::Resource("a_b", "c")
+                .block("d", {"\rZ"}, tfpp::Body())
+                .block("d", {"${\"$\"}\t"}, tfpp::Body()));
+  BOOST_TEST((*tfpp::load(tfpp::to_json(built)) == built));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace load_round_trip_tests

@@ -152,7 +152,8 @@ inline std::string written_label(const BodyElement& element, std::size_t label) 
   const Node node = read_node(element.labels[label]);
   const std::string_view text = text_of(element.labels[label], node);
   std::string out;
-  if (element.is_block || (node.flags & (verbatim | is_template)) != 0) {
+  const bool is_plain = node.tag == Tag::text && (node.flags & text::template_escape) == 0;
+  if (element.is_block || is_plain || (node.flags & (verbatim | is_template)) != 0) {
     out = text;
   } else if (node.tag == Tag::expression) {
     out.append("${").append(text).append("}");
