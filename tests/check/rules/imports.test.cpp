@@ -67,6 +67,7 @@ BOOST_AUTO_TEST_CASE(an_index_can_use_only_each) {
     return rules_of(R"("id": "x", "to": "terraform_data.a[)" + index + "]\", " + for_each,
                     for_each);
   };
+  BOOST_TEST(indexed("each.name") == "import-index");
   BOOST_TEST(indexed("var.v") == "import-index");
   BOOST_TEST(indexed("lower(each.key)") == "import-index");
   BOOST_TEST(indexed("true ? each.key : var.v") == "");

@@ -65,6 +65,15 @@ BOOST_AUTO_TEST_CASE(dynamic_blocks_may_stand_only_for_lists_of_objects) {
   BOOST_TEST(generated("dsik", "[1]", "") == "Unsupported block type");
 }
 
+BOOST_AUTO_TEST_CASE(dynamic_labels_cannot_depend_on_variables) {
+  BOOST_TEST(generated("setting", R"("${var.v}")", "", R"(,"labels":["${setting.key}"])") ==
+             "Invalid dynamic block label");
+  BOOST_TEST(generated("setting", "[1]", "", R"(,"labels":["a${var.v}"])") ==
+             "Invalid dynamic block label");
+  BOOST_TEST(generated("setting", R"({"a":"${var.v}"})", "", R"(,"labels":["${setting.key}"])") ==
+             "");
+}
+
 BOOST_AUTO_TEST_CASE(dynamic_blocks_need_as_many_labels_as_their_type) {
   BOOST_TEST(generated("setting", "[1,2]", "", R"(,"labels":["${setting.key}"])") == "");
   BOOST_TEST(generated("setting", "[1,2]", "", R"(,"labels":["a"])") == "Duplicate setting block");

@@ -227,9 +227,20 @@ class ImportCheck {
             {to.node(), node.begin_offset(), node.end_offset() - node.begin_offset()});
         return false;
       }
+      if (node.kind() == SyntaxKind::reference && !check_each_attribute(to, node)) return false;
       push_evaluated(pending, node);
     }
     return true;
+  }
+
+  /// Here `each` is an ordinary object, so Terraform reports an ordinary missing attribute.
+  bool check_each_attribute(const ValueReader& to, const SyntaxNode& each) {
+    const ReferenceSteps steps(each);
+    if (!steps.is_name(1) || steps[1] == "key" || steps[1] == "value") return true;
+    problems_.add({rules::import_index, "Unsupported attribute",
+                   joined({"each has no attribute ", steps[1], "; use each.key or each.value."})},
+                  {to.node(), steps.end(0), steps.end(1) - steps.end(0)});
+    return false;
   }
 
   /// Checks `to` and returns whether it is valid.

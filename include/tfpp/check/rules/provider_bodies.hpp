@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/check/module/unknown_value.hpp>
+#include <tfpp/check/module/value_references.hpp>
 #include <tfpp/check/rules/attributes.hpp>
 #include <tfpp/evaluate/argument_rules.hpp>
 
@@ -279,6 +281,25 @@ class ProviderBodyCheck {
     }
   }
 
+  /// Returns whether a label comes from a variable, directly or through the iterator.
+  static bool is_unknown_label(const BlockView& dynamic, const ValueReader& label) {
+    const auto depends = [](const ValueReader& value, const auto& is_unknown) {
+      bool found = false;
+      with_syntax_of(value, false, [&](const SyntaxTree& tree) {
+        found = is_surely_unknown(tree.root(), is_unknown);
+      });
+      return found;
+    };
+    const auto is_variable = [](const SyntaxNode& reference) {
+      return root_kind(reference.text()) == AddressKind::variable;
+    };
+    return depends(label, [&](const SyntaxNode& reference) {
+      return reference.text() == iterator_of(dynamic.node())
+                 ? depends(dynamic.get("for_each"), is_variable)
+                 : is_variable(reference);
+    });
+  }
+
   void check_label(Body& body, const BlockView& dynamic, SchemaItem schema) {
     const ValueReader source = dynamic.get("labels")[0];
     const EvaluatedArgument result = scope_.evaluate(source);
@@ -287,6 +308,12 @@ class ProviderBodyCheck {
     if (!result.ok()) return;
     const Converted label = convert(result.value, EvaluatedType::string(), scope_.budget());
     if (label.value.has_content()) return add_key(body, schema, dynamic, label.value.as_string());
+    if (is_unknown_label(dynamic, source)) {
+      return report_.name_error({rules::dynamic_labels, "Invalid dynamic block label",
+                                 "A label must be known during validation, so it cannot depend on "
+                                 "a variable. Use a local value."},
+                                {source.node()});
+    }
     if (label.ok() && !label.value.is_null()) return;
     report_.value_error(
         {rules::dynamic_labels, "Invalid dynamic block label", "A label must be a string."},
