@@ -45,6 +45,10 @@ class PropertyLoader : public ValueLoader {
         property().listed = listed;
         reading = listed->reading;
       } else if (const grammar::BlockType* block = find_known_block(row, name)) {
+        // An attribute called `dynamic` takes precedence over such blocks.
+        if (block == &grammar::dynamic_block && bodies().top().schema &&
+            start_provider_item(name, hash))
+          return;
         property().type = PropertyType::block;
         property().row = block;
         return;

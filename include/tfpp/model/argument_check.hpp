@@ -90,15 +90,23 @@ class ThrowingReport {
   const grammar::Argument* listed_;
 };
 
+/// A provider's nested block may have an attribute called `dynamic`. A single value can only be
+/// that.
+inline bool may_be_attribute(const grammar::BlockType& row, const char* value) noexcept {
+  const Tag tag = read_node(value).tag;
+  return (&row == &grammar::provider_nested_block || &row == &grammar::dynamic_content_block) &&
+         tag != Tag::object && tag != Tag::list;
+}
+
 /// Throws unless `row` allows the argument `item`. `listed` is its entry in `row`, or null.
 inline void check_argument(const grammar::BlockType& row, std::string_view name,
                            const grammar::Argument* listed, const char* item) {
   const char* value = value_of_argument(item);
   const bool is_raw = (read_node(value).flags & verbatim) != 0;
   if (listed == nullptr && !is_raw) {
-    const bool is_block = &row != &grammar::unplaced_body &&
-                          grammar::find_block(row, name) != nullptr &&
-                          row.content != grammar::Content::free_form;
+    const bool is_block =
+        &row != &grammar::unplaced_body && grammar::find_block(row, name) != nullptr &&
+        row.content != grammar::Content::free_form && !may_be_attribute(row, value);
     if (row.content == grammar::Content::closed || is_block || grammar::is_reserved(row, name)) {
       fail_unknown(row, "argument", name);
     }

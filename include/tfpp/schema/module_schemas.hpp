@@ -214,9 +214,11 @@ inline const Schemas* supplied_schemas(const Document& document) noexcept {
 inline SchemaItem provider_item(const grammar::BlockType& row, SchemaItem schema,
                                 std::string_view name) {
   if (row.content != grammar::Content::provider_schema ||
-      grammar::find_argument(row, name) != nullptr || grammar::find_block(row, name) != nullptr)
+      grammar::find_argument(row, name) != nullptr ||
+      grammar::find_nested_block(row, name) != nullptr)
     return {};
-  return schema[name];
+  const SchemaItem item = schema[name];
+  return name == grammar::dynamic_block.name && item.is_block() ? SchemaItem() : item;
 }
 
 }  // namespace detail
