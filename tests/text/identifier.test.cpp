@@ -97,6 +97,21 @@ BOOST_AUTO_TEST_CASE(measures_the_leading_identifier) {
   BOOST_TEST(identifier_length("ab\xFF") == 2U);
 }
 
+BOOST_AUTO_TEST_CASE(the_fast_paths_look_at_every_byte) {
+  int differences = 0;
+  for (std::size_t size = 1; size <= 9; ++size) {
+    for (std::size_t i = 0; i < size * 256; ++i) {
+      std::string name(size, 'a');
+      name[i / 256] = static_cast<char>(i % 256);
+      differences += tfpp::detail::text::is_identifier(name) !=
+                             (tfpp::detail::text::identifier_length(name) == size)
+                         ? 1
+                         : 0;
+    }
+  }
+  BOOST_TEST(differences == 0);
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 #ifdef __SSE2__

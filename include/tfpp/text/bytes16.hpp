@@ -30,6 +30,15 @@ using Bytes16 [[gnu::vector_size(16)]] = unsigned char;
   std::memcpy(&halves[1], high, 8);
   return reinterpret_cast<Bytes16>(Halves{halves[0], halves[1]});
 }
+/// Loads four bytes from each address, twice.
+[[gnu::always_inline]] inline Bytes16 load_quarters16(const char* low, const char* high) noexcept {
+  using Quarters [[gnu::vector_size(16)]] = unsigned;
+  unsigned first = 0;
+  unsigned second = 0;
+  std::memcpy(&first, low, sizeof first);
+  std::memcpy(&second, high, sizeof second);
+  return reinterpret_cast<Bytes16>(Quarters{first, second, first, second});
+}
 [[gnu::always_inline]] inline void store_halves16(char* low, char* high, Bytes16 bytes) noexcept {
   using Halves [[gnu::vector_size(16)]] = unsigned long long;
   const auto halves = reinterpret_cast<Halves>(bytes);

@@ -316,10 +316,25 @@ inline char* write_json_escaped(char* out, std::string_view text) noexcept {
     const auto plain = static_cast<std::size_t>(std::countr_zero(mask | 0x10000U));
     out += plain;
     at += plain;
-    if (plain != 16) out = write_json_code_point(out, text, at);
+    if (plain == 16) continue;
+    // Quotes are by far the most common special bytes, as in embedded JSON.
+    if (text[at] == '"') {
+      *out++ = '\\';
+      *out++ = text[at++];
+    } else {
+      out = write_json_code_point(out, text, at);
+    }
   }
 #endif
-  while (at < text.size()) out = write_json_code_point(out, text, at);
+  while (at < text.size()) {
+    // One comparison recognizes the most common bytes: lowercase letters and `_`.
+    if (const char c = text[at]; c > '\\' && c <= '~') {
+      *out++ = c;
+      ++at;
+    } else {
+      out = write_json_code_point(out, text, at);
+    }
+  }
   return out;
 }
 

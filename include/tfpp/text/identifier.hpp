@@ -86,12 +86,14 @@ inline IdentifierMasks identifier_masks(Bytes16 bytes) noexcept {
   return {starts, starts | mask16(others)};
 }
 
-/// Returns whether a string of 8 to 32 bytes is an ASCII identifier. False is inconclusive, since
+/// Returns whether a string of 4 to 32 bytes is an ASCII identifier. False is inconclusive, since
 /// the string may be a non-ASCII identifier. The two loads may overlap.
 inline bool is_short_ascii_identifier(std::string_view text) noexcept {
   const char* const end = text.data() + text.size();
   if (text.size() < 16) {
-    const IdentifierMasks all = identifier_masks(load_halves16(text.data(), end - 8));
+    const IdentifierMasks all =
+        identifier_masks(text.size() < 8 ? load_quarters16(text.data(), end - 4)
+                                         : load_halves16(text.data(), end - 8));
     return (all.starts & 1U) != 0 && all.continues == 0xFFFFU;
   }
   const IdentifierMasks head = identifier_masks(load16(text.data()));
@@ -121,6 +123,7 @@ constexpr std::size_t identifier_end(std::string_view text, std::size_t begin) n
     const IdentifierMasks masks = identifier_masks(load16(text.data() + from));
     if ((masks.starts >> (begin - from) & 1U) != 0) {
       at += static_cast<std::size_t>(std::countr_one(masks.continues >> (begin - from)));
+      if (at == text.size() || text[at] == '.') return at;
     }
   }
 #endif
@@ -151,12 +154,19 @@ constexpr std::size_t identifier_length(std::string_view text) noexcept {
 /// variable or resource. Keywords such as `for` and `null` are identifiers too.
 constexpr bool is_identifier(std::string_view text) noexcept {
 #ifdef __SSE2__
-  if (!std::is_constant_evaluated() && text.size() >= 8 && text.size() <= 32 &&
+  if (!std::is_constant_evaluated() && text.size() >= 4 && text.size() <= 32 &&
       is_short_ascii_identifier(text)) {
     return true;
   }
 #endif
-  return !text.empty() && identifier_length(text) == text.size();
+  if (text.empty()) return false;
+  const auto use = [&](std::size_t at) -> unsigned {
+    return identifier_bytes.use[static_cast<unsigned char>(text[at])];
+  };
+  // Names such as `id` and `arn` are common, and three lookups cover them.
+  if (text.size() < 4 && (use(0) << 1U & use(text.size() / 2) & use(text.size() - 1)) != 0)
+    return true;
+  return identifier_length(text) == text.size();
 }
 
 /// Returns true if `text` is at most 32 bytes of ASCII identifiers separated by single dots. This
