@@ -5,4 +5,5 @@
 #endif
 
 #include <tfpp/check.ipp>
+#include <tfpp/check/module_interface.ipp>
 #include <tfpp/evaluate.ipp>

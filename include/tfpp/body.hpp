@@ -269,7 +269,7 @@ namespace detail {
 
 /// Any top-level or nested block class. `Body` is not a block.
 template <class B>
-concept AnyBlock = std::derived_from<B, BodyStore> && !std::same_as<B, Body>;
+concept AnyBlock = std::derived_from<B, BodyStore> && !std::derived_from<B, Body>;
 
 /// A range of blocks, such as `std::vector<Resource>`.
 template <class R>
@@ -467,8 +467,10 @@ class Dynamic : public FluentBody<Dynamic> {
   /// Sets the list, set, map or object to iterate over. Required.
   ///
   ///     .for_each(List{80, 443})  // "for_each": [80, 443]
-  Dynamic& for_each(const ValueView& collection) TFPP_LIFETIMEBOUND {
-    return set("for_each", collection, detail::no_location);
+  Dynamic& for_each(const ValueView& collection,
+                    std::source_location where = std::source_location::current())
+      TFPP_LIFETIMEBOUND {
+    return set("for_each", collection, where);
   }
 
   /// Sets the name by which the content refers to the current element. Call this before `content`.
@@ -489,8 +491,9 @@ class Dynamic : public FluentBody<Dynamic> {
   /// Sets the labels of the generated blocks, for block types that have labels.
   ///
   ///     .labels(List{expr("tag.key")})  // "labels": ["${tag.key}"]
-  Dynamic& labels(const ValueView& labels) TFPP_LIFETIMEBOUND {
-    return set("labels", labels, detail::no_location);
+  Dynamic& labels(const ValueView& labels,
+                  std::source_location where = std::source_location::current()) TFPP_LIFETIMEBOUND {
+    return set("labels", labels, where);
   }
 
   /// Sets the body of each generated block. Required.

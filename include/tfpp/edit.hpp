@@ -57,8 +57,9 @@ Document& Document::edit(std::string_view address, F&& edit) {
   detail::DocumentEditor editor(*this);
   const std::uint32_t entry = editor.entry_at(address);
   const char* before = editor.block(entry);
-  auto block = BlockView(before).copy<B>();
-  edit(block);
+  auto edited = BlockView(before).copy<B>();
+  edit(edited);
+  const detail::BodyStore& block = edited;
   if (!block.is_block()) {
     detail::fail({detail::describe_with_place(before),
                   " was moved from during edit(); copy the block instead"});

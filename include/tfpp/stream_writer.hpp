@@ -97,8 +97,9 @@ class StreamWriter {
   /// @throws Error if the block's group is already closed, if a block with the same name was
   ///   already written, or if `to_json` would reject the block.
   template <detail::AnyBlock B>
-  StreamWriter& add(const B& block) {
+  StreamWriter& add(const B& added) {
     using namespace detail;
+    const BodyStore& block = added;
     start(block.describe());
     const grammar::BlockType& row = top_level_row(FileKind::configuration, block);
     current_.truncate(0);

@@ -62,6 +62,13 @@ BOOST_AUTO_TEST_CASE(names_the_block_for_an_unknown_type_and_for_typed_setters) 
   BOOST_TEST(lines_of(doc, first) == "2 3 4 ");
 }
 
+BOOST_AUTO_TEST_CASE(a_named_setter_reports_its_own_line) {
+  tfpp::Output output("o");
+  const auto line = std::source_location::current().line() + 1;
+  output.value(tfpp::var("missing"));
+  BOOST_TEST(tfpp::check(tfpp::Document().add(output))[0].built_at.value().start.line == line);
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace places_built_lines_tests

@@ -97,23 +97,30 @@ class Import : public FluentBody<Import>, public WithProvider<Import> {
   ///     .id(each::value)  // "id": "${each.value}"
   ///
   /// @throws Error if `identity` is set.
-  Import& id(const ValueView& id) TFPP_LIFETIMEBOUND { return set("id", id, detail::no_location); }
+  Import& id(const ValueView& id,
+             std::source_location where = std::source_location::current()) TFPP_LIFETIMEBOUND {
+    return set("id", id, where);
+  }
 
   /// Identifies the object by its attributes (Terraform and OpenTofu 1.12).
   ///
   ///     .identity({{"bucket", "logs"}})  // "identity": {"bucket": "logs"}
   ///
   /// @throws Error if `id` is set.
-  Import& identity(const ValueView& attributes) TFPP_LIFETIMEBOUND {
-    return set("identity", attributes, detail::no_location);
+  Import& identity(const ValueView& attributes,
+                   std::source_location where = std::source_location::current())
+      TFPP_LIFETIMEBOUND {
+    return set("identity", attributes, where);
   }
 
   /// Imports one object per element. Unlike on a resource, a list is allowed (Terraform and
   /// OpenTofu 1.7).
   ///
   ///     .for_each(List{"i-1", "i-2"})  // "for_each": ["i-1", "i-2"]
-  Import& for_each(const ValueView& collection) TFPP_LIFETIMEBOUND {
-    return set("for_each", collection, detail::no_location);
+  Import& for_each(const ValueView& collection,
+                   std::source_location where = std::source_location::current())
+      TFPP_LIFETIMEBOUND {
+    return set("for_each", collection, where);
   }
 };
 

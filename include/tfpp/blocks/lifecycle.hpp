@@ -82,8 +82,10 @@ class ActionTrigger : public FluentBody<ActionTrigger> {
   /// Invokes the actions only if `condition` is true.
   ///
   ///     .condition(var("notify"))  // "condition": "${var.notify}"
-  ActionTrigger& condition(const ValueView& condition) TFPP_LIFETIMEBOUND {
-    return set("condition", condition, detail::no_location);
+  ActionTrigger& condition(const ValueView& condition,
+                           std::source_location where = std::source_location::current())
+      TFPP_LIFETIMEBOUND {
+    return set("condition", condition, where);
   }
 
   /// Sets the response to a failed action. The default is `halt` (Terraform 1.16).
@@ -120,23 +122,27 @@ class Lifecycle : public FluentBody<Lifecycle>, public WithPreconditions<Lifecyc
   /// OpenTofu 1.12 also accepts an expression.
   ///
   ///     .prevent_destroy(true)  // "prevent_destroy": true
-  Lifecycle& prevent_destroy(const ValueView& on) TFPP_LIFETIMEBOUND {
-    return set("prevent_destroy", on, detail::no_location);
+  Lifecycle& prevent_destroy(const ValueView& on,
+                             std::source_location where = std::source_location::current())
+      TFPP_LIFETIMEBOUND {
+    return set("prevent_destroy", on, where);
   }
 
   /// Sets whether removing the resource from the configuration destroys the object. Terraform 1.16
   /// requires a literal; OpenTofu 1.12 also accepts an expression.
   ///
   ///     .destroy(false)  // "destroy": false
-  Lifecycle& destroy(const ValueView& on) TFPP_LIFETIMEBOUND {
-    return set("destroy", on, detail::no_location);
+  Lifecycle& destroy(const ValueView& on, std::source_location where =
+                                              std::source_location::current()) TFPP_LIFETIMEBOUND {
+    return set("destroy", on, where);
   }
 
   /// Sets whether the object exists. This is an alternative to `count` (OpenTofu 1.11).
   ///
   ///     .enabled(var("create"))  // "enabled": "${var.create}"
-  Lifecycle& enabled(const ValueView& on) TFPP_LIFETIMEBOUND {
-    return set("enabled", on, detail::no_location);
+  Lifecycle& enabled(const ValueView& on, std::source_location where =
+                                              std::source_location::current()) TFPP_LIFETIMEBOUND {
+    return set("enabled", on, where);
   }
 
   /// Sets the attributes whose changes Terraform ignores, as traversals relative to the resource.
@@ -144,12 +150,16 @@ class Lifecycle : public FluentBody<Lifecycle>, public WithPreconditions<Lifecyc
   ///     .ignore_changes({"ami", "tags.Name"})  // "ignore_changes": ["ami", "tags.Name"]
   ///
   /// @throws Error if an element is not a traversal.
-  Lifecycle& ignore_changes(std::initializer_list<ValueView> attributes) TFPP_LIFETIMEBOUND {
-    return set("ignore_changes", detail::Elements{attributes}, detail::no_location);
+  Lifecycle& ignore_changes(std::initializer_list<ValueView> attributes,
+                            std::source_location where = std::source_location::current())
+      TFPP_LIFETIMEBOUND {
+    return set("ignore_changes", detail::Elements{attributes}, where);
   }
   /// Like the overload above, but takes a C++ range.
-  Lifecycle& ignore_changes(const ValueView& attributes) TFPP_LIFETIMEBOUND {
-    return set("ignore_changes", attributes, detail::no_location);
+  Lifecycle& ignore_changes(const ValueView& attributes,
+                            std::source_location where = std::source_location::current())
+      TFPP_LIFETIMEBOUND {
+    return set("ignore_changes", attributes, where);
   }
 
   /// Ignores changes to all attributes.

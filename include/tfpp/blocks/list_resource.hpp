@@ -29,15 +29,19 @@ class ListResource : public FluentBody<ListResource>,
   /// Sets whether the results include all attributes of each object or only its identity.
   ///
   ///     .include_resource(true)  // "include_resource": true
-  ListResource& include_resource(const ValueView& on) TFPP_LIFETIMEBOUND {
-    return set("include_resource", on, detail::no_location);
+  ListResource& include_resource(const ValueView& on,
+                                 std::source_location where = std::source_location::current())
+      TFPP_LIFETIMEBOUND {
+    return set("include_resource", on, where);
   }
 
   /// Sets the maximum number of results.
   ///
   ///     .limit(10)  // "limit": 10
-  ListResource& limit(const ValueView& count) TFPP_LIFETIMEBOUND {
-    return set("limit", count, detail::no_location);
+  ListResource& limit(const ValueView& count,
+                      std::source_location where = std::source_location::current())
+      TFPP_LIFETIMEBOUND {
+    return set("limit", count, where);
   }
 
   /// Adds the `config` block, which holds the provider-defined search criteria.

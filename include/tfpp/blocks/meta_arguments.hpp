@@ -69,8 +69,9 @@ class WithCountAndForEach {
   ///     .count(3)  // "count": 3
   ///
   /// @throws Error if `for_each` is set.
-  Derived& count(const ValueView& instances) TFPP_LIFETIMEBOUND {
-    return self().set("count", instances, detail::no_location);
+  Derived& count(const ValueView& instances,
+                 std::source_location where = std::source_location::current()) TFPP_LIFETIMEBOUND {
+    return self().set("count", instances, where);
   }
 
   /// Creates one instance per element of a map, an object or a set of strings. Terraform rejects
@@ -80,8 +81,10 @@ class WithCountAndForEach {
   ///     .for_each(List{"a", "b"})  // "for_each": "${toset([\"a\", \"b\"])}"
   ///
   /// @throws Error if `count` is set, or if a list contains null, a list or an object.
-  Derived& for_each(const ValueView& collection) TFPP_LIFETIMEBOUND {
-    return self().set("for_each", collection, detail::no_location);
+  Derived& for_each(const ValueView& collection,
+                    std::source_location where = std::source_location::current())
+      TFPP_LIFETIMEBOUND {
+    return self().set("for_each", collection, where);
   }
 
  private:

@@ -23,8 +23,10 @@ class MockResource : public FluentBody<MockResource>, public WithOverrideDuring<
                         const std::source_location& where = std::source_location::current())
       : FluentBody(grammar::mock_resource_block, "mock_resource", {&type, 1}, where) {}
   /// Sets the computed attributes. The restrictions of `OverrideResource::values` apply.
-  MockResource& defaults(const ValueView& attributes) TFPP_LIFETIMEBOUND {
-    return set("defaults", attributes, detail::no_location);
+  MockResource& defaults(const ValueView& attributes,
+                         std::source_location where = std::source_location::current())
+      TFPP_LIFETIMEBOUND {
+    return set("defaults", attributes, where);
   }
 };
 
@@ -38,8 +40,10 @@ class MockData : public FluentBody<MockData>, public WithOverrideDuring<MockData
                     const std::source_location& where = std::source_location::current())
       : FluentBody(grammar::mock_data_block, "mock_data", {&type, 1}, where) {}
   /// Sets the computed attributes. The restrictions of `OverrideResource::values` apply.
-  MockData& defaults(const ValueView& attributes) TFPP_LIFETIMEBOUND {
-    return set("defaults", attributes, detail::no_location);
+  MockData& defaults(const ValueView& attributes,
+                     std::source_location where = std::source_location::current())
+      TFPP_LIFETIMEBOUND {
+    return set("defaults", attributes, where);
   }
 };
 
@@ -54,8 +58,10 @@ class MockEphemeral : public FluentBody<MockEphemeral>, public WithOverrideDurin
                          const std::source_location& where = std::source_location::current())
       : FluentBody(grammar::mock_ephemeral_block, "mock_ephemeral", {&type, 1}, where) {}
   /// Sets the computed attributes. The restrictions of `OverrideResource::values` apply.
-  MockEphemeral& defaults(const ValueView& attributes) TFPP_LIFETIMEBOUND {
-    return set("defaults", attributes, detail::no_location);
+  MockEphemeral& defaults(const ValueView& attributes,
+                          std::source_location where = std::source_location::current())
+      TFPP_LIFETIMEBOUND {
+    return set("defaults", attributes, where);
   }
 };
 
@@ -92,8 +98,10 @@ class MockProvider : public FluentBody<MockProvider>,
   /// Creates one configuration per element. Requires an alias (OpenTofu 1.11).
   ///
   ///     .for_each(var("regions"))  // "for_each": "${var.regions}"
-  MockProvider& for_each(const ValueView& collection) TFPP_LIFETIMEBOUND {
-    return set("for_each", collection, detail::no_location);
+  MockProvider& for_each(const ValueView& collection,
+                         std::source_location where = std::source_location::current())
+      TFPP_LIFETIMEBOUND {
+    return set("for_each", collection, where);
   }
 
   /// Adds default values for a resource type. Each type may be mocked only once.

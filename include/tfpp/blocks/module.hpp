@@ -59,8 +59,9 @@ class Module : public FluentBody<Module>,
   /// Terraform 1.15 and OpenTofu 1.8 accept an expression that is known before planning; earlier
   /// versions read a literal. Writing an expression, or a string with `${` or `%{`, therefore
   /// throws `Error` unless `WriteOptions::target` is set.
-  Module& source(const ValueView& address) TFPP_LIFETIMEBOUND {
-    return set("source", address, detail::no_location);
+  Module& source(const ValueView& address,
+                 std::source_location where = std::source_location::current()) TFPP_LIFETIMEBOUND {
+    return set("source", address, where);
   }
 
   /// Constrains the version of a registry module.
@@ -68,8 +69,9 @@ class Module : public FluentBody<Module>,
   ///     .version("~> 5.0")  // "version": "~> 5.0"
   ///
   /// @throws Error if a literal `constraint` is not a valid version constraint.
-  Module& version(const ValueView& constraint) TFPP_LIFETIMEBOUND {
-    return set("version", constraint, detail::no_location);
+  Module& version(const ValueView& constraint,
+                  std::source_location where = std::source_location::current()) TFPP_LIFETIMEBOUND {
+    return set("version", constraint, where);
   }
 
   /// Passes provider configurations to the child module.

@@ -29,8 +29,9 @@ class Output : public FluentBody<Output>,
   /// Sets the value, which may be null. Writing an output without a value throws `Error`.
   ///
   ///     .value(local("url"))  // "value": "${local.url}"
-  Output& value(const ValueView& value) TFPP_LIFETIMEBOUND {
-    return set("value", value, detail::no_location);
+  Output& value(const ValueView& value,
+                std::source_location where = std::source_location::current()) TFPP_LIFETIMEBOUND {
+    return set("value", value, where);
   }
 
   /// Describes the output to users of the module.

@@ -59,8 +59,10 @@ class OverrideResource : public FluentBody<OverrideResource>,
   /// Terraform 1.15 evaluates them as expressions; earlier versions read them literally. Writing an
   /// expression, or a string with `${` or `%{`, therefore throws `Error` unless
   /// `WriteOptions::target` is set.
-  OverrideResource& values(const ValueView& attributes) TFPP_LIFETIMEBOUND {
-    return set("values", attributes, detail::no_location);
+  OverrideResource& values(const ValueView& attributes,
+                           std::source_location where = std::source_location::current())
+      TFPP_LIFETIMEBOUND {
+    return set("values", attributes, where);
   }
 };
 
@@ -77,8 +79,10 @@ class OverrideData : public FluentBody<OverrideData>, public WithOverrideDuring<
     set("target", target, detail::no_location);
   }
   /// Sets the computed attributes. The restrictions of `OverrideResource::values` apply.
-  OverrideData& values(const ValueView& attributes) TFPP_LIFETIMEBOUND {
-    return set("values", attributes, detail::no_location);
+  OverrideData& values(const ValueView& attributes,
+                       std::source_location where = std::source_location::current())
+      TFPP_LIFETIMEBOUND {
+    return set("values", attributes, where);
   }
 };
 
@@ -97,8 +101,10 @@ class OverrideEphemeral : public FluentBody<OverrideEphemeral>,
     set("target", target, detail::no_location);
   }
   /// Sets the computed attributes. The restrictions of `OverrideResource::values` apply.
-  OverrideEphemeral& values(const ValueView& attributes) TFPP_LIFETIMEBOUND {
-    return set("values", attributes, detail::no_location);
+  OverrideEphemeral& values(const ValueView& attributes,
+                            std::source_location where = std::source_location::current())
+      TFPP_LIFETIMEBOUND {
+    return set("values", attributes, where);
   }
 };
 
@@ -118,8 +124,10 @@ class OverrideModule : public FluentBody<OverrideModule>,
     set("target", target, detail::no_location);
   }
   /// Sets the output values. The restrictions of `OverrideResource::values` apply.
-  OverrideModule& outputs(const ValueView& outputs) TFPP_LIFETIMEBOUND {
-    return set("outputs", outputs, detail::no_location);
+  OverrideModule& outputs(const ValueView& outputs,
+                          std::source_location where = std::source_location::current())
+      TFPP_LIFETIMEBOUND {
+    return set("outputs", outputs, where);
   }
 };
 

@@ -35,8 +35,10 @@ class Provider : public FluentBody<Provider> {
   /// Creates one configuration per element. Requires an alias (OpenTofu 1.9).
   ///
   ///     .for_each(var("regions"))  // "for_each": "${var.regions}"
-  Provider& for_each(const ValueView& collection) TFPP_LIFETIMEBOUND {
-    return set("for_each", collection, detail::no_location);
+  Provider& for_each(const ValueView& collection,
+                     std::source_location where = std::source_location::current())
+      TFPP_LIFETIMEBOUND {
+    return set("for_each", collection, where);
   }
 
   /// Adds the escape block `_`, for provider-defined arguments whose names clash with

@@ -32,16 +32,18 @@ class Connection : public FluentBody<Connection> {
   /// Sets the protocol: `ssh` (the default) or `winrm`.
   ///
   ///     .type("winrm")  // "type": "winrm"
-  Connection& type(const ValueView& type) TFPP_LIFETIMEBOUND {
-    return set("type", type, detail::no_location);
+  Connection& type(const ValueView& type, std::source_location where =
+                                              std::source_location::current()) TFPP_LIFETIMEBOUND {
+    return set("type", type, where);
   }
 
   /// Sets the address to connect to. Required, unless it is inherited from the resource's
   /// connection.
   ///
   ///     .host("10.0.0.1")  // "host": "10.0.0.1"
-  Connection& host(const ValueView& host) TFPP_LIFETIMEBOUND {
-    return set("host", host, detail::no_location);
+  Connection& host(const ValueView& host, std::source_location where =
+                                              std::source_location::current()) TFPP_LIFETIMEBOUND {
+    return set("host", host, where);
   }
 };
 

@@ -39,22 +39,26 @@ class Cloud : public FluentBody<Cloud> {
   /// Sets the organization that owns the workspaces.
   ///
   ///     .organization("acme")  // "organization": "acme"
-  Cloud& organization(const ValueView& name) TFPP_LIFETIMEBOUND {
-    return set("organization", name, detail::no_location);
+  Cloud& organization(const ValueView& name,
+                      std::source_location where = std::source_location::current())
+      TFPP_LIFETIMEBOUND {
+    return set("organization", name, where);
   }
 
   /// Sets the host to connect to. The default is `app.terraform.io`.
   ///
   ///     .hostname("tfe.example.com")  // "hostname": "tfe.example.com"
-  Cloud& hostname(const ValueView& name) TFPP_LIFETIMEBOUND {
-    return set("hostname", name, detail::no_location);
+  Cloud& hostname(const ValueView& name,
+                  std::source_location where = std::source_location::current()) TFPP_LIFETIMEBOUND {
+    return set("hostname", name, where);
   }
 
   /// Sets the API token. It is written in plain text, so prefer `terraform login`.
   ///
   ///     .token("secret")  // "token": "secret"
-  Cloud& token(const ValueView& token) TFPP_LIFETIMEBOUND {
-    return set("token", token, detail::no_location);
+  Cloud& token(const ValueView& token,
+               std::source_location where = std::source_location::current()) TFPP_LIFETIMEBOUND {
+    return set("token", token, where);
   }
 
   /// Selects workspaces by `name` or by `tags`, optionally within a `project`.
@@ -132,6 +136,16 @@ class Terraform : public FluentBody<Terraform> {
     return block("backend", {type}, body, where);
   }
 
+  /// Like the overloads above, but takes typed settings from <tfpp/built_in.hpp>.
+  ///
+  ///     .backend(built_in::backend::S3().bucket("states"))  // "backend": {"s3": {"bucket": "states"}}
+  template <detail::GeneratedFrom<Body> Settings>
+  Terraform& backend(const Settings& settings,
+                     const std::source_location& where = std::source_location::current())
+      TFPP_LIFETIMEBOUND {
+    return backend(Settings::tfpp_type, settings.untyped(), where);
+  }
+
   /// Adds the `cloud` block, which is an alternative to a backend.
   ///
   ///     .cloud(Cloud().organization("acme"))  // "cloud": {"organization": "acme"}
@@ -153,8 +167,10 @@ class Terraform : public FluentBody<Terraform> {
   /// Enables language experiments. Stable Terraform releases reject all experiments.
   ///
   ///     .experiments(List{"example"})  // "experiments": ["example"]
-  Terraform& experiments(const ValueView& names) TFPP_LIFETIMEBOUND {
-    return set("experiments", names, detail::no_location);
+  Terraform& experiments(const ValueView& names,
+                         std::source_location where = std::source_location::current())
+      TFPP_LIFETIMEBOUND {
+    return set("experiments", names, where);
   }
 
   /// Adds an `Encryption` block, which encrypts state and plans (OpenTofu 1.7).

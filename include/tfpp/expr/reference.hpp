@@ -9,6 +9,7 @@
 #include <initializer_list>
 #include <string>
 #include <string_view>
+#include <utility>
 
 namespace tfpp {
 inline namespace v1 {
@@ -125,6 +126,9 @@ class Iterator {
   /// @throws Error if `name` is not an identifier.
   explicit Iterator(std::string_view name)
       : key(detail::reference("", {name, "key"})), value(detail::reference("", {name, "value"})) {}
+  /// Stands for the variables of a `for` expression.
+  Iterator(Expr loop_key, Expr loop_value)
+      : key(std::move(loop_key)), value(std::move(loop_value)) {}
   Expr key;    // NOLINT(misc-non-private-member-variables-in-classes)
   Expr value;  // NOLINT(misc-non-private-member-variables-in-classes)
 };

@@ -265,7 +265,7 @@ class TypedExpr : public Expr {
 /// strings convert to and from numbers and bools.
 /// @see https://developer.hashicorp.com/terraform/language/expressions/types#type-conversion
 template <KnownType T>
-class Ref : public detail::TypedExpr {
+class [[nodiscard]] Ref : public detail::TypedExpr {
  public:
   static constexpr KnownType known_type = T;
 

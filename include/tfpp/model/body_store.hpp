@@ -703,6 +703,17 @@ class BodyStore : public ExpressionOperators {
   ArgumentIndex arguments_{};
 };
 
+/// Selects the constructor of a generated class that takes no required arguments.
+struct Blank {
+  explicit Blank() = default;
+};
+
+/// A class that `tfpp gen` derived from `Untyped` for one resource type or backend.
+template <class B, class Untyped>
+concept GeneratedFrom = std::derived_from<B, Untyped> && requires {
+  B::tfpp_type;
+};
+
 }  // namespace detail
 }  // namespace v1
 }  // namespace tfpp

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/blocks/resource.hpp>
 #include <tfpp/testing/expectation.hpp>
 #include <tfpp/testing/selector.hpp>
 #include <tfpp/testing/subject.hpp>
@@ -76,6 +77,24 @@ template <std::same_as<Expectation>... Expectations>
 Verdict has_provider(const Subject& subject, std::string_view name,
                      const Expectations&... expected) {
   return has(subject, providers(name), expected...);
+}
+/// @}
+
+/// @name Shorthands for generated classes
+/// The class supplies the type, so `name` is only the block's name or a pattern.
+///
+///     BOOST_TEST(has_resource<aws::Instance>(doc, "web", with(aws::Instance::names::ami, "ami-1")));
+///
+/// @{
+template <detail::GeneratedFrom<Resource> B, std::same_as<Expectation>... Expectations>
+Verdict has_resource(const Subject& subject, std::string_view name,
+                     const Expectations&... expected) {
+  return has(subject, resources(detail::joined({B::tfpp_type, ".", name})), expected...);
+}
+template <detail::GeneratedFrom<Data> B, std::same_as<Expectation>... Expectations>
+Verdict has_data_source(const Subject& subject, std::string_view name,
+                        const Expectations&... expected) {
+  return has(subject, data_sources(detail::joined({B::tfpp_type, ".", name})), expected...);
 }
 /// @}
 

@@ -21,15 +21,23 @@ concept TakesOneString = std::constructible_from<B, std::string_view>;
 template <class B>
 concept TakesNoArguments = std::default_initializable<B>;
 
+template <class B>
+concept TakesBlank = requires {
+  B::tfpp_required;
+}
+&&std::constructible_from<B, Blank, std::string_view>;
+
 /// Constructs a placeholder `B` with the same labels as `store`.
 template <class B>
 B block_of_class(const BodyStore& store) {
-  static_assert(TakesTwoStrings<B> || TakesOneString<B> || TakesNoArguments<B>,
+  static_assert(TakesBlank<B> || TakesTwoStrings<B> || TakesOneString<B> || TakesNoArguments<B>,
                 "the block class must be constructible from its labels or from its last label");
   // Classes for unlabeled blocks, such as Moved, take addresses instead of labels.
   constexpr std::string_view some_address = "type.name";
   const int labels = store.is_block() ? read_node(store.tape().data()).aux : 0;
-  if constexpr (TakesTwoStrings<B>) {
+  if constexpr (TakesBlank<B>) {
+    return B(Blank(), labels == 0 ? some_address : store.label(labels - 1));
+  } else if constexpr (TakesTwoStrings<B>) {
     return labels == 2 ? B(store.label(0), store.label(1)) : B(some_address, some_address);
   } else if constexpr (TakesNoArguments<B>) {
     return B();
@@ -65,9 +73,13 @@ B typed_block(BodyStore store) {
         throw;
       }
     }();
-    if (!store.is_block() || !same_labels(block.tape().data(), store.tape().data()))
-      reject(joined({", ", text_of(type_of_block(block.tape().data()))}));
-    static_cast<BodyStore&>(block) = std::move(store);
+    // A generated class may hide the members of its base.
+    BodyStore& target = block;
+    const char* requested = target.tape().data();
+    if (!store.is_block() || !same_labels(requested, store.tape().data()))
+      reject(joined({", ", TakesBlank<B> ? describe_block(requested)
+                                         : std::string(text_of(type_of_block(requested)))}));
+    target = std::move(store);
     return block;
   }
 }

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/blocks/terraform.hpp>
+#include <tfpp/edit.hpp>
+#include <tfpp/implied_providers.hpp>
+
+#include <cstdint>
+#include <initializer_list>
+#include <source_location>
+#include <string_view>
+
+/// Completes a document's `required_providers`. Not part of <tfpp/tfpp.hpp>.
+namespace tfpp {
+inline namespace v1 {
+
+/// The source address and version constraint that belong to a provider's local name.
+struct KnownProvider {
+  std::string_view local_name{};
+  std::string_view source{};
+  std::string_view version{};
+};
+
+/// Adds a `required_providers` entry for each of the `known` providers that the document uses but
+/// does not declare. Each generated library wraps this function with its own providers.
+///
+///     require_used_providers(doc, {{"aws", "hashicorp/aws", "~> 6.0"}});
+///     // "required_providers": {"aws": {"source": "hashicorp/aws", "version": "~> 6.0"}}
+///
+/// A module may have only one `required_providers` block, so an existing block is extended. See
+/// `implied_providers` for what counts as use. Takes linear time.
+///
+/// @throws Error if an entry is invalid, or if this kind of file has no `terraform` block. The
+///   document is then unchanged.
+/// @see https://developer.hashicorp.com/terraform/language/providers/requirements
+inline void require_used_providers(Document& document, std::initializer_list<KnownProvider> known,
+                                   std::source_location where = std::source_location::current()) {
+  detail::DocumentEditor editor(document);
+  std::uint32_t home = detail::BlockTree::none;
+  for (std::uint32_t entry = 0; entry < document.size(); ++entry) {
+    const BlockView block(editor.block(entry));
+    if (&block.row() != &grammar::terraform_block) continue;
+    if (home == detail::BlockTree::none || block.block(grammar::required_providers_block.name))
+      home = entry;
+  }
+  const bool has_home = home != detail::BlockTree::none;
+  Terraform settings =
+      has_home ? BlockView(editor.block(home)).copy<Terraform>() : Terraform(where);
+
+  const Body missing = implied_providers(document);
+  bool has_changed = false;
+  for (const KnownProvider& provider : known) {
+    if (!missing.get(provider.local_name)) continue;
+    settings.required_provider(provider.local_name, {provider.source, provider.version}, where);
+    has_changed = true;
+  }
+  if (!has_changed) return;
+  if (has_home) return editor.replace(home, settings);
+  document.add(settings);
+}
+
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,224 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/expr/functions.hpp>
+#include <tfpp/expr/iteration.hpp>
+#include <tfpp/expr/typed.hpp>
+#include <tfpp/typed/nested.hpp>
+#include <tfpp/typed/placement.hpp>
+
+#include <concepts>
+#include <cstddef>
+#include <cstdint>
+#include <initializer_list>
+#include <optional>
+#include <string_view>
+#include <utility>
+
+/// The parameter types of generated setters for arguments.
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Emits the elements of the list node `before`, which may be null, followed by `last`.
+struct AppendedList {
+  const char* before;
+  const Value& last;
+
+  friend void emit_value(ValueSink& sink, const AppendedList& list) {
+    sink.begin_list();
+    if (list.before != nullptr) {
+      for (const char* p = list.before + sizeof(Node); p != after_value(list.before);
+           p = after_value(p))
+        sink.value(Stored{p});
+    }
+    sink.value(list.last);
+    sink.end_list();
+  }
+};
+
+/// An argument on its way into a body. It owns its value, so a `Required` struct never dangles.
+class PendingArgument {
+ public:
+  /// Sets the argument, or appends to it if this holds one element of a list.
+  void store_in(BodyStore& block) const {
+    change_provider_body(block, name_, where_, [this](BodyStore& body) {
+      body.set(name_, result(body.find_value(name_)), where_);
+    });
+  }
+  void store_in(Object& object) const { object.set(name_, result(find_provided(object, name_))); }
+
+  /// Makes the value one entry of a map.
+  void set_key(std::string_view key) {
+    key_ = key;
+    effect_ = Effect::set_entry;
+  }
+
+  [[nodiscard]] const std::optional<Value>& value() const noexcept { return value_; }
+
+ protected:
+  enum class Effect : std::uint8_t { replace, append, set_entry };
+
+  PendingArgument(const char* name, typed::Location where) : name_(name), where_(where) {}
+
+  void take(const ValueView& value, Effect effect = Effect::replace) {
+    effect_ = effect;
+    try {
+      if (!value.is_absent()) value_.emplace(value);
+    } catch (const Error& error) {
+      reject(error.what());
+    }
+  }
+
+ private:
+  [[noreturn]] void reject(std::string_view why) const {
+    fail({name_, " (", to_text(where_), "): ", why});
+  }
+
+  /// Returns the argument's new value.
+  /// @param before the node of its current value, or null
+  [[nodiscard]] std::optional<Value> result(const char* before) const {
+    if (effect_ == Effect::replace) return value_;
+    const Tag tag = before == nullptr ? Tag::null : read_node(before).tag;
+    const bool is_unset = tag == Tag::null;
+    if (!is_unset && tag != (effect_ == Effect::append ? Tag::list : Tag::object))
+      reject(
+          "cannot add an element, because the argument is not a literal collection; set the whole "
+          "value instead");
+    if (effect_ == Effect::set_entry)
+      return Value((is_unset ? Object() : Object(Stored{before})).set(key_, value_));
+    return Value(AppendedList{is_unset ? nullptr : before, *value_});
+  }
+
+  std::string_view name_;
+  typed::Location where_;
+  std::optional<Value> value_{};
+  std::string_view key_{};
+  Effect effect_ = Effect::replace;
+};
+
+/// A C++ type that may stand for "not set".
+template <class V>
+concept MayBeAbsent = std::same_as<V, std::nullopt_t> ||(OptionalLike<V> && !EmitsValue<V>);
+
+/// Returns the `for` expression that does for a nested attribute of type `T` what `dynamic` does
+/// for blocks.
+template <const char* Name, class T, class C, class F>
+Expr generated_objects(const DynamicBlocks<F>& blocks, typed::Location where) {
+  const auto object = [&](const Expr& key, const Expr& value) {
+    return tfpp::to_expr(filled<Name, C>(where, blocks.fill, Iterator(key, value)));
+  };
+  if constexpr (T::type.is(types::Word::map)) {
+    return for_map(blocks.for_each, [&](const Expr& key, const Expr& value) {
+      return entry(key, object(key, value));
+    });
+  } else if constexpr (CollectionType<T>) {
+    return for_list(blocks.for_each, object);
+  } else {
+    return fn::one(for_list(blocks.for_each, object));
+  }
+}
+
+}  // namespace detail
+
+namespace typed {
+
+/// The value of the argument `Name`, whose Terraform type is `T`. It accepts what `set` accepts,
+/// unless the C++ type shows that Terraform would reject the value.
+///
+/// If `T` is an object or a collection of objects, it also accepts a function that fills the nested
+/// class, and `dynamic_blocks`. A single object for a list or set is appended.
+template <const char* Name, class T, unsigned Flags = 0>
+class Argument : public detail::PendingArgument {
+ public:
+  // NOLINTBEGIN(google-explicit-constructor): implicit conversion is the purpose of this type.
+  template <class V>
+  Argument(const V& value, Location where = Location::current()) : PendingArgument(Name, where) {
+    if constexpr (is_required && (detail::MayBeAbsent<V> ||
+                                  (std::same_as<V, std::nullptr_t> && (Flags & nullable) == 0))) {
+      not_nullable<Name>();
+    } else if constexpr (detail::BuiltType<T>) {
+      take_objects<typename T::Builder>(value, where);
+    } else if constexpr (detail::BuiltCollection<T>) {
+      take_objects<typename T::Element::Builder>(value, where);
+    } else {
+      take_value(value);
+    }
+  }
+  Argument(std::initializer_list<MemberView> members, Location where = Location::current())
+      : PendingArgument(Name, where) {
+    if constexpr (!detail::fits_type<detail::Braces, T>()) wrong_type<Name, T, detail::Braces>();
+    take(members);
+  }
+  template <class V = detail::NotAMember>
+  Argument(std::initializer_list<detail::NotAMember> /*parts*/) : PendingArgument(Name, {}) {
+    detail::reject_braces<V>();
+  }
+  /// Handles `{}`, which is also how C++ initializes an omitted member of a `Required` struct.
+  Argument(Location where = Location::current()) : PendingArgument(Name, where) {
+    if constexpr (is_required) {
+      missing<Name>();
+    } else {
+      take_value(tfpp::Object());
+    }
+  }
+  // NOLINTEND(google-explicit-constructor)
+
+ private:
+  static constexpr bool is_required = (Flags & required) != 0;
+
+  template <class V>
+  void take_value(const V& value) {
+    if constexpr (detail::fits_type<V, T>() && !detail::is_dynamic_blocks<V>) {
+      take(value);
+    } else {
+      wrong_type<Name, T, V>();
+    }
+  }
+
+  template <class C, class V>
+  void take_objects(const V& value, Location where) {
+    if constexpr (detail::is_dynamic_blocks<V>) {
+      take(detail::generated_objects<Name, T, C>(value, where));
+    } else if constexpr (std::invocable<const V&, C&>) {
+      take_objects<C>(detail::filled<Name, C>(where, value), where);
+    } else if constexpr (!std::derived_from<V, C> || detail::BuiltType<T>) {
+      take_value(value);
+    } else if constexpr (T::type.is(types::Word::map)) {
+      needs_key<Name>();
+    } else {
+      take(value, Effect::append);
+    }
+  }
+};
+
+/// The parameter of the setter that a read-only attribute has only to explain why it has no setter.
+template <const char* Name>
+struct ReadOnly {
+  // NOLINTBEGIN(google-explicit-constructor): any value must reach the error message.
+  template <class V>
+  ReadOnly(const V& /*value*/) {
+    read_only<Name>();
+  }
+  ReadOnly(std::initializer_list<MemberView> /*members*/) { read_only<Name>(); }
+  // NOLINTEND(google-explicit-constructor)
+};
+
+/// Implements a setter.
+template <class Owner>
+Owner& store(Owner& owner, const detail::PendingArgument& argument) {
+  argument.store_in(owner.untyped());
+  return owner;
+}
+
+/// Implements the setter for one entry of a map of blocks or objects.
+template <class Owner, class Pending>
+Owner& store(Owner& owner, std::string_view key, Pending& entry) {
+  entry.set_key(key);
+  entry.store_in(owner.untyped());
+  return owner;
+}
+
+}  // namespace typed
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/expr/call.hpp>
+#include <tfpp/typed/argument.hpp>
+#include <tfpp/typed/reference.hpp>
+
+/// Support for generated provider functions.
+namespace tfpp {
+inline namespace v1 {
+namespace typed {
+
+/// Checks one argument for the variadic parameter `Parameter`. It may also be `expand(list)`.
+template <class Parameter, class V>
+auto variadic(const V& argument) {
+  if constexpr (detail::is_expansion<V>) {
+    return argument;
+  } else {
+    return Parameter(argument).value();
+  }
+}
+
+}  // namespace typed
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,187 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/body.hpp>
+#include <tfpp/typed/types.hpp>
+
+#include <concepts>
+#include <string>
+#include <string_view>
+#include <utility>
+
+/// The base classes of nested blocks and nested attributes, and the ways to fill them.
+namespace tfpp {
+inline namespace v1 {
+
+/// The result of `dynamic_blocks`.
+template <class F>
+struct DynamicBlocks {
+  Value for_each;
+  F fill;
+  std::string iterator;
+};
+
+/// Makes Terraform generate one nested block per element of `for_each`. Pass the result to the
+/// setter of any nested block in a generated class.
+///
+///     .disk(dynamic_blocks(var("sizes"), [](auto& disk, const Iterator& it) { disk.size(it.value); }))
+///     // "dynamic": {"disk": {"for_each": "${var.sizes}", "content": {"size": "${disk.value}"}}}
+///
+/// Terraform has no `dynamic` for nested attributes, so their setters write a `for` expression. In
+/// a map, each block or object gets the key of its element.
+///
+/// @param fill called once, with the nested class and the iterator
+/// @param iterator the iterator's name in a `dynamic` block; by default, the block type
+/// @throws Error for any `for_each` that `Value` rejects.
+/// @see https://developer.hashicorp.com/terraform/language/expressions/dynamic-blocks
+template <class F>
+[[nodiscard]] DynamicBlocks<F> dynamic_blocks(const ValueView& for_each, F fill,
+                                              std::string_view iterator = {}) {
+  return {Value(for_each), std::move(fill), std::string(iterator)};
+}
+
+namespace detail {
+
+template <class T>
+inline constexpr bool is_dynamic_blocks = false;
+template <class F>
+inline constexpr bool is_dynamic_blocks<DynamicBlocks<F>> = true;
+
+/// Returns the first label of a block node that has a label.
+inline std::string_view first_label_of(const char* block) noexcept {
+  return text_of(after_value(type_of_block(block)));
+}
+
+/// Returns whether an item is the argument `name`, a block of that type, or a `dynamic` for it.
+inline bool provides(const char* item, std::string_view name) noexcept {
+  const Tag tag = read_node(item).tag;
+  if (tag != Tag::block) return tag == Tag::argument && text_of(item) == name;
+  return read_head(item).row == &grammar::dynamic_block ? first_label_of(item) == name
+                                                        : is_block_of(item, name);
+}
+
+/// Returns the first item of a body that provides `name`, or null.
+inline const char* find_provided(const BodyStore& body, std::string_view name) noexcept {
+  const char* end = body.tape().at(body.tape().size());
+  for (const char* item = body.tape().at(body.items()); item != end; item = after_item(item))
+    if (provides(item, name)) return item;
+  return nullptr;
+}
+
+/// Returns the value of an object's member, or null.
+inline const char* find_provided(const Object& object, std::string_view name) noexcept {
+  const char* end = after_value(object.node());
+  for (const char* key = object.node() + sizeof(Node); key < end;
+       key = after_value(after_value(key)))
+    if (text_of(key) == name) return after_value(key);
+  return nullptr;
+}
+
+/// The part of `typed::NestedObject` that does not depend on the generated class.
+class TypedObject {
+ public:
+  static constexpr KnownType known_type = types::any_object;
+
+  /// Returns the attributes that have been set.
+  [[nodiscard]] Object& untyped() noexcept TFPP_LIFETIMEBOUND { return object_; }
+  [[nodiscard]] const Object& untyped() const noexcept TFPP_LIFETIMEBOUND { return object_; }
+
+ private:
+  Object object_{};
+};
+
+/// Emits an object, with null for each of the space-separated `names` that it lacks.
+inline void emit_with_nulls(ValueSink& sink, Object object, std::string_view names) {
+  while (!names.empty()) {
+    const std::string_view name = grammar::take_word(names);
+    if (find_provided(object, name) == nullptr) object.set(name, nullptr);
+  }
+  sink.value(object);
+}
+
+/// Throws unless a body or object has all of the space-separated `names`.
+template <class Untyped>
+void require_all(const Untyped& filled, std::string_view names, std::string_view owner,
+                 typed::Location where) {
+  while (!names.empty()) {
+    const std::string_view name = grammar::take_word(names);
+    if (find_provided(filled, name) != nullptr) continue;
+    fail({owner, " (", to_text(where), "): the required argument ", name,
+          " is missing; set it in the function that fills ", owner});
+  }
+}
+
+/// Returns a nested class that `fill` has filled. The compiler cannot see which setters a function
+/// calls, so this checks the required arguments at run time.
+template <const char* Name, class C, class F, class... More>
+C filled(typed::Location where, const F& fill, const More&... more) {
+  if constexpr (takes_copy<F, C, const More&...>()) typed::fills_a_copy<Name>();
+  C nested = [] {
+    if constexpr (requires { typename C::Required; }) {
+      return C(Blank());
+    } else {
+      return C();
+    }
+  }();
+  fill(nested, more...);
+  require_all(nested.untyped(), C::tfpp_required, Name, where);
+  return nested;
+}
+
+}  // namespace detail
+
+namespace typed {
+
+/// The base of every generated class that has a body. It is an `Untyped`, such as a `Resource` or a
+/// `Body`, whose common setters return the generated class. `FluentBody` documents them.
+template <class Derived, class Untyped = Body>
+class TypedBody : public Untyped {
+ public:
+  using Untyped::Untyped;
+
+  /// The space-separated names that a function must set if it fills this class.
+  static constexpr const char* tfpp_required = "";
+
+  /// Returns this object as its untyped base, whose members no schema name can hide.
+  ///
+  ///     zone.untyped().comment("Do not edit.");  // "//": "Do not edit."
+  [[nodiscard]] Untyped& untyped() noexcept TFPP_LIFETIMEBOUND { return *this; }
+  [[nodiscard]] const Untyped& untyped() const noexcept TFPP_LIFETIMEBOUND { return *this; }
+
+  Derived& comment(std::string_view text) TFPP_LIFETIMEBOUND {
+    return derived(Untyped::comment(text));
+  }
+  Derived& set(const Name& name, const ValueView& value,
+               Location where = Location::current()) TFPP_LIFETIMEBOUND {
+    return derived(Untyped::set(name, value, where));
+  }
+  Derived& erase(const Name& name) TFPP_LIFETIMEBOUND { return derived(Untyped::erase(name)); }
+  Derived& block(const Name& type, const Body& body,
+                 Location where = Location::current()) TFPP_LIFETIMEBOUND {
+    return derived(Untyped::block(type, body, where));
+  }
+  Derived& dynamic(const Dynamic& blocks) TFPP_LIFETIMEBOUND {
+    return derived(Untyped::dynamic(blocks));
+  }
+
+ protected:
+  static Derived& derived(Untyped& base) noexcept { return static_cast<Derived&>(base); }
+};
+
+/// The base of a generated class for an object value. Unlike a block, it cannot hold a comment.
+template <class Derived>
+class NestedObject : public detail::TypedObject {
+ public:
+  /// The space-separated names that a function must set if it fills this class.
+  static constexpr const char* tfpp_required = "";
+  /// The attributes that JSON syntax does not let you omit. They are null unless they are set.
+  static constexpr const char* tfpp_nulls = "";
+
+  friend void emit_value(ValueSink& sink, const NestedObject& object) {
+    detail::emit_with_nulls(sink, object.untyped(), Derived::tfpp_nulls);
+  }
+};
+
+}  // namespace typed
+}  // namespace v1
+}  // namespace tfpp

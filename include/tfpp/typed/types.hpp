@@ -1,0 +1,159 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/expr/static_type.hpp>
+#include <tfpp/model/body_store.hpp>
+
+#include <concepts>
+#include <source_location>
+#include <string_view>
+#include <type_traits>
+#include <utility>
+
+/// The types of a schema as C++ types, and the test of whether a C++ value fits them.
+///
+/// @see https://developer.hashicorp.com/terraform/language/expressions/types#type-conversion
+namespace tfpp {
+inline namespace v1 {
+
+class Variable;
+
+namespace detail {
+
+/// Returns `word(element)`, or `word(any)` if that is too long for a `KnownType`.
+constexpr KnownType collection_type(std::string_view word, KnownType element) {
+  const bool is_too_long = word.size() + element.text().size() + 3 > KnownType::capacity;
+  return (is_too_long ? types::any : element).inside(word);
+}
+
+}  // namespace detail
+
+/// The vocabulary of generated headers, which call this namespace `tf`.
+namespace typed {
+
+using Location = std::source_location;
+using detail::Blank;
+
+struct String {
+  static constexpr KnownType type = types::string;
+};
+struct Number {
+  static constexpr KnownType type = types::number;
+};
+struct Bool {
+  static constexpr KnownType type = types::bool_;
+};
+struct Any {
+  static constexpr KnownType type = types::any;
+};
+struct Tuple {
+  static constexpr KnownType type = types::any_tuple;
+};
+
+template <class T>
+struct List {
+  using Element = T;
+  static constexpr KnownType type = detail::collection_type("list", T::type);
+};
+template <class T>
+struct Set {
+  using Element = T;
+  static constexpr KnownType type = detail::collection_type("set", T::type);
+};
+template <class T>
+struct Map {
+  using Element = T;
+  static constexpr KnownType type = detail::collection_type("map", T::type);
+};
+
+/// An object that the generated class `C` builds.
+template <class C>
+struct Object {
+  using Builder = C;
+  static constexpr KnownType type = types::any_object;
+};
+
+/// An object that the generated class `R` refers to. `R` is a specialization rather than a
+/// template, because g++ 12 takes quadratic time in the number of template template arguments.
+template <class R>
+struct Attributes {
+  static constexpr KnownType type = types::any_object;
+};
+
+/// What a schema says about an argument or a nested block, apart from its type.
+enum Flag : unsigned {
+  required = 1U << 0,
+  nullable = 1U << 1,  ///< A required argument may be null.
+  single = 1U << 2,    ///< There is at most one block.
+  labeled = 1U << 3,   ///< The blocks form a map, so each has a key.
+};
+
+// The message of a static_assert cannot contain a template argument. An unavailable function puts
+// both the argument's name and a sentence on the first line of the error.
+
+template <const char* Name, class Expected, class Found>
+__attribute__((unavailable("Terraform cannot convert this value to the argument's type"))) void
+wrong_type();
+template <const char* Name>
+__attribute__((unavailable("this argument is required; pass it to the constructor"))) void
+missing();
+template <const char* Name>
+__attribute__((unavailable("a required argument cannot be null or optional"))) void not_nullable();
+template <const char* Name>
+__attribute__((unavailable("this attribute is read-only and cannot be set"))) void read_only();
+template <const char* Name, class Expected, class Found>
+__attribute__((unavailable(
+    "expected the nested class, a function that fills it, or dynamic_blocks(...)"))) void
+not_a_block();
+template <const char* Name>
+__attribute__((unavailable("at most one such block is allowed"))) void too_many();
+template <const char* Name>
+__attribute__((unavailable("these blocks form a map; pass a key before the block"))) void
+needs_key();
+template <const char* Name>
+__attribute__((unavailable("take the parameter by reference: [](auto& block) { ... }"))) void
+fills_a_copy();
+
+}  // namespace typed
+
+namespace detail {
+
+class TypedObject;
+
+template <class T>
+concept CollectionType = requires {
+  typename T::Element;
+};
+template <class T>
+concept BuiltType = requires {
+  typename T::Builder;
+};
+/// A list, set or map of objects that have a generated class.
+template <class T>
+concept BuiltCollection = CollectionType<T> && BuiltType<typename T::Element>;
+
+/// Returns false if the C++ type `V` shows that Terraform cannot convert its values to `T`.
+template <class V, class T>
+consteval bool fits_type() {
+  if constexpr (std::derived_from<V, TypedObject> && BuiltType<T>) {
+    return std::derived_from<V, typename T::Builder>;
+  } else if constexpr (std::derived_from<V, BodyStore>) {
+    // Any block but a variable stands for an object, or for a collection of instances.
+    return Referable<V> && (std::derived_from<V, Variable> || !T::type.is_scalar());
+  } else if constexpr (!converts(static_type<V>(), T::type)) {
+    return false;
+  } else if constexpr (!HasKnownType<V> && !EmitsValue<V>) {
+    if constexpr (OptionalLike<V>) {
+      return fits_type<std::remove_cvref_t<decltype(*std::declval<const V&>())>, T>();
+    } else if constexpr (CollectionType<T> && KeyedRange<V>) {
+      return fits_type<MappedOf<V>, typename T::Element>();
+    } else if constexpr (CollectionType<T> && Range<V>) {
+      return fits_type<ElementOf<V>, typename T::Element>();
+    }
+  }
+  return true;
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
