@@ -55,6 +55,9 @@ if(NOT TFPP_CORE_ONLY)
   add_library(tfpp::terraform ALIAS tfpp_terraform)
 endif()
 
+set_property(GLOBAL PROPERTY TFPP_SOURCE_FOLDER ${CMAKE_CURRENT_SOURCE_DIR}/src)
+include(cmake/tfppGenerate.cmake)
+
 if(TFPP_INSTALL)
   include(cmake/install.cmake)
 endif()

@@ -22,11 +22,12 @@ if(TARGET tfpp)
 endif()
 
 configure_package_config_file(cmake/tfppConfig.cmake.in tfppConfig.cmake
-  INSTALL_DESTINATION ${package_dir} PATH_VARS data_dir NO_SET_AND_CHECK_MACRO)
+  INSTALL_DESTINATION ${package_dir} PATH_VARS data_dir CMAKE_INSTALL_BINDIR NO_SET_AND_CHECK_MACRO)
 # Before 1.0, a new minor version may be incompatible.
 write_basic_package_version_file(tfppConfigVersion.cmake
   COMPATIBILITY SameMinorVersion ARCH_INDEPENDENT)
 install(FILES
+  cmake/tfppGenerate.cmake
   ${CMAKE_CURRENT_BINARY_DIR}/tfppConfig.cmake
   ${CMAKE_CURRENT_BINARY_DIR}/tfppConfigVersion.cmake
   DESTINATION ${package_dir})

@@ -8,15 +8,16 @@ if(NOT (CLI11_FOUND AND DTL_INCLUDE_DIR))
   return()
 endif()
 
+tfpp_add_generator_library()
 add_executable(tfpp_command
-  check_command.cpp diff_command.cpp documentation.cpp files.cpp format_command.cpp graph_command.cpp main.cpp sarif.cpp
-  schema_command.cpp target.cpp terminal.cpp)
+  check_command.cpp diff_command.cpp documentation.cpp files.cpp format_command.cpp
+  generate_command.cpp graph_command.cpp main.cpp sarif.cpp schema_command.cpp target.cpp
+  terminal.cpp)
 set_target_properties(tfpp_command PROPERTIES OUTPUT_NAME tfpp)
 target_include_directories(tfpp_command SYSTEM PRIVATE ${DTL_INCLUDE_DIR})
 target_link_libraries(tfpp_command
-  PRIVATE tfpp::compiled tfpp_run_program tfpp_developer_warnings CLI11::CLI11)
+  PRIVATE tfpp::compiled tfpp_generator_code tfpp_run_program tfpp_developer_warnings CLI11::CLI11)
 set_target_properties(tfpp_command PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)
-target_precompile_headers(tfpp_command PRIVATE <CLI/CLI.hpp> <tfpp/load_directory.hpp>)
 
 # The tool generates its own manual page and completion scripts.
 set(documentation)

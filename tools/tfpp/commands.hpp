@@ -2,6 +2,7 @@
 #pragma once
 
 #include "files.hpp"
+#include "generate/generate.hpp"
 #include "outcome.hpp"
 #include "terminal.hpp"
 #include <tfpp/schema.hpp>
@@ -58,6 +59,13 @@ struct GraphArguments {
 };
 /// Prints a module's reference graph.
 [[nodiscard]] Exit graph(const GraphArguments& arguments);
+
+struct GenerateArguments {
+  tfpp_generate::Options options{};
+  bool lists = false;
+};
+/// Generates typed classes, or lists them.
+[[nodiscard]] Exit generate(const GenerateArguments& arguments);
 
 struct SchemaShowArguments {
   std::string address{};

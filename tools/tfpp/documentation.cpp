@@ -18,6 +18,8 @@ std::vector<std::string> names_of(const CLI::Option& option) {
   return out;
 }
 
+bool is_shown(const CLI::Option* option) { return !option->get_group().empty(); }
+
 bool takes_value(const CLI::Option& option) { return option.get_items_expected_max() > 0; }
 
 std::vector<const CLI::App*> commands_of(const CLI::App& app) {
@@ -29,7 +31,7 @@ std::vector<const CLI::App*> runnable_commands(const CLI::App& app) {
   std::vector<const CLI::App*> out;
   for (const CLI::App* command : commands_of(app)) {
     const std::vector<const CLI::App*> members = commands_of(*command);
-    if (members.empty()) out.push_back(command);
+    if (command->get_require_subcommand_min() == 0) out.push_back(command);
     out.insert(out.end(), members.begin(), members.end());
   }
   return out;
@@ -43,11 +45,11 @@ std::string full_name(const CLI::App& command) {
 
 /// Returns the options to complete. A group offers those of all its members.
 std::vector<const CLI::Option*> options_of(const CLI::App& command) {
-  std::vector<const CLI::Option*> out = command.get_options();
+  std::vector<const CLI::Option*> out = command.get_options(is_shown);
   if (command.get_parent() == nullptr) return out;
   for (const CLI::App* member : commands_of(command)) {
-    for (const CLI::Option* option : member->get_options())
-      if (option != member->get_help_ptr()) out.push_back(option);
+    for (const CLI::Option* option : member->get_options(is_shown))
+      if (command.get_option_no_throw(option->get_name()) == nullptr) out.push_back(option);
   }
   return out;
 }
@@ -83,7 +85,7 @@ std::string bash_script(const CLI::App& app) {
       "    words='" +
       joined_commands(app) + " " + joined_names(app) +
       "'\n"
-      "  elif ((COMP_CWORD == 2)) && [[ $members ]]; then\n"
+      "  elif ((COMP_CWORD == 2)) && [[ $members && $word != -* ]]; then\n"
       "    words=$members\n"
       "  elif [[ $word != -* ]]; then\n"
       "    mapfile -t COMPREPLY < <(compgen -f -- \"$word\")\n"
@@ -197,7 +199,7 @@ std::string manual_page(const CLI::App& app) {
   out += ".SH SYNOPSIS\n";
   for (const CLI::App* command : runnable_commands(app)) {
     out += "\\fB" + troff(full_name(*command)) + "\\fR";
-    for (const CLI::Option* option : command->get_options()) {
+    for (const CLI::Option* option : command->get_options(is_shown)) {
       if (names_of(*option).empty()) out += " [\\fI" + troff(option->get_name()) + "\\fR]";
     }
     out += " [\\fIoption\\fR ...]\n.br\n";
@@ -205,7 +207,7 @@ std::string manual_page(const CLI::App& app) {
   out += ".SH COMMANDS\n";
   for (const CLI::App* command : runnable_commands(app)) {
     out += ".SS \"" + full_name(*command) + "\"\n" + troff(command->get_description()) + ".\n";
-    for (const CLI::Option* option : command->get_options()) out += option_entry(*option);
+    for (const CLI::Option* option : command->get_options(is_shown)) out += option_entry(*option);
   }
   out += ".SH \"EXIT CODES, COLORS, STANDARD INPUT\"\n.nf\n" + troff(app.get_footer()) + "\n.fi\n";
   return out;

@@ -28,6 +28,7 @@ struct CommandLine {
   FormatArguments format_arguments{};
   DiffArguments diff_arguments{};
   GraphArguments graph_arguments{};
+  GenerateArguments generate_arguments{};
   SchemaShowArguments schema_show_arguments{};
   SchemaDiffArguments schema_diff_arguments{};
   SchemaPackArguments schema_pack_arguments{};
@@ -36,6 +37,7 @@ struct CommandLine {
   CLI::App* fmt = nullptr;
   CLI::App* diff = nullptr;
   CLI::App* graph = nullptr;
+  CLI::App* gen = nullptr;
   CLI::App* schema_show = nullptr;
   CLI::App* schema_diff = nullptr;
   CLI::App* schema_pack = nullptr;
@@ -52,6 +54,7 @@ struct CommandLine {
     add_diff();
     add_graph();
     add_schema();
+    add_gen();
     completion = app.add_subcommand("completion", "Print a shell completion script");
     completion->add_option("shell", shell, "bash, zsh or fish")
         ->required()
@@ -105,6 +108,44 @@ struct CommandLine {
         ->allow_extra_args(false);
     schema_pack->add_option("--program", schema_pack_arguments.program,
                             "Program to run instead of terraform, such as tofu");
+  }
+
+  void add_generator_options(CLI::App& command) {
+    tfpp_generate::Options& options = generate_arguments.options;
+    command.add_option("--name", options.name, "C++ namespace, and subdirectory for the headers");
+    command.add_option("-o,--output", options.output, "Include directory to write to (default: .)");
+    add_schemas_option(command, options.schemas);
+    command.add_option("--provider", options.provider,
+                       "Provider to select from --schemas, or to install: hashicorp/aws");
+    command.add_option("--version", options.version,
+                       "Version constraint of the provider or module");
+    command.add_option("--program", options.program,
+                       "Program to run instead of terraform, such as tofu");
+    command.add_option("--depfile", options.depfile, "Write a Make rule that lists the inputs");
+  }
+
+  void add_gen() {
+    tfpp_generate::Options& options = generate_arguments.options;
+    gen = app.add_subcommand("gen", "Generate typed C++ classes for providers or a module");
+    add_generator_options(*gen);
+    gen->add_option("--include", options.include,
+                    "What to generate: aws_instance 'aws_s3_*' data.aws_ami (default: all)");
+    gen->add_option("--exclude", options.exclude, "What to leave out");
+    gen->add_flag("--list", generate_arguments.lists,
+                  "List the classes and their headers; write nothing");
+    // Hidden: the first two are for tfpp_generate(), and the last is for tfpp's own headers.
+    gen->add_option("--module", options.module)->group("");
+    gen->add_option("--source", options.source)->group("");
+    gen->add_flag("--built-in", options.is_built_in)->group("");
+
+    CLI::App* module = gen->add_subcommand("module", "Generate a class that calls a module");
+    module
+        ->add_option("path", options.module,
+                     "Directory, or any source address that Terraform can install")
+        ->required();
+    module->add_option("--source", options.source,
+                       "Source address that the class writes (default: the path)");
+    add_generator_options(*module);
   }
 
   void add_check() {
@@ -172,6 +213,7 @@ Exit run(CommandLine& line) {
   if (line.fmt->parsed()) return format(line.format_arguments);
   if (line.diff->parsed()) return diff(line.diff_arguments);
   if (line.graph->parsed()) return graph(line.graph_arguments);
+  if (line.gen->parsed()) return generate(line.generate_arguments);
   if (line.schema_show->parsed()) return show_schema(line.schema_show_arguments);
   if (line.schema_diff->parsed()) return diff_schemas(line.schema_diff_arguments);
   if (line.schema_pack->parsed()) return pack_schemas(line.schema_pack_arguments);

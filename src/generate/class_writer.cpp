@@ -1,0 +1,360 @@
+// SPDX-License-Identifier: BSL-1.0
+#include "class_writer.hpp"
+
+#include <tfpp/typed/placement.hpp>
+
+#include <algorithm>
+#include <cstddef>
+#include <string>
+#include <string_view>
+
+namespace tfpp_generate {
+
+namespace {
+
+using tfpp::SchemaItem;
+using tfpp::SchemaType;
+using Kind = SchemaType::Kind;
+
+/// Returns the type inside all levels of lists, sets and maps.
+SchemaType innermost(SchemaType type) {
+  return type.is_collection() ? innermost(type.element()) : type;
+}
+
+bool contains_objects(SchemaType type) { return innermost(type).kind() == Kind::object; }
+
+/// Returns the C++ spelling of a type, with `object` for its innermost object.
+std::string spelling(SchemaType type, const std::string& object) {
+  switch (type.kind()) {
+    case Kind::boolean:
+      return "tf::Bool";
+    case Kind::number:
+      return "tf::Number";
+    case Kind::string:
+      return "tf::String";
+    case Kind::list:
+      return joined({"tf::List<", spelling(type.element(), object), ">"});
+    case Kind::set:
+      return joined({"tf::Set<", spelling(type.element(), object), ">"});
+    case Kind::map:
+      return joined({"tf::Map<", spelling(type.element(), object), ">"});
+    case Kind::tuple:
+      return "tf::Tuple";
+    case Kind::object:
+      return object;
+    default:
+      return "tf::Any";
+  }
+}
+
+/// Returns the sentences that a doc comment adds to an item's description.
+std::string marks_of(SchemaItem item) {
+  std::string out;
+  if (item.is_sensitive()) out += "\nSensitive: Terraform hides the value in its output.";
+  if (item.is_write_only())
+    out += "\nWrite-only: the value is never stored, and references to it are null.";
+  return out;
+}
+
+std::string setter_comment(SchemaItem item, bool is_required) {
+  std::string facts = is_required          ? "Required."
+                      : item.is_computed() ? "Optional; the provider has a default."
+                                           : "";
+  const auto add = [&](const std::string& sentence) {
+    facts += (facts.empty() ? "" : " ") + sentence;
+  };
+  if (item.is_block()) add(item.max_items() == 1 ? "Sets the block." : "Adds blocks.");
+  if (item.min_items() > 1) add(joined({"At least ", std::to_string(item.min_items()), "."}));
+  if (item.max_items() > 1) add(joined({"At most ", std::to_string(item.max_items()), "."}));
+  return joined({item.description(), facts.empty() ? "" : "\n", facts, marks_of(item)});
+}
+
+/// Returns the attribute that marks a deprecated item, or an empty string.
+std::string deprecation_of(SchemaItem item) {
+  if (!item.is_deprecated()) return {};
+  // Older providers explain a deprecation only in the description.
+  const std::string_view words =
+      item.deprecation_message().empty() ? item.description() : item.deprecation_message();
+  return words.empty() ? "[[deprecated]] "
+                       : joined({"[[deprecated(", message_literal(words), ")]] "});
+}
+
+}  // namespace
+
+// Members and their types
+
+ClassWriter::Members ClassWriter::members_of(SchemaType object,
+                                             const tfpp::grammar::BlockType* row) {
+  Members members;
+  for (const SchemaItem item : object.attributes()) members.push_back({item});
+  NameScope scope(own_members);
+  // If `a-b` and `a_b` both exist, the one that is already a C++ name keeps it.
+  for (const bool is_unchanged : {true, false}) {
+    for (Member& member : members) {
+      if (!member.name.empty()) continue;
+      const std::string name = snake_case(member.item.name());
+      if ((name == member.item.name()) == is_unchanged)
+        member.name = scope.claim(name, row != nullptr && tfpp::detail::is_meta_name(*row, name));
+    }
+  }
+  return members;
+}
+
+/// Writes the nested classes that the setters of `members` take.
+void ClassWriter::add_builders(Members& members, Role role) {
+  NameScope aliases(own_members);
+  for (Member& member : members) {
+    const SchemaItem item = member.item;
+    member.is_required = item.is_required() && role != Role::plain_object && role != Role::backend;
+    if (item.is_read_only() || !contains_objects(item.type())) continue;
+    member.alias = aliases.claim(pascal_case(item.name()));
+    member.builder = builder_of(item);
+  }
+}
+
+std::string ClassWriter::parameter_of(const Member& member) {
+  const SchemaItem item = member.item;
+  std::string flags;
+  const auto add = [&](bool is_set, std::string_view flag) {
+    if (is_set) flags.append(flags.empty() ? ", tf::" : " | tf::").append(flag);
+  };
+  add(member.is_required, "required");
+  add(member.is_required && item.is_nullable(), "nullable");
+  if (!item.is_block()) {
+    const std::string type = spelling(item.type(), joined({"tf::Object<", member.alias, ">"}));
+    return joined({"tf::Argument<names::", member.name, ", ", type, flags, ">"});
+  }
+  const bool is_map = item.type().kind() == Kind::map;
+  add(is_map, "labeled");
+  add(!is_map && item.max_items() == 1, "single");
+  return joined({"tf::Blocks<names::", member.name, ", ", member.alias, flags, ">"});
+}
+
+/// C++ does not let a class have the name of one of its members.
+std::string ClassWriter::claim_class(const std::string& name, const Members& members) {
+  std::string claimed = classes_.claim(name);
+  while (std::ranges::count(members, claimed, &Member::alias) != 0) claimed = classes_.claim(name);
+  return claimed;
+}
+
+// References
+
+std::string ClassWriter::reference_type(std::string_view name, SchemaType type) {
+  if (!contains_objects(type)) return spelling(type, {});
+  const SchemaType object = innermost(type);
+  std::string& getters = written_[{Role::getters, name, object.record().identity()}];
+  if (getters.empty()) getters = write_getters(name, members_of(object), /*documents_all=*/false);
+  return spelling(type, joined({"tf::Attributes<", getters, "<>>"}));
+}
+
+/// @param documents_all whether to repeat the descriptions that the setters have
+std::string ClassWriter::write_getters(std::string_view name, const Members& members,
+                                       bool documents_all) {
+  std::vector<std::string> types;
+  types.reserve(members.size());
+  for (const Member& member : members)
+    types.push_back(reference_type(member.item.name(), member.item.type()));
+  std::string claimed = classes_.claim(pascal_case(name) + "Attributes");
+  code_.blank();
+  code_.line({"template <class Base = tf::ObjectRef<>>"});
+  code_.open({"struct ", claimed, " : Base {"});
+  code_.line({"using Base::Base;"});
+  if (!members.empty()) code_.blank();
+  for (std::size_t i = 0; i < members.size(); ++i) {
+    const SchemaItem item = members[i].item;
+    const bool needs_lookup =
+        !tfpp::detail::text::is_identifier(item.name()) || members[i].name == "count_";
+    code_.comment(
+        joined({documents_all || item.is_read_only() ? item.description() : "", marks_of(item)}));
+    code_.function(joined({deprecation_of(item), "auto ", members[i].name, "() const"}),
+                   joined({needs_lookup ? "return tf::look_up<" : "return tf::refer<", types[i],
+                           ">(*this, ", string_literal(item.name()), ");"}));
+  }
+  code_.close("};");
+  return claimed;
+}
+
+// Builders
+
+const std::string& ClassWriter::builder_of(SchemaItem item) {
+  const Role role = item.is_block()              ? Role::block
+                    : item.is_nested_attribute() ? Role::object
+                                                 : Role::plain_object;
+  const SchemaType object = innermost(item.type());
+  std::string& name = written_[{role, item.name(), object.record().identity()}];
+  if (!name.empty()) return name;
+  Members members = members_of(object);
+  add_builders(members, role);
+  name = claim_class(pascal_case(item.name()), members);
+  code_.blank();
+  code_.line({"template <class Lazy = void>"});
+  code_.open({"struct ", name, role == Role::block ? " : tf::TypedBody<" : " : tf::NestedObject<",
+              name, "<Lazy>> {"});
+  write_declarations(members);
+  write_nested_constructors(name, members, role);
+  write_setters(name, members, role);
+  code_.close("};");
+  return name;
+}
+
+void ClassWriter::write_names(const Members& members) {
+  if (members.empty()) return;
+  code_.blank();
+  code_.open({"struct names {"});
+  for (const Member& member : members)
+    code_.line(
+        {"static constexpr char ", member.name, "[] = ", string_literal(member.item.name()), ";"});
+  code_.close("};");
+}
+
+/// Writes the nested classes, the names and the `Required` struct.
+void ClassWriter::write_declarations(const Members& members) {
+  for (const Member& member : members)
+    if (!member.alias.empty())
+      code_.line({"using ", member.alias, " = ", scope_, "::", member.builder, "<Lazy>;"});
+  write_names(members);
+  if (std::ranges::none_of(members, &Member::is_required)) return;
+  code_.blank();
+  code_.open({"struct Required {"});
+  for (const Member& member : members)
+    if (member.is_required) code_.line({parameter_of(member), " ", member.name, ";"});
+  code_.close("};");
+}
+
+void ClassWriter::write_stores(const Members& members) {
+  for (const Member& member : members)
+    if (member.is_required) code_.line({"tf::store(*this, required.", member.name, ");"});
+}
+
+void ClassWriter::write_nested_constructors(const std::string& name, const Members& members,
+                                            Role role) {
+  std::string names;
+  for (const Member& member : members)
+    if (member.item.is_required())
+      names.append(names.empty() ? "" : " ").append(member.item.name());
+  if (names.empty()) return;
+  code_.blank();
+  const bool is_plain = role == Role::plain_object;
+  code_.line({"static constexpr char ", is_plain ? "tfpp_nulls" : "tfpp_required",
+              "[] = ", string_literal(names), ";"});
+  if (is_plain) return;
+  code_.open({"explicit ", name, "(const Required& required = {}) {"});
+  write_stores(members);
+  code_.close("}");
+  code_.line({"explicit ", name, "(tf::Blank) {}"});
+}
+
+/// @param getters the members of the base class that the setters must not hide
+void ClassWriter::write_setters(const std::string& name, const Members& members, Role role,
+                                const Members& getters) {
+  NameSet inherited;
+  for (const Member& getter : getters) inherited.insert(getter.name);
+  for (const Member& member : members) {
+    const SchemaItem item = member.item;
+    const std::string start = joined({deprecation_of(item), name, "& ", member.name, "("});
+    code_.blank();
+    if (item.is_read_only()) {
+      code_.line({name, "& ", member.name, "(tf::ReadOnly<names::", member.name, ">) const;"});
+    } else {
+      code_.comment(setter_comment(item, item.is_required() && role != Role::plain_object));
+      code_.function(joined({start, parameter_of(member), " value) TFPP_LIFETIMEBOUND"}),
+                     "return tf::store(*this, value);");
+    }
+    if (!member.alias.empty() && item.type().kind() == Kind::map &&
+        item.type().element().kind() == Kind::object) {
+      const std::string entry =
+          item.is_block()
+              ? joined({"tf::Blocks<names::", member.name, ", ", member.alias,
+                        ", tf::required | tf::labeled | tf::single>"})
+              : joined({"tf::Argument<names::", member.name, ", tf::Object<", member.alias, ">>"});
+      code_.comment("Sets one entry of the map.");
+      code_.function(joined({start, "std::string_view key, ", entry, " value) TFPP_LIFETIMEBOUND"}),
+                     "return tf::store(*this, key, value);");
+    }
+    if (inherited.contains(member.name)) code_.line({"using Base::", member.name, ";"});
+  }
+}
+
+// Top-level blocks and functions
+
+void ClassWriter::write_block_constructors(const std::string& name, const Members& members,
+                                           const BlockClass& block) {
+  const bool is_named = block.kind.is_named;
+  const std::string labels =
+      joined({block.type.empty() ? "" : "tfpp_type, ", is_named ? "name, " : ""});
+  const std::string leading =
+      joined({is_named ? "std::string_view name, " : "",
+              std::ranges::any_of(members, &Member::is_required) ? "const Required& required = {}, "
+                                                                 : ""});
+  code_.blank();
+  code_.line({deprecation_of(block.inputs), "explicit ", name, "("});
+  code_.line({"    ", leading, "tf::Location where = tf::Location::current())"});
+  code_.open({"    : Base(", labels, "where) {"});
+  for (const std::string& statement : block.preamble) code_.line({statement});
+  write_stores(members);
+  code_.close("}");
+  code_.line({name, "(tf::Blank, std::string_view", is_named ? " name" : "", ") : Base(", labels,
+              "tf::Location()) {}"});
+}
+
+std::string ClassWriter::write_block(const BlockClass& block) {
+  const Role role = block.kind.row == &tfpp::grammar::backend_block ? Role::backend : Role::block;
+  Members members = members_of(block.inputs.type(), block.kind.row);
+  const Members getters = members_of(block.outputs.type(), block.kind.row);
+  add_builders(members, role);
+  std::string name = claim_class(block.name, members);
+  std::string base =
+      joined({"tf::", block.kind.base, "<", name, "<Lazy>, tfpp::", block.kind.untyped});
+  if (block.outputs) {
+    // The qualified name cannot be hidden by a nested class.
+    const std::string mixin =
+        joined({scope_, "::", write_getters(block.name, getters, /*documents_all=*/true)});
+    base = joined({mixin, "<", base, ", ", mixin, "<>>"});
+  }
+  code_.blank();
+  code_.line({"template <class Lazy = void>"});
+  code_.line({"struct ", name});
+  code_.open({"    : ", base, "> {"});
+  if (role != Role::backend) code_.line({"using Base = ", base, ">;"});
+  if (!block.type.empty())
+    code_.line({"static constexpr char tfpp_type[] = ", string_literal(block.type), ";"});
+  write_declarations(members);
+  if (role != Role::backend) write_block_constructors(name, members, block);
+  write_setters(name, members, role, getters);
+  code_.close("};");
+  return name;
+}
+
+void ClassWriter::write_function(SchemaItem function, const std::string& full_name,
+                                 const std::string& documentation) {
+  NameScope names;
+  Members parameters;
+  for (const SchemaItem item : function.parameters()) {
+    // A parameter has no nested class of its own, but takes braces or an `Object`.
+    const std::string builder = contains_objects(item.type()) ? builder_of(item) + "<>" : "";
+    parameters.push_back(
+        {item, names.claim(snake_case(item.name())), /*is_required=*/true, builder});
+  }
+  const std::string result = reference_type("result", function.return_type());
+  write_names(parameters);
+  std::string comment = documentation;
+  std::string declared;
+  std::string passed = string_literal(full_name);
+  for (const Member& each : parameters) {
+    const bool is_variadic = each.item.is_variadic();
+    if (!each.item.description().empty())
+      comment += joined({"\n@param ", each.name, " ", each.item.description()});
+    declared += joined({declared.empty() ? "" : ",", "\n    const ",
+                        is_variadic ? "auto&... " : parameter_of(each) + "& ", each.name});
+    passed += is_variadic ? joined({", tf::variadic<", parameter_of(each), ">(", each.name, ")..."})
+                          : joined({", ", each.name, ".value()"});
+  }
+  code_.blank();
+  code_.comment(comment);
+  code_.open(
+      {deprecation_of(function), "inline tf::RefTo<", result, "> ", scope_, "(", declared, ") {"});
+  code_.line({"return tf::RefTo<", result, ">(tfpp::call(", passed, "));"});
+  code_.close("}");
+}
+
+}  // namespace tfpp_generate

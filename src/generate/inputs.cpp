@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: BSL-1.0
+#include "inputs.hpp"
+
+#include <tfpp/base/read_file.hpp>
+#include <tfpp/blocks/module.hpp>
+#include <tfpp/blocks/terraform.hpp>
+#include <tfpp/terraform/working_directory.hpp>
+
+#include <boost/json/parse.hpp>
+
+#include <algorithm>
+#include <filesystem>
+#include <string>
+#include <string_view>
+
+namespace tfpp_generate {
+
+namespace {
+
+namespace fs = std::filesystem;
+using tfpp::detail::fail;
+
+tfpp::Schemas installed_provider(const Options& options) {
+  const tfpp::TemporaryDirectory scratch;
+  tfpp::WorkingDirectory directory(tfpp::TerraformProgram(options.program), scratch.path());
+  // Together with a module, the version is the module's.
+  const std::string version = options.module.empty() ? options.version : "";
+  directory.save("main.tf.json", tfpp::Document().add(tfpp::Terraform().required_provider(
+                                     "wanted", {options.provider, version})));
+  if (const tfpp::InitResult result = directory.init({.backend = false}); !result)
+    fail({options.program, " cannot install the provider ", options.provider, ":\n",
+          result.diagnostics.text()});
+  return directory.schemas();
+}
+
+/// Downloads a module into `scratch` and returns its directory.
+fs::path installed_module(const Options& options, const fs::path& scratch) {
+  tfpp::Module call = tfpp::Module("wanted").source(options.module);
+  if (!options.version.empty()) call.version(options.version);
+  tfpp::Document().add(call).save((scratch / "main.tf.json").string());
+  const tfpp::CommandOutput output =
+      tfpp::TerraformProgram(options.program).run({"get", "-no-color"}, scratch, {});
+  if (output.status == 0) {
+    int error = 0;
+    const boost::json::value manifest = boost::json::parse(
+        tfpp::detail::read_file((scratch / ".terraform/modules/modules.json").string(), error));
+    for (const boost::json::value& entry : manifest.at("Modules").as_array())
+      if (entry.at("Key") == "wanted") return scratch / entry.at("Dir").as_string().c_str();
+  }
+  fail({options.module, " is not a directory, and ", options.program,
+        " cannot install it as a module:\n", output.err});
+}
+
+std::string escaped_for_make(std::string_view path) {
+  std::string out;
+  for (const char c : path) {
+    if (c == ' ' || c == '#') out += '\\';
+    out.append(c == '$' ? 2 : 1, c);
+  }
+  return out;
+}
+
+}  // namespace
+
+/// A directory is a dependency too, because it changes when a file is added or removed.
+void Inputs::note_read(const std::string& path) {
+  read_.push_back(fs::absolute(path).lexically_normal().string());
+  if (!fs::is_directory(path)) return;
+  for (const fs::directory_entry& entry : fs::directory_iterator(read_.back()))
+    if (entry.is_regular_file()) read_.push_back(entry.path().string());
+  std::ranges::sort(read_);
+}
+
+tfpp::Schemas Inputs::schemas() {
+  tfpp::Schemas all;
+  for (const std::string& path : options_.schemas) {
+    const tfpp::LoadedSchemas loaded = tfpp::load_schemas(path);
+    if (!loaded) fail({"cannot load the schemas from ", path, ":\n", loaded.diagnostics().text()});
+    all.add(*loaded);
+    note_read(path);
+  }
+  if (options_.provider.empty()) return all;
+  if (options_.schemas.empty()) all = installed_provider(options_);
+  const tfpp::ProviderSchema* wanted = all.find_provider(options_.provider);
+  if (wanted != nullptr) return tfpp::Schemas().add(*wanted);
+  std::string found;
+  for (const tfpp::ProviderSchema& each : all.providers())
+    found.append(found.empty() ? "; they contain " : ", ").append(each.source());
+  fail({"the schemas do not contain the provider ", options_.provider, found});
+}
+
+tfpp::detail::ModuleInterface Inputs::module() {
+  const std::string& name = options_.module;
+  const tfpp::Schemas known = schemas();
+  const tfpp::TemporaryDirectory scratch;
+  const bool is_local = fs::is_directory(name) || name.starts_with('.') || name.starts_with('/');
+  const tfpp::LoadedDirectory loaded = tfpp::load_directory(
+      is_local ? name : installed_module(options_, scratch.path()).string(), {.schemas = &known});
+  // A skipped file may declare inputs, and a class without them would be wrong.
+  const bool is_partial = std::ranges::any_of(
+      loaded.diagnostics(),
+      [](const tfpp::Diagnostic& each) { return each.violates(tfpp::rules::native_file); });
+  if (!loaded || is_partial)
+    fail({"cannot read the module ", name, ":\n", loaded.diagnostics().text()});
+  if (loaded.files().empty()) fail({name, " contains no configuration files"});
+  if (is_local) note_read(name);
+  return tfpp::detail::interface_of(loaded);
+}
+
+std::string Inputs::make_rule(const std::string& target) const {
+  std::string rule = escaped_for_make(target) + ':';
+  for (const std::string& path : read_) rule.append(" \\\n  ").append(escaped_for_make(path));
+  return rule + '\n';
+}
+
+}  // namespace tfpp_generate

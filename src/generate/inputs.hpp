@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include "generate.hpp"
+#include <tfpp/check/module_interface.hpp>
+#include <tfpp/schema.hpp>
+
+#include <string>
+#include <vector>
+
+namespace tfpp_generate {
+
+/// Reads the schemas and the module that the options name, and asks Terraform for those that are
+/// not on disk. All members throw `tfpp::Error` with the diagnostics if that fails.
+class Inputs {
+ public:
+  explicit Inputs(const Options& options) : options_(options) {}
+
+  [[nodiscard]] tfpp::Schemas schemas();
+  [[nodiscard]] tfpp::detail::ModuleInterface module();
+
+  /// Returns a Make rule by which `target` depends on all that has been read.
+  [[nodiscard]] std::string make_rule(const std::string& target) const;
+
+ private:
+  void note_read(const std::string& path);
+
+  const Options& options_;
+  std::vector<std::string> read_{};
+};
+
+}  // namespace tfpp_generate
