@@ -20,9 +20,11 @@ target_link_libraries(benchmarks PRIVATE tfpp::compiled)
 # The same report without tfpp::compiled. Only `--only load` is affected.
 tfpp_add_benchmark(benchmarks_header_only report.cpp)
 set_target_properties(benchmarks_header_only PROPERTIES EXCLUDE_FROM_ALL ON)
+tfpp_find_generator(generator)
 foreach(target IN ITEMS benchmarks benchmarks_header_only)
   target_include_directories(${target} PRIVATE ${CMAKE_CURRENT_BINARY_DIR})
-  add_dependencies(${target} workload_run)
+  target_compile_definitions(${target} PRIVATE TFPP_GENERATOR="$<TARGET_FILE:${generator}>")
+  add_dependencies(${target} workload_run ${generator})
 endforeach()
 
 # `cmake --build ... --target workload_check` runs the check.

@@ -26,12 +26,17 @@ class Compiler {
     return path;
   }
 
-  /// Appends the CPU time of one compilation to `seconds`. Returns an error message if it fails.
-  std::string compile(const std::string& path, std::vector<double>& seconds) const {
-    std::vector<std::string> command{settings_.compiler, "-std=c++20", "-O0"};
+  Process run(const std::string& path) const {
+    std::vector<std::string> command{settings_.compiler, "-std=c++20", "-O0",
+                                     "-I" + settings_.work_directory};
     for (const auto& directory : settings_.include_directories) command.push_back("-I" + directory);
     command.insert(command.end(), {"-c", path, "-o", settings_.work_directory + "/compiled.o"});
-    const Process process = run_process(command);
+    return run_process(command);
+  }
+
+  /// Appends the CPU time of one compilation to `seconds`. Returns an error message if it fails.
+  std::string compile(const std::string& path, std::vector<double>& seconds) const {
+    const Process process = run(path);
     if (!process.succeeded) return "does not compile: " + first_error(process.output);
     seconds.push_back(process.cpu_seconds);
     return "";
@@ -135,14 +140,6 @@ inline void measure_compile(const Settings& settings, Report& report) {
                                    "#include <functional>\n#include <string>\n#include <vector>\n"),
                    compiler.source("tfpp_header.cpp", "#include <tfpp/tfpp.hpp>\n"), include);
   report.add(include);
-
-  Row one_more{"one more generated resource class", "s", Bar::at_most, 0.1, {}};
-  if (settings.one_class.empty() || settings.two_classes.empty()) {
-    one_more.note = "no sources given";
-  } else {
-    compiler.compare(settings.one_class, settings.two_classes, one_more);
-  }
-  report.add(one_more);
 
   constexpr std::size_t many = 51;
   Row checked{"one more \"...\"_tf of 60 characters", "ms", Bar::at_most, 15, {}};

@@ -8,6 +8,7 @@
 #include "measure_schemas.hpp"
 #include "measure_size.hpp"
 #include "measure_time.hpp"
+#include "measure_typed.hpp"
 #include "paths.hpp"
 #include "report_settings.hpp"
 #include "workload_runner.hpp"
@@ -30,7 +31,7 @@ constexpr std::string_view usage =
     "  --json               the report as JSON\n"
     "  --gate               fail if a goal is missed\n"
     "  --only GROUP         build, text, load, memory, growth, instructions, expressions,\n"
-    "                       schemas or compile; may be given several times\n"
+    "                       schemas, compile or typed; may be given several times\n"
     "  --runs COUNT         runs of each measurement (7; quick: 3)\n"
     "  --memory-limit GIB   memory limit per run (12)\n"
     "  --schemas FILE       the schemas of the AWS provider, as JSON\n"
@@ -39,7 +40,7 @@ constexpr std::string_view usage =
     "  --work-dir DIR       for temporary files\n"
     "  --compiler PROGRAM   the compiler; --include DIR: the headers\n"
     "  --quickstart FILE    the source whose compile time is reported\n"
-    "  --one-class FILE     --two-classes FILE: sources that differ in one generated class\n";
+    "  --generator FILE     the tfpp tool\n";
 
 struct Group {
   std::string_view name;
@@ -55,6 +56,8 @@ constexpr Group groups[] = {
     {"expressions", bench::measure_expressions},
     {"compile", [](const auto& settings, const auto&,
                    auto& report) { bench::measure_compile(settings, report); }},
+    {"typed", [](const auto& settings, const auto&,
+                 auto& report) { bench::measure_typed(settings, report); }},
     // These run last, because child processes inherit this process's peak memory.
     {"load", bench::measure_load},
     {"schemas", bench::measure_schemas},
@@ -65,6 +68,7 @@ bench::Settings defaults() {
   settings.runner = std::string(bench::paths::binary_directory) + "/workload_run";
   settings.work_directory = bench::paths::binary_directory;
   settings.compiler = bench::paths::compiler;
+  settings.generator = TFPP_GENERATOR;
   settings.quickstart = bench::paths::quickstart;
   return settings;
 }
@@ -99,10 +103,8 @@ bool set_value(bench::Settings& settings, std::string_view option, const char* v
     settings.include_directories.emplace_back(value);
   } else if (option == "--quickstart") {
     settings.quickstart = value;
-  } else if (option == "--one-class") {
-    settings.one_class = value;
-  } else if (option == "--two-classes") {
-    settings.two_classes = value;
+  } else if (option == "--generator") {
+    settings.generator = value;
   } else if (option == "--schemas") {
     settings.schemas = value;
   } else if (option == "--runs") {

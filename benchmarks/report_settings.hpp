@@ -13,9 +13,8 @@ struct Settings {
   std::string compiler;
   std::vector<std::string> include_directories;
   std::string quickstart;
-  /// Two sources that differ in one generated class. Optional.
-  std::string one_class = {};
-  std::string two_classes = {};
+  /// The program that generates typed classes.
+  std::string generator = {};
   /// The schemas of the AWS provider. Optional.
   std::string schemas = {};
   std::string work_directory;

@@ -91,8 +91,6 @@ tfpp_add_test(base
   grammar/type_keywords.test.cpp
   grammar/version_text.test.cpp
   version.test.cpp)
-tfpp_add_test(support JUDGED
-  support/terraform.test.cpp)
 tfpp_add_test(blocks RANDOM
   blocks/action.test.cpp
   blocks/block.test.cpp
@@ -184,17 +182,18 @@ tfpp_add_test(expr RANDOM
   expr/value_view.test.cpp
   expr/visit.test.cpp)
 tfpp_add_test(load RANDOM
-  json/repair.test.cpp
-  json/scanner.test.cpp
-  places/path_finder.test.cpp
-  json/source_text.test.cpp
-  json/string.test.cpp
   diagnostic.test.cpp
   diagnostic/finding.test.cpp
+  json/repair.test.cpp
+  json/scanner.test.cpp
+  json/source_text.test.cpp
+  json/string.test.cpp
   load.test.cpp
   load/cases.test.cpp
+  load/round_trip.test.cpp
   load/round_trip_cases.test.cpp
   load_directory.test.cpp
+  places/path_finder.test.cpp
   rewrite.test.cpp
   rewrite/blocks.test.cpp
   rewrite/edits.test.cpp
@@ -245,7 +244,6 @@ tfpp_add_test(check
   implied_providers.test.cpp
   minimum_version.test.cpp
   places/document_places.test.cpp)
-set_tests_properties(check PROPERTIES COST 30)
 target_compile_definitions(tfpp_check_tests PRIVATE TFPP_DOCS="${PROJECT_SOURCE_DIR}/docs")
 tfpp_add_test(schema RANDOM
   base/mapped_file.test.cpp
@@ -264,8 +262,6 @@ tfpp_add_test(schema RANDOM
   schema/reader.test.cpp
   schema/version.test.cpp
   schema_diff.test.cpp)
-tfpp_add_test(round_trip RANDOM
-  load/round_trip.test.cpp)
 tfpp_add_test(syntax RANDOM
   syntax/lexer.test.cpp
   expr/literal.test.cpp
@@ -327,49 +323,62 @@ tfpp_add_test(running
   terraform/program.test.cpp
   terraform/results.test.cpp)
 tfpp_add_test(running_judged JUDGED
+  support/terraform.test.cpp
   terraform/predicates.test.cpp
   terraform/working_directory.test.cpp)
 tfpp_add_test(grammar_judged JUDGED
   conformance/bug_cases.test.cpp
+  conformance/check_verdicts.test.cpp
   conformance/grammar_acceptance.test.cpp)
-tfpp_add_test(check_judged JUDGED
-  conformance/check_verdicts.test.cpp)
 tfpp_add_test(schemas_judged JUDGED RANDOM
   conformance/schemas.test.cpp)
 tfpp_add_test(mutations_judged JUDGED RANDOM
   conformance/mutations.test.cpp)
-tfpp_add_test(evaluation JUDGED RANDOM
+tfpp_add_test(expr_judged JUDGED RANDOM
   conformance/escaping.test.cpp
+  conformance/evaluate.test.cpp
   conformance/evaluation.test.cpp
   conformance/identifiers.test.cpp
   conformance/loops.test.cpp
   conformance/numbers.test.cpp
-  conformance/typed.test.cpp
-  conformance/types.test.cpp)
-tfpp_add_test(model_judged JUDGED RANDOM
-  conformance/editing.test.cpp
-  conformance/overriding.test.cpp
-  conformance/test_files.test.cpp
-  conformance/variable_values.test.cpp)
-tfpp_add_test(load_judged JUDGED RANDOM
-  conformance/json_scanner.test.cpp
-  conformance/load_corpus.test.cpp)
-tfpp_add_test(round_trip_judged JUDGED RANDOM
-  conformance/round_trip.test.cpp)
-tfpp_add_test(evaluate_judged JUDGED RANDOM
-  conformance/evaluate.test.cpp)
-tfpp_add_test(syntax_judged JUDGED RANDOM
   conformance/syntax_corpus.test.cpp
   conformance/syntax_evaluation.test.cpp
-  conformance/syntax_verdicts.test.cpp)
+  conformance/syntax_verdicts.test.cpp
+  conformance/typed.test.cpp
+  conformance/types.test.cpp)
+tfpp_add_test(files_judged JUDGED RANDOM
+  conformance/editing.test.cpp
+  conformance/json_scanner.test.cpp
+  conformance/load_corpus.test.cpp
+  conformance/overriding.test.cpp
+  conformance/round_trip.test.cpp
+  conformance/test_files.test.cpp
+  conformance/variable_values.test.cpp)
 
+# Start the slow tests first.
+set_tests_properties(check expr_judged files_judged load PROPERTIES COST 30)
+
+set(command_line_tests command_line.test.cpp generate.test.cpp)
+set(typed_tests
+  built_in.test.cpp
+  required_providers.test.cpp
+  typed/argument.test.cpp
+  typed/block.test.cpp
+  typed/blocks_argument.test.cpp
+  typed/collisions.test.cpp
+  typed/reference.test.cpp)
 if(TARGET tfpp_command)
-  tfpp_add_test(command_line command_line.test.cpp)
+  tfpp_generate(fixtures SCHEMA schema/shapes.json typed/collisions.json)
+  tfpp_generate(network MODULE typed/network SOURCE ./network)
+  tfpp_add_test(typed ${typed_tests})
+  target_link_libraries(tfpp_typed_tests PRIVATE fixtures network)
+
+  tfpp_add_test(command_line ${command_line_tests})
   target_compile_definitions(tfpp_command_line_tests
     PRIVATE TFPP_COMMAND="$<TARGET_FILE:tfpp_command>")
   add_dependencies(tfpp_command_line_tests tfpp_command)
 else()
-  list(APPEND listed_tests command_line.test.cpp)
+  list(APPEND listed_tests ${command_line_tests} ${typed_tests})
 endif()
 
 add_subdirectory(constraints)

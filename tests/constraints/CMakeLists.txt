@@ -30,6 +30,13 @@ tfpp_add_constraints(
   values.fail.cpp
   version.fail.cpp)
 
+if(TARGET fixtures)
+  # Naming the generated files lets `./dev test constraints` find out that it must build them.
+  set(generated ${PROJECT_BINARY_DIR}/tests/tfpp_generated)
+  tfpp_add_constraints(generated.fail.cpp FLAGS -I${generated} -Werror=deprecated-declarations
+    -DFIXTURES=${generated}/fixtures/common.hpp -DNETWORK=${generated}/network/common.hpp)
+endif()
+
 # References to temporary blocks: only clang warns.
 if(CMAKE_CXX_COMPILER_ID MATCHES Clang)
   tfpp_add_constraints(dangling.fail.cpp FLAGS -Werror=dangling)

@@ -5,10 +5,7 @@ set(compile ${CMAKE_CXX_COMPILER} -std=c++20 -Wall -Wextra -Werror
 set(programs ${CMAKE_CURRENT_SOURCE_DIR}/programs.test.sh)
 add_test(NAME readme/programs COMMAND ${programs} ${PROJECT_SOURCE_DIR}/README.md ${compile})
 add_test(NAME readme/schemas COMMAND ${programs} ${PROJECT_SOURCE_DIR}/docs/schemas.md ${compile})
-add_test(NAME readme/consumers
-  COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/consumers.test.sh ${PROJECT_SOURCE_DIR}/README.md
-    ${CMAKE_CXX_COMPILER})
 # The label lets builds with other compilers skip these tests.
-set_tests_properties(readme/programs readme/schemas readme/consumers PROPERTIES LABELS readme)
+set_tests_properties(readme/programs readme/schemas PROPERTIES LABELS readme)
 # Start the slow test early.
 set_tests_properties(readme/programs PROPERTIES COST 40)

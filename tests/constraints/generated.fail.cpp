@@ -1,0 +1,309 @@
+// SPDX-License-Identifier: BSL-1.0
+// What generated classes reject. The first line of each error must name the argument.
+#include <tfpp/built_in.hpp>
+#include <tfpp/edit.hpp>
+
+#include <fixtures/odd.hpp>
+#include <fixtures/shapes.hpp>
+#include <network/module.hpp>
+
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+using namespace tfpp;
+using namespace fixtures;
+using shapes::Cluster;
+using shapes::Gateway;
+using shapes::Server;
+
+#ifdef CASE_list_for_string
+// expect-first-error: names::name[^a-z_].*cannot convert
+void f(Server& s) { s.name(List{"a"}); }
+#endif
+
+#ifdef CASE_object_for_string
+// expect-first-error: names::name[^a-z_].*cannot convert
+void f(Server& s) { s.name({{"a", 1}}); }
+#endif
+
+#ifdef CASE_empty_braces_for_number
+// expect-first-error: names::size[^a-z_].*cannot convert
+void f(Server& s) { s.size({}); }
+#endif
+
+#ifdef CASE_bool_for_number
+// expect-first-error: names::size[^a-z_].*cannot convert
+void f(Server& s) { s.size(true); }
+#endif
+
+#ifdef CASE_number_for_bool
+// expect-first-error: names::public_[^a-z_].*cannot convert
+void f(Server& s) { s.public_(1); }
+#endif
+
+#ifdef CASE_string_for_list
+// expect-first-error: names::zones[^a-z_].*cannot convert
+void f(Server& s) { s.zones("a"); }
+#endif
+
+#ifdef CASE_list_for_map
+// expect-first-error: names::tags[^a-z_].*cannot convert
+void f(Server& s) { s.tags(List{1}); }
+#endif
+
+#ifdef CASE_map_for_set
+// expect-first-error: names::groups[^a-z_].*cannot convert
+void f(Server& s) { s.groups(s.tags()); }
+#endif
+
+#ifdef CASE_string_for_tuple
+// expect-first-error: names::pair[^a-z_].*cannot convert
+void f(Gateway& g) { g.pair("a"); }
+#endif
+
+#ifdef CASE_string_for_object
+// expect-first-error: names::main[^a-z_].*cannot convert
+void f(Gateway& g) { g.main("a"); }
+#endif
+
+#ifdef CASE_wrong_elements
+// expect-first-error: names::zones[^a-z_].*cannot convert
+void f(Server& s) { s.zones(std::vector<std::vector<int>>()); }
+#endif
+
+#ifdef CASE_wrong_mapped_values
+// expect-first-error: names::tags[^a-z_].*cannot convert
+void f(Server& s) { s.tags(std::map<std::string, Object>()); }
+#endif
+
+#ifdef CASE_wrong_optional
+// expect-first-error: names::size[^a-z_].*cannot convert
+void f(Server& s) { s.size(std::optional(true)); }
+#endif
+
+#ifdef CASE_reference_of_wrong_type
+// expect-first-error: names::size[^a-z_].*cannot convert
+void f(Server& s) { s.size(s.public_()); }
+#endif
+
+#ifdef CASE_splat_for_string
+// expect-first-error: names::name[^a-z_].*cannot convert
+void f(Server& s) { s.name(s.splat().id()); }
+#endif
+
+#ifdef CASE_resource_for_its_id
+// expect-first-error: names::name[^a-z_].*cannot convert
+void f(Server& s) { s.name(s); }
+#endif
+
+#ifdef CASE_other_nested_attribute
+// expect-first-error: names::main[^a-z_].*cannot convert
+void f(Gateway& g) { g.main(Gateway::Point()); }
+#endif
+
+#ifdef CASE_elements_of_another_class
+// expect-first-error: names::listeners[^a-z_].*cannot convert
+void f(Gateway& g) { g.listeners(std::vector{Gateway::Point()}); }
+#endif
+
+#ifdef CASE_block_for_attribute
+// expect-first-error: names::main[^a-z_].*cannot convert
+void f(Gateway& g) { g.main(Server::Boot()); }
+#endif
+
+#ifdef CASE_dynamic_for_plain_list
+// expect-first-error: names::zones[^a-z_].*cannot convert
+void f(Server& s) {
+  s.zones(dynamic_blocks(var("z"), [](auto&, auto&) {}));
+}
+#endif
+
+#ifdef CASE_wrong_type_in_constructor
+// expect-first-error: names::name[^a-z_].*cannot convert
+void f() { Server("a", {.name = List{1}}); }
+#endif
+
+#ifdef CASE_wrong_type_in_function
+// expect-first-error: names::size[^a-z_].*cannot convert
+void f(Server& s) {
+  s.boot([](auto& boot) { boot.size(true); });
+}
+#endif
+
+#ifdef CASE_function_argument
+// expect-first-error: names::address[^a-z_].*cannot convert
+void f() { (void)shapes::fn::parse(List{1}); }
+#endif
+
+#ifdef CASE_variadic_argument
+// expect-first-error: names::more[^a-z_].*cannot convert
+void f() { (void)shapes::fn::upper(true, 1, false); }
+#endif
+
+#ifdef CASE_module_input
+// expect-first-error: names::max_size[^a-z_].*cannot convert
+void f(network::Module& m) { m.max_size(true); }
+#endif
+
+#ifdef CASE_backend_setting
+// expect-first-error: names::encrypt[^a-z_].*cannot convert
+void f() { built_in::backend::S3().encrypt(1); }
+#endif
+
+#ifdef CASE_no_required_arguments
+// expect-first-error: names::name[^a-z_].*is required
+void f() { Server("a"); }
+#endif
+
+#ifdef CASE_one_required_argument_omitted
+// expect-first-error: names::owner[^a-z_].*is required
+void f() { network::Module("a", {.cidr = "c"}); }
+#endif
+
+#ifdef CASE_required_block_omitted
+// expect-first-error: names::node[^a-z_].*is required
+void f() { Cluster("a", {.leader = Cluster::Leader()}); }
+#endif
+
+#ifdef CASE_required_in_nested_block
+// expect-first-error: names::size[^a-z_].*is required
+void f() { Server::Disk(); }
+#endif
+
+#ifdef CASE_required_in_nested_attribute
+// expect-first-error: names::port[^a-z_].*is required
+void f() { Gateway::Main(); }
+#endif
+
+#ifdef CASE_required_in_provider
+// expect-first-error: names::region[^a-z_].*is required
+void f() { shapes::Provider(); }
+#endif
+
+#ifdef CASE_required_in_action
+// expect-first-error: names::server[^a-z_].*is required
+void f() { shapes::action::Restart("a"); }
+#endif
+
+#ifdef CASE_required_is_null
+// expect-first-error: names::name[^a-z_].*cannot be null
+void f(Server& s) { s.name(nullptr); }
+#endif
+
+#ifdef CASE_required_is_optional
+// expect-first-error: names::name[^a-z_].*cannot be null
+void f(Server& s) { s.name(std::optional(1)); }
+#endif
+
+#ifdef CASE_input_is_not_nullable
+// expect-first-error: names::cidr[^a-z_].*cannot be null
+void f(network::Module& m) { m.cidr(nullptr); }
+#endif
+
+#ifdef CASE_read_only
+// expect-first-error: names::id[^a-z_].*read-only
+void f(Server& s) { s.id("x"); }
+#endif
+
+#ifdef CASE_read_only_in_block
+// expect-first-error: names::serial[^a-z_].*read-only
+void f(Server& s) {
+  s.disk([](auto& disk) { disk.serial(1); });
+}
+#endif
+
+#ifdef CASE_read_only_in_attribute
+// expect-first-error: names::state[^a-z_].*read-only
+void f(Gateway& g) {
+  g.main([](auto& main) { main.state(1); });
+}
+#endif
+
+#ifdef CASE_read_only_comment
+// expect-first-error: names::comment[^a-z_].*read-only
+void f() { odd::Rule("a").comment("x"); }
+#endif
+
+#ifdef CASE_nested_read_only_comment
+// expect-first-error: names::comment[^a-z_].*read-only
+void f() { odd::Meta::Outer().comment("x"); }
+#endif
+
+#ifdef CASE_expression_for_block
+// expect-first-error: names::boot[^a-z_].*expected the nested class
+void f(Server& s) { s.boot(var("b")); }
+#endif
+
+#ifdef CASE_other_block
+// expect-first-error: names::boot[^a-z_].*expected the nested class
+void f(Server& s) { s.boot(Server::Limits()); }
+#endif
+
+#ifdef CASE_many_for_single
+// expect-first-error: names::boot[^a-z_].*at most one
+void f(Server& s) { s.boot(std::vector{Server::Boot()}); }
+#endif
+
+#ifdef CASE_block_without_key
+// expect-first-error: names::setting[^a-z_].*pass a key
+void f(Server& s) { s.setting(Server::Setting()); }
+#endif
+
+#ifdef CASE_object_without_key
+// expect-first-error: names::named[^a-z_].*pass a key
+void f(Gateway& g) { g.named(Gateway::Named({.port = 1})); }
+#endif
+
+#ifdef CASE_function_takes_a_copy
+// expect-first-error: names::boot[^a-z_].*by reference
+void f(Server& s) {
+  s.boot([](auto boot) { boot.size(1); });
+}
+#endif
+
+#ifdef CASE_unknown_argument
+// expect-first-error: no member named .sise
+void f(Server& s) { s.sise(1); }
+#endif
+
+#ifdef CASE_unknown_attribute
+// expect-first-error: no member named .sise
+void f(Server& s) { s.disk()[0].sise(); }
+#endif
+
+#ifdef CASE_attribute_of_a_list
+// expect-first-error: no member named .serial
+void f(Server& s) { s.disk().serial(); }
+#endif
+
+#ifdef CASE_comment_in_an_object
+// expect-first-error: no member named .comment
+void f() { Gateway::Point().comment("x"); }
+#endif
+
+#ifdef CASE_bool_index
+// expect-first-error: index_type_mismatch
+void f(Server& s) { (void)s.disk()[true]; }
+#endif
+
+#ifdef CASE_set_index_after_splat
+// expect-first-error: a set cannot be indexed
+void f(Server& s) { (void)s.splat().network()[0]; }
+#endif
+
+#ifdef CASE_provisioner_on_data
+// expect-first-error: provisioner
+void f() { shapes::ephemeral::Token("a").provisioner(Provisioner("file")); }
+#endif
+
+#ifdef CASE_deprecated_argument
+// expect-first-error: flavor.* is deprecated: Use size
+void f(Server& s) { s.flavor("x"); }
+#endif
+
+#ifdef CASE_deprecated_resource
+// expect-first-error: Legacy.* is deprecated
+void f() { shapes::Legacy("a", {.rules = List{}}); }
+#endif

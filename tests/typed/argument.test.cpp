@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: BSL-1.0
+#include "support/shapes.hpp"
+#include "typed/bodies.hpp"
+
+#include <limits>
+#include <map>
+#include <optional>
+#include <vector>
+
+namespace typed_argument_tests {
+
+using namespace tfpp_test::typed;
+
+BOOST_AUTO_TEST_SUITE(typed_argument)
+
+BOOST_AUTO_TEST_CASE(takes_what_terraform_converts) {
+  BOOST_TEST(
+      body_of(server()
+                  .size("8")
+                  .public_(var("p"))
+                  .password(7)
+                  .zones(std::vector{1, 2})
+                  .tags({{"a", "${b}"}})) ==
+      R"("name":"n","size":"8","public":"${var.p}","password":7,"zones":[1,2],"tags":{"a":"$${b}"})");
+  BOOST_TEST(body_of(server().name(Variable("v")).tags({}).size(nullptr)) ==
+             R"("name":"${var.v}","tags":{},"size":null)");
+  BOOST_TEST(body_of(server().name(raw("${x}"))) == R"("name":"${x}")");
+}
+
+BOOST_AUTO_TEST_CASE(an_empty_optional_removes_the_argument) {
+  BOOST_TEST(body_of(server().size(1).size(std::optional<int>())) == R"("name":"n")");
+  BOOST_TEST(body_of(server().size(std::optional(2))) == R"("name":"n","size":2)");
+}
+
+BOOST_AUTO_TEST_CASE(required_arguments_own_their_values) {
+  const Server::Required required{.name = std::string(30, 'x')};
+  BOOST_TEST(body_of(Server("a", required)) == R"("name":")" + std::string(30, 'x') + '"');
+}
+
+BOOST_AUTO_TEST_CASE(an_invalid_value_names_the_argument_and_its_line) {
+  BOOST_TEST(rejects([] { server().size(std::numeric_limits<double>::infinity()); },
+                     {"size (argument.test.cpp:"}));
+}
+
+BOOST_AUTO_TEST_CASE(check_reports_the_line_of_the_setter) {
+  Server web = server();
+  const auto line = std::source_location::current().line() + 1;
+  web.size("large");
+  const Diagnostics found = tfpp::check(Document().add(web), {.schemas = &tfpp_test::shapes()});
+  BOOST_TEST_REQUIRE(found.size() == 1U);
+  BOOST_TEST(found[0].built_at.value().start.line == line);
+}
+
+BOOST_AUTO_TEST_CASE(a_single_object_is_replaced) {
+  BOOST_TEST(body_of(Gateway("a").main(Gateway::Main({.port = 1}).label("x")).main([](auto& main) {
+               main.port(2);
+             })) == R"("main":{"port":2})");
+}
+
+BOOST_AUTO_TEST_CASE(an_object_is_appended_but_a_collection_replaces) {
+  const Gateway::Listeners one({.port = 1});
+  Gateway gateway = Gateway("a").listeners(one).listeners([](auto& it) { it.port(2); });
+  BOOST_TEST(body_of(gateway) == R"("listeners":[{"port":1},{"port":2}])");
+  BOOST_TEST(body_of(gateway.listeners(std::vector{one})) == R"("listeners":[{"port":1}])");
+  gateway.listeners(var("all"));
+  BOOST_TEST(rejects([&] { gateway.listeners(one); }, {"listeners (", "not a literal collection"}));
+  BOOST_TEST(body_of(gateway) == R"("listeners":"${var.all}")");
+}
+
+BOOST_AUTO_TEST_CASE(a_map_of_objects_is_set_by_key) {
+  using Named = Gateway::Named;
+  Gateway gateway = Gateway("a")
+                        .named("x", Named({.port = 1}))
+                        .named("y", Named({.port = 2}).checks(Named::Checks({.path = "/"})));
+  BOOST_TEST(body_of(gateway.named("x", Named({.port = 3}))) ==
+             R"("named":{"x":{"port":3},"y":{"port":2,"checks":[{"path":"/"}]}})");
+  BOOST_TEST(body_of(gateway.named("y", std::nullopt)) == R"("named":{"x":{"port":3}})");
+}
+
+BOOST_AUTO_TEST_CASE(attributes_as_blocks_get_their_null_members) {
+  BOOST_TEST(body_of(server().ingress(Server::Ingress().self(true))) ==
+             R"("name":"n","ingress":[{"self":true,"port":null}])");
+}
+
+BOOST_AUTO_TEST_CASE(a_function_must_set_the_required_attributes) {
+  BOOST_TEST(rejects([] { Gateway("a").main([](auto& main) { main.label("x"); }); },
+                     {"main (argument.test.cpp:", "the required argument port is missing"}));
+}
+
+BOOST_AUTO_TEST_CASE(dynamic_objects_are_for_expressions) {
+  const auto ports =
+      dynamic_blocks(var("p"), [](auto& one, const Iterator& it) { one.port(it.value); });
+  BOOST_TEST(body_of(Gateway("a").listeners(ports)) ==
+             R"("listeners":"${[for k, v in var.p : { port = v }]}")");
+  BOOST_TEST(body_of(Gateway("a").named(ports)) ==
+             R"("named":"${{ for k, v in var.p : k => { port = v } }}")");
+  BOOST_TEST(body_of(Gateway("a").main(ports)) ==
+             R"("main":"${one([for k, v in var.p : { port = v }])}")");
+}
+
+BOOST_AUTO_TEST_SUITE_END()
+
+}  // namespace typed_argument_tests

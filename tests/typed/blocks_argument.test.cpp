@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: BSL-1.0
+#include "typed/bodies.hpp"
+#include <tfpp/edit.hpp>
+#include <tfpp/load.hpp>
+
+#include <map>
+#include <vector>
+
+namespace typed_blocks_argument_tests {
+
+using namespace tfpp_test::typed;
+
+BOOST_AUTO_TEST_SUITE(typed_blocks_argument)
+
+BOOST_AUTO_TEST_CASE(a_single_block_is_replaced_in_place) {
+  Server web = server().boot(Server::Boot().key("k")).size(1);
+  BOOST_TEST(body_of(web.boot(Server::Boot().size(2))) ==
+             R"("name":"n","boot":{"size":2},"size":1)");
+  web.boot(dynamic_blocks(var("b"), [](auto&, const Iterator&) {}));
+  BOOST_TEST(body_of(web) ==
+             R"("name":"n","dynamic":{"boot":{"for_each":"${var.b}","content":{}}},"size":1)");
+  BOOST_TEST(body_of(web.boot({})) == R"("name":"n","boot":{},"size":1)");
+  BOOST_TEST(body_of(web.boot(std::nullopt)) == R"("name":"n","size":1)");
+}
+
+BOOST_AUTO_TEST_CASE(other_blocks_are_added) {
+  const Server::Disk one({.size = 1});
+  BOOST_TEST(body_of(server()
+                         .disk(one)
+                         .disk([](auto& disk) { disk.size(2).comment("logs"); })
+                         .disk(std::vector{one})) ==
+             R"("name":"n","disk":[{"size":1},{"//":"logs","size":2},{"size":1}])");
+}
+
+BOOST_AUTO_TEST_CASE(a_map_of_blocks_has_one_block_per_key) {
+  const auto with = [](int value) { return Server::Setting().value(value); };
+  BOOST_TEST(body_of(server()
+                         .setting(std::map<std::string, Server::Setting>{{"x", with(1)}})
+                         .setting("y", with(2))
+                         .setting("x", with(3))) ==
+             body_of(Resource(server())
+                         .block("setting", {"x"}, {{"value", 3}})
+                         .block("setting", {"y"}, {{"value", 2}})));
+}
+
+BOOST_AUTO_TEST_CASE(dynamic_blocks_in_a_map_get_the_keys_as_labels) {
+  BOOST_TEST(
+      body_of(server().setting(dynamic_blocks(
+          var("s"), [](auto& one, const Iterator& it) { one.value(it.value); }, "it"))) ==
+      R"("name":"n","dynamic":{"setting":{"for_each":"${var.s}","iterator":"it","labels":["${it.key}"],"content":{"value":"${it.value}"}}})");
+}
+
+BOOST_AUTO_TEST_CASE(required_blocks_go_to_the_constructor) {
+  BOOST_TEST(body_of(Cluster("a", {.leader = [](auto& it) { it.size(1); },
+                                   .node = {Cluster::Node(), Cluster::Node()}})) ==
+             R"("leader":{"size":1},"node":[{},{}])");
+  BOOST_TEST(rejects(
+      [] {
+        return Cluster("a", {.leader = Cluster::Leader(), .node = std::vector<Cluster::Node>()});
+      },
+      {"node (", "at least one block is required"}));
+  BOOST_TEST(rejects([] { server().disk([](auto&) {}); },
+                     {"disk (", "the required argument size is missing"}));
+}
+
+BOOST_AUTO_TEST_CASE(setters_work_on_blocks_that_were_loaded_without_schemas) {
+  Document doc = *load(
+      R"({"resource":{"shapes_server":{"a":{"boot":[{"key":"k"}],"disk":{"size":1},"setting":{"x":{},"y":{}}}}}})");
+  doc.edit<Server>("shapes_server.a", [](Server& web) {
+    web.boot(Server::Boot().size(1))
+        .disk(Server::Disk({.size = 2}))
+        .setting("x", Server::Setting().value(3));
+  });
+  BOOST_TEST(
+      body_of(doc.at("shapes_server.a").copy<Server>()) ==
+      R"("boot":{"size":1},"disk":[{"size":1},{"size":2}],"setting":{"x":{"value":3},"y":{}})");
+}
+
+BOOST_AUTO_TEST_SUITE_END()
+
+}  // namespace typed_blocks_argument_tests
