@@ -36,6 +36,8 @@ target_link_libraries(validated PRIVATE tfpp::compiled tfpp_run_program)
 tfpp_add_example(tests_run test)
 target_link_libraries(tests_run PRIVATE tfpp::compiled tfpp_run_program)
 
+add_subdirectory(typed)
+
 # Shows how to unit-test generated configurations.
 add_executable(unit_tested unit_tested/network.test.cpp)
 target_compile_definitions(unit_tested PRIVATE BOOST_TEST_DYN_LINK)

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 // A realistic web tier on AWS: networking, instances, permissions, an alarm module, and two
-// provider configurations.
+// provider configurations. typed/aws_web_stack.cpp writes the same files with generated classes.
 //
 //     aws_web_stack [OUTDIR]     writes OUTDIR/main.tf.json and OUTDIR/modules/alarm/main.tf.json
 #include <tfpp/tfpp.hpp>
@@ -28,8 +28,8 @@ Network add_network(Document& doc) {
                        .set("enable_dns_hostnames", true)
                        .set("tags", tags(tmpl("{}-main", var("env"))));
   const auto subnet = Resource("aws_subnet", "web")
-                          .for_each({{"a", 0}, {"b", 1}})
                           .set("vpc_id", vpc.attr("id"))
+                          .for_each({{"a", 0}, {"b", 1}})
                           .set("cidr_block", fn::cidrsubnet(vpc.attr("cidr_block"), 8, each::value))
                           .set("availability_zone", tmpl("{}{}", var("region"), each::key))
                           .set("tags", tags(tmpl("{}-web-{}", var("env"), each::key)));
@@ -41,9 +41,9 @@ Network add_network(Document& doc) {
   // The ports are known in C++, so a plain loop is enough.
   for (const int port : {80, 443}) {
     doc.add(Resource("aws_vpc_security_group_ingress_rule", "port_" + std::to_string(port))
+                .set("ip_protocol", "tcp")
                 .set("security_group_id", group.attr("id"))
                 .set("cidr_ipv4", "0.0.0.0/0")
-                .set("ip_protocol", "tcp")
                 .set("from_port", port)
                 .set("to_port", port));
   }
@@ -57,21 +57,21 @@ Resource add_permissions(Document& doc) {
           .block("statement",
                  Body({{"actions", List{"sts:AssumeRole"}}})
                      .block("principals",
-                            {{"type", "Service"}, {"identifiers", List{"ec2.amazonaws.com"}}})
+                            {{"identifiers", List{"ec2.amazonaws.com"}}, {"type", "Service"}})
                      .block("condition", {{"test", "StringEquals"},
-                                          {"variable", "aws:ResourceTag/owner"},
-                                          {"values", List{"${aws:PrincipalTag/owner}"}}}));
+                                          {"values", List{"${aws:PrincipalTag/owner}"}},
+                                          {"variable", "aws:ResourceTag/owner"}}));
   const auto role = Resource("aws_iam_role", "web")
-                        .set("name_prefix", "web-")
-                        .set("assume_role_policy", trust.attr("json"));
+                        .set("assume_role_policy", trust.attr("json"))
+                        .set("name_prefix", "web-");
   const Object statement{{"Effect", "Allow"},
                          {"Action", List{"s3:GetObject", "s3:PutObject"}},
                          {"Resource", "arn:aws:s3:::homes/${aws:username}/*"}};
   const auto own_files =
       Resource("aws_iam_role_policy", "own_files")
-          .set("role", role.attr("id"))
           .set("policy",
-               fn::jsonencode({{"Version", "2012-10-17"}, {"Statement", List{statement}}}));
+               fn::jsonencode({{"Version", "2012-10-17"}, {"Statement", List{statement}}}))
+          .set("role", role.attr("id"));
   auto profile = Resource("aws_iam_instance_profile", "web").set("role", role.attr("name"));
   doc.add(trust, role, own_files, profile);
   return profile;
@@ -129,10 +129,10 @@ Document stack() {
   const Resource web = add_machines(doc, network, profile);
   const auto alarm = Module("alarm")
                          .source("./modules/alarm")
-                         .for_each(web)
-                         .providers({{"aws", ProviderReference("aws")}})
                          .set("instance", each::value.attr("id"))
-                         .set("threshold", 90);
+                         .set("threshold", 90)
+                         .for_each(web)
+                         .providers({{"aws", ProviderReference("aws")}});
   const auto logs = Resource("aws_s3_bucket", "logs")
                         .comment("Kept in the auditors' region.")
                         .provider(audit)
@@ -153,10 +153,10 @@ Document alarm_module() {
   const auto cpu = Resource("aws_cloudwatch_metric_alarm", "cpu")
                        .set("alarm_name", tmpl("{}: CPU above {} %", instance, threshold))
                        .set("comparison_operator", "GreaterThanThreshold")
+                       .set("evaluation_periods", 2)
                        .set("namespace", "AWS/EC2")
                        .set("metric_name", "CPUUtilization")
                        .set("statistic", "Average")
-                       .set("evaluation_periods", 2)
                        .set("period", 300)
                        .set("threshold", threshold)
                        .set("dimensions", {{"InstanceId", instance}});

@@ -1,0 +1,174 @@
+// SPDX-License-Identifier: BSL-1.0
+// ../aws_web_stack.cpp with generated classes; it writes the same bytes. aws.json describes the few
+// parts of the AWS provider that it uses, so that it builds offline.
+//
+//     aws_web_stack [OUTDIR]     writes OUTDIR/main.tf.json and OUTDIR/modules/alarm/main.tf.json
+#include <alarm_module/module.hpp>
+#include <infra/aws.hpp>
+#include <infra/providers.hpp>
+
+#include <filesystem>
+#include <string>
+
+using namespace tfpp;
+namespace aws = infra::aws;
+
+namespace {
+
+/// Returns the tags that all resources share.
+Object tags(const Expr& name) {
+  return Object{{"Name", name}, {"env", var("env")}, {"owner", "web"}};
+}
+
+struct Network {
+  aws::Subnet subnet;
+  aws::SecurityGroup group;
+};
+
+Network add_network(Document& doc) {
+  const auto vpc = aws::Vpc("main")
+                       .cidr_block("10.20.0.0/16")
+                       .enable_dns_hostnames(true)
+                       .tags(tags(tmpl("{}-main", var("env"))));
+  const auto subnet = aws::Subnet("web", {.vpc_id = vpc.id()})
+                          .for_each({{"a", 0}, {"b", 1}})
+                          .cidr_block(fn::cidrsubnet(vpc.cidr_block(), 8, each::value))
+                          .availability_zone(tmpl("{}{}", var("region"), each::key))
+                          .tags(tags(tmpl("{}-web-{}", var("env"), each::key)));
+  const auto group = aws::SecurityGroup("web").name_prefix("web-").vpc_id(vpc.id()).lifecycle(
+      Lifecycle().create_before_destroy(true));
+  doc.add(vpc, subnet, group);
+  // The ports are known in C++, so a plain loop is enough.
+  for (const int port : {80, 443}) {
+    doc.add(
+        aws::VpcSecurityGroupIngressRule("port_" + std::to_string(port),
+                                         {.ip_protocol = "tcp", .security_group_id = group.id()})
+            .cidr_ipv4("0.0.0.0/0")
+            .from_port(port)
+            .to_port(port));
+  }
+  return {subnet, group};
+}
+
+/// IAM policy variables use `${...}` too. tfpp escapes them so that they reach AWS unchanged.
+aws::IamInstanceProfile add_permissions(Document& doc) {
+  using Statement = aws::data::IamPolicyDocument::Statement;
+  const auto trust = aws::data::IamPolicyDocument("trust").statement(
+      Statement()
+          .actions(List{"sts:AssumeRole"})
+          .principals(
+              Statement::Principals({.identifiers = List{"ec2.amazonaws.com"}, .type = "Service"}))
+          .condition(Statement::Condition({.test = "StringEquals",
+                                           .values = List{"${aws:PrincipalTag/owner}"},
+                                           .variable = "aws:ResourceTag/owner"})));
+  const auto role = aws::IamRole("web", {.assume_role_policy = trust.json()}).name_prefix("web-");
+  const Object statement{{"Effect", "Allow"},
+                         {"Action", List{"s3:GetObject", "s3:PutObject"}},
+                         {"Resource", "arn:aws:s3:::homes/${aws:username}/*"}};
+  const auto own_files = aws::IamRolePolicy(
+      "own_files",
+      {.policy = fn::jsonencode({{"Version", "2012-10-17"}, {"Statement", List{statement}}}),
+       .role = role.id()});
+  auto profile = aws::IamInstanceProfile("web").role(role.name());
+  doc.add(trust, role, own_files, profile);
+  return profile;
+}
+
+aws::Instance add_machines(Document& doc, const Network& network,
+                           const aws::IamInstanceProfile& profile) {
+  const auto image =
+      aws::data::Ami("debian")
+          .most_recent(true)
+          .owners(List{"136693071363"})
+          .filter([](auto& filter) { filter.name("name").values(List{"debian-12-*"}); });
+  auto web =
+      aws::Instance("web")
+          .comment("One instance per subnet; each serves its host name.")
+          .for_each(network.subnet)
+          .ami(image.id())
+          .instance_type(cond(var("env") == "prod", "m7i.large", "t3.micro"))
+          .subnet_id(aws::Subnet::Reference(each::value).id())
+          .vpc_security_group_ids(List{network.group.id()})
+          .iam_instance_profile(profile.name())
+          .user_data(R"(#!/bin/sh
+apt-get install -y nginx
+echo "I am ${HOSTNAME}, at ${ADDRESS:-nowhere}" >/var/www/html/index.html
+)")
+          .tags(tags(tmpl("{}-web-{}", var("env"), each::key)))
+          .root_block_device(aws::Instance::RootBlockDevice().volume_type("gp3").encrypted(true))
+          .ebs_block_device(dynamic_blocks(
+              var("disks"),
+              [](auto& body, const Iterator& disk) {
+                body.comment("Outlives the machine.")
+                    .device_name(disk.key)
+                    .volume_size(disk.value)
+                    .delete_on_termination(false);
+              },
+              "disk"))
+          .lifecycle(
+              Lifecycle().create_before_destroy(true).ignore_changes({aws::Instance::names::ami}));
+  doc.add(image, web);
+  return web;
+}
+
+Document stack() {
+  Document doc;
+  doc.comment("Generated by aws_web_stack.cpp; edit that instead.");
+  const auto audit = aws::Provider().alias("audit").region("eu-west-1");
+  doc.add(Terraform().required_version(">= 1.5"), aws::Provider().region(var("region")), audit);
+  doc.add(Variable("region").type(types::string).default_("eu-central-1"),
+          Variable("env").type(types::string).default_("dev"),
+          Variable("disks")
+              .description("Size in GiB of each additional disk, by device name.")
+              .type(types::map(types::number))
+              .default_({{"/dev/sdf", 100}}));
+
+  const Network network = add_network(doc);
+  const auto profile = add_permissions(doc);
+  const auto web = add_machines(doc, network, profile);
+  const auto alarm =
+      alarm_module::Module(
+          "alarm", {.instance = aws::Instance::Reference(each::value).id(), .threshold = 90})
+          .for_each(web)
+          .providers({{"aws", ProviderReference("aws")}});
+  const auto logs = aws::S3Bucket("logs")
+                        .comment("Kept in the auditors' region.")
+                        .provider(audit)
+                        .bucket_prefix("web-logs-");
+  doc.add(alarm, logs);
+  doc.add(
+      Output("addresses")
+          .description("Private address of each machine.")
+          .value(expr("{ for zone, machine in aws_instance.web : zone => machine.private_ip }")),
+      Output("alarms").value(alarm.splat().arn()), Output("logs").value(logs.bucket()));
+  infra::require_used_providers(doc);
+  return doc;
+}
+
+Document alarm_files() {
+  const auto instance = Variable("instance").type(types::string);
+  const auto threshold = Variable("threshold").type(types::number);
+  const auto cpu = aws::CloudwatchMetricAlarm(
+                       "cpu", {.alarm_name = tmpl("{}: CPU above {} %", instance, threshold)})
+                       .comparison_operator("GreaterThanThreshold")
+                       .evaluation_periods(2)
+                       .namespace_("AWS/EC2")
+                       .metric_name("CPUUtilization")
+                       .statistic("Average")
+                       .period(300)
+                       .threshold(threshold)
+                       .dimensions({{"InstanceId", instance}});
+  Document doc;
+  doc.add(Terraform().required_provider("aws", {.source = "hashicorp/aws"}));
+  doc.add(instance, threshold, cpu, Output("arn").value(cpu.arn()));
+  return doc;
+}
+
+}  // namespace
+
+int main(int argc, char** argv) {
+  const std::string directory = argc > 1 ? argv[1] : ".";
+  stack().save(directory + "/main.tf.json");
+  std::filesystem::create_directories(directory + "/modules/alarm");
+  alarm_files().save(directory + "/modules/alarm/main.tf.json");
+}
