@@ -24,6 +24,15 @@ BOOST_AUTO_TEST_CASE(adds_only_the_providers_in_use) {
              R"({"terraform":{"required_providers":{"odd":{"source":"acme/odd"}}}})");
 }
 
+BOOST_AUTO_TEST_CASE(only_the_functions_of_the_built_in_provider_need_an_entry) {
+  Resource copy("terraform_data", "a");
+  BOOST_TEST(settings_after(Document().add(copy)) == "{}");
+  BOOST_TEST(
+      settings_after(
+          Document().add(copy.set("input", call("provider::terraform::encode_expr", 1)))) ==
+      R"({"terraform":{"required_providers":{"terraform":{"source":"terraform.io/builtin/terraform"}}}})");
+}
+
 BOOST_AUTO_TEST_CASE(extends_the_existing_block_and_keeps_its_entries) {
   Document doc;
   doc.add(Terraform().required_version(">= 1"), server(), odd::Thing("b"),

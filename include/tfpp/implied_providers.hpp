@@ -20,8 +20,6 @@ namespace detail {
 class ImpliedProviders {
  public:
   explicit ImpliedProviders(const Document& document) {
-    // The built-in provider needs no entry.
-    known_.insert("terraform");
     for (const BlockView& settings : document.blocks(grammar::terraform_block.name)) {
       for (const BlockView& required : settings.blocks(grammar::required_providers_block.name))
         for (const ArgumentView& entry : required.arguments()) known_.emplace(entry.name);
@@ -32,9 +30,15 @@ class ImpliedProviders {
   [[nodiscard]] const Body& requirements() const noexcept { return requirements_; }
 
  private:
-  void add(std::string_view name) {
+  void add(std::string_view name, bool is_for_function = false) {
+    // Only the functions of the built-in provider need an entry.
+    const bool is_built_in = name == grammar::built_in_provider;
+    if (is_built_in && !is_for_function) return;
     if (!text::is_provider_local_name(name) || !known_.emplace(name).second) return;
-    requirements_.set(std::string(name), {{"source", joined({"hashicorp/", name})}});
+    requirements_.set(std::string(name),
+                      {{"source", is_built_in ? joined({grammar::built_in_host, "/",
+                                                        grammar::built_in_namespace, "/", name})
+                                              : joined({"hashicorp/", name})}});
   }
 
   void add_block(const BlockView& block) {
@@ -74,7 +78,7 @@ class ImpliedProviders {
     visit(parsed.tree().root(), [&](const SyntaxNode& node) {
       if (node.kind() != SyntaxKind::call || !node.text().starts_with(prefix)) return;
       const std::string_view name = node.text().substr(prefix.size());
-      add(name.substr(0, name.find("::")));
+      add(name.substr(0, name.find("::")), /*is_for_function=*/true);
     });
   }
 

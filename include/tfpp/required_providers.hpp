@@ -27,6 +27,7 @@ struct KnownProvider {
 ///     require_used_providers(doc, {{"aws", "hashicorp/aws", "~> 6.0"}});
 ///     // "required_providers": {"aws": {"source": "hashicorp/aws", "version": "~> 6.0"}}
 ///
+/// The built-in provider is always known, because its functions need an entry.
 /// A module may have only one `required_providers` block, so an existing block is extended. See
 /// `implied_providers` for what counts as use. Takes linear time.
 ///
@@ -49,6 +50,10 @@ inline void require_used_providers(Document& document, std::initializer_list<Kno
 
   const Body missing = implied_providers(document);
   bool has_changed = false;
+  if (const ValueReader built_in = missing.get(grammar::built_in_provider)) {
+    settings.required_provider(grammar::built_in_provider, {built_in["source"].as_string()}, where);
+    has_changed = true;
+  }
   for (const KnownProvider& provider : known) {
     if (!missing.get(provider.local_name)) continue;
     settings.required_provider(provider.local_name, {provider.source, provider.version}, where);
