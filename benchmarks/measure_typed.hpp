@@ -9,6 +9,7 @@
 #include <stdexcept>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 namespace bench {
@@ -23,13 +24,30 @@ void first(tfpp::Document& doc) {
 }
 )";
 
-inline constexpr const char* ordinary_class = R"(#include <infra/aws/subnet.hpp>
-void second(tfpp::Document& doc) {
-  const auto net = aws::Subnet("b", {.vpc_id = tfpp::var("vpc")})
-                       .cidr_block("10.0.0.0/24").map_public_ip_on_launch(true).tags({{"Name", "b"}});
-  doc.add(net, tfpp::Output("b").value(net.id()));
+/// Common resources and a use of each. One alone would cost less than the noise of the measurement.
+inline constexpr std::pair<const char*, const char*> ordinary_classes[] = {
+    {"ebs_volume", R"(EbsVolume("b", {.availability_zone = "a"}).size(8).encrypted(true))"},
+    {"ecr_repository", R"(EcrRepository("b", {.name = "b"}).force_delete(true).region("r"))"},
+    {"iam_role", R"(IamRole("b", {.assume_role_policy = tfpp::var("p")}).name("b").path("/"))"},
+    {"instance", R"(Instance("b").ami("a").root_block_device([](auto& it) { it.iops(1); }))"},
+    {"kms_key", R"(KmsKey("b").description("d").is_enabled(true).deletion_window_in_days(7))"},
+    {"s3_bucket", R"(S3Bucket("b").bucket("b").force_destroy(true).region("r"))"},
+    {"sns_topic", R"(SnsTopic("b").name("b").fifo_topic(true).policy(tfpp::var("p")))"},
+    {"sqs_queue", R"(SqsQueue("b").name("b").delay_seconds(1).fifo_queue(true))"},
+    {"subnet", R"(Subnet("b", {.vpc_id = tfpp::var("v")}).cidr_block("c").ipv6_native(true))"},
+    {"vpc", R"(Vpc("b").cidr_block("c").enable_dns_support(true).region("r"))"},
+};
+
+inline std::string uses_of_ordinary_classes() {
+  std::string code;
+  for (const auto& [name, use] : ordinary_classes) {
+    code.append("#include <infra/aws/").append(name).append(".hpp>\nvoid use_").append(name);
+    code.append("(tfpp::Document& doc) { const auto it = aws::").append(use);
+    code += R"(.tags({{"Name", "b"}}); doc.add(it, tfpp::Output("b").value(it.arn())); })"
+            "\n";
+  }
+  return code;
 }
-)";
 
 /// Returns code that includes the largest header in `folder` and instantiates all of its classes.
 inline std::string largest_class(const std::filesystem::path& folder, std::string& name) {
@@ -77,16 +95,19 @@ inline void measure_typed(const Settings& settings, Report& report) {
   report.add(Row{"including all of them", "s", Bar::at_most, 10, median(compiling)});
   report.add(Row{"memory of the compiler for that", "GB", Bar::at_most, 1, peak_bytes / 1e9});
 
-  const auto add_class = [&](const std::string& title, double bar, const std::string& code) {
+  const auto add_class = [&](const std::string& title, double bar, const std::string& code,
+                             double count) {
     Row row{title, "s", Bar::at_most, bar, {}};
     compiler.compare(compiler.source("one_class.cpp", one_class),
                      compiler.source("two_classes.cpp", one_class + code), row);
+    if (row.measured) *row.measured /= count;
     report.add(row);
   };
-  add_class("one more generated class, included and used", 0.1, ordinary_class);
+  add_class("one more generated class, included and used", 0.1, uses_of_ordinary_classes(),
+            std::size(ordinary_classes));
   std::string name;
   const std::string largest = largest_class(folder + "/aws", name);
-  add_class("the largest, " + name + ", with all nested classes", 1, largest);
+  add_class("the largest, " + name + ", with all nested classes", 1, largest, 1);
 }
 
 }  // namespace bench

@@ -16,6 +16,10 @@ using tfpp::SchemaItem;
 using tfpp::SchemaType;
 using Kind = SchemaType::Kind;
 
+/// Marks the constructor that turns omitted arguments into errors. A default argument would do the
+/// same, but clang instantiates it even for type traits.
+constexpr std::string_view omission_comment = "  // Reports what is missing.";
+
 /// Returns the type inside all levels of lists, sets and maps.
 SchemaType innermost(SchemaType type) {
   return type.is_collection() ? innermost(type.element()) : type;
@@ -238,9 +242,10 @@ void ClassWriter::write_nested_constructors(const std::string& name, const Membe
   code_.line({"static constexpr char ", is_plain ? "tfpp_nulls" : "tfpp_required",
               "[] = ", string_literal(names), ";"});
   if (is_plain) return;
-  code_.open({"explicit ", name, "(const Required& required = {}) {"});
+  code_.open({"explicit ", name, "(const Required& required) {"});
   write_stores(members);
   code_.close("}");
+  code_.line({name, "() : ", name, "(Required{}) {}", omission_comment});
   code_.line({"explicit ", name, "(tf::Blank) {}"});
 }
 
@@ -280,12 +285,11 @@ void ClassWriter::write_setters(const std::string& name, const Members& members,
 void ClassWriter::write_block_constructors(const std::string& name, const Members& members,
                                            const BlockClass& block) {
   const bool is_named = block.kind.is_named;
+  const bool has_required = std::ranges::any_of(members, &Member::is_required);
   const std::string labels =
       joined({block.type.empty() ? "" : "tfpp_type, ", is_named ? "name, " : ""});
-  const std::string leading =
-      joined({is_named ? "std::string_view name, " : "",
-              std::ranges::any_of(members, &Member::is_required) ? "const Required& required = {}, "
-                                                                 : ""});
+  const std::string leading = joined({is_named ? "std::string_view name, " : "",
+                                      has_required ? "const Required& required, " : ""});
   code_.blank();
   code_.line({deprecation_of(block.inputs), "explicit ", name, "("});
   code_.line({"    ", leading, "tf::Location where = tf::Location::current())"});
@@ -293,6 +297,9 @@ void ClassWriter::write_block_constructors(const std::string& name, const Member
   for (const std::string& statement : block.preamble) code_.line({statement});
   write_stores(members);
   code_.close("}");
+  if (has_required)
+    code_.line({"explicit ", name, is_named ? "(std::string_view name) : " : "() : ", name,
+                is_named ? "(name, " : "(", "Required{}) {}", omission_comment});
   code_.line({name, "(tf::Blank, std::string_view", is_named ? " name" : "", ") : Base(", labels,
               "tf::Location()) {}"});
 }

@@ -7,6 +7,9 @@
 
 #include <network/module.hpp>
 
+#include <optional>
+#include <utility>
+
 namespace typed_block_tests {
 
 using namespace tfpp_test::typed;
@@ -33,6 +36,11 @@ BOOST_AUTO_TEST_CASE(meta_arguments_keep_the_generated_class) {
              written(meta(Resource("shapes_server", "a").set("name", "n")).set("size", 1)));
   BOOST_TEST(written(west) ==
              R"({"provider":{"shapes":{"region":"w","alias":"west","token":"t"}}})");
+}
+
+BOOST_AUTO_TEST_CASE(classes_with_required_arguments_fit_into_containers) {
+  const std::pair<Server::Disk, std::optional<Server>> both{Server::Disk({.size = 1}), server()};
+  BOOST_TEST(body_of(Server(*both.second).disk(both.first)) == R"("name":"n","disk":{"size":1})");
 }
 
 BOOST_AUTO_TEST_CASE(actions_and_queries_put_their_arguments_in_config) {

@@ -25,6 +25,7 @@ FLAGS = ["-std=gnu++20", f"-I{ROOT}/include", "-I.", "-Wall", "-Wextra", "-Wpeda
 SECTIONS = {"": "resource_schemas", "data": "data_source_schemas",
             "ephemeral": "ephemeral_resource_schemas"}
 PROGRAMS_PER_FILE = 100
+compiled_classes = set()  # Versions of a provider have many identical headers.
 
 
 def run(*command):
@@ -95,6 +96,9 @@ def sweep_headers(options, schema, rng):
     def compile_alone(header):
         text = header.read_text()
         scope = re.search(r"^namespace (\S+::generated::\w+) \{", text, re.M)
+        if scope and text in compiled_classes:
+            return
+        compiled_classes.add(text)
         classes = re.findall(r"^struct (\w+)\s+:", text, re.M) if header.stem != "functions" else []
         source = header.with_suffix(".cpp")
         source.write_text(f"#include <{header}>\n" + "".join(

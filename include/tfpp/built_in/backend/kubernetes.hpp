@@ -24,10 +24,11 @@ struct Exec : tf::NestedObject<Exec<Lazy>> {
   };
 
   static constexpr char tfpp_required[] = "api_version command";
-  explicit Exec(const Required& required = {}) {
+  explicit Exec(const Required& required) {
     tf::store(*this, required.api_version);
     tf::store(*this, required.command);
   }
+  Exec() : Exec(Required{}) {}  // Reports what is missing.
   explicit Exec(tf::Blank) {}
 
   /// The version of the credential format that the program prints.

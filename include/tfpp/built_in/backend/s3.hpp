@@ -28,9 +28,10 @@ struct AssumeRole : tf::NestedObject<AssumeRole<Lazy>> {
   };
 
   static constexpr char tfpp_required[] = "role_arn";
-  explicit AssumeRole(const Required& required = {}) {
+  explicit AssumeRole(const Required& required) {
     tf::store(*this, required.role_arn);
   }
+  AssumeRole() : AssumeRole(Required{}) {}  // Reports what is missing.
   explicit AssumeRole(tf::Blank) {}
 
   /// How long the session lasts, from 15m to 12h.
@@ -101,9 +102,10 @@ struct AssumeRoleWithWebIdentity : tf::NestedObject<AssumeRoleWithWebIdentity<La
   };
 
   static constexpr char tfpp_required[] = "role_arn";
-  explicit AssumeRoleWithWebIdentity(const Required& required = {}) {
+  explicit AssumeRoleWithWebIdentity(const Required& required) {
     tf::store(*this, required.role_arn);
   }
+  AssumeRoleWithWebIdentity() : AssumeRoleWithWebIdentity(Required{}) {}  // Reports what is missing.
   explicit AssumeRoleWithWebIdentity(tf::Blank) {}
 
   /// How long the session lasts, from 15m to 12h.

@@ -39,10 +39,11 @@ struct RemoteState
   };
 
   explicit RemoteState(
-      std::string_view name, const Required& required = {}, tf::Location where = tf::Location::current())
+      std::string_view name, const Required& required, tf::Location where = tf::Location::current())
       : Base(tfpp_type, name, where) {
     tf::store(*this, required.backend);
   }
+  explicit RemoteState(std::string_view name) : RemoteState(name, Required{}) {}  // Reports what is missing.
   RemoteState(tf::Blank, std::string_view name) : Base(tfpp_type, name, tf::Location()) {}
 
   /// Required.
