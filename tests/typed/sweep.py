@@ -84,6 +84,14 @@ def sweep_programs(options, schema, rng):
     return f"{len(programs)} programs pass check and Terraform"
 
 
+def reaches_the_end(command, source):
+    """Returns whether a file of templates compiles without a message. A final error stops the
+    compiler before it instantiates tfpp's own functions, which takes g++ five times as long."""
+    result = subprocess.run([*command[:-1], "-Wfatal-errors", "-xc++", "-"], capture_output=True, text=True,
+                            input=source.read_text() + 'static_assert(false, "the end");', check=False)
+    return "the end" in result.stderr.partition("\n")[0]
+
+
 def sweep_headers(options, schema, rng):
     generate(options, schema)
     if not Path("base.hpp").exists():
@@ -103,7 +111,9 @@ def sweep_headers(options, schema, rng):
         source = header.with_suffix(".cpp")
         source.write_text(f"#include <{header}>\n" + "".join(
             f"static_assert(sizeof({scope[1]}::{name}<>) != 0);\n" for name in classes))
-        run(options.compiler, *FLAGS, "-include", "base.hpp", "-fsyntax-only", source)
+        command = [options.compiler, *FLAGS, "-include", "base.hpp", "-fsyntax-only", source]
+        if not (classes and reaches_the_end(command, source)):
+            run(*command)
 
     in_parallel(options, compile_alone, headers)
     return f"{len(headers)} headers compile"
