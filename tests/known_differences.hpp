@@ -39,7 +39,7 @@ struct KnownVerdict {
   std::string_view rule{};
   /// Terraform's summary, if only Terraform rejects the configuration.
   std::string_view summary{};
-  /// The suffix of the file that has the error. Empty matches any file.
+  /// The suffix of the file that has or causes the error. Empty matches any file.
   std::string_view file{};
   /// The prefix of the error's path, such as `terraform.backend`. Empty matches any path.
   std::string_view path{};
@@ -75,6 +75,8 @@ inline constexpr KnownVerdict known_verdicts[] = {
      .why = "the s3 backend reports this for terraform_remote_state"},
     {.subject = "terraform.workspace",
      .why = "Terraform knows the name of the selected workspace; tfpp allows any name"},
+    {.subject = "decode_tfvars(",
+     .why = "tfpp checks the signature of this function but does not run it"},
     {.is_in_empty_dynamic = true,
      .why = "Terraform skips the content until for_each has an element; tfpp checks its syntax "
             "anyway"},

@@ -148,7 +148,15 @@ Judged judge(const RecordedCase& one, bool has_stub) {
   const bool has_native_files =
       std::ranges::any_of(files, [](const auto& file) { return file.first.ends_with(".tf"); });
   if (verdict.valid) {
-    if (rejects) out.result = Judged::Result::false_alarm;
+    if (!rejects) return out;
+    out.result = Judged::Result::false_alarm;
+    // A variable's value can cause an error in its validation, which is in another file.
+    for (const auto& [path, content] : one.more) {
+      if (!path.ends_with(".tfvars.json")) continue;
+      RecordedCase without = one;
+      without.more.erase(path);
+      if (!judge(without, has_stub).differs()) out.file = path;
+    }
   } else if (first == nullptr || (!rejects && has_native_files)) {
     out.result = Judged::Result::undecided;
   } else if (!rejects) {
