@@ -76,6 +76,27 @@ inline bool satisfies(std::string_view version, std::string_view constraint) {
   }
 }
 
+/// Terraform parses the constraints of providers more strictly than the others. Returns what it
+/// rejects in a constraint that is otherwise valid, or an empty string.
+inline std::string_view provider_constraint_error(std::string_view constraint) {
+  constexpr std::size_t npos = std::string_view::npos;
+  while (true) {
+    const std::size_t comma = constraint.find(',');
+    const std::string_view whole = text::trim_whitespace(constraint.substr(0, comma));
+    const auto [op, number] = text::version_comparison(whole);
+    const std::string_view digits = number.substr(0, number.find_first_of("-+"));
+    if (number.starts_with('v')) return "Remove the \"v\" before the version.";
+    if (digits.find_first_not_of("0123456789.") != npos || number.find('~') != npos)
+      return "Expected a version such as 1.2.0 or 1.2.0-beta.";
+    if (std::count(digits.begin(), digits.end(), '.') > 2)
+      return "A version has at most three numbers.";
+    if (whole.size() > op.size() + 1 + number.size())
+      return "Put at most one space after the operator.";
+    if (comma == npos) return {};
+    constraint.remove_prefix(comma + 1);
+  }
+}
+
 }  // namespace detail
 }  // namespace v1
 }  // namespace tfpp

@@ -6,6 +6,7 @@
 #include <tfpp/grammar/built_ins.hpp>
 #include <tfpp/grammar/feature_versions.hpp>
 #include <tfpp/schema/provider_source.hpp>
+#include <tfpp/schema/version.hpp>
 
 #include <string>
 #include <string_view>
@@ -31,14 +32,19 @@ class ProviderCheck {
       const std::string alias = provider.get("alias").try_as<std::string>().value_or("");
       configured_.insert(keys_.key({provider.label(0), alias}));
     }
+    for_each_version_constraint(module.merged(), [&](std::string_view, const ValueReader& value) {
+      constraints_.emplace(text_in(value));
+    });
   }
 
-  /// Checks the `required_providers` entries of a file.
+  /// Checks the `required_providers` entries and the version constraints of a file.
   void check_requirements(const Document& file) {
     for_each_requirement(file, [&](std::string_view name, const ValueReader& value) {
       if (const ValueReader source = value["source"]) check_source(name, source);
       check_repeated(name, value);
     });
+    for_each_version_constraint(
+        file, [&](std::string_view, const ValueReader& value) { check_constraint(value); });
   }
 
   /// Checks a top-level block.
@@ -87,6 +93,16 @@ class ProviderCheck {
                    "The only built-in provider is terraform. Other providers have a source such as "
                    "hashicorp/aws."},
                   {value.node()});
+  }
+
+  void check_constraint(const ValueReader& value) {
+    const std::string constraint(text_in(value));
+    const std::string_view remedy = provider_constraint_error(constraint);
+    if (remedy.empty() || !constraints_.contains(constraint)) return;
+    problems_.add(
+        {rules::invalid_version_constraint,
+         joined({"\"", constraint, "\" is not a valid constraint for a provider. ", remedy})},
+        {value.node()});
   }
 
   /// Warns if the provider is already required under another local name.
@@ -157,6 +173,8 @@ class ProviderCheck {
 
   const CheckedModule& module_;
   CheckProblems& problems_;
+  /// The version constraints that no override file has replaced.
+  std::unordered_set<std::string> constraints_{};
   ProviderKeys keys_;
   /// Requirements by source address.
   std::unordered_map<std::string, Requirement> required_{};
