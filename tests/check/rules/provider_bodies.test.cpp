@@ -65,6 +65,11 @@ BOOST_AUTO_TEST_CASE(dynamic_blocks_may_stand_only_for_lists_of_objects) {
   BOOST_TEST(generated("dsik", "[1]", "") == "Unsupported block type");
 }
 
+BOOST_AUTO_TEST_CASE(a_reserved_name_without_a_block_is_ignored) {
+  BOOST_TEST(tfpp_test::summaries(tfpp_test::server(R"("locals":[])")) == "");
+  BOOST_TEST(tfpp_test::summaries(tfpp_test::server(R"("locals":{})")) != "");
+}
+
 BOOST_AUTO_TEST_CASE(dynamic_labels_cannot_depend_on_variables) {
   BOOST_TEST(generated("setting", R"("${var.v}")", "", R"(,"labels":["${setting.key}"])") ==
              "Invalid dynamic block label");

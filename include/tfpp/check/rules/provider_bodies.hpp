@@ -97,6 +97,8 @@ class ProviderBodyCheck {
     block.for_each_item([&](const char* item) {
       const Tag tag = read_node(item).tag;
       if (tag == Tag::argument && grammar::find_argument(block.row(), text_of(item)) == nullptr) {
+        // The loader has reported a reserved name, unless its value spells no block, like `[]`.
+        if (grammar::is_reserved(block.row(), text_of(item))) return;
         add_argument(body, block, item, top && overrides_.replace(top, text_of(item)));
       } else if (tag == Tag::block && covers(*read_head(item).row)) {
         add_block(body, BlockView(item), top);
