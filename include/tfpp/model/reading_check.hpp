@@ -149,7 +149,8 @@ class ReadingCheck {
 
   static bool is_version_constraint(const char* value) {
     const Node node = read_node(value);
-    return node.tag == Tag::number || node.tag == Tag::null ||
+    if (node.tag == Tag::number) return !text_of(value, node).starts_with('-');
+    return node.tag == Tag::null ||
            (node.tag == Tag::text && text::is_version_constraint(text_of(value, node)));
   }
 

@@ -90,7 +90,7 @@ inline std::string_view provider_constraint_error(std::string_view constraint) {
       return "Expected a version such as 1.2.0 or 1.2.0-beta.";
     if (std::count(digits.begin(), digits.end(), '.') > 2)
       return "A version has at most three numbers.";
-    if (whole.size() > op.size() + 1 + number.size())
+    if (whole.size() > op.size() + 1 + number.size() || whole.find_first_of("\t\n\f\r") != npos)
       return "Put at most one space after the operator.";
     if (comma == npos) return {};
     constraint.remove_prefix(comma + 1);

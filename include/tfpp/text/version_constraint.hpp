@@ -44,7 +44,9 @@ constexpr bool is_version(std::string_view text) noexcept {
   while (true) {
     const std::size_t number = at;
     while (at < text.size() && is_digit(text[at])) ++at;
-    if (at == number) return false;
+    // Terraform stores each number in 64 bits.
+    constexpr std::size_t most_digits = 19;
+    if (at == number || (at - number > most_digits && text[number] != '0')) return false;
     if (at == text.size() || text[at] != '.') break;
     ++at;
   }

@@ -68,6 +68,8 @@ BOOST_AUTO_TEST_CASE(an_index_can_use_only_each) {
                     for_each);
   };
   BOOST_TEST(indexed("each.name") == "import-index");
+  BOOST_TEST(indexed("each") == "invalid-address");
+  BOOST_TEST(indexed("each[0]") == "invalid-index");
   BOOST_TEST(indexed("var.v") == "import-index");
   BOOST_TEST(indexed("lower(each.key)") == "import-index");
   BOOST_TEST(indexed("true ? each.key : var.v") == "");

@@ -181,13 +181,16 @@ BOOST_AUTO_TEST_CASE(provider_constraints_have_a_stricter_syntax) {
   const auto required = [](const std::string& constraint) {
     return R"({"terraform":{"required_providers":{"a":{"version":")" + constraint + "\"}}}}";
   };
-  for (const char* invalid : {"1a", "v1.0", "1, 1.2.3.4", "1.0.0beta", ">=  1", "1.0.0-a~b"})
+  for (const char* invalid : {"1a", "v1.0", "1, 1.2.3.4", "1.0.0beta", ">=  1", "1.0.0-a~b",
+                              ">=\\t1", "99999999999999999999"})
     BOOST_TEST(broken_rules(required(invalid)) == "invalid-version-constraint", invalid);
   for (const char* valid : {"1.0-beta", "1+b", ">=1", " 1 , ~> 2", "01.2", "1.0.0-a.b.c"})
     BOOST_TEST(broken_rules(required(valid)) == "", valid);
   BOOST_TEST(
       broken_rules(R"({"provider":{"a":{"version":"1a"}}})").find("invalid-version-constraint") !=
       std::string::npos);
+  BOOST_TEST(broken_rules(R"({"terraform":{"required_version":-1}})") ==
+             "invalid-version-constraint");
   BOOST_TEST(checked({{"main.tf.json", required("v1")}, {"override.tf.json", required("1")}}) ==
              "");
 }

@@ -34,6 +34,8 @@ class EachScope : public EvaluationScope {
     const ReferenceSteps steps(reference);
     if (steps.starts_with(AddressKind::each) && steps[1] == "key") return {pair_.key, 1};
     if (steps.starts_with(AddressKind::each) && steps[1] == "value") return {pair_.value, 1};
+    if (steps.starts_with(AddressKind::each) && !steps.is_name(1))
+      return {EvaluatedValue::object({{"key", pair_.key}, {"value", pair_.value}}), 0};
     return module_.value_of(reference);
   }
   bool may_have_function(std::string_view name) override { return module_.may_have_function(name); }
