@@ -10,11 +10,12 @@ option(TFPP_STRICT "Compile with many warnings, which are errors" OFF)
 
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 
-# ccache needs this sloppiness to cache files that use a precompiled header.
+# ccache needs this sloppiness to cache files that use a precompiled header. Its depend mode avoids
+# running the preprocessor twice on a miss.
 find_program(CCACHE ccache)
 if(CCACHE AND NOT DEFINED CMAKE_CXX_COMPILER_LAUNCHER)
   set(CMAKE_CXX_COMPILER_LAUNCHER
-    ${CMAKE_COMMAND} -E env CCACHE_SLOPPINESS=pch_defines,time_macros ${CCACHE})
+    ${CMAKE_COMMAND} -E env CCACHE_SLOPPINESS=pch_defines,time_macros CCACHE_DEPEND=1 ${CCACHE})
 endif()
 
 # Only tfpp's own programs link this. It is empty by default, so that a new compiler's warnings

@@ -37,7 +37,7 @@ inline constexpr KnownCase known_cases_of_check[] = {
 struct KnownVerdict {
   /// tfpp's rule, if only tfpp rejects the configuration.
   std::string_view rule{};
-  /// Terraform's summary, if only Terraform rejects the configuration.
+  /// Part of Terraform's summary, if only Terraform rejects the configuration.
   std::string_view summary{};
   /// The suffix of the file that has or causes the error. Empty matches any file.
   std::string_view file{};
@@ -75,11 +75,11 @@ inline constexpr KnownVerdict known_verdicts[] = {
      .why = "the s3 backend reports this for terraform_remote_state"},
     {.subject = "terraform.workspace",
      .why = "Terraform knows the name of the selected workspace; tfpp allows any name"},
-    {.subject = "decode",
+    {.subject = "decode(",
      .why = "tfpp checks the signatures of the decoding functions but does not run them"},
-    {.subject = "regex", .why = "tfpp does not parse regular expressions"},
-    {.subject = "cidr", .why = "tfpp does not parse IP addresses"},
-    {.subject = "format(", .why = "tfpp does not parse format strings"},
+    {.summary = "function", .subject = "regex", .why = "tfpp does not parse regular expressions"},
+    {.summary = "function", .subject = "cidr", .why = "tfpp does not parse IP addresses"},
+    {.summary = "function", .subject = "format(", .why = "tfpp does not parse format strings"},
     {.is_in_empty_dynamic = true,
      .why = "Terraform skips the content until for_each has an element; tfpp checks its syntax "
             "anyway"},
@@ -110,5 +110,17 @@ inline constexpr KnownPlace known_places[] = {
     {"Missing close bracket on ",
      "Terraform points at a later bracket; tfpp points where the bracket is missing"},
 };
+
+/// A construct in which tfpp and Terraform may report different errors of an expression that has
+/// several. Both reject the expression.
+struct KnownConstruct {
+  std::string_view text{};
+  std::string_view why{};
+};
+inline constexpr std::string_view hidden_branch =
+    "a conditional hides errors depending on its condition and result types, and tfpp does not "
+    "compute inexact fractions or every function";
+inline constexpr KnownConstruct known_constructs[] = {{" ? ", hidden_branch},
+                                                      {" if ", hidden_branch}};
 
 }  // namespace tfpp_test

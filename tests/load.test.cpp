@@ -562,6 +562,13 @@ BOOST_AUTO_TEST_CASE(a_traversal_has_no_legacy_indexes_or_parentheses) {
   }
 }
 
+BOOST_AUTO_TEST_CASE(counts_a_scalar_among_unused_connections) {
+  const Loaded loaded = load(R"({"resource": {"a": {"b": {"connection": ["a", {}]}}}})");
+  BOOST_TEST(!loaded);
+  BOOST_TEST(loaded.diagnostics().text().find("Duplicate connection block") != std::string::npos);
+  BOOST_TEST(!!load(R"({"resource": {"a": {"b": {"connection": ["a"]}}}})"));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE(load_files)

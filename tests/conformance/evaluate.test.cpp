@@ -2,6 +2,7 @@
 // Compares the evaluator with Terraform on random expressions. Both must produce the same value and
 // type, or errors with the same summaries and locations. Set TFPP_TEST_ROUNDS=50 to test fifty
 // times as many.
+#include "known_differences.hpp"
 #include "support/evaluated.hpp"
 #include "support/random_expression.hpp"
 #include "support/terraform.hpp"
@@ -157,6 +158,7 @@ BOOST_AUTO_TEST_CASE(agrees_with_terraform_on_the_errors_in_random_expressions,
                      *tfpp_test::random_test()) {
   Random random(12);
   std::size_t faulty = 0;
+  std::size_t known = 0;
   std::size_t missed = 0;
   for (std::size_t round = 0; round < 3 * test_rounds(); ++round) {
     Module module(true);
@@ -186,13 +188,13 @@ BOOST_AUTO_TEST_CASE(agrees_with_terraform_on_the_errors_in_random_expressions,
       faulty += result.ok() ? 0 : 1;
       const auto ours_said = said(ours);
       const auto theirs_said = said(theirs[i]);
-      // Inconsistent result types hide other errors, and tfpp may not know those types.
-      const bool is_hidden =
-          !result.ok() && std::any_of(theirs_said.begin(), theirs_said.end(), [](const auto& text) {
-            return text.starts_with("Inconsistent conditional result types");
-          });
-      const bool is_right = is_hidden || std::includes(theirs_said.begin(), theirs_said.end(),
-                                                       ours_said.begin(), ours_said.end());
+      const bool is_subset = std::ranges::includes(theirs_said, ours_said);
+      const bool is_known = !is_subset && !theirs_said.empty() &&
+                            std::ranges::any_of(known_constructs, [&](const KnownConstruct& each) {
+                              return texts[i].find(each.text) != std::string::npos;
+                            });
+      known += is_known ? 1 : 0;
+      const bool is_right = is_subset || is_known;
       missed += is_right && ours_said != theirs_said ? 1 : 0;
       BOOST_TEST(is_right);
       if (!is_right) {
@@ -205,6 +207,7 @@ BOOST_AUTO_TEST_CASE(agrees_with_terraform_on_the_errors_in_random_expressions,
   BOOST_TEST_MESSAGE(faulty << " are faulty, " << missed << " problems were missed");
   BOOST_TEST(faulty > 100 * test_rounds());
   BOOST_TEST(missed * 20 < faulty);
+  BOOST_TEST(known * 100 < faulty);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

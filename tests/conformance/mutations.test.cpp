@@ -176,10 +176,12 @@ bool is_known(const Judged& judged) {
   const bool missed = judged.result == Judged::Result::missed;
   return std::ranges::any_of(known_verdicts, [&](const KnownVerdict& each) {
     if (each.is_in_empty_dynamic) return judged.is_in_empty_dynamic;
-    if (!each.subject.empty()) return judged.line.find(each.subject) != std::string::npos;
-    const std::string_view what = missed ? each.summary : each.rule;
-    return missed == !each.summary.empty() && (what.empty() || what == judged.what) &&
-           judged.file.ends_with(each.file) && judged.path.starts_with(each.path);
+    if (missed != (!each.summary.empty() || !each.subject.empty())) return false;
+    if (missed)
+      return judged.what.find(each.summary) != std::string::npos &&
+             judged.line.find(each.subject) != std::string::npos;
+    return (each.rule.empty() || each.rule == judged.what) && judged.file.ends_with(each.file) &&
+           judged.path.starts_with(each.path);
   });
 }
 

@@ -188,6 +188,14 @@ BOOST_AUTO_TEST_CASE(labels_change_in_place) {
   BOOST_TEST(kept(text, renamed("\"y\"", "\"w\"")) == renamed("\"y\"", "\"w\""));
 }
 
+BOOST_AUTO_TEST_CASE(splits_an_array_of_provisioners_to_keep_their_order) {
+  const auto resource = [](const std::string& provisioners) {
+    return R"({"resource":{"a":{"b":{"provisioner":[)" + provisioners + "]}}}}";
+  };
+  const std::string after = resource(R"({"x":[{"n":1}]},{"y":{"n":2}},{"x":{"n":3}})");
+  BOOST_TEST(kept(resource(R"({"x":[{"n":1},{"n":3}]})"), after) == after);
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace rewrite_blocks_tests

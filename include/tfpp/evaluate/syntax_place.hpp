@@ -121,7 +121,8 @@ class SyntaxPlaces {
     for (; step != node.end(); ++step) {
       const SyntaxNode at = *step;
       const bool is_calculated =
-          at.kind() == SyntaxKind::index && (*at.begin()).kind() > SyntaxKind::text;
+          at.kind() == SyntaxKind::index &&
+          ((*at.begin()).kind() > SyntaxKind::text || (*at.begin()).has(enclosed));
       const bool is_marked = is_calculated || at.kind() == SyntaxKind::splat;
       start_offset = is_marked ? at.begin_offset() : first;
       if (at.kind() == SyntaxKind::splat && !at.is_attribute_only()) break;

@@ -140,8 +140,12 @@ class DocumentLoader : public BlockLoader {
       case Kind::labels:
         return scalar_block(is_null, *top().row, std::size_t{top().labels} + 1);
       case Kind::blocks:
-        if (is_null && top().row->content != grammar::Content::free_form) {
+        // An unused connection is not read, but it counts as a block.
+        if (is_null ? top().row->content != grammar::Content::free_form
+                    : top().row == &grammar::connection_block) {
           begin_block(*top().row, top().labels, top().token);
+          if (!is_null) report_type(expected_body);
+
           return end_block();
         }
         [[fallthrough]];

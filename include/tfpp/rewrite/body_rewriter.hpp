@@ -11,6 +11,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <unordered_map>
 #include <utility>
 #include <vector>
 
@@ -47,10 +48,22 @@ class BodyRewriter {
     for (const Id part : places.parts()) editor_.keep_empty(part);
     if (layout_.is_array(places.body())) editor_.keep_some(places.body());
     std::vector<bool> stays(before.size(), false);
+    std::unordered_map<std::string_view, OrderedRun> runs;
     for (ChangedItem& changed : after) {
-      if (changed.match == unmatched) continue;
-      if (!changed.is_same) rewrite_item(before[changed.match], changed);
+      const bool is_ordered =
+          read_node(changed.item).tag == Tag::block && read_head(changed.item).row->ordered;
+      OrderedRun* run = is_ordered ? &runs[text_of(type_of_block(changed.item))] : nullptr;
+      if (run != nullptr && run->is_interrupted && array_of(before, changed) == run->array)
+        changed.match = unmatched;
+      if (changed.match != unmatched && !changed.is_same)
+        rewrite_item(before[changed.match], changed);
       if (changed.match != unmatched) stays[changed.match] = true;
+      if (run == nullptr) continue;
+      if (changed.match != unmatched) {
+        *run = {changed.item, array_of(before, changed)};
+      } else if (run->array != none && !same_labels(run->block, changed.item)) {
+        run->is_interrupted = true;
+      }
     }
     for (std::size_t i = 0; i < before.size(); ++i) {
       if (!stays[i]) editor_.remove(before[i].value);
@@ -73,6 +86,21 @@ class BodyRewriter {
   static constexpr Id none = JsonLayout::none;
 
   // Items.
+
+  /// The most recently kept block of an ordered type, and the array that it shares with the blocks
+  /// that have its labels. A new block with other labels cannot go inside that array, so the rest
+  /// of the array has to move after it.
+  struct OrderedRun {
+    const char* block = nullptr;
+    Id array = none;
+    bool is_interrupted = false;
+  };
+
+  [[nodiscard]] Id array_of(const std::vector<ItemPlace>& before, const ChangedItem& block) const {
+    if (block.match == unmatched) return none;
+    const Id parent = layout_.parent(before[block.match].value);
+    return layout_.is_array(parent) ? parent : none;
+  }
 
   void rewrite_item(const ItemPlace& before, ChangedItem& changed) {
     const char* item = changed.item;
