@@ -199,6 +199,16 @@ tfpp_add_test(load RANDOM
   rewrite/edits.test.cpp
   rewrite/random.test.cpp
   verify.test.cpp)
+tfpp_add_test(native RANDOM
+  convert.test.cpp
+  hcl/body_parser.test.cpp
+  hcl/comments.test.cpp
+  hcl/spacing.test.cpp
+  load/hcl_loader.test.cpp
+  native/random.test.cpp
+  places/hcl_items.test.cpp
+  rewrite/hcl_rewriter.test.cpp
+  write/hcl_writer.test.cpp)
 tfpp_add_test(check
   check.test.cpp
   check/rules/action_triggers.test.cpp
@@ -350,6 +360,7 @@ tfpp_add_test(files_judged JUDGED RANDOM
   conformance/editing.test.cpp
   conformance/json_scanner.test.cpp
   conformance/load_corpus.test.cpp
+  conformance/native_syntax.test.cpp
   conformance/overriding.test.cpp
   conformance/round_trip.test.cpp
   conformance/test_files.test.cpp

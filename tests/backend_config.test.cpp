@@ -53,7 +53,7 @@ BOOST_AUTO_TEST_CASE(is_one_object_of_names_and_values) {
   BOOST_TEST(rejects([&] { return merge(into, BackendConfig()); }, {"cannot be merged"}));
 }
 
-BOOST_AUTO_TEST_CASE(requires_a_json_file_name) {
+BOOST_AUTO_TEST_CASE(requires_a_known_file_name) {
   const TemporaryDirectory folder;
   const BackendConfig config({{"path", "x"}});
   const auto save = [&](const char* name) {
@@ -61,7 +61,7 @@ BOOST_AUTO_TEST_CASE(requires_a_json_file_name) {
   };
   BOOST_TEST(save("prod.s3.tfbackend.json")());
   BOOST_TEST(save("backend.json")());
-  BOOST_TEST(rejects(save("prod.s3.tfbackend"), {"tfbackend.json"}));
+  BOOST_TEST(rejects(save("prod.s3.txt"), {"tfbackend.json"}));
   BOOST_TEST(rejects(save("main.tf.json"), {"a configuration file"}));
   BOOST_TEST(rejects(save("prod.tfvars.json"), {"variable definitions"}));
 }

@@ -279,8 +279,6 @@ BOOST_AUTO_TEST_CASE(disables_rules_of_any_kind) {
                       }};
   BOOST_TEST(broken_rules(text, {.rules = {own}, .disabled = {"own", "undeclared-local"}}) ==
              "undeclared-variable");
-  BOOST_TEST(checked({{"a.tf", ""}, {"b.tf.json", text}}, {.disabled = {"native-file"}}) == "",
-             "what stands in a.tf is not known all the same");
 }
 
 BOOST_AUTO_TEST_CASE(throws_when_disabling_an_unknown_rule) {

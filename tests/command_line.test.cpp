@@ -138,7 +138,7 @@ BOOST_AUTO_TEST_CASE(check_lists_the_rules) {
   BOOST_TEST(result.err == "");
   for (const char* part : {"json-syntax ", "\nundeclared-variable ", "\nunknown-function ",
                            " language  Reference to undeclared input variable\n",
-                           " tool      File in native syntax\n", " lint      Unused local value\n"})
+                           " tool      Nested too deep\n", " lint      Unused local value\n"})
     BOOST_TEST(has(result.out, part), "no " << part);
 }
 
@@ -251,7 +251,7 @@ BOOST_AUTO_TEST_CASE(graph_grays_out_objects_that_other_files_may_declare) {
   drawn(tfpp({"graph", alone.path() + "/main.tf.json"}), true);
   drawn(tfpp_with_input("graph -", main), true);
   const Folder native(Files{{"main.tf.json", main}, {"x.tf", "variable \"x\" {}\n"}});
-  drawn(tfpp({"graph", native.path()}), false);
+
   drawn(tfpp({"graph", native.path() + "/main.tf.json"}), false);
   const Folder json(Files{{"main.tf.json", main}, {"x.tf.json", R"({"variable":{"x":{}}})"}});
   drawn(tfpp({"graph", json.path() + "/main.tf.json"}), false);
@@ -298,7 +298,7 @@ BOOST_AUTO_TEST_CASE(completion_scripts_work_and_cover_all_commands) {
       "COMP_WORDS=(tfpp check --f); COMP_CWORD=2; _tfpp; echo \"${COMPREPLY[@]}\"";
   const ProcessResult result =
       tfpp_test::run_process({"bash", "-c", check}, tfpp_test::environment_without("NO_COLOR"));
-  BOOST_TEST(result.out == "check completion\n--format\n");
+  BOOST_TEST(result.out == "check cpp completion\n--format\n");
   for (const char* shell : {"bash", "zsh", "fish"}) {
     const std::string script = tfpp({"completion", shell}).out;
     for (const char* command : {"check", "fmt", "diff", "graph", "completion"})
@@ -373,6 +373,31 @@ BOOST_AUTO_TEST_CASE(schema_diff_lists_the_changes_that_affect_a_module) {
       tfpp({"schema", "diff", shapes, folder.path("new.json"), "--used-by", folder.path()});
   BOOST_TEST(result.status == 1);
   BOOST_TEST(result.out == "! shapes_server: removed (used by shapes_server.a)\n");
+}
+
+BOOST_AUTO_TEST_CASE(converts_between_the_syntaxes) {
+  const std::string native = "output \"o\" {\n  value = var.x\n}\n\nvariable \"x\" {}\n";
+  BOOST_TEST(tfpp_with_input("hcl -", unformatted).out == native);
+  BOOST_TEST(tfpp_with_input("json -", native).out == formatted_text);
+  BOOST_TEST(has(tfpp_with_input("json --general -", native).out, "\"variable\": ["));
+  BOOST_TEST(has(tfpp_with_input("cpp -", native).out, "main_tf().save(\"main.tf\");"));
+  BOOST_TEST(tfpp_with_input("json -", "output {}").status == 2);
+  BOOST_TEST(has(tfpp_with_input("hcl -", R"({"resource": {"a": {"b": {"c": [{}]}}}})").err,
+                 "Assumed to be a block"));
+
+  const Folder folder(Files{{"in/main.tf", native}, {"in/tests/a.tftest.hcl", "run \"r\" {}"}});
+  BOOST_TEST(tfpp({"json", folder.path("in"), "-o", folder.path("in")}).status == 2);
+  BOOST_TEST(tfpp({"json", folder.path("in"), "-o", folder.path("out")}).status == 0);
+  BOOST_TEST(tfpp({"diff", folder.path("in/main.tf"), folder.path("out/main.tf.json")}).status ==
+             0);
+  BOOST_TEST(std::filesystem::exists(folder.path("out/tests/a.tftest.json")));
+}
+
+BOOST_AUTO_TEST_CASE(fmt_formats_native_files) {
+  const Folder folder(Files{{"env/a.tfvars", "a=1\n"}, {"broken.tf", "a = \n"}});
+  BOOST_TEST(tfpp({"fmt", "-r", folder.path()}).status == 2);
+  BOOST_TEST(tfpp_test::read_file(folder.path("env/a.tfvars")) == "a = 1\n");
+  BOOST_TEST(tfpp_test::read_file(folder.path("broken.tf")) == "a = \n");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

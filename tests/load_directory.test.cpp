@@ -132,8 +132,7 @@ BOOST_AUTO_TEST_CASE(reads_tofu_files_only_for_opentofu) {
              R"({"output":{"a":{"value":2}}})");
 }
 
-BOOST_AUTO_TEST_CASE(reports_native_files_and_missing_directories) {
-  BOOST_TEST(Folder(Files{{"a.tf", "locals {}"}}).reported() == "a.tf:1 File in native syntax");
+BOOST_AUTO_TEST_CASE(reports_missing_directories) {
   const LoadedDirectory missing = load_directory("/no/such/folder");
   BOOST_TEST(!missing);
   BOOST_TEST(says(missing.diagnostics().text(), {"/no/such/folder", "Failed to read module"}));
@@ -147,9 +146,9 @@ BOOST_AUTO_TEST_CASE(agrees_with_terraform_about_cases_of_several_files) {
   for (const auto& [name, verdict] : verdicts.as_object()) {
     const json::value* files = verdict.as_object().if_contains("files");
     const std::string key(name);
-    // tfpp does not read native syntax, and Terraform reads variable values only when planning.
-    const bool is_beyond = key.starts_with("701") || key.starts_with("719") ||
-                           key.starts_with("723") || key.starts_with("724");
+    // Terraform reads variable values only when planning.
+    const bool is_beyond =
+        key.starts_with("719") || key.starts_with("723") || key.starts_with("724");
     if (files == nullptr || !key.starts_with('7') || is_beyond) continue;
     BOOST_TEST_CONTEXT(key) {
       const json::value* as = verdict.as_object().if_contains("as");

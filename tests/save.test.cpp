@@ -188,10 +188,10 @@ BOOST_AUTO_TEST_CASE(rejects_the_name_of_another_kind_of_file) {
   const auto path = [&](const char* name) { return (folder.path() / name).string(); };
   for (const char* name : {"a.tftest.json", "a.tofutest.json", "a.tfmock.json", "a.tfquery.json",
                            "a.tfvars.json", "a.tfvars", "a.tftest.hcl"}) {
-    BOOST_TEST(rejects([&] { return sample().save(path(name)); }, {name, "*.tf.json"}));
+    BOOST_TEST(rejects([&] { return sample().save(path(name)); }, {name, "*.tf"}));
   }
   const TestFile tests = TestFile().add(Run("r"));
-  for (const char* name : {"a.tf.json", "a.tfmock.json", "a.tftest.hcl", "a.json", "tftest.json"})
+  for (const char* name : {"a.tf.json", "a.tfmock.json", "a.json", "tftest.json"})
     BOOST_TEST(rejects([&] { return tests.save(path(name)); }, {name, ".tftest.json"}));
   BOOST_TEST(files_in(folder.path()) == 0);
   BOOST_TEST(tests.save(path("a.tftest.json")));

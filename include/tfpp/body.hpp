@@ -236,6 +236,16 @@ class FluentBody : public detail::BodyStore {
     return self();
   }
 
+  /// Adds a comment that holds data instead of text, as some generators write for other tools.
+  ///
+  ///     .comment_value({{"stack", "web"}})  // "//": {"stack": "web"}
+  ///
+  /// @throws Error for any value that `Literal` rejects.
+  Derived& comment_value(const LiteralView& value) TFPP_LIFETIMEBOUND {
+    BodyStore::comment_value(value);
+    return self();
+  }
+
  protected:
   Derived& self() noexcept TFPP_LIFETIMEBOUND { return static_cast<Derived&>(*this); }
 };

@@ -35,6 +35,7 @@ struct Source {
   bool is_loaded = false;
   /// The schemas that were used for loading; see `schemas_of`.
   Opaque schemas{};
+  Syntax syntax = Syntax::json;
 };
 
 struct DocumentAccess;
@@ -96,6 +97,16 @@ class Document : public detail::Printable {
     return *this;
   }
 
+  /// Adds a comment that holds data instead of text, as some generators write for other tools.
+  ///
+  ///     doc.comment_value({{"stack", "web"}})  // "//": {"stack": "web"}
+  ///
+  /// @throws Error for any value that `Literal` rejects.
+  Document& comment_value(const LiteralView& value) TFPP_LIFETIMEBOUND {
+    header_.comment_value(value);
+    return *this;
+  }
+
   /// Returns the kind of file, such as `FileKind::configuration` or `FileKind::test`.
   [[nodiscard]] FileKind kind() const noexcept { return kind_; }
 
@@ -105,7 +116,8 @@ class Document : public detail::Printable {
 
   /// Writes the document to a file and returns whether the file changed. Requires <tfpp/save.hpp>,
   /// which has the details.
-  template <detail::Included = detail::SaveHeader>
+  template <detail::Included = detail::SaveHeader, class Hcl = detail::HclHeader,
+            bool HasHcl = (requires { sizeof(Hcl); })>
   bool save(const std::string& path, const SaveOptions& options = {}) const;
 
   /// @name Reading

@@ -3,6 +3,7 @@
 
 #include <tfpp/base/inline.hpp>
 #include <tfpp/evaluate.hpp>
+#include <tfpp/evaluate/call_evaluator.hpp>
 #include <tfpp/evaluate/evaluator.hpp>
 
 #include <string_view>
@@ -12,7 +13,7 @@ inline namespace v1 {
 
 TFPP_INLINE Evaluated evaluate(const SyntaxTree& tree, std::string_view source,
                                EvaluationScope& scope, EvaluationBudget& budget) {
-  return detail::Evaluator(source, scope, budget).evaluate(tree.root());
+  return detail::Evaluator<detail::CallEvaluator>(source, scope, budget).evaluate(tree.root());
 }
 
 TFPP_INLINE Evaluated evaluate(const SyntaxTree& tree, std::string_view source,
@@ -25,7 +26,7 @@ namespace detail {
 
 TFPP_INLINE Evaluated evaluate_rendered(const SyntaxTree& tree, std::string_view source,
                                         EvaluationScope& scope, EvaluationBudget& budget) {
-  return Evaluator(source, scope, budget).evaluate(tree.root());
+  return Evaluator<CallEvaluator>(source, scope, budget).evaluate(tree.root());
 }
 
 }  // namespace detail

@@ -14,24 +14,88 @@ inline namespace v1 {
 ///
 /// @see https://developer.hashicorp.com/terraform/language/files
 enum class FileKind : std::uint8_t {
-  configuration,  ///< `*.tf.json`, `*.tofu.json`
-  test,           ///< `*.tftest.json`, `*.tofutest.json`
-  mock,           ///< `*.tfmock.json`
-  query,          ///< `*.tfquery.json`
-  variables,      ///< `*.tfvars.json`: variable values
-  backend,        ///< `*.tfbackend.json`: backend settings for `-backend-config`
+  configuration,  ///< `*.tf`, `*.tf.json`, `*.tofu`, `*.tofu.json`
+  test,           ///< `*.tftest.hcl`, `*.tftest.json`, `*.tofutest.hcl`, `*.tofutest.json`
+  mock,           ///< `*.tfmock.hcl`, `*.tfmock.json`
+  query,          ///< `*.tfquery.hcl`, `*.tfquery.json`
+  variables,      ///< `*.tfvars`, `*.tfvars.json`: variable values
+  backend,        ///< `*.tfbackend`, `*.tfbackend.json`: backend settings for `-backend-config`
 };
+
+/// The two syntaxes of the Terraform language.
+///
+/// @see https://developer.hashicorp.com/terraform/language/syntax
+enum class Syntax : std::uint8_t { json, native };
+
+namespace detail {
+
+/// The suffixes of one kind of file, in both syntaxes.
+struct FileSuffixes {
+  std::string_view json;
+  std::string_view native;
+  FileKind kind = FileKind::configuration;
+  /// Whether only OpenTofu reads such files. They replace their Terraform counterparts.
+  bool is_opentofu = false;
+
+  [[nodiscard]] constexpr std::string_view of(Syntax syntax) const noexcept {
+    return syntax == Syntax::json ? json : native;
+  }
+};
+/// Terraform's suffixes come first, indexed by `FileKind`.
+inline constexpr FileSuffixes file_suffixes[] = {
+    {".tf.json", ".tf", FileKind::configuration},
+    {".tftest.json", ".tftest.hcl", FileKind::test},
+    {".tfmock.json", ".tfmock.hcl", FileKind::mock},
+    {".tfquery.json", ".tfquery.hcl", FileKind::query},
+    {".tfvars.json", ".tfvars", FileKind::variables},
+    {".tfbackend.json", ".tfbackend", FileKind::backend},
+    {".tofu.json", ".tofu", FileKind::configuration, true},
+    {".tofutest.json", ".tofutest.hcl", FileKind::test, true},
+};
+
+constexpr std::string_view file_suffix(FileKind kind, Syntax syntax = Syntax::json) noexcept {
+  return file_suffixes[static_cast<std::size_t>(kind)].of(syntax);
+}
+
+/// What the name of a file says about it.
+struct FileName {
+  constexpr explicit FileName(std::string_view name) noexcept : stem(name) {
+    for (const FileSuffixes& each : file_suffixes) {
+      if (!name.ends_with(each.json) && !name.ends_with(each.native)) continue;
+      suffixes = &each;
+      kind = each.kind;
+      syntax = name.ends_with(each.json) ? Syntax::json : Syntax::native;
+      stem.remove_suffix(each.of(syntax).size());
+    }
+  }
+
+  /// Returns whether the file is part of a module's configuration.
+  [[nodiscard]] constexpr bool is_configuration() const noexcept {
+    return suffixes != nullptr && kind == FileKind::configuration;
+  }
+
+  /// The name without its suffix.
+  std::string_view stem;
+  /// Null if the suffix is unknown.
+  const FileSuffixes* suffixes = nullptr;
+  FileKind kind = FileKind::configuration;
+  Syntax syntax = Syntax::json;
+};
+
+}  // namespace detail
 
 /// Returns the kind of the file called `name`. An unknown suffix means `configuration`.
 ///
 ///     file_kind("main.tftest.json");  // FileKind::test
 [[nodiscard]] constexpr FileKind file_kind(std::string_view name) noexcept {
-  if (name.ends_with(".tftest.json") || name.ends_with(".tofutest.json")) return FileKind::test;
-  if (name.ends_with(".tfmock.json")) return FileKind::mock;
-  if (name.ends_with(".tfquery.json")) return FileKind::query;
-  if (name.ends_with(".tfvars.json")) return FileKind::variables;
-  if (name.ends_with(".tfbackend.json")) return FileKind::backend;
-  return FileKind::configuration;
+  return detail::FileName(name).kind;
+}
+
+/// Returns the syntax of the file called `name`. An unknown suffix means `json`.
+///
+///     file_syntax("main.tf");  // Syntax::native
+[[nodiscard]] constexpr Syntax file_syntax(std::string_view name) noexcept {
+  return detail::FileName(name).syntax;
 }
 
 namespace detail {
@@ -42,17 +106,17 @@ struct FileRow {
   const grammar::BlockType* row;
   /// The description used in messages.
   std::string_view name;
-  /// The file name suffix.
+  /// The suffix in JSON syntax.
   std::string_view ending;
 };
 /// Indexed by `FileKind`.
 inline constexpr FileRow file_rows[] = {
-    {&grammar::module_file, "a configuration file", ".tf.json"},
-    {&grammar::test_file, "a test file", ".tftest.json"},
-    {&grammar::mock_file, "a mock data file", ".tfmock.json"},
-    {&grammar::query_file, "a query file", ".tfquery.json"},
-    {&grammar::tfvars_file, "a variable definitions file", ".tfvars.json"},
-    {&grammar::tfbackend_file, "a backend configuration file", ".tfbackend.json"},
+    {&grammar::module_file, "a configuration file", file_suffix(FileKind::configuration)},
+    {&grammar::test_file, "a test file", file_suffix(FileKind::test)},
+    {&grammar::mock_file, "a mock data file", file_suffix(FileKind::mock)},
+    {&grammar::query_file, "a query file", file_suffix(FileKind::query)},
+    {&grammar::tfvars_file, "a variable definitions file", file_suffix(FileKind::variables)},
+    {&grammar::tfbackend_file, "a backend configuration file", file_suffix(FileKind::backend)},
 };
 
 constexpr const FileRow& file_row(FileKind kind) noexcept {

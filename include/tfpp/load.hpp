@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-// Loads a file in Terraform's JSON syntax into a `Document`.
+// Loads a file in JSON or native syntax into a `Document`.
 
 #include <tfpp/base/output.hpp>
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/document.hpp>
 #include <tfpp/file_kind.hpp>
 #include <tfpp/save.hpp>
+#include <tfpp/write_hcl.hpp>
 #include <tfpp/write_options.hpp>
 
 #include <optional>
@@ -35,6 +36,8 @@ struct LoadOptions {
   /// comment. The document keeps a copy for `check` and `Layout::as_loaded`. The text is read
   /// twice, because a block's provider may be declared after it.
   const Schemas* schemas = nullptr;
+  /// The syntax of the text. By default, it is inferred from the name, and is JSON without one.
+  std::optional<Syntax> syntax{};
 };
 
 /// The result of loading: a document and its diagnostics.
@@ -74,6 +77,10 @@ class Loaded {
 
 namespace detail {
 
+inline Syntax syntax_of(const LoadOptions& options) noexcept {
+  return options.syntax.value_or(file_syntax(options.name));
+}
+
 /// Loads a text with the target and schemas that `source` records.
 Loaded load_source(Source source, FileKind kind, bool is_override);
 
@@ -82,14 +89,15 @@ Loaded load_with_schemas(std::string text, const LoadOptions& options);
 
 }  // namespace detail
 
-/// Reads Terraform's JSON syntax into a document, in linear time.
+/// Reads a text in JSON or native syntax into a document, in linear time.
 ///
-/// Block order, comments and the spelling of numbers are preserved. A property that only a
+/// Block order, comments and the spelling of numbers are preserved. A JSON property that only a
 /// provider's schema could identify as a nested block is stored as an argument unless
 /// `options.schemas` describes it; views and comparisons treat both forms alike.
 ///
 ///     const Loaded loaded = load(R"({"output": {"id": {}}})");
 ///     loaded.diagnostics()[0].summary   // "Missing required argument"
+///     load("locals { a = 1 }", {.name = "main.tf"})->local("a")   // 1
 ///
 /// Invalid input does not throw. All problems are reported together, with Terraform's summaries.
 ///

@@ -17,8 +17,11 @@ inline namespace v1 {
 namespace detail {
 
 TFPP_INLINE Reloaded reload(const Source& like, FileKind kind, std::string text) {
-  return FileLoader({.text = std::move(text), .target = like.target, .schemas = like.schemas}, kind,
-                    true)
+  return FileLoader({.text = std::move(text),
+                     .target = like.target,
+                     .schemas = like.schemas,
+                     .syntax = like.syntax},
+                    kind, true)
       .reload();
 }
 
@@ -33,9 +36,13 @@ inline bool is_override_file(const LoadOptions& options) noexcept {
 }
 
 inline Loaded load_without_schemas(std::string text, const LoadOptions& options) {
-  return load_source(
-      {.name = options.name, .text = std::move(text), .target = options.target, .is_loaded = true},
-      options.kind ? *options.kind : file_kind(options.name), is_override_file(options));
+  return load_source({.name = options.name,
+                      .text = std::move(text),
+                      .target = options.target,
+                      .is_loaded = true,
+                      .syntax = syntax_of(options)},
+                     options.kind ? *options.kind : file_kind(options.name),
+                     is_override_file(options));
 }
 
 TFPP_INLINE Loaded load_with_schemas(std::string text, const LoadOptions& options) {
@@ -44,7 +51,7 @@ TFPP_INLINE Loaded load_with_schemas(std::string text, const LoadOptions& option
       std::make_shared<const ModuleSchemas>(*first, options.schemas, options.target);
   Source& source = DocumentAccess::source(*first);
   set_schemas(source, schemas);
-  if (!schemas->describes(*first)) return first;
+  if (source.syntax == Syntax::native || !schemas->describes(*first)) return first;
   return load_source(std::move(source), first->kind(), is_override_file(options));
 }
 
@@ -57,6 +64,8 @@ TFPP_INLINE Loaded load(std::string text, const LoadOptions& options) {
 
 TFPP_INLINE Loaded load_file(const std::string& path, LoadOptions options) {
   if (options.name.empty()) options.name = path;
+  if (!options.syntax && detail::FileName(options.name).suffixes == nullptr)
+    options.syntax = file_syntax(path);
   int error = 0;
   std::string text = detail::read_file(path, error);
   if (error == 0) return load(std::move(text), options);

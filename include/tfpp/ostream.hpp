@@ -80,7 +80,7 @@ struct Printing<T> {
    public:
     explicit BodyPrinter(Output& out) : JsonWriter(out, {}) {
       // This output is for humans, so version-dependent arguments do not need a target.
-      read_undecided_as(Form::live);
+      read_undecided_as(TextForm::live);
     }
     void print(const BodyStore& body) {
       // Nest it in a temporary body, because a block's size is set only when it is added.

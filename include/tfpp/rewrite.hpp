@@ -6,11 +6,12 @@
 #include <string>
 #include <string_view>
 
-/// The rewrite layer: updates a JSON file without disturbing its formatting.
+/// The rewrite layer: updates a file without disturbing its formatting.
 ///
-/// In: JSON text, possibly written by hand, and the document that it should describe. Out: the same
-/// text, changed only where the document differs from it. A program can thus update a file that
-/// people also edit, and produce a small diff. This header also enables `Layout::as_loaded`.
+/// In: text in either syntax, possibly written by hand, and the document that it should describe.
+/// Out: the same text, changed only where the document differs from it. A program can thus update a
+/// file that people also edit, and produce a small diff. This header also enables
+/// `Layout::as_loaded`.
 ///
 /// The layer does not know which edits were made; it finds them by comparison. It does not check
 /// the configuration or access files.
@@ -30,11 +31,27 @@ inline namespace v1 {
 /// keeps its order wherever Terraform ignores order. If the document was loaded from this text, use
 /// `Layout::as_loaded` instead. Takes time linear in the size of the text and the document.
 ///
-/// @param options the file name for messages, and the target for both loading and writing. The file
+/// @param options the file name and syntax, and the target for both loading and writing. The file
 ///   kind is taken from the document.
-/// @throws Error if `text` is not valid JSON, or if `to_json` would reject the document.
+/// @throws Error if `text` has syntax errors, or if the writer would reject the document.
 [[nodiscard]] std::string rewrite(std::string_view text, const Document& document,
                                   const LoadOptions& options = {});
+
+/// The result of `format_hcl`.
+struct Formatted {
+  /// The formatted text, or the original if it has syntax errors.
+  std::string text{};
+  Diagnostics diagnostics{};
+};
+
+/// Formats native syntax as `terraform fmt` does, in linear time. The text need not be a valid
+/// configuration. Syntax errors are returned, not thrown.
+///
+///     format_hcl("a=1\nbcd = \"${x}\"\n").text   // "a   = 1\nbcd = x\n"
+///
+/// @param name the file name to show in diagnostics
+/// @see https://developer.hashicorp.com/terraform/cli/commands/fmt
+[[nodiscard]] Formatted format_hcl(std::string_view text, const std::string& name = {});
 
 namespace detail {
 

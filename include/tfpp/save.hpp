@@ -33,15 +33,8 @@ struct SaveHeader {};  // See base/included.hpp.
 
 /// Returns whether Terraform treats `path` as an override file.
 inline bool is_override_name(std::string_view path) noexcept {
-  if (const auto slash = path.rfind('/'); slash != std::string_view::npos)
-    path.remove_prefix(slash + 1);
-  for (const std::string_view suffix :
-       {std::string_view(".tf.json"), std::string_view(".tofu.json")}) {
-    if (!path.ends_with(suffix)) continue;
-    path.remove_suffix(suffix.size());
-    return path == "override" || path.ends_with("_override");
-  }
-  return false;
+  const FileName name(path.substr(path.rfind('/') + 1));
+  return name.is_configuration() && (name.stem == "override" || name.stem.ends_with("_override"));
 }
 
 /// A temporary file that atomically replaces its target on `commit` and is deleted otherwise.
@@ -203,14 +196,9 @@ class ReplacementFile {
 /// Throws if Terraform would ignore a file with this name or read it as a different kind of file.
 inline void check_kind_of_name(const std::string& path, FileKind kind) {
   const FileRow& row = file_row(kind);
-  for (const std::string_view native :
-       {".tf", ".tofu", ".tftest.hcl", ".tofutest.hcl", ".tfmock.hcl", ".tfquery.hcl", ".tfvars"}) {
-    if (!path.ends_with(native)) continue;
-    fail({path, " would be read as native syntax; JSON belongs in a file named *", row.ending});
-  }
-  const FileKind named = file_kind(path);
-  const bool is_recognized = named != FileKind::configuration || path.ends_with(".tf.json") ||
-                             path.ends_with(".tofu.json");
+  const FileName name(path);
+  const FileKind named = name.kind;
+  const bool is_recognized = name.suffixes != nullptr;
   if (named == kind && is_recognized) {
     // A file of values can be passed explicitly with -var-file, so it may be hidden.
     if (holds_values(kind) || path[path.rfind('/') + 1] != '.') return;
@@ -220,12 +208,12 @@ inline void check_kind_of_name(const std::string& path, FileKind kind) {
   }
   if (is_recognized) {
     fail({path, " is the name of ", file_row(named).name, "; ", row.name,
-          " belongs in a file named *", row.ending});
+          " belongs in a file named *", file_suffix(kind, name.syntax)});
   }
   // Files passed with -var-file or -backend-config only have to end in .json.
   if (holds_values(kind) && path.ends_with(".json")) return;
   fail({"cannot save as \"", path, "\": Terraform recognizes ", row.name,
-        " only if its name ends with ", row.ending,
+        " only if its name ends with ", row.ending, " or ", file_suffix(kind, Syntax::native),
         "; change the name, or set SaveOptions::any_name"});
 }
 
@@ -243,27 +231,36 @@ inline void check_file_name(const std::string& path, FileKind kind, const SaveOp
 
 }  // namespace detail
 
-/// Writes the document to `path` and returns whether the file changed.
+/// Writes the document to `path` and returns whether the file changed. The name selects the syntax.
 ///
 ///     doc.save("main.tf.json");  // Returns true.
 ///     doc.save("main.tf.json");  // Returns false: the contents are the same.
+///     doc.save("main.tf");       // Native syntax; requires <tfpp/write_hcl.hpp>.
 ///     doc.save("override.tf.json", {.override_file = true});
 ///
 /// The file is replaced atomically, by renaming a temporary file in the same directory. A file that
 /// already has the same contents is not touched, so build tools see no change.
 ///
 /// @throws Error if Terraform would not recognize the name for this kind of file or would treat it
-///   as an override file (see `SaveOptions`), if `to_json` would throw, or if a system call fails.
-///   The existing file is then unchanged.
+///   as an override file (see `SaveOptions`), if `to_json` or `to_hcl` would throw, or if a system
+///   call fails. The existing file is then unchanged.
 /// @see https://developer.hashicorp.com/terraform/language/files
-template <detail::Included>
+template <detail::Included, class Hcl, bool HasHcl>
 bool Document::save(const std::string& path, const SaveOptions& options) const {
   detail::check_file_name(path, kind(), options);
   WriteOptions write = options.write;
   write.override_file = write.override_file || options.override_file;
   detail::ReplacementFile file(path);
-  write_chunks(
-      *this, [&file](const char* data, std::size_t size) { file.write(data, size); }, write);
+  const auto write_chunk = [&file](const char* data, std::size_t size) { file.write(data, size); };
+  detail::ChunkOutput out(write_chunk);
+  if (file_syntax(path) == Syntax::json) {
+    detail::write_json(out, *this, write);
+  } else if constexpr (HasHcl) {
+    Hcl::write(out, *this, write);
+  } else {
+    detail::fail({"cannot save ", path, ": include <tfpp/write_hcl.hpp> to write native syntax"});
+  }
+  out.flush();
   return file.commit();
 }
 

@@ -85,8 +85,11 @@ template <std::invocable<const char*, std::size_t> Write>
 class StreamWriter {
  public:
   /// @param write Receives the text in chunks, as `write(const char* data, std::size_t size)`.
+  /// @throws Error for `Form::general`.
   explicit StreamWriter(Write write, const WriteOptions& options = {})
       : write_(std::move(write)), out_(write_), writer_(out_, options), schemas_(options.schemas) {
+    if (options.form == Form::general)
+      throw Error("a StreamWriter cannot write Form::general; use write_chunks");
     writer_.open('{');
   }
   StreamWriter(const StreamWriter&) = delete;

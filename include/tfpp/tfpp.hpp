@@ -8,7 +8,7 @@
 ///     doc.save("main.tf.json");
 ///
 /// To keep compilation fast, this header includes neither Boost nor <iostream>. Loading, checking,
-/// editing and comparing have their own headers.
+/// editing, comparing and native syntax have their own headers.
 ///
 /// @see https://developer.hashicorp.com/terraform/language/syntax/json
 

@@ -21,11 +21,19 @@ struct LayoutAccess {
   static auto rewriter(Layout layout) noexcept { return layout.rewrite_; }
 };
 
-inline void write_document(Output& out, const Document& document, const WriteOptions& options) {
+/// Writes the document as it was loaded, if the options ask for that and the syntax is the same.
+inline bool write_as_loaded(Output& out, const Document& document, const WriteOptions& options,
+                            Syntax syntax) {
+  const auto rewriter = LayoutAccess::rewriter(options.layout);
+  const Source& source = DocumentAccess::source(document);
+  if (rewriter == nullptr || !source.is_loaded || source.syntax != syntax) return false;
+  rewriter(out, document, options);
+  return true;
+}
+
+inline void write_json(Output& out, const Document& document, const WriteOptions& options) {
   options.schemas.with(document, [&](const Document& written) {
-    const auto rewriter = LayoutAccess::rewriter(options.layout);
-    if (rewriter != nullptr && DocumentAccess::source(written).is_loaded)
-      return rewriter(out, written, options);
+    if (write_as_loaded(out, written, options, Syntax::json)) return;
     JsonWriter(out, options).write_document(written.header(), written.tape(), written.tree());
   });
 }
@@ -44,7 +52,7 @@ inline void write_document(Output& out, const Document& document, const WriteOpt
                                          const WriteOptions& options = {}) {
   // Pretty output is about as large as the tape. Excess capacity is cheap, as it is never touched.
   detail::StringOutput out(document.tape().size() + document.tape().size() / 4 + 256);
-  detail::write_document(out, document, options);
+  detail::write_json(out, document, options);
   return out.take();
 }
 
@@ -57,7 +65,7 @@ inline void write_document(Output& out, const Document& document, const WriteOpt
 template <std::invocable<const char*, std::size_t> Write>
 void write_chunks(const Document& document, Write&& write, const WriteOptions& options = {}) {
   detail::ChunkOutput out(write);
-  detail::write_document(out, document, options);
+  detail::write_json(out, document, options);
   out.flush();
 }
 

@@ -65,7 +65,7 @@ class Output;
 struct LayoutAccess;
 }  // namespace detail
 
-/// The formatting of the JSON text. Use it like an enumeration: `{.layout = Layout::compact}`.
+/// The formatting of the text. Use it like an enumeration: `{.layout = Layout::compact}`.
 class Layout {
   /// A layout whose writer is `Header::write`. Only programs that use it compile that writer.
   template <class Header>
@@ -74,11 +74,12 @@ class Layout {
  public:
   /// Two-space indentation, one property or element per line, and a final newline.
   static const Layout pretty;
-  /// No whitespace.
+  /// No whitespace. Native syntax has no such layout, and is written as `pretty`.
   static const Layout compact;
   /// The layout of the text that the document was loaded from. Unchanged parts stay the same byte
   /// for byte, and changed parts are formatted like their neighbors. `Order` is ignored. A document
-  /// that was not loaded is written as `pretty`. Requires <tfpp/rewrite.hpp>.
+  /// that was not loaded, or was loaded from the other syntax, is written as `pretty`. Requires
+  /// <tfpp/rewrite.hpp>.
   static constexpr ProvidedBy<detail::RewriteHeader> as_loaded{};
 
   constexpr Layout() noexcept = default;
@@ -109,6 +110,16 @@ enum class Order : std::uint8_t {
   canonical,
 };
 
+/// How blocks are nested in JSON. It has no effect on native syntax.
+///
+/// @see https://developer.hashicorp.com/terraform/language/syntax/json#nested-block-mapping
+enum class Form : std::uint8_t {
+  /// Arrays appear only where they are needed: `{"variable": {"a": {}}}`.
+  concise,
+  /// Arrays and objects alternate at every level: `{"variable": [{"a": [{}]}]}`.
+  general,
+};
+
 /// A `const Schemas*` in the options of the writer and of comparisons: `{.schemas = &schemas}`.
 /// Only programs that set it compile the code for schemas. Requires <tfpp/schema.hpp>.
 class SchemasOption {
@@ -132,7 +143,7 @@ class SchemasOption {
   Document (*conform_)(const Document&, const Schemas&) = nullptr;
 };
 
-/// Options for `to_json`, `write`, `write_chunks` and `StreamWriter`.
+/// Options for `to_json`, `to_hcl`, `write`, `write_chunks` and `StreamWriter`.
 ///
 ///     to_json(doc, {.layout = Layout::compact, .order = Order::sorted});
 struct WriteOptions {
@@ -146,6 +157,7 @@ struct WriteOptions {
   bool override_file = false;
   /// Provider schemas that decide how arguments and nested blocks are spelled; see `conform`.
   SchemasOption schemas{};
+  Form form = Form::concise;
 };
 
 /// Options for `Document::save`.

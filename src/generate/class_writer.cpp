@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "class_writer.hpp"
 
-#include <tfpp/typed/placement.hpp>
-
 #include <algorithm>
 #include <cstddef>
 #include <string>
@@ -90,17 +88,9 @@ std::string deprecation_of(SchemaItem item) {
 ClassWriter::Members ClassWriter::members_of(SchemaType object,
                                              const tfpp::grammar::BlockType* row) {
   Members members;
-  for (const SchemaItem item : object.attributes()) members.push_back({item});
-  NameScope scope(own_members);
-  // If `a-b` and `a_b` both exist, the one that is already a C++ name keeps it.
-  for (const bool is_unchanged : {true, false}) {
-    for (Member& member : members) {
-      if (!member.name.empty()) continue;
-      const std::string name = snake_case(member.item.name());
-      if ((name == member.item.name()) == is_unchanged)
-        member.name = scope.claim(name, row != nullptr && tfpp::detail::is_meta_name(*row, name));
-    }
-  }
+  std::vector<std::string> names = member_names(object, row);
+  for (const SchemaItem item : object.attributes())
+    members.push_back({item, std::move(names[members.size()])});
   return members;
 }
 

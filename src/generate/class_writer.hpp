@@ -2,7 +2,6 @@
 #pragma once
 
 #include "code.hpp"
-#include "names.hpp"
 #include <tfpp/schema/item.hpp>
 
 #include <map>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/convert/cpp_names.hpp>
 #include <tfpp/error.hpp>
 
 #include <algorithm>
@@ -13,22 +14,9 @@
 /// `string_literal` or `Code::comment` and can never become code.
 namespace tfpp_generate {
 
-using tfpp::detail::joined;
+using namespace tfpp::detail::cpp;
 
-inline std::string string_literal(std::string_view text, bool keeps_unicode = false) {
-  std::string out = "\"";
-  for (const char c : text) {
-    const auto byte = static_cast<unsigned char>(c);
-    if (byte < ' ' || (byte > '~' && !keeps_unicode)) {
-      out += '\\';
-      for (const int shift : {6, 3, 0}) out += static_cast<char>('0' + (byte >> shift & 7));
-    } else {
-      if (c == '"' || c == '\\' || (c == '?' && out.back() == '?')) out += '\\';
-      out += c;
-    }
-  }
-  return out + '"';
-}
+using tfpp::detail::joined;
 
 /// Returns `text` without the characters that compilers warn about in comments: control characters,
 /// bidirectional controls, and the trigraph for a backslash.

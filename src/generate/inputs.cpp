@@ -96,12 +96,7 @@ tfpp::detail::ModuleInterface Inputs::module() {
   const bool is_local = fs::is_directory(name) || name.starts_with('.') || name.starts_with('/');
   const tfpp::LoadedDirectory loaded = tfpp::load_directory(
       is_local ? name : installed_module(options_, scratch.path()).string(), {.schemas = &known});
-  // A skipped file may declare inputs, and a class without them would be wrong.
-  const bool is_partial = std::ranges::any_of(
-      loaded.diagnostics(),
-      [](const tfpp::Diagnostic& each) { return each.violates(tfpp::rules::native_file); });
-  if (!loaded || is_partial)
-    fail({"cannot read the module ", name, ":\n", loaded.diagnostics().text()});
+  if (!loaded) fail({"cannot read the module ", name, ":\n", loaded.diagnostics().text()});
   if (loaded.files().empty()) fail({name, " contains no configuration files"});
   if (is_local) note_read(name);
   return tfpp::detail::interface_of(loaded);

@@ -58,9 +58,6 @@ const KindRow& kind_row(SchemaKind kind) {
   return *std::ranges::find(kind_rows, kind, &KindRow::kind);
 }
 
-/// Returns `s3_bucket` for `aws_s3_bucket`, and `http` for `http`.
-std::string_view without_prefix(std::string_view type) { return type.substr(type.find('_') + 1); }
-
 /// Returns a line that links to the registry, if the provider comes from there.
 std::string link_to(const ProviderSchema& provider, const Entry& entry) {
   if (std::ranges::count(provider.source(), '/') != 1) return {};
@@ -165,13 +162,10 @@ Selection offered_by(const ProviderSchema& provider, const Package& package) {
                          package.header("provider")});
   for (const KindRow& row : kind_rows) {
     const bool is_function = row.kind == SchemaKind::function;
-    NameScope names(row.package.empty() ? "functions provider Provider" : "generated");
-    for (const tfpp::SchemaItem item : provider.all(row.kind)) {
-      Entry entry{row.kind, item, tfpp::schema_address(row.kind, item.name()),
-                  package / row.package};
-      const std::string_view words = is_function ? item.name() : without_prefix(item.name());
-      entry.stem = names.claim(snake_case(words));
-      entry.name = is_function ? entry.stem : names.claim(pascal_case(words));
+    for (const auto& [item, stem, name] : class_names(provider, row.kind)) {
+      Entry entry{
+          row.kind, item, tfpp::schema_address(row.kind, item.name()), package / row.package,
+          stem,     name};
       entry.header = is_function ? package.header("functions") : entry.package.header(entry.stem);
       out.entries.push_back(std::move(entry));
     }
@@ -183,8 +177,7 @@ std::vector<Selection> select(const tfpp::Schemas& schemas, const Package& root,
                               const Options& options) {
   std::vector<Selection> out;
   for (const ProviderSchema& provider : schemas.providers())
-    out.push_back(offered_by(
-        provider, root / NameScope("common providers").claim(snake_case(provider.name()))));
+    out.push_back(offered_by(provider, root / provider_package(provider)));
   for (const std::string& pattern : options.include) check_pattern(pattern, out);
   for (const std::string& pattern : options.exclude) check_pattern(pattern, out);
 

@@ -436,8 +436,9 @@ BOOST_AUTO_TEST_CASE(rejects_invalid_file_names) {
     return [&folder, name] { return output_of(1).save((folder.path() / name).string()); };
   };
   BOOST_TEST(rejects(save("db_override.tf.json"), {"override"}));
-  // Terraform would read this file as native syntax.
-  BOOST_TEST(rejects(save("plan.json.tf"), {"plan.json.tf"}));
+  // Terraform reads this file as native syntax.
+  BOOST_TEST(save("plan.json.tf")());
+  BOOST_TEST(read_file(folder.path() / "plan.json.tf").starts_with("output "));
   BOOST_TEST(save("db.tf.json")());
 }
 

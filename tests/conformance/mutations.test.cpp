@@ -137,16 +137,20 @@ Judged judge(const RecordedCase& one, bool has_stub) {
   } catch (const std::exception& error) {
     return {Judged::Result::exception, error.what(), {}, {}, {}};
   }
-  const Verdict verdict = has_stub                  ? ReplayJudge(stub_path).validate(files)
-                          : needs_modules(one.root) ? TerraformJudge::get_and_validate(files)
-                                                    : TerraformJudge::validate(files);
+  Verdict verdict;
+  try {
+    verdict = has_stub                  ? ReplayJudge(stub_path).validate(files)
+              : needs_modules(one.root) ? TerraformJudge::get_and_validate(files)
+                                        : TerraformJudge::validate(files);
+  } catch (const std::runtime_error& error) {
+    // A crash is no verdict. A null backend in terraform_remote_state causes one.
+    if (std::string_view(error.what()).find("TERRAFORM CRASH") == std::string_view::npos) throw;
+  }
   const Complaint* first = nullptr;
   for (const Complaint& said : verdict.diagnostics) {
     if (said.severity == "error" && !is_out_of_scope(said) && first == nullptr) first = &said;
   }
-  // tfpp cannot know what files in native syntax declare.
-  const bool has_native_files =
-      std::ranges::any_of(files, [](const auto& file) { return file.first.ends_with(".tf"); });
+
   if (verdict.valid) {
     if (!rejects) return out;
     out.result = Judged::Result::false_alarm;
@@ -157,7 +161,7 @@ Judged judge(const RecordedCase& one, bool has_stub) {
       without.more.erase(path);
       if (!judge(without, has_stub).differs()) out.file = path;
     }
-  } else if (first == nullptr || (!rejects && has_native_files)) {
+  } else if (first == nullptr) {
     out.result = Judged::Result::undecided;
   } else if (!rejects) {
     const std::string text = files.contains(first->filename) ? files.at(first->filename) : "";

@@ -49,6 +49,7 @@ BOOST_AUTO_TEST_CASE(the_start_of_a_node_depends_on_its_kind) {
              "\"${\"\"}%{ for v in [] }%{ endfor }\" from }%{ for v in [] }%{ endfor }\")");
   BOOST_TEST(first_child(R"(f("${"${"a"}"}x" ))") == R"("${"${"a"}"}x" from "${"a"}"}x" ))");
   BOOST_TEST(first_child(R"(f("${"${"a"}b"}x" ))") == R"("${"${"a"}b"}x" from a"}b"}x" ))");
+  BOOST_TEST(first_child("f(a[(1)])") == "a[(1)] from [(1)])");
   BOOST_TEST(first_child("f(a.b[c])") == "a.b[c] from [c])");
   BOOST_TEST(first_child("f(a.b[0])") == "a.b[0] from a.b[0])");
   BOOST_TEST(first_child("f(g().b[*].c)") == "g().b[*].c from [*].c)");

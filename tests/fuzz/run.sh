@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: BSL-1.0
-# Fuzzes the parser, the loader and the schema readers in parallel:
+# Fuzzes the parser, both loaders and the schema readers in parallel:
 #   run.sh BUILD_FOLDER replay                      the recorded texts
 #   run.sh BUILD_FOLDER SECONDS [LIBFUZZER_ARG...]  mutations of them, with a new seed each time
 # `found` holds inputs that failed in the past. New inputs and FUZZER.log go to the build directory.
@@ -28,11 +28,14 @@ fuzz load 1200 "$here/../cases" "$@" &
 load=$!
 fuzz schema 1200 "$here/../schema" "$@" &
 schema=$!
+fuzz native 600 "$here/../native/module" "$@" &
+native=$!
 status=0
 wait "$syntax" || status=$?
 wait "$load" || status=$?
 wait "$schema" || status=$?
-for name in syntax load schema; do
+wait "$native" || status=$?
+for name in syntax load schema native; do
   printf '%s:\n' "$name"
   tail -n 20 "$folder/$name.log"
 done

@@ -36,6 +36,15 @@ BOOST_AUTO_TEST_CASE(completes_attributes_that_are_written_like_blocks) {
       server(R"("ingress":[{"port":null,"self":null},{"self":true,"port":null}],"size":1)"));
 }
 
+BOOST_AUTO_TEST_CASE(such_a_block_becomes_dynamic_next_to_a_dynamic_block) {
+  BOOST_TEST(
+      written(named()
+                  .block("ingress", {{"port", 80}})
+                  .dynamic(Dynamic("ingress").for_each(List{}).content(Body()))) ==
+      server(R"("dynamic":{"ingress":[{"for_each":[1],"iterator":"once","content":{"port":80}},)"
+             R"({"for_each":[],"content":{}}]})"));
+}
+
 BOOST_AUTO_TEST_CASE(check_accepts_such_blocks_only_once_they_are_conformed) {
   const Document doc = Document().add(named().block("ingress", {{"port", 80}}));
   BOOST_TEST(check(doc, {.schemas = &shapes()})[0].detail.find("conform(") != std::string::npos);

@@ -69,7 +69,7 @@ BOOST_AUTO_TEST_CASE(a_requirement_applies_to_the_other_files_of_a_directory) {
        {"z.tf.json", R"({"terraform":{"required_providers":{"x":{"source":"shapes"}}}})"}});
   const LoadedDirectory loaded = load_directory(folder.path(), {.schemas = &shapes()});
   BOOST_TEST(loaded->at("shapes_server.a").blocks().size() == 1U);
-  BOOST_TEST(loaded.diagnostics().size() == 1U);
+  BOOST_TEST(loaded.diagnostics().empty());
 }
 
 BOOST_AUTO_TEST_CASE(arrays_and_layout_survive_even_after_the_schemas_are_gone) {

@@ -29,4 +29,14 @@ struct RandomDocument {
 /// gives the same document.
 RandomDocument any_document(Random& random, Parts& parts);
 
+/// Returns the document in native syntax, or an empty string if it is nested too deeply for that.
+inline std::string native_text_of(const RandomDocument& built) {
+  try {
+    return tfpp::to_hcl(built.document, built.write);
+  } catch (const tfpp::Error& error) {
+    if (std::string_view(error.what()).ends_with("only in JSON")) return {};
+    throw;
+  }
+}
+
 }  // namespace tfpp_test

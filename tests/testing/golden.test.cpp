@@ -83,7 +83,7 @@ BOOST_AUTO_TEST_CASE(writes_the_file_on_request) {
   BOOST_TEST(!matches_golden(Document(), file));
   update.set("1");
   BOOST_TEST(matches_golden(doc, directory.path() / "a_override.tf.json"));
-  BOOST_TEST(!matches_golden(doc, directory.path() / "a.tf"));
+  BOOST_TEST(!matches_golden(doc, directory.path() / "a.txt"));
 }
 
 BOOST_AUTO_TEST_CASE(writes_nothing_under_ci) {

@@ -41,8 +41,8 @@ std::vector<Request> requests_of(const CheckArguments& arguments) {
     if (!files::exists(path, error)) throw CommandError("no such file or directory: " + path);
     if (!is_configuration_file(path)) {
       throw CommandError(path +
-                         " is not a Terraform JSON file: its name must end in .tf.json, "
-                         ".tftest.json, .tfvars.json, ...");
+                         " is not a Terraform file: its name must end in .tf, .tf.json, "
+                         ".tftest.hcl, .tfvars, ...");
     }
     const files::path parent = files::path(path).parent_path();
     const std::string directory = parent.empty() ? "." : parent.string();
@@ -154,11 +154,8 @@ Exit check(const CheckArguments& arguments) {
   };
   tfpp::Diagnostics found;
   if (std::ranges::find(arguments.paths, "-") != arguments.paths.end()) {
-    tfpp::LoadOptions load_options;
-    load_options.name = "<stdin>";
-    load_options.target = options.target;
     use_schemas_for(".");
-    found.add(tfpp::check(tfpp::load(read_text("-"), load_options), options));
+    found.add(tfpp::check(load_path("-", options.target), options));
   }
   {
     Progress progress("checking", requests.size());

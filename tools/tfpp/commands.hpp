@@ -43,6 +43,22 @@ struct FormatArguments {
 /// Rewrites files in tfpp's layout.
 [[nodiscard]] Exit format(const FormatArguments& arguments);
 
+struct ConvertArguments {
+  std::string path{};
+  std::string output{};
+  std::string target{};
+  std::vector<std::string> schemas{};
+  /// For JSON: whether to write `Form::general`.
+  bool general = false;
+  /// For C++: see `tfpp::CppOptions`.
+  std::string classes{};
+  std::string scope{};
+};
+/// Converts a file, or the files of a module, to `syntax`.
+[[nodiscard]] Exit convert(const ConvertArguments& arguments, tfpp::Syntax syntax);
+/// Converts a file or a module to a C++ program.
+[[nodiscard]] Exit convert_to_cpp(const ConvertArguments& arguments);
+
 struct DiffArguments {
   std::string before{};
   std::string after{};

@@ -17,12 +17,10 @@ tfpp::Document document_of(const std::string& path) {
     print(std::cerr, loaded.diagnostics());
     throw CommandError(path + " has errors");
   }
-  tfpp::LoadOptions options;
-  options.name = path == "-" ? "<stdin>" : path;
-  tfpp::Loaded loaded = tfpp::load(read_text(path), options);
+  tfpp::Loaded loaded = load_path(path);
   if (loaded) return *std::move(loaded);
   print(std::cerr, loaded.diagnostics());
-  throw CommandError(options.name + " has errors");
+  throw CommandError(load_options(path, {}).name + " has errors");
 }
 
 Exit diff(const DiffArguments& arguments) {

@@ -2,6 +2,7 @@
 #include "files.hpp"
 
 #include "outcome.hpp"
+#include <tfpp/save.hpp>
 
 #include <algorithm>
 #include <cerrno>
@@ -27,11 +28,44 @@ std::string read_text(const std::string& path) {
   return text;
 }
 
+void write_text(const std::string& path, std::string_view text) {
+  tfpp::detail::ReplacementFile file(path);
+  file.write(text.data(), text.size());
+  file.commit();
+}
+
+tfpp::LoadOptions load_options(const std::string& path, std::string_view text) {
+  tfpp::LoadOptions options{.name = path == "-" ? "<stdin>" : path};
+  if (tfpp::detail::FileName(path).suffixes != nullptr || path.ends_with(".json")) return options;
+  // A file in JSON syntax must start with a bracket, and one in native syntax cannot.
+  text = tfpp::detail::without_outer_space(text);
+  options.syntax =
+      text.starts_with('{') || text.starts_with('[') ? tfpp::Syntax::json : tfpp::Syntax::native;
+  return options;
+}
+
+tfpp::Loaded load_path(const std::string& path, const std::optional<tfpp::Target>& target) {
+  std::string text = read_text(path);
+  tfpp::LoadOptions options = load_options(path, text);
+  options.target = target;
+  return tfpp::load(std::move(text), options);
+}
+
+std::vector<std::string> configuration_files(const std::string& directory, bool recursive) {
+  std::vector<std::string> out;
+  for (files::recursive_directory_iterator at(directory), end; at != end; ++at) {
+    const std::string name = at->path().filename().string();
+    if (!recursive || name.starts_with('.')) at.disable_recursion_pending();
+    if (at->is_regular_file() && !name.starts_with('.') && is_configuration_file(name))
+      out.push_back(at->path().string());
+  }
+  std::ranges::sort(out);
+  return out;
+}
+
 bool is_configuration_file(std::string_view name) noexcept {
-  constexpr std::string_view endings[] = {".tf.json",       ".tofu.json",   ".tftest.json",
-                                          ".tofutest.json", ".tfmock.json", ".tfquery.json",
-                                          ".tfvars.json"};
-  return std::ranges::any_of(endings, [&](std::string_view end) { return name.ends_with(end); });
+  const tfpp::detail::FileName file(name);
+  return file.suffixes != nullptr && file.kind != tfpp::FileKind::backend;
 }
 
 std::vector<std::string> module_directories(const std::string& directory, bool recursive) {
@@ -44,7 +78,7 @@ std::vector<std::string> module_directories(const std::string& directory, bool r
     const files::path& path = at->path();
     if (!at->is_directory(error)) {
       const std::string name = path.filename().string();
-      if (name.ends_with(".tf.json") || name.ends_with(".tofu.json"))
+      if (tfpp::detail::FileName(name).is_configuration())
         out.push_back(path.parent_path().string());
     } else if (path.filename().string().starts_with('.')) {
       at.disable_recursion_pending();

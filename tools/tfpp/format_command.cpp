@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "commands.hpp"
 #include <tfpp/load.hpp>
+#include <tfpp/rewrite.hpp>
 #include <tfpp/tfpp.hpp>
 #include <tfpp/verify.hpp>
 
@@ -26,16 +27,8 @@ std::vector<std::string> files_of(const FormatArguments& arguments) {
       out.push_back(path);
       continue;
     }
-    for (const std::string& directory : module_directories(path, arguments.recursive)) {
-      std::vector<std::string> names;
-      for (const auto& entry : files::directory_iterator(directory)) {
-        const std::string name = entry.path().filename().string();
-        if (entry.is_regular_file() && !name.starts_with('.') && is_configuration_file(name))
-          names.push_back(name);
-      }
-      std::ranges::sort(names);
-      for (const std::string& name : names) out.push_back((files::path(directory) / name).string());
-    }
+    for (std::string& file : configuration_files(path, arguments.recursive))
+      out.push_back(std::move(file));
   }
   return out;
 }
@@ -67,12 +60,17 @@ void print_diff(const std::string& name, const std::string& before, const std::s
   print_changes(std::cout, text.str());
 }
 
-/// Returns `text` in tfpp's layout.
+/// Returns `text` in tfpp's layout if it is JSON, and otherwise in that of `terraform fmt`.
 /// @throws CommandError if it has errors, or if formatting would change its meaning.
 std::string formatted(const std::string& name, const std::string& text,
                       const tfpp::WriteOptions& options) {
-  tfpp::LoadOptions load_options;
-  load_options.name = name == "-" ? "<stdin>" : name;
+  tfpp::LoadOptions load_options = tfpp_command::load_options(name, text);
+  if (tfpp::detail::syntax_of(load_options) == tfpp::Syntax::native) {
+    tfpp::Formatted native = tfpp::format_hcl(text, load_options.name);
+    if (native.diagnostics.empty()) return std::move(native.text);
+    print(std::cerr, native.diagnostics);
+    throw CommandError(load_options.name + " has errors and was not formatted");
+  }
   load_options.target = options.target;
   const tfpp::Loaded loaded = tfpp::load(text, load_options);
   if (!loaded) {
@@ -84,12 +82,6 @@ std::string formatted(const std::string& name, const std::string& text,
   if (!again || !tfpp::diff(*loaded, *again).empty())
     throw CommandError(load_options.name + " cannot be formatted without changing its meaning");
   return out;
-}
-
-void replace(const std::string& path, const std::string& text) {
-  tfpp::detail::ReplacementFile file(path);
-  file.write(text.data(), text.size());
-  file.commit();
 }
 
 }  // namespace
@@ -113,7 +105,7 @@ Exit format(const FormatArguments& arguments) {
       } else if (is_changed && !arguments.diff) {
         std::cout << path << '\n';
       }
-      if (path != "-" && is_changed && !arguments.check && !arguments.diff) replace(path, after);
+      if (path != "-" && is_changed && !arguments.check && !arguments.diff) write_text(path, after);
     } catch (const std::exception& error) {
       // Continue with the remaining files.
       std::cerr << "tfpp: " << error.what() << '\n';

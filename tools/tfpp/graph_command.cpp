@@ -108,9 +108,7 @@ class ReferenceGraph {
 
 /// Returns true if Terraform loads a file with this name as configuration.
 bool is_configuration(std::string_view name) {
-  for (const std::string_view ending : {".tf", ".tf.json", ".tofu", ".tofu.json"})
-    if (name.ends_with(ending)) return !name.starts_with('.');
-  return false;
+  return tfpp::detail::FileName(name).is_configuration() && !name.starts_with('.');
 }
 
 /// Returns true if the file's module has other files.
@@ -137,14 +135,10 @@ DrawnModule module_at(const std::string& path) {
   if (path != "-" && std::filesystem::is_directory(path, error)) {
     tfpp::LoadedDirectory loaded = tfpp::load_directory(path);
     if (!loaded) print(std::cerr, loaded.diagnostics());
-    bool is_whole = loaded.operator bool();
-    for (const tfpp::Diagnostic& diagnostic : loaded.diagnostics())
-      is_whole = is_whole && !diagnostic.violates(tfpp::rules::native_file);
+    const bool is_whole = loaded.operator bool();
     return {*std::move(loaded), is_whole};
   }
-  tfpp::LoadOptions options;
-  options.name = path == "-" ? "<stdin>" : path;
-  tfpp::Loaded loaded = tfpp::load(read_text(path), options);
+  tfpp::Loaded loaded = load_path(path);
   if (!loaded) print(std::cerr, loaded.diagnostics());
   const bool is_whole = loaded && (path == "-" || !has_siblings(path));
   return {*std::move(loaded), is_whole};

@@ -22,10 +22,10 @@ constexpr const char* epilogue =
 
 /// All commands with their options.
 struct CommandLine {
-  CLI::App app{"Checks, formats, compares and graphs Terraform configurations in JSON syntax.",
-               "tfpp"};
+  CLI::App app{"Checks, formats, converts, compares and graphs Terraform configurations.", "tfpp"};
   CheckArguments check_arguments{};
   FormatArguments format_arguments{};
+  ConvertArguments convert_arguments{};
   DiffArguments diff_arguments{};
   GraphArguments graph_arguments{};
   GenerateArguments generate_arguments{};
@@ -35,6 +35,9 @@ struct CommandLine {
   std::string shell{};
   CLI::App* check = nullptr;
   CLI::App* fmt = nullptr;
+  CLI::App* hcl = nullptr;
+  CLI::App* json = nullptr;
+  CLI::App* cpp = nullptr;
   CLI::App* diff = nullptr;
   CLI::App* graph = nullptr;
   CLI::App* gen = nullptr;
@@ -51,6 +54,7 @@ struct CommandLine {
     app.get_formatter()->column_width(34);
     add_check();
     add_fmt();
+    add_conversions();
     add_diff();
     add_graph();
     add_schema();
@@ -182,13 +186,37 @@ struct CommandLine {
     fmt->add_flag("--check", format_arguments.check,
                   "Do not write; exit with 1 if any file needs formatting");
     fmt->add_flag("--diff", format_arguments.diff, "Do not write; print the changes as a diff");
-    fmt->add_option(
-           "--order", format_arguments.order,
-           "insertion (unchanged), sorted, or canonical (meta-arguments first, blocks last)")
+    fmt->add_option("--order", format_arguments.order,
+                    "For JSON: insertion (unchanged), sorted, or canonical (meta-arguments first)")
         ->check(CLI::IsMember({"insertion", "sorted", "canonical"}));
     fmt->add_option("--target", format_arguments.target,
                     "Product and version to write for: terraform:1.9, opentofu:1.8");
     fmt->add_flag("-r,--recursive", format_arguments.recursive, "Also format subdirectories");
+  }
+
+  CLI::App* add_conversion(const char* name, const char* description, const char* output) {
+    CLI::App* command = app.add_subcommand(name, description);
+    command->add_option("path", convert_arguments.path, "File or directory")->required();
+    command->add_option("-o,--output", convert_arguments.output, output);
+    command->add_option("--target", convert_arguments.target,
+                        "Product and version to write for: terraform:1.9, opentofu:1.8");
+    add_schemas_option(*command, convert_arguments.schemas);
+    return command;
+  }
+
+  void add_conversions() {
+    constexpr const char* output =
+        "File to write instead of standard output, or directory for a directory";
+    hcl = add_conversion("hcl", "Convert to native syntax", output);
+    json = add_conversion("json", "Convert to JSON syntax", output);
+    json->add_flag("--general", convert_arguments.general,
+                   "Alternate arrays and objects at every level");
+    cpp = add_conversion("cpp", "Convert to a C++ program that generates the same files",
+                         "File to write instead of standard output");
+    cpp->add_option("--classes", convert_arguments.classes,
+                    "Use the typed classes that tfpp gen made with this --name; needs schemas");
+    cpp->add_option("--namespace", convert_arguments.scope,
+                    "Put the functions in this namespace, and leave out main");
   }
 
   void add_diff() {
@@ -211,6 +239,9 @@ struct CommandLine {
 Exit run(CommandLine& line) {
   if (line.check->parsed()) return check(line.check_arguments);
   if (line.fmt->parsed()) return format(line.format_arguments);
+  if (line.hcl->parsed()) return convert(line.convert_arguments, tfpp::Syntax::native);
+  if (line.json->parsed()) return convert(line.convert_arguments, tfpp::Syntax::json);
+  if (line.cpp->parsed()) return convert_to_cpp(line.convert_arguments);
   if (line.diff->parsed()) return diff(line.diff_arguments);
   if (line.graph->parsed()) return graph(line.graph_arguments);
   if (line.gen->parsed()) return generate(line.generate_arguments);

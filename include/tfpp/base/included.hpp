@@ -19,6 +19,7 @@ namespace detail {
 struct AccessHeader;   ///< Completed by access.hpp.
 struct ViewHeader;     ///< Completed by view/block_view.hpp, which access.hpp includes.
 struct EditHeader;     ///< Completed by edit.hpp.
+struct HclHeader;      ///< Completed by write_hcl.hpp.
 struct RewriteHeader;  ///< Completed by rewrite.hpp.
 struct SaveHeader;     ///< Completed by save.hpp.
 struct SchemaHeader;   ///< Completed by schema.hpp.

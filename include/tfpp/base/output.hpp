@@ -35,6 +35,10 @@ class Output {
     advance(out + 1);
   }
 
+  /// These let an output stand in for a string.
+  void operator+=(std::string_view text) { append(text); }
+  void operator+=(char c) { append(c); }
+
  protected:
   Output() = default;
   ~Output() = default;
@@ -51,6 +55,11 @@ class StringOutput final : public Output {
  public:
   /// @param expected The estimated size of the text, in bytes.
   explicit StringOutput(std::size_t expected) { text_.reserve(expected); }
+
+  /// Returns the text so far.
+  [[nodiscard]] std::string_view view() const noexcept { return {text_.data(), used()}; }
+  /// Keeps only the first `size` bytes.
+  void truncate(std::size_t size) noexcept { at_ -= used() - size; }
 
   [[nodiscard]] std::string take() {
     text_.resize(used());

@@ -5,6 +5,8 @@
 #include <tfpp/base/stable_sort.hpp>
 #include <tfpp/check/module/report.hpp>
 #include <tfpp/diagnostic.hpp>
+#include <tfpp/evaluate/value_evaluator.hpp>
+#include <tfpp/load/summaries.hpp>
 #include <tfpp/places/document_places.hpp>
 #include <tfpp/rules.hpp>
 
@@ -214,6 +216,19 @@ class CheckDiagnostics {
     return diagnostic;
   }
 
+  /// The rules speak of JSON. These are the places where Terraform treats native syntax
+  /// differently.
+  static void adapt_to_native(Diagnostic& diagnostic) {
+    if (diagnostic.summary == rules::unsupported_argument.summary)
+      diagnostic.summary = native_unsupported_argument;
+    if (diagnostic.violates(rules::invalid_object_key_expression))
+      diagnostic.summary =
+          diagnostic.detail == null_key_detail ? "Null value as key" : "Incorrect key type";
+    // The last of two equal keys wins.
+    if (diagnostic.violates(rules::duplicate_object_attribute))
+      diagnostic.severity = Severity::warning;
+  }
+
   void locate(Diagnostic& diagnostic, const DocumentPart& part) {
     for (std::size_t i = 0; i < documents_.size(); ++i) {
       const Document& document = *documents_[i];
@@ -226,6 +241,7 @@ class CheckDiagnostics {
       }
       if (!places_[i]) places_[i].emplace(document);
       const DocumentPlaces& places = *places_[i];
+      if (places.native()) adapt_to_native(diagnostic);
       if (const auto span = places.find(part))
         places.source().locate(diagnostic, span->begin, span->end);
       return;

@@ -28,10 +28,11 @@ class DocumentCheck {
 
   [[nodiscard]] Diagnostics run() {
     try {
-      return check_text(to_json(
-          document_, {.layout = Layout::as_loaded, .target = target_, .override_file = true}));
+      return check_text(text_in_syntax(
+          document_, {.layout = Layout::as_loaded, .target = target_, .override_file = true},
+          source_.syntax));
     } catch (const Error& error) {
-      // The document was loaded from invalid JSON, so check the original text.
+      // The document was loaded with syntax errors, so check the original text.
       if (!source_.text.empty()) return check_text(source_.text);
       Diagnostics out;
       out.add(not_writable(error, {}));
@@ -44,6 +45,7 @@ class DocumentCheck {
     LoadOptions options;
     options.name = source_.name;
     options.kind = document_.kind();
+    options.syntax = source_.syntax;
     options.target = target_;
     options.schemas = options_.schemas != nullptr ? options_.schemas : supplied_schemas(document_);
     return options;

@@ -52,9 +52,10 @@ class LoadErrors {
 
  private:
   static bool is_fatal(const Diagnostic& error) noexcept {
-    return error.violates(rules::json_limit, rules::json_syntax, rules::not_a_configuration,
-                          rules::root_not_object, rules::too_deep, rules::too_many_problems,
-                          rules::unreadable_file, rules::unreadable_folder);
+    return error.violates(rules::json_limit, rules::json_syntax, rules::native_syntax,
+                          rules::not_a_configuration, rules::root_not_object, rules::too_deep,
+                          rules::too_many_problems, rules::unreadable_file,
+                          rules::unreadable_folder);
   }
 
   bool has_any_ = false;

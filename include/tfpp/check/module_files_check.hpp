@@ -28,7 +28,8 @@ class ModuleFilesCheck {
       const Source& source = DocumentAccess::source(*file.document);
       if (file.name.empty()) file.name = source.name;
       if (file.name.empty())
-        file.name = joined({std::to_string(i + 1), file_row(file.document->kind()).ending});
+        file.name =
+            joined({std::to_string(i + 1), file_suffix(file.document->kind(), source.syntax)});
       if (!options_.target) options_.target = source.target;
       if (options_.schemas == nullptr) options_.schemas = supplied_schemas(*file.document);
     }
@@ -46,15 +47,16 @@ class ModuleFilesCheck {
     Diagnostics unwritable;
     for (const ModuleFile& file : files_) {
       try {
-        texts.push_back(
-            {file.name, file.document->kind(),
-             to_json(*file.document, {.layout = Layout::as_loaded, .target = options_.target})});
+        texts.push_back({file.name, file.document->kind(),
+                         text_in_syntax(*file.document,
+                                        {.layout = Layout::as_loaded, .target = options_.target},
+                                        file_syntax(file.name))});
       } catch (const Error& error) {
         const std::string& text = DocumentAccess::source(*file.document).text;
         if (text.empty()) {
           unwritable.add(not_writable(error, file.name));
         } else {
-          // The document was loaded from invalid JSON, so check the original text.
+          // The document was loaded with syntax errors, so check the original text.
           texts.push_back({file.name, file.document->kind(), text});
         }
       }

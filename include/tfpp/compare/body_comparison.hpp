@@ -3,6 +3,7 @@
 
 #include <tfpp/compare/body_parts.hpp>
 #include <tfpp/compare/value_comparison.hpp>
+#include <tfpp/grammar/readings.hpp>
 
 #include <cstddef>
 #include <string>
@@ -43,7 +44,7 @@ class BodyComparison : public ValueComparison<Listener> {
 
   bool comments(const CommentLines& a, const CommentLines& b) {
     if (are_same_lines(a, b)) return true;
-    const std::size_t mark = this->listener().enter("//");
+    const std::size_t mark = this->listener().enter(comment_property);
     const Fragment before{.kind = Fragment::Kind::comments, .comments = &a};
     const Fragment after{.kind = Fragment::Kind::comments, .comments = &b};
     if (a.empty()) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/grammar/readings.hpp>
 #include <tfpp/model/body_store.hpp>
 #include <tfpp/model/comment_lines.hpp>
 #include <tfpp/model/placement.hpp>
@@ -90,7 +91,7 @@ class BodyParts {
 
  private:
   void add_member(std::string_view name, const char* value, const grammar::BlockType& row) {
-    if (name == "//") {
+    if (name == comment_property) {
       if (with_comments_) comments_.add_value(value);
     } else {
       add_argument(name, value, grammar::reading_of(row, name), row);

@@ -6,6 +6,7 @@
 #include <tfpp/compare/canonical_version.hpp>
 #include <tfpp/expr/compare.hpp>
 #include <tfpp/grammar.hpp>
+#include <tfpp/grammar/readings.hpp>
 #include <tfpp/grammar/type_keywords.hpp>
 #include <tfpp/model/block_node.hpp>
 #include <tfpp/text/version_constraint.hpp>
@@ -37,45 +38,6 @@ struct KeyedMember {
     return order != 0 ? order < 0 : text_of(a.key) < text_of(b.key);
   }
 };
-
-/// Returns the reading of the elements of a list with the given reading.
-constexpr grammar::Reading element_reading(grammar::Reading reading) noexcept {
-  using grammar::Reading;
-  switch (reading) {
-    case Reading::traversal_list:
-    case Reading::all_or_relative_traversals:
-      return Reading::traversal;
-    case Reading::native_expression_list:
-      return Reading::native_expression;
-    case Reading::keyword_list:
-      return Reading::keyword;
-    default:
-      return reading;
-  }
-}
-
-/// Returns whether Terraform treats a list with this reading as a set. `Argument::ordered` marks
-/// the exceptions.
-constexpr bool reads_sets(grammar::Reading reading) noexcept {
-  return element_reading(reading) != reading;
-}
-
-/// Returns the reading of an object member. Members inherit the object's reading, except in an
-/// entry of `required_providers`.
-constexpr grammar::Reading member_reading(grammar::Reading reading, std::string_view key) noexcept {
-  if (reading != grammar::Reading::provider_requirement) return reading;
-  const grammar::Argument* listed =
-      grammar::find_argument(grammar::provider_requirement_arguments, key);
-  return listed != nullptr ? listed->reading : grammar::Reading::literal_data;
-}
-
-/// Returns whether the product and version decide if a string is a template or a literal.
-constexpr bool is_gated(grammar::Reading reading) noexcept {
-  using grammar::Reading;
-  return reading == Reading::module_address || reading == Reading::module_version ||
-         reading == Reading::backend_argument || reading == Reading::lifecycle_bool ||
-         reading == Reading::mock_data;
-}
 
 /// Encodes values as canonical bytes. Two values at the same position have the same bytes exactly
 /// when Terraform treats them as the same. The bytes never appear in any output.
@@ -118,10 +80,15 @@ class CanonicalForm {
           reading == Reading::mock_data || (plain && reading == Reading::expression))
         return same_text;
     }
+    return same(a, b, reading);
+  }
+
+  /// Returns whether two values have the same canonical form, counting the order of all lists.
+  static bool same(const char* a, const char* b, Reading reading) {
     std::string form_a;
     std::string form_b;
-    append_single(form_a, a, reading);
-    append_single(form_b, b, reading);
+    append(form_a, a, reading, /*is_ordered=*/true);
+    append(form_b, b, reading, /*is_ordered=*/true);
     return form_a == form_b;
   }
 
@@ -322,17 +289,23 @@ class CanonicalForm {
   static void append_parsed(std::string& out, std::string_view text, Lexer::Start start) {
     if (text.size() < largest_parsed) {
       const ParsedSyntax parsed = parse(text, start);
-      if (parsed.ok()) return append_tree(out, parsed.tree());
+      if (parsed.ok()) return append_tree(out, parsed.tree().root());
     }
     out += 'u';
     const bool is_native = start == Lexer::Start::expression;
     append_sized(out, is_native ? joined({"${", trimmed(text), "}"}) : text);
   }
 
-  /// Appends a syntax tree. A constant such as `${1}` gets the same form as the literal `1`.
-  static void append_tree(std::string& out, const SyntaxTree& tree) {
-    const SyntaxNode root = tree.root();
+  /// Appends a syntax tree. `${1}` and `${[a]}` get the same forms as `1` and `["${a}"]`.
+  static void append_tree(std::string& out, const SyntaxNode& root) {
     switch (root.kind()) {
+      case SyntaxKind::tuple:
+        out += '[';
+        for (const SyntaxNode element : root) append_tree(out, element);
+        out += ']';
+        return;
+      case SyntaxKind::object:
+        return append_object_tree(out, root);
       case SyntaxKind::null:
         out += 'n';
         return;
@@ -364,6 +337,29 @@ class CanonicalForm {
         append_sized(out, node.text());
       }
     });
+  }
+
+  static void append_object_tree(std::string& out, const SyntaxNode& object) {
+    struct Member {
+      std::string_view name;
+      SyntaxNode::Iterator value;
+    };
+    StringArena strings;
+    PlainArray<Member> members;
+    for (SyntaxNode::Iterator child = object.begin(); child != object.end(); ++child) {
+      std::string form(1, '\xff');
+      append_tree(form, *child);
+      const std::string_view name =
+          (*child).kind() == SyntaxKind::text ? (*child).text() : strings.keep(form);
+      members.push_back({name, ++child});
+    }
+    sort(members, [](const Member& a, const Member& b) { return a.name < b.name; });
+    out += '{';
+    for (const Member& member : members) {
+      append_sized(out, member.name);
+      append_tree(out, *member.value);
+    }
+    out += '}';
   }
 
   static void append_set(std::string& out, const char* list, Reading element) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/compare/value_comparison.hpp>
+#include <tfpp/grammar/readings.hpp>
 #include <tfpp/view/block_address.hpp>
 #include <tfpp/write/json_writer.hpp>
 
@@ -106,11 +107,11 @@ class CompactText {
     explicit Writer(Output& out)
         : JsonWriter(out, {.layout = Layout::compact, .override_file = true}) {
       // The text is only displayed, so version-dependent strings need not be rejected.
-      read_undecided_as(Form::live);
+      read_undecided_as(TextForm::live);
     }
     void write_read(const char* value, grammar::Reading reading) {
       const bool live = reading == grammar::Reading::expression || is_gated(reading);
-      write_value(value, read_node(value), live ? Form::live : Form::bare);
+      write_value(value, read_node(value), live ? TextForm::live : TextForm::bare);
     }
     void write_lines(const CommentLines& comments) {
       const PlainArray<CommentLines::Line>& lines = comments.lines();
@@ -134,7 +135,7 @@ class CompactText {
    private:
     void write_line(const CommentLines::Line& line) {
       if (line.value == nullptr) return quote(line.text);
-      write_value(line.value, read_node(line.value), Form::bare);
+      write_value(line.value, read_node(line.value), TextForm::bare);
     }
   };
 };
@@ -155,7 +156,7 @@ class DifferenceRecorder {
 
   std::size_t enter(std::string_view name) {
     const std::size_t mark = path_.size();
-    if (name == "//") {
+    if (name == comment_property) {
       if (mark != 0) path_ += '.';
       path_ += name;
     } else {

@@ -62,7 +62,9 @@ class ValueComparison {
       if (are_same_sets(a, b, element_reading(reading))) return true;
     } else if (x != Tag::object && x != Tag::list && y != Tag::object && y != Tag::list) {
       if (CanonicalForm<>::same_single(a, b, reading)) return true;
-    } else if (reading == Reading::provider_requirement && is_same_requirement(a, b)) {
+    } else if (reading == Reading::provider_requirement
+                   ? is_same_requirement(a, b)
+                   : x != y && CanonicalForm<>::same(a, b, reading)) {
       return true;
     }
     listener_.changed(value(a, reading), value(b, reading));

@@ -70,19 +70,12 @@ class DocumentEditor {
     Tape tape;
     PlainArray<std::uint32_t> origins;
     const BlockTree& old = document_.tree();
-    std::uint32_t comment = next_comment(old.root().first_child);
-    const auto append_comments = [&](std::uint32_t end) {
-      for (; comment < end; comment = next_comment(old.node(comment).next_sibling))
-        append_item(tape, document_.tape().at(old.node(comment).key));
-    };
-    for (std::uint32_t id = 0; id < old.entries().size(); ++id) {
-      // The children of the root are numbered in file order.
-      append_comments(group_of(block(id)));
-      const Fate fate = decide(block(id), id, tape);
-      if (fate == Fate::kept) append_item(tape, block(id));
-      if (fate != Fate::dropped) origins.push_back(old.entry(id).origin);
-    }
-    append_comments(BlockTree::none);
+    old.for_each([&](std::size_t comment) { append_item(tape, document_.tape().at(comment)); },
+                 [&](std::uint32_t id) {
+                   const Fate fate = decide(block(id), id, tape);
+                   if (fate == Fate::kept) append_item(tape, block(id));
+                   if (fate != Fate::dropped) origins.push_back(old.entry(id).origin);
+                 });
     enter_all(tape, origins);
   }
 
@@ -98,18 +91,6 @@ class DocumentEditor {
   }
 
  private:
-  [[nodiscard]] std::uint32_t next_comment(std::uint32_t id) const {
-    while (id != BlockTree::none && !document_.tree().node(id).is_comment)
-      id = document_.tree().node(id).next_sibling;
-    return id;
-  }
-
-  /// Returns the tree node that groups the blocks of this block's type.
-  [[nodiscard]] std::uint32_t group_of(const char* block) const {
-    const std::string_view type = text_of(type_of_block(block));
-    return document_.tree().find_child(document_.tape().data(), 0, text::hash(type), type);
-  }
-
   static void append_item(Tape& tape, const char* item) {
     tape.append(item, static_cast<std::size_t>(after_item(item) - item));
   }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/evaluate/call_evaluator.hpp>
+#include <tfpp/evaluate/template_evaluator.hpp>
 
 #include <cstddef>
 #include <string_view>
@@ -10,6 +10,14 @@
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
+
+/// Leaves the results of all functions unknown, which halves the time to compile the evaluator.
+class WithoutCalls : public TemplateEvaluator {
+ protected:
+  using TemplateEvaluator::TemplateEvaluator;
+
+  static Value call(const SyntaxNode& /*node*/) { return {}; }
+};
 
 /// Evaluates a syntax tree as Terraform does.
 ///
@@ -21,13 +29,18 @@ namespace detail {
 /// than `max_depth`, so no tree can overflow the stack.
 ///
 /// @see https://github.com/hashicorp/hcl/blob/main/hclsyntax/spec.md
-class Evaluator final : public CallEvaluator {
+/// @tparam Calls `CallEvaluator`, or `WithoutCalls`
+template <class Calls>
+class Evaluator final : public Calls {
+  using Value = EvaluatedValue;
+  using Calls::budget_, Calls::latent_, Calls::problems_;
+
  public:
   static constexpr std::size_t max_depth = 400;
 
   /// @param source the text that the tree was parsed from
   Evaluator(std::string_view source, EvaluationScope& scope, EvaluationBudget& budget) noexcept
-      : CallEvaluator(source, scope, budget) {}
+      : Calls(source, scope, budget) {}
 
   Evaluated evaluate(const SyntaxNode& root) {
     Value result = value(root);
@@ -46,7 +59,7 @@ class Evaluator final : public CallEvaluator {
     --depth_;
     return result;
   }
-  using BaseEvaluator::value;
+  using Calls::value;
 
   Value evaluated(const SyntaxNode& node) {
     switch (node.kind()) {
@@ -62,29 +75,29 @@ class Evaluator final : public CallEvaluator {
         budget_.spend(node.text().size() / 16);
         return Value::string(node.text());
       case SyntaxKind::reference:
-        return reference(node);
+        return this->reference(node);
       case SyntaxKind::postfix:
-        return postfix(node);
+        return this->postfix(node);
       case SyntaxKind::unary:
-        return unary(node);
+        return this->unary(node);
       case SyntaxKind::binary:
-        return binary(node);
+        return this->binary(node);
       case SyntaxKind::conditional:
       case SyntaxKind::template_if:
-        return conditional(node);
+        return this->conditional(node);
       case SyntaxKind::call:
-        return call(node);
+        return this->call(node);
       case SyntaxKind::tuple:
-        return tuple(node);
+        return this->tuple(node);
       case SyntaxKind::object:
-        return object(node);
+        return this->object(node);
       case SyntaxKind::for_tuple:
       case SyntaxKind::for_object:
-        return for_expression(node);
+        return this->for_expression(node);
       case SyntaxKind::template_text:
-        return template_text(node);
+        return this->template_text(node);
       case SyntaxKind::template_for:
-        return template_loop(node);
+        return this->template_loop(node);
       default:
         // Steps and names are handled by their parent nodes.
         return {};

@@ -45,6 +45,7 @@ class TemplateScope final : public EvaluationScope {
     return module_.may_have_provider(local_name);
   }
   ReferencedFile file_at(std::string_view path) override { return module_.file_at(path); }
+  bool may_short_circuit() override { return module_.may_short_circuit(); }
   bool may_render_templates() override { return false; }
 
   /// Returns the first referenced variable that was not provided.

@@ -37,9 +37,21 @@ class OperatorEvaluator : public BaseEvaluator {
     const SyntaxNode left = *child;
     const SyntaxNode right = *++child;
     bool left_failed = false;
-    bool right_failed = false;
+
     Value a = value(left, left_failed);
-    Value b = value(right, right_failed);
+    Outcome second = attempt(right);
+    const bool is_logical = operand_type(node.op()).is(EvaluatedKind::boolean);
+    if (is_logical && !left_failed && scope_.may_short_circuit() &&
+        (second.failed() || second.value.is_null())) {
+      const Converted first = converted(a, type);
+      const bool decides = first.ok() && !first.value.is_null() &&
+                           (!first.value.is_known() ||
+                            first.value.as_bool() == (node.op() == SyntaxOperator::logical_or));
+      if (decides) return first.value;
+    }
+    const bool right_failed = second.failed();
+    report(std::move(second.problems));
+    Value& b = second.value;
     const bool is_equality =
         node.op() == SyntaxOperator::equal || node.op() == SyntaxOperator::not_equal;
     const bool is_left_fit = is_equality || convert_operand(left, "The left operand", node.op(), a);
@@ -50,7 +62,6 @@ class OperatorEvaluator : public BaseEvaluator {
     if (is_equality) return equality(node.op(), a, b).with_marks(marks);
     if (a.is_null() || b.is_null()) return fail_null(node, type);
     // Logical operators may short-circuit, and versions differ in which marks remain.
-    const bool is_logical = operand_type(node.op()).is(EvaluatedKind::boolean);
     if (is_logical && marks != EvaluatedMarks::none) return Value::unknown(type);
     return (type.is(EvaluatedKind::number) ? arithmetic(node, a, b) : comparison(node.op(), a, b))
         .with_marks(marks);

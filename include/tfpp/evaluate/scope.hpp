@@ -62,6 +62,8 @@ class EvaluationScope {
     static_cast<void>(name);
     return false;
   }
+  /// Returns true if `&&` and `||` may short-circuit, which they do not in Terraform 1.11.
+  virtual bool may_short_circuit() { return false; }
   /// Returns false if `required_providers` certainly lacks this local name, so that
   /// `provider::name::function` cannot be called.
   virtual bool may_have_provider(std::string_view local_name) {

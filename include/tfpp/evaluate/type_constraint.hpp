@@ -80,7 +80,7 @@ class DefaultsReader {
   EvaluatedValue default_value(const SyntaxNode& node, const SyntaxNode& type) const {
     EvaluationScope nothing;
     EvaluationBudget budget;
-    const Evaluated result = Evaluator(source_, nothing, budget).evaluate(node);
+    const Evaluated result = Evaluator<WithoutCalls>(source_, nothing, budget).evaluate(node);
     return convert(result.value, type_of_words(type), budget).value;
   }
 

@@ -40,6 +40,8 @@ struct EvaluatedArgument {
   [[nodiscard]] bool ok() const noexcept { return problems.empty(); }
 };
 
+inline constexpr const char* null_key_detail = "The key is null; it must be a string.";
+
 /// Evaluates a value on a tape as Terraform evaluates JSON. In expression positions, strings and
 /// object keys are templates.
 class ValueEvaluator {
@@ -128,8 +130,7 @@ class ValueEvaluator {
       if (!name.ok()) {
         fail_key(member, rules::invalid_object_key_expression, name.problem->about("The key"));
       } else if (name.value.is_null()) {
-        fail_key(member, rules::invalid_object_key_expression,
-                 "The key is null; it must be a string.");
+        fail_key(member, rules::invalid_object_key_expression, null_key_detail);
       } else if (!name.value.is_known() || name.value.marks() != EvaluatedMarks::none) {
         is_known = false;
       } else if (const auto [place, is_new] = keys.emplace(name.value.as_string(), member.key);

@@ -44,6 +44,14 @@ inline constexpr BuiltInResource built_in_resources[] = {
   return nullptr;
 }
 
+/// Returns whether a backend or a built-in resource type has a nested block called `name`.
+[[nodiscard]] constexpr bool has_built_in_block(std::string_view type,
+                                                std::string_view name) noexcept {
+  if (name == "assume_role") return type == "cos" || type == "oss";
+  return (name == "workspaces" && type == "remote") || (name == "exec" && type == "kubernetes") ||
+         (name == "store" && type == "terraform_data");
+}
+
 /// Returns whether the result of a function changes with each call, and so is unknown in a plan.
 [[nodiscard]] constexpr bool is_impure_function(std::string_view name) noexcept {
   return has_word("bcrypt timestamp uuid", name);

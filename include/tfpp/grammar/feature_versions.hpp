@@ -51,6 +51,9 @@ inline constexpr Since checked_triggers_since{{1, 15}, never};
 /// `terraform_data` has the block `store`.
 inline constexpr Since data_store_since{{1, 16}, never};
 
+/// `&&` and `||` ignore the errors of an operand that cannot change the result.
+inline constexpr Since short_circuit_since{{1, 12}, {1, 10}};
+
 /// Child modules may contain `import` blocks.
 inline constexpr Since nested_imports_since{{1, 16}, never};
 

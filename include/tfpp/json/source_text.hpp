@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/diagnostic.hpp>
+#include <tfpp/file_kind.hpp>
 #include <tfpp/json/lexer.hpp>
 
 #include <algorithm>
@@ -16,12 +17,13 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Converts byte offsets in JSON to Terraform's lines and columns. Construction scans the whole
+/// Converts byte offsets to Terraform's lines and columns. Construction scans the whole
 /// text, so defer it until there is something to report. The text must outlive this object.
 class SourceText {
  public:
   /// @param name The file name, or empty if the text did not come from a file.
-  SourceText(std::string name, std::string_view text) : name_(std::move(name)), text_(text) {
+  SourceText(std::string name, std::string_view text, Syntax syntax = Syntax::json)
+      : name_(std::move(name)), text_(text), syntax_(syntax) {
     Cursor cursor;
     marks_.push_back(cursor);
     while (cursor.position.offset < text_.size()) {
@@ -84,10 +86,16 @@ class SourceText {
     JsonStepper stepper{};
   };
 
+  /// In native syntax, every grapheme cluster but a byte order mark takes one column.
+  [[nodiscard]] JsonStepper::Step native_step(std::size_t at) const noexcept {
+    return {text::cluster_size(text_, at), at < text::byte_order_mark_length(text_) ? 0U : 1U};
+  }
+
   void advance(Cursor& cursor) const noexcept {
     SourcePosition& position = cursor.position;
     const std::size_t at = position.offset;
-    const JsonStepper::Step step = cursor.stepper.next(text_, at);
+    const JsonStepper::Step step =
+        syntax_ == Syntax::json ? cursor.stepper.next(text_, at) : native_step(at);
     if (text_[at] == '\n') {
       position = {at + 1, position.line + 1, 1};
       return;
@@ -109,6 +117,7 @@ class SourceText {
 
   std::string name_;
   std::string_view text_;
+  Syntax syntax_;
   std::vector<Cursor> marks_{};
 };
 

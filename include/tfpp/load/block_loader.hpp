@@ -43,6 +43,15 @@ class BlockLoader : public PropertyLoader {
 
   /// Opens a block with the first `labels` stored labels. Terraform reports it at `token`.
   void begin_block(const grammar::BlockType& listed, std::size_t labels, TokenIndex token) {
+    const bool is_unknown = is_unknown_type(listed);
+    if (is_unknown && std::exchange(property().is_reserved_block, false)) {
+      reporter().unknown_property(*context().file, unknown_type(), property().token);
+      reporter().set_muted(true);
+    }
+    begin_block(listed, is_unknown ? unknown_type() : block_type(listed), labels, token);
+  }
+  void begin_block(const grammar::BlockType& listed, std::string_view type, std::size_t labels,
+                   TokenIndex token) {
     std::string_view views[max_labels];
     label(max_labels - 1);  // Grow now: growing later would invalidate the views.
     for (std::size_t i = 0; i < labels; ++i) views[i] = label(i).text();
@@ -50,17 +59,14 @@ class BlockLoader : public PropertyLoader {
         &listed == &grammar::provisioner_block    ? grammar::provisioner_block_of(views[0])
         : &listed == &grammar::provider_map_block ? grammar::provider_nested_block
                                                   : listed;
-    const bool is_unknown = is_unknown_type(row);
-    if (is_unknown && std::exchange(property().is_reserved_block, false)) {
-      reporter().unknown_property(*context().file, unknown_type(), property().token);
-      reporter().set_muted(true);
-    }
+
     const std::size_t at = tape().size();
-    const std::string_view type = is_unknown ? unknown_type() : block_type(listed);
+
     append_block_head(tape(), row, text::KeyText::from_text(type), {views, labels},
                       std::source_location());
     LoadedLabel* const stored = &label(0);
-    for (std::size_t i = 0; i < labels; ++i) stored[i].check(listed, i, context(), reporter());
+    for (std::size_t i = 0; i < listed.labels.size(); ++i)
+      stored[i].check(listed, i, context(), reporter());
     OpenBody& body = push_body(row, token);
     body.begin = this->token();
     body.label = labels == 0 ? no_token : stored[labels - 1].token();
@@ -87,6 +93,13 @@ class BlockLoader : public PropertyLoader {
       add_to_document(body);
     }
     bodies().pop();
+  }
+
+  /// Returns label number `i` of the next block in the innermost body.
+  LoadedLabel& label(std::size_t i) {
+    const std::size_t at = (bodies().size() - 1) * max_labels + i;
+    while (labels_.size() <= at) labels_.emplace_back();
+    return labels_[at];
   }
 
  private:
@@ -121,13 +134,6 @@ class BlockLoader : public PropertyLoader {
     declarations_.remember(body);
     if (!reporter().findings().empty()) [[unlikely]]
       LazyParts(*this).resolve(reporter().findings());
-  }
-
-  /// Returns label number `i` of the next block in the innermost body.
-  LoadedLabel& label(std::size_t i) {
-    const std::size_t at = (bodies().size() - 1) * max_labels + i;
-    while (labels_.size() <= at) labels_.emplace_back();
-    return labels_[at];
   }
 
   /// `max_labels` entries for each open body.

@@ -40,6 +40,8 @@ class BodyCheck {
     Finding finding(is_free_form ? rules::duplicate_attribute : rules::duplicate_argument,
                     joined({"The argument \"", state_.property_name(),
                             "\" is already set in this body; keep only one."}));
+    if (state_.context().syntax == Syntax::native)
+      finding = {rules::redefined_argument, std::move(finding.detail)};
     reporter_.add(std::move(finding), state_.property().token).earlier = earlier.token;
   }
 

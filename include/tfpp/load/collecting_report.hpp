@@ -170,13 +170,18 @@ class CollectingReport {
     struct Words {
       const Rule* violated;
       const char* text;
+      const char* json_text;
     };
     static constexpr Words table[] = {
-#define TFPP_READING(reading, rule, what, cpp_hint, json_hint) {&rules::rule, what json_hint},
+#define TFPP_READING(reading, rule, what, cpp_hint, json_hint) {&rules::rule, what, what json_hint},
 #include <tfpp/grammar/reading_words.def>
 #undef TFPP_READING
     };
-    const auto [rule, text] = table[static_cast<std::size_t>(expected)];
+    const auto [rule, native_text, json_text] = table[static_cast<std::size_t>(expected)];
+    const char* text = state_.context().syntax == Syntax::native &&
+                               is_unquoted(*state_.bodies().top().row, expected)
+                           ? native_text
+                           : json_text;
     if (*rule != rules::unsuitable_value_type) return {*rule, joined({"Expected ", text, "."})};
     return {*rule, joined({"The argument ", state_.property_name(),
                            " takes a literal value; write ", text, "."})};

@@ -38,7 +38,7 @@ class DirectoryLoader {
     // This directory is optional, so errors are ignored.
     const std::filesystem::path tests = directory / "tests";
     for (const std::string& name : selection_.list(tests, error)) {
-      if (selection_.is_test(name)) add_file((tests / name).string());
+      if (file_kind(name) == FileKind::test) add_file((tests / name).string());
     }
   }
 
@@ -50,7 +50,7 @@ class DirectoryLoader {
   void add_with_schemas(const LoadedDirectory& directory) {
     schemas_ = std::make_shared<ModuleSchemas>(*directory, options_.schemas, options_.target);
     for (const Diagnostic& diagnostic : directory.diagnostics()) {
-      if (diagnostic.violates(rules::native_file, rules::unreadable_file, rules::unreadable_folder))
+      if (diagnostic.violates(rules::unreadable_file, rules::unreadable_folder))
         diagnostics_.add(diagnostic);
     }
     for (const LoadedFile& file : directory.files()) {
@@ -84,12 +84,7 @@ class DirectoryLoader {
 
  private:
   void add_file(const std::string& path) {
-    if (!selection_.is_native(path)) return add(path, load_file(path, {.target = options_.target}));
-    Finding finding(rules::native_file,
-                    "This file is part of the module, but tfpp reads only JSON, so its "
-                    "declarations are ignored.");
-    finding.severity = Severity::warning;
-    diagnostics_.add(diagnostic_for_path(finding, path));
+    add(path, load_file(path, {.target = options_.target}));
   }
 
   void add(const std::string& path, Loaded loaded) {

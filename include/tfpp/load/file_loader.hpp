@@ -6,6 +6,7 @@
 #include <tfpp/json/repair.hpp>
 #include <tfpp/load/document_loader.hpp>
 #include <tfpp/load/finding_locator.hpp>
+#include <tfpp/load/hcl_loader.hpp>
 #include <tfpp/load/reload.hpp>
 
 #include <cstddef>
@@ -18,18 +19,23 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Loads one text: runs Boost.JSON's parser over it and, only if something is wrong, scans it again
-/// to produce diagnostics.
+/// Loads one text: runs the parser of its syntax over it and, only if something is wrong, scans it
+/// again to produce diagnostics.
 class FileLoader {
  public:
   FileLoader(Source source, FileKind kind, bool is_override)
       : source_(std::move(source)),
-        context_{file_row(kind).row, source_.target, is_override, schemas_of(source_)},
+        context_{file_row(kind).row, source_.target, is_override,
+                 is_native() ? nullptr : schemas_of(source_), source_.syntax},
         document_(DocumentAccess::make(kind)) {}
 
   /// Returns as much of the document as could be read, and adds any problems to `diagnostics`.
   Document load(Diagnostics& diagnostics) && {
-    if (!parse(source_.text) && scan_json(source_.text).problems.empty()) parse_repaired();
+    if (is_native()) {
+      parse_native(nullptr);
+    } else if (!parse(source_.text) && scan_json(source_.text).problems.empty()) {
+      parse_repaired();
+    }
     DocumentAccess::source(document_) = std::move(source_);
     if (error_ || !findings_.empty()) report(diagnostics);
     return std::move(document_);
@@ -37,11 +43,27 @@ class FileLoader {
 
   /// Like `load`, but produces no diagnostics.
   Reloaded reload() && {
+    if (is_native()) {
+      HclPlaces places;
+      const bool is_whole = parse_native(&places);
+      return {std::move(document_), is_whole, std::move(places)};
+    }
     if (!parse(source_.text)) parse_repaired();
     return {std::move(document_), !error_};
   }
 
  private:
+  [[nodiscard]] bool is_native() const noexcept { return source_.syntax == Syntax::native; }
+
+  /// Returns whether the text has no syntax errors.
+  bool parse_native(HclPlaces* places) {
+    HclLoader loader(document_, source_.text, context_, places);
+    BodyParser parser(loader);
+    parser.read_file(source_.text);
+    findings_ = loader.finish(parser.problems());
+    return parser.problems().empty();
+  }
+
   /// Loads `text` up to the first syntax error. Returns whether the parser accepted all of it.
   bool parse(std::string_view text) {
     DocumentLoader loader(document_, text, context_);
@@ -72,9 +94,11 @@ class FileLoader {
     }
     if (findings_.size() > max_load_problems) {
       // Use the last token, so that this finding sorts last.
-      findings_.back() = {
+      findings_[max_load_problems] = {
           {rules::too_many_problems, "This file has more problems, which are not shown."},
-          static_cast<TokenIndex>(scan.tokens.size() - 1)};
+          static_cast<TokenIndex>(
+              (is_native() ? DocumentAccess::source(document_).text.size() : scan.tokens.size()) -
+              1)};
     }
     for (const LoadProblem& finding : findings_) diagnostics.add(locator.locate(finding));
     diagnostics.sort();

@@ -39,15 +39,6 @@ class FileSelection {
     return selected;
   }
 
-  [[nodiscard]] bool is_test(std::string_view name) const noexcept {
-    return name.ends_with(".tftest.json") || (is_opentofu() && name.ends_with(".tofutest.json"));
-  }
-
-  /// Returns whether the file is a configuration file in native syntax.
-  [[nodiscard]] bool is_native(std::string_view name) const noexcept {
-    return name.ends_with(".tf") || (is_opentofu() && name.ends_with(".tofu"));
-  }
-
  private:
   [[nodiscard]] bool is_opentofu() const noexcept {
     return target_ && target_->product == grammar::Product::opentofu;
@@ -55,21 +46,26 @@ class FileSelection {
 
   [[nodiscard]] bool is_read(std::string_view name) const noexcept {
     // Terraform reads automatic variable files even if they are hidden.
-    if (name == "terraform.tfvars.json" || name.ends_with(".auto.tfvars.json")) return true;
-    if (name.starts_with('.')) return false;
-    if (name.ends_with(".tf.json") || is_native(name) || is_test(name)) return true;
-    if (is_opentofu()) return name.ends_with(".tofu.json");
-    return file_kind(name) == FileKind::query &&
-           (!target_ || grammar::available(grammar::query_file.since, *target_));
+    const FileName file(name);
+    if (file.kind == FileKind::variables)
+      return file.stem == "terraform" || file.stem.ends_with(".auto");
+    if (file.suffixes == nullptr || name.starts_with('.') ||
+        (file.suffixes->is_opentofu && !is_opentofu()))
+      return false;
+    if (file.kind == FileKind::query)
+      return !target_ || grammar::available(grammar::query_file.since, *target_);
+    return file.kind == FileKind::configuration || file.kind == FileKind::test;
   }
 
-  /// OpenTofu reads `a.tofu.json` instead of `a.tf.json` if both exist.
-  [[nodiscard]] bool is_shadowed(std::string_view name,
-                                 const std::vector<std::string>& names) const {
-    constexpr std::string_view suffix = ".tf.json";
-    if (!is_opentofu() || !name.ends_with(suffix)) return false;
-    const std::string other = joined({name.substr(0, name.size() - suffix.size()), ".tofu.json"});
-    return std::binary_search(names.begin(), names.end(), other);
+  /// OpenTofu reads `a.tofu` instead of `a.tf` if both exist, and likewise for JSON and for tests.
+  [[nodiscard]] static bool is_shadowed(std::string_view name,
+                                        const std::vector<std::string>& names) {
+    const FileName file(name);
+    return std::ranges::any_of(file_suffixes, [&](const FileSuffixes& other) {
+      return other.is_opentofu && &other != file.suffixes && other.kind == file.kind &&
+             std::binary_search(names.begin(), names.end(),
+                                joined({file.stem, other.of(file.syntax)}));
+    });
   }
 
   std::optional<grammar::Target> target_;

@@ -3,6 +3,7 @@
 
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/document.hpp>
+#include <tfpp/hcl/text.hpp>
 #include <tfpp/json/scanner.hpp>
 #include <tfpp/json/source_text.hpp>
 #include <tfpp/json/string.hpp>
@@ -24,8 +25,9 @@ class FindingLocator {
  public:
   explicit FindingLocator(const Document& document)
       : document_(document),
-        source_(DocumentAccess::source(document).name, DocumentAccess::source(document).text),
-        scan_(scan_json(source_.text())) {}
+        source_(DocumentAccess::source(document).name, DocumentAccess::source(document).text,
+                DocumentAccess::source(document).syntax),
+        scan_(is_native() ? JsonScan() : scan_json(source_.text())) {}
 
   [[nodiscard]] const JsonScan& scan() const noexcept { return scan_; }
 
@@ -39,7 +41,12 @@ class FindingLocator {
     Diagnostic diagnostic = to_diagnostic(finding);
     if (finding.block != LoadProblem::no_offset)
       diagnostic.address = BlockAddress::of(document_.tape().at(finding.block)).text();
-    if (finding.earlier < scan_.tokens.size()) diagnostic.related = range(finding.earlier);
+    if (finding.earlier != no_token) diagnostic.related = range(finding.earlier);
+    if (is_native() && finding.token != no_token) {
+      const bool is_whole = finding.begin == LoadProblem::no_offset;
+      const std::size_t begin = finding.token + (is_whole ? 0 : finding.begin);
+      source_.locate(diagnostic, begin, is_whole ? native_word_end(begin) : begin + finding.size);
+    }
     if (finding.token >= scan_.tokens.size()) return diagnostic;
     const JsonToken& token = scan_.tokens[finding.token];
     if (finding.begin == LoadProblem::no_offset) {
@@ -54,6 +61,7 @@ class FindingLocator {
 
   /// Returns the range of a token, or an empty range if there is no such token.
   [[nodiscard]] SourceRange range(TokenIndex token) const {
+    if (is_native() && token != no_token) return source_.range(token, native_word_end(token));
     if (token >= scan_.tokens.size()) return {};
     return source_.range(scan_.tokens[token].begin, scan_.tokens[token].end);
   }
@@ -62,7 +70,8 @@ class FindingLocator {
   /// Returns `body` if `item` is empty or is not found.
   [[nodiscard]] TokenIndex find_item(TokenIndex body, std::string_view item) const {
     using enum JsonTokenType;
-    if (item.empty()) return body;
+    if (item.empty() || body == no_token) return body;
+    if (is_native()) return find_native_item(body, item);
     std::size_t depth = 0;
     for (TokenIndex i = body; i < scan_.tokens.size(); ++i) {
       const JsonToken& token = scan_.tokens[i];
@@ -83,6 +92,35 @@ class FindingLocator {
   }
 
  private:
+  [[nodiscard]] bool is_native() const noexcept {
+    return DocumentAccess::source(document_).syntax == Syntax::native;
+  }
+
+  /// Returns the end of the token or string literal that starts at `begin`.
+  [[nodiscard]] std::size_t native_word_end(std::size_t begin) const {
+    Lexer lexer(source_.text().substr(begin), Lexer::Start::expression);
+    if (lexer.next().type == TokenType::open_quote)
+      while (lexer.next().type == TokenType::literal) {
+      }
+    return begin + lexer.token().end;
+  }
+
+  [[nodiscard]] TokenIndex find_native_item(TokenIndex block, std::string_view item) const {
+    using enum TokenType;
+    Lexer lexer(source_.text().substr(block), Lexer::Start::expression);
+    int depth = 0;
+    for (TokenType before = end; lexer.next().type != end; before = lexer.token().type) {
+      const Token& token = lexer.token();
+      depth += nesting_change(token.type);
+      if (depth == 0 && token.type == close_brace) break;
+      const bool starts_item =
+          before == line_break || before == line_comment || before == open_brace;
+      if (starts_item && lexer.text(token) == item)
+        return block + static_cast<TokenIndex>(token.begin);
+    }
+    return block;
+  }
+
   [[nodiscard]] std::string_view spelling(const JsonToken& token) const {
     return source_.text().substr(token.begin, token.end - token.begin);
   }

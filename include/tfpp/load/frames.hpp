@@ -3,6 +3,7 @@
 
 // The records that the loader keeps for each open bracket, body and property.
 
+#include <tfpp/grammar/readings.hpp>
 #include <tfpp/grammar/types.hpp>
 #include <tfpp/load/problem.hpp>
 #include <tfpp/load/seen_names.hpp>
@@ -92,9 +93,6 @@ inline bool may_spell_blocks(const char* value) noexcept {
   const Tag tag = read_node(value).tag;
   return tag == Tag::object || tag == Tag::list || tag == Tag::null;
 }
-
-/// The name of a property that is a comment.
-inline constexpr std::string_view comment_property = "//";
 
 enum class PropertyType : std::uint8_t { argument, comment, block, none };
 

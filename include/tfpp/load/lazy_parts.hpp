@@ -24,8 +24,8 @@ class LazyParts {
   [[nodiscard]] LazyPart classify(const Finding& finding) const noexcept {
     const bool is_removed = bodies_[1].row == &grammar::removed_block;
     if (!is_removed && bodies_[1].row != &grammar::resource_block) return LazyPart::none;
-    // Terraform counts blocks even if it does not read them.
-    if (finding.violates(rules::repeated_block)) return LazyPart::none;
+    // Terraform counts blocks and native arguments even if it does not read them.
+    if (finding.violates(rules::repeated_block, rules::redefined_argument)) return LazyPart::none;
     if (is_in_connection(2)) return LazyPart::resource_connection;
     if (is_in_connection(3)) return LazyPart::provisioner_connection;
     return is_removed && is_about_setting(finding) ? LazyPart::provisioner_setting : LazyPart::none;

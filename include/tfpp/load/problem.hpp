@@ -10,7 +10,8 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// The zero-based index of a JSON token, not counting `:` and `,`.
+/// The zero-based index of a JSON token, not counting `:` and `,`. In native syntax, the byte
+/// offset of a token.
 using TokenIndex = std::uint32_t;
 inline constexpr TokenIndex no_token = UINT32_MAX;
 

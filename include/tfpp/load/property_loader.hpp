@@ -65,6 +65,26 @@ class PropertyLoader : public ValueLoader {
     if (row.rest_name != grammar::NameKind::text) body_check().check_argument_name(name);
   }
 
+  /// Starts a property that native syntax spells as an argument.
+  void start_native_argument(std::string_view name) {
+    const grammar::BlockType& row = *bodies().top().row;
+    const std::uint32_t hash = text::hash(name);
+    const bool is_closed = row.content == grammar::Content::closed;
+    const bool may_be_listed = is_closed || Name::is_listed(hash);
+    const grammar::Argument* listed = may_be_listed ? grammar::find_argument(row, name) : nullptr;
+    if (listed != nullptr && !context().has(listed->since)) listed = nullptr;
+    property().token = token();
+    property().listed = listed;
+    start_argument(name, hash, listed != nullptr ? listed->reading : row.rest);
+    add_flag(tape().at(property().at), never_blocks);
+    if (listed != nullptr) return;
+    if (may_be_listed && (is_closed || grammar::is_reserved(row, name) ||
+                          grammar::find_nested_block(row, name) != nullptr))
+      return reporter().unknown_property(row, name, token(), Tag::argument);
+    if (row.rest_name == grammar::NameKind::provider_local_name)
+      body_check().check_argument_name(name);
+  }
+
   /// Marks the start of the value of an argument or comment.
   [[gnu::always_inline]] void begin_property_value() {
     property().value_token = token();
@@ -93,7 +113,6 @@ class PropertyLoader : public ValueLoader {
   [[nodiscard]] std::string_view unknown_type() const noexcept { return unknown_type_; }
   [[nodiscard]] const ForeignDocument& foreign_document() const noexcept { return foreign_; }
 
- private:
   [[nodiscard]] const grammar::BlockType* find_known_block(const grammar::BlockType& row,
                                                            std::string_view name) const {
     if (const grammar::NestedBlock* nested = grammar::find_nested_block(row, name))
@@ -101,6 +120,7 @@ class PropertyLoader : public ValueLoader {
     return grammar::find_block(row, name);
   }
 
+ private:
   [[gnu::always_inline]] void start_argument(std::string_view name, std::uint32_t hash,
                                              grammar::Reading reading) {
     property().type = PropertyType::argument;
@@ -128,7 +148,8 @@ class PropertyLoader : public ValueLoader {
                                                                  : &grammar::provider_nested_block;
     } else {
       start_argument(name, hash, grammar::Reading::expression);
-      if (!body.nested.is_attribute_as_blocks()) add_flag(tape().at(property().at), never_blocks);
+      add_flag(tape().at(property().at),
+               body.nested.is_attribute_as_blocks() ? known_argument : never_blocks);
     }
     return true;
   }

@@ -5,6 +5,7 @@
 
 #include <tfpp/document.hpp>
 #include <tfpp/file_kind.hpp>
+#include <tfpp/load/hcl_places.hpp>
 
 #include <string>
 
@@ -16,9 +17,11 @@ struct Reloaded {
   Document document{};
   /// Whether the entire text was read.
   bool is_whole = false;
+  /// Empty for JSON.
+  HclPlaces places{};
 };
 
-/// Loads `text` for the same target as `like`. Defined in load.ipp.
+/// Loads `text` with the same target and syntax as `like`. Defined in load.ipp.
 Reloaded reload(const Source& like, FileKind kind, std::string text);
 
 }  // namespace detail

@@ -50,26 +50,33 @@ class LoadReporter {
   /// Reports an error in the native syntax inside the string at `token`.
   [[gnu::cold]] LoadProblem& syntax_error(const Rule& rule, const SyntaxProblem& problem,
                                           TokenIndex token) {
-    LoadProblem& finding = add(
-        {rule, problem.summary, joined({"This string is invalid: ", problem.detail, "."})}, token);
+    LoadProblem& finding = add({rule, problem.summary,
+                                state_.context().syntax == Syntax::native
+                                    ? sentence(problem.detail)
+                                    : joined({"This string is invalid: ", problem.detail, "."})},
+                               token);
     finding.begin = problem.offset;
     finding.size = problem.length;
     return finding;
   }
 
+  /// @param item whether native syntax spells it as an argument or as a block; null for JSON
   [[gnu::cold]] void unknown_property(const grammar::BlockType& row, std::string_view name,
-                                      TokenIndex token) {
+                                      TokenIndex token, Tag item = Tag::null) {
     const std::string_view near = grammar::nearest_name(row, name);
     std::string detail = grammar::is_reserved(row, name)
                              ? joined({"Terraform does not allow \"", name, "\" here."})
                              : joined({"No argument or block is named \"", name, "\" here."});
-    if (near == name) {
+    if (near == name && item != Tag::null && state_.context().has(since_of(row, name))) {
+      detail = wrong_item_text(name, item);
+    } else if (near == name) {
       detail = grammar::unavailable_text(joined({"\"", name, "\" here"}), since_of(row, name),
                                          state_.context().target_or_default());
     } else if (!near.empty()) {
       detail += joined({" Did you mean \"", near, "\"?"});
     }
-    add({rules::unknown_property, unknown_property_summary(row, name), std::move(detail)}, token);
+    add({rules::unknown_property, unknown_property_summary(row, name, item), std::move(detail)},
+        token);
   }
 
   [[gnu::cold]] void missing_label(const grammar::BlockType& row, std::size_t label,

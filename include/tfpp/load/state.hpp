@@ -7,6 +7,7 @@
 #include <tfpp/model/name_check.hpp>
 #include <tfpp/schema/module_schemas.hpp>
 
+#include <algorithm>
 #include <optional>
 #include <string_view>
 
@@ -23,6 +24,7 @@ struct LoadContext {
   bool is_override = false;
   /// The schemas that tell arguments from nested blocks, or null.
   const ModuleSchemas* schemas = nullptr;
+  Syntax syntax = Syntax::json;
 
   /// Returns whether the target has a feature. Without a target, every feature is available.
   [[nodiscard]] bool has(grammar::Since since) const noexcept {
@@ -70,6 +72,12 @@ class LoadState {
   /// Returns the token of a node within the current property's value. Linear in the value.
   [[nodiscard]] TokenIndex token_of(const char* part) const {
     TokenIndex token = property_.value_token;
+    if (context_.syntax == Syntax::native) {
+      const ValueToken* after =
+          std::partition_point(value_tokens_.begin(), value_tokens_.end(),
+                               [&](const ValueToken& each) { return tape_.at(each.at) <= part; });
+      return after == value_tokens_.begin() ? token : (after - 1)->token;
+    }
     for (const char* at = property_value(); at < part;) {
       const Node node = read_node(at);
       const bool has_brackets = node.tag == Tag::list || node.tag == Tag::object;
@@ -90,6 +98,15 @@ class LoadState {
   ReusedStack<OpenBody>& bodies() noexcept { return bodies_; }
   OpenProperty& property() noexcept { return property_; }
   void next_token() noexcept { ++token_; }
+  void set_token(std::size_t offset) noexcept { token_ = static_cast<TokenIndex>(offset); }
+
+  /// The tape offset and the token of a node in the current value. JSON does not need these,
+  /// because its tokens can be counted.
+  struct ValueToken {
+    std::size_t at = 0;
+    TokenIndex token = no_token;
+  };
+  PlainArray<ValueToken>& value_tokens() noexcept { return value_tokens_; }
 
   LoadFrame& push(Kind kind) {
     LoadFrame& frame = frames().push();
@@ -107,6 +124,7 @@ class LoadState {
   OpenProperty property_{};
   Document& document_;
   LoadContext context_;
+  PlainArray<ValueToken> value_tokens_{};
 };
 
 }  // namespace detail

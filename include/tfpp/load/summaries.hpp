@@ -74,12 +74,53 @@ inline bool is_reserved_block(const grammar::BlockType& row, std::string_view na
   return false;
 }
 
+/// In native syntax, this replaces the summary of `rules::unsupported_argument`.
+inline constexpr std::string_view native_unsupported_argument = "Unsupported argument";
+
+/// Explains that a block is written as an argument, or the reverse. `written` says which.
+inline std::string wrong_item_text(std::string_view name, Tag written) {
+  return written == Tag::block ? joined({"\"", name, "\" is an argument, not a block; write ", name,
+                                         " = ... instead."})
+                               : joined({"\"", name, "\" is a block, not an argument; write ", name,
+                                         " { ... } without =."});
+}
+
+inline Finding extraneous_label(std::string_view type, std::size_t most) {
+  return {rules::label_count, joined({"Extraneous label for ", type}),
+          joined({"This block takes ", most == 0 ? "no" : std::to_string(most),
+                  most == 1 ? " label" : " labels", "; remove this one."})};
+}
+
+inline Finding missing_label(std::string_view type, std::string_view label) {
+  return {rules::label_count, joined({"Missing ", label, " for ", type}),
+          joined({"Expected the block's ", label, " as a label before the brace."})};
+}
+
+/// Turns the explanation of a syntax error into a sentence.
+inline std::string sentence(std::string_view clause) {
+  std::string out = joined({clause, "."});
+  if (out[0] >= 'a' && out[0] <= 'z') out[0] = static_cast<char>(out[0] - 'a' + 'A');
+  return out;
+}
+
+inline Finding native_syntax_finding(const SyntaxProblem& error) {
+  if (error.is_too_deep) return {rules::too_deep, sentence(error.detail)};
+  return {rules::native_syntax, error.summary, sentence(error.detail)};
+}
+
 /// Returns the summary for a property that `row` does not allow.
-inline std::string unknown_property_summary(const grammar::BlockType& row, std::string_view name) {
-  using grammar::is_reserved;
-  constexpr std::string_view usual = "Extraneous JSON object property";
-  if (!is_reserved(row, name) || name == grammar::argument_escape_block.name)
-    return std::string(usual);
+/// @param item whether native syntax spells it as an argument or as a block; null for JSON
+inline std::string unknown_property_summary(const grammar::BlockType& row, std::string_view name,
+                                            Tag item) {
+  const bool is_reserved =
+      grammar::is_reserved(row, name) && name != grammar::argument_escape_block.name &&
+      (item == Tag::null || (item == Tag::block) == is_reserved_block(row, name));
+  if (item == Tag::block && row.content == grammar::Content::free_form)
+    return joined({"Unexpected \"", name, "\" block"});
+  if (!is_reserved)
+    return std::string(item == Tag::block      ? rules::unsupported_block.summary
+                       : item == Tag::argument ? native_unsupported_argument
+                                               : rules::unsupported_argument.summary);
   if (&row == &grammar::module_file) return "Invalid required_providers block";
   if (&row == &grammar::data_lifecycle_block) return "Invalid data resource lifecycle argument";
   if (&row == &grammar::ephemeral_lifecycle_block)

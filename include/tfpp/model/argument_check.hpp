@@ -3,6 +3,7 @@
 
 // Validates an argument that a program sets on a block.
 
+#include <tfpp/grammar/readings.hpp>
 #include <tfpp/model/name_check.hpp>
 #include <tfpp/model/reading_check.hpp>
 
@@ -46,7 +47,7 @@ class ThrowingReport {
     fail_syntax("expression", text_of(value), parsed.problems());
   }
   [[noreturn]] static void unknown_requirement_member(const char* key) {
-    if (text_of(key) == "//")
+    if (text_of(key) == comment_property)
       fail(
           {"\"//\" is not a comment inside a required_providers entry; comment the block instead"});
     fail({"\"", text_of(key),

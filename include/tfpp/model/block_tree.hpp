@@ -34,12 +34,15 @@ class BlockTree {
     std::uint32_t first_entry = none;
     std::uint32_t last_entry = none;
     bool is_comment = false;
+    /// For a comment, the number of blocks that precede it.
+    std::uint32_t blocks_before = 0;
   };
 
   struct Entry {
     std::size_t block = 0;
     std::uint32_t next = none;
-    /// The index of the source token that opens the body, or `none` if the block was not loaded.
+    /// The source token that opens the body (see `TokenIndex`), or `none` if the block was not
+    /// loaded.
     std::uint32_t origin = none;
   };
 
@@ -97,8 +100,23 @@ class BlockTree {
   /// Adds a comment between the groups of blocks.
   void add_comment(const char* base, const char* comment) {
     if (nodes_.empty()) start();
-    const std::uint32_t id = add_child(0, 0, static_cast<std::size_t>(comment - base));
+    // Equal hashes would make the index quadratic in the number of comments.
+    const std::uint32_t hash = static_cast<std::uint32_t>(nodes_.size()) * 0x9E3779B1U;
+    const std::uint32_t id = add_child(0, hash, static_cast<std::size_t>(comment - base));
     nodes_[id].is_comment = true;
+    nodes_[id].blocks_before = static_cast<std::uint32_t>(entries_.size());
+  }
+
+  /// Calls `comment(offset)` and `block(entry)` for the comments and blocks, in order of insertion.
+  template <class OnComment, class OnBlock>
+  void for_each(const OnComment& comment, const OnBlock& block) const {
+    std::uint32_t entry = 0;
+    for (std::uint32_t id = root().first_child; id != none; id = nodes_[id].next_sibling) {
+      if (!nodes_[id].is_comment) continue;
+      while (entry < nodes_[id].blocks_before) block(entry++);
+      comment(nodes_[id].key);
+    }
+    while (entry < entries_.size()) block(entry++);
   }
 
   /// Returns the child of `parent` with the key `text`, or `none`. `hash` is its `text::hash`.

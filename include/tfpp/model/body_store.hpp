@@ -174,17 +174,17 @@ class BodyStore : public ExpressionOperators {
 
   /// Inserts a comment after the existing leading comments and before all other items.
   void comment(std::string_view text) {
-    guard({}, [&] {
-      if (is_moved_from()) throw Error("cannot add a comment to a moved-from block");
-      std::size_t at = items_;
-      while (at < tape_.size() && read_node(tape_.at(at)).tag == Tag::comment) {
-        at = static_cast<std::size_t>(after_item(tape_.at(at)) - tape_.data());
-      }
-      Tape comment;
-      Tape& target = at == tape_.size() ? tape_ : comment;
+    insert_comment([&](Tape& target) {
       target.append_scanned<text::json_escape>(Node{Tag::comment, 0, 0, node_size(text.size())},
                                                text);
-      if (&target == &comment) splice(at, 0, comment);
+    });
+  }
+  /// Inserts a comment that holds a value instead of text.
+  void comment_value(const LiteralView& value) {
+    const Value stored = raw(Literal(value));
+    const auto size = static_cast<std::size_t>(after_value(stored.node()) - stored.node());
+    insert_comment([&](Tape& target) {
+      target.append(Node{Tag::comment, verbatim, 0, node_size(size)}, {stored.node(), size});
     });
   }
 
@@ -427,6 +427,24 @@ class BodyStore : public ExpressionOperators {
  private:
   static constexpr std::size_t npos = ArgumentIndex::none;
 
+  template <class Append>
+  void insert_comment(const Append& append) {
+    guard({}, [&] {
+      if (is_moved_from()) throw Error("cannot add a comment to a moved-from block");
+      std::size_t at = items_;
+      while (at < tape_.size() && is_comment_on(tape_.at(at), Attachment::block)) at = after(at);
+      if (at == tape_.size()) return append(tape_);
+      Tape comment;
+      append(comment);
+      splice(at, 0, comment);
+    });
+  }
+
+  /// Returns the offset past the item at offset `at`.
+  [[nodiscard]] std::size_t after(std::size_t at) const noexcept {
+    return static_cast<std::size_t>(after_item(tape_.at(at)) - tape_.data());
+  }
+
   void set_value(const Name& name, const ValueView& value, std::source_location where) {
     const std::size_t size = tape_.size();
     try {
@@ -558,8 +576,11 @@ class BodyStore : public ExpressionOperators {
     }
     const std::size_t at = tape_.size();
     if (name.is_listed()) needs_validation_ = true;
-    note_depth(
-        append_checked_argument(tape_, *row_, name.key(), name.is_listed(), value, items_, &where));
+    // Editing part of a value that was loaded from JSON does not decide that it is an argument.
+    const bool stays_undecided =
+        where.line() == 0 && (read_node(tape_.at(existing)).flags & decided_argument) == 0;
+    note_depth(append_checked_argument(tape_, *row_, name.key(), name.is_listed(), value, items_,
+                                       stays_undecided ? nullptr : &where));
     move_last_to(existing, at);
   }
 
@@ -577,9 +598,14 @@ class BodyStore : public ExpressionOperators {
            added);
   }
 
+  /// Removes an argument together with its comments.
   void erase_argument(std::size_t at) {
+    std::size_t first = items_;
+    for (std::size_t item = items_; item != at; item = after(item))
+      if (!is_comment_on(tape_.at(item), Attachment::next_argument)) first = after(item);
+    const char* end = after_argument_comments(tape_.at(at), tape_.at(tape_.size()));
     arguments_.remove();
-    splice(at, static_cast<std::size_t>(after_item(tape_.at(at)) - tape_.at(at)), Tape());
+    splice(first, static_cast<std::size_t>(end - tape_.at(first)), Tape());
   }
 
   void splice(std::size_t at, std::size_t removed, const Tape& added) {

@@ -55,12 +55,14 @@ class BuiltLines {
   [[nodiscard]] std::optional<SourceRange> at(std::uint32_t entry, std::size_t offset) const {
     std::source_location line;
     Id value = places_.layout().at_token(loaded_.tree().entry(entry).origin);
+    const char* loaded = loaded_.tape().at(loaded_.tree().entry(entry).block);
     for (const char* item = built_[entry]; item != nullptr;) {
       const bool is_block = read_node(item).tag == Tag::block;
       const std::source_location own =
           is_block ? read_head(item).where : location_of_argument(item);
       if (own.line() != 0) line = own;
-      item = is_block ? descend(item, value, offset) : nullptr;
+      if (!is_block) break;
+      item = places_.native() ? descend_native(item, loaded, offset) : descend(item, value, offset);
     }
     if (line.line() == 0) return std::nullopt;
     SourceRange range;
@@ -98,6 +100,23 @@ class BuiltLines {
     });
     value = property;
     return choose(std::move(candidates), value, offset);
+  }
+
+  /// Like `descend`, for native syntax. Moves `loaded` from the loaded block to the loaded item.
+  const char* descend_native(const char* block, const char*& loaded, std::size_t offset) const {
+    const BodyItems path =
+        places_.native() ? places_.native()->path_to(loaded, offset) : BodyItems();
+    if (path.empty()) return nullptr;
+    if (read_node(path[0]).tag == Tag::argument) return argument_item_of(block, text_of(path[0]));
+    const auto is_alike = [&](const char* item) {
+      return read_node(item).tag == Tag::block && same_labels(item, path[0]);
+    };
+    std::size_t earlier = 0;
+    for (const char* item : items_of(std::exchange(loaded, path[0])))
+      if (item < loaded && is_alike(item)) ++earlier;
+    for (const char* item : items_of(block))
+      if (is_alike(item) && earlier-- == 0) return item;
+    return nullptr;
   }
 
   /// Chooses among items of the same name by following the labels and the array index at `offset`.

@@ -16,6 +16,7 @@
 #include <tfpp/json/scanner.hpp>
 #include <tfpp/json/source_text.hpp>
 #include <tfpp/json/string.hpp>
+#include <tfpp/places/hcl_items.hpp>
 #include <tfpp/places/item_places.hpp>
 #include <tfpp/view/block_view.hpp>
 
@@ -33,12 +34,6 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// The byte range [begin, end) of a text.
-struct TextSpan {
-  std::size_t begin = 0;
-  std::size_t end = 0;
-};
-
 /// A part of a document: a block, an item, a value or a key.
 struct DocumentPart {
   /// Its node on the document's tape; null for the document as a whole.
@@ -49,6 +44,7 @@ struct DocumentPart {
 
   static constexpr std::size_t whole = static_cast<std::size_t>(-1);
   /// An `offset` that selects the closing brace of a block, where missing items are reported.
+  /// Native syntax uses the opening brace.
   static constexpr std::size_t closing = static_cast<std::size_t>(-2);
   /// An `offset` that selects where Terraform says a block is defined: its array, or else its
   /// brace.
@@ -90,15 +86,22 @@ class DocumentPlaces {
   explicit DocumentPlaces(const Document& document)
       : document_(document),
         text_(DocumentAccess::source(document).text),
-        source_(DocumentAccess::source(document).name, text_),
-        layout_(text_, scan_json(text_).tokens) {}
+        source_(DocumentAccess::source(document).name, text_,
+                DocumentAccess::source(document).syntax),
+        native_(DocumentAccess::source(document).syntax == Syntax::native
+                    ? std::optional<HclItems>(document)
+                    : std::nullopt),
+        layout_(text_, native_ ? std::vector<JsonToken>() : scan_json(text_).tokens) {}
 
   [[nodiscard]] const SourceText& source() const noexcept { return source_; }
+  /// Present if the text is in native syntax. The layout is then empty.
+  [[nodiscard]] const std::optional<HclItems>& native() const noexcept { return native_; }
   [[nodiscard]] const JsonLayout& layout() const noexcept { return layout_; }
 
   /// Returns the range of a block's brace, an argument's name or a value, if it can be found.
   /// Linear in the size of the argument, or of the block on the first lookup in it.
   [[nodiscard]] std::optional<TextSpan> find(const DocumentPart& part) const {
+    if (native_) return find_native(*native_, part);
     if (is_in_header(document_, part.node)) return find_in_header(part);
     const std::uint32_t number = entry_around(document_, part.node);
     if (number == BlockTree::none) return std::nullopt;
@@ -113,6 +116,15 @@ class DocumentPlaces {
   /// Returns the entry of the block that contains `offset`, or `BlockTree::none`. Logarithmic.
   [[nodiscard]] std::uint32_t entry_at(std::size_t offset) const {
     const PlainArray<BlockTree::Entry>& entries = document_.tree().entries();
+    if (native_) {
+      const auto* after = std::partition_point(
+          entries.begin(), entries.end(),
+          [offset](const BlockTree::Entry& entry) { return entry.origin <= offset; });
+      const bool is_inside =
+          after != entries.begin() &&
+          offset < native_->place(document_.tape().at((after - 1)->block)).whole.end;
+      return is_inside ? static_cast<std::uint32_t>(after - 1 - entries.begin()) : BlockTree::none;
+    }
     std::uint32_t from = 0;
     auto to = static_cast<std::uint32_t>(entries.size());
     while (from != to) {
@@ -131,6 +143,19 @@ class DocumentPlaces {
 
  private:
   using Id = JsonLayout::Id;
+
+  [[nodiscard]] static TextSpan find_native(const HclItems& items, const DocumentPart& part) {
+    const HclPlace place = items.place(part.node);
+    const Node node = read_node(part.node);
+    if (node.tag == Tag::argument) return place.core;
+    if (node.tag != Tag::block)
+      return part.offset >= DocumentPart::first_label
+                 ? place.whole
+                 : items.within(part.node, {part.offset, part.offset + part.size});
+    if (part.offset == DocumentPart::closing) return {place.core.begin, place.core.begin + 1};
+    if (part.offset != DocumentPart::first_label || node.aux == 0) return items.head(part.node);
+    return items.place(after_value(type_of_block(part.node))).whole;
+  }
 
   [[nodiscard]] TextSpan brace(Id value) const {
     return {layout_.begin(value), layout_.begin(value) + 1};
@@ -244,6 +269,7 @@ class DocumentPlaces {
   const Document& document_;
   std::string_view text_;
   SourceText source_;
+  std::optional<HclItems> native_;
   JsonLayout layout_;
   /// Caches the item locations of each body that has been searched.
   mutable std::unordered_map<const char*, std::vector<ItemPlace>> bodies_{};

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/grammar/readings.hpp>
 #include <tfpp/grammar/types.hpp>
 #include <tfpp/json/layout.hpp>
 #include <tfpp/model/placement.hpp>
@@ -81,7 +82,7 @@ class BodyPlaces {
     if (item == nullptr) return;
     switch (read_node(item).tag) {
       case Tag::comment:
-        if (layout_.is_named(member, "//")) take(member);
+        if (layout_.is_named(member, comment_property)) take(member);
         break;
       case Tag::argument:
         if (layout_.is_named(member, text_of(item))) take(member);

@@ -5,6 +5,7 @@
 #include <tfpp/places/document_places.hpp>
 #include <tfpp/places/item_places.hpp>
 #include <tfpp/view/value_path.hpp>
+#include <tfpp/view/walk.hpp>
 
 #include <cstddef>
 #include <cstdint>
@@ -92,6 +93,27 @@ class PathFinder {
   std::size_t offset_;
   ValuePath path_{};
 };
+
+/// Returns the path of the value at `offset` in the top-level block `entry`, in either syntax.
+inline std::string path_at(const Document& document, const DocumentPlaces& places,
+                           std::uint32_t entry, std::size_t offset) {
+  const BlockTree::Entry& found = document.tree().entry(entry);
+  const char* block = document.tape().at(found.block);
+  if (!places.native())
+    return PathFinder(places.layout(), block, places.layout().at_token(found.origin), offset)
+        .text();
+  const HclItems& items = *places.native();
+  const BodyItems around = items.path_to(block, offset);
+  const bool is_in_argument = !around.empty() && read_node(around.back()).tag == Tag::argument;
+  std::string path;
+  walk_block(block, [&](const ValuePosition& position) {
+    const TextSpan span = items.place(position.value.node()).whole;
+    if ((span.begin <= offset && offset < span.end) ||
+        (is_in_argument && position.value.node() == value_of_argument(around.back())))
+      path = position.path;
+  });
+  return path;
+}
 
 }  // namespace detail
 }  // namespace v1

@@ -72,7 +72,7 @@ class BodyRewriter {
   }
 
   /// Updates `place`, the text of the value `before`, to match the value `after`.
-  void rewrite_value(const char* before, const char* after, Id place, Form form) {
+  void rewrite_value(const char* before, const char* after, Id place, TextForm form) {
     if (spells_same(before, after)) return;
     const Node x = read_node(before);
     const Node y = read_node(after);
@@ -121,7 +121,7 @@ class BodyRewriter {
 
   [[nodiscard]] static std::string written(const ChangedItem& comment) {
     return is_value_comment(comment.item)
-               ? PieceWriter::value(comment.item + sizeof(Node), Form::bare)
+               ? PieceWriter::value(comment.item + sizeof(Node), TextForm::bare)
                : PieceWriter::comment(comment.comment);
   }
 
@@ -133,7 +133,7 @@ class BodyRewriter {
         return;
       if (is_value)
         return rewrite_value(before.item + sizeof(Node), changed.item + sizeof(Node), before.value,
-                             Form::bare);
+                             TextForm::bare);
     }
     editor_.replace(before.value, written(changed));
   }
@@ -248,7 +248,7 @@ class BodyRewriter {
     return children;
   }
 
-  void rewrite_list(const char* before, const char* after, Id place, Form form) {
+  void rewrite_list(const char* before, const char* after, Id place, TextForm form) {
     const std::vector<const char*> old = elements_of(before);
     const std::vector<const char*> now = elements_of(after);
     const Matches matches =
@@ -260,7 +260,7 @@ class BodyRewriter {
         [&](std::size_t j) { return PieceWriter::value(now[j], form); });
   }
 
-  void rewrite_object(const char* before, const char* after, Id place, Form form) {
+  void rewrite_object(const char* before, const char* after, Id place, TextForm form) {
     const std::vector<const char*> old = keys_of(before);
     const std::vector<const char*> now = keys_of(after);
     KeyMatching matching;

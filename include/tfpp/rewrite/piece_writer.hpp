@@ -19,15 +19,15 @@ class PieceWriter : private JsonWriter {
     return written([&](PieceWriter& out) { out.write_argument(item, true); });
   }
   /// Returns the form in which an argument's value is written.
-  static Form form_of_argument(const char* item) {
+  static TextForm form_of_argument(const char* item) {
     StringOutput out(0);
     return PieceWriter(out).form_at(item);
   }
-  static std::string value(const char* value, Form form) {
+  static std::string value(const char* value, TextForm form) {
     return written([&](PieceWriter& out) { out.write_value(value, read_node(value), form); });
   }
   /// Returns an object member as `"key":value`.
-  static std::string member(const char* key, Form form) {
+  static std::string member(const char* key, TextForm form) {
     return written([&](PieceWriter& out) { out.write_object_member(key, true, form); });
   }
   /// Returns the string node at `key` in quotes.

@@ -4,6 +4,7 @@
 #include <tfpp/base/output.hpp>
 #include <tfpp/base/plain_array.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <string>
@@ -15,11 +16,19 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// A set of non-overlapping replacements to apply to a string.
+/// A set of replacements to apply to a string. Only removals may overlap.
 class TextChanges {
  public:
   /// The order of several insertions at the same offset.
-  enum class Rank : std::uint8_t { closing, item, opening };
+  enum class Rank : std::uint8_t {
+    closing,
+    item,
+    opening,
+    /// A replacement that does not count as touching its surroundings.
+    in_place
+  };
+
+  [[nodiscard]] bool empty() const noexcept { return changes_.empty(); }
 
   void replace(std::size_t begin, std::size_t end, std::string text, Rank rank = Rank::item) {
     changes_.push_back({begin, end, rank, std::move(text)});
@@ -29,7 +38,8 @@ class TextChanges {
   }
 
   /// Writes `text` with all changes applied. Takes linear time, apart from sorting the changes.
-  void write(std::string_view text, Output& out) const {
+  /// @param touched if not null, receives the output offsets at which each change begins and ends
+  void write(std::string_view text, Output& out, PlainArray<std::size_t>* touched = nullptr) const {
     PlainArray<std::uint32_t> order;
     for (std::uint32_t i = 0; i < changes_.size(); ++i) order.push_back(i);
     sort(order, [this](std::uint32_t a, std::uint32_t b) {
@@ -40,11 +50,17 @@ class TextChanges {
       return x.rank < y.rank;
     });
     std::size_t done = 0;
+    std::size_t written = 0;
     for (const std::uint32_t i : order) {
       const Change& change = changes_[i];
-      append(out, text.substr(done, change.begin - done));
+      const std::string_view kept = text.substr(done, std::max(done, change.begin) - done);
+      append(out, kept);
       append(out, change.text);
-      done = change.end;
+      done = std::max(done, change.end);
+      written += kept.size() + change.text.size();
+      if (touched == nullptr || change.rank == Rank::in_place) continue;
+      touched->push_back(written - change.text.size());
+      touched->push_back(written);
     }
     append(out, text.substr(done));
   }

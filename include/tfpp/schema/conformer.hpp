@@ -3,12 +3,14 @@
 
 #include <tfpp/compare/body_parts.hpp>
 #include <tfpp/edit/document_editor.hpp>
+#include <tfpp/grammar/readings.hpp>
 #include <tfpp/schema/module_schemas.hpp>
 
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <set>
 #include <source_location>
 #include <string>
 #include <string_view>
@@ -70,8 +72,8 @@ class Conformer {
   static void add_members(Properties& out, const ValueReader& body) {
     for (const ValueReader part : body) add_members(out, part);
     for (const ObjectMember& member : body.members())
-      out.push_back({member.name == "//" ? Tag::comment : Tag::argument, member.name, nullptr,
-                     member.value.node()});
+      out.push_back({member.name == comment_property ? Tag::comment : Tag::argument, member.name,
+                     nullptr, member.value.node()});
   }
 
   /// Returns whether all keys of an object, or of a list of objects, are plain strings.
@@ -129,6 +131,7 @@ class Conformer {
   void append_items(const grammar::BlockType& row, SchemaItem schema,
                     const Properties& properties) {
     auto attributes = blocks_for_attributes(row, schema, properties);
+    const std::set<std::string_view> generated = types_with_dynamic(properties);
     for (const Property& property : properties) {
       const SchemaItem item = provider_item(row, schema, property.name);
       if (property.tag == Tag::comment) {
@@ -137,10 +140,37 @@ class Conformer {
         if (!append_as_blocks(row, schema, property)) append_argument(row, item, property);
       } else if (const auto found = attributes.find(property.name); found == attributes.end()) {
         append_block(schema, property, element_of(property.item));
+      } else if (generated.contains(property.name) && item.is_attribute_as_blocks()) {
+        append_as_dynamic(schema, property);
       } else if (!found->second.empty()) {
         append_as_argument(row, item, property, std::exchange(found->second, Tape()));
       }
     }
+  }
+
+  /// Returns the block types that a `dynamic` block generates, or whose blocks contain one.
+  static std::set<std::string_view> types_with_dynamic(const Properties& properties) {
+    std::set<std::string_view> out;
+    for (const Property& property : properties) {
+      if (property.tag != Tag::block) continue;
+      if (read_head(property.item).row == &grammar::dynamic_block)
+        out.insert(BlockView(property.item).label(0));
+      if ((read_node(property.item).flags & generates_blocks) != 0) out.insert(property.name);
+    }
+    return out;
+  }
+
+  /// JSON cannot combine the value of an attribute with `dynamic` blocks, so the block becomes a
+  /// `dynamic` block with one element.
+  void append_as_dynamic(SchemaItem parent, const Property& block) {
+    Body content;
+    content.add_items(BodyStore::copy_of(block.item, after_item(block.item)));
+    Tape wrapped;
+    DocumentEditor::append_block(wrapped, Dynamic(block.name, block.where)
+                                              .for_each(List{1}, block.where)
+                                              .iterator("once")
+                                              .content(content, block.where));
+    append_block(parent, property_of(wrapped.data()), element_of(wrapped.data()));
   }
 
   /// Appends the blocks that an argument represents. Returns false if it represents no blocks.
@@ -227,7 +257,7 @@ class Conformer {
                            grammar::reading_of(row, argument.name), &argument.where);
     }
     if (!item || item.is_block()) return copy(argument.value, after_value(argument.value));
-    if (!item.is_attribute_as_blocks()) add_flag(tape_.at(at), never_blocks);
+    add_flag(tape_.at(at), item.is_attribute_as_blocks() ? known_argument : never_blocks);
     append_value({argument.value, {}}, item.type(), item.is_nested_attribute());
   }
 

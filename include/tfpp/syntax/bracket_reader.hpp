@@ -155,9 +155,7 @@ class BracketReader : public TemplateReader {
     SyntaxNodeData& data = builder_[key];
     if (recovering_ || start.type != TokenType::identifier) return key;
     if (data.kind == SyntaxKind::reference && data.first_child != no_node && is_traversal(key)) {
-      note(
-          range(data.begin, data.end - data.begin), "Ambiguous attribute key",
-          "put this key in parentheses if it is a reference, or in quotes if it is a literal name");
+      ambiguous_key(range(data.begin, data.end - data.begin));
     }
     if ((data.kind == SyntaxKind::reference && data.first_child == no_node) ||
         data.kind == SyntaxKind::boolean || data.kind == SyntaxKind::null) {

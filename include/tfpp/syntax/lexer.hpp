@@ -4,9 +4,11 @@
 #include <tfpp/base/plain_array.hpp>
 #include <tfpp/text/identifier.hpp>
 
+#include <bit>
 #include <cstddef>
 #include <cstdint>
 #include <string_view>
+#include <type_traits>
 
 namespace tfpp {
 inline namespace v1 {
@@ -106,6 +108,27 @@ class Lexer {
     return template_token();
   }
 
+  /// If the current token opens a string that needs no decoding, skips to its closing quote and
+  /// returns true. This is a fast path, so false is inconclusive.
+  constexpr bool skip_plain_string() noexcept {
+#ifdef __SSE2__
+    using namespace text;
+    for (std::size_t at = at_; !std::is_constant_evaluated() && at + 16 <= text_.size(); at += 16) {
+      const Bytes16 bytes = load16(text_.data() + at);
+      const unsigned special = mask16(below16(bytes, ' ') | equal16(bytes, '"') |
+                                      equal16(bytes, '\\') | equal16(bytes, '{'));
+      if (special == 0) continue;
+      at += static_cast<std::size_t>(std::countr_zero(special));
+      if (text_[at] != '"') break;
+      leave();
+      at_ = at;
+      take(TokenType::close_quote, 1);
+      return true;
+    }
+#endif
+    return false;
+  }
+
   /// Returns the current token by reference, because copying a freshly written token stalls on
   /// store forwarding.
   [[nodiscard]] constexpr const Token& token() const noexcept { return token_; }
@@ -163,6 +186,7 @@ class Lexer {
   }
 
   constexpr const Token& expression_token() {
+    skip_blanks();
     if (at_ == text_.size()) return take(TokenType::end, 0);
     const char c = text_[at_];
     if (text::may_start_identifier(c)) {
@@ -220,7 +244,6 @@ class Lexer {
         return take(TokenType::star, 1);
       case '%':
         return take(TokenType::percent, 1);
-      case ' ':
       case '\t':
         skip_spaces();
         return expression_token();
@@ -301,6 +324,17 @@ class Lexer {
     frame.marker_size = static_cast<std::uint32_t>(marker_size);
     enter(frame);
     return take(TokenType::open_heredoc, length + 1);
+  }
+
+  [[gnu::always_inline]] constexpr void skip_blanks() noexcept {
+    std::size_t at = at_;
+#ifdef __SSE2__
+    if (!std::is_constant_evaluated() && at + 16 <= text_.size() && text_[at] == ' ')
+      at += static_cast<std::size_t>(
+          std::countr_one(text::mask16(text::equal16(text::load16(text_.data() + at), ' '))));
+#endif
+    while (at != text_.size() && text_[at] == ' ') ++at;
+    at_ = at;
   }
 
   /// Skips spaces, tabs and terminated block comments.

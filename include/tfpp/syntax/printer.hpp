@@ -42,8 +42,9 @@ class SyntaxPrinter {
   }
 
   /// Prints the tree as an unquoted template.
-  void print_template() {
-    const SyntaxNode root = tree_.root();
+  void print_template() { print_template(tree_.root()); }
+  /// Prints a subtree as an unquoted template.
+  void print_template(const SyntaxNode& root) {
     start_ = out_.size();
     if (root.kind() == SyntaxKind::template_text) {
       parts(root, '\0', true);

@@ -12,6 +12,10 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
+inline constexpr std::string_view ambiguous_key_summary = "Ambiguous attribute key";
+inline constexpr std::string_view ambiguous_key_detail =
+    "put this key in parentheses if it is a reference, or in quotes if it is a literal name";
+
 /// The base of the parser: one token of lookahead, error reporting and error recovery. Each derived
 /// class reads one group of constructs and calls `expression` for nested expressions.
 class TokenReader {
@@ -33,10 +37,15 @@ class TokenReader {
   /// Reads any expression.
   constexpr virtual SyntaxIndex expression() = 0;
 
+  /// Handles an object key such as `a.b`, which Terraform rejects when it evaluates the object.
+  constexpr virtual void ambiguous_key(Token key) {
+    note(key, ambiguous_key_summary, ambiguous_key_detail);
+  }
+
   constexpr void start(std::string_view text, Lexer::Start mode) {
     source_ = text;
     lexer_.start(text, mode);
-    builder_.start(text);
+
     line_breaks_count_ = recovering_ = false;
     last_end_ = depth_ = last_failure_ = 0;
     problems_.clear();
@@ -227,7 +236,7 @@ class TokenReader {
   }
 
   /// The slow path of `fetch`: skips line breaks and reports invalid tokens.
-  [[gnu::cold]] constexpr void fetch_further() {
+  [[gnu::noinline]] constexpr void fetch_further() {
     do {
       if (lexer_.token().type > TokenType::line_comment) return report_stray_token();
       if (!has_line_break_) {

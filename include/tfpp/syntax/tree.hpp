@@ -254,6 +254,9 @@ class SyntaxTree {
   detail::PlainArray<detail::SyntaxNodeData> nodes_;
   /// The source, followed by derived strings such as decoded literals.
   detail::PlainArray<char> text_{};
+  /// The source, if it is a whole file that `text_` does not hold. Its offsets precede those of
+  /// `text_`.
+  std::string_view borrowed_{};
   detail::SyntaxIndex root_ = detail::no_node;
 };
 
@@ -262,7 +265,11 @@ constexpr const detail::SyntaxNodeData& SyntaxNode::data() const noexcept {
 }
 
 constexpr std::string_view SyntaxNode::text() const noexcept {
-  return {tree_->text_.data() + data().text_begin, std::size_t{data().text_size}};
+  const std::size_t begin = data().text_begin;
+  const std::size_t borrowed = tree_->borrowed_.size();
+  return {
+      begin < borrowed ? tree_->borrowed_.data() + begin : tree_->text_.data() + (begin - borrowed),
+      std::size_t{data().text_size}};
 }
 
 constexpr SyntaxNode::Iterator& SyntaxNode::Iterator::operator++() noexcept {
@@ -284,6 +291,12 @@ class SyntaxBuilder {
     tree_.root_ = no_node;
     tree_.text_.clear();
     tree_.text_.append(text.data(), text.size());
+  }
+
+  /// Clears the tree and makes it refer to `text`, which must outlive it.
+  constexpr void start_borrowing(std::string_view text) {
+    start({});
+    tree_.borrowed_ = text;
   }
 
   constexpr SyntaxNodeData& operator[](SyntaxIndex node) noexcept { return tree_.nodes_[node]; }
@@ -311,12 +324,16 @@ class SyntaxBuilder {
   }
 
   /// Returns the offset at which `append_text` stores the next derived string.
-  [[nodiscard]] constexpr std::size_t text_end() const noexcept { return tree_.text_.size(); }
+  [[nodiscard]] constexpr std::size_t text_end() const noexcept {
+    return tree_.borrowed_.size() + tree_.text_.size();
+  }
   constexpr void append_text(char c) { tree_.text_.push_back(c); }
   constexpr void append_text_of(SyntaxIndex node) {
-    const std::uint32_t begin = tree_.nodes_[node].text_begin;
-    const std::uint32_t size = tree_.nodes_[node].text_size;
-    for (std::uint32_t i = 0; i < size; ++i) tree_.text_.push_back(tree_.text_[begin + i]);
+    const std::string_view first = text(node);
+    if (tree_.nodes_[node].text_begin < tree_.borrowed_.size())
+      return tree_.text_.append(first.data(), first.size());
+    const std::size_t begin = tree_.nodes_[node].text_begin - tree_.borrowed_.size();
+    for (std::size_t i = 0; i < first.size(); ++i) tree_.text_.push_back(tree_.text_[begin + i]);
   }
 
   constexpr void set_root(SyntaxIndex node) noexcept { tree_.root_ = node; }

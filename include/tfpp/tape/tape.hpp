@@ -75,8 +75,32 @@ enum NodeFlag : std::uint8_t {
   in_array = 128,
   /// The argument's name is followed by the `std::source_location` of the call that set it.
   has_source_line = 16,
-  /// A schema says that the argument's value is data, so it does not represent nested blocks.
+  /// A schema or native syntax says that the value is data, so it does not represent nested blocks.
   never_blocks = 64,
+  /// A schema defines the name as an argument, even if Terraform also accepts blocks for it.
+  known_argument = 32,
+  /// Any of these shows that an argument does not stand for nested blocks in native syntax.
+  decided_argument = has_source_line | never_blocks | known_argument,
+};
+
+/// What a comment belongs to. Only native syntax has attachments other than `block`. The value is
+/// stored in the high bits of the comment's flags.
+enum class Attachment : std::uint8_t {
+  /// It describes the enclosing block or file.
+  block = 0,
+  /// It stands alone.
+  none = 1 << 4,
+  /// It follows the block's opening or closing brace on the same line.
+  opening_brace = 2 << 4,
+  closing_brace = 3 << 4,
+  /// It is on the lines above the next argument.
+  next_argument = 4 << 4,
+  /// It ends the last line of the previous argument.
+  previous_argument = 5 << 4,
+  /// It is in a list or object of the previous argument, on a line of its own or at the end of a
+  /// line. `Node::aux` counts the elements that start, and the brackets that close, before it.
+  above_element = 6 << 4,
+  after_element = 7 << 4,
 };
 
 /// The header of a node.
@@ -351,6 +375,15 @@ inline bool is_value_comment(const char* item) noexcept {
   return (read_node(item).flags & verbatim) != 0;
 }
 
+inline Attachment attachment_of(const char* comment) noexcept {
+  return static_cast<Attachment>(read_node(comment).flags & 0x70U);
+}
+
+/// Returns whether `item` is a comment with this attachment.
+inline bool is_comment_on(const char* item, Attachment attachment) noexcept {
+  return read_node(item).tag == Tag::comment && attachment_of(item) == attachment;
+}
+
 /// Sorts nodes by text, breaking ties by tag.
 inline void sort_by_text(PlainArray<const char*>& nodes) {
   sort(nodes, [](const char* a, const char* b) {
@@ -395,6 +428,15 @@ inline const char* after_item(const char* item) noexcept {
   if (node.tag == Tag::block) return item + sizeof node + node.size;
   if (node.tag == Tag::argument) return after_value(value_of_argument(item));
   return item + sizeof node + text_bytes(node);
+}
+
+/// Returns the position past the argument at `item` and the comments that trail it.
+inline const char* after_argument_comments(const char* item, const char* end) noexcept {
+  do {
+    item = after_item(item);
+  } while (item != end && read_node(item).tag == Tag::comment &&
+           attachment_of(item) >= Attachment::previous_argument);
+  return item;
 }
 
 }  // namespace detail

@@ -46,9 +46,7 @@ class BuiltBlockLocator {
     const BlockTree::Entry& found = loaded_->tree().entry(entry);
     const BlockView block(loaded_->tape().at(found.block));
     if (diagnostic.address.empty()) diagnostic.address = block.address();
-    const JsonLayout& layout = places_.layout();
-    diagnostic.path =
-        PathFinder(layout, block.node(), layout.at_token(found.origin), offset).text();
+    diagnostic.path = path_at(*loaded_, places_, entry, offset);
     diagnostic.built_at = lines_.at(entry, offset);
   }
 

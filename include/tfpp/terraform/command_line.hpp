@@ -33,7 +33,7 @@ class LiteralWriter : JsonValueWriter {
  public:
   explicit LiteralWriter(Output& out) : JsonValueWriter(out, {.layout = Layout::compact}) {}
   void write(const StoredValue& value) {
-    write_value(value.node(), read_node(value.node()), Form::literal);
+    write_value(value.node(), read_node(value.node()), TextForm::literal);
   }
 };
 

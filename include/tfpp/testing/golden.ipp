@@ -29,7 +29,7 @@ inline bool is_env_flag_set(const char* variable) {
   return !text.empty() && text != "0" && text != "false";
 }
 
-/// Compares a document's JSON with a file, and updates the file on request.
+/// Compares a document's text with a file, and updates the file on request.
 class GoldenFile {
  public:
   explicit GoldenFile(const std::filesystem::path& path) : path_(path.string()) {
@@ -38,7 +38,7 @@ class GoldenFile {
 
   [[nodiscard]] testing::Verdict compare(const Document& document,
                                          const WriteOptions& options) const {
-    const std::string text = to_json(document, options);
+    const std::string text = text_in_syntax(document, options, file_syntax(path_));
     if (error_ == 0 && text == expected_) return {true, joined({path_, " matches"})};
     std::string message = error_ != 0 ? joined({"cannot read ", path_, ": ", std::strerror(error_)})
                                       : joined({path_, " differs:\n", difference(document, text)});

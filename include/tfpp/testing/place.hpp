@@ -5,6 +5,7 @@
 #include <tfpp/base/similar_names.hpp>
 #include <tfpp/compare/canonical_form.hpp>
 #include <tfpp/compare/difference_recorder.hpp>
+#include <tfpp/grammar/readings.hpp>
 #include <tfpp/view/path.hpp>
 
 #include <cstddef>
@@ -229,7 +230,7 @@ inline std::vector<Place::Member> Place::members() const {
   for (const char* key = at + sizeof(Node); key != after_value(at);) {
     const char* value = after_value(key);
     const std::string_view name = text_of(key);
-    const bool is_comment = may_be_blocks_ && name == "//";
+    const bool is_comment = may_be_blocks_ && name == comment_property;
     if (!is_comment) {
       out.push_back({name, inner(value, member_reading(reading_, name)),
                      read_node(key).tag == Tag::expression});

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/compare/value_comparison.hpp>
+#include <tfpp/grammar/readings.hpp>
 #include <tfpp/testing/matcher.hpp>
 
 #include <cstddef>
@@ -26,7 +27,7 @@ class ExpectationListener {
 
   std::size_t enter(std::string_view name) { return recorder_.enter(name); }
   std::size_t enter_key(const char* key) {
-    ignores_additions_ = allows_more_ || (allows_comments_ && text_of(key) == "//");
+    ignores_additions_ = allows_more_ || (allows_comments_ && text_of(key) == comment_property);
     return recorder_.enter_key(key);
   }
   std::size_t enter_index(std::size_t index) {

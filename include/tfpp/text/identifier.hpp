@@ -123,7 +123,7 @@ constexpr std::size_t identifier_end(std::string_view text, std::size_t begin) n
     const IdentifierMasks masks = identifier_masks(load16(text.data() + from));
     if ((masks.starts >> (begin - from) & 1U) != 0) {
       at += static_cast<std::size_t>(std::countr_one(masks.continues >> (begin - from)));
-      if (at == text.size() || text[at] == '.') return at;
+      if (at == text.size() || text[at] == '.' || text[at] == ' ') return at;
     }
   }
 #endif
@@ -167,6 +167,19 @@ constexpr bool is_identifier(std::string_view text) noexcept {
   if (text.size() < 4 && (use(0) << 1U & use(text.size() / 2) & use(text.size() - 1)) != 0)
     return true;
   return identifier_length(text) == text.size();
+}
+
+/// Returns whether `text` is an identifier that consists of ASCII characters.
+[[gnu::always_inline]] inline bool is_ascii_identifier(std::string_view text) noexcept {
+#ifdef __SSE2__
+  if (text.size() >= 4 && text.size() <= 32) return is_short_ascii_identifier(text);
+#endif
+  unsigned needed = 1;
+  for (const char c : text) {
+    if ((identifier_bytes.use[static_cast<unsigned char>(c)] & needed) == 0) return false;
+    needed = 2;
+  }
+  return !text.empty();
 }
 
 /// Returns true if `text` is at most 32 bytes of ASCII identifiers separated by single dots. This

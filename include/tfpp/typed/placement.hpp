@@ -22,8 +22,8 @@ inline bool is_meta_name(const grammar::BlockType& row, std::string_view name) {
 template <class F>
 void change_provider_body(BodyStore& block, std::string_view name, std::source_location where,
                           const F& change) {
-  if (grammar::find_nested_block(block.row(), "config") != nullptr)
-    return block.edit_block("config", where, change);
+  if (grammar::find_nested_block(block.row(), grammar::config_block.name) != nullptr)
+    return block.edit_block(grammar::config_block.name, where, change);
   if (is_meta_name(block.row(), name))
     return block.edit_block(grammar::schema_escape_block.name, where, change);
   change(block);

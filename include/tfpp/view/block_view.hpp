@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/base/similar_names.hpp>
+#include <tfpp/grammar/readings.hpp>
 #include <tfpp/model/body_store.hpp>
 #include <tfpp/view/block_address.hpp>
 #include <tfpp/view/typed_copy.hpp>
@@ -63,7 +64,7 @@ class BlockView {
       : node_(body.tape().data()),
         end_(body.tape().at(body.tape().size())),
         row_(&body.row()),
-        form_(body.is_block() ? Form::block : Form::items) {
+        form_(body.is_block() ? TextForm::block : TextForm::items) {
     static constexpr char no_items[1] = {};
     if (node_ == nullptr) node_ = end_ = no_items;
   }
@@ -74,7 +75,8 @@ class BlockView {
 
   /// Returns the block type, such as `resource` or `lifecycle`. A plain `Body` has an empty type.
   [[nodiscard]] std::string_view type() const noexcept {
-    return form_ == Form::block && exists() ? detail::text_of(detail::type_of_block(node_)) : name_;
+    return form_ == TextForm::block && exists() ? detail::text_of(detail::type_of_block(node_))
+                                                : name_;
   }
   /// Returns the labels in order.
   ///
@@ -85,7 +87,7 @@ class BlockView {
     return out;
   }
   [[nodiscard]] std::size_t label_count() const noexcept {
-    return form_ == Form::block && exists() ? detail::read_node(node_).aux : 0U;
+    return form_ == TextForm::block && exists() ? detail::read_node(node_).aux : 0U;
   }
   /// Returns the label at `index`, or an empty string if `index` is out of range.
   [[nodiscard]] std::string_view label(std::size_t index) const noexcept {
@@ -101,16 +103,16 @@ class BlockView {
   ///
   /// For a nested block, the result is its type and labels, which `Document::at` cannot resolve.
   [[nodiscard]] std::string address() const {
-    return form_ == Form::block && exists() ? detail::BlockAddress::of(node_, end_).text()
-                                            : std::string(type());
+    return form_ == TextForm::block && exists() ? detail::BlockAddress::of(node_, end_).text()
+                                                : std::string(type());
   }
 
   /// Returns the grammar's description of this block type.
   [[nodiscard]] const grammar::BlockType& row() const noexcept { return *row_; }
   /// Returns the C++ source location where the block was built.
   [[nodiscard]] std::source_location where() const noexcept {
-    return form_ == Form::block && exists() ? detail::read_head(node_).where
-                                            : std::source_location();
+    return form_ == TextForm::block && exists() ? detail::read_head(node_).where
+                                                : std::source_location();
   }
 
   /// Returns the value of an argument, or an absent reader if it is not set. Takes time linear in
@@ -180,16 +182,18 @@ class BlockView {
   /// Internal. Returns an untyped copy of the block.
   [[nodiscard]] detail::BodyStore store() const;
   /// Internal. Returns the block node, or null if the view has no block head.
-  [[nodiscard]] const char* node() const noexcept { return form_ == Form::block ? node_ : nullptr; }
+  [[nodiscard]] const char* node() const noexcept {
+    return form_ == TextForm::block ? node_ : nullptr;
+  }
   /// Internal. Calls `f` with each item node. An object viewed as a block has no item nodes.
   template <class F>
   void for_each_item(const F& f) const {
-    if (!exists() || form_ > Form::items) return;
+    if (!exists() || form_ > TextForm::items) return;
     for (const char* item = first_item(); item != end_; item = detail::after_item(item)) f(item);
   }
 
  private:
-  enum class Form : std::uint8_t {
+  enum class TextForm : std::uint8_t {
     /// A block with its head.
     block,
     /// Items without a head.
@@ -203,10 +207,10 @@ class BlockView {
         end_(detail::after_value(value)),
         row_(grammar::unlisted_block(*parent.row_)),
         name_(name),
-        form_(Form::value) {}
+        form_(TextForm::value) {}
 
   [[nodiscard]] const char* first_item() const noexcept {
-    return form_ == Form::block ? node_ + detail::read_head(node_).items : node_;
+    return form_ == TextForm::block ? node_ + detail::read_head(node_).items : node_;
   }
 
   template <class F>
@@ -237,10 +241,11 @@ class BlockView {
   template <class F>
   void for_each_argument(const F& f) const {
     if (!exists()) return;
-    if (form_ == Form::value) {
+    if (form_ == TextForm::value) {
       return for_each_member([&](const char* key, const char* value) {
         const std::string_view name = detail::text_of(key);
-        if (name != "//") f(name, ValueReader(value, {nullptr, name, row_->rest}));
+        if (name != detail::comment_property)
+          f(name, ValueReader(value, {nullptr, name, row_->rest}));
       });
     }
     for_each_item([&](const char* item) {
@@ -281,7 +286,7 @@ class BlockView {
   const char* end_ = nullptr;
   const grammar::BlockType* row_ = &grammar::unplaced_body;
   std::string_view name_{};
-  Form form_ = Form::block;
+  TextForm form_ = TextForm::block;
 };
 
 inline std::vector<BlockView> BlockView::blocks(std::string_view type) const {
@@ -292,7 +297,7 @@ inline std::vector<BlockView> BlockView::blocks(std::string_view type) const {
         grammar::find_argument(*row_, name) == nullptr)
       append_bodies(out, name, value);
   };
-  if (form_ == Form::value) {
+  if (form_ == TextForm::value) {
     for_each_member(
         [&](const char* key, const char* value) { add_open(detail::text_of(key), value); });
     return out;
@@ -313,9 +318,9 @@ inline std::vector<std::string> BlockView::comments() const {
     const ValueReader comment(value, {nullptr, {}, grammar::Reading::literal_data});
     out.push_back(comment.is_string() ? comment.as_string() : comment.json());
   };
-  if (form_ == Form::value) {
+  if (form_ == TextForm::value) {
     for_each_member([&](const char* key, const char* value) {
-      if (detail::text_of(key) == "//") add_value(value);
+      if (detail::text_of(key) == detail::comment_property) add_value(value);
     });
     return out;
   }
@@ -340,19 +345,19 @@ inline ValueReader BlockView::at(std::string_view name) const {
 
 inline detail::BodyStore BlockView::store() const {
   using namespace detail;
-  if (form_ == Form::block) return BodyStore::copy_of(node_, end_);
+  if (form_ == TextForm::block) return BodyStore::copy_of(node_, end_);
   Tape items;
-  if (form_ == Form::items) {
+  if (form_ == TextForm::items) {
     items.append(node_, static_cast<std::size_t>(end_ - node_));
     return BodyStore(*row_).with_items_of(items);
   }
   for_each_member([&](const char* key, const char* value) {
     const std::string_view name = text_of(key);
     const Node node = read_node(value);
-    if (name == "//" && node.tag == Tag::text) {
+    if (name == detail::comment_property && node.tag == Tag::text) {
       items.append_scanned<detail::text::json_escape>(Node{Tag::comment, 0, 0, node.size},
                                                       text_of(value, node));
-    } else if (name == "//") {
+    } else if (name == detail::comment_property) {
       const auto size = static_cast<std::size_t>(after_value(value) - value);
       items.append(Node{Tag::comment, verbatim, 0, node_size(size)});
       items.append(value, size);

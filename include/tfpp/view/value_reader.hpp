@@ -288,8 +288,9 @@ class ValueReader {
     options.layout = layout;
     detail::StringOutput out(64);
     detail::ValueTextWriter(out, options)
-        .write_value(node_, node,
-                     detail::is_live(place_.reading) ? detail::Form::live : detail::Form::bare);
+        .write_value(
+            node_, node,
+            detail::is_live(place_.reading) ? detail::TextForm::live : detail::TextForm::bare);
     return out.take();
   }
 

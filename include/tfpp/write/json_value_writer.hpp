@@ -4,8 +4,10 @@
 #include <tfpp/base/exchange.hpp>
 #include <tfpp/base/output.hpp>
 #include <tfpp/grammar.hpp>
+#include <tfpp/grammar/readings.hpp>
 #include <tfpp/model/block_node.hpp>
 #include <tfpp/model/generated_order.hpp>
+#include <tfpp/write/block_check.hpp>
 #include <tfpp/write_options.hpp>
 
 #include <cstddef>
@@ -22,7 +24,7 @@ namespace detail {
 
 /// How strings and expressions are written at a position, given the target. Each value is a mask of
 /// the conditions that rule out a plain copy: the `TextNeeds` bits and `no_expressions`.
-enum class Form : std::uint8_t {
+enum class TextForm : std::uint8_t {
   /// A template: markers in strings are escaped, and expressions are wrapped in `${ }`.
   live = text::json_escape | text::template_escape,
   /// Strings are written unchanged, and expressions without `${ }`.
@@ -42,10 +44,11 @@ class JsonValueWriter {
         pretty_(options.layout != Layout::compact),
         line_(pretty_ ? 1 : 0),
         order_(options.order),
+        form_(options.form),
         target_(options.target),
         checks_required_(!options.override_file) {
     std::uint8_t reading = 0;
-    for (Form& form : forms_) form = form_of(static_cast<grammar::Reading>(reading++));
+    for (TextForm& form : forms_) form = form_of(static_cast<grammar::Reading>(reading++));
   }
 
   // Structure. The writer tracks the indentation; the caller tracks where commas are needed.
@@ -139,7 +142,7 @@ class JsonValueWriter {
   /// Writes a value that needs neither brackets nor escapes, and advances `value` past it. Returns
   /// null for any other value. `out` must have `frame_room() + piece_room(node)` bytes available.
   [[gnu::always_inline]] static char* put_piece(char* out, const char*& value, Node node,
-                                                Form form) {
+                                                TextForm form) {
     const char* const at = value;
     value = at + sizeof node + node.size;
     if (node.tag == Tag::text) {
@@ -152,7 +155,8 @@ class JsonValueWriter {
         if ((node.flags & text::json_escape) != 0 || node.size > chunk_size ||
             (static_cast<unsigned>(form) & no_expressions) != 0) [[unlikely]]
           break;
-        if (form != Form::live || (node.flags & is_template) != 0) return put_quoted(out, at, node);
+        if (form != TextForm::live || (node.flags & is_template) != 0)
+          return put_quoted(out, at, node);
         out = put_word(out, "\"${");
         return put_word(put_characters(out, at, node), "}\"");
       }
@@ -175,7 +179,7 @@ class JsonValueWriter {
   // Arguments and values.
 
   /// Returns the form in which the argument at `item` is written.
-  [[nodiscard]] Form form_at(const char* item) const noexcept {
+  [[nodiscard]] TextForm form_at(const char* item) const noexcept {
     return forms_[read_node(item).aux & 0xFFU];
   }
 
@@ -185,7 +189,7 @@ class JsonValueWriter {
     const std::string_view name = text_of(item, node);
     const char* value = value_of_argument(item, node);
     const Node value_node = read_node(value);
-    const Form form = forms_[node.aux & 0xFFU];
+    const TextForm form = forms_[node.aux & 0xFFU];
     char* out = out_.reserve(frame_room() + name.size() + piece_room(value_node));
     out = put_separator(out, first);
     if ((node.flags & text::json_escape) == 0) [[likely]] {
@@ -214,14 +218,14 @@ class JsonValueWriter {
     return item;
   }
 
-  void write_value(const char* value, Node node, Form form) {
+  void write_value(const char* value, Node node, TextForm form) {
     if (node.tag == Tag::list) return write_list(value, form);
     if (node.tag == Tag::object) return write_object(value, form);
     write_single(value, node, form);
   }
 
   /// Writes a value that is neither a list nor an object.
-  [[gnu::noinline]] void write_single(const char* value, Node node, Form form) {
+  [[gnu::noinline]] void write_single(const char* value, Node node, TextForm form) {
     switch (node.tag) {
       case Tag::text:
         return write_text(text_of(value, node), node.flags, form);
@@ -235,7 +239,7 @@ class JsonValueWriter {
   }
 
   /// Writes a separator and a list element. Returns the position of the next element.
-  const char* write_element(const char* value, bool first, Form form) {
+  const char* write_element(const char* value, bool first, TextForm form) {
     const Node node = read_node(value);
     char* const out = put_separator(out_.reserve(frame_room() + piece_room(node)), first);
     if (char* const end = put_piece(out, value, node, form)) {
@@ -247,7 +251,7 @@ class JsonValueWriter {
     return after_value(value, node);
   }
 
-  void write_list(const char* list, Form form) {
+  void write_list(const char* list, TextForm form) {
     const char* end = after_value(list);
     open('[');
     const char* first = list + sizeof(Node);
@@ -255,7 +259,7 @@ class JsonValueWriter {
     close(']', first != end);
   }
 
-  void write_object(const char* object, Form form) {
+  void write_object(const char* object, TextForm form) {
     const char* end = after_value(object);
     const char* first = object + sizeof(Node);
     if (order_ == Order::sorted && !may_order_blocks(first, end))
@@ -265,7 +269,7 @@ class JsonValueWriter {
     close('}', first != end);
   }
 
-  void write_sorted_object(const char* first, const char* end, Form form) {
+  void write_sorted_object(const char* first, const char* end, TextForm form) {
     PlainArray<const char*> keys;
     for (const char* p = first; p != end; p = after_value(after_value(p))) keys.push_back(p);
     sort_by_text(keys);
@@ -275,7 +279,7 @@ class JsonValueWriter {
   }
 
   /// Writes a separator and an object member. Returns the position of the next member.
-  const char* write_object_member(const char* key, bool first, Form form) {
+  const char* write_object_member(const char* key, bool first, TextForm form) {
     const Node node = read_node(key);
     const bool plain = node.tag == Tag::text && (node.flags & needs) == 0;
     const char* value = after_value(key, node);
@@ -299,24 +303,23 @@ class JsonValueWriter {
     return after_value(value, value_node);
   }
 
-  void write_text(std::string_view text, std::uint8_t flags, Form form) {
+  void write_text(std::string_view text, std::uint8_t flags, TextForm form) {
     const bool markers = (flags & text::template_escape) != 0;
-    if (markers && form == Form::undecided) fail_undecided(text);
-    if (markers && form == Form::live) {
+    if (markers && form == TextForm::undecided) fail_without_target(block_, argument_, text);
+    if (markers && form == TextForm::live) {
       write_template_text(text);
     } else {
       quote(text);
     }
   }
 
-  void write_expression(std::string_view text, std::uint8_t flags, Form form) {
+  void write_expression(std::string_view text, std::uint8_t flags, TextForm form) {
     const bool template_text = (flags & is_template) != 0;
-    if (form == Form::undecided) fail_undecided(text);
-    if (form == Form::literal) {
-      fail("an expression is not allowed here: the target reads this position literally. Found: ",
-           text);
+    if (form == TextForm::undecided) fail_without_target(block_, argument_, text);
+    if (form == TextForm::literal) {
+      fail_for_target(block_, argument_, text);
     }
-    const bool wrap = form == Form::live && !template_text;
+    const bool wrap = form == TextForm::live && !template_text;
     out_.append(wrap ? "\"${" : "\"");
     if ((flags & text::json_escape) != 0) {
       append_escaped(text);
@@ -369,45 +372,34 @@ class JsonValueWriter {
     out_.append(pretty_ ? ": " : ":");
   }
 
-  [[noreturn]] void fail_undecided(std::string_view text) const {
-    fail("the meaning of `", text,
-         "` depends on product and version, because only some versions read a template here; use a "
-         "plain "
-         "string without ${ and %{, or set WriteOptions::target");
-  }
-
-  [[noreturn]] void fail(std::string_view what, std::string_view text,
-                         std::string_view remedy = {}) const {
-    detail::fail({describe_block(block_), " (", to_text(read_head(block_).where), "), ", argument_,
-                  ": ", what, text, remedy});
-  }
-
   /// Sets the current block, which error messages name. Returns the previous block.
   const char* enter_block(const char* block) noexcept { return exchange_value(block_, block); }
   [[nodiscard]] const grammar::BlockType& row() const noexcept { return *read_head(block_).row; }
 
   /// Uses `decision` for all positions whose form is undecided because no target is set.
-  void read_undecided_as(Form decision) noexcept {
-    for (Form& form : forms_) form = form == Form::undecided ? decision : form;
+  void read_undecided_as(TextForm decision) noexcept {
+    for (TextForm& form : forms_) form = form == TextForm::undecided ? decision : form;
   }
 
   /// Returns whether blocks must contain everything that Terraform requires.
   [[nodiscard]] bool checks_required() const noexcept { return checks_required_; }
+  [[nodiscard]] bool is_general() const noexcept { return form_ == Form::general; }
   [[nodiscard]] bool is_pretty() const noexcept { return pretty_; }
   [[nodiscard]] Order order() const noexcept { return order_; }
   [[nodiscard]] Output& out() noexcept { return out_; }
 
  private:
-  [[nodiscard]] Form form_of(grammar::Reading reading) const {
+  [[nodiscard]] TextForm form_of(grammar::Reading reading) const {
     using grammar::Reading;
-    if (reading == Reading::expression) return Form::live;
-    const bool gated = reading == Reading::module_address || reading == Reading::module_version ||
-                       reading == Reading::backend_argument || reading == Reading::lifecycle_bool ||
-                       reading == Reading::mock_data;
-    if (!gated) return Form::bare;
-    if (!target_) return Form::undecided;
-    return grammar::reading_for(reading, *target_) == Reading::expression ? Form::live
-                                                                          : Form::literal;
+    if (reading == Reading::expression) return TextForm::live;
+    // Native syntax allows constant expressions here, and the loader cannot compute all of them.
+    if (reading == Reading::literal_data || reading == Reading::literal_string ||
+        reading == Reading::literal_bool)
+      return TextForm::literal;
+    if (!is_gated(reading)) return TextForm::bare;
+    if (!target_) return TextForm::undecided;
+    return grammar::reading_for(reading, *target_) == Reading::expression ? TextForm::live
+                                                                          : TextForm::literal;
   }
 
   /// Longer strings are written in chunks of this size, which bounds each reservation.
@@ -419,9 +411,10 @@ class JsonValueWriter {
   /// The length of a line break plus the current indentation; 0 in the compact layout.
   std::size_t line_;
   Order order_;
+  Form form_;
   std::optional<Target> target_;
   bool checks_required_;
-  Form forms_[32] = {};
+  TextForm forms_[32] = {};
   const char* block_ = nullptr;
   std::string_view argument_{};
 };

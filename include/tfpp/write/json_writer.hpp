@@ -6,7 +6,6 @@
 #include <tfpp/model/comment_lines.hpp>
 #include <tfpp/model/generated_order.hpp>
 #include <tfpp/write/json_value_writer.hpp>
-#include <tfpp/write/variable_default.hpp>
 
 #include <cstddef>
 #include <cstdint>
@@ -14,7 +13,7 @@
 #include <string_view>
 #include <utility>
 
-/// The write layer: turns a document into Terraform's JSON syntax.
+/// The write layer: turns a document into Terraform's JSON syntax or native syntax.
 ///
 /// It takes a tape, its `BlockTree` and `WriteOptions`, and sends text to an `Output` in a single
 /// pass. The reading stored with each argument determines how strings and expressions are escaped.
@@ -88,10 +87,7 @@ class JsonWriter : public JsonValueWriter {
     const BlockHead head = read_head(block);
     const char* const outer = enter_block(block);
     const char* const around = exchange_value(around_, outer);
-    if (head.row->has_required_items && checks_required()) [[unlikely]]
-      check_complete(block, head, outer, around);
-    if (head.row == &grammar::variable_block && checks_required()) [[unlikely]]
-      check_default(block, head);
+    if (checks_required()) check_finished(block, head, outer, around);
     write_body(block + head.items, after_item(block));
     around_ = around;
     enter_block(outer);
@@ -99,7 +95,8 @@ class JsonWriter : public JsonValueWriter {
 
   /// Writes a block that is the only one with its type and labels.
   void write_one(const char* block) {
-    if ((read_node(block).flags & in_array) == 0 && !is_split(block)) return write_block(block);
+    if ((read_node(block).flags & in_array) == 0 && !is_split(block) && !is_general())
+      return write_block(block);
     open('[');
     next(true);
     write_element(block);
@@ -129,57 +126,6 @@ class JsonWriter : public JsonValueWriter {
     key(label);
     write_labeled(block, label, labels - 1);
     close('}', true);
-  }
-
-  /// Throws if a required argument or nested block is missing. Loaded blocks are skipped, because
-  /// `load` has already reported their errors.
-  /// @param outer The parent of `block`, or null.
-  /// @param around The parent of `outer`, or null.
-  static void check_complete(const char* block, const BlockHead& head, const char* outer,
-                             const char* around) {
-    if (head.where.line() == 0) return;
-    // Terraform merges a provisioner's connection block into that of its resource.
-    if (head.row == &grammar::connection_block && around != nullptr &&
-        text_of(type_of_block(outer)) == grammar::provisioner_block.name && has_connection(around))
-      return;
-    const auto fail_missing = [&](std::string_view what, std::string_view name,
-                                  std::string_view others) {
-      std::string names = joined({"\"", name, "\""});
-      while (!others.empty()) names += joined({" or \"", grammar::take_word(others), "\""});
-      detail::fail({describe_with_place(block), outer != nullptr ? " in " : "",
-                    outer != nullptr ? describe_block(outer) : "", ": missing required ", what, " ",
-                    names,
-                    "; add it, or set WriteOptions::override_file if this is an override file"});
-    };
-    for_each_missing(
-        *head.row, block + head.items, after_item(block),
-        [&](const grammar::Argument& argument) {
-          fail_missing("argument", argument.name, argument.excludes);
-        },
-        [&](const grammar::NestedBlock& nested) {
-          fail_missing("nested block", nested.type->name, {});
-        });
-  }
-  /// Throws if the default of a variable cannot be converted to the variable's type.
-  static void check_default(const char* block, const BlockHead& head) {
-    if (head.where.line() == 0) return;
-    const char* const items = block + head.items;
-    const char* const end = after_item(block);
-    const char* type = find_argument(items, end, text::KeyText::from_text("type"));
-    const char* value = find_argument(items, end, text::KeyText::from_text("default"));
-    if (type == end || value == end) return;
-    const std::string_view type_text = text_of(value_of_argument(type));
-    const std::string_view expected = expected_instead(type_text, value_of_argument(value));
-    if (expected.empty()) return;
-    detail::fail({describe_with_place(block), ", default: expected ", expected,
-                  ", because the type is ", type_text});
-  }
-  static bool has_connection(const char* block) noexcept {
-    const char* end = after_item(block);
-    for (const char* item = block + read_head(block).items; item != end; item = after_item(item)) {
-      if (is_block_of(item, grammar::connection_block.name)) return true;
-    }
-    return false;
   }
 
   // Bodies.
@@ -220,7 +166,7 @@ class JsonWriter : public JsonValueWriter {
     const char* const only = comments.size() == 1 ? *comments.begin() : nullptr;
     if (only != nullptr && is_value_comment(only)) {
       const char* value = only + sizeof(Node);
-      return write_value(value, read_node(value), Form::bare);
+      return write_value(value, read_node(value), TextForm::bare);
     }
     if (only != nullptr && text_of(only).find('\n') == std::string_view::npos)
       return quote(text_of(only));
@@ -236,7 +182,7 @@ class JsonWriter : public JsonValueWriter {
       if (line.value == nullptr) {
         quote(line.text);
       } else {
-        write_value(line.value, read_node(line.value), Form::bare);
+        write_value(line.value, read_node(line.value), TextForm::bare);
       }
     }
     close(']', !first);
@@ -287,8 +233,8 @@ class JsonWriter : public JsonValueWriter {
     item = write_plain_items(item, end, first);
     if (item == end) return first;
     Runs runs;
-    return runs.plan(item, end) ? write_items_in_runs(item, end, first)
-                                : write_items_in_groups(item, end, first);
+    return !is_general() && runs.plan(item, end) ? write_items_in_runs(item, end, first)
+                                                 : write_items_in_groups(item, end, first);
   }
 
   /// The fast path for nested blocks: they have no labels, and the blocks of each type form one
@@ -485,15 +431,15 @@ class JsonWriter : public JsonValueWriter {
     return tree.entry(tree.node(id).first_entry).block;
   }
 
-  /// Returns the sorted types or labels of the children of `parent`.
+  /// Returns the types or labels of the children of `parent`.
   static PlainArray<const char*> keys_of(const char* base, const BlockTree& tree,
-                                         const BlockTree::Node& parent) {
+                                         const BlockTree::Node& parent, bool sorts = true) {
     PlainArray<const char*> keys;
     for (std::uint32_t id = parent.first_child; id != BlockTree::none;
          id = tree.node(id).next_sibling) {
       if (!tree.node(id).is_comment) keys.push_back(base + tree.node(id).key);
     }
-    sort_by_text(keys);
+    if (sorts) sort_by_text(keys);
     return keys;
   }
 
@@ -544,6 +490,7 @@ class JsonWriter : public JsonValueWriter {
     const BlockTree::Node& node = tree.node(id);
     key(base + node.key);
     if (node.first_entry == BlockTree::none) {
+      if (is_general()) return write_labels_apart(base, tree, id, sorts);
       open('{');
       write_children(base, tree, id, true, sorts);
       close('}', true);
@@ -568,6 +515,21 @@ class JsonWriter : public JsonValueWriter {
       } else {
         write_element(block);
       }
+    }
+    close(']', true);
+  }
+
+  /// Writes the groups under `parent` as an array with one object for each label.
+  void write_labels_apart(const char* base, const BlockTree& tree, std::uint32_t parent,
+                          bool sorts) {
+    open('[');
+    bool first = true;
+    for (const char* label : keys_of(base, tree, tree.node(parent), sorts)) {
+      next(exchange_value(first, false));
+      open('{');
+      next(true);
+      write_member(base, tree, find_group(base, tree, parent, label), sorts);
+      close('}', true);
     }
     close(']', true);
   }

@@ -85,6 +85,10 @@ BOOST_AUTO_TEST_CASE(a_provider_is_unread_unless_a_child_module_uses_it) {
              error("Missing expression"));
 }
 
+BOOST_AUTO_TEST_CASE(the_body_of_an_unused_provider_must_still_be_an_object) {
+  BOOST_TEST(tfpp::check(tfpp::load(R"({"provider": {"a": [["b"]]}})")).has_errors());
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace check_unread_parts_tests

@@ -140,7 +140,7 @@ BOOST_AUTO_TEST_CASE(the_source_directory_must_exist) {
 BOOST_AUTO_TEST_CASE(a_module_with_native_files_may_declare_more) {
   Files files = use(R"(, "sise": 1)", "module.m.name");
   files["c/more.tf"] = "variable \"sise\" {}\noutput \"name\" { value = 1 }\n";
-  BOOST_TEST(check_folder(files) == Findings{"warning c/more.tf:1 File in native syntax"});
+  BOOST_TEST(check_folder(files) == Findings{});
 }
 
 BOOST_AUTO_TEST_CASE(a_child_with_errors_reports_only_its_own_errors) {

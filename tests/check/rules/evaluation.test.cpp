@@ -201,8 +201,7 @@ BOOST_AUTO_TEST_CASE(provider_functions_require_their_provider) {
              "unknown-provider-function");
   BOOST_TEST(reported(R"("terraform": {"required_providers": {"p": {"source": "a/q"}}}, )") == "");
   BOOST_TEST(checked({{"main.tf.json", R"({"locals": {"v": "${provider::p::f(1)}"}})"},
-                      {"other.tf", "# may require it"}}) ==
-             "other.tf:1:1 native-file: File in native syntax\n");
+                      {"other.tf", "terraform {\n required_providers { p = {} }\n}"}}) == "");
 }
 
 BOOST_AUTO_TEST_CASE(knows_the_functions_of_the_built_in_provider) {
@@ -264,6 +263,18 @@ BOOST_AUTO_TEST_CASE(list_and_map_exist_only_before_terraform_0_15) {
   const tfpp::Target old{tfpp::Product::terraform, {0, 14}};
   BOOST_TEST(tfpp_test::broken_rules(text) == "function-error");
   BOOST_TEST(tfpp_test::broken_rules(text, {.target = old}) == "");
+}
+
+BOOST_AUTO_TEST_CASE(logical_operators_short_circuit_from_terraform_1_12_on) {
+  const auto local = [](const std::string& value) {
+    return R"({"locals": {"n": null, "v": "${)" + value + R"(}"}})";
+  };
+  for (const char* guarded : {"local.n == null || local.n > 0", "local.n != null && local.n > 0"}) {
+    BOOST_TEST(broken_rules(local(guarded)) == "");
+    BOOST_TEST(broken_rules(local(guarded), for_terraform(12)) == "");
+    BOOST_TEST(broken_rules(local(guarded), for_terraform(11)) == "operation-failed");
+  }
+  BOOST_TEST(broken_rules(local("local.n == null && local.n > 0")) == "operation-failed");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

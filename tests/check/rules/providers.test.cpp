@@ -94,8 +94,9 @@ BOOST_AUTO_TEST_CASE(only_used_configurations_are_evaluated) {
       "error_message": "x"}, "data": {"p_d": {"a": {"backend": "local"}}}}})") == "error ");
   // Meta-arguments are checked even in an unused configuration.
   BOOST_TEST(severities(R"({"depends_on": []})") == "error ");
-  // A file that is not loaded may use the configuration.
-  BOOST_TEST(severities(R"({"a": "${nofunc(1)}"})", "", {{"a.tf", ""}}) == "warning error ");
+  // A file in native syntax may use the configuration.
+  BOOST_TEST(severities(R"({"a": "${nofunc(1)}"})", "", {{"a.tf", "resource p_r a {}"}}) ==
+             "error ");
 }
 
 BOOST_AUTO_TEST_CASE(a_child_module_may_use_a_configuration) {
@@ -149,8 +150,9 @@ BOOST_AUTO_TEST_CASE(an_override_replaces_the_provider_of_a_resource) {
                       {"override.tf.json", with_provider("terraform")}}) == "");
 }
 
-BOOST_AUTO_TEST_CASE(an_unloaded_file_may_declare_a_configuration) {
-  BOOST_TEST(checked({{"main.tf.json", with_provider("terraform.x")}, {"a.tf", ""}})
+BOOST_AUTO_TEST_CASE(a_native_file_may_declare_a_configuration) {
+  BOOST_TEST(checked({{"main.tf.json", with_provider("terraform.x")},
+                      {"a.tf", "provider terraform { alias = \"x\" }"}})
                  .find("undeclared-provider-configuration") == std::string::npos);
 }
 

@@ -135,11 +135,9 @@ BOOST_AUTO_TEST_CASE(locates_the_error_at_the_reference) {
 BOOST_AUTO_TEST_CASE(resolves_references_across_files) {
   BOOST_TEST(checked({{"a.tf.json", R"({"variable":{"x":{}}})"},
                       {"b.tf.json", R"({"output":{"o":{"value":"${var.x}"}}})"}}) == "");
-  // Declarations in native syntax are unknown.
-  BOOST_TEST(
-      checked({{"a.tf", "variable \"x\" {}"},
-               {"b.tf.json", R"({"output":{"o":{"value":"${var.x}${t.a.b}${module.m.o}"}}})"}}) ==
-      "a.tf:1:1 native-file: File in native syntax\n");
+
+  BOOST_TEST(checked({{"a.tf", "variable \"x\" {}"},
+                      {"b.tf.json", R"({"output":{"o":{"value":"${var.x}"}}})"}}) == "");
   BOOST_TEST(checked({{"a.tf.json", R"({"resource":{"t":{"a":{"x":1}}}})"},
                       {"override.tf.json",
                        R"({"resource":{"t":{"a":{"for_each":{},"x":"${each.key}"}}}})"}}) == "");

@@ -62,8 +62,9 @@ BOOST_AUTO_TEST_CASE(references_in_other_files_count) {
   BOOST_TEST(checked({{"a.tf.json", R"({"variable":{"v":{}}})"},
                       {"b.tf.json", R"({"output":{"o":{"value":"${var.v}"}}})"}},
                      {.lint = true}) == "");
-  BOOST_TEST(checked({{"a.tf.json", R"({"variable":{"v":{}}})"}, {"b.tf", "# may use it"}},
-                     {.lint = true}) == "b.tf:1:1 native-file: File in native syntax\n");
+  BOOST_TEST(checked({{"a.tf.json", R"({"variable":{"v":{}}})"},
+                      {"b.tf", "output \"o\" { value = var.v }"}},
+                     {.lint = true}) == "");
 }
 
 BOOST_AUTO_TEST_CASE(finds_many_unused_objects_in_linear_time) {

@@ -32,9 +32,8 @@ BOOST_AUTO_TEST_CASE(values_must_belong_to_root_module_variables) {
 }
 
 BOOST_AUTO_TEST_CASE(native_files_may_declare_the_variables) {
-  BOOST_TEST(check_folder(
-                 {{"main.tf", "variable \"a\" {}\n"}, {"terraform.tfvars.json", R"({"a": 1})"}}) ==
-             Findings{"warning main.tf:1 File in native syntax"});
+  BOOST_TEST(check_folder({{"main.tf", "variable \"a\" {}\n"},
+                           {"terraform.tfvars.json", R"({"a": 1})"}}) == Findings{});
 }
 
 BOOST_AUTO_TEST_CASE(rejects_values_that_look_like_declarations) {

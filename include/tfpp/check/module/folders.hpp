@@ -29,15 +29,12 @@ inline CheckedModule checked_module(const LoadedDirectory& directory, std::optio
   std::vector<CheckedFile> files;
   for (const LoadedFile& file : directory.files())
     files.push_back({&file.document, file.is_override});
-  const Diagnostics& reported = directory.diagnostics();
-  const bool has_native_files = std::any_of(
-      reported.begin(), reported.end(),
-      [](const Diagnostic& diagnostic) { return diagnostic.violates(rules::native_file); });
+
   // A directory with only test files tests a module that is located elsewhere.
   const bool has_configuration = std::any_of(
       files.begin(), files.end(),
       [](const CheckedFile& file) { return file.document->kind() == FileKind::configuration; });
-  const bool is_whole = has_configuration && has_all_blocks && !has_native_files;
+  const bool is_whole = has_configuration && has_all_blocks;
   return {*directory, std::move(files), target, directory.path(), is_whole};
 }
 

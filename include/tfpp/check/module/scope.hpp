@@ -128,6 +128,8 @@ class ModuleScope : public EvaluationScope {
     if (grammar::is_removed_function(name)) return !module_.has(grammar::removed_functions_since);
     return !name.starts_with("provider::") && grammar::function_since(name) != grammar::Since();
   }
+  bool may_short_circuit() override { return module_.has(grammar::short_circuit_since); }
+
   bool may_have_provider(std::string_view local_name) override {
     if (!module_.is_whole() || !module_.has(grammar::scoped_functions_since)) return true;
     for (const BlockView& terraform : module_.merged().blocks(grammar::terraform_block.name)) {

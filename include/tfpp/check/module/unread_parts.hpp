@@ -94,7 +94,8 @@ class UnreadParts {
   bool is_in_unused_provider(const Diagnostic& error, const Position& position) {
     const BlockView& provider = position.block;
     const grammar::BlockType& row = grammar::provider_block;
-    if (&provider.row() != &row || grammar::find_argument(row, position.key(0)) != nullptr ||
+    if (&provider.row() != &row || position.keys.empty() ||
+        grammar::find_argument(row, position.key(0)) != nullptr ||
         grammar::is_reserved(row, position.key(0)))
       return false;
     if (!is_in_value(error) &&
@@ -156,6 +157,14 @@ class UnreadParts {
     const BlockTree::Entry& entry = document.tree().entry(index);
     const JsonLayout& layout = places.layout();
     Position position{BlockView(document.tape().at(entry.block))};
+    if (const std::optional<HclItems>& native = places.native()) {
+      for (const char* item : native->path_to(position.block.node(), offset)) {
+        const bool is_block = read_node(item).tag == Tag::block;
+        position.keys.push_back(text_of(is_block ? type_of_block(item) : item));
+        if (is_block && read_node(item).aux != 0) position.keys.push_back(BlockView(item).label(0));
+      }
+      return position;
+    }
     JsonLayout::Id id = layout.first(layout.at_token(entry.origin));
     while (id != JsonLayout::none && layout.item_begin(id) <= offset) {
       const bool is_inside = offset < layout.end(id);

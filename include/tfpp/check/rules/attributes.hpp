@@ -4,6 +4,7 @@
 #include <tfpp/check/module/scope.hpp>
 #include <tfpp/check/module/value_problem.hpp>
 #include <tfpp/check/rules/body_report.hpp>
+#include <tfpp/grammar/readings.hpp>
 #include <tfpp/grammar/version_text.hpp>
 
 #include <algorithm>
@@ -163,7 +164,7 @@ class AttributeCheck {
         check_parts(member.value, type.element(), value.elements()[index]);
       } else if (const SchemaItem attribute = type[member.name]) {
         check_flags(member.value, attribute, value.elements()[index]);
-      } else if (member.name != "//") {
+      } else if (member.name != comment_property) {
         report_.warning(
             {rules::ignored_attribute, joined({"This object has no attribute \"", member.name,
                                                "\", so Terraform silently discards the value.",

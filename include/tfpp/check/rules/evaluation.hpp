@@ -7,6 +7,7 @@
 #include <tfpp/check/rules/provider_bodies.hpp>
 #include <tfpp/evaluate/argument_rules.hpp>
 #include <tfpp/grammar/provisioner_types.hpp>
+#include <tfpp/grammar/readings.hpp>
 
 #include <cstddef>
 #include <optional>
@@ -212,7 +213,7 @@ class EvaluationCheck {
     for (const ValueReader element : value) check_open(element);
     for (const ObjectMember& member : value.members()) {
       // In a block, this key would be a comment.
-      if (member.name != "//") check_open(member.value);
+      if (member.name != comment_property) check_open(member.value);
     }
   }
 

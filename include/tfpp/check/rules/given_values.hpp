@@ -28,6 +28,7 @@ class ScopeWithVariable : public EvaluationScope {
       return {value_, 1};
     return module_.value_of(reference);
   }
+  bool may_short_circuit() override { return module_.may_short_circuit(); }
   bool may_have_function(std::string_view name) override { return module_.may_have_function(name); }
   bool may_have_provider(std::string_view local_name) override {
     return module_.may_have_provider(local_name);

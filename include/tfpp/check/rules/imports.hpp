@@ -39,6 +39,7 @@ class EachScope : public EvaluationScope {
     return module_.value_of(reference);
   }
   bool may_have_function(std::string_view name) override { return module_.may_have_function(name); }
+  bool may_short_circuit() override { return module_.may_short_circuit(); }
   bool may_have_provider(std::string_view local_name) override {
     return module_.may_have_provider(local_name);
   }

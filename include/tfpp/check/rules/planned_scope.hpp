@@ -49,7 +49,7 @@ class PlannedScope : public ModuleScope {
     if (value.type().is_dynamic()) return ModuleScope::value_of(reference);
     const bool is_indexed =
         steps.size() > found.steps || (steps.rest() && steps.rest()->kind() == SyntaxKind::index);
-    if (!value.is_known() && !is_indexed) has_approximated_ = true;
+    if (!value.is_known()) (is_indexed ? has_assumed_instance_ : has_approximated_) = true;
     return {value.with_marks(marks_along(reference, found)), found.steps - 1};
   }
 
@@ -75,6 +75,8 @@ class PlannedScope : public ModuleScope {
   /// An unknown number of instances is approximated by a list or map, but is really a tuple or
   /// object that may be empty. Returns whether that difference might explain the finding.
   [[nodiscard]] bool may_have_caused(const Finding& finding) const noexcept {
+    // A branch that refers to a missing instance has no type.
+    if (has_assumed_instance_ && finding.violates(rules::inconsistent_conditional)) return true;
     return has_approximated_ &&
            finding.violates(rules::inconsistent_conditional, rules::invalid_function_argument,
                             rules::function_error);
@@ -154,6 +156,7 @@ class PlannedScope : public ModuleScope {
   std::optional<EvaluatedValue> each_value_{};
   int chain_ = 0;
   bool has_approximated_ = false;
+  bool has_assumed_instance_ = false;
 };
 
 }  // namespace detail

@@ -8,6 +8,7 @@
 #include <tfpp/check/rules/child_modules.hpp>
 #include <tfpp/evaluate/mismatch.hpp>
 #include <tfpp/grammar/built_ins.hpp>
+#include <tfpp/grammar/readings.hpp>
 
 #include <algorithm>
 #include <cstddef>
@@ -92,7 +93,7 @@ class PlannedTypeCheck {
     for (const ValueReader element : value) check_templates(element);
     for (const ObjectMember& member : value.members()) {
       // If the object is a nested block, these members may never be evaluated.
-      if (member.name != "//" && member.name != grammar::dynamic_block.name)
+      if (member.name != comment_property && member.name != grammar::dynamic_block.name)
         check_templates(member.value);
     }
     with_syntax_of(value, false, [&](const SyntaxTree& tree) {

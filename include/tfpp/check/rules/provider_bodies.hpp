@@ -5,6 +5,7 @@
 #include <tfpp/check/module/value_references.hpp>
 #include <tfpp/check/rules/attributes.hpp>
 #include <tfpp/evaluate/argument_rules.hpp>
+#include <tfpp/load/summaries.hpp>
 
 #include <cstddef>
 #include <map>
@@ -111,7 +112,7 @@ class ProviderBodyCheck {
     if (only_references_ && !may_refer_to_anything(value_of_argument(item))) return;
     const std::string_view name = text_of(item);
     const SchemaItem attribute = body.schema[name];
-    if (!attribute) return report_unsupported(body, item);
+    if (!attribute || attribute.is_block()) return report_unsupported(body, item);
     if (!body.is_in_override && std::exchange(body.uses[name].is_set, true)) {
       report_.name_error(
           {rules::duplicate_argument,
@@ -130,10 +131,12 @@ class ProviderBodyCheck {
   }
 
   void report_unsupported(const Body& body, const char* item) {
-    const std::string_view name = text_of(item);
-    Finding finding(rules::unsupported_argument,
-                    joined({body.noun(), " has no argument or nested block \"", name, "\".",
-                            suggest_name(body, name)}));
+    const Tag tag = read_node(item).tag;
+    const std::string_view name = text_of(tag == Tag::block ? type_of_block(item) : item);
+    Finding finding(tag == Tag::block ? rules::unsupported_block : rules::unsupported_argument,
+                    body.schema[name] ? wrong_item_text(name, tag)
+                                      : joined({body.noun(), " has no argument or nested block \"",
+                                                name, "\".", suggest_name(body, name)}));
     if (body.is_overridden) {
       finding.severity = Severity::warning;
       finding.detail += " Terraform ignores it, because an override file changes this block.";
@@ -164,6 +167,7 @@ class ProviderBodyCheck {
           {rules::deprecated, "Argument is deprecated", deprecation_text("block", schema)},
           {nested.node()});
     if (is_dynamic) return add_dynamic(body, nested, schema);
+    if (!check_native_spelling(body, nested, schema)) return;
     body.uses[schema.name()].blocks.push_back(nested);
     if (schema.nesting() == NestingMode::map)
       add_key(body, schema, nested, std::string(nested.label(0)));
@@ -173,6 +177,29 @@ class ProviderBodyCheck {
         report_.coverage() == BodyCoverage::names && body.uses[schema.name()].blocks.size() > 1;
     report_.with_coverage(is_skipped ? BodyCoverage::nothing : BodyCoverage::all,
                           [&] { check_nested(body, schema, nested); });
+  }
+
+  /// In JSON, the schema decides what is a block and how many labels it has. In native syntax, the
+  /// author does.
+  bool check_native_spelling(const Body& body, const BlockView& nested, SchemaItem schema) {
+    if (!accepts_blocks(body, schema)) {
+      report_unsupported(body, nested.node());
+      return false;
+    }
+    const std::size_t labels = read_node(nested.node()).aux;
+    const std::size_t expected = schema.nesting() == NestingMode::map ? 1 : 0;
+    if (labels > expected)
+      report_.name_error(extraneous_label(nested.type(), expected),
+                         {nested.node(), DocumentPart::first_label});
+    if (labels < expected)
+      report_.name_error(missing_label(nested.type(), grammar::key_label[0].name),
+                         {nested.node(), DocumentPart::closing});
+    return labels == expected;
+  }
+
+  static bool accepts_blocks(const Body& body, SchemaItem schema) {
+    return schema.is_block() || (body.is_legacy && schema.is_attribute_as_blocks() &&
+                                 argument_item_of(body.block.node(), schema.name()) == nullptr);
   }
 
   void check_nested(const Body& parent, SchemaItem schema, const BlockView& block) {
@@ -215,9 +242,7 @@ class ProviderBodyCheck {
 
   bool check_generated_type(const Body& body, const BlockView& dynamic, SchemaItem schema) {
     const std::string_view type = dynamic.label(0);
-    if (schema.is_block() ||
-        (body.is_legacy && schema.is_attribute_as_blocks() && !body.block.get(type)))
-      return true;
+    if (accepts_blocks(body, schema)) return true;
     report_.name_error({rules::unsupported_block,
                         schema ? joined({"\"", type,
                                          "\" is an argument here, so a dynamic block cannot "

@@ -20,7 +20,7 @@ namespace detail {
 
 /// Identifies the parts of a module that Terraform does not evaluate, such as unused provider
 /// configurations and connections. Errors in them deserve only a warning. So do evaluation errors
-/// in the message of a variable validation, which Terraform tolerates.
+/// in the message of a variable validation, which Terraform tolerates in JSON.
 class UnevaluatedParts {
  public:
   UnevaluatedParts(const CheckedModule& module, const ChildModuleCheck& child_modules)
@@ -65,6 +65,7 @@ class UnevaluatedParts {
       if (&block.row() == &grammar::removed_block && is_in_part_of_removed(block, node))
         return " Terraform does not evaluate it until the resource is removed.";
       if (&block.row() == &grammar::variable_block &&
+          DocumentAccess::source(*file.document).syntax == Syntax::json &&
           problem.rule->stage == RuleStage::evaluation && is_in_validation_message(block, node))
         return literal_message_note;
       return {};

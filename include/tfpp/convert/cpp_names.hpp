@@ -3,15 +3,20 @@
 
 #include <tfpp/error.hpp>
 #include <tfpp/grammar.hpp>
+#include <tfpp/schema/schemas.hpp>
+#include <tfpp/typed/placement.hpp>
 
 #include <cstddef>
 #include <functional>
 #include <set>
 #include <string>
 #include <string_view>
+#include <vector>
 
 /// The rule that turns schema names into C++ names. docs/typed-classes.md states it for users.
-namespace tfpp_generate {
+namespace tfpp {
+inline namespace v1 {
+namespace detail::cpp {
 
 inline constexpr std::string_view keywords =
     "alignas alignof and and_eq asm auto bitand bitor bool break case catch char char8_t char16_t "
@@ -43,14 +48,13 @@ using NameSet = std::set<std::string, std::less<>>;
 
 inline NameSet words_of(std::string_view words) {
   NameSet out;
-  while (!words.empty()) out.emplace(tfpp::grammar::take_word(words));
+  while (!words.empty()) out.emplace(grammar::take_word(words));
   return out;
 }
 
 /// Returns whether `name` cannot be declared in any scope.
 inline bool is_reserved(std::string_view name) {
-  static const NameSet reserved =
-      words_of(tfpp::detail::joined({keywords, " ", macros, " ", own_namespaces}));
+  static const NameSet reserved = words_of(joined({keywords, " ", macros, " ", own_namespaces}));
   return reserved.contains(name);
 }
 
@@ -95,7 +99,7 @@ class NameScope {
   /// Returns `name`, with an underscore if it is reserved and a number if it is in use.
   std::string claim(const std::string& name, bool is_also_reserved = false) {
     const bool needs_underscore =
-        is_also_reserved || is_reserved(name) || tfpp::grammar::has_word(reserved_, name);
+        is_also_reserved || is_reserved(name) || grammar::has_word(reserved_, name);
     std::string out = needs_underscore ? name + '_' : name;
     for (int number = 2; !used_.insert(out).second; ++number)
       out = name + '_' + std::to_string(number);
@@ -107,4 +111,72 @@ class NameScope {
   NameSet used_{};
 };
 
-}  // namespace tfpp_generate
+/// Returns the namespace and folder of a provider's classes.
+inline std::string provider_package(const ProviderSchema& provider) {
+  return NameScope("common providers").claim(snake_case(provider.name()));
+}
+
+/// Returns `s3_bucket` for `aws_s3_bucket`, and `http` for `http`.
+inline std::string_view without_prefix(std::string_view type) {
+  return type.substr(type.find('_') + 1);
+}
+
+/// The names of one class or function of a provider.
+struct ClassName {
+  SchemaItem item{};
+  std::string stem{};  ///< `s3_bucket`
+  std::string name{};  ///< `S3Bucket`
+};
+
+/// Names everything of one kind that a provider offers.
+inline std::vector<ClassName> class_names(const ProviderSchema& provider, SchemaKind kind) {
+  const bool is_function = kind == SchemaKind::function;
+  NameScope scope(kind == SchemaKind::resource ? "functions provider Provider" : "generated");
+  std::vector<ClassName> out;
+  for (const SchemaItem item : provider.all(kind)) {
+    const std::string_view words = is_function ? item.name() : without_prefix(item.name());
+    const std::string stem = scope.claim(snake_case(words));
+    out.push_back({item, stem, is_function ? stem : scope.claim(pascal_case(words))});
+  }
+  return out;
+}
+
+/// Returns the member name for each attribute of an object.
+/// @param row the grammar row of a top-level block, or null
+inline std::vector<std::string> member_names(SchemaType object, const grammar::BlockType* row) {
+  std::vector<std::string> out(object.attributes().size());
+  NameScope scope(own_members);
+  // If `a-b` and `a_b` both exist, the one that is already a C++ name keeps it.
+  for (const bool is_unchanged : {true, false}) {
+    auto member = out.begin();
+    for (const SchemaItem item : object.attributes()) {
+      std::string& own = *member++;
+      if (!own.empty()) continue;
+      const std::string name = snake_case(item.name());
+      if ((name == item.name()) == is_unchanged)
+        own = scope.claim(name, row != nullptr && is_meta_name(*row, name));
+    }
+  }
+  return out;
+}
+
+inline std::string string_literal(std::string_view text, bool keeps_unicode = false) {
+  std::string out = "\"";
+  for (const char c : text) {
+    const auto byte = static_cast<unsigned char>(c);
+    if (c == '\n' || c == '\t') {
+      out += c == '\n' ? "\\n" : "\\t";
+    } else if (byte < ' ' || (byte > '~' && !keeps_unicode)) {
+      out += '\\';
+      for (const int shift : {6, 3, 0}) out += static_cast<char>('0' + (byte >> shift & 7));
+    } else {
+      if (c == '"' || c == '\\' || (c == '?' && out.back() == '?')) out += '\\';
+      out += c;
+    }
+  }
+  return out + '"';
+}
+
+}  // namespace detail::cpp
+}  // namespace v1
+}  // namespace tfpp

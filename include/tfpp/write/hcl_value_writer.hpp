@@ -1,0 +1,447 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/base/output.hpp>
+#include <tfpp/grammar/readings.hpp>
+#include <tfpp/hcl/spacing.hpp>
+#include <tfpp/model/comment_lines.hpp>
+#include <tfpp/write/block_check.hpp>
+#include <tfpp/write/hcl_strings.hpp>
+#include <tfpp/write_options.hpp>
+
+#include <cstddef>
+#include <cstring>
+#include <string>
+#include <string_view>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Writes values and comments in native syntax to a buffer.
+///
+/// It lays out the common cases itself. Where the layout depends on more than the neighboring
+/// names, it asks for the buffer to go through `Spacing`.
+class HclValueWriter {
+ public:
+  explicit HclValueWriter(const WriteOptions& options) : options_(options) {}
+
+  /// Returns the formatted text and empties the buffer. The result is valid until the next call.
+  std::string_view take() {
+    const std::string_view text = out_.view();
+    out_.truncate(0);
+    if (!exchange_value(needs_spacing_, false)) return text;
+    scratch_.clear();
+    spacing_.format(text, scratch_);
+    return scratch_;
+  }
+
+  /// Sets the block that contains the next items, which is null for a file, and their indentation.
+  void enter(const char* block, std::size_t margin) noexcept {
+    block_ = block;
+    margin_ = margin;
+  }
+
+  /// How much room a value has.
+  enum class Room : std::uint8_t {
+    one_line,
+    /// It can span lines, but something follows it on its last line.
+    lines,
+    /// It ends its line, so it can be a heredoc.
+    rest_of_line,
+  };
+
+  void write_value(const char* value, grammar::Reading reading, Room room) {
+    const Node node = read_node(value);
+    switch (node.tag) {
+      case Tag::null:
+        return out_.append("null");
+      case Tag::boolean:
+        return (node.flags & is_true) != 0 ? put("true") : put("false");
+      case Tag::number:
+        return put(text_of(value, node));
+      case Tag::list:
+        return write_list(value, element_reading(reading), room);
+      case Tag::object:
+        return write_object(value, reading, room);
+      default:
+        if (node.tag == Tag::expression && node.flags == 0 && !is_gated(reading) &&
+            text::is_short_dotted_name(text_of(value, node)))
+          return put(text_of(value, node));
+        return write_string(text_of(value, node), node, reading, room);
+    }
+  }
+
+  /// Writes `key = value`, with the key padded to `width`.
+  void write_member(const char* key, grammar::Reading reading, Room room, std::size_t width = 0) {
+    const std::size_t start = out_.view().size();
+    const Node node = read_node(key);
+    const std::string_view name = text_of(key, node);
+    if (is_bare(key)) {
+      put(name);
+    } else {
+      write_other_key(key, reading);
+    }
+    put_equals(width, out_.view().size() - start);
+    write_value(after_value(key, node), member_reading(reading, name), room);
+  }
+
+  /// Writes one line of a comment, without indentation or line break.
+  void write_comment_line(const CommentLines::Line& line) {
+    if (line.value != nullptr) {
+      out_.append(value_comment_marker);
+      return write_value(line.value, grammar::Reading::literal_data, Room::one_line);
+    }
+    out_.append(line.text.empty() || line.text[0] == '#' ? "#" : "# ");
+    // A final carriage return would become part of the line ending.
+    out_.append(line.text.substr(0, line.text.find_last_not_of('\r') + 1));
+  }
+
+ protected:
+  [[gnu::always_inline]] void put(std::string_view text) {
+    char* out = out_.reserve(text.size());
+    text::copy_text(out, text.data(), text.size());
+    out_.advance(out + text.size());
+  }
+  void put_equals(std::size_t width, std::size_t used) {
+    out_.advance(put_spaces(out_.reserve(width + 33), width > used ? width - used + 1 : 1));
+    out_.append("= ");
+  }
+  void new_line() { append_line_break(out_, margin_); }
+
+  /// The fast path: writes `name = value` on a new line. The name must be an ASCII identifier.
+  [[gnu::always_inline]] void write_line(std::string_view name, std::size_t width,
+                                         const char* value, grammar::Reading reading) {
+    const Node node = read_node(value);
+    const bool is_plain =
+        node.tag == Tag::text && node.flags == 0 && reading == grammar::Reading::expression;
+    const std::size_t column = margin_ + (width > name.size() ? width : name.size());
+    char* line = out_.reserve(column + (is_plain ? node.size : 0) + 40);
+    *line++ = '\n';
+    char* out = put_spaces(line, column);
+    text::copy_text(line + margin_, name.data(), name.size());
+    std::memcpy(out, " = \"", 4);
+    if (!is_plain) {
+      out_.advance(out + 3);
+      return write_value(value, reading, Room::rest_of_line);
+    }
+    // Tapes are padded, so whole chunks can be copied.
+    for (std::size_t at = 0; at < node.size; at += text::scan_padding)
+      std::memcpy(out + 4 + at, value + sizeof node + at, text::scan_padding);
+    out[4 + node.size] = '"';
+    out_.advance(out + 5 + node.size);
+  }
+
+  /// Writes a string literal.
+  /// @param needs its `TextNeeds`
+  void write_quoted(std::string_view text, unsigned needs) {
+    if ((needs & (text::json_escape | text::template_escape)) != 0)
+      return text::append_quoted(out_, text);
+    char* out = out_.reserve(text.size() + 2);
+    out[0] = out[text.size() + 1] = '"';
+    text::copy_text(out + 1, text.data(), text.size());
+    out_.advance(out + text.size() + 2);
+  }
+
+  /// Writes the lines of a comment, starting at the current position.
+  void write_comment(const char* comment) {
+    CommentLines lines;
+    lines.add_item(comment);
+    for (const CommentLines::Line& line : lines.lines()) {
+      if (&line != lines.lines().begin()) new_line();
+      write_comment_line(line);
+    }
+  }
+  /// Writes a comment at the end of the current line, unless that line already has one.
+  void write_trailing_comment(const char* comment, bool is_first) {
+    needs_spacing_ = true;
+    if (!is_first) new_line();
+    out_.append(' ');
+    write_comment(comment);
+  }
+
+  /// Writes the value of an argument, and the comments in [comments, end) that belong to it.
+  void write_commented_value(const char* value, grammar::Reading reading, const char* comments,
+                             const char* end) {
+    comments_ = {comments, end, 0};
+    needs_spacing_ = needs_spacing_ || comments != end;
+    write_value(value, reading, comments == end ? Room::rest_of_line : Room::lines);
+    for (const char* first = comments_.next; comments_.next != end;
+         comments_.next = after_item(comments_.next))
+      write_trailing_comment(comments_.next, comments_.next == first);
+  }
+
+  /// Returns whether a value gets one line for each element.
+  static bool is_tall(const char* value) noexcept {
+    const Node node = read_node(value);
+    if (node.tag == Tag::object) return node.size != 0;
+    return node.tag == Tag::list && (node.aux > 1 || node.size > 96);
+  }
+
+  // NOLINTBEGIN(misc-non-private-member-variables-in-classes)
+  const WriteOptions& options_;
+  StringOutput out_{0};
+  const char* block_ = nullptr;
+  /// The name of the current argument, for messages.
+  std::string_view argument_{};
+  std::size_t margin_ = 0;
+  bool needs_spacing_ = false;
+  // NOLINTEND(misc-non-private-member-variables-in-classes)
+
+ private:
+  // Lists and objects.
+
+  /// The comments of the current argument that are still to be written.
+  struct PendingComments {
+    const char* next = nullptr;
+    const char* end = nullptr;
+    /// The number of elements and closing brackets so far; see `Attachment::above_element`.
+    std::size_t position = 0;
+  };
+
+  /// Returns whether a comment belongs before one of the next `count` elements or closing brackets.
+  [[nodiscard]] bool has_comment_within(std::size_t count) const noexcept {
+    return comments_.next != comments_.end &&
+           attachment_of(comments_.next) != Attachment::previous_argument &&
+           read_node(comments_.next).aux < comments_.position + count;
+  }
+
+  /// Moves on to the next element or closing bracket, and writes the comments before it.
+  [[gnu::always_inline]] void pass_element(bool has_room) {
+    if (comments_.next != comments_.end) [[unlikely]]
+      write_inner_comments(has_room);
+  }
+  void write_inner_comments(bool has_room) {
+    for (bool is_first = true; has_room && has_comment_within(1); is_first = false) {
+      const char* comment = exchange_value(comments_.next, after_item(comments_.next));
+      write_trailing_comment(comment,
+                             is_first && attachment_of(comment) == Attachment::after_element);
+    }
+    ++comments_.position;
+  }
+
+  void open(char bracket, bool tall) {
+    out_.append(bracket);
+    if (tall) margin_ += 2;
+    if (++depth_ > deepest)
+      fail_to_write(
+          block_, argument_,
+          {"lists and objects are nested more than 200 deep, which tfpp supports only in JSON"});
+  }
+  void close(char bracket, bool tall) {
+    --depth_;
+    pass_element(tall);
+    if (tall) {
+      margin_ -= 2;
+      new_line();
+    }
+    out_.append(bracket);
+  }
+
+  [[gnu::noinline]] void write_list(const char* list, grammar::Reading reading, Room room) {
+    const char* first = list + sizeof(Node);
+    const char* end = after_value(list);
+    std::size_t count = 1;
+    for (const char* p = first; p != end && comments_.next != comments_.end; p = after_value(p))
+      ++count;
+    const bool tall = room != Room::one_line && (is_tall(list) || has_comment_within(count));
+    open('[', tall);
+    for (const char* p = first; p != end; p = after_value(p)) {
+      pass_element(tall);
+      if (tall) new_line();
+      if (!tall && p != first) out_.append(", ");
+      const std::size_t start = out_.view().size();
+      write_value(p, reading, tall ? Room::lines : Room::one_line);
+      // `[for` would start a for expression.
+      const std::string_view written = out_.view().substr(start);
+      if (p == first && written[0] == 'f' && written.starts_with("for") &&
+          text::identifier_length(written) == 3)
+        parenthesize_from(start);
+      if (tall) out_.append(',');
+    }
+    close(']', tall);
+  }
+
+  [[gnu::noinline]] void write_object(const char* object, grammar::Reading reading, Room room) {
+    const bool tall = room != Room::one_line && (is_tall(object) || has_comment_within(1));
+    const std::size_t first = push_keys(object);
+    const std::size_t last = keys_.size();
+    open('{', tall);
+    std::size_t width = 0;
+    for (std::size_t i = first, aligned = first; i != last; ++i) {
+      pass_element(tall);
+      if (!tall) {
+        out_.append(i == first ? " " : ", ");
+        write_member(keys_[i], reading, Room::one_line);
+        continue;
+      }
+      if (i >= aligned) {
+        for (width = 0, aligned = i; aligned != last && !is_tall(after_value(keys_[aligned]));
+             ++aligned)
+          if (const std::size_t own = read_node(keys_[aligned]).size; width < own) width = own;
+      }
+      if (comments_.next == comments_.end && is_bare(keys_[i])) {
+        write_line(text_of(keys_[i]), width, after_value(keys_[i]),
+                   member_reading(reading, text_of(keys_[i])));
+        continue;
+      }
+      new_line();
+      write_member(keys_[i], reading, has_comment_within(1) ? Room::lines : Room::rest_of_line,
+                   width);
+    }
+    keys_.truncate(first);
+    if (!tall && first != last) out_.append(' ');
+    close('}', tall);
+  }
+
+  /// Appends the keys of an object to `keys_` in output order, and returns the index of the first.
+  std::size_t push_keys(const char* object) {
+    const std::size_t first = keys_.size();
+    PlainArray<const char*> sorted;
+    const bool sorts = options_.order == Order::sorted && comments_.next == comments_.end;
+    const char* end = after_value(object);
+    for (const char* key = object + sizeof(Node); key != end; key = after_value(after_value(key)))
+      (sorts ? sorted : keys_).push_back(key);
+    if (sorts) sort_by_text(sorted);
+    keys_.append(sorted.data(), sorted.size());
+    return first;
+  }
+
+  [[gnu::always_inline]] static bool is_bare(const char* key) noexcept {
+    return read_node(key).tag == Tag::text && text::is_ascii_identifier(text_of(key)) &&
+           text_of(key) != "for";
+  }
+
+  void write_other_key(const char* key, grammar::Reading reading) {
+    needs_spacing_ = true;
+    const std::size_t start = out_.view().size();
+    write_value(key, reading, Room::one_line);
+    if (reading != grammar::Reading::provider_references && out_.view()[start] != '"')
+      parenthesize_from(start);
+  }
+
+  void parenthesize_from(std::size_t start) {
+    const std::string text = joined({"(", out_.view().substr(start), ")"});
+    out_.truncate(start);
+    out_.append(text);
+  }
+
+  // Strings and expressions.
+
+  [[gnu::noinline]] void write_string(std::string_view text, Node node, grammar::Reading reading,
+                                      Room room) {
+    using grammar::Reading;
+    const bool is_raw = (node.flags & verbatim) != 0;
+    if (reading != Reading::expression) {
+      if (block_ != nullptr && is_unquoted(*read_head(block_).row, reading))
+        return write_expression(
+            reading == Reading::type_expression ? modern_type(without_outer_space(text)) : text);
+      reading = resolve(reading, text, node);
+    }
+    if (node.tag == Tag::expression && (node.flags & is_template) == 0)
+      return write_expression(text);
+    if (node.tag == Tag::expression || (is_raw && reading == Reading::expression) ||
+        reading == Reading::provider_requirement)
+      return write_template(text, node, room);
+    if (room == Room::rest_of_line && text.ends_with('\n')) {
+      scratch_.clear();
+      text::append_template_escaped(scratch_, text);
+      if (append_heredoc(out_, scratch_, margin_)) return;
+    }
+    write_quoted(text, is_raw ? unsigned{text::template_escape} : node.flags);
+  }
+
+  /// Returns the reading for the target. Only a `raw` string with markers needs a target, because
+  /// native syntax spells literals and expressions the same way in every version.
+  [[nodiscard]] grammar::Reading resolve(grammar::Reading reading, std::string_view text,
+                                         Node node) const {
+    // A literal source or version of a provider never contains markers.
+    if (block_ != nullptr && read_head(block_).row->rest == grammar::Reading::provider_requirement)
+      return text::has_template_markers(text) && parse_template(text).ok()
+                 ? grammar::Reading::provider_requirement
+                 : grammar::Reading::literal_string;
+    if (!is_gated(reading)) return reading;
+    if (!options_.target) {
+      if ((node.flags & verbatim) != 0 && text::has_template_markers(text))
+        fail_without_target(block_, argument_, text);
+      return reading;
+    }
+    reading = grammar::reading_for(reading, *options_.target);
+    if (node.tag == Tag::expression && reading != grammar::Reading::expression)
+      fail_for_target(block_, argument_, text);
+    return reading;
+  }
+
+  void write_expression(std::string_view text) {
+    if (!text.empty() && dotted_name_end(text, 0) == text.size()) return put(text);
+    parser_.read_expression(text);
+    check_syntax(text);
+    write_spaced(standalone_expression(text, tree_));
+  }
+
+  void write_template(std::string_view text, Node node, Room room) {
+    if ((node.flags & (text::json_escape | static_text)) == 0 && is_plain_template(text))
+      return write_quoted(text, 0);
+    parser_.read_template(text);
+    check_syntax(text);
+    if (is_interpolation(text)) {
+      const std::size_t open = text[2] == '~' ? 3 : 2;
+      return write_spaced(standalone_expression(
+          text.substr(open, text.size() - open - (text.ends_with("~}") ? 2 : 1)), tree_));
+    }
+    if (room == Room::rest_of_line && text.ends_with('\n') &&
+        write_heredoc(to_expr(tree_, true).view().text))
+      return;
+    write_spaced(to_expr(tree_, false).view().text);
+  }
+
+  /// Returns whether the template that was just parsed is a single `${...}`.
+  [[nodiscard]] bool is_interpolation(std::string_view text) const noexcept {
+    // Adjacent literals are merged into the first, which may have been enclosed.
+    return text.starts_with("${") && tree_.root().has(enclosed) &&
+           tree_.root().kind() != SyntaxKind::text;
+  }
+
+  bool write_heredoc(std::string_view source) {
+    const std::size_t start = out_.view().size();
+    if (!append_heredoc(out_, source, margin_)) return false;
+    scratch_.clear();
+    spacing_.format(out_.view().substr(start), scratch_);
+    out_.truncate(start);
+    out_.append(scratch_);
+    return true;
+  }
+
+  void write_spaced(std::string_view expression) {
+    // Even a `=` inside an expression is aligned if it is the first on its line.
+    needs_spacing_ = needs_spacing_ || has_line_break(expression) ||
+                     expression.find(" = ") != std::string_view::npos ||
+                     expression.find("/*") != std::string_view::npos;
+    scratch_.clear();
+    spacing_.format(expression, scratch_);
+    out_.append(scratch_);
+  }
+
+  void check_syntax(std::string_view text) {
+    if (parser_.problems().empty()) return;
+    const SyntaxProblem& problem = parser_.problems().front();
+    fail_to_write(
+        block_, argument_,
+        {excerpt(text, problem.offset), " cannot be written in native syntax: ", problem.detail});
+  }
+
+  /// Leaves room for the enclosing blocks within the limit of the parser.
+  static constexpr std::size_t deepest = 200;
+  std::size_t depth_ = 0;
+  PendingComments comments_{};
+  /// The keys of all open objects.
+  PlainArray<const char*> keys_{};
+  SyntaxTree tree_{};
+  Parser parser_{tree_};
+  Spacing spacing_{};
+  std::string scratch_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: BSL-1.0
+#include "commands.hpp"
+#include <tfpp/convert.hpp>
+
+#include <filesystem>
+#include <iostream>
+#include <map>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace tfpp_command {
+
+namespace {
+
+namespace files = std::filesystem;
+
+/// The files to convert, and the schemas that go with them.
+class ConversionInput {
+ public:
+  explicit ConversionInput(const ConvertArguments& arguments)
+      : target_(parse_target(arguments.target)),
+        is_directory_(files::is_directory(arguments.path)) {
+    const files::path directory =
+        is_directory_ ? files::path(arguments.path) : files::absolute(arguments.path).parent_path();
+    schemas_ = arguments.schemas.empty() ? kept_schemas(directory.string())
+                                         : read_schemas(arguments.schemas);
+    if (!is_directory_) {
+      tfpp::Loaded loaded = load_path(arguments.path, target_);
+      accept(loaded.diagnostics(), arguments.path);
+      files_.push_back({.path = files::path(arguments.path).filename().string(),
+                        .document = *std::move(loaded)});
+      return;
+    }
+    const tfpp::LoadedDirectory loaded =
+        tfpp::load_directory(arguments.path, {.target = target_, .schemas = schemas()});
+    accept(loaded.diagnostics(), arguments.path);
+    files_ = loaded.files();
+    if (files_.empty()) throw CommandError("no configuration files found in " + arguments.path);
+    for (tfpp::LoadedFile& file : files_)
+      file.path = files::path(file.path).lexically_relative(directory).string();
+  }
+
+  /// Returns the files, with paths relative to their module.
+  [[nodiscard]] const std::vector<tfpp::LoadedFile>& all() const noexcept { return files_; }
+  [[nodiscard]] const tfpp::Schemas* schemas() const noexcept {
+    return schemas_ ? &*schemas_ : nullptr;
+  }
+  [[nodiscard]] const std::optional<tfpp::Target>& target() const noexcept { return target_; }
+  [[nodiscard]] bool is_directory() const noexcept { return is_directory_; }
+
+ private:
+  static void accept(const tfpp::Diagnostics& diagnostics, const std::string& path) {
+    if (!diagnostics.has_errors()) return;
+    print(std::cerr, diagnostics);
+    throw CommandError(load_options(path, {}).name + " has errors and was not converted");
+  }
+
+  std::optional<tfpp::Target> target_;
+  bool is_directory_;
+  std::optional<tfpp::Schemas> schemas_{};
+  std::vector<tfpp::LoadedFile> files_{};
+};
+
+Exit deliver(const std::string& text, const std::string& output) {
+  if (output.empty()) {
+    std::cout << text;
+  } else {
+    write_text(output, text);
+  }
+  return Exit::clean;
+}
+
+}  // namespace
+
+Exit convert(const ConvertArguments& arguments, tfpp::Syntax syntax) {
+  const ConversionInput input(arguments);
+  const auto text_of = [&](const tfpp::LoadedFile& file) {
+    print(std::cerr, tfpp::assumptions(file.document, syntax, input.schemas()));
+    return tfpp::detail::text_in_syntax(
+        file.document,
+        {.target = input.target(),
+         .schemas = input.schemas(),
+         .form = arguments.general ? tfpp::Form::general : tfpp::Form::concise},
+        syntax);
+  };
+  if (!input.is_directory()) return deliver(text_of(input.all().front()), arguments.output);
+
+  std::error_code ignored;
+  if (arguments.output.empty() || files::equivalent(arguments.path, arguments.output, ignored))
+    throw CommandError(
+        "name another directory with --output, because Terraform would read the files of both "
+        "syntaxes");
+  // Convert everything first, so that an error leaves no partial module.
+  std::map<files::path, std::string> texts;
+  for (const tfpp::LoadedFile& file : input.all()) {
+    const tfpp::detail::FileName name(file.path);
+    const std::string path = std::string(name.stem).append(name.suffixes->of(syntax));
+    if (!texts.emplace(files::path(arguments.output) / path, text_of(file)).second)
+      throw CommandError("two files would become " + path + "; rename one of them");
+  }
+  for (const auto& [path, text] : texts) {
+    files::create_directories(path.parent_path());
+    write_text(path.string(), text);
+  }
+  return Exit::clean;
+}
+
+Exit convert_to_cpp(const ConvertArguments& arguments) {
+  const ConversionInput input(arguments);
+  return deliver(tfpp::detail::cpp_program(input.all(), {.scope = arguments.scope,
+                                                         .schemas = input.schemas(),
+                                                         .classes = arguments.classes}),
+                 arguments.output);
+}
+
+}  // namespace tfpp_command
