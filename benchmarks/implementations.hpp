@@ -107,6 +107,8 @@ inline Job copy_only(std::size_t n, Style style) {
   };
 }
 
+inline std::string native_tfpp(std::size_t n, Style) { return tfpp::to_hcl(build_tfpp(n)); }
+
 inline void parse_boost(std::string_view text) {
   boost::json::monotonic_resource memory;
   const boost::json::value root = boost::json::parse(text, &memory);
@@ -128,6 +130,7 @@ inline constexpr std::array implementations{
     Implementation{"tfpp", whole<workload_tfpp>},
     Implementation{"tfpp-stream", streamed<stream_tfpp>},
     Implementation{"tfpp-write-only", print_only<build_tfpp, print_tfpp>},
+    Implementation{"tfpp-native", whole<native_tfpp>, false},
     Implementation{"tfpp-hold", build_only<build_tfpp>, false},
     Implementation{"boost-tuned", whole<workload_boost_tuned>},
     Implementation{"boost-tuned-plain", whole<workload_boost_tuned_plain>},

@@ -5,6 +5,7 @@
 #include "measure_compile.hpp"
 #include "measure_expressions.hpp"
 #include "measure_load.hpp"
+#include "measure_native.hpp"
 #include "measure_schemas.hpp"
 #include "measure_size.hpp"
 #include "measure_time.hpp"
@@ -31,7 +32,7 @@ constexpr std::string_view usage =
     "  --json               the report as JSON\n"
     "  --gate               fail if a goal is missed\n"
     "  --only GROUP         build, text, load, memory, growth, instructions, expressions,\n"
-    "                       schemas, compile or typed; may be given several times\n"
+    "                       native, schemas, compile or typed; may be given several times\n"
     "  --runs COUNT         runs of each measurement (7; quick: 3)\n"
     "  --memory-limit GIB   memory limit per run (12)\n"
     "  --schemas FILE       the schemas of the AWS provider, as JSON\n"
@@ -59,6 +60,7 @@ constexpr Group groups[] = {
     {"typed", [](const auto& settings, const auto&,
                  auto& report) { bench::measure_typed(settings, report); }},
     // These run last, because child processes inherit this process's peak memory.
+    {"native", bench::measure_native},
     {"load", bench::measure_load},
     {"schemas", bench::measure_schemas},
 };
