@@ -380,7 +380,7 @@ class HclValueWriter {
   }
 
   void write_template(std::string_view text, Node node, Room room) {
-    if ((node.flags & (text::json_escape | static_text)) == 0 && is_plain_template(text))
+    if ((node.flags & (unsigned{text::json_escape} | static_text)) == 0 && is_plain_template(text))
       return write_quoted(text, 0);
     parser_.read_template(text);
     check_syntax(text);
