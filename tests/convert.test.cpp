@@ -30,6 +30,7 @@ BOOST_AUTO_TEST_CASE(declares_an_object_before_its_first_use_and_keeps_the_order
   BOOST_TEST(
       to_cpp(native("output o { value = upper(\"x-${var.a}\") }\nvariable a { type = bool }")) ==
       R"(#include <tfpp/tfpp.hpp>
+#include <tfpp/write_hcl.hpp>
 
 using namespace tfpp;
 

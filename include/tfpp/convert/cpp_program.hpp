@@ -210,6 +210,7 @@ class Program {
         statements.push_back(called("std::filesystem::create_directories", {literal(folder)}) +
                              ';');
       }
+      if (file_syntax(path) == Syntax::native) headers_.insert("tfpp/write_hcl.hpp");
       Pieces arguments{literal(path)};
       if (const Pieces options = save_options(file.loaded); !options.empty())
         arguments.push_back(bracketed("{", options, "}"));
