@@ -107,7 +107,7 @@ class TypedClasses {
                            const std::vector<std::string>& members) {
     const std::string_view name = call.substr(1, call.find('(') - 1);
     return name != "comment_value" && std::ranges::count(members, name) == 0 &&
-           !(name == "block" && read_node(item).aux != 0);
+           (name != "block" || read_node(item).aux == 0);
   }
 
   /// Returns what the typed setter takes for an item, unless the item needs an untyped call.

@@ -149,9 +149,9 @@ class HclLoader : public HclValueLoader {
     if (const grammar::BlockType* row = may_be_listed ? find_known_block(parent, type) : nullptr)
       return check_labels(head, row->labels, row->labels.size()) ? row : nullptr;
     const grammar::BlockType* row = grammar::unlisted_block(parent);
-    if (row != nullptr && !(may_be_listed && (grammar::is_reserved(parent, type) ||
-                                              grammar::find_argument(parent, type) != nullptr)))
-      return check_labels(head, {}, max_labels) ? row : nullptr;
+    const bool is_taken = may_be_listed && (grammar::is_reserved(parent, type) ||
+                                            grammar::find_argument(parent, type) != nullptr);
+    if (row != nullptr && !is_taken) return check_labels(head, {}, max_labels) ? row : nullptr;
 
     reporter().unknown_property(parent, type, static_cast<TokenIndex>(head.type.begin), Tag::block);
     // The document keeps a block that a later version of Terraform may know.
@@ -217,7 +217,7 @@ class HclLoader : public HclValueLoader {
 
   void append_closing_comment() {
     const std::size_t at = text_.find_first_not_of(" \t", done_);
-    if (at == std::string_view::npos || !(text_[at] == '#' || text_.substr(at, 2) == "//")) return;
+    if (at == std::string_view::npos || (text_[at] != '#' && text_.substr(at, 2) != "//")) return;
     const TextSpan span = find_comment(text_, {at, text_.size()});
     append_comment(span, Attachment::closing_brace);
     done_ = span.end;

@@ -197,10 +197,9 @@ class HclValueLoader : public BlockLoader {
   /// Appends a string, number, bool or null. Returns false for anything else.
   bool append_literal(const SyntaxNode& node, bool is_key) {
     const SyntaxKind kind = node.kind();
+    if (is_key && kind != SyntaxKind::text) return false;
     if (kind == SyntaxKind::text) {
       append_string(node.text());
-    } else if (is_key) {
-      return false;
     } else if (kind == SyntaxKind::number) {
       append_number(text::is_json_number(node.text()) ? node.text() : json_number(node.text()),
                     LoadedForm::literal);
