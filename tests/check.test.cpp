@@ -322,6 +322,29 @@ BOOST_AUTO_TEST_CASE(reports_the_first_of_very_many_problems_quickly) {
   BOOST_TEST(too_many == 1U);
 }
 
+BOOST_AUTO_TEST_CASE(takes_linear_time_on_large_bodies_and_many_provider_configurations) {
+  // Each text is a prefix, a repeated part in which # is a counter, and a suffix.
+  constexpr std::string_view shapes[][3] = {
+      {"variable v {}\nresource a_b c {\n", "a# = var.v\n", "}"},
+      {"resource a_b c {\n", "b# { a = 1 }\n", "}"},
+      {"resource a_b c {\n", "dynamic d# {\nfor_each = []\ncontent {}\n}\n", "}"},
+      {"", "provider a { alias = \"p#\" }\nresource a_b r# { provider = a.p# }\n", ""},
+  };
+  for (const auto& shape : shapes) {
+    BOOST_TEST_CONTEXT(shape[1]) {
+      tfpp_test::hold_to_linear_time(
+          [&](int count) {
+            std::string text(shape[0]);
+            for (int i = 0; i < count; ++i)
+              for (const char c : shape[1])
+                text += c == '#' ? std::to_string(i) : std::string(1, c);
+            BOOST_TEST(tfpp::check(load(text.append(shape[2]), {.name = "main.tf"})).empty());
+          },
+          80);
+    }
+  }
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace check_tests

@@ -8,7 +8,9 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <optional>
 #include <string_view>
+#include <unordered_map>
 #include <vector>
 
 namespace tfpp {
@@ -31,26 +33,19 @@ class HclItems {
     return {place(block).whole.begin, place(block + read_head(block).items - 1).whole.end};
   }
 
-  /// Returns the source of the bytes `part` of the string or expression at `node`.
+  /// Returns the source of the bytes `part` of the string or expression at `node`. The first call
+  /// for a node is linear in its size; later calls are logarithmic.
   [[nodiscard]] TextSpan within(const char* node, TextSpan part) const {
     const HclPlace own = place(node);
-    const Node stored = read_node(node);
-    if (stored.tag != Tag::text && stored.tag != Tag::expression) return own.whole;
-    if (const std::size_t shift = own.whole.in(source_.text).find(text_of(node));
-        shift != std::string_view::npos)
-      return {own.whole.begin + shift + part.begin, own.whole.begin + shift + part.end};
-    // A heredoc is stored in another spelling, but both have the same syntax tree.
-    const std::vector<TextSpan> from =
-        node_spans((stored.flags & is_template) != 0 ? parse_template(text_of(node))
-                                                     : parse_expression(text_of(node)));
-    const std::vector<TextSpan> to =
-        node_spans(parse_expression(joined({own.core.in(source_.text), "\n"})));
-    for (std::size_t i = 0; i < from.size() && from.size() == to.size(); ++i) {
-      const std::size_t begin = own.core.begin + to[i].begin;
-      if (from[i].begin >= part.begin)
-        return {begin, std::min(own.core.end, begin + part.end - part.begin)};
-    }
-    return own.whole;
+    const Tag tag = read_node(node).tag;
+    if (tag != Tag::text && tag != Tag::expression) return own.whole;
+    const auto [known, is_new] = spellings_.try_emplace(node);
+    if (is_new) known->second = spelling_of(node, own);
+    const Spelling& spelling = known->second;
+    if (spelling.copy) return {*spelling.copy + part.begin, *spelling.copy + part.end};
+    const auto start = std::ranges::lower_bound(spelling.starts, part.begin, {}, &Start::stored);
+    if (start == spelling.starts.end()) return own.whole;
+    return {start->source, std::min(own.core.end, start->source + part.end - part.begin)};
   }
 
   /// Returns the nested blocks and the argument of `block` that contain `offset`, outermost first.
@@ -72,6 +67,37 @@ class HclItems {
   }
 
  private:
+  /// The offset of a syntax node in the stored text and in the source.
+  struct Start {
+    std::size_t stored = 0;
+    std::size_t source = 0;
+  };
+  /// How the text of a node appears in the source.
+  struct Spelling {
+    /// The offset of the text, if the source contains it unchanged.
+    std::optional<std::size_t> copy{};
+    /// Otherwise, its syntax nodes in ascending order.
+    std::vector<Start> starts{};
+  };
+
+  [[nodiscard]] Spelling spelling_of(const char* node, const HclPlace& own) const {
+    if (const std::size_t shift = own.whole.in(source_.text).find(text_of(node));
+        shift != std::string_view::npos)
+      return {.copy = own.whole.begin + shift};
+    // A heredoc is stored in another spelling, but both have the same syntax tree.
+    const std::vector<TextSpan> from =
+        node_spans((read_node(node).flags & is_template) != 0 ? parse_template(text_of(node))
+                                                              : parse_expression(text_of(node)));
+    const std::vector<TextSpan> to =
+        node_spans(parse_expression(joined({own.core.in(source_.text), "\n"})));
+    Spelling spelling;
+    for (std::size_t i = 0; i < from.size() && from.size() == to.size(); ++i) {
+      if (spelling.starts.empty() || spelling.starts.back().stored < from[i].begin)
+        spelling.starts.push_back({from[i].begin, own.core.begin + to[i].begin});
+    }
+    return spelling;
+  }
+
   static std::vector<TextSpan> node_spans(const ParsedSyntax& parsed) {
     std::vector<TextSpan> spans;
     if (parsed.ok())
@@ -84,6 +110,7 @@ class HclItems {
   const Document& document_;
   const Source& source_;
   HclPlaces places_;
+  mutable std::unordered_map<const char*, Spelling> spellings_{};
 };
 
 }  // namespace detail

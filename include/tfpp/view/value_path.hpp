@@ -4,9 +4,12 @@
 #include <tfpp/grammar.hpp>
 #include <tfpp/model/block_node.hpp>
 #include <tfpp/model/placement.hpp>
+#include <tfpp/tape/offset_index.hpp>
 #include <tfpp/text/identifier.hpp>
+#include <tfpp/text/key_text.hpp>
 
 #include <cstddef>
+#include <cstdint>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -20,17 +23,26 @@ namespace detail {
 /// Numbers the nested blocks of a body, counting each combination of type and labels separately.
 class BlockNumbers {
  public:
-  /// Returns the index of the body's next block. Takes time linear in the number of combinations.
+  /// Returns the index of the body's next block. Takes constant time on average.
   std::size_t next(const char* block) {
-    for (auto& [first, count] : counts_) {
-      if (same_labels(first, block)) return count++;
+    const char* word = type_of_block(block);
+    std::uint32_t hash = text::hash(text_of(word));
+    for (int labels = read_node(block).aux; labels > 0; --labels) {
+      word = after_value(word);
+      hash = 31 * hash + text::hash(text_of(word));
     }
+    const std::uint32_t known = index_.find_or_insert(
+        hash, node_size(counts_.size()),
+        [&](std::uint32_t other) { return same_labels(counts_[other].first, block); });
+    if (known != OffsetIndex::none) return counts_[known].second++;
     counts_.emplace_back(block, 1U);
     return 0;
   }
 
  private:
+  /// The first block of each combination, and their number.
   std::vector<std::pair<const char*, std::size_t>> counts_{};
+  OffsetIndex index_{};
 };
 
 /// A human-readable path within a block, such as `ebs_block_device[1].tags.Name`.

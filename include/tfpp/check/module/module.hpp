@@ -68,6 +68,8 @@ class CheckedModule {
         schemas_(std::make_unique<ModuleSchemas>(merged, supplied_schemas(merged), target)) {
     for (const CheckedFile& file : files_)
       if (file.document->kind() == FileKind::query) schemas_->add_blocks(*file.document);
+    for (const BlockView& provider : merged.blocks(grammar::provider_block.name))
+      providers_.emplace(joined({provider.label(0), " ", alias_of(provider.node())}), provider);
     for (const BlockView& check : merged.blocks(grammar::check_block.name)) {
       for (const BlockView& data : check.blocks(grammar::scoped_data_block.name))
         scoped_.emplace(joined({data.label(0), ".", data.label(1)}), ScopedData{check, data});
@@ -101,9 +103,11 @@ class CheckedModule {
   [[nodiscard]] bool has_local(std::string_view name) const {
     return finder_.find_local(name) != BlockTree::none;
   }
-  /// Returns a provider configuration. An empty alias selects the default configuration.
+  /// Returns a provider configuration. An empty alias selects the default configuration. Constant
+  /// time on average.
   [[nodiscard]] BlockView find_provider(std::string_view name, std::string_view alias) const {
-    return finder_.view(finder_.find(grammar::provider_block.name, {name}, alias));
+    const auto found = providers_.find(joined({name, " ", alias}));
+    return found == providers_.end() ? BlockView() : found->second;
   }
 
   /// A data source that only one `check` may refer to.
@@ -122,6 +126,18 @@ class CheckedModule {
     if (block.label_count() == 0) return block;
     const BlockView found = finder_.view(finder_.find(block.type(), block.labels()));
     return found ? found : block;
+  }
+
+  /// Which of `count` and `for_each` a block sets.
+  struct Repetition {
+    bool has_count = false;
+    bool has_for_each = false;
+  };
+  /// Constant time after the first call for a block, so rules can ask for every reference.
+  [[nodiscard]] Repetition repetition_of(const BlockView& block) const {
+    const auto [known, is_new] = repetitions_.try_emplace(block.node());
+    if (is_new) known->second = {block.get("count").exists(), block.get("for_each").exists()};
+    return known->second;
   }
 
   /// Returns ` Did you mean "env"?` for the candidate closest to `name`, or "" if no candidate is
@@ -145,6 +161,8 @@ class CheckedModule {
   bool is_whole_;
   std::unique_ptr<ModuleSchemas> schemas_;
   std::unordered_map<std::string, ScopedData> scoped_{};
+  std::unordered_map<std::string, BlockView> providers_{};
+  mutable std::unordered_map<const char*, Repetition> repetitions_{};
 };
 
 /// A parsed expression or template and its position. Valid only during the call that receives it.

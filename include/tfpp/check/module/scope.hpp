@@ -227,7 +227,7 @@ class ModuleScope : public EvaluationScope {
     const bool is_indexed = steps.is_key(2) || (steps.size() == 2 && steps.rest() &&
                                                 steps.rest()->kind() == SyntaxKind::index);
     const bool has_step = is_indexed || steps.is_name(2);
-    if (!call || !call.get("count").exists() || !has_step) return {};
+    if (!call || !module_.repetition_of(call).has_count || !has_step) return {};
     const EvaluatedType element = is_indexed ? EvaluatedType() : EvaluatedType::object({});
     return {EvaluatedValue::unknown(EvaluatedType::list(element)), 1};
   }

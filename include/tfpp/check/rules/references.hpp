@@ -28,14 +28,13 @@ struct ReferenceScope {
 inline ReferenceScope scope_of(const CheckedModule& module, const CheckedExpression& expression) {
   ReferenceScope scope;
   const BlockView& block = expression.block();
-  const BlockView merged = module.merged_block(block);
+  const auto [has_count, has_for_each] = module.repetition_of(module.merged_block(block));
   const auto is_repeated_by = [&](std::string_view name) {
-    const bool is_listed = grammar::find_argument(block.row(), name) != nullptr;
-    return is_listed && merged.get(name).exists() && !expression.is_argument_of_top("count") &&
-           !expression.is_argument_of_top("for_each");
+    return grammar::find_argument(block.row(), name) != nullptr &&
+           !expression.is_argument_of_top("count") && !expression.is_argument_of_top("for_each");
   };
-  scope.has_each = is_repeated_by("for_each");
-  scope.has_count = is_repeated_by("count");
+  scope.has_each = has_for_each && is_repeated_by("for_each");
+  scope.has_count = has_count && is_repeated_by("count");
   scope.has_self = expression
                        .enclosing([](const grammar::BlockType& row) {
                          return is_row_named(row, grammar::provisioner_block) ||
@@ -388,8 +387,7 @@ class ReferenceCheck {
   /// @param next the index of the step after the type and name
   void check_instance(const CheckedExpression& expression, const Steps& steps, std::size_t next,
                       const BlockView& resource) {
-    const bool has_count = resource.get("count").exists();
-    const bool has_for_each = resource.get("for_each").exists();
+    const auto [has_count, has_for_each] = module_.repetition_of(resource);
     const std::string address = resource.address();
     if (steps.is_key(next) && !has_count && !has_for_each) {
       report(
