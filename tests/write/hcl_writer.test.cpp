@@ -9,7 +9,9 @@
 
 #include <boost/test/unit_test.hpp>
 
+#include <filesystem>
 #include <string>
+#include <string_view>
 
 namespace hcl_writer_tests {
 
@@ -135,6 +137,24 @@ BOOST_AUTO_TEST_CASE(the_general_json_form_alternates_arrays_and_objects) {
       Document().add(Resource("a", "b").block("c", {{"d", Object{}}}), Resource("a", "e"));
   BOOST_TEST(to_json(doc, {.layout = Layout::compact, .form = Form::general}) ==
              R"({"resource":[{"a":[{"b":[{"c":[{"d":{}}]}]},{"e":[{}]}]}]})");
+}
+
+BOOST_AUTO_TEST_CASE(a_provider_source_with_only_escaped_markers_stays_literal) {
+  const Loaded json = load(R"({"terraform": {"required_providers": {"a": {"source": "$${a"}}}})");
+  BOOST_TEST(to_hcl(*json).find(R"(source = "$$${a")") != std::string::npos);
+}
+
+BOOST_AUTO_TEST_CASE(saving_without_the_writer_names_its_header_and_creates_no_file) {
+  const tfpp_test::TemporaryDirectory folder;
+  // These are the template arguments in a file that lacks <tfpp/write_hcl.hpp>.
+  const auto save = [&] {
+    Document().save<detail::SaveHeader, detail::HclHeader, false>(folder.path() / "main.tf");
+  };
+  BOOST_CHECK_EXCEPTION(save(), Error, [](const Error& error) {
+    return std::string_view(error.what())
+        .ends_with("include <tfpp/write_hcl.hpp> to write native syntax");
+  });
+  BOOST_TEST(std::filesystem::is_empty(folder.path()));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

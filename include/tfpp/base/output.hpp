@@ -35,6 +35,9 @@ class Output {
     advance(out + 1);
   }
 
+  /// Like `append`, but faster for several kilobytes.
+  virtual void append_chunk(std::string_view text) { append(text); }
+
   /// These let an output stand in for a string.
   void operator+=(std::string_view text) { append(text); }
   void operator+=(char c) { append(c); }
@@ -60,6 +63,13 @@ class StringOutput final : public Output {
   [[nodiscard]] std::string_view view() const noexcept { return {text_.data(), used()}; }
   /// Keeps only the first `size` bytes.
   void truncate(std::size_t size) noexcept { at_ -= used() - size; }
+
+  /// Skips the zeroing.
+  void append_chunk(std::string_view text) override {
+    text_.resize(used());
+    text_.append(text.data(), text.size());
+    at_ = end_ = text_.data() + text_.size();
+  }
 
   [[nodiscard]] std::string take() {
     text_.resize(used());

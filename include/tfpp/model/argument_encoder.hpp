@@ -28,9 +28,9 @@ inline constexpr std::source_location no_location{};
   const std::uint8_t flags = where != nullptr ? has_source_line : 0;
   if (name.is_static()) [[likely]] {
     const auto size = static_cast<std::uint32_t>(name.view().size());
-    tape.append_static(
-        Node{Tag::argument, static_cast<std::uint8_t>(flags | static_text), aux, size},
-        name.view().data());
+    const unsigned known = static_text | (name.is_identifier() ? unsigned{ascii_name} : 0U);
+    tape.append_static(Node{Tag::argument, static_cast<std::uint8_t>(flags | known), aux, size},
+                       name.view().data());
   } else {
     tape.append_scanned<text::json_escape>(
         Node{Tag::argument, flags, aux, node_size(name.view().size())}, name.view());

@@ -355,7 +355,9 @@ template <class Text>
 void append_marker_escaped(Text& out, std::string_view text) {
   std::size_t start = 0;
   std::size_t bare_return = find_bare_return(text);
-  for (std::size_t i = 0; i < text.size(); ++i) {
+  std::size_t brace = text.find('{');
+  while (brace != std::string_view::npos || bare_return != std::string_view::npos) {
+    const std::size_t i = bare_return < brace ? bare_return : brace;
     if (i == bare_return) {
       const std::size_t run = text.substr(0, i).find_last_not_of('$') + 1;
       const std::size_t from = run > start ? run : start;
@@ -365,10 +367,13 @@ void append_marker_escaped(Text& out, std::string_view text) {
       out += R"(\r"})";
       start = i + 1;
       bare_return = find_bare_return(text, start);
-    } else if (text[i] == '{' && i > start && (text[i - 1] == '$' || text[i - 1] == '%')) {
+      continue;
+    }
+    if (i > start && (text[i - 1] == '$' || text[i - 1] == '%')) {
       out += text.substr(start, i - start);
       start = i - 1;
     }
+    brace = text.find('{', i + 1);
   }
   out += text.substr(start);
 }

@@ -30,19 +30,6 @@ constexpr std::uint64_t load_bytes(const char* from) noexcept {
   return word;
 }
 
-[[gnu::always_inline]] inline bool is_ascii(std::string_view text) noexcept {
-  std::uint64_t bits = 0;
-  if (text.size() >= 8) {
-    for (std::size_t at = 0; at + 8 < text.size(); at += 8) bits |= load_bytes<8>(&text[at]);
-    bits |= load_bytes<8>(&text[text.size() - 8]);
-  } else if (text.size() >= 4) {
-    bits = load_bytes<4>(text.data()) | load_bytes<4>(&text[text.size() - 4]);
-  } else {
-    for (const char c : text) bits |= static_cast<unsigned char>(c);
-  }
-  return (bits & 0x8080808080808080U) == 0;
-}
-
 constexpr std::uint64_t mix_hash(std::uint64_t value, std::uint64_t word) noexcept {
   value = (value ^ word) * 0x9E3779B97F4A7C15U;
   return value ^ value >> 32;

@@ -40,6 +40,17 @@ inline bool is_plain_template(std::string_view text) noexcept {
   return text::byte_order_mark_length(text) == 0;
 }
 
+/// Stands in for a string where the memory is already reserved.
+struct ReservedText {
+  void operator+=(char c) noexcept { *end++ = c; }
+  [[gnu::always_inline]] void operator+=(std::string_view text) noexcept {
+    text::copy_text(end, text.data(), text.size());
+    end += text.size();
+  }
+
+  char* end;
+};
+
 /// Writes `count` spaces, and up to 32 more. Returns the position after the first `count`.
 [[gnu::always_inline]] inline char* put_spaces(char* out, std::size_t count) noexcept {
   std::memset(out, ' ', 32);

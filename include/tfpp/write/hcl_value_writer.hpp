@@ -51,7 +51,7 @@ class HclValueWriter {
     rest_of_line,
   };
 
-  void write_value(const char* value, grammar::Reading reading, Room room) {
+  [[gnu::always_inline]] void write_value(const char* value, grammar::Reading reading, Room room) {
     const Node node = read_node(value);
     switch (node.tag) {
       case Tag::null:
@@ -107,7 +107,7 @@ class HclValueWriter {
     out_.advance(put_spaces(out_.reserve(width + 33), width > used ? width - used + 1 : 1));
     out_.append("= ");
   }
-  void new_line() { append_line_break(out_, margin_); }
+  [[gnu::always_inline]] void new_line() { append_line_break(out_, margin_); }
 
   /// The fast path: writes `name = value` on a new line. The name must be an ASCII identifier.
   [[gnu::always_inline]] void write_line(std::string_view name, std::size_t width,
@@ -135,8 +135,11 @@ class HclValueWriter {
   /// Writes a string literal.
   /// @param needs its `TextNeeds`
   void write_quoted(std::string_view text, unsigned needs) {
-    if ((needs & (text::json_escape | text::template_escape)) != 0)
-      return text::append_quoted(out_, text);
+    if ((needs & (text::json_escape | text::template_escape)) != 0) {
+      ReservedText reserved{out_.reserve(text::json_growth * text.size() + 2)};
+      text::append_quoted(reserved, text);
+      return out_.advance(reserved.end);
+    }
     char* out = out_.reserve(text.size() + 2);
     out[0] = out[text.size() + 1] = '"';
     text::copy_text(out + 1, text.data(), text.size());
@@ -280,7 +283,7 @@ class HclValueWriter {
              ++aligned)
           if (const std::size_t own = read_node(keys_[aligned]).size; width < own) width = own;
       }
-      if (comments_.next == comments_.end && is_bare(keys_[i])) {
+      if (comments_.next == comments_.end && is_bare(keys_[i])) [[likely]] {
         write_line(text_of(keys_[i]), width, after_value(keys_[i]),
                    member_reading(reading, text_of(keys_[i])));
         continue;
@@ -308,8 +311,9 @@ class HclValueWriter {
   }
 
   [[gnu::always_inline]] static bool is_bare(const char* key) noexcept {
-    return read_node(key).tag == Tag::text && text::is_ascii_identifier(text_of(key)) &&
-           text_of(key) != "for";
+    const std::string_view name = text_of(key);
+    return read_node(key).tag == Tag::text && text::is_ascii_identifier(name) &&
+           (name.size() != 3 || name != "for");
   }
 
   void write_other_key(const char* key, grammar::Reading reading) {
@@ -357,9 +361,8 @@ class HclValueWriter {
                                          Node node) const {
     // A literal source or version of a provider never contains markers.
     if (block_ != nullptr && read_head(block_).row->rest == grammar::Reading::provider_requirement)
-      return text::has_template_markers(text) && parse_template(text).ok()
-                 ? grammar::Reading::provider_requirement
-                 : grammar::Reading::literal_string;
+      return is_computed(text) ? grammar::Reading::provider_requirement
+                               : grammar::Reading::literal_string;
     if (!is_gated(reading)) return reading;
     if (!options_.target) {
       if ((node.flags & verbatim) != 0 && text::has_template_markers(text))
@@ -370,6 +373,13 @@ class HclValueWriter {
     if (node.tag == Tag::expression && reading != grammar::Reading::expression)
       fail_for_target(block_, argument_, text);
     return reading;
+  }
+
+  /// Returns whether `text` is a valid template with an interpolation or a directive.
+  static bool is_computed(std::string_view text) {
+    if (!text::has_template_markers(text)) return false;
+    const ParsedSyntax parsed = parse_template(text);
+    return parsed.ok() && parsed.tree().root().kind() != SyntaxKind::text;
   }
 
   void write_expression(std::string_view text) {

@@ -45,7 +45,7 @@ class HclWriter : public HclValueWriter {
       }
       out_.append('\n');
       // Plain text is sent in larger pieces.
-      if (needs_spacing_ || out_.view().size() > 4096) out.append(take());
+      if (needs_spacing_ || out_.view().size() > 4096) out.append_chunk(take());
     }
     out.append(take());
   }
@@ -145,7 +145,11 @@ class HclWriter : public HclValueWriter {
         continue;
       }
       new_line();
-      write_entry(entry, width);
+      if (entry.begin == entry.item && read_node(entry.item).tag == Tag::block) {
+        write_block(entry.item);
+      } else {
+        write_entry(entry, width);
+      }
     }
     entries_.truncate(first);
     return first != last;
@@ -159,8 +163,7 @@ class HclWriter : public HclValueWriter {
         // Completed in place: copying a freshly written entry stalls on store forwarding.
         entries_.push_back({begin, item, item, Tag::argument, true, true});
         Entry& entry = entries_.back();
-        if (begin == item && options_.order == Order::insertion)
-          find_plain_run(entry, end, block_ != nullptr);
+        if (begin == item && options_.order == Order::insertion) find_plain_run(entry, end);
         if (entry.end == item) {
           entry.end = after_argument_comments(item, end);
           entry.tag = assumed.contains(item) ? Tag::block : Tag::argument;
@@ -185,7 +188,7 @@ class HclWriter : public HclValueWriter {
 
   /// The fast path: extends an entry over the arguments that have an ASCII name, no comments, and a
   /// value that is aligned and cannot be blocks.
-  static void find_plain_run(Entry& entry, const char* end, bool is_in_block) noexcept {
+  static void find_plain_run(Entry& entry, const char* end) noexcept {
     const char* item = entry.item;
     std::uint32_t width = 0;
     for (Node node = read_node(item); node.tag == Tag::argument;) {
@@ -194,11 +197,8 @@ class HclWriter : public HclValueWriter {
       if (own.tag >= Tag::list && (own.tag == Tag::object || is_tall(value))) break;
       const char* next = value + sizeof own + own.size;
       const Node following = next == end ? Node() : read_node(next);
-      // The builder has already checked that a literal name is an identifier.
-      const std::string_view name = text_of(item, node);
-      const bool is_bare = (node.flags & static_text) != 0 && is_in_block
-                               ? text::is_ascii(name)
-                               : text::is_ascii_identifier(name);
+      const bool is_bare =
+          (node.flags & ascii_name) != 0 || text::is_ascii_identifier(text_of(item, node));
       if (!is_bare || following.tag == Tag::comment) break;
       if (width < node.size) width = node.size;
       item = next;
@@ -208,7 +208,7 @@ class HclWriter : public HclValueWriter {
     entry.width = width;
   }
 
-  void write_plain_run(const char* item, const char* end, std::size_t width) {
+  [[gnu::noinline]] void write_plain_run(const char* item, const char* end, std::size_t width) {
     while (item != end) {
       const Node node = read_node(item);
       const char* value = value_of_argument(item, node);
@@ -224,7 +224,7 @@ class HclWriter : public HclValueWriter {
   }
 
   /// Takes a copy, because nested bodies grow `entries_`.
-  void write_entry(Entry entry, std::size_t width) {
+  [[gnu::noinline]] void write_entry(Entry entry, std::size_t width) {
     for (const char* comment = entry.begin; comment != entry.item; comment = after_item(comment)) {
       needs_spacing_ = true;
       write_comment(comment);
