@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 // Mutates the recorded cases at random. `check` must reject exactly the configurations that
-// `terraform validate` rejects. Set TFPP_TEST_ROUNDS=50 to test fifty times as many.
+// `terraform validate` rejects, except for the known differences. Where those say that every plan
+// fails, a plan is run. Set TFPP_TEST_ROUNDS=50 to test fifty times as many.
 #include "known_differences.hpp"
 #include "support/mutated_case.hpp"
 #include "support/terraform.hpp"
@@ -60,6 +61,9 @@ struct Judged {
   /// The line at which Terraform reports an error that tfpp missed.
   std::string line{};
   bool is_in_empty_dynamic = false;
+  /// What a plan says about a configuration that only tfpp rejects.
+  enum class Plan { not_run, succeeds, same_error, other_error };
+  Plan plan = Plan::not_run;
 
   [[nodiscard]] bool differs() const { return result > Result::undecided; }
   [[nodiscard]] std::string name() const {
@@ -110,6 +114,18 @@ const tfpp::Schemas& stub() {
   return schemas;
 }
 
+Judged::Plan plan_for(const Files& files, const Judged& judged) {
+  // A plan would contact the backend.
+  if (files.at("main.tf.json").find("terraform_remote_state") != std::string::npos)
+    return Judged::Plan::not_run;
+  const Verdict verdict = TerraformJudge::get_and_plan(files);
+  if (verdict.valid) return Judged::Plan::succeeds;
+  const bool is_same = std::ranges::any_of(verdict.diagnostics, [&](const Complaint& said) {
+    return judged.detail.starts_with(said.summary + ": ");
+  });
+  return is_same ? Judged::Plan::same_error : Judged::Plan::other_error;
+}
+
 Judged judge(const RecordedCase& one, bool has_stub) {
   const PrintedTree printed = print(one.root);
   const Files files = files_of(one, printed);
@@ -154,6 +170,7 @@ Judged judge(const RecordedCase& one, bool has_stub) {
   if (verdict.valid) {
     if (!rejects) return out;
     out.result = Judged::Result::false_alarm;
+    if (!has_stub) out.plan = plan_for(files, out);
     // A variable's value can cause an error in its validation, which is in another file.
     for (const auto& [path, content] : one.more) {
       if (!path.ends_with(".tfvars.json")) continue;
@@ -184,6 +201,8 @@ bool is_known(const Judged& judged) {
     if (missed)
       return judged.what.find(each.summary) != std::string::npos &&
              judged.line.find(each.subject) != std::string::npos;
+    if (judged.plan == Judged::Plan::succeeds && each.why.starts_with("every plan fails"))
+      return false;
     return (each.rule.empty() || each.rule == judged.what) && judged.file.ends_with(each.file) &&
            judged.path.starts_with(each.path);
   });
@@ -216,6 +235,8 @@ void compare_mutants(const std::vector<RecordedCase>& cases, std::size_t count, 
   Random random(71);
   CaseMutator mutator(random, cases);
   std::size_t decided = 0;
+  std::size_t confirmed = 0;
+  std::size_t known = 0;
   std::size_t differing = 0;
   std::map<std::string, std::size_t> kinds;
   for (std::size_t round = 0; round < count; ++round) {
@@ -224,7 +245,9 @@ void compare_mutants(const std::vector<RecordedCase>& cases, std::size_t count, 
     if (judged.result != Judged::Result::undecided) ++decided;
     if (!judged.differs()) continue;
     if (is_known(judged)) {
-      ++kinds["known " + judged.name()];
+      const bool is_confirmed = judged.plan == Judged::Plan::same_error;
+      ++(is_confirmed ? confirmed : known);
+      ++kinds[(is_confirmed ? "confirmed by a plan: " + judged.what : "known " + judged.name())];
       continue;
     }
     ++differing;
@@ -232,7 +255,9 @@ void compare_mutants(const std::vector<RecordedCase>& cases, std::size_t count, 
     if (++kinds[judged.name()] <= 2) BOOST_ERROR(explain(one, judged, has_stub));
   }
   for (const auto& [kind, times] : kinds) BOOST_TEST_MESSAGE(times << " times " << kind);
-  BOOST_TEST_MESSAGE(decided << " verdicts, " << differing << " differ");
+  BOOST_TEST_MESSAGE(decided << " verdicts, " << confirmed << " errors that only a plan confirms, "
+                             << known << " other known differences, " << differing
+                             << " unknown differences");
   BOOST_TEST(decided > count / 2);
 }
 

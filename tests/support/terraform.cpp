@@ -108,6 +108,11 @@ std::vector<Complaint> diagnostics_of_lines(const std::string& text) {
   return result;
 }
 
+Verdict plan_in(const Workspace& workspace) {
+  const auto run = workspace.run({"plan", "-json", "-input=false", "-lock=false"});
+  return {.valid = run.status == 0, .diagnostics = diagnostics_of_lines(run.out)};
+}
+
 tfpp::TerraformProgram offline_terraform(const std::string& schemas) {
   const auto file = std::filesystem::path(variable("TFPP_SCHEMAS")) / schemas;
   return tfpp::TerraformProgram(variable("TFPP_TERRAFORM_OFFLINE"), {"-schemas", file.string()});
@@ -204,9 +209,13 @@ Verdict TerraformJudge::init_and_validate(const Files& files) {
 }
 
 Verdict TerraformJudge::plan(const Files& files) {
+  return plan_in(Workspace(tfpp::TerraformProgram("terraform"), files));
+}
+
+Verdict TerraformJudge::get_and_plan(const Files& files) {
   const Workspace workspace(tfpp::TerraformProgram("terraform"), files);
-  const auto run = workspace.run({"plan", "-json", "-input=false", "-lock=false"});
-  return {.valid = run.status == 0, .diagnostics = diagnostics_of_lines(run.out)};
+  static_cast<void>(workspace.run({"get", "-no-color"}));
+  return plan_in(workspace);
 }
 
 TestReport TerraformJudge::test(const Files& files) {

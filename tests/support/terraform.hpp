@@ -68,6 +68,9 @@ class TerraformJudge {
   /// `terraform plan`, which finds more than `validate`. Needs values for all variables.
   [[nodiscard]] static Verdict plan(const Files& files);
 
+  /// Like `plan`, but runs `terraform get` first.
+  [[nodiscard]] static Verdict get_and_plan(const Files& files);
+
   /// `terraform test`, after `terraform init`.
   /// @throws std::runtime_error with Terraform's message when `init` fails.
   [[nodiscard]] static TestReport test(const Files& files);
