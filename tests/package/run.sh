@@ -54,20 +54,27 @@ rejects_the_full_package() {
   ! output=$(find_package/run.sh "$1" 2>&1) && [[ $output == *'installed with TFPP_CORE_ONLY'* ]]
 }
 
+try_consumers() {
+  try 'find_package' find_package/run.sh "$work/whole"
+  try 'find_package of the core, no Boost' core_only/run.sh "$work/whole"
+  try 'pkg-config' pkg_config/run.sh "$work/whole"
+  try 'tfpp::compiled' compiled/run.sh "$work/whole"
+  try 'tfpp::terraform' terraform/run.sh "$work/whole"
+  try "the README's CMake and pkg-config lines" ../readme/consumers.test.sh "$source_dir/README.md" g++
+  try 'add_subdirectory' add_subdirectory/run.sh
+  try 'install of the core alone, no Boost' \
+    install_tfpp "$work/core" -DTFPP_CORE_ONLY=ON -DCMAKE_DISABLE_FIND_PACKAGE_Boost=ON
+  try 'find_package of the core from it' core_only/run.sh "$work/core"
+  try 'a request for the full package fails with the reason' rejects_the_full_package "$work/core"
+  try 'tfpp_generate with add_subdirectory and Make' generate/run.sh 'Unix Makefiles'
+  return "$failed"
+}
+
 try 'install without a build' install_tfpp "$work/whole"
-try 'find_package' find_package/run.sh "$work/whole"
-try 'find_package of the core, no Boost' core_only/run.sh "$work/whole"
-try 'pkg-config' pkg_config/run.sh "$work/whole"
-try 'tfpp::compiled' compiled/run.sh "$work/whole"
-try 'tfpp::terraform' terraform/run.sh "$work/whole"
-try "the README's CMake and pkg-config lines" ../readme/consumers.test.sh "$source_dir/README.md" g++
-try 'add_subdirectory' add_subdirectory/run.sh
-try 'install of the core alone, no Boost' \
-  install_tfpp "$work/core" -DTFPP_CORE_ONLY=ON -DCMAKE_DISABLE_FIND_PACKAGE_Boost=ON
-try 'find_package of the core from it' core_only/run.sh "$work/core"
-try 'a request for the full package fails with the reason' rejects_the_full_package "$work/core"
+# Most consumers use one core, so they run next to the optimized build.
+try_consumers &
 try 'cmake, build, install' builds_and_installs
 try 'tfpp_generate with find_package and Ninja' generate/run.sh Ninja "$work/command"
-try 'tfpp_generate with add_subdirectory and Make' generate/run.sh 'Unix Makefiles'
 try 'install of the headers alone' installs_headers_only
+wait $! || failed=1
 exit "$failed"
