@@ -306,6 +306,19 @@ BOOST_AUTO_TEST_CASE(completion_scripts_work_and_cover_all_commands) {
   }
 }
 
+// tests/package/start.sh builds the project.
+BOOST_AUTO_TEST_CASE(init_creates_a_project_but_replaces_no_file) {
+  const Folder folder(Files{{"main.cpp", "mine"}});
+  BOOST_TEST(tfpp({"init", folder.path("new/infra")}).status == 0);
+  BOOST_TEST(std::filesystem::exists(folder.path("new/infra/CMakeLists.txt")));
+
+  const ProcessResult refused = tfpp({"init", folder.path()});
+  BOOST_TEST(refused.status == 2);
+  BOOST_TEST(has(refused.err, "main.cpp already exists"));
+  BOOST_TEST(tfpp_test::read_file(folder.path("main.cpp")) == "mine");
+  BOOST_TEST(!std::filesystem::exists(folder.path("CMakeLists.txt")));
+}
+
 BOOST_AUTO_TEST_CASE(manual_page_has_commands_options_and_exit_codes) {
   const std::string page = tfpp({"man"}).out;
   for (const char* part :

@@ -12,8 +12,8 @@ tfpp_add_generator_library()
 add_executable(tfpp_command
   check_command.cpp convert_command.cpp
   diff_command.cpp documentation.cpp files.cpp format_command.cpp
-  generate_command.cpp graph_command.cpp main.cpp sarif.cpp schema_command.cpp target.cpp
-  terminal.cpp)
+  generate_command.cpp graph_command.cpp init_command.cpp main.cpp sarif.cpp schema_command.cpp
+  target.cpp terminal.cpp)
 set_target_properties(tfpp_command PROPERTIES OUTPUT_NAME tfpp)
 target_include_directories(tfpp_command SYSTEM PRIVATE ${DTL_INCLUDE_DIR})
 target_link_libraries(tfpp_command

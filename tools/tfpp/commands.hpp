@@ -17,6 +17,10 @@
 
 namespace tfpp_command {
 
+/// Creates a new project in `directory`.
+/// @throws CommandError before writing anything, if one of its files already exists.
+[[nodiscard]] Exit init(const std::string& directory);
+
 struct CheckArguments {
   std::vector<std::string> paths{"."};
   std::string target{};

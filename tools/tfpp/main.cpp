@@ -32,7 +32,9 @@ struct CommandLine {
   SchemaShowArguments schema_show_arguments{};
   SchemaDiffArguments schema_diff_arguments{};
   SchemaPackArguments schema_pack_arguments{};
+  std::string project{};
   std::string shell{};
+  CLI::App* init = nullptr;
   CLI::App* check = nullptr;
   CLI::App* fmt = nullptr;
   CLI::App* hcl = nullptr;
@@ -52,6 +54,8 @@ struct CommandLine {
     app.require_subcommand(1);
     app.footer(epilogue);
     app.get_formatter()->column_width(34);
+    init = app.add_subcommand("init", "Create a C++ project that generates a configuration");
+    init->add_option("path", project, "Directory to create it in")->required();
     add_check();
     add_fmt();
     add_conversions();
@@ -237,6 +241,7 @@ struct CommandLine {
 };
 
 Exit run(CommandLine& line) {
+  if (line.init->parsed()) return init(line.project);
   if (line.check->parsed()) return check(line.check_arguments);
   if (line.fmt->parsed()) return format(line.format_arguments);
   if (line.hcl->parsed()) return convert(line.convert_arguments, tfpp::Syntax::native);
