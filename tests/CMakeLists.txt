@@ -192,6 +192,7 @@ tfpp_add_test(load RANDOM
   load/cases.test.cpp
   load/round_trip.test.cpp
   load/round_trip_cases.test.cpp
+  load/syntax_page.test.cpp
   load_directory.test.cpp
   places/path_finder.test.cpp
   rewrite.test.cpp

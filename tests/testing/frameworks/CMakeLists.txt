@@ -2,6 +2,7 @@
 # Tests verdicts with the other test frameworks, if they are installed.
 find_package(GTest QUIET CONFIG)
 find_package(Catch2 QUIET CONFIG)
+find_package(doctest QUIET CONFIG)
 
 # tfpp_add_framework_test(NAME TARGET): adds a test that links TARGET, or is skipped without it.
 function(tfpp_add_framework_test name framework)
@@ -24,4 +25,9 @@ if(TARGET tfpp_catch2_tests)
   # One of the two cases must fail and print its message.
   set_tests_properties(testing/catch2 PROPERTIES PASS_REGULAR_EXPRESSION
     "there is no output \"name\"; found output.ip.*1 passed.*1 failed.*4 assertions")
+endif()
+tfpp_add_framework_test(doctest doctest::doctest)
+if(TARGET tfpp_doctest_tests)
+  set_tests_properties(testing/doctest PROPERTIES PASS_REGULAR_EXPRESSION
+    "there is no output \"name\"; found output.ip.*1 passed . 1 failed.*3 passed . 1 failed")
 endif()
