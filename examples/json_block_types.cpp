@@ -4,8 +4,6 @@
 // references and without escapes in literals.
 // https://developer.hashicorp.com/terraform/language/syntax/json#block-type-specific-exceptions
 //
-//     https://developer.hashicorp.com/terraform/language/syntax/json#block-type-specific-exceptions
-//
 //     json_block_types [OUTDIR]     writes OUTDIR/main.tf.json and OUTDIR/child/main.tf.json
 #include <tfpp/tfpp.hpp>
 

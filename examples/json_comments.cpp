@@ -3,8 +3,6 @@
 // value it is ordinary data, so values have no `comment()`.
 // https://developer.hashicorp.com/terraform/language/syntax/json#comment-properties
 //
-//     https://developer.hashicorp.com/terraform/language/syntax/json#comment-properties
-//
 //     json_comments [OUTDIR]        writes OUTDIR/main.tf.json
 #include <tfpp/tfpp.hpp>
 

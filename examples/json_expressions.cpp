@@ -3,8 +3,6 @@
 // literal; use an `Expr` for an expression.
 // https://developer.hashicorp.com/terraform/language/syntax/json#expression-mapping
 //
-//     https://developer.hashicorp.com/terraform/language/syntax/json#expression-mapping
-//
 //     json_expressions [OUTDIR]        writes OUTDIR/main.tf.json
 #include <tfpp/tfpp.hpp>
 

@@ -3,8 +3,6 @@
 // level of nesting. tfpp groups the blocks accordingly and keeps their order within each group.
 // https://developer.hashicorp.com/terraform/language/syntax/json#json-file-structure
 //
-//     https://developer.hashicorp.com/terraform/language/syntax/json#json-file-structure
-//
 //     json_file_structure [OUTDIR]        writes OUTDIR/main.tf.json
 #include <tfpp/tfpp.hpp>
 

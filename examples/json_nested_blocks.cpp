@@ -3,8 +3,6 @@
 // Provisioners keep their order even when their labels differ.
 // https://developer.hashicorp.com/terraform/language/syntax/json#nested-block-mapping
 //
-//     https://developer.hashicorp.com/terraform/language/syntax/json#nested-block-mapping
-//
 //     json_nested_blocks [OUTDIR]        writes OUTDIR/main.tf.json
 #include <tfpp/tfpp.hpp>
 

@@ -5,9 +5,6 @@
 // https://developer.hashicorp.com/terraform/language/expressions/for
 // https://developer.hashicorp.com/terraform/language/expressions/strings#directives
 //
-//     https://developer.hashicorp.com/terraform/language/expressions/for
-//     https://developer.hashicorp.com/terraform/language/expressions/strings#directives
-//
 //     loops [OUTDIR]        writes OUTDIR/main.tf.json
 #include <tfpp/tfpp.hpp>
 

@@ -1,0 +1,86 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: BSL-1.0
+"""Builds the documentation site with MkDocs and Doxygen. Fails if a link is broken.
+
+Usage: tools/build_site.py OUTPUT
+
+The pages also link to source files and directories, which a code host can show but MkDocs cannot.
+This script copies the pages and adds one for each such target.
+"""
+import os
+import re
+import shutil
+import subprocess
+import sys
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[1]
+# Code comes first, so that brackets in it are not taken for links.
+CODE_OR_LINK = re.compile(r"^```.*?^```|^ {4}[^\n]*|`[^`\n]*`|\]\((?!\w+:)([^)#\s]*)(#[^)\s]*)?\)", re.M | re.S)
+
+
+def anchors(text):
+    return {"#" + re.sub(r"[^\w\s-]", "", title).lower().replace(" ", "-")
+            for title in re.findall(r"^#+ (.*)", text, re.M)}
+
+
+class Pages:
+    def __init__(self, folder):
+        self.folder, self.errors = folder, []
+
+    def write(self, path, text):
+        page = self.folder / path.relative_to(ROOT)
+        page.parent.mkdir(parents=True, exist_ok=True)
+        page.write_text(text, encoding="utf-8")
+        return path
+
+    def page_for(self, target):
+        """Returns the page that shows a file or directory, and writes it if it is not Markdown."""
+        if target.suffix == ".md":
+            return target
+        if (target / "README.md").exists():
+            return target / "README.md"
+        if target.is_dir():
+            body = "\n".join(sorted(each.name + "/" * each.is_dir() for each in target.iterdir())) + "\n"
+        else:
+            body = target.read_text(encoding="utf-8")
+        language = "cpp" if target.suffix in (".cpp", ".hpp") else "text"
+        return self.write(target.with_name(target.name + ".md"),
+                          f"# `{target.relative_to(ROOT)}`\n\n````{language}\n{body}````\n")
+
+    def link(self, source, match):
+        if match[1] is None:
+            return match[0]
+        target, anchor = (source.parent / (match[1] or source.name)).resolve(), match[2] or ""
+        if not target.exists() or (anchor and anchor not in anchors(target.read_text(encoding="utf-8"))):
+            self.errors.append(f"{source.relative_to(ROOT)}: there is no {match[1]}{anchor}")
+            return match[0]
+        return f"]({os.path.relpath(self.page_for(target), source.parent)}{anchor})"
+
+    def copy(self, source):
+        text = source.read_text(encoding="utf-8")
+        self.write(source, CODE_OR_LINK.sub(lambda match: self.link(source, match), text))
+
+
+def main():
+    if len(sys.argv) != 2:
+        sys.exit(__doc__)
+    output = Path(sys.argv[1]).resolve()
+    pages = Pages(output / "pages")
+    shutil.rmtree(pages.folder, ignore_errors=True)
+    for source in [*ROOT.glob("*.md"), *ROOT.glob("examples/*.md"), *ROOT.glob("docs/**/*.md")]:
+        pages.copy(source)
+    if pages.errors:
+        sys.exit("\n".join(pages.errors))
+    pages.write(ROOT / "api.md", "# API reference\n\n[Classes](api/annotated.html) and [headers](api/files.html), "
+                "generated from the doc comments. [Which header to include](docs/headers.md) is a shorter list.\n")
+    shutil.copy(ROOT / "docs/site.css", pages.folder)
+    environment = {**os.environ, "TFPP_PAGES": str(pages.folder)}
+    subprocess.run(["doxygen", "docs/Doxyfile"], cwd=ROOT, env=environment, check=True)
+    subprocess.run(["mkdocs", "build", "--strict", "--config-file", "docs/mkdocs.yml", "--site-dir", output / "site"],
+                   cwd=ROOT, env=environment, check=True)
+    print(f"To read and search the site, run: python3 -m http.server --bind 127.0.0.1 --directory {output / 'site'}")
+
+
+if __name__ == "__main__":
+    main()
