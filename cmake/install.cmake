@@ -10,6 +10,8 @@ set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME tfpp_headers)
 set(package_dir ${CMAKE_INSTALL_DATADIR}/cmake/tfpp)
 set(data_dir ${CMAKE_INSTALL_DATADIR}/tfpp)
 
+install(FILES LICENSE DESTINATION ${CMAKE_INSTALL_DOCDIR} RENAME copyright)
+
 # Two export files, so that `find_package(tfpp COMPONENTS core)` need not look at Boost.
 install(TARGETS tfpp_core EXPORT tfpp-core-targets FILE_SET HEADERS)
 install(EXPORT tfpp-core-targets NAMESPACE tfpp:: DESTINATION ${package_dir})
@@ -50,3 +52,20 @@ foreach(file IN LISTS pc_files)
   configure_file(cmake/${file}.in ${file} @ONLY)
   install(FILES ${CMAKE_CURRENT_BINARY_DIR}/${file} DESTINATION ${pkgconfig_dir})
 endforeach()
+
+# `cpack` makes a Debian package of whatever has been built.
+if(PROJECT_IS_TOP_LEVEL)
+  set(CPACK_GENERATOR DEB)
+  set(CPACK_PACKAGE_CONTACT "The tfpp authors")
+  set(CPACK_RESOURCE_FILE_LICENSE ${PROJECT_SOURCE_DIR}/LICENSE)
+  set(CPACK_STRIP_FILES ON)
+  set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
+  set(CPACK_DEBIAN_PACKAGE_SECTION libdevel)
+  set(CPACK_DEBIAN_PACKAGE_DESCRIPTION
+    "A C++20 library and a command for writing, loading and checking Terraform files.")
+  set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
+  if(TARGET tfpp)
+    set(CPACK_DEBIAN_PACKAGE_DEPENDS "libboost-json${Boost_VERSION_MAJOR}.${Boost_VERSION_MINOR}-dev")
+  endif()
+  include(CPack)
+endif()

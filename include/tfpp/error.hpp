@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#if !defined(__cpp_exceptions) && !defined(_CPPUNWIND)
+#error "tfpp reports errors with exceptions; compile without -fno-exceptions"
+#endif
+
 #include <initializer_list>
 #include <source_location>
 #include <stdexcept>

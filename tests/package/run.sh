@@ -54,6 +54,27 @@ rejects_the_full_package() {
   ! output=$(find_package/run.sh "$1" 2>&1) && [[ $output == *'installed with TFPP_CORE_ONLY'* ]]
 }
 
+# The package must install with dpkg, and contain the same files as an installation.
+packs_for_debian() {
+  local root=$work/root
+  cpack --config "$work/plain/CPackConfig.cmake" -B "$work/deb" || return
+  mkdir -p "$root/var/lib/dpkg" &&
+    dpkg --root="$root" --log=/dev/null --force-depends,not-root,bad-path --install "$work"/deb/tfpp_*.deb &&
+    diff <(files_in "$work/command") <(files_in "$root/usr")
+}
+
+# The single header must work without any other header of tfpp, and without RTTI.
+works_as_a_single_header() {
+  mkdir -p "$work/single/tfpp" && "$source_dir/tools/single_header.py" >"$work/single/tfpp/tfpp.hpp" &&
+    g++ -std=c++20 -Wall -Wextra -Werror -fno-rtti -I"$work/single" main.cpp -o "$work/single/app" &&
+    "$work/single/app" | diff expected.tf.json -
+}
+
+rejects_disabled_exceptions() {
+  ! output=$(g++ -std=c++20 -fno-exceptions -fsyntax-only -I"$source_dir/include" main.cpp 2>&1) &&
+    [[ $(grep -m 1 'error:' <<<"$output") == *'compile without -fno-exceptions'* ]]
+}
+
 try_consumers() {
   try 'find_package' find_package/run.sh "$work/whole"
   try 'find_package of the core, no Boost' core_only/run.sh "$work/whole"
@@ -62,6 +83,9 @@ try_consumers() {
   try 'tfpp::terraform' terraform/run.sh "$work/whole"
   try "the README's CMake and pkg-config lines" ../readme/consumers.test.sh "$source_dir/README.md" g++
   try 'add_subdirectory' add_subdirectory/run.sh
+  try 'FetchContent' ./fetch_content.sh
+  try 'the single header' works_as_a_single_header
+  try '-fno-exceptions fails with the reason' rejects_disabled_exceptions
   try 'install of the core alone, no Boost' \
     install_tfpp "$work/core" -DTFPP_CORE_ONLY=ON -DCMAKE_DISABLE_FIND_PACKAGE_Boost=ON
   try 'find_package of the core from it' core_only/run.sh "$work/core"
@@ -75,6 +99,8 @@ try 'install without a build' install_tfpp "$work/whole"
 try_consumers &
 try 'cmake, build, install' builds_and_installs
 try 'tfpp_generate with find_package and Ninja' generate/run.sh Ninja "$work/command"
+try 'the Debian package' packs_for_debian
+try 'docs/start.md with that package' ./start.sh "$work/root/usr"
 try 'install of the headers alone' installs_headers_only
 wait $! || failed=1
 exit "$failed"

@@ -1,6 +1,0 @@
-# SPDX-License-Identifier: BSL-1.0
-cmake_minimum_required(VERSION 3.24)
-project(consumer LANGUAGES CXX)
-find_package(tfpp REQUIRED)
-add_executable(consumer main.cpp other.cpp)
-target_link_libraries(consumer PRIVATE tfpp::compiled)

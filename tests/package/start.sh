@@ -1,0 +1,18 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: BSL-1.0
+# start.sh PREFIX: runs the commands of docs/start.md with the tfpp that is installed there.
+set -euo pipefail
+root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
+source "$root/tests/readme/fences.sh"
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+cd "$work"
+split_fences "$root/docs/start.md" .
+export PATH=$1/bin:$PATH CMAKE_PREFIX_PATH=$1
+
+cat ./*.sh >commands
+bash -e commands 2>&1 | tee log
+shown=$(cat ./*.hcl)
+[[ $(<log) == *"$shown"* ]] || { echo 'docs/start.md shows another configuration'; exit 1; }
+grep -q 'configuration.hpp:[0-9]*: error' log
+grep -q 'Did you mean "prefix"?' log
