@@ -69,7 +69,9 @@ inline void append_block_head(Tape& tape, const grammar::BlockType& row, const t
   tape.advance(sizeof(Node) + sizeof(BlockHead));
   const Node text{Tag::text, 0, 0, node_size(type.view().size())};
   if (type.is_static()) {
-    tape.append_static({text.tag, static_text, 0, text.size}, type.view().data());
+    const unsigned known = static_text | (type.is_identifier() ? unsigned{ascii_name} : 0U);
+    tape.append_static({text.tag, static_cast<std::uint8_t>(known), 0, text.size},
+                       type.view().data());
   } else {
     tape.append_scanned<text::json_escape>(text, type.view());
   }

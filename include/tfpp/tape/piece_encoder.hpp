@@ -73,7 +73,8 @@ class PieceEncoder {
       text(name.view(), false);
       return name.hash();
     }
-    const auto flags = static_cast<std::uint8_t>(name.needs() | static_text);
+    const auto flags = static_cast<std::uint8_t>(
+        name.needs() | static_text | (name.is_identifier() ? unsigned{ascii_name} : 0U));
     tape_.append_static(Node{Tag::text, flags, 0, static_cast<std::uint32_t>(name.view().size())},
                         name.view().data());
     return name.hash();

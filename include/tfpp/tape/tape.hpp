@@ -79,7 +79,7 @@ enum NodeFlag : std::uint8_t {
   never_blocks = 64,
   /// A schema defines the name as an argument, even if Terraform also accepts blocks for it.
   known_argument = 32,
-  /// The argument's name is an ASCII identifier. Without the flag, that is unknown.
+  /// The name or key is an ASCII identifier. Without the flag, that is unknown.
   ascii_name = 128,
   /// Any of these shows that an argument does not stand for nested blocks in native syntax.
   decided_argument = has_source_line | never_blocks | known_argument,

@@ -4,6 +4,7 @@
 #include <tfpp/base/output.hpp>
 #include <tfpp/expr/native.hpp>
 #include <tfpp/hcl/text.hpp>
+#include <tfpp/tape/tape.hpp>
 
 #include <cstddef>
 #include <cstring>
@@ -38,6 +39,11 @@ inline bool is_plain_template(std::string_view text) noexcept {
     if (at == 2 && end + 1 == text.size()) return false;
   }
   return text::byte_order_mark_length(text) == 0;
+}
+
+/// Returns whether the name of an argument, a key or a block type is an ASCII identifier.
+[[gnu::always_inline]] inline bool has_ascii_name(const char* at, Node node) noexcept {
+  return (node.flags & ascii_name) != 0 || text::is_ascii_identifier(text_of(at, node));
 }
 
 /// Stands in for a string where the memory is already reserved.

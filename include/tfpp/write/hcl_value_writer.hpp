@@ -105,7 +105,7 @@ class HclValueWriter {
   }
   void put_equals(std::size_t width, std::size_t used) {
     out_.advance(put_spaces(out_.reserve(width + 33), width > used ? width - used + 1 : 1));
-    out_.append("= ");
+    put("= ");
   }
   [[gnu::always_inline]] void new_line() { append_line_break(out_, margin_); }
 
@@ -231,7 +231,7 @@ class HclValueWriter {
           block_, argument_,
           {"lists and objects are nested more than 200 deep, which tfpp supports only in JSON"});
   }
-  void close(char bracket, bool tall) {
+  [[gnu::always_inline]] void close(char bracket, bool tall) {
     --depth_;
     pass_element(tall);
     if (tall) {
@@ -252,7 +252,7 @@ class HclValueWriter {
     for (const char* p = first; p != end; p = after_value(p)) {
       pass_element(tall);
       if (tall) new_line();
-      if (!tall && p != first) out_.append(", ");
+      if (!tall && p != first) put(", ");
       const std::size_t start = out_.view().size();
       write_value(p, reading, tall ? Room::lines : Room::one_line);
       // `[for` would start a for expression.
@@ -311,9 +311,9 @@ class HclValueWriter {
   }
 
   [[gnu::always_inline]] static bool is_bare(const char* key) noexcept {
-    const std::string_view name = text_of(key);
-    return read_node(key).tag == Tag::text && text::is_ascii_identifier(name) &&
-           (name.size() != 3 || name != "for");
+    const Node node = read_node(key);
+    return node.tag == Tag::text && has_ascii_name(key, node) &&
+           (node.size != 3 || text_of(key, node) != "for");
   }
 
   void write_other_key(const char* key, grammar::Reading reading) {

@@ -61,7 +61,7 @@ class HclWriter : public HclValueWriter {
       new_line();
     }
     write_type_and_labels(block);
-    out_.append(" {");
+    put(" {");
     const char* const around = exchange_value(around_, exchange_value(block_, block));
     margin_ += 2;
     const char* const first = item;
@@ -78,7 +78,7 @@ class HclWriter : public HclValueWriter {
 
   void write_type_and_labels(const char* block) {
     const char* word = type_of_block(block);
-    write_name(text_of(word));
+    write_name(word);
     for (int labels = read_node(block).aux; labels > 0; --labels) {
       word = after_value(word);
       out_.append(' ');
@@ -91,7 +91,7 @@ class HclWriter : public HclValueWriter {
   void write_argument(const char* item, const char* end, std::size_t width = 0) {
     const Node node = read_node(item);
     const char* value = value_of_argument(item, node);
-    write_name(text_of(item, node));
+    write_name(item);
     put_equals(width, node.size);
     write_commented_value(value, static_cast<grammar::Reading>(node.aux & 0xFFU),
                           after_value(value), end);
@@ -113,16 +113,17 @@ class HclWriter : public HclValueWriter {
     std::uint32_t width = 0;
   };
 
-  void write_name(std::string_view name) {
-    argument_ = name;
-    if (!text::is_ascii_identifier(name)) {
-      if (!text::is_identifier(name))
-        fail_to_write(
-            block_, name,
-            {"native syntax requires an identifier as the name; rename it, or write JSON"});
-      needs_spacing_ = true;
-    }
-    put(name);
+  [[gnu::always_inline]] void write_name(const char* at) {
+    argument_ = text_of(at);
+    if (!has_ascii_name(at, read_node(at))) [[unlikely]]
+      check_unusual_name();
+    put(argument_);
+  }
+  void check_unusual_name() {
+    if (!text::is_identifier(argument_))
+      fail_to_write(block_, argument_,
+                    {"native syntax requires an identifier as the name; rename it, or write JSON"});
+    needs_spacing_ = true;
   }
 
   /// Writes each item on a new line, and returns whether there were any.
@@ -197,9 +198,7 @@ class HclWriter : public HclValueWriter {
       if (own.tag >= Tag::list && (own.tag == Tag::object || is_tall(value))) break;
       const char* next = value + sizeof own + own.size;
       const Node following = next == end ? Node() : read_node(next);
-      const bool is_bare =
-          (node.flags & ascii_name) != 0 || text::is_ascii_identifier(text_of(item, node));
-      if (!is_bare || following.tag == Tag::comment) break;
+      if (!has_ascii_name(item, node) || following.tag == Tag::comment) break;
       if (width < node.size) width = node.size;
       item = next;
       node = following;
