@@ -139,6 +139,14 @@ BOOST_AUTO_TEST_CASE(the_general_json_form_alternates_arrays_and_objects) {
              R"({"resource":[{"a":[{"b":[{"c":[{"d":{}}]}]},{"e":[{}]}]}]})");
 }
 
+BOOST_AUTO_TEST_CASE(escapes_short_and_long_strings_alike) {
+  for (const std::size_t count : {1U, 4096U, 4097U}) {
+    std::string expected;
+    for (std::size_t i = 0; i < count; ++i) expected += "\\u0001";
+    BOOST_TEST(written(std::string(count, '\x01')) == '"' + expected + '"');
+  }
+}
+
 BOOST_AUTO_TEST_CASE(a_provider_source_with_only_escaped_markers_stays_literal) {
   const Loaded json = load(R"({"terraform": {"required_providers": {"a": {"source": "$${a"}}}})");
   BOOST_TEST(to_hcl(*json).find(R"(source = "$$${a")") != std::string::npos);

@@ -136,6 +136,8 @@ class HclValueWriter {
   /// @param needs its `TextNeeds`
   void write_quoted(std::string_view text, unsigned needs) {
     if ((needs & (text::json_escape | text::template_escape)) != 0) {
+      // Reserving for the worst case would waste too much memory on a long string.
+      if (text.size() > 4096) return text::append_quoted(out_, text);
       ReservedText reserved{out_.reserve(text::json_growth * text.size() + 2)};
       text::append_quoted(reserved, text);
       return out_.advance(reserved.end);
