@@ -315,6 +315,8 @@ concept BlockRange = !std::derived_from<R, BodyStore> && Range<R> && AnyBlock<El
 /// Returns the grammar row for `block` at the top level of a file of this `kind`.
 /// @throws Error if the block is not allowed there.
 inline const grammar::BlockType& top_level_row(FileKind kind, const BodyStore& block) {
+  if (kind == FileKind::configuration && &block.row() == &grammar::resource_block) [[likely]]
+    return block.row();
   for (const grammar::NestedBlock& place : file_row(kind).row->blocks) {
     if (place.type == &block.row()) return block.row();
   }
@@ -325,9 +327,7 @@ inline const grammar::BlockType& top_level_row(FileKind kind, const BodyStore& b
 inline void append_top_level(Tape& tape, const BodyStore& block, const grammar::BlockType& row) {
   const std::size_t at = tape.size();
   tape.append(block.tape().data(), block.tape().size());
-  Node node = read_node(tape.at(at));
-  node.size = node_size(block.tape().size() - sizeof node);
-  write_node(tape.at(at), node);
+  write_node_size(tape.at(at), node_size(block.tape().size() - sizeof(Node)));
   if (&row == &block.row()) return;
   try {
     adopt_row(tape.at(at), row);

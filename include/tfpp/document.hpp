@@ -3,6 +3,7 @@
 
 #include <tfpp/base/included.hpp>
 #include <tfpp/base/opaque.hpp>
+#include <tfpp/base/prefetch.hpp>
 #include <tfpp/body.hpp>
 #include <tfpp/file_kind.hpp>
 #include <tfpp/model/declarations.hpp>
@@ -215,6 +216,7 @@ class Document : public detail::Printable {
     const std::size_t at = tape_.size();
     try {
       append_top_level(tape_, block, row);
+      prefetch<16>(tape_.at(tape_.size()));
       declarations_.enter(
           tree_, tape_.data(), tape_.at(at), BlockTree::none,
           [&](const Collision& collision) { fail_collision(collision, block.where()); });

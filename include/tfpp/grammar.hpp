@@ -7,6 +7,7 @@
 
 #include <cstddef>
 #include <string_view>
+#include <type_traits>
 
 /// The Terraform and OpenTofu language as data, and the functions that query it.
 ///
@@ -54,6 +55,12 @@ namespace grammar {
 
 // Names.
 
+/// Compares addresses before characters, because a setter and the grammar usually share a literal.
+[[nodiscard]] constexpr bool is_same_name(std::string_view a, std::string_view b) noexcept {
+  return a.size() == b.size() &&
+         ((!std::is_constant_evaluated() && a.data() == b.data()) || a == b);
+}
+
 /// Returns whether a space-separated list contains `word`.
 ///
 ///     has_word("count for_each", "for");  // false
@@ -71,7 +78,7 @@ namespace grammar {
 [[nodiscard]] constexpr const Argument* find_argument(List<Argument> arguments,
                                                       std::string_view name) {
   for (const Argument& argument : arguments) {
-    if (argument.name == name) return &argument;
+    if (is_same_name(argument.name, name)) return &argument;
   }
   return nullptr;
 }
@@ -91,7 +98,7 @@ namespace grammar {
 [[nodiscard]] constexpr const NestedBlock* find_nested_block(const BlockType& parent,
                                                              std::string_view name) {
   for (const NestedBlock& nested : parent.blocks) {
-    if (nested.type->name == name) return &nested;
+    if (is_same_name(nested.type->name, name)) return &nested;
   }
   return nullptr;
 }

@@ -215,6 +215,7 @@ class Object : public detail::StoredValue {
 
   Object() : Object(std::initializer_list<MemberView>{}) {}
   Object(std::initializer_list<MemberView> members) {
+    tape_.start_value();
     detail::append_object(tape_, detail::EncodeMode::any, members);
   }
   /// Gives a clear compile error for braces that do not contain `{key, value}` pairs.
@@ -303,6 +304,7 @@ class StoredList : public StoredValue {
  protected:
   StoredList() { begin(); }
   StoredList(std::initializer_list<ValueView> elements) {
+    tape_.start_value();
     append_list(tape_, EncodeMode::any, elements);
   }
   template <class R>

@@ -86,7 +86,8 @@ class StringOutput final : public Output {
 
   void more(std::size_t bytes) override {
     const std::size_t size = used();
-    const std::size_t wanted = size + (bytes < step ? step : bytes);
+    const std::size_t wanted =
+        size + bytes < text_.size() + step ? text_.size() + step : size + bytes;
     if (wanted > text_.capacity()) {
       text_.resize(size);
       const std::size_t larger = text_.capacity() + text_.capacity() / 2;

@@ -294,7 +294,8 @@ class Expr : public detail::ExpressionOperators {
  private:
   friend struct detail::ExprWriter;
 
-  explicit Expr(Precedence precedence) noexcept : precedence_(precedence), is_template_(false) {}
+  explicit Expr(Precedence precedence, bool is_template = false) noexcept
+      : precedence_(precedence), is_template_(is_template) {}
   Expr(detail::text::ShortText&& text, Precedence precedence, bool is_template) noexcept
       : text_(std::move(text)), precedence_(precedence), is_template_(is_template) {}
 
@@ -309,6 +310,7 @@ namespace detail {
 /// forwarding.
 struct ExprWriter {
   static Expr start(Precedence precedence) noexcept { return Expr(precedence); }
+  static Expr start_template() noexcept { return Expr(Precedence::primary, true); }
   static text::ShortText& text(Expr& e) noexcept { return e.text_; }
 };
 

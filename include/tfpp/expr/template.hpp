@@ -171,6 +171,7 @@ class TemplateFormat {
       if (text[i] != '{' && text[i] != '}') continue;
       if (text[i] == '{' && text[i + 1] == '}') {
         ++found;
+        if (N <= 64) placeholders_ |= std::uint64_t{1} << i;
       } else if (text[i + 1] == text[i]) {
         is_plain_ = false;
       } else {
@@ -183,11 +184,16 @@ class TemplateFormat {
   [[nodiscard]] std::string_view view() const noexcept { return text_; }
   /// Returns whether the format is ASCII that needs no escaping.
   [[nodiscard]] bool is_plain() const noexcept { return is_plain_; }
+  /// Returns one bit for the offset of each placeholder if the format is short and plain, else 0.
+  [[nodiscard]] std::uint64_t placeholders() const noexcept {
+    return is_plain_ ? placeholders_ : 0;
+  }
   [[nodiscard]] std::source_location where() const noexcept { return where_; }
 
  private:
   std::string_view text_;
   std::source_location where_;
+  std::uint64_t placeholders_ = 0;
   bool is_plain_ = true;
 };
 
@@ -198,8 +204,41 @@ class TemplateFormat {
         format, "\" is an empty optional; provide a fallback with optional.value_or(\"...\")"});
 }
 
-inline Expr fill_template(std::string_view format, bool is_plain, const ValueView* values,
-                          std::source_location where) {
+/// The fast path of `fill_template`, for a format without special characters whose arguments are
+/// small integers and expressions other than templates. Returns false for other arguments.
+/// @param placeholders One bit for the offset of each `{}`.
+inline bool fill_simple_template(text::ShortText& out, std::string_view format,
+                                 std::uint64_t placeholders, const ValueView* values,
+                                 std::size_t count) {
+  std::size_t longest = format.size() + 2 * count;
+  for (const ValueView* value = values; value != values + count; ++value) {
+    if (const Expr* e = value->as_expr(); e != nullptr && !e->view().is_template) {
+      longest += e->view().text.size();
+    } else if (const auto* number = value->as_natural(); number == nullptr || *number >= 10'000) {
+      return false;
+    }
+  }
+  char* const start = out.extend(longest);
+  char* to = start;
+  std::size_t done = 0;
+  for (const ValueView* value = values; placeholders != 0; placeholders &= placeholders - 1) {
+    const auto at = static_cast<std::size_t>(__builtin_ctzll(placeholders));
+    to = text::put_text(to, {format.data() + done, at - done});
+    done = at + 2;
+    if (const Expr* e = value->as_expr()) {
+      to = text::put_text(text::put_text(text::put_text(to, "${"), e->view().text), "}");
+    } else {
+      to = text::write_small_number(to, static_cast<std::uint32_t>(*value->as_natural()));
+    }
+    ++value;
+  }
+  to = text::put_text(to, {format.data() + done, format.size() - done});
+  out.truncate(static_cast<std::size_t>(to - start));
+  return true;
+}
+
+[[gnu::noinline]] inline Expr fill_template(std::string_view format, bool is_plain,
+                                            const ValueView* values, std::source_location where) {
   Template out;
   std::size_t count = 0;
   for (std::size_t start = 0; start < format.size();) {
@@ -241,7 +280,12 @@ template <class... Arguments>
                         const Arguments&... arguments) {
   (detail::check_template_operand<Arguments>(), ...);
   const ValueView values[] = {ValueView(arguments)..., ValueView(nullptr)};
-  return detail::fill_template(format.view(), format.is_plain(), values, format.where());
+  Expr result = detail::ExprWriter::start_template();
+  if (format.placeholders() == 0 ||
+      !detail::fill_simple_template(detail::ExprWriter::text(result), format.view(),
+                                    format.placeholders(), values, sizeof...(Arguments)))
+    result = detail::fill_template(format.view(), format.is_plain(), values, format.where());
+  return result;
 }
 
 }  // namespace v1

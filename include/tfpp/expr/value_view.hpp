@@ -5,6 +5,7 @@
 
 #include <tfpp/base/plain_array.hpp>
 #include <tfpp/expr/rejected_value.hpp>
+#include <tfpp/grammar/listed_names.hpp>
 
 #include <concepts>
 #include <cstddef>
@@ -26,8 +27,7 @@ class BasicKey {
  public:
   // NOLINTBEGIN(google-explicit-constructor): implicit conversion is the purpose of this type.
   template <std::size_t N>
-  consteval BasicKey(const char (&literal)[N])
-      : text_(detail::text::KeyText::from_literal(literal)) {}
+  consteval BasicKey(const char (&literal)[N]) : text_(detail::literal_name(literal)) {}
   template <detail::TextLike T>
   requires(!std::same_as<T, Expr> && !std::is_array_v<T>) BasicKey(const T& name)
       : text_(detail::text::KeyText::from_text(name)) {}
@@ -51,6 +51,9 @@ class BasicKey {
   [[nodiscard]] const detail::text::KeyText* as_text() const noexcept {
     return expr_ == nullptr ? &text_ : nullptr;
   }
+
+  /// Returns the string, or the source of the expression.
+  [[nodiscard]] const detail::text::KeyText& text() const noexcept { return text_; }
 
  private:
   detail::text::KeyText text_;
@@ -109,8 +112,13 @@ class BasicView {
       kind_ = Kind::boolean;
       boolean_ = value;
     } else if constexpr (detail::text::Integer<T> && std::signed_integral<T>) {
-      kind_ = Kind::integer;
-      integer_ = value;
+      if (value < 0) {
+        kind_ = Kind::integer;
+        integer_ = value;
+      } else {
+        kind_ = Kind::unsigned_integer;
+        unsigned_ = static_cast<unsigned long long>(value);
+      }
     } else if constexpr (detail::text::Integer<T>) {
       kind_ = Kind::unsigned_integer;
       unsigned_ = value;
@@ -231,6 +239,21 @@ class BasicView {
   /// Returns the `Expr`, or null for any other value, including a block.
   [[nodiscard]] const Expr* as_expr() const noexcept {
     return kind_ == Kind::expression ? expr_ : nullptr;
+  }
+
+  /// Returns the `bool`, or null for any other value.
+  [[nodiscard]] const bool* as_boolean() const noexcept {
+    return kind_ == Kind::boolean ? &boolean_ : nullptr;
+  }
+  /// Returns the integer if it is not negative, or null for any other value.
+  [[nodiscard]] const unsigned long long* as_natural() const noexcept {
+    return kind_ == Kind::unsigned_integer ? &unsigned_ : nullptr;
+  }
+  /// Returns the source if it is a `T` with an `emit_value` function. Null is inconclusive.
+  template <class T>
+  [[nodiscard]] const T* as_emitter() const noexcept {
+    const bool matches = kind_ == Kind::other && other_.emit == &emit_other<T>;
+    return matches ? static_cast<const T*>(other_.object) : nullptr;
   }
 
  private:

@@ -61,7 +61,6 @@ class BlockLoader : public PropertyLoader {
                                                   : listed;
 
     const std::size_t at = tape().size();
-
     append_block_head(tape(), row, text::KeyText::from_text(type), {views, labels},
                       std::source_location());
     LoadedLabel* const stored = &label(0);

@@ -99,19 +99,22 @@ inline bool may_be_attribute(const grammar::BlockType& row, const char* value) n
          tag != Tag::object && tag != Tag::list;
 }
 
+/// Throws unless `row` allows an argument that it does not list.
+[[gnu::noinline]] inline void check_unlisted(const grammar::BlockType& row, std::string_view name,
+                                             const char* value) {
+  const bool is_block = &row != &grammar::unplaced_body &&
+                        grammar::find_block(row, name) != nullptr &&
+                        row.content != grammar::Content::free_form && !may_be_attribute(row, value);
+  if (row.content == grammar::Content::closed || is_block || grammar::is_reserved(row, name))
+    fail_unknown(row, "argument", name);
+}
+
 /// Throws unless `row` allows the argument `item`. `listed` is its entry in `row`, or null.
 inline void check_argument(const grammar::BlockType& row, std::string_view name,
                            const grammar::Argument* listed, const char* item) {
   const char* value = value_of_argument(item);
   const bool is_raw = (read_node(value).flags & verbatim) != 0;
-  if (listed == nullptr && !is_raw) {
-    const bool is_block =
-        &row != &grammar::unplaced_body && grammar::find_block(row, name) != nullptr &&
-        row.content != grammar::Content::free_form && !may_be_attribute(row, value);
-    if (row.content == grammar::Content::closed || is_block || grammar::is_reserved(row, name)) {
-      fail_unknown(row, "argument", name);
-    }
-  }
+  if (listed == nullptr && !is_raw) check_unlisted(row, name, value);
   const grammar::Reading reading = listed != nullptr ? listed->reading : row.rest;
   ThrowingReport report(reading, listed);
   ReadingCheck<ThrowingReport>(row, listed, report).check(reading, value);

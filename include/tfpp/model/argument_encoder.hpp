@@ -18,22 +18,36 @@ namespace detail {
 /// The location of an argument that is reported at the line of its block.
 inline constexpr std::source_location no_location{};
 
+inline Node argument_node(const text::KeyText& name, grammar::Reading reading, unsigned flags,
+                          std::uint32_t size) noexcept {
+  const auto aux =
+      static_cast<std::uint16_t>(static_cast<unsigned>(reading) | (name.hash() & 0xFFU) << 8);
+  return {Tag::argument, static_cast<std::uint8_t>(flags), aux, size};
+}
+
+/// Writes the header and name of an argument for which `is_usual_argument` holds.
+[[gnu::always_inline]] inline void write_usual_name(char* out, const text::KeyText& name,
+                                                    unsigned flags) noexcept {
+  const auto size = static_cast<std::uint32_t>(name.view().size());
+  write_static_node(
+      out,
+      argument_node(name, grammar::Reading::expression, flags | static_text | ascii_name, size),
+      name.view().data());
+}
+
 /// Appends the header and name of an argument. The value must be appended next.
 /// @param where The location to store, or null.
 [[gnu::always_inline]] inline void append_argument_name(
     Tape& tape, const text::KeyText& name, grammar::Reading reading,
     const std::source_location* where = nullptr) {
-  const auto aux =
-      static_cast<std::uint16_t>(static_cast<unsigned>(reading) | (name.hash() & 0xFFU) << 8);
-  const std::uint8_t flags = where != nullptr ? has_source_line : 0;
+  const unsigned flags = where != nullptr ? unsigned{has_source_line} : 0U;
   if (name.is_static()) [[likely]] {
     const auto size = static_cast<std::uint32_t>(name.view().size());
     const unsigned known = static_text | (name.is_identifier() ? unsigned{ascii_name} : 0U);
-    tape.append_static(Node{Tag::argument, static_cast<std::uint8_t>(flags | known), aux, size},
-                       name.view().data());
+    tape.append_static(argument_node(name, reading, flags | known, size), name.view().data());
   } else {
     tape.append_scanned<text::json_escape>(
-        Node{Tag::argument, flags, aux, node_size(name.view().size())}, name.view());
+        argument_node(name, reading, flags, node_size(name.view().size())), name.view());
   }
   if (where == nullptr) return;
   // The padding after the name has room for the location.
@@ -46,6 +60,42 @@ inline constexpr std::source_location no_location{};
 inline bool takes_any_identifier(const grammar::BlockType& row) noexcept {
   return row.content != grammar::Content::closed &&
          row.rest_name != grammar::NameKind::provider_local_name;
+}
+
+/// Returns whether `row` reads an argument that it does not list as an expression, whatever its
+/// name.
+inline bool takes_any_expression(const grammar::BlockType& row) noexcept {
+  return row.content == grammar::Content::provider_schema ||
+         (takes_any_identifier(row) && row.rest == grammar::Reading::expression);
+}
+
+/// Returns whether an argument needs no checks. Most are like that: a provider defines them, and
+/// the compiler has validated the name.
+inline bool is_usual_argument(const grammar::BlockType& row, const text::KeyText& name) noexcept {
+  return name.is_unlisted() && takes_any_expression(row);
+}
+
+/// The fast path for the arguments of a nested block: usual names with simple values.
+/// @param limit The last position at which there is room for a simple value.
+/// @param depth Set to 1 if a value is a list or an object.
+/// @return The end of the arguments, or null if one needs the general path.
+[[gnu::always_inline]] inline char* put_simple_arguments(
+    char* out, const char* limit, std::initializer_list<MemberView> arguments,
+    std::uint16_t& depth) noexcept {
+  std::uint64_t seen = 0;
+  for (const MemberView& argument : arguments) {
+    const text::KeyText& name = argument.key.text();
+    if (out > limit || !name.is_unlisted() || may_repeat_key(arguments.begin(), argument, seen))
+      return nullptr;
+    write_usual_name(out, name, 0);
+    char* const value = out + static_node_size;
+    out = put_simple_value(value, argument.value);
+    if (out != nullptr) continue;
+    out = put_simple_stored(value, argument.value);
+    if (out == nullptr) return nullptr;
+    depth = 1;
+  }
+  return out;
 }
 
 /// Emits a list with its elements converted to strings, so that `toset` produces a set of strings.
@@ -111,7 +161,16 @@ inline void make_set_of_instances(Tape& tape, std::size_t at) {
   const std::size_t at = tape.size();
   append_argument_name(tape, name, reading, where);
   const EncodeMode mode = is_literal(reading) ? EncodeMode::literal : EncodeMode::any;
-  std::uint16_t depth = append_value(tape, mode, value);
+  std::uint16_t depth = 0;
+  const bool is_allowed = mode == EncodeMode::any || value.as_expr() == nullptr;
+  const char* const end = is_allowed && tape.has_room(simple_value_room)
+                              ? put_simple_value(tape.at(tape.size()), value)
+                              : nullptr;
+  if (end != nullptr) {
+    tape.advance_to(end);
+  } else {
+    depth = append_value(tape, mode, value);
+  }
   if (listed != nullptr && is_list_of_instances(*listed, value_of_argument(tape.at(at)))) {
     make_set_of_instances(tape, at);
     depth = 0;
@@ -130,11 +189,7 @@ inline void make_set_of_instances(Tape& tape, std::size_t at) {
 [[gnu::always_inline]] inline std::uint16_t append_argument(
     Tape& tape, const grammar::BlockType& row, const text::KeyText& name, bool is_listed,
     const ValueView& value, std::size_t items, const std::source_location* where = nullptr) {
-  // Most arguments are defined by a provider and are not listed in the grammar.
-  const bool usual = !is_listed && name.is_identifier() &&
-                     (row.content == grammar::Content::provider_schema ||
-                      (takes_any_identifier(row) && row.rest == grammar::Reading::expression));
-  if (!usual) [[unlikely]]
+  if (!is_usual_argument(row, name)) [[unlikely]]
     return append_checked_argument(tape, row, name, is_listed, value, items, where);
   append_argument_name(tape, name, grammar::Reading::expression, where);
   return append_value(tape, EncodeMode::any, value);

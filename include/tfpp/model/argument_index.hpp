@@ -37,8 +37,8 @@ class ArgumentIndex {
 
   /// Returns the offset of the argument called `name`, or `none`. The body starts at offset
   /// `items`.
-  [[nodiscard]] std::size_t find(const Tape& tape, std::size_t items,
-                                 const text::KeyText& name) const {
+  [[nodiscard, gnu::noinline]] std::size_t find(const Tape& tape, std::size_t items,
+                                                const text::KeyText& name) const {
     if (!may_hold(name)) [[likely]]
       return none;
     if (count_ > linear_search_limit) {
@@ -61,6 +61,15 @@ class ArgumentIndex {
     } else if (count_ > linear_search_limit) {
       index_.insert(name.hash(), node_size(at));
     }
+  }
+
+  /// Returns whether `name` is certain to be new, and `add_new` is enough to record it.
+  [[nodiscard]] bool is_new(const text::KeyText& name) const noexcept {
+    return !may_hold(name) && !may_be_block(name) && count_ < linear_search_limit;
+  }
+  void add_new(const text::KeyText& name) noexcept {
+    see(name.hash());
+    ++count_;
   }
 
   /// Records the type of a nested block.

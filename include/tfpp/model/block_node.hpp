@@ -43,7 +43,14 @@ inline BlockHead read_head(const char* block) noexcept {
   return head;
 }
 inline void write_head(char* block, const BlockHead& head) noexcept {
-  std::memcpy(block + sizeof(Node), static_cast<const void*>(&head), sizeof head);
+  // A copy of the whole struct would stall on the fields that were just stored.
+  const auto write = [&](std::size_t offset, const auto& field) {
+    std::memcpy(block + sizeof(Node) + offset, static_cast<const void*>(&field), sizeof field);
+  };
+  write(offsetof(BlockHead, next), head.next);
+  write(offsetof(BlockHead, items), head.items);
+  write(offsetof(BlockHead, row), head.row);
+  write(offsetof(BlockHead, where), head.where);
 }
 inline const char* type_of_block(const char* block) noexcept {
   return block + sizeof(Node) + sizeof(BlockHead);
@@ -59,27 +66,35 @@ inline void set_next_of_block(char* block, std::uint32_t next) noexcept {
   std::memcpy(block + sizeof(Node) + offsetof(BlockHead, next), &next, sizeof next);
 }
 
-/// Appends everything that precedes a block's items: the node header, `BlockHead`, type and labels.
-inline void append_block_head(Tape& tape, const grammar::BlockType& row, const text::KeyText& type,
-                              Labels labels, const std::source_location& where) {
-  const std::size_t at = tape.size();
-  char* out = tape.reserve(sizeof(Node) + sizeof(BlockHead));
-  write_node(out, Node{Tag::block, 0, static_cast<std::uint16_t>(labels.size()), 0});
-  write_head(out, BlockHead{0, 0, &row, where});
-  tape.advance(sizeof(Node) + sizeof(BlockHead));
-  const Node text{Tag::text, 0, 0, node_size(type.view().size())};
-  if (type.is_static()) {
-    const unsigned known = static_text | (type.is_identifier() ? unsigned{ascii_name} : 0U);
-    tape.append_static({text.tag, static_cast<std::uint8_t>(known), 0, text.size},
-                       type.view().data());
-  } else {
-    tape.append_scanned<text::json_escape>(text, type.view());
-  }
-  for (const std::string_view label : labels) {
+/// Appends text nodes to the head of the block at offset `block`.
+[[gnu::noinline]] inline void append_labels(Tape& tape, std::size_t block, Labels labels) {
+  for (const std::string_view label : labels)
     tape.append_scanned<text::json_escape>(Node{Tag::text, 0, 0, node_size(label.size())}, label);
+  const std::uint32_t items = node_size(tape.size() - block);
+  std::memcpy(tape.at(block) + sizeof(Node) + offsetof(BlockHead, items), &items, sizeof items);
+}
+
+/// Appends everything that precedes a block's items: the node header, `BlockHead`, type and labels.
+[[gnu::always_inline]] inline void append_block_head(Tape& tape, const grammar::BlockType& row,
+                                                     const text::KeyText& type, Labels labels,
+                                                     const std::source_location& where) {
+  constexpr std::uint32_t fixed = sizeof(Node) + sizeof(BlockHead);
+  const std::size_t at = tape.size();
+  char* const out = tape.reserve(fixed + static_node_size);
+  write_node(out, Node{Tag::block, 0, static_cast<std::uint16_t>(labels.size()), 0});
+  write_head(out, BlockHead{0, fixed + static_node_size, &row, where});
+  if (type.is_identifier()) [[likely]] {
+    const auto size = static_cast<std::uint32_t>(type.view().size());
+    write_static_node(out + fixed, Node{Tag::text, static_text | ascii_name, 0, size},
+                      type.view().data());
+    tape.advance(fixed + static_node_size);
+    if (!labels.empty()) append_labels(tape, at, labels);
+  } else {
+    tape.advance(fixed);
+    const std::string_view name = type.view();
+    append_labels(tape, at, {&name, 1});
+    append_labels(tape, at, labels);
   }
-  const std::uint32_t items = node_size(tape.size() - at);
-  std::memcpy(tape.at(at) + sizeof(Node) + offsetof(BlockHead, items), &items, sizeof items);
 }
 
 /// Returns a description such as `resource "aws_instance" "web"`.
@@ -113,14 +128,35 @@ inline std::string describe_with_place(const char* block) {
   return joined({describe_block(block), " (", to_text(read_head(block).where), ")"});
 }
 
+/// Returns the first argument or block called `name` among the items in [item, end), or `end`.
+inline const char* find_item(const char* item, const char* end, std::string_view name) noexcept {
+  while (item != end) {
+    const Node node = read_node(item);
+    if (node.tag == Tag::argument) {
+      if (node.size == name.size() && text::same_name(text_of(item, node), name)) break;
+      item = value_of_argument(item, node);
+    } else if (node.tag == Tag::block && text::same_name(text_of(type_of_block(item)), name)) {
+      break;
+    }
+    // Values, blocks and comments all store the size of their payload.
+    item += sizeof node + read_node(item).size;
+  }
+  return item;
+}
+
+/// Like `find_item`, but finds only arguments.
+inline const char* find_argument_item(const char* item, const char* end,
+                                      std::string_view name) noexcept {
+  while ((item = find_item(item, end, name)) != end && read_node(item).tag != Tag::argument)
+    item = after_item(item);
+  return item;
+}
+
 /// Returns the argument of `block` called `name`, or null. Takes linear time.
 inline const char* argument_item_of(const char* block, std::string_view name) {
-  const char* end = after_item(block);
-  for (const char* item = block + read_head(block).items; item != end; item = after_item(item)) {
-    const Node node = read_node(item);
-    if (node.tag == Tag::argument && text_of(item, node) == name) return item;
-  }
-  return nullptr;
+  const char* const end = after_item(block);
+  const char* const item = find_argument_item(block + read_head(block).items, end, name);
+  return item == end ? nullptr : item;
 }
 
 }  // namespace detail

@@ -74,7 +74,8 @@ class BlockTree {
     for (int labels = labels_of(block); labels > 0; --labels, key = after_value(key)) {
       // Blocks of one type are usually added consecutively, so try the previous path first.
       const std::string_view text = text_of(key);
-      if (nodes_[*recent].parent != at || !same_key(text_of(base + nodes_[*recent].key), text))
+      if (nodes_[*recent].parent != at ||
+          !text::same_name(text_of(base + nodes_[*recent].key), text))
         *recent = find_or_add_child(base, at, key, text);
       at = *recent++;
     }
@@ -158,11 +159,6 @@ class BlockTree {
     return read_head(block).row->ordered ? 0 : read_node(block).aux;
   }
 
-  /// Compares pointers first, because equal string literals usually share an address.
-  static bool same_key(std::string_view a, std::string_view b) noexcept {
-    return a.size() == b.size() && (a.data() == b.data() || a == b);
-  }
-
   std::uint32_t find_or_add_child(const char* base, std::uint32_t parent, const char* key,
                                   std::string_view text) {
     const std::uint32_t hash = text::hash(text);
@@ -181,7 +177,7 @@ class BlockTree {
   [[nodiscard]] bool matches(const char* base, std::uint32_t id, std::uint32_t hash,
                              std::string_view text) const noexcept {
     const Node& node = nodes_[id];
-    return node.hash == hash && !node.is_comment && text_of(base + node.key) == text;
+    return node.hash == hash && !node.is_comment && text::same_name(text_of(base + node.key), text);
   }
 
   static std::uint32_t mix(std::uint32_t parent, std::uint32_t hash) noexcept {

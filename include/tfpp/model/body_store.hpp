@@ -74,10 +74,10 @@ class BodyStore : public ExpressionOperators {
       : row_(&row) {
     tape_.start_block();
     try {
-      check_labels(row, type.view(), labels);
+      if (!labels.empty() || !row.labels.empty()) check_labels(row, type.view(), labels);
       append_block_head(tape_, row, type.key(), labels, where);
     } catch (const Error& error) {
-      fail({type.view(), quoted(labels), " (", to_text(where), "): ", error.what()});
+      fail_head(type, labels, where, error);
     }
     items_ = tape_.size();
   }
@@ -143,10 +143,19 @@ class BodyStore : public ExpressionOperators {
 
   /// Validates and sets an argument. An existing argument keeps its position, and an absent value
   /// removes it. The body is unchanged if this throws.
-  void set(const Name& name, const ValueView& value, std::source_location where = no_location) {
-    if (is_read_) [[unlikely]]
-      return set_copy(name, value, where);
-    set_value(name, value, where);
+  [[gnu::noinline]] void set(const Name& name, const ValueView& value,
+                             std::source_location where = no_location) {
+    const text::KeyText& key = name.key();
+    if (!is_usual_argument(*row_, key) || !arguments_.is_new(key) ||
+        !tape_.has_room(simple_value_room)) [[unlikely]]
+      return set_value(name, value, where);
+    char* const out = tape_.at(tape_.size());
+    write_usual_name(out, key, has_source_line);
+    std::memcpy(out + static_node_size, static_cast<const void*>(&where), sizeof where);
+    const char* const end = put_simple_value(out + static_node_size + sizeof where, value);
+    if (end == nullptr) return finish_usual(name, value, where);
+    tape_.advance_to(end);
+    arguments_.add_new(key);
   }
 
   /// Sets an argument from a braced list. Throws `Error` if it is already set.
@@ -166,7 +175,13 @@ class BodyStore : public ExpressionOperators {
   void add_to_list(const Name& name, std::initializer_list<ValueView> elements,
                    void (*check)(std::string_view) = nullptr) {
     const char* existing = find_value(name);
-    if (existing == nullptr) return set(name, ExtendedList{nullptr, elements, check});
+    if (existing == nullptr) {
+      // A single expression, the usual case, needs no flattening.
+      const Expr* const only = elements.size() == 1 ? elements.begin()->as_expr() : nullptr;
+      if (only == nullptr) return set(name, ExtendedList{nullptr, elements, check});
+      if (check != nullptr) guard(name.view(), [&] { check(only->view().text); });
+      return set(name, Elements{elements});
+    }
     // Copy the value, because growing the tape may move it.
     const Value before(Stored{existing});
     set(name, ExtendedList{before.node(), elements, check});
@@ -217,29 +232,7 @@ class BodyStore : public ExpressionOperators {
       }
       const std::size_t at = tape_.size();
       append_block_head(tape_, row, type.key(), labels, where);
-      const std::size_t items = tape_.size();
-      std::uint16_t depth = 0;
-      std::uint64_t seen = 0;
-      for (const MemberView& argument : arguments) {
-        if (argument.value.is_absent()) continue;
-        const text::KeyText& name = name_of(argument);
-        const std::uint64_t bit = std::uint64_t{1} << (name.hash() & 63U);
-        if ((seen & bit) != 0) [[unlikely]] {
-          const char* end = tape_.at(tape_.size());
-          if (detail::find_argument(tape_.at(items), end, name) != end) fail_twice(name.view());
-        }
-        seen |= bit;
-        try {
-          const bool is_listed = Name::is_listed(name.hash());
-          if (is_listed) needs_validation_ = true;
-          const std::uint16_t own =
-              append_argument(tape_, row, name, is_listed, argument.value, items);
-          if (depth < own) depth = own;
-        } catch (const Error& error) {
-          fail({name.view(), ": ", error.what()});
-        }
-      }
-      finish_nested(at, row, type, depth);
+      finish_nested(at, row, type, append_arguments(row, arguments));
     });
   }
 
@@ -301,11 +294,13 @@ class BodyStore : public ExpressionOperators {
       const std::size_t count = read_node(block.tape_.data()).aux;
       for (std::size_t i = 0; i < count; ++i) labels[i] = block.label(static_cast<int>(i));
       const Name name(type);
-      const grammar::BlockType& row = nested_row(*row_, name, {labels, count});
+      const grammar::BlockType& row = is_listed_row(*row_, *block.row_)
+                                          ? *block.row_
+                                          : nested_row(*row_, name, {labels, count});
       // A built-in block type is allowed only where the grammar lists it.
       const bool misplaced = &row == grammar::unlisted_block(*row_) && block.row_ != &row;
       if (misplaced) fail_unknown(*row_, "block", type);
-      check_labels(row, type, {labels, count});
+      if (&row != block.row_) check_labels(row, type, {labels, count});
       if (extend_argument(name, {labels, count}, block)) [[unlikely]]
         return;
       const std::size_t at = tape_.size();
@@ -445,7 +440,27 @@ class BodyStore : public ExpressionOperators {
     return static_cast<std::size_t>(after_item(tape_.at(at)) - tape_.data());
   }
 
-  void set_value(const Name& name, const ValueView& value, std::source_location where) {
+  /// Appends the value of a new argument whose name `set` has written past the end of the tape.
+  [[gnu::noinline]] void finish_usual(const Name& name, const ValueView& value,
+                                      std::source_location where) {
+    if (is_read_ || value.is_absent()) [[unlikely]]
+      return set_value(name, value, where);
+    guard(name.view(), [&] {
+      tape_.advance(static_node_size + sizeof where);
+      note_depth(append_value(tape_, EncodeMode::any, value));
+    });
+    arguments_.add_new(name.key());
+  }
+
+  /// The general path of `set`.
+  [[gnu::noinline]] void set_value(const Name& name, const ValueView& value,
+                                   std::source_location where) {
+    if (is_read_ && !value.is_absent()) [[unlikely]]
+      return set_copy(name, value, where);
+    store_value(name, value, where);
+  }
+
+  void store_value(const Name& name, const ValueView& value, std::source_location where) {
     const std::size_t size = tape_.size();
     try {
       if (arguments_.may_hold(name.key()) || arguments_.may_be_block(name.key()) ||
@@ -457,9 +472,9 @@ class BodyStore : public ExpressionOperators {
         if (arguments_.may_be_block(name.key()) && find_block(name.view()) != npos)
           fail_block_exists(name.view());
       }
-      if (name.is_listed()) needs_validation_ = true;
-      note_depth(
-          append_argument(tape_, *row_, name.key(), name.is_listed(), value, items_, &where));
+      const bool is_listed = name.is_listed();
+      if (is_listed) needs_validation_ = true;
+      note_depth(append_argument(tape_, *row_, name.key(), is_listed, value, items_, &where));
       arguments_.add(tape_, items_, name.key(), size);
     } catch (...) {
       undo(size, name.view());
@@ -470,10 +485,9 @@ class BodyStore : public ExpressionOperators {
   /// move.
   [[gnu::noinline]] void set_copy(const Name& name, const ValueView& value,
                                   std::source_location where) {
-    if (value.is_absent()) return set_value(name, value, where);
     Value copy(nullptr);
     guard(name.view(), [&] { copy = Value(value); });
-    set_value(name, copy, where);
+    store_value(name, copy, where);
   }
   /// Records that views of this body may exist. The store is atomic to allow concurrent readers.
   void note_read() const noexcept { __atomic_store_n(&is_read_, true, __ATOMIC_RELAXED); }
@@ -507,6 +521,16 @@ class BodyStore : public ExpressionOperators {
     std::string out;
     for (const std::string_view label : labels) out.append(" \"").append(label).append("\"");
     return out;
+  }
+
+  [[noreturn, gnu::noinline]] static void fail_head(const Name& type, Labels labels,
+                                                    const std::source_location& where,
+                                                    const Error& error) {
+    fail({type.view(), quoted(labels), " (", to_text(where), "): ", error.what()});
+  }
+
+  [[noreturn]] static void fail_nesting() {
+    fail({"blocks are nested more than ", std::to_string(max_depth), " deep"});
   }
 
   [[noreturn]] static void fail_twice(std::string_view name) {
@@ -585,7 +609,7 @@ class BodyStore : public ExpressionOperators {
   }
 
   [[nodiscard]] std::size_t find_argument(const Name& name) const {
-    return arguments_.find(tape_, items_, name.key());
+    return arguments_.may_hold(name.key()) ? arguments_.find(tape_, items_, name.key()) : npos;
   }
 
   // In-place changes. These are linear in the size of the body.
@@ -658,7 +682,7 @@ class BodyStore : public ExpressionOperators {
   [[gnu::always_inline]] const grammar::BlockType& place_nested(const Name& type,
                                                                 Labels labels) const {
     // Most nested blocks are defined by a provider and may have any labels.
-    if (!type.is_listed() && type.key().is_identifier() && labels.size() <= max_labels &&
+    if (type.key().is_unlisted() && labels.size() <= max_labels &&
         row_->content == grammar::Content::provider_schema) [[likely]] {
       return grammar::provider_nested_block;
     }
@@ -667,18 +691,54 @@ class BodyStore : public ExpressionOperators {
     return row;
   }
 
+  /// Appends the arguments of a nested block and returns their greatest nesting depth.
+  std::uint16_t append_arguments(const grammar::BlockType& row,
+                                 std::initializer_list<MemberView> arguments) {
+    std::uint16_t depth = 0;
+    const auto put = [&](char* out, const char* limit) {
+      return put_simple_arguments(out, limit, arguments, depth);
+    };
+    if (takes_any_expression(row) && append_simple(tape_, put)) return depth;
+    return append_any_arguments(row, arguments);
+  }
+
+  [[gnu::noinline]] std::uint16_t append_any_arguments(
+      const grammar::BlockType& row, std::initializer_list<MemberView> arguments) {
+    const std::size_t items = tape_.size();
+    std::uint16_t depth = 0;
+    std::uint64_t seen = 0;
+    for (const MemberView& argument : arguments) {
+      if (argument.value.is_absent()) continue;
+      const text::KeyText& name = name_of(argument);
+      const char* const end = tape_.at(tape_.size());
+      if (may_repeat_key(arguments.begin(), argument, seen) &&
+          detail::find_argument(tape_.at(items), end, name) != end)
+        fail_twice(name.view());
+      try {
+        const bool is_listed = Name::is_listed(name.hash());
+        if (is_listed) needs_validation_ = true;
+        const std::uint16_t own =
+            append_argument(tape_, row, name, is_listed, argument.value, items);
+        if (depth < own) depth = own;
+      } catch (const Error& error) {
+        fail({name.view(), ": ", error.what()});
+      }
+    }
+    return depth;
+  }
+
   /// Completes the block that extends from `at` to the end of the tape.
   /// @param validated Whether its items have already been validated against `row`.
-  void finish_nested(std::size_t at, const grammar::BlockType& row, const Name& type,
-                     std::uint16_t depth, bool validated = true) {
-    if (depth + 1 > max_depth)
-      fail({"blocks are nested more than ", std::to_string(max_depth), " deep"});
-    Node node = read_node(tape_.at(at));
-    node.size = node_size(tape_.size() - at - sizeof node);
-    write_node(tape_.at(at), node);
+  [[gnu::always_inline]] void finish_nested(std::size_t at, const grammar::BlockType& row,
+                                            const Name& type, std::uint16_t depth,
+                                            bool validated = true) {
+    if (depth + 1 > max_depth) fail_nesting();
+    write_node_size(tape_.at(at), node_size(tape_.size() - at - sizeof(Node)));
     if (!validated) adopt_row(tape_.at(at), row);
     if (&row != &grammar::provider_nested_block && last_block_ != npos) {
-      check_siblings(*row_, tape_.at(items_), tape_.at(first_block_), tape_.at(at));
+      const bool may_repeat = arguments_.may_be_block(type.key());
+      check_siblings(*row_, tape_.at(items_), tape_.at(may_repeat ? first_block_ : at),
+                     tape_.at(at));
     }
     note_depth(static_cast<std::uint16_t>(depth + 1));
     if (&row == &grammar::dynamic_block) note_generated_blocks();

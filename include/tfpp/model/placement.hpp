@@ -39,6 +39,15 @@ inline const grammar::BlockType& nested_row(const grammar::BlockType& parent, co
   return *row;
 }
 
+/// Returns whether `parent` lists exactly this row for nested blocks without labels. This is faster
+/// than a search by name.
+inline bool is_listed_row(const grammar::BlockType& parent,
+                          const grammar::BlockType& row) noexcept {
+  for (const grammar::NestedBlock& place : parent.blocks)
+    if (place.type == &row) return row.labels.empty();
+  return false;
+}
+
 /// Returns whether the nested block may appear at most once.
 inline bool is_single(const grammar::NestedBlock& place) noexcept {
   return place.occurrence == grammar::Occurrence::optional_once ||

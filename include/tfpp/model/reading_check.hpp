@@ -179,13 +179,15 @@ class ReadingCheck {
 
   static bool is_traversal(const char* value) {
     if (!holds_native(value)) return false;
+    if (text::is_ascii_identifier(text_of(value))) return true;
     if constexpr (policy.allows_whitespace) return Report::parses_as_traversal(text_of(value));
     return traversal_shape(text_of(value)).is_traversal;
   }
 
   static bool is_reference(const char* value) {
     if constexpr (!policy.rejects_likely_mistakes) return is_traversal(value);
-    return holds_native(value) && traversal_shape(text_of(value)).names >= 2;
+    return holds_native(value) && (text::count_dotted_names(text_of(value)) >= 2 ||
+                                   traversal_shape(text_of(value)).names >= 2);
   }
 
   [[nodiscard]] bool check_attribute_list(const char* list) const {

@@ -68,6 +68,9 @@ inline TraversalShape traversal_shape(std::string_view text) {
 /// Returns whether `text` refers to a whole object, such as `aws_instance.web`, `data.aws_ami.x`,
 /// `module.net` or `var.x`.
 inline bool is_whole_object(std::string_view text) {
+  // Only the roots that start with these letters need a third name.
+  if (text::count_dotted_names(text) == 2 && text[0] != 'd' && text[0] != 'e' && text[0] != 'r')
+    return true;
   const TraversalShape shape = traversal_shape(text);
   const bool long_root =
       shape.root == "data" || shape.root == "ephemeral" || shape.root == "resource";

@@ -19,16 +19,6 @@ struct Stored {
   }
 };
 
-/// A list given as a braced initializer.
-struct Elements {
-  std::initializer_list<ValueView> elements;
-  friend void emit_value(ValueSink& sink, const Elements& list) {
-    sink.begin_list();
-    for (const ValueView& element : list.elements) element.emit(sink);
-    sink.end_list();
-  }
-};
-
 /// Flattens lists: forwards their elements to another sink and drops the brackets.
 class FlatSink final : public IgnoringSink {
  public:

@@ -37,6 +37,11 @@ enum class EncodeMode : std::uint8_t {
   raw,
 };
 
+inline Node expression_node(ExprView value, std::uint32_t size) noexcept {
+  const std::uint8_t flags = value.is_template ? std::uint8_t{is_template} : std::uint8_t{0};
+  return {Tag::expression, flags, static_cast<std::uint16_t>(value.precedence), size};
+}
+
 /// Appends individual scalars, expressions and keys to a tape.
 class PieceEncoder {
  public:
@@ -61,10 +66,8 @@ class PieceEncoder {
       fail_expression(value.text);
     if (value.text.empty() && !value.is_template) [[unlikely]]
       throw Error("cannot use a moved-from expression");
-    const std::uint8_t flags = value.is_template ? std::uint8_t{is_template} : std::uint8_t{0};
-    const auto precedence = static_cast<std::uint16_t>(value.precedence);
-    tape_.append_scanned<text::json_escape>(
-        Node{Tag::expression, flags, precedence, node_size(value.text.size())}, value.text);
+    tape_.append_scanned<text::json_escape>(expression_node(value, node_size(value.text.size())),
+                                            value.text);
   }
 
   /// Appends an object key and returns its `text::hash`.
@@ -120,6 +123,46 @@ class PieceEncoder {
   EncodeMode mode_;
 };
 
+/// The space that `put_simple_value` needs, including a name or key in front of the value.
+inline constexpr std::size_t simple_value_room = 128;
+inline constexpr std::size_t longest_simple_value = 80;
+
+/// The fast path of `EncodeMode::any`. Writes a short string or expression that needs no escapes, a
+/// small integer or a bool, and returns the end of its node. Returns null for any other value.
+///
+/// It calls nothing and cannot fail, so its callers need no stack frame and no rollback.
+template <bool Expressions>
+[[gnu::always_inline]] inline char* put_simple_value(char* out,
+                                                     const BasicView<Expressions>& value) noexcept {
+  constexpr std::size_t longest = longest_simple_value;
+  char* const payload = out + sizeof(Node);
+  if (const std::string_view* string = value.as_text()) {
+    const std::size_t size = string->size();
+    if (size > longest || !text::copy_plain<true>(payload, string->data(), size)) return nullptr;
+    write_node(out, Node{Tag::text, 0, 0, static_cast<std::uint32_t>(size)});
+    return payload + size;
+  }
+  if (const unsigned long long* number = value.as_natural()) {
+    if (*number >= 10'000) return nullptr;
+    char* const end = text::write_small_number(payload, static_cast<std::uint32_t>(*number));
+    write_node(out, Node{Tag::number, 0, 0, static_cast<std::uint32_t>(end - payload)});
+    return end;
+  }
+  if (const Expr* expression = value.as_expr()) {
+    const ExprView view = expression->view();
+    const std::size_t size = view.text.size();
+    if (size == 0 || size > longest || !text::copy_plain<false>(payload, view.text.data(), size))
+      return nullptr;
+    write_node(out, expression_node(view, static_cast<std::uint32_t>(size)));
+    return payload + size;
+  }
+  if (const bool* boolean = value.as_boolean()) {
+    write_node(out, Node{Tag::boolean, *boolean ? std::uint8_t{is_true} : std::uint8_t{0}, 0, 0});
+    return payload;
+  }
+  return nullptr;
+}
+
 /// Detects duplicate keys while an object is being encoded.
 class KeyCheck {
  public:
@@ -132,29 +175,29 @@ class KeyCheck {
   void add(const Tape& tape, std::size_t at, std::uint32_t hash) {
     const std::uint64_t bit = std::uint64_t{1} << (hash & 63U);
     if (++count_ <= linear_search_limit && (seen_ & bit) != 0) [[unlikely]]
-      compare(tape, at);
+      compare(tape, first_key_, at);
     seen_ |= bit;
   }
 
   /// Checks the keys of a large object. Call this after the last member has been appended.
   void finish(const Tape& tape) const {
     if (count_ > linear_search_limit) [[unlikely]]
-      sort(tape);
+      sort(tape, first_key_);
   }
 
  private:
   static constexpr std::uint32_t linear_search_limit = 32;
 
-  [[gnu::noinline]] void compare(const Tape& tape, std::size_t at) const {
-    for (const char* p = tape.at(first_key_); p != tape.at(at); p = after_value(after_value(p))) {
+  [[gnu::noinline]] static void compare(const Tape& tape, std::size_t first, std::size_t at) {
+    for (const char* p = tape.at(first); p != tape.at(at); p = after_value(after_value(p))) {
       if (same_text(p, tape.at(at))) fail(text_of(p));
     }
   }
 
-  [[gnu::noinline]] void sort(const Tape& tape) const {
+  [[gnu::noinline]] static void sort(const Tape& tape, std::size_t first) {
     PlainArray<const char*> keys;
     const char* end = tape.at(tape.size());
-    for (const char* p = tape.at(first_key_); p != end; p = after_value(after_value(p)))
+    for (const char* p = tape.at(first); p != end; p = after_value(after_value(p)))
       keys.push_back(p);
     sort_by_text(keys);
     for (std::size_t i = 1; i < keys.size(); ++i) {

@@ -120,16 +120,41 @@ struct Node {
 };
 static_assert(sizeof(Node) == 8);
 
+/// Returns the first four bytes of a node as a number that does not depend on the byte order.
+constexpr std::uint32_t head_of(Tag tag, unsigned flags, unsigned aux = 0) noexcept {
+  return static_cast<std::uint32_t>(tag) | flags << 8U | aux << 16U;
+}
+
+// Unlike copies of the struct, these let the compiler fold the constant fields.
+
+inline void write_node_size(char* at, std::uint32_t size) noexcept {
+  std::memcpy(at + offsetof(Node, size), &size, sizeof size);
+}
 inline void write_node(char* at, Node node) noexcept {
-  if constexpr (std::endian::native == std::endian::little) {
-    // Unlike a copy of the struct, this lets the compiler fold the constant fields.
-    const std::uint64_t word = static_cast<std::uint64_t>(node.tag) |
-                               std::uint64_t{node.flags} << 8 | std::uint64_t{node.aux} << 16 |
-                               std::uint64_t{node.size} << 32;
-    std::memcpy(at, &word, sizeof word);
-  } else {
-    std::memcpy(at, &node, sizeof node);
-  }
+  const std::uint32_t head = head_of(node.tag, node.flags, node.aux);
+  std::memcpy(at, &head, sizeof head);
+  write_node_size(at, node.size);
+}
+inline std::uint32_t read_node_head(const char* at) noexcept {
+  std::uint32_t head = 0;
+  std::memcpy(&head, at, sizeof head);
+  return head;
+}
+inline Node read_node(const char* at) noexcept {
+  const std::uint32_t head = read_node_head(at);
+  std::uint32_t size = 0;
+  std::memcpy(&size, at + offsetof(Node, size), sizeof size);
+  return {static_cast<Tag>(head), static_cast<std::uint8_t>(head >> 8U),
+          static_cast<std::uint16_t>(head >> 16U), size};
+}
+
+/// The size of a node with the flag `static_text`.
+inline constexpr std::size_t static_node_size = sizeof(Node) + sizeof(const char*);
+
+/// Writes a node header and a pointer to `characters`, which must have static storage duration.
+inline void write_static_node(char* at, Node node, const char* characters) noexcept {
+  write_node(at, node);
+  std::memcpy(at + sizeof node, &characters, sizeof characters);
 }
 
 /// The maximum nesting depth of values and bodies. It bounds the recursion in the writer.
@@ -166,7 +191,7 @@ class SpareBuffers {
     std::size_t count_ = 0;
   };
 
-  static constexpr std::size_t smallest_value = 128;
+  static constexpr std::size_t smallest_value = 256;
   static constexpr std::size_t smallest_block = 1024;
   static constexpr std::size_t largest = 16384;
 
@@ -210,6 +235,11 @@ class Tape {
     swap_values(capacity_, other.capacity_);
   }
 
+  /// Gives an empty tape a buffer that is large enough for most lists and objects.
+  [[gnu::always_inline]] void start_value() {
+    use(SpareBuffers::of_thread().values.take());
+    if (data_ == nullptr) allocate(SpareBuffers::smallest_value);
+  }
   /// Gives an empty tape a buffer that is large enough for most blocks.
   void start_block() {
     use(SpareBuffers::of_thread().blocks.take());
@@ -224,10 +254,20 @@ class Tape {
 
   /// Returns space for `bytes` more bytes plus padding. The pointer is valid until the tape grows.
   [[gnu::always_inline]] char* reserve(std::size_t bytes) {
-    if (capacity_ - size_ < bytes + text::scan_padding) [[unlikely]]
+    if (!has_room(bytes)) [[unlikely]]
       grow(bytes + text::scan_padding);
     return data_ + size_;
   }
+  /// Returns whether `reserve(bytes)` would leave the tape where it is.
+  [[nodiscard]] bool has_room(std::size_t bytes) const noexcept {
+    return capacity_ - size_ >= bytes + text::scan_padding;
+  }
+  /// Returns the last position at which `bytes` still fit. Requires `has_room(bytes)`.
+  [[nodiscard]] const char* last_position_for(std::size_t bytes) const noexcept {
+    return data_ + (capacity_ - bytes - text::scan_padding);
+  }
+  /// Commits the bytes up to `end`, which were written to reserved space.
+  void advance_to(const char* end) noexcept { size_ = static_cast<std::size_t>(end - data_); }
   /// Commits bytes written to the space returned by `reserve`.
   void advance(std::size_t bytes) noexcept { size_ += bytes; }
   /// Appends uninitialized bytes for the caller to fill in later.
@@ -239,12 +279,10 @@ class Tape {
 
   void append(const void* bytes, std::size_t count) {
     if (count == 0) return;
-    const auto* from = static_cast<const char*>(bytes);
-    const bool own = from >= data_ && from < data_ + size_;
-    const std::size_t offset = own ? static_cast<std::size_t>(from - data_) : 0;
-    char* out = reserve(count);
-    std::memcpy(out, own ? data_ + offset : from, count);
+    std::string_view from(static_cast<const char*>(bytes), count);
+    char* const out = reserve_for(count, from);
     size_ += count;
+    std::memcpy(out, from.data(), count);
   }
   [[gnu::always_inline]] void append(Node node) {
     write_node(reserve(sizeof node), node);
@@ -281,10 +319,8 @@ class Tape {
   }
   /// Appends a node header and a pointer to `characters`, which must have static storage duration.
   [[gnu::always_inline]] void append_static(Node node, const char* characters) {
-    char* out = reserve(sizeof node + sizeof characters);
-    write_node(out, node);
-    std::memcpy(out + sizeof node, &characters, sizeof characters);
-    size_ += sizeof node + sizeof characters;
+    write_static_node(reserve(static_node_size), node, characters);
+    size_ += static_node_size;
   }
 
   /// Replaces the `removed` bytes at `offset` with `count` new bytes.
@@ -298,17 +334,17 @@ class Tape {
  private:
   /// Like `reserve`, but updates `characters` if it points into this tape and the tape moves.
   [[gnu::always_inline]] char* reserve_for(std::size_t bytes, std::string_view& characters) {
-    if (capacity_ - size_ < bytes + text::scan_padding) [[unlikely]]
-      grow_for(bytes, characters);
+    if (!has_room(bytes)) [[unlikely]]
+      characters = {grow_for(bytes, characters.data()), characters.size()};
     return data_ + size_;
   }
 
-  [[gnu::noinline]] void grow_for(std::size_t bytes, std::string_view& characters) {
-    const bool own = characters.data() >= data_ && characters.data() < data_ + size_;
-    const std::ptrdiff_t offset = own ? characters.data() - data_ : 0;
+  /// Returns the new address of `characters`.
+  [[gnu::noinline]] const char* grow_for(std::size_t bytes, const char* characters) {
+    const bool own = characters >= data_ && characters < data_ + size_;
+    const std::ptrdiff_t offset = own ? characters - data_ : 0;
     grow(bytes + text::scan_padding);
-    const char* const moved = data_ + offset;
-    if (own) characters = {moved, characters.size()};
+    return own ? data_ + offset : characters;
   }
 
   [[gnu::noinline]] void grow(std::size_t bytes) {
@@ -316,7 +352,10 @@ class Tape {
       use(SpareBuffers::of_thread().values.take());
       if (capacity_ >= bytes) return;
     }
-    std::size_t capacity = capacity_ == 0 ? SpareBuffers::smallest_value : capacity_ * 2;
+    // Growing may copy the tape, and untouched memory is free, so mid-sized tapes grow faster.
+    const bool is_midsize = capacity_ >= SpareBuffers::largest && capacity_ < (1U << 24U);
+    std::size_t capacity =
+        capacity_ == 0 ? SpareBuffers::smallest_value : capacity_ * (is_midsize ? 4 : 2);
     while (capacity - size_ < bytes) capacity *= 2;
     allocate(capacity);
   }
@@ -327,7 +366,7 @@ class Tape {
     capacity_ = spare.capacity;
   }
 
-  void allocate(std::size_t capacity) {
+  [[gnu::noinline]] void allocate(std::size_t capacity) {
     void* data = std::realloc(data_, capacity);
     if (data == nullptr) throw std::bad_alloc();
     data_ = static_cast<char*>(data);
@@ -348,12 +387,6 @@ inline std::uint32_t node_size(std::size_t bytes) {
   if (bytes > UINT32_MAX) [[unlikely]]
     fail_too_large();
   return static_cast<std::uint32_t>(bytes);
-}
-
-inline Node read_node(const char* at) noexcept {
-  Node node;
-  std::memcpy(&node, at, sizeof node);
-  return node;
 }
 
 inline void add_flag(char* at, NodeFlag flag) noexcept {
@@ -401,7 +434,6 @@ inline std::size_t text_bytes(Node node) noexcept {
 
 /// Returns the position just past the value, key or label node at `at`.
 inline const char* after_value(const char* at, Node node) noexcept {
-  if (node.tag == Tag::null || node.tag == Tag::boolean) return at + sizeof node;
   return at + sizeof node + text_bytes(node);
 }
 inline const char* after_value(const char* at) noexcept { return after_value(at, read_node(at)); }
@@ -426,10 +458,10 @@ inline std::source_location location_of_argument(const char* item) noexcept {
 
 /// Returns the position just past the comment, argument or block at `item`.
 inline const char* after_item(const char* item) noexcept {
-  const Node node = read_node(item);
-  if (node.tag == Tag::block) return item + sizeof node + node.size;
-  if (node.tag == Tag::argument) return after_value(value_of_argument(item));
-  return item + sizeof node + text_bytes(node);
+  if (const Node node = read_node(item); node.tag == Tag::argument)
+    item = value_of_argument(item, node);
+  // Only names and keys are stored as pointers.
+  return item + sizeof(Node) + read_node(item).size;
 }
 
 /// Returns the position past the argument at `item` and the comments that trail it.

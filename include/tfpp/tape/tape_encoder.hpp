@@ -86,9 +86,11 @@ inline void finish_compound(Tape& tape, std::size_t header, std::uint16_t depth)
 }
 
 /// Returns whether the value at `node` can be copied byte for byte. Raw values are valid in every
-/// mode. Other values must be encoded again unless the mode is `any`.
+/// mode. Other values must be encoded again unless the mode is `any`. So must a key that is used as
+/// a value, because only keys may be stored as pointers.
 inline bool can_copy_node(EncodeMode mode, const char* node) noexcept {
-  return mode == EncodeMode::any || (read_node(node).flags & verbatim) != 0;
+  const unsigned flags = read_node(node).flags;
+  return (flags & static_text) == 0 && (mode == EncodeMode::any || (flags & verbatim) != 0);
 }
 
 /// A sink that appends one value to a tape. It rejects invalid UTF-8, duplicate keys and excessive
@@ -244,26 +246,85 @@ class TapeEncoder final : public ValueSink {
   Frame* frames_ = inline_frames_;
 };
 
-template <bool Expressions>
-std::uint16_t append_compound(Tape& tape, EncodeMode mode, const BasicView<Expressions>& value,
-                              std::size_t outer);
+/// A list given as a braced initializer.
+struct Elements {
+  std::initializer_list<ValueView> elements;
+  friend void emit_value(ValueSink& sink, const Elements& list) {
+    sink.begin_list();
+    for (const ValueView& element : list.elements) element.emit(sink);
+    sink.end_list();
+  }
+};
 
-/// Appends a value that is enclosed by `outer` lists and objects. Returns the nesting depth of the
-/// value itself.
 template <bool Expressions>
-[[gnu::always_inline]] inline std::uint16_t append_value(Tape& tape, EncodeMode mode,
-                                                         const BasicView<Expressions>& value,
-                                                         std::size_t outer = 0) {
-  PieceEncoder pieces(tape, mode);
-  if (value.emit_single(pieces)) return 0;
-  return append_compound(tape, mode, value, outer);
+std::uint16_t append_value(Tape& tape, EncodeMode mode, const BasicView<Expressions>& value,
+                           std::size_t outer = 0);
+
+/// Returns whether an earlier member, from `first` on, has the same key hash as `member`. `seen` is
+/// a filter of their hashes, which usually makes the search unnecessary.
+template <bool Expressions>
+[[gnu::always_inline]] inline bool may_repeat_key(const BasicMember<Expressions>* first,
+                                                  const BasicMember<Expressions>& member,
+                                                  std::uint64_t& seen) noexcept {
+  const std::uint32_t hash = member.key.text().hash();
+  if ((seen >> (hash & 63U) & 1U) != 0) [[unlikely]] {
+    for (; first != &member; ++first)
+      if (first->key.text().hash() == hash) return true;
+  }
+  seen |= std::uint64_t{1} << (hash & 63U);
+  return false;
 }
 
-/// Appends a braced list and returns its nesting depth.
+/// The fast path for a list of simple values. Writes it and returns its end, or returns null.
+/// @param limit The last position at which there is room for a simple value.
 template <bool Expressions>
-std::uint16_t append_list(Tape& tape, EncodeMode mode,
-                          std::initializer_list<BasicView<Expressions>> elements,
-                          std::size_t outer = 0) {
+[[gnu::always_inline]] inline char* put_simple_list(
+    char* const header, const char* limit,
+    std::initializer_list<BasicView<Expressions>> elements) noexcept {
+  char* out = header + sizeof(Node);
+  for (const BasicView<Expressions>& element : elements) {
+    if (out > limit || (out = put_simple_value(out, element)) == nullptr) return nullptr;
+  }
+  const auto size = static_cast<std::uint32_t>(out - header);
+  write_node(header, Node{Tag::list, 0, 1, size - std::uint32_t{sizeof(Node)}});
+  return out;
+}
+
+/// Like `put_simple_value`, for a stored list or object that is small and not nested.
+[[gnu::always_inline]] inline char* put_simple_stored(char* out, const ValueView& value) noexcept {
+  const char* const from = value.as_stored();
+  if (from == nullptr || depth_of(from) != 1) return nullptr;
+  const std::size_t size = sizeof(Node) + read_node(from).size;
+  if (size > longest_simple_value) return nullptr;
+  text::copy_text(out, from, size);
+  return out + size;
+}
+
+/// Like `put_simple_list`, for an object whose keys are distinct string literals.
+template <bool Expressions>
+[[gnu::always_inline]] inline char* put_simple_object(
+    char* const header, const char* limit,
+    std::initializer_list<BasicMember<Expressions>> members) noexcept {
+  char* out = header + sizeof(Node);
+  std::uint64_t seen = 0;
+  for (const BasicMember<Expressions>& member : members) {
+    const text::KeyText& key = member.key.text();
+    if (out > limit || !key.is_identifier() || may_repeat_key(members.begin(), member, seen))
+      return nullptr;
+    const auto size = static_cast<std::uint32_t>(key.view().size());
+    write_static_node(out, Node{Tag::text, static_text | ascii_name, 0, size}, key.view().data());
+    out = put_simple_value(out + static_node_size, member.value);
+    if (out == nullptr) return nullptr;
+  }
+  const auto size = static_cast<std::uint32_t>(out - header);
+  write_node(header, Node{Tag::object, 0, 1, size - std::uint32_t{sizeof(Node)}});
+  return out;
+}
+
+template <bool Expressions>
+[[gnu::noinline]] std::uint16_t append_any_list(
+    Tape& tape, EncodeMode mode, std::initializer_list<BasicView<Expressions>> elements,
+    std::size_t outer) {
   if (outer == max_depth) fail_depth();
   const std::size_t header = tape.size();
   tape.append(Node{Tag::list, PieceEncoder(tape, mode).raw_flag(), 0, 0});
@@ -276,11 +337,10 @@ std::uint16_t append_list(Tape& tape, EncodeMode mode,
   return depth;
 }
 
-/// Appends a braced object, skipping absent members, and returns its nesting depth.
 template <bool Expressions>
-std::uint16_t append_object(Tape& tape, EncodeMode mode,
-                            std::initializer_list<BasicMember<Expressions>> members,
-                            std::size_t outer = 0) {
+[[gnu::noinline]] std::uint16_t append_any_object(
+    Tape& tape, EncodeMode mode, std::initializer_list<BasicMember<Expressions>> members,
+    std::size_t outer) {
   if (outer == max_depth) fail_depth();
   const std::size_t header = tape.size();
   PieceEncoder pieces(tape, mode);
@@ -299,18 +359,78 @@ std::uint16_t append_object(Tape& tape, EncodeMode mode,
   return depth;
 }
 
+/// Calls `put(out, limit)` for the free space of `tape`, and commits its output unless it returns
+/// null. Returns whether it did.
+template <class Put>
+[[gnu::always_inline]] inline bool append_simple(Tape& tape, const Put& put) noexcept {
+  if (!tape.has_room(simple_value_room)) return false;
+  const char* const end = put(tape.at(tape.size()), tape.last_position_for(simple_value_room));
+  if (end != nullptr) tape.advance_to(end);
+  return end != nullptr;
+}
+
+/// Appends a braced list and returns its nesting depth.
 template <bool Expressions>
-std::uint16_t append_compound(Tape& tape, EncodeMode mode, const BasicView<Expressions>& value,
-                              std::size_t outer) {
-  if (const auto* members = value.as_members()) return append_object(tape, mode, *members, outer);
-  if (const char* node = value.as_stored(); node != nullptr && can_copy_node(mode, node)) {
-    check_not_moved_from(node);
-    const std::uint16_t depth = depth_of(node);
-    if (outer + depth > max_depth) fail_depth();
-    tape.append(node, static_cast<std::size_t>(after_value(node) - node));
-    return depth;
-  }
+[[gnu::noinline]] std::uint16_t append_list(Tape& tape, EncodeMode mode,
+                                            std::initializer_list<BasicView<Expressions>> elements,
+                                            std::size_t outer = 0) {
+  const auto put = [&](char* out, const char* limit) {
+    return put_simple_list(out, limit, elements);
+  };
+  if (mode == EncodeMode::any && outer != max_depth && append_simple(tape, put)) return 1;
+  return append_any_list(tape, mode, elements, outer);
+}
+
+/// Appends a braced object, skipping absent members, and returns its nesting depth.
+template <bool Expressions>
+[[gnu::noinline]] std::uint16_t append_object(
+    Tape& tape, EncodeMode mode, std::initializer_list<BasicMember<Expressions>> members,
+    std::size_t outer = 0) {
+  const auto put = [&](char* out, const char* limit) {
+    return put_simple_object(out, limit, members);
+  };
+  if (mode == EncodeMode::any && outer != max_depth && append_simple(tape, put)) return 1;
+  return append_any_object(tape, mode, members, outer);
+}
+
+/// Appends a copy of the value at `node` and returns its nesting depth.
+[[gnu::noinline]] inline std::uint16_t append_stored(Tape& tape, const char* node,
+                                                     std::size_t outer) {
+  check_not_moved_from(node);
+  const std::uint16_t depth = depth_of(node);
+  if (outer + depth > max_depth) fail_depth();
+  tape.append(node, static_cast<std::size_t>(after_value(node) - node));
+  return depth;
+}
+
+template <bool Expressions>
+[[gnu::noinline]] std::uint16_t append_emitted(Tape& tape, EncodeMode mode,
+                                               const BasicView<Expressions>& value,
+                                               std::size_t outer) {
   return TapeEncoder(tape, mode, outer).encode(value);
+}
+
+template <bool Expressions>
+[[gnu::noinline]] std::uint16_t append_single(Tape& tape, EncodeMode mode,
+                                              const BasicView<Expressions>& value,
+                                              std::size_t outer) {
+  if (PieceEncoder pieces(tape, mode); value.emit_single(pieces)) return 0;
+  return append_emitted(tape, mode, value, outer);
+}
+
+/// Appends a value that is enclosed by `outer` lists and objects. Returns the nesting depth of the
+/// value itself.
+template <bool Expressions>
+std::uint16_t append_value(Tape& tape, EncodeMode mode, const BasicView<Expressions>& value,
+                           std::size_t outer) {
+  if (const auto* members = value.as_members()) return append_object(tape, mode, *members, outer);
+  if (const char* node = value.as_stored(); node != nullptr && can_copy_node(mode, node))
+    return append_stored(tape, node, outer);
+  if constexpr (Expressions) {
+    if (const auto* list = value.template as_emitter<Elements>())
+      return append_list(tape, mode, list->elements, outer);
+  }
+  return append_single(tape, mode, value, outer);
 }
 
 }  // namespace detail

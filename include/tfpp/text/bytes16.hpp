@@ -39,6 +39,13 @@ using Bytes16 [[gnu::vector_size(16)]] = unsigned char;
   std::memcpy(&second, high, sizeof second);
   return reinterpret_cast<Bytes16>(Quarters{first, second, first, second});
 }
+/// Fills a vector with copies of three bytes.
+[[gnu::always_inline]] inline Bytes16 load_three16(char a, char b, char c) noexcept {
+  using Quarters [[gnu::vector_size(16)]] = unsigned;
+  const auto byte = [](char x) -> unsigned { return static_cast<unsigned char>(x); };
+  const unsigned word = byte(a) * 0x0101U | byte(b) << 16U | byte(c) << 24U;
+  return reinterpret_cast<Bytes16>(Quarters{word, word, word, word});
+}
 [[gnu::always_inline]] inline void store_halves16(char* low, char* high, Bytes16 bytes) noexcept {
   using Halves [[gnu::vector_size(16)]] = unsigned long long;
   const auto halves = reinterpret_cast<Halves>(bytes);

@@ -89,8 +89,12 @@ template <bool Markers>
     store_halves16(to, to + size - 8, bytes);
     return mask16(special_bytes<Markers>(bytes)) == 0;
   }
+  if (size == 0) return true;
   copy_short_text(to, from, size);
-  return is_plain<Markers>(to, size);
+  // Loading the source avoids a stall on the bytes that were just stored.
+  const Bytes16 bytes = size >= 4 ? load_quarters16(from, from + size - 4)
+                                  : load_three16(from[0], from[size / 2], from[size - 1]);
+  return mask16(special_bytes<Markers>(bytes)) == 0;
 }
 
 /// Copies `size` bytes and returns whether they contain no special byte. The test is nearly free
@@ -99,15 +103,35 @@ template <bool Markers>
 [[gnu::always_inline]] inline bool copy_plain(char* to, const char* from,
                                               std::size_t size) noexcept {
   if (size < 16) return copy_short_plain<Markers>(to, from, size);
-  Bytes16 special{};
   // The last chunk may overlap the previous chunk.
-  for (std::size_t next = 0; next < size; next += 16) {
-    const std::size_t at = next <= size - 16 ? next : size - 16;
+  const Bytes16 last = load16(from + size - 16);
+  Bytes16 special = special_bytes<Markers>(last);
+  for (std::size_t at = 0; at < size - 16; at += 16) {
     const Bytes16 bytes = load16(from + at);
     store16(to + at, bytes);
     special |= special_bytes<Markers>(bytes);
   }
+  store16(to + size - 16, last);
   return mask16(special) == 0;
+}
+
+/// Copies from offset `at` up to the next special byte, advances `out`, and returns the offset of
+/// that byte or the size of `text`. Both buffers must be followed by sixteen more bytes.
+[[gnu::always_inline]] inline std::size_t copy_until_special(char*& out, std::string_view text,
+                                                             std::size_t at) noexcept {
+  while (true) {
+    const Bytes16 bytes = load16(text.data() + at);
+    store16(out, bytes);
+    const unsigned special = mask16(special_bytes<true>(bytes));
+    const auto plain = static_cast<unsigned>(__builtin_ctz(special | 0x10000U));
+    out += plain;
+    at += plain;
+    if (at >= text.size()) {
+      out -= at - text.size();
+      return text.size();
+    }
+    if (special != 0) return at;
+  }
 }
 
 /// Like `special_bytes`, for a string known to need no JSON escapes. Only the top bit of each
@@ -161,14 +185,27 @@ inline SpecialBytes classify(const char* data, std::size_t size) noexcept {
 #else
 
 template <bool Markers>
-inline bool is_plain(const char* /*data*/, std::size_t /*size*/) noexcept {
-  return false;
+constexpr bool is_special(char c) noexcept {
+  const auto byte = static_cast<unsigned char>(c);
+  return byte < 0x20 || byte >= 0x80 || c == '"' || c == '\\' || (Markers && c == '{');
+}
+
+template <bool Markers>
+inline bool is_plain(const char* data, std::size_t size) noexcept {
+  bool special = false;
+  for (std::size_t i = 0; i < size; ++i) special |= is_special<Markers>(data[i]);
+  return !special;
 }
 
 template <bool Markers>
 inline bool copy_plain(char* to, const char* from, std::size_t size) noexcept {
   copy_text(to, from, size);
-  return false;
+  return is_plain<Markers>(from, size);
+}
+
+inline std::size_t copy_until_special(char*& out, std::string_view text, std::size_t at) noexcept {
+  while (at != text.size() && !is_special<true>(text[at])) *out++ = text[at++];
+  return at;
 }
 
 template <bool Markers>

@@ -212,6 +212,36 @@ inline bool is_short_dotted_name(std::string_view text) noexcept {
 #endif
 }
 
+/// Returns the number of names if `text` is 16 to 48 bytes of ASCII identifiers separated by single
+/// dots. This is a fast path, so 0 is inconclusive.
+inline std::size_t count_dotted_names(std::string_view text) noexcept {
+#ifdef __SSE2__
+  const std::size_t size = text.size();
+  if (size < 16 || size > 48) return 0;
+  std::uint64_t starts = 0;
+  std::uint64_t continues = 0;
+  std::uint64_t dots = 0;
+  const auto classify = [&](std::size_t from) {
+    const Bytes16 bytes = load16(text.data() + from);
+    const IdentifierMasks masks = identifier_masks(bytes);
+    starts |= std::uint64_t{masks.starts} << from;
+    continues |= std::uint64_t{masks.continues} << from;
+    dots |= std::uint64_t{mask16(equal16(bytes, '.'))} << from;
+  };
+  classify(0);
+  if (size > 32) classify(16);
+  classify(size - 16);
+  if ((continues | dots) + 1 != std::uint64_t{1} << size || ((dots << 1U | 1U) & ~starts) != 0)
+    return 0;
+  std::size_t names = 1;
+  for (; dots != 0; dots &= dots - 1) ++names;
+  return names;
+#else
+  static_cast<void>(text);
+  return 0;
+#endif
+}
+
 /// Returns whether `text` is written as an unquoted object key in native syntax. `for` must be
 /// quoted. `true`, `false` and `null` would be valid without quotes, but would confuse readers.
 constexpr bool is_bare_key(std::string_view text) noexcept {

@@ -74,6 +74,9 @@ class KeyText {
   [[nodiscard]] constexpr bool is_static() const noexcept { return is_static_; }
   /// Returns whether the key is known to be an identifier. Always false for run-time strings.
   [[nodiscard]] constexpr bool is_identifier() const noexcept { return is_identifier_; }
+  /// Returns whether the key is known to be an identifier that the grammar does not list.
+  [[nodiscard]] constexpr bool is_unlisted() const noexcept { return is_unlisted_; }
+  constexpr void mark_unlisted() noexcept { is_unlisted_ = true; }
   /// Returns the key's `TextNeeds`.
   /// @throws Error if a run-time string is not valid UTF-8.
   [[nodiscard]] std::uint8_t needs() const { return is_static_ ? needs_ : scan(text_); }
@@ -112,6 +115,7 @@ class KeyText {
   std::uint8_t needs_ = 0;
   bool is_static_ = false;
   bool is_identifier_ = false;
+  bool is_unlisted_ = false;
 };
 
 }  // namespace detail::text

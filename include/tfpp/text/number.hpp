@@ -42,6 +42,20 @@ inline constexpr auto digit_pairs = [] {
   return table;
 }();
 
+/// Writes a number below 10,000 and returns the end of the output.
+[[gnu::always_inline]] inline char* write_small_number(char* out, std::uint32_t value) noexcept {
+  const auto put_leading = [](char* to, std::uint32_t pair) {
+    const std::uint32_t skipped = pair < 10 ? 1 : 0;
+    to[0] = digit_pairs.pair[pair][skipped];
+    to[1] = digit_pairs.pair[pair][1];
+    return to + 2 - skipped;
+  };
+  if (value < 100) return put_leading(out, value);
+  out = put_leading(out, value / 100);
+  std::memcpy(out, digit_pairs.pair[value % 100], 2);
+  return out + 2;
+}
+
 /// The decimal representation of a number, formatted into an inline buffer.
 class NumberText {
  public:

@@ -38,21 +38,37 @@ namespace detail::text {
   }
 }
 
-/// Copies `size` bytes. Avoids a function call for short strings, which are the common case.
+/// Copies `size` bytes without a function call, so the caller need not save its registers.
 [[gnu::always_inline]] inline void copy_text(char* to, const char* from,
                                              std::size_t size) noexcept {
-  if (size < 16) {
-    copy_short_text(to, from, size);
-  } else if (size <= 32) {
-    char head[16];
-    char tail[16];
-    std::memcpy(head, from, 16);
-    std::memcpy(tail, from + size - 16, 16);
-    std::memcpy(to, head, 16);
-    std::memcpy(to + size - 16, tail, 16);
-  } else {
-    std::memcpy(to, from, size);
+  if (size < 16) return copy_short_text(to, from, size);
+  for (std::size_t at = 0; at < size - 16; at += 16) {
+    std::memcpy(to + at, from + at, 16);
+    // Keeps compilers from turning the loop back into a call.
+    __asm__("" : "+r"(at));
   }
+  std::memcpy(to + size - 16, from + size - 16, 16);
+}
+
+/// Copies `text` and returns the end of the output.
+[[gnu::always_inline]] inline char* put_text(char* to, std::string_view text) noexcept {
+  copy_text(to, text.data(), text.size());
+  return to + text.size();
+}
+
+/// Compares two strings. Names are short, so this is faster than a call to `memcmp`.
+[[gnu::always_inline]] inline bool same_name(std::string_view a, std::string_view b) noexcept {
+  if (a.size() != b.size()) return false;
+  if (a.data() == b.data()) return true;
+  const auto word = [](const char* at) {
+    std::uint64_t bytes = 0;
+    std::memcpy(&bytes, at, sizeof bytes);
+    return bytes;
+  };
+  if (a.size() < 8) return a == b;
+  for (std::size_t at = 0; at < a.size() - 8; at += 8)
+    if (word(a.data() + at) != word(b.data() + at)) return false;
+  return word(a.data() + a.size() - 8) == word(b.data() + b.size() - 8);
 }
 
 /// A growable string whose inline buffer fits most expressions, such as
@@ -100,7 +116,6 @@ class ShortText {
   [[gnu::always_inline]] void append(std::string_view text) {
     if (capacity_ - size_ < text.size()) [[unlikely]]
       return append_grown(text);
-    // Copy last, so that no register has to be preserved across the call to `memcpy`.
     char* const end = data_ + size_;
     size_ += text.size();
     copy_text(end, text.data(), text.size());
@@ -117,6 +132,14 @@ class ShortText {
     }
     return *this;
   }
+  /// Appends `count` bytes for the caller to fill in, and returns their start.
+  [[gnu::always_inline]] char* extend(std::size_t count) {
+    if (capacity_ - size_ < count) [[unlikely]]
+      std::free(grow(count));
+    char* const end = data_ + size_;
+    size_ += count;
+    return end;
+  }
   void pop_back() noexcept { --size_; }
   /// Keeps only the first `size` characters.
   void truncate(std::size_t size) noexcept { size_ = size; }
@@ -126,16 +149,23 @@ class ShortText {
 
   /// Reallocates and appends `text`, which may point into this string.
   [[gnu::noinline]] void append_grown(std::string_view text) {
+    char* const old = grow(text.size());
+    std::memcpy(data_ + size_, text.data(), text.size());
+    size_ += text.size();
+    std::free(old);
+  }
+
+  /// Makes room for `count` more bytes. Returns the buffer that the caller must free, or null.
+  [[gnu::noinline]] char* grow(std::size_t count) {
     std::size_t capacity = capacity_ * 2;
-    while (capacity - size_ < text.size()) capacity *= 2;
-    auto* data = static_cast<char*>(std::malloc(capacity));
+    while (capacity - size_ < count) capacity *= 2;
+    auto* const data = static_cast<char*>(std::malloc(capacity));
     if (data == nullptr) throw std::bad_alloc();
     std::memcpy(data, data_, size_);
-    std::memcpy(data + size_, text.data(), text.size());
-    release();
+    char* const old = data_ == inline_ ? nullptr : data_;
     data_ = data;
     capacity_ = capacity;
-    size_ += text.size();
+    return old;
   }
 
   /// Copies `other` into this string, which must be empty.

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/base/exchange.hpp>
+#include <tfpp/base/prefetch.hpp>
 #include <tfpp/model/block_tree.hpp>
 #include <tfpp/model/comment_lines.hpp>
 #include <tfpp/model/generated_order.hpp>
@@ -59,12 +60,7 @@ class JsonWriter : public JsonValueWriter {
   /// If `item` is a comment, writes all comments of the current body or file under one key, unless
   /// they were already written. Returns the first item that is not a comment, or `end`.
   const char* write_comments(const char* item, const char* end, bool& first) {
-    if (item == end || read_node(item).tag != Tag::comment) [[likely]]
-      return item;
-    return write_comment_run(item, end, first);
-  }
-  /// Out of line, so that bodies without comments pay only for the test above.
-  [[gnu::noinline]] const char* write_comment_run(const char* item, const char* end, bool& first) {
+    if (item == end || read_node(item).tag != Tag::comment) return item;
     if (comments_apart_) return write_comments_apart(item, end, first);
     if (!exchange_value(comments_.written, true)) {
       next(first);
@@ -218,6 +214,11 @@ class JsonWriter : public JsonValueWriter {
   }
 
   void write_body(const char* item, const char* end) {
+    if (order() != Order::insertion || is_general() || !write_plain_body(item, end))
+      write_any_body(item, end);
+  }
+
+  [[gnu::noinline]] void write_any_body(const char* item, const char* end) {
     const Comments outer = exchange_value(comments_, {nullptr, end, false});
     open('{');
     bool first = true;
@@ -232,90 +233,6 @@ class JsonWriter : public JsonValueWriter {
   bool write_items(const char* item, const char* end, bool first) {
     item = write_plain_items(item, end, first);
     if (item == end) return first;
-    Runs runs;
-    return !is_general() && runs.plan(item, end) ? write_items_in_runs(item, end, first)
-                                                 : write_items_in_groups(item, end, first);
-  }
-
-  /// The fast path for nested blocks: they have no labels, and the blocks of each type form one
-  /// consecutive run.
-  class Runs {
-   public:
-    /// Returns whether the blocks in [block, end) qualify for the fast path.
-    bool plan(const char* block, const char* end) {
-      const char* type = nullptr;
-      while (block < end) {
-        if (read_node(block).aux != 0) return false;
-        const char* this_type = type_of_block(block);
-        if (type == nullptr || !same_type(type, this_type)) {
-          for (std::size_t i = 0; i < count_; ++i) {
-            if (same_type(types_[i], this_type)) return false;
-          }
-          if (count_ == limit) return false;
-          types_[count_++] = this_type;
-        }
-        type = this_type;
-        const std::uint32_t distance = read_head(block).next;
-        if (distance == 0) break;
-        block += distance;
-      }
-      return true;
-    }
-    /// Returns the block that follows `block` in its run, or null.
-    static const char* next(const char* block, const char* end) noexcept {
-      const std::uint32_t distance = read_head(block).next;
-      if (distance == 0 || block + distance >= end) return nullptr;
-      return same_type(type_of_block(block), type_of_block(block + distance)) ? block + distance
-                                                                              : nullptr;
-    }
-
-   private:
-    static constexpr std::size_t limit = 8;
-
-    static bool same_type(const char* a, const char* b) noexcept {
-      const std::string_view x = text_of(a);
-      const std::string_view y = text_of(b);
-      return x.data() == y.data() ? x.size() == y.size() : x == y;
-    }
-
-    const char* types_[limit];
-    std::size_t count_ = 0;
-  };
-
-  bool write_items_in_runs(const char* item, const char* end, bool first) {
-    // The last block of the most recent run. All blocks up to it have been written.
-    const char* written = nullptr;
-    while ((item = write_plain_items(item, end, first)) != end) {
-      if (written == nullptr || item > written) {
-        next(first);
-        first = false;
-        written = write_run(item, end);
-      }
-      item = after_item(item);
-    }
-    return first;
-  }
-
-  /// Writes a run of unlabeled blocks and returns its last block.
-  const char* write_run(const char* block, const char* end) {
-    key(type_of_block(block));
-    const char* second = Runs::next(block, end);
-    if (second == nullptr) {
-      write_one(block);
-      return block;
-    }
-    open('[');
-    const char* last = block;
-    for (const char* p = block; p != nullptr; p = p == block ? second : Runs::next(p, end)) {
-      next(p == block);
-      write_element(p);
-      last = p;
-    }
-    close(']', true);
-    return last;
-  }
-
-  bool write_items_in_groups(const char* item, const char* end, bool first) {
     const char* base = item;
     BlockTree groups;
     group_blocks(groups, item, end);
@@ -473,6 +390,9 @@ class JsonWriter : public JsonValueWriter {
         write_comment(base, tree.node(id), first);
         continue;
       }
+      // The processor cannot predict the next block, because types alternate on the tape.
+      if (const std::uint32_t after = tree.node(id).next_sibling; after != BlockTree::none)
+        prefetch<20>(base + tree.node(after).key, -128);
       next(first);
       first = false;
       write_member(base, tree, id, sorts);
