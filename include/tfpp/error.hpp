@@ -30,8 +30,11 @@ namespace detail {
 
 /// Concatenates `parts`. This compiles much faster than a chain of `+`.
 inline std::string joined(std::initializer_list<std::string_view> parts) {
-  std::string out;
-  for (const std::string_view part : parts) out += part;
+  std::size_t size = 0;
+  for (const std::string_view part : parts) size += part.size();
+  std::string out(size, '\0');
+  char* to = out.data();
+  for (const std::string_view part : parts) to += part.copy(to, part.size());
   return out;
 }
 

@@ -116,21 +116,26 @@ class ModuleCheck {
   }
 
   void check_values(const BlockView& block) {
-    walk_block(block.node(), [&](const ValuePosition& position) {
-      if (problems_.is_full()) return;
-      features_.check(position);
-      if (likely_mistakes_) {
-        lint_.check(position);
-        likely_mistakes_->check(position);
-      }
-      const TextRole role = role_at(position);
-      if (role != TextRole::native && role != TextRole::template_text) return;
-      const std::string_view text = text_of(position.value.node());
-      const ParsedSyntax parsed =
-          role == TextRole::template_text ? parse_template(text) : parse_expression(text);
-      // The loader has already reported syntax errors.
-      if (parsed.ok()) check_expression({position, role, parsed.tree()});
-    });
+    const auto visit = [&](const ValuePosition& position) { check_value(position); };
+    // Only the lint rules and the comparison with a target look at plain data.
+    if (likely_mistakes_ || module_.target()) return walk_block(block.node(), visit);
+    walk_expressions(block.node(), visit);
+  }
+
+  void check_value(const ValuePosition& position) {
+    if (problems_.is_full()) return;
+    features_.check(position);
+    if (likely_mistakes_) {
+      lint_.check(position);
+      likely_mistakes_->check(position);
+    }
+    const TextRole role = role_at(position);
+    if (role != TextRole::native && role != TextRole::template_text) return;
+    const std::string_view text = text_of(position.value.node());
+    const ParsedSyntax parsed =
+        role == TextRole::template_text ? parse_template(text) : parse_expression(text);
+    // The loader has already reported syntax errors.
+    if (parsed.ok()) check_expression({position, role, parsed.tree()});
   }
 
   void check_expression(const CheckedExpression& expression) {

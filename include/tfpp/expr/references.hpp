@@ -67,8 +67,26 @@ class ReferenceWalk {
                 const Found& found)
       : tree_(tree), scope_(local_names.begin(), local_names.end()), found_(found) {}
 
-  void walk() {
-    tasks_.push_back({tree_.root().index()});
+  void walk() { descend(tree_.root(), 0); }
+
+ private:
+  /// Recursion needs no allocation, so it handles the shallow parts that bind no names.
+  void descend(const SyntaxNode& node, int depth) {
+    constexpr int deepest = 16;
+    if (depth == deepest || binds_names(node)) return walk_from(node);
+    if (node.kind() == SyntaxKind::reference) visit_reference(node);
+    for (const SyntaxNode child : node)
+      if (child.kind() != SyntaxKind::attribute && child.kind() != SyntaxKind::text)
+        descend(child, depth + 1);
+  }
+
+  static bool binds_names(const SyntaxNode& node) noexcept {
+    return node.kind() == SyntaxKind::for_tuple || node.kind() == SyntaxKind::for_object ||
+           node.kind() == SyntaxKind::template_for;
+  }
+
+  void walk_from(const SyntaxNode& start) {
+    tasks_.push_back({start.index()});
     while (!tasks_.empty()) {
       const Task task = tasks_.back();
       tasks_.pop_back();
@@ -78,7 +96,6 @@ class ReferenceWalk {
     }
   }
 
- private:
   /// An entry on the work stack: visit a node, bring a variable into scope, or drop variables.
   struct Task {
     SyntaxIndex node = no_node;
@@ -89,11 +106,8 @@ class ReferenceWalk {
   void visit_node(const SyntaxNode& node) {
     if (node.kind() == SyntaxKind::reference) visit_reference(node);
     const std::size_t first = tasks_.size();
-    const bool binds = node.kind() == SyntaxKind::for_tuple ||
-                       node.kind() == SyntaxKind::for_object ||
-                       node.kind() == SyntaxKind::template_for;
     SyntaxNode::Iterator child = node.begin();
-    if (binds) {
+    if (binds_names(node)) {
       const SyntaxNode::Iterator names = child;
       while ((*child).kind() == SyntaxKind::name) ++child;
       tasks_.push_back({(*child).index()});  // the variables are not in scope in the collection

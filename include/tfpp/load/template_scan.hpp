@@ -67,6 +67,24 @@ class TemplateScan {
     return text::is_short_dotted_name(name) && !is_keyword(name);
   }
 
+  /// Returns whether the template consists of literal text and plain references that satisfy
+  /// `test`. False is inconclusive.
+  template <class Test>
+  static bool all_references(std::string_view text, const Test& test) {
+    if (text::byte_order_mark_length(text) != 0 || text.find('\r') != std::string_view::npos)
+      return false;
+    const char* const end = text.data() + text.size();
+    for (const char* at = text.data(); (at = find_brace(at, end)) != nullptr;) {
+      const std::string_view before(text.data(), static_cast<std::size_t>(at - text.data()));
+      if (!before.ends_with('$') || before.ends_with("$$")) return false;
+      const char* const name = at + 1;
+      at = plain_reference_end(name, end);
+      if (at == nullptr || !test(std::string_view(name, static_cast<std::size_t>(at - name))))
+        return false;
+    }
+    return true;
+  }
+
  private:
   static const char* find_brace(const char* at, const char* end) noexcept {
     return static_cast<const char*>(std::memchr(at, '{', static_cast<std::size_t>(end - at)));

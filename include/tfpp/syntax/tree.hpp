@@ -240,7 +240,7 @@ class SyntaxNode {
 /// @see https://github.com/hashicorp/hcl/blob/main/hclsyntax/spec.md
 class SyntaxTree {
  public:
-  constexpr SyntaxTree() : nodes_(1, detail::SyntaxNodeData{}) {}
+  constexpr SyntaxTree() { nodes_.push_back({}); }
 
   /// Returns the root node.
   /// @pre The source had no syntax errors.

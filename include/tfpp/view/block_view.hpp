@@ -120,6 +120,10 @@ class BlockView {
   ///
   ///     web.get("monitoring").value_or(false);  // false if it is not set
   [[nodiscard]] ValueReader get(std::string_view name) const {
+    if (exists() && form_ != TextForm::value) {
+      const char* const item = detail::find_argument_item(first_item(), end_, name);
+      return item == end_ ? ValueReader() : value_of(item);
+    }
     ValueReader found;
     for_each_argument([&](std::string_view argument, const ValueReader& value) {
       if (!found && argument == name) found = value;
@@ -161,6 +165,12 @@ class BlockView {
   ///
   ///     web.block("lifecycle").get("prevent_destroy").value_or(false);
   [[nodiscard]] BlockView block(std::string_view type) const {
+    if (exists() && form_ != TextForm::value) {
+      // Only an argument of that name can stand for such blocks.
+      const char* const item = detail::find_item(first_item(), end_, type);
+      if (item == end_) return {};
+      if (detail::read_node(item).tag == detail::Tag::block) return BlockView(item);
+    }
     const std::vector<BlockView> found = blocks(type);
     return found.empty() ? BlockView() : found.front();
   }
@@ -191,6 +201,27 @@ class BlockView {
     if (!exists() || form_ > TextForm::items) return;
     for (const char* item = first_item(); item != end_; item = detail::after_item(item)) f(item);
   }
+  template <class F>
+  void for_each_argument(const F& f) const {
+    if (!exists()) return;
+    if (form_ == TextForm::value) {
+      return for_each_member([&](const char* key, const char* value) {
+        const std::string_view name = detail::text_of(key);
+        if (name != detail::comment_property)
+          f(name, ValueReader(value, {nullptr, name, row_->rest}));
+      });
+    }
+    for_each_item([&](const char* item) {
+      if (detail::read_node(item).tag == detail::Tag::argument)
+        f(detail::text_of(item), value_of(item));
+    });
+  }
+  template <class F>
+  void for_each_block(const F& f) const {
+    for_each_item([&](const char* item) {
+      if (detail::read_node(item).tag == detail::Tag::block) f(item);
+    });
+  }
 
  private:
   enum class TextForm : std::uint8_t {
@@ -214,13 +245,6 @@ class BlockView {
   }
 
   template <class F>
-  void for_each_block(const F& f) const {
-    for_each_item([&](const char* item) {
-      if (detail::read_node(item).tag == detail::Tag::block) f(item);
-    });
-  }
-
-  template <class F>
   void for_each_member(const char* object, const F& f) const {
     const char* end = detail::after_value(object);
     for (const char* key = object + sizeof(detail::Node); key != end;) {
@@ -238,24 +262,12 @@ class BlockView {
       for_each_member(part, f);
   }
 
-  template <class F>
-  void for_each_argument(const F& f) const {
-    if (!exists()) return;
-    if (form_ == TextForm::value) {
-      return for_each_member([&](const char* key, const char* value) {
-        const std::string_view name = detail::text_of(key);
-        if (name != detail::comment_property)
-          f(name, ValueReader(value, {nullptr, name, row_->rest}));
-      });
-    }
-    for_each_item([&](const char* item) {
-      const detail::Node node = detail::read_node(item);
-      if (node.tag != detail::Tag::argument) return;
-      const auto reading = static_cast<grammar::Reading>(node.aux & 0xFFU);
-      const std::string_view name = detail::text_of(item, node);
-      f(name, ValueReader(detail::value_of_argument(item),
-                          {this->node(), name, reading, (node.flags & detail::never_blocks) != 0}));
-    });
+  [[nodiscard]] ValueReader value_of(const char* argument) const noexcept {
+    const detail::Node head = detail::read_node(argument);
+    return {
+        detail::value_of_argument(argument, head),
+        {node(), detail::text_of(argument, head), static_cast<grammar::Reading>(head.aux & 0xFFU),
+         (head.flags & detail::never_blocks) != 0}};
   }
 
   static bool is_object(const char* value) noexcept {
@@ -302,12 +314,15 @@ inline std::vector<BlockView> BlockView::blocks(std::string_view type) const {
         [&](const char* key, const char* value) { add_open(detail::text_of(key), value); });
     return out;
   }
-  for_each_item([&](const char* item) {
-    if (detail::is_block_of(item, type)) out.emplace_back(item);
+  for (const char* item = first_item(); (item = detail::find_item(item, end_, type)) != end_;
+       item = detail::after_item(item)) {
     const detail::Node node = detail::read_node(item);
-    if (node.tag == detail::Tag::argument && (node.flags & detail::never_blocks) == 0)
-      add_open(detail::text_of(item), detail::value_of_argument(item));
-  });
+    if (node.tag == detail::Tag::block) {
+      out.emplace_back(item);
+    } else if ((node.flags & detail::never_blocks) == 0) {
+      add_open(type, detail::value_of_argument(item));
+    }
+  }
   return out;
 }
 

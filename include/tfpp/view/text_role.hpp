@@ -59,6 +59,17 @@ inline TextRole role_of(Node node, grammar::Reading reading, bool is_key) noexce
   return is_raw && is_live(reading) ? TextRole::template_text : TextRole::data;
 }
 
+/// Returns false if a value consists only of literals. Parses nothing.
+inline bool may_refer_to_anything(const char* value) noexcept {
+  for (const char* end = after_value(value); value != end;) {
+    const Node node = read_node(value);
+    if (node.tag == Tag::expression || (node.flags & verbatim) != 0) return true;
+    value = node.tag == Tag::list || node.tag == Tag::object ? value + sizeof node
+                                                             : after_value(value, node);
+  }
+  return false;
+}
+
 /// Returns the references in `text`. Text that does not parse has no references.
 inline std::vector<Reference> references_in(std::string_view text, TextRole role,
                                             std::span<const std::string_view> local_names) {

@@ -79,6 +79,15 @@ class ValuePath {
   std::string text_{};
 };
 
+/// Stands in for a `ValuePath` that nobody reads.
+struct NoPath {
+  static void append_block(const grammar::BlockType&, const char*, BlockNumbers&) noexcept {}
+  static void append_name(std::string_view) noexcept {}
+  static void append_index(std::size_t) noexcept {}
+  static std::string_view text() noexcept { return {}; }
+  static void cut(std::size_t) noexcept {}
+};
+
 }  // namespace detail
 }  // namespace v1
 }  // namespace tfpp

@@ -419,15 +419,26 @@ inline ValueReader::Iterator ValueReader::end() const noexcept {
   return {list ? detail::after_value(node_) : nullptr, place_};
 }
 
+namespace detail {
+
+/// Calls `f(const ObjectMember&)` for the members of an object. Unlike `members`, allocates
+/// nothing.
+template <class F>
+void for_each_object_member(const ValueReader& object, const F& f) {
+  if (!object || read_node(object.node()).tag != Tag::object) return;
+  const char* const end = after_value(object.node());
+  for (const char* key = object.node() + sizeof(Node); key != end;) {
+    const char* const value = after_value(key);
+    f(ObjectMember{text_of(key), {key, object.place()}, {value, object.place()}});
+    key = after_value(value);
+  }
+}
+
+}  // namespace detail
+
 inline std::vector<ObjectMember> ValueReader::members() const {
   std::vector<ObjectMember> out;
-  if (node_ == nullptr || detail::read_node(node_).tag != detail::Tag::object) return out;
-  const char* end = detail::after_value(node_);
-  for (const char* key = node_ + sizeof(detail::Node); key != end;) {
-    const char* value = detail::after_value(key);
-    out.push_back({detail::text_of(key), {key, place_}, {value, place_}});
-    key = detail::after_value(value);
-  }
+  detail::for_each_object_member(*this, [&](const ObjectMember& member) { out.push_back(member); });
   return out;
 }
 

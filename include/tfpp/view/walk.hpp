@@ -9,6 +9,7 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <type_traits>
 #include <utility>
 #include <vector>
 
@@ -54,7 +55,8 @@ inline bool sees_iterator(const char* parent, const char* nested) noexcept {
 }
 
 /// Traverses a block depth-first and tracks the current position.
-template <class Visitor>
+/// @tparam Path `ValuePath`, or `NoPath` if the visitor does not read the path.
+template <class Visitor, class Path = ValuePath>
 class BlockWalk {
  public:
   BlockWalk(const char* block, Visitor& visitor) : block_(block), visitor_(visitor) {}
@@ -70,8 +72,11 @@ class BlockWalk {
       const std::size_t length = path_.text().size();
       if (node.tag == Tag::argument) {
         const std::string_view name = text_of(item, node);
-        path_.append_name(name);
         const auto reading = static_cast<grammar::Reading>(node.aux & 0xFFU);
+        if (std::is_same_v<Path, NoPath> && reading == grammar::Reading::expression &&
+            !may_refer_to_anything(value_of_argument(item, node)))
+          continue;
+        path_.append_name(name);
         // `labels` is evaluated once per generated block, so it can use the iterator.
         const bool iterates =
             reading == grammar::Reading::expression &&
@@ -165,13 +170,18 @@ class BlockWalk {
   }
 
   void visit(const char* node, const ValuePlace& place, bool is_key) {
+    if constexpr (std::is_same_v<Path, NoPath>) {
+      const Node head = read_node(node);
+      const bool is_text = head.tag == Tag::text || head.tag == Tag::expression;
+      if (!is_text || role_of(head, place.reading, is_key) == TextRole::data) return;
+    }
     visitor_(ValuePosition{BlockView(block_), path_.text(), ValueReader(node, place), is_key,
                            names_, nested_});
   }
 
   const char* block_;
   Visitor& visitor_;
-  ValuePath path_{};
+  Path path_{};
   std::vector<std::string_view> names_{};
   std::vector<BlockView> nested_{};
 };
@@ -180,6 +190,12 @@ class BlockWalk {
 template <class Visitor>
 void walk_block(const char* block, Visitor&& visitor) {
   BlockWalk<std::remove_reference_t<Visitor>>(block, visitor).walk();
+}
+
+/// Like `walk_block`, but faster: leaves the path empty and skips values that are plain data.
+template <class Visitor>
+void walk_expressions(const char* block, Visitor&& visitor) {
+  BlockWalk<std::remove_reference_t<Visitor>, NoPath>(block, visitor).walk();
 }
 
 /// Returns the role of the value at `position`. Only strings and expressions can be more than data.

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/base/stable_sort.hpp>
 #include <tfpp/places/document_places.hpp>
 
 #include <algorithm>
@@ -30,12 +29,19 @@ class DependencyGraph {
   };
 
   /// Returns the node with this name, adding it if necessary. Constant time on average.
-  Node node(const std::string& name) {
-    const auto [at, is_new] = numbers_.try_emplace(name, static_cast<Node>(names_.size()));
-    if (is_new) names_.push_back(&at->first);
-    return at->second;
+  Node node(std::string_view name) {
+    const auto next = static_cast<Node>(names_.size());
+    const Node known = numbers_.find_or_insert(
+        text::hash(name), next, [&](Node other) { return this->name(other) == name; });
+    if (known != OffsetIndex::none) return known;
+    names_.emplace_back(characters_.size(), name.size());
+    characters_.append(name);
+    return next;
   }
-  [[nodiscard]] const std::string& name(Node node) const noexcept { return *names_[node]; }
+  /// The result is valid until a node is added.
+  [[nodiscard]] std::string_view name(Node node) const noexcept {
+    return {characters_.data() + names_[node].first, names_[node].second};
+  }
 
   [[nodiscard]] const std::vector<Edge>& edges() const noexcept { return edges_; }
 
@@ -66,11 +72,13 @@ class DependencyGraph {
   static constexpr std::size_t none = static_cast<std::size_t>(-1);
 
   void sort_edges() {
-    sort_stably(edges_.begin(), edges_.end(),
-                [](const Edge& a, const Edge& b) { return a.from < b.from; });
     first_.assign(names_.size() + 1, 0);
     for (const Edge& edge : edges_) ++first_[edge.from + 1];
     for (std::size_t i = 1; i < first_.size(); ++i) first_[i] += first_[i - 1];
+    std::vector<std::size_t> next = first_;
+    std::vector<Edge> sorted(edges_.size());
+    for (const Edge& edge : edges_) sorted[next[edge.from]++] = edge;
+    edges_ = std::move(sorted);
   }
 
   /// Returns the strongly connected component of each node, using Tarjan's algorithm with an
@@ -149,8 +157,10 @@ class DependencyGraph {
     return out;
   }
 
-  std::unordered_map<std::string, Node> numbers_{};
-  std::vector<const std::string*> names_{};
+  OffsetIndex numbers_{};
+  std::string characters_{};
+  /// The offset and size of each name in `characters_`.
+  std::vector<std::pair<std::size_t, std::size_t>> names_{};
   std::vector<Edge> edges_{};
   /// The first edge of each node.
   std::vector<std::size_t> first_{};

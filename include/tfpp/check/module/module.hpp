@@ -19,6 +19,7 @@
 #include <tfpp/schema/module_schemas.hpp>
 
 #include <cstddef>
+#include <cstdint>
 #include <initializer_list>
 #include <memory>
 #include <optional>
@@ -123,7 +124,9 @@ class CheckedModule {
 
   /// Returns the block with its overrides applied.
   [[nodiscard]] BlockView merged_block(const BlockView& block) const {
-    if (block.label_count() == 0) return block;
+    const auto offset = reinterpret_cast<std::uintptr_t>(block.node()) -
+                        reinterpret_cast<std::uintptr_t>(merged_.tape().data());
+    if (block.label_count() == 0 || offset < merged_.tape().size()) return block;
     const BlockView found = finder_.view(finder_.find(block.type(), block.labels()));
     return found ? found : block;
   }

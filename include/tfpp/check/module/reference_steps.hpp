@@ -94,12 +94,36 @@ class ReferenceSteps {
     std::size_t end = 0;
   };
 
+  /// A sequence that allocates only for an unusually long reference.
+  class Steps {
+   public:
+    void push_back(const Step& step) {
+      if (size_ < few) {
+        first_[size_] = step;
+      } else {
+        more_.push_back(step);
+      }
+      ++size_;
+    }
+    [[nodiscard]] std::size_t size() const noexcept { return size_; }
+    [[nodiscard]] const Step& front() const noexcept { return first_[0]; }
+    [[nodiscard]] const Step& operator[](std::size_t i) const noexcept {
+      return i < few ? first_[i] : more_[i - few];
+    }
+
+   private:
+    static constexpr std::size_t few = 4;
+    Step first_[few];
+    std::vector<Step> more_{};
+    std::size_t size_ = 0;
+  };
+
   static bool is_constant(const SyntaxNode& key) noexcept {
     return key.kind() == SyntaxKind::text || key.kind() == SyntaxKind::number;
   }
 
   SyntaxNode node_;
-  std::vector<Step> steps_{};
+  Steps steps_;
   std::optional<SyntaxNode> rest_{};
 };
 

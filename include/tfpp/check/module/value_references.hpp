@@ -45,18 +45,6 @@ void for_each_reference_in(const ValueReader& value, const Found& found, bool is
   });
 }
 
-/// Returns false if a value consists only of literals. Unlike `refers_to_anything`, it parses
-/// nothing.
-inline bool may_refer_to_anything(const char* value) noexcept {
-  for (const char* end = after_value(value); value != end;) {
-    const Node node = read_node(value);
-    if (node.tag == Tag::expression || (node.flags & verbatim) != 0) return true;
-    value = node.tag == Tag::list || node.tag == Tag::object ? value + sizeof node
-                                                             : after_value(value, node);
-  }
-  return false;
-}
-
 /// Returns whether a value contains a reference. Linear.
 inline bool refers_to_anything(const ValueReader& value) {
   bool refers = false;

@@ -26,7 +26,8 @@ class ConditionCheck {
 
  private:
   void check_within(const BlockView& top, const BlockView& block) {
-    for (const BlockView& nested : block.blocks()) {
+    block.for_each_block([&](const char* node) {
+      const BlockView nested(node);
       const grammar::BlockType& row = nested.row();
       if (&row == &grammar::validation_block) {
         check_has_reference(nested);
@@ -37,7 +38,7 @@ class ConditionCheck {
       } else {
         check_within(top, nested);
       }
-    }
+    });
   }
 
   void check_has_reference(const BlockView& block) {

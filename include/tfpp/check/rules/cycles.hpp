@@ -39,7 +39,11 @@ class CycleCheck {
 
   void check(const CheckedExpression& expression) {
     if (overrides_.replace(expression.position)) return;
-    const std::string name = node_of(expression);
+    // All expressions of a resource belong to one node.
+    const BlockView& block = expression.block();
+    if (!is_resource(block) || block.node() != current_block_) current_ = node_of(expression);
+    current_block_ = block.node();
+    const std::string& name = current_;
     if (name.empty()) return;
     for_each_reference(expression.tree, expression.position.local_names,
                        [&](const SyntaxNode& node, const std::vector<std::string_view>&) {
@@ -155,9 +159,13 @@ class CycleCheck {
       const ProviderName provider = given.exists() && read_node(given.node()).tag == Tag::text
                                         ? provider_name(text_of(given.node()))
                                         : ProviderName{grammar::implied_local_name(type), {}};
-      if (module_.find_provider(provider.name, provider.alias)) {
-        add(resource_node(prefix_of(block), type, block.label(1)), provider_node(provider), part);
+      if (provider.name != last_provider_.name || provider.alias != last_provider_.alias) {
+        last_provider_ = provider;
+        const bool is_configured = module_.find_provider(provider.name, provider.alias).exists();
+        last_provider_node_ = is_configured ? provider_node(provider) : "";
       }
+      if (!last_provider_node_.empty())
+        add(resource_node(prefix_of(block), type, block.label(1)), last_provider_node_, part);
     }
   }
   void add_arguments(std::string_view call, const BlockView& body) {
@@ -331,6 +339,12 @@ class CycleCheck {
   CheckProblems& problems_;
   const Overrides& overrides_;
   DependencyGraph graph_{};
+  /// The block of the most recent expression, and its node.
+  const char* current_block_ = nullptr;
+  std::string current_{};
+  /// The provider of the most recent resource, and its node if it is configured.
+  ProviderName last_provider_{};
+  std::string last_provider_node_{};
   /// Whether the graph is built for the module's caller.
   bool is_child_ = false;
   /// The module calls whose outputs something depends on.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/check/module/harmless_references.hpp>
 #include <tfpp/check/module/scope.hpp>
 #include <tfpp/check/module/value_problem.hpp>
 #include <tfpp/check/rules/imports.hpp>
@@ -123,23 +124,27 @@ class EvaluationCheck {
   void check_body(const BlockView& top, const BlockView& body) {
     if (&body.row() == &grammar::import_block) ImportCheck(module_, scope_, problems_).check(body);
     const bool has_schema = provider_bodies_.check(body);
-    for (const ArgumentView& argument : body.arguments()) {
-      if (!is_live(argument.value.place().reading) || !is_evaluated(body, argument.name)) continue;
+    const bool is_open = body.row().content == grammar::Content::provider_schema;
+    body.for_each_argument([&](std::string_view name, const ValueReader& value) {
+      if (is_open && !may_refer_to_anything(value.node()) && !Name(name).is_listed()) return;
+      if (!is_live(value.place().reading)) return;
+      const bool is_listed = grammar::find_argument(body.row(), name) != nullptr;
+      if (is_listed && !is_evaluated(body, name)) return;
       const bool is_top_level_item = body.node() == top.node() || Overrides::is_merged(body.row());
-      if (is_top_level_item && overrides_.replace(top, argument.name)) continue;
-      const bool is_listed = grammar::find_argument(body.row(), argument.name) != nullptr;
+      if (is_top_level_item && overrides_.replace(top, name)) return;
       if (is_listed) {
-        check_argument(top, body, argument);
-      } else if (body.row().content == grammar::Content::provider_schema) {
-        if (!has_schema) check_open(argument.value);
-      } else {
-        report(scope_.evaluate(argument.value).problems);
+        check_argument(top, body, {name, value});
+      } else if (!is_open) {
+        report(scope_.evaluate(value).problems);
+      } else if (!has_schema) {
+        check_open(value);
       }
-    }
-    for (const BlockView& nested : body.blocks()) {
-      if (has_schema && ProviderBodyCheck::covers(nested.row())) continue;
+    });
+    body.for_each_block([&](const char* node) {
+      const BlockView nested(node);
+      if (has_schema && ProviderBodyCheck::covers(nested.row())) return;
       if (body.node() != top.node() || !overrides_.replace(top, nested)) check_body(top, nested);
-    }
+    });
   }
 
   /// Returns whether this check evaluates the argument. `ImportCheck` handles the `id` of an
@@ -209,12 +214,22 @@ class EvaluationCheck {
   /// strings are evaluated in either case.
   void check_open(const ValueReader& value) {
     const Tag tag = read_node(value.node()).tag;
-    if (tag == Tag::text || tag == Tag::expression) return report(scope_.evaluate(value).problems);
+    if (tag == Tag::text || tag == Tag::expression) {
+      const auto is_harmless = [&](const SyntaxTree& tree, std::string_view text) {
+        const Evaluated result = tfpp::evaluate(tree, text, scope_, scope_.budget());
+        return result.problems.empty() && fits_any_template(result.value);
+      };
+      if (!harmless_.cover(value, is_harmless)) report(scope_.evaluate(value).problems);
+      return;
+    }
     for (const ValueReader element : value) check_open(element);
-    for (const ObjectMember& member : value.members()) {
+    for_each_object_member(value, [&](const ObjectMember& member) {
       // In a block, this key would be a comment.
       if (member.name != comment_property) check_open(member.value);
-    }
+    });
+  }
+  static bool fits_any_template(const EvaluatedValue& value) {
+    return !value.is_null() && (!value.is_known() || value.type().is(EvaluatedKind::string));
   }
 
   /// Checks the preconditions of an output, which fail as soon as their result is known. Terraform
@@ -250,6 +265,7 @@ class EvaluationCheck {
   ProviderBodyCheck provider_bodies_{module_, overrides_, scope_, problems_};
   /// The addresses of the variables whose default was rejected.
   std::unordered_set<std::string> invalid_defaults_{};
+  HarmlessReferences harmless_{};
   bool is_planning_ = false;
 };
 

@@ -27,8 +27,9 @@ class MetaArgumentCheck {
     // reported a conflict between the first two.
     const std::string_view lifecycle = grammar::resource_lifecycle_block.name;
     const ValueReader enabled = block.block(lifecycle).get("enabled");
+    if (!enabled.exists()) return;
     const bool has_count = block.get("count").exists();
-    if (!enabled.exists() || has_count == block.get("for_each").exists()) return;
+    if (has_count == block.get("for_each").exists()) return;
     if (grammar::find_argument(block.row(), "count") == nullptr) return;
     const std::string_view other = has_count ? "count" : "for_each";
     const char* first = argument_item_of(block.node(), other);

@@ -142,9 +142,10 @@ class PlanCheck {
   // replace_triggered_by
 
   void check_triggers(const BlockView& block) {
-    const Instances& own = planned_.instances(module_.merged_block(block));
-    if (!own.has_any()) return;
     for (const BlockView& lifecycle : block.blocks(grammar::resource_lifecycle_block.name)) {
+      if (!lifecycle.get("replace_triggered_by")) continue;
+      const Instances& own = planned_.instances(module_.merged_block(block));
+      if (!own.has_any()) return;
       if (overrides_.replace(block, "replace_triggered_by")) return;
       for (const ValueReader element : lifecycle.get("replace_triggered_by")) {
         const Tag tag = read_node(element.node()).tag;

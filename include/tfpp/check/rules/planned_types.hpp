@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/check/module/harmless_references.hpp>
 #include <tfpp/check/module/instances.hpp>
 #include <tfpp/check/module/overrides.hpp>
 #include <tfpp/check/module/report.hpp>
@@ -73,17 +74,17 @@ class PlannedTypeCheck {
   void check_arguments(const BlockView& block) {
     const CheckedModule* child =
         &block.row() == &grammar::module_block ? children_.called(block.label(0)) : nullptr;
-    for (const ArgumentView& argument : block.arguments()) {
-      if (argument.value.place().reading != grammar::Reading::expression ||
-          overrides_.replace(block, argument.name))
-        continue;
-      check_templates(argument.value);
-      if (child == nullptr) continue;
-      if (const BlockView variable = child->find(grammar::variable_block.name, {argument.name})) {
-        check_conversion(argument.value, constraint_of(variable.get("type")).type(),
+    block.for_each_argument([&](std::string_view name, const ValueReader& value) {
+      if (!may_refer_to_anything(value.node()) ||
+          value.place().reading != grammar::Reading::expression || overrides_.replace(block, name))
+        return;
+      check_templates(value);
+      if (child == nullptr) return;
+      if (const BlockView variable = child->find(grammar::variable_block.name, {name})) {
+        check_conversion(value, constraint_of(variable.get("type")).type(),
                          rules::invalid_variable_value);
       }
-    }
+    });
   }
 
   // Interpolations that are never strings.
@@ -91,15 +92,29 @@ class PlannedTypeCheck {
   void check_templates(const ValueReader& value) {
     if (problems_.is_full()) return;
     for (const ValueReader element : value) check_templates(element);
-    for (const ObjectMember& member : value.members()) {
+    for_each_object_member(value, [&](const ObjectMember& member) {
       // If the object is a nested block, these members may never be evaluated.
       if (member.name != comment_property && member.name != grammar::dynamic_block.name)
         check_templates(member.value);
-    }
+    });
+    if (!may_interpolate_collection(value)) return;
     with_syntax_of(value, false, [&](const SyntaxTree& tree) {
       if (tree.root().kind() != SyntaxKind::template_text) return;
       for (const SyntaxNode part : tree.root())
         if (part.kind() != SyntaxKind::text) check_interpolation(value, part);
+    });
+  }
+
+  bool may_interpolate_collection(const ValueReader& value) {
+    const Node node = read_node(value.node());
+    if (node.tag != Tag::text && node.tag != Tag::expression) return false;
+    const bool is_native = role_of(node, value.place().reading, false) == TextRole::native;
+    if (is_native && text::is_short_dotted_name(text_of(value.node()))) return false;
+    return !harmless_.cover(value, [&](const SyntaxTree& tree, std::string_view text) {
+      if (is_whole_resource(tree.root())) return false;
+      return !is_known_in_plans(tree.root()) ||
+             !never_converts(tfpp::evaluate(tree, text, scope_, scope_.budget()).value,
+                             EvaluatedType::string());
     });
   }
 
@@ -232,6 +247,7 @@ class PlannedTypeCheck {
   const ChildModuleCheck& children_;
   CheckProblems& problems_;
   std::unordered_map<std::string, bool> known_locals_{};
+  HarmlessReferences harmless_{};
 };
 
 }  // namespace detail

@@ -54,9 +54,10 @@ class ProviderCheck {
     const bool is_other = &row == &grammar::ephemeral_block || &row == &grammar::import_block;
     if (is_resource || is_other) {
       const ValueReader provider = module_.merged_block(block).get("provider");
-      check_configuration(block, provider);
+      if (provider) check_configuration(block, provider);
       if (is_resource && !provider) check_implied(block);
     }
+    if (&row != &grammar::check_block) return;
     for (const BlockView& data : block.blocks(grammar::scoped_data_block.name)) {
       if (&data.row() != &grammar::scoped_data_block) continue;
       check_configuration(data, data.get("provider"));
@@ -146,7 +147,9 @@ class ProviderCheck {
   void check_implied(const BlockView& block) {
     const std::string_view type = block.label(0);
     const std::string_view name = grammar::implied_local_name(type);
-    if (is_provider_part(name)) return check_implied_name(block, name);
+    // A valid name is reported at most once.
+    if (!name.empty() && name == last_implied_) return;
+    if (is_provider_part(name)) return check_implied_name(block, last_implied_ = name);
     problems_.add(
         {rules::implied_provider, joined({"The type ", type, " implies the provider \"", name,
                                           "\", which is not a valid provider name. Fix the type or "
@@ -182,6 +185,7 @@ class ProviderCheck {
   /// The sources that resource types imply under a second name.
   std::unordered_set<std::string> implied_{};
   std::unordered_set<std::string> configured_{};
+  std::string_view last_implied_{};
 };
 
 }  // namespace detail

@@ -58,7 +58,6 @@ class ReferenceCheck {
     const bool is_requirement = expression.reading() == grammar::Reading::provider_requirement &&
                                 module_.has(grammar::provider_requirement_expressions_since);
     if (!is_live(expression.reading()) && !is_depends_on && !is_requirement) return;
-    const ReferenceScope scope = scope_of(module_, expression);
     const bool is_destroying = is_run_on_destroy(expression);
     for_each_reference(expression.tree, expression.position.local_names,
                        [&](const SyntaxNode& node, const std::vector<std::string_view>&) {
@@ -66,7 +65,7 @@ class ReferenceCheck {
                          if (EncryptionCheck::is_key_provider(expression, steps[0])) return;
                          if (is_destroying && !may_be_read_on_destroy(steps))
                            return report_destroy(expression, steps);
-                         check_reference(expression, scope, steps);
+                         check_reference(expression, steps);
                        });
   }
 
@@ -81,8 +80,7 @@ class ReferenceCheck {
   }
 
   /// Checks a single reference.
-  void check_reference(const CheckedExpression& expression, const ReferenceScope& scope,
-                       const ReferenceSteps& steps) {
+  void check_reference(const CheckedExpression& expression, const ReferenceSteps& steps) {
     const std::string_view root = steps[0];
     if (root == caller_root && module_.has(grammar::caller_since) && !is_resource_type(root))
       return check_caller(expression, steps);
@@ -92,8 +90,8 @@ class ReferenceCheck {
         return;
       }
       if (known->names == 2) return check_resource(expression, steps, known->kind, 1);
-      if (known->names == 0) return check_self(expression, scope, steps);
-      check_object(expression, scope, steps, *known);
+      if (known->names == 0) return check_self(expression, steps);
+      check_object(expression, steps, *known);
       return;
     }
     if (is_reserved_root(root)) {
@@ -123,7 +121,7 @@ class ReferenceCheck {
     const BlockView provisioner = expression.enclosing([](const grammar::BlockType& row) {
       return is_row_named(row, grammar::provisioner_block);
     });
-    return runs_on_destroy(provisioner);
+    return provisioner && runs_on_destroy(provisioner);
   }
   static bool may_be_read_on_destroy(const Steps& steps) noexcept {
     const AddressKind kind = root_kind(steps[0]);
@@ -141,9 +139,8 @@ class ReferenceCheck {
   // References.
 
   /// Checks a reference to `self`.
-  void check_self(const CheckedExpression& expression, const ReferenceScope& scope,
-                  const Steps& steps) {
-    if (scope.has_self) return;
+  void check_self(const CheckedExpression& expression, const Steps& steps) {
+    if (scope_of(module_, expression).has_self) return;
     report(expression, steps, 0,
            {rules::self_out_of_place,
             "self is available only in provisioners, connections, postconditions and action "
@@ -169,8 +166,8 @@ class ReferenceCheck {
   }
 
   /// Checks a reference that consists of a root and one name, such as `var.env` or `each.key`.
-  void check_object(const CheckedExpression& expression, const ReferenceScope& scope,
-                    const Steps& steps, const AddressRoot& root) {
+  void check_object(const CheckedExpression& expression, const Steps& steps,
+                    const AddressRoot& root) {
     if (!steps.is_name(1)) {
       return report(expression, steps, 1,
                     {rules::invalid_reference,
@@ -187,9 +184,9 @@ class ReferenceCheck {
       case AddressKind::module:
         return check_module(expression, steps, name);
       case AddressKind::each:
-        return check_each(expression, scope, steps, name);
+        return check_each(expression, steps, name);
       case AddressKind::count:
-        return check_count(expression, scope, steps, name);
+        return check_count(expression, steps, name);
       default:
         return check_environment(expression, steps, root, name);
     }
@@ -211,7 +208,11 @@ class ReferenceCheck {
 
   void check_variable(const CheckedExpression& expression, const Steps& steps,
                       std::string_view name) {
-    if (!module_.is_whole() || module_.find(grammar::variable_block.name, {name})) return;
+    if (!module_.is_whole() || name == last_variable_) return;
+    if (const BlockView variable = module_.find(grammar::variable_block.name, {name})) {
+      last_variable_ = variable.label(0);
+      return;
+    }
     report(
         expression, steps, 1,
         {rules::undeclared_variable, joined({"There is no variable \"", name, "\" in the module.",
@@ -260,14 +261,13 @@ class ReferenceCheck {
         expression.part(steps.end(key - 1), end));
   }
 
-  void check_each(const CheckedExpression& expression, const ReferenceScope& scope,
-                  const Steps& steps, std::string_view name) {
+  void check_each(const CheckedExpression& expression, const Steps& steps, std::string_view name) {
     if (!has_built_in_attribute(steps[0], name)) {
       return report(expression, steps, 1,
                     {rules::invalid_each,
                      joined({"There is no each.", name, ". Use each.key or each.value."})});
     }
-    if (scope.has_each) return;
+    if (scope_of(module_, expression).has_each) return;
     report(expression, steps, 1,
            {rules::each_out_of_place,
             joined({"each.", name, " is not available at this position in ",
@@ -275,14 +275,13 @@ class ReferenceCheck {
                     ". It can be used only in arguments that for_each repeats."})});
   }
 
-  void check_count(const CheckedExpression& expression, const ReferenceScope& scope,
-                   const Steps& steps, std::string_view name) {
+  void check_count(const CheckedExpression& expression, const Steps& steps, std::string_view name) {
     if (!has_built_in_attribute(steps[0], name)) {
       return report(
           expression, steps, 1,
           {rules::invalid_count, joined({"There is no count.", name, ". Use count.index."})});
     }
-    if (scope.has_count) return;
+    if (scope_of(module_, expression).has_count) return;
     report(
         expression, steps, 1,
         {rules::count_out_of_place,
@@ -373,8 +372,7 @@ class ReferenceCheck {
     const BlockView condition = expression.enclosing([](const grammar::BlockType& row) {
       return &row == &grammar::precondition_block || &row == &grammar::postcondition_block;
     });
-    const bool is_same = resource.address() == expression.block().address();
-    if (!condition || !is_same) return;
+    if (!condition || resource.address() != expression.block().address()) return;
     report(expression, steps, last,
            {rules::condition_self_reference, joined({"Invalid reference in ", condition.type()}),
             joined({"A ", condition.type(), " of ", resource.address(),
@@ -388,6 +386,7 @@ class ReferenceCheck {
   void check_instance(const CheckedExpression& expression, const Steps& steps, std::size_t next,
                       const BlockView& resource) {
     const auto [has_count, has_for_each] = module_.repetition_of(resource);
+    if (has_count || has_for_each ? !steps.is_name(next) : !steps.is_key(next)) return;
     const std::string address = resource.address();
     if (steps.is_key(next) && !has_count && !has_for_each) {
       report(
@@ -411,6 +410,8 @@ class ReferenceCheck {
 
   const CheckedModule& module_;
   CheckProblems& problems_;
+  /// The most recent variable that was found. A few variables account for most references.
+  std::string_view last_variable_{};
 };
 
 }  // namespace detail

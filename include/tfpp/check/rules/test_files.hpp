@@ -196,7 +196,7 @@ class TestFileCheck {
     const bool is_given_variable = steps.starts_with(AddressKind::variable) &&
                                    (names.has_variable(steps[1]) || given_.contains(steps[1]) ||
                                     has_own_variable(expression.block(), steps[1]));
-    if (!is_given_variable) module->references().check_reference(expression, {}, steps);
+    if (!is_given_variable) module->references().check_reference(expression, steps);
   }
   static bool has_own_variable(const BlockView& run, std::string_view name) {
     return run.block(grammar::variables_block.name).get(name).exists();
