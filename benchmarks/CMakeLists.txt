@@ -5,9 +5,19 @@ if(NOT CMAKE_BUILD_TYPE MATCHES "^(Release|RelWithDebInfo)$")
   message(WARNING "Unoptimized benchmarks are meaningless; use cmake --preset bench")
 endif()
 
+# Debian 12 does not package yyjson.
+set(TFPP_YYJSON "$ENV{TFPP_YYJSON}" CACHE PATH "A directory with yyjson.c and yyjson.h, to compare with")
+if(TFPP_YYJSON)
+  enable_language(C)
+  add_library(yyjson STATIC ${TFPP_YYJSON}/yyjson.c)
+  target_include_directories(yyjson SYSTEM PUBLIC ${TFPP_YYJSON})
+  target_compile_definitions(yyjson INTERFACE TFPP_HAS_YYJSON)
+endif()
+
 function(tfpp_add_benchmark target)
   add_executable(${target} ${ARGN})
-  target_link_libraries(${target} PRIVATE tfpp::tfpp Boost::json tfpp_developer_warnings)
+  target_link_libraries(${target} PRIVATE tfpp::tfpp Boost::json tfpp_developer_warnings
+    $<TARGET_NAME_IF_EXISTS:yyjson>)
 endfunction()
 
 # Runs one implementation of the workload; `benchmarks` starts it many times.

@@ -7,6 +7,10 @@
 #include "workload_tfpp.hpp"
 #include <tfpp/load.hpp>
 
+#ifdef TFPP_HAS_YYJSON
+#include "workload_yyjson.hpp"
+#endif
+
 #include <boost/json/monotonic_resource.hpp>
 #include <boost/json/parse.hpp>
 #include <unistd.h>
@@ -50,7 +54,7 @@ inline std::size_t put(std::string_view text, const std::string& path) {
 
 inline std::string temporary_file(std::string_view name) {
   const std::string unique = "tfpp-" + std::string(name) + '-' + std::to_string(getpid());
-  return (std::filesystem::temp_directory_path() / unique).string();
+  return (std::filesystem::temp_directory_path() / (unique + ".tf.json")).string();
 }
 
 /// Builds the blocks and writes their text: `write(n, style)`.
@@ -129,9 +133,13 @@ inline constexpr std::array implementations{
     Implementation{"handwritten", whole<workload_handwritten>},
     Implementation{"tfpp", whole<workload_tfpp>},
     Implementation{"tfpp-stream", streamed<stream_tfpp>},
+    Implementation{"tfpp-save", streamed<save_tfpp>},
     Implementation{"tfpp-write-only", print_only<build_tfpp, print_tfpp>},
     Implementation{"tfpp-native", whole<native_tfpp>, false},
     Implementation{"tfpp-hold", build_only<build_tfpp>, false},
+#ifdef TFPP_HAS_YYJSON
+    Implementation{"yyjson", whole<workload_yyjson>},
+#endif
     Implementation{"boost-tuned", whole<workload_boost_tuned>},
     Implementation{"boost-tuned-plain", whole<workload_boost_tuned_plain>},
     Implementation{"boost-naive", whole<workload_boost_naive>},

@@ -134,7 +134,7 @@ inline void measure_compile(const Settings& settings, Report& report) {
   Row include{"#include <tfpp/tfpp.hpp>, less <string>, <vector>, <functional>",
               "s",
               Bar::at_most,
-              0.35,
+              0.30,
               {}};
   compiler.compare(compiler.source("standard_headers.cpp",
                                    "#include <functional>\n#include <string>\n#include <vector>\n"),

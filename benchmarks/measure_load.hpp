@@ -21,6 +21,12 @@
 
 namespace bench {
 
+#ifdef TFPP_SEPARATE_COMPILATION
+inline constexpr double load_bar = 0.85;
+#else
+inline constexpr double load_bar = 1.0;
+#endif
+
 /// Times one load, excluding the copy of the text that the document keeps.
 inline double seconds_to_load(const std::string& text, bool is_fine = true) {
   std::string copy = text;
@@ -48,8 +54,8 @@ inline void measure_load_against_parse(const Settings& settings, Style style,
     parse.push_back(seconds_to_parse(text));
   }
   const Measured megabytes = static_cast<double>(text.size()) / 1e6;
-  report.add(Row{"load / boost::json::parse, monotonic resource, " + name, "x", Bar::at_most, 1.0,
-                 ratio(minimum(load), minimum(parse)), "Boost.JSON as a shared library"});
+  report.add(Row{"load / boost::json::parse, monotonic resource, " + name, "x", Bar::at_most,
+                 load_bar, ratio(minimum(load), minimum(parse)), "Boost.JSON as a shared library"});
   report.add(Row{"  load, " + name, "MB/s", Bar::none, 0, ratio(megabytes, minimum(load))});
   report.add(
       Row{"  boost::json::parse, " + name, "MB/s", Bar::none, 0, ratio(megabytes, minimum(parse))});

@@ -8,6 +8,7 @@
 #include "workload_runner.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <cstddef>
 #include <filesystem>
 #include <fstream>
@@ -56,6 +57,10 @@ inline void measure_memory(const Settings& settings, const WorkloadRunner& runne
               runner.knows("tfpp-hold") ? "" : missing("tfpp-hold")});
   report.add(
       {"  the same, tuned Boost.JSON tree", "x", Bar::none, 0, ratio(grown("boost-hold"), text)});
+  Samples saved;
+  runner.run(saved, "tfpp-save", n);
+  report.add({"peak memory of a program that builds and saves, per byte of text" + size, "x",
+              Bar::at_most, 1.6, ratio(median(saved.peak), median(saved.bytes))});
   report.add({"memory of a loaded document, per byte of pretty text" + size, "x", Bar::at_most, 3,
               ratio(loaded(), text),
               runner.knows("tfpp-load-file") ? "" : missing("tfpp-load-file")});
@@ -121,19 +126,19 @@ inline void measure_growth(const Settings& settings, const WorkloadRunner& runne
     times.columns.push_back(std::to_string(n));
     peaks.columns.push_back(std::to_string(n));
   }
-  Row goal{"growth: ns per resource, N = " + times.columns.back() + " over " + times.columns[base],
-           "x",
+  Row goal{"growth: exponent from N = " + times.columns[base] + " to " + times.columns.back(),
+           "",
            Bar::at_most,
-           1.5,
-           {},
-           runner.knows("tfpp") ? "" : missing("tfpp")};
-  Row handwritten{"  the same, hand-written writer", "x", Bar::none, 0, {}};
+           1.05,
+           {}};
+  Row handwritten{"  the same, hand-written writer", "", Bar::none, 0, {}};
   for (const std::string& name : rivals) {
     if (!runner.knows(name)) continue;
     Growth growth = grow(settings, runner, name, sizes);
-    const Measured ratio_of_times = ratio(growth.times.back(), growth.times[base]);
-    if (name == "tfpp") goal.measured = ratio_of_times;
-    if (name == "handwritten") handwritten.measured = ratio_of_times;
+    Measured exponent = ratio(growth.times.back(), growth.times[base]);
+    if (exponent) exponent = 1 + std::log(*exponent) / std::log(sizes.back() / sizes[base]);
+    if (name == "tfpp") goal.measured = exponent;
+    if (name == "handwritten") handwritten.measured = exponent;
     for (Measured& peak : growth.peaks) peak = ratio(peak, 1024.0 * 1024);
     times.rows.emplace_back(name, growth.times);
     peaks.rows.emplace_back(name, growth.peaks);

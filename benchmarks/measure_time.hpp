@@ -16,8 +16,8 @@
 
 namespace bench {
 
-inline const std::vector<std::string> rivals{"handwritten", "tfpp", "boost-tuned",
-                                             "boost-tuned-plain", "boost-naive"};
+inline const std::vector<std::string> rivals{
+    "handwritten", "tfpp", "yyjson", "boost-tuned", "boost-tuned-plain", "boost-naive"};
 
 inline std::string missing(std::string_view name) {
   return "no implementation \"" + std::string(name) + '"';
@@ -27,6 +27,15 @@ inline std::string missing(std::string_view name) {
 inline constexpr std::size_t usual_n = 10'000;
 
 inline std::size_t repetitions(const Settings& settings) { return settings.quick ? 5 : 15; }
+
+/// Describes how much a ratio varies between runs: `0.95 to 1.02 in 7 runs`.
+inline std::string range_of_ratios(const std::vector<double>& a, const std::vector<double>& b) {
+  std::vector<double> ratios(a.size());
+  std::transform(a.begin(), a.end(), b.begin(), ratios.begin(), std::divides<>());
+  const auto [least, most] = std::minmax_element(ratios.begin(), ratios.end());
+  return Report::short_text(*least) + " to " + Report::short_text(*most) + " in " +
+         std::to_string(ratios.size()) + " runs";
+}
 
 /// Compares building and writing with the other implementations.
 inline void measure_build_and_write(const Settings& settings, const WorkloadRunner& runner,
@@ -41,18 +50,20 @@ inline void measure_build_and_write(const Settings& settings, const WorkloadRunn
     std::string text;
     double bar;
   };
-  const std::vector<Goal> goals{{"handwritten", "hand-written writer", 1.3},
-                                {"boost-tuned", "tuned Boost.JSON tree, good printer", 0.6},
-                                {"boost-tuned-plain", "tuned Boost.JSON tree, plain printer", 0.4}};
-  const std::string note = runner.knows("tfpp") ? "" : missing("tfpp");
+  const std::vector<Goal> goals{
+      {"handwritten", "hand-written writer", 1.0},
+      {"yyjson", "yyjson's mutable tree", 1.0},
+      {"boost-tuned", "tuned Boost.JSON tree, good printer", 0.4},
+      {"boost-tuned-plain", "tuned Boost.JSON tree, plain printer", 0.25}};
   for (const auto& [rival, text, bar] : goals) {
     report.add({"build + write / " + text, "x", Bar::at_most, bar,
-                paired_ratio(warm["tfpp"].best, warm[rival].best), note});
+                paired_ratio(warm["tfpp"].best, warm[rival].best),
+                runner.knows(rival) ? range_of_ratios(warm["tfpp"].best, warm[rival].best)
+                                    : missing(rival)});
   }
-  for (const auto& [rival, text, bar] : goals) {
-    report.add({"whole process / " + text, "x", Bar::at_most, bar,
-                paired_ratio(cold["tfpp"].cpu, cold[rival].cpu), note});
-  }
+  for (const auto& [rival, text, bar] : goals)
+    report.add({"whole process / " + text, "x", Bar::none, 0,
+                paired_ratio(cold["tfpp"].cpu, cold[rival].cpu)});
 
   Table table{"ns per resource, N = " + std::to_string(usual_n),
               {"best in process", "median in process", "/ hand-written", "process, CPU",
@@ -77,10 +88,8 @@ inline void measure_text(const Settings& settings, const WorkloadRunner& runner,
     return ratio(ratio(median(samples["memcpy"].bytes), static_cast<double>(usual_n)),
                  minimum(samples[name].best));
   };
-  // The bar is stated for a machine whose memcpy reaches 20 GB/s.
   const Measured copying = gigabytes_per_second("memcpy");
-  const double scale = std::min(1.0, copying.value_or(20) / 20);
-  report.add({"text of a finished document", "GB/s", Bar::at_least, 1.5 * scale,
+  report.add({"text of a finished document", "GB/s", Bar::at_least, 3,
               gigabytes_per_second("tfpp-write-only"),
               runner.knows("tfpp-write-only") ? "" : missing("tfpp-write-only")});
   report.add({"  the same, tuned Boost.JSON tree, good printer", "GB/s", Bar::none, 0,
@@ -90,7 +99,7 @@ inline void measure_text(const Settings& settings, const WorkloadRunner& runner,
 
 /// Counts instructions per resource with callgrind. Machine load does not affect the count.
 inline void measure_instructions(const Settings&, const WorkloadRunner& runner, Report& report) {
-  Row goal{"instructions per resource (callgrind)", "", Bar::at_most, 16'000, {}};
+  Row goal{"instructions per resource (callgrind)", "", Bar::at_most, 11'000, {}};
   if (!run_process({"valgrind", "--version"}).succeeded) {
     goal.note = "no valgrind on PATH";
     report.add(goal);

@@ -2,6 +2,7 @@
 // Measures the library against its performance goals.
 #include "report.hpp"
 
+#include "measure_check.hpp"
 #include "measure_compile.hpp"
 #include "measure_expressions.hpp"
 #include "measure_load.hpp"
@@ -19,9 +20,11 @@
 #include <cstdio>
 #include <cstdlib>
 #include <exception>
+#include <fstream>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <thread>
 #include <vector>
 
 namespace {
@@ -32,7 +35,7 @@ constexpr std::string_view usage =
     "  --json               the report as JSON\n"
     "  --gate               fail if a goal is missed\n"
     "  --only GROUP         build, text, load, memory, growth, instructions, expressions,\n"
-    "                       native, schemas, compile or typed; may be given several times\n"
+    "                       native, check, schemas, compile or typed; may be given several times\n"
     "  --runs COUNT         runs of each measurement (7; quick: 3)\n"
     "  --memory-limit GIB   memory limit per run (12)\n"
     "  --schemas FILE       the schemas of the AWS provider, as JSON\n"
@@ -62,8 +65,23 @@ constexpr Group groups[] = {
     // These run last, because child processes inherit this process's peak memory.
     {"native", bench::measure_native},
     {"load", bench::measure_load},
+    {"check", bench::measure_check},
     {"schemas", bench::measure_schemas},
 };
+
+std::string machine() {
+  std::ifstream lines("/proc/cpuinfo");
+  std::string model = "unknown processor";
+  for (std::string line; std::getline(lines, line);) {
+    if (line.starts_with("model name")) model = line.substr(line.find(':') + 2);
+  }
+  return model + ", " + std::to_string(std::thread::hardware_concurrency()) + " cores";
+}
+
+std::string compiler(const bench::Settings& settings) {
+  const std::string version = bench::run_process({settings.compiler, "--version"}).output;
+  return version.substr(0, version.find('\n'));
+}
 
 bench::Settings defaults() {
   bench::Settings settings;
@@ -145,7 +163,7 @@ int main(int argc, char** argv) try {
   // Cache hits would distort the compile times.
   setenv("CCACHE_DISABLE", "1", 1);
   const bench::WorkloadRunner runner(*settings);
-  bench::Report report;
+  bench::Report report(machine(), compiler(*settings));
   for (const Group& group : groups) {
     const auto& only = settings->only;
     if (!only.empty() && std::find(only.begin(), only.end(), group.name) == only.end()) continue;

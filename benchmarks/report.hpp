@@ -44,8 +44,20 @@ struct Table {
 
 class Report {
  public:
+  Report(std::string machine, std::string compiler)
+      : machine_(std::move(machine)), compiler_(std::move(compiler)) {}
+
   void add(Row row) { rows_.push_back(std::move(row)); }
   void add(Table table) { tables_.push_back(std::move(table)); }
+
+  /// Formats three significant digits, or the whole integer part if that is longer.
+  static std::string short_text(double value) {
+    const double size = std::abs(value);
+    const int decimals = size >= 100 ? 0 : size >= 10 ? 1 : size >= 1 ? 2 : 3;
+    std::array<char, 64> text{};
+    std::snprintf(text.data(), text.size(), "%.*f", decimals, value);
+    return text.data();
+  }
 
   bool holds() const {
     return std::none_of(rows_.begin(), rows_.end(),
@@ -58,7 +70,7 @@ class Report {
       lines.push_back({row.what, bar_text(row), with_unit(row.measured, row.unit),
                        std::string(row.verdict()), row.note});
     }
-    std::string out = aligned(lines);
+    std::string out = machine_ + '\n' + compiler_ + "\n\n" + aligned(lines);
     for (const Table& table : tables_) out += '\n' + table.title + '\n' + aligned(cells(table));
     return out;
   }
@@ -66,6 +78,8 @@ class Report {
   std::string json() const {
     JsonWriter writer(Style::pretty);
     writer.begin_object();
+    writer.member("machine", machine_);
+    writer.member("compiler", compiler_);
     writer.begin_array("rows");
     for (const Row& row : rows_) write(writer, row);
     writer.end_array();
@@ -78,15 +92,6 @@ class Report {
 
  private:
   using Line = std::vector<std::string>;
-
-  /// Formats three significant digits, or the whole integer part if that is longer.
-  static std::string short_text(double value) {
-    const double size = std::abs(value);
-    const int decimals = size >= 100 ? 0 : size >= 10 ? 1 : size >= 1 ? 2 : 3;
-    std::array<char, 64> text{};
-    std::snprintf(text.data(), text.size(), "%.*f", decimals, value);
-    return text.data();
-  }
 
   static std::string with_unit(Measured value, const std::string& unit) {
     return value ? short_text(*value) + (unit == "x" ? "" : " ") + unit : "-";
@@ -153,6 +158,8 @@ class Report {
     writer.end_object();
   }
 
+  std::string machine_;
+  std::string compiler_;
   std::vector<Row> rows_;
   std::vector<Table> tables_;
 };

@@ -4,7 +4,7 @@
 #include "boost_json_pretty.hpp"
 #include "workload.hpp"
 #include "workload_boost_naive.hpp"
-#include "workload_boost_tuned.hpp"
+#include "workload_tree.hpp"
 
 #include <boost/json/monotonic_resource.hpp>
 #include <boost/json/serialize.hpp>
@@ -21,9 +21,24 @@ inline std::string workload_boost_naive(std::size_t n, Style style) {
   return style == Style::pretty ? pretty_plain(root) : boost::json::serialize(root);
 }
 
+/// Creates Boost.JSON's containers in one memory resource.
+struct BoostContainers {
+  using Object = boost::json::object;
+  using Array = boost::json::array;
+
+  Object object(std::size_t size) const { return {size, storage}; }
+  Array array(std::size_t size) const {
+    Array out(storage);
+    out.reserve(size);
+    return out;
+  }
+
+  boost::json::storage_ptr storage;
+};
+
 /// A tree and its memory resource.
 struct BoostTree {
-  explicit BoostTree(std::size_t n) : root(tuned::build(n, &memory)) {}
+  explicit BoostTree(std::size_t n) : root(TreeBuilder(BoostContainers{&memory}).build(n)) {}
 
   boost::json::monotonic_resource memory;
   boost::json::value root;

@@ -229,6 +229,10 @@ inline std::string workload_tfpp(std::size_t n, Style style) {
   return print_tfpp(build_tfpp(n), style);
 }
 
+inline void save_tfpp(std::size_t n, Style style, const std::string& path) {
+  build_tfpp(n).save(path, {.write = options_of(style)});
+}
+
 inline void stream_tfpp(std::size_t n, Style style, const std::string& path) {
   std::ofstream file(path, std::ios::binary);
   const auto write = [&](const char* data, std::size_t size) {

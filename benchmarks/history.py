@@ -1,0 +1,58 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: BSL-1.0
+"""Keeps the benchmark results in history.jsonl, one report per line.
+
+compare  Compares the JSON report on standard input with the last entry of the same compiler. Fails if
+         the instruction count has grown by more than 3 %. Times vary too much to fail on.
+record   Appends the report.
+"""
+import datetime
+import json
+import sys
+from pathlib import Path
+
+HISTORY = Path(__file__).with_name("history.jsonl")
+INSTRUCTIONS = "instructions per resource (callgrind)"
+TOLERANCE = 1.03
+
+
+def entry_of(report):
+    # A row whose name starts with a space or "the same" only qualifies the row above it.
+    rows = {row["what"]: float(f"{row['measured']:.5g}") for row in report["rows"]
+            if "measured" in row and not row["what"].startswith((" ", "the same"))}
+    return {"date": str(datetime.date.today()), "machine": report["machine"],
+            "compiler": report["compiler"], "rows": rows}
+
+
+def release(compiler):
+    """Returns the major version from a line such as `g++ (Debian 12.2.0-14) 12.2.0`."""
+    return compiler.split()[-1].split(".")[0]
+
+
+def compare(now):
+    entries = [json.loads(line) for line in HISTORY.read_text().splitlines()]
+    same = [each for each in entries if release(each["compiler"]) == release(now["compiler"])]
+    if not same:
+        print(f"skipped: the history has no entry for {now['compiler']}")
+        return
+    last = same[-1]
+    print(f"{'before':>10} {'now':>10}           before: {last['date']}, {last['machine']}")
+    for what, value in now["rows"].items():
+        if before := last["rows"].get(what):
+            print(f"{before:10g} {value:10g} {value / before - 1:+8.1%}  {what}")
+    if INSTRUCTIONS not in now["rows"]:
+        sys.exit("the report has no instruction count; install valgrind")
+    if now["rows"][INSTRUCTIONS] > TOLERANCE * last["rows"][INSTRUCTIONS]:
+        sys.exit("the instruction count grew by more than 3 %; if that is intended, run ./dev bench --record")
+
+
+def record(now):
+    with HISTORY.open("a") as history:
+        print(json.dumps(now), file=history)
+
+
+if __name__ == "__main__":
+    commands = {"compare": compare, "record": record}
+    if len(sys.argv) != 2 or sys.argv[1] not in commands:
+        sys.exit(__doc__)
+    commands[sys.argv[1]](entry_of(json.load(sys.stdin)))
