@@ -28,7 +28,7 @@ endif()
 
 # The tests are many large programs. These settings halve the time for linking them, and keep g++
 # from collecting garbage below 1 GB.
-if(TFPP_BUILD_TESTS AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+if(TFPP_BUILD_TESTS AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND NOT WIN32)
   include(CheckLinkerFlag)
   foreach(linker IN ITEMS lld gold)
     check_linker_flag(CXX -fuse-ld=${linker} TFPP_HAS_${linker})
@@ -46,15 +46,13 @@ if(TARGET tfpp_compiled)
   set_target_properties(tfpp_compiled PROPERTIES
     EXPORT_COMPILE_COMMANDS ON CXX_COMPILER_LAUNCHER "${CMAKE_CXX_COMPILER_LAUNCHER}")
   target_link_libraries(tfpp_compiled PRIVATE tfpp_developer_warnings)
-  # The sources share most of their headers, so one translation unit compiles in half the time.
-  if(CMAKE_BUILD_TYPE STREQUAL "Debug" AND NOT DEFINED CMAKE_UNITY_BUILD)
+  # The sources share most of their headers, so one translation unit compiles in half the time. That
+  # object would be too large for the Windows format.
+  if(CMAKE_BUILD_TYPE STREQUAL "Debug" AND NOT DEFINED CMAKE_UNITY_BUILD AND NOT WIN32)
     get_target_property(sources tfpp_compiled SOURCES)
     set_property(SOURCE ${sources} PROPERTY COMPILE_OPTIONS)
     set_target_properties(tfpp_compiled PROPERTIES UNITY_BUILD ON)
   endif()
-  # After heavy inlining, g++ gives these warnings for unreachable paths.
-  target_compile_options(tfpp_compiled PRIVATE $<$<CXX_COMPILER_ID:GNU>:
-    -Wno-array-bounds -Wno-maybe-uninitialized -Wno-restrict -Wno-stringop-overflow>)
 endif()
 
 # Shared by tfpp's programs that run Terraform; `tfpp::terraform` would compile it for each of them.

@@ -9,6 +9,10 @@ function(tfpp_add_compiled folder)
   set_target_properties(tfpp_compiled PROPERTIES POSITION_INDEPENDENT_CODE ON)
   target_compile_definitions(tfpp_compiled PUBLIC TFPP_SEPARATE_COMPILATION)
   target_link_libraries(tfpp_compiled PUBLIC tfpp::tfpp)
+  # Unoptimized objects have more sections than the default Windows format allows.
+  if(MINGW)
+    target_compile_options(tfpp_compiled PRIVATE -Wa,-mbig-obj)
+  endif()
   # With its default inlining limits, g++ leaves parts of Boost.JSON's parser out of line, which
   # makes loading 10 % slower.
   set_source_files_properties(${folder}/load.cpp ${folder}/schema.cpp PROPERTIES COMPILE_OPTIONS

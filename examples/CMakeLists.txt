@@ -30,6 +30,12 @@ tfpp_add_example(aws_web_stack plan aws-v6-popular__assembled.json)
 tfpp_add_example(csv_to_resources apply ARGUMENTS ${CMAKE_CURRENT_SOURCE_DIR}/data)
 tfpp_add_example(streaming apply ARGUMENTS 3)
 
+# These examples also load and check.
+foreach(name IN ITEMS project tour)
+  tfpp_add_example(${name} apply)
+  target_link_libraries(${name} PRIVATE tfpp::compiled)
+endforeach()
+
 # These examples run Terraform themselves.
 tfpp_add_example(validated apply)
 target_link_libraries(validated PRIVATE tfpp::compiled tfpp_run_program)

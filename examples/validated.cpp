@@ -34,7 +34,7 @@ void ask(const TerraformProgram& terraform, const Document& doc) {
   std::cout << (result.valid ? "valid\n" : "not valid\n") << result.diagnostics;
   if (!result) return;
 
-  const PlanResult plan = directory.plan({.variables = {{"name", "Terraform"}}});
+  const Plan plan = directory.plan({.variables = {{"name", "Terraform"}}});
   for (const ResourceChange& change : plan.changes) {
     if (change.action == ChangeAction::create)
       std::cout << "creates " << change.address << " with " << change.after << '\n';

@@ -8,24 +8,26 @@ add_library(tfpp_test_support STATIC
   support/difference.cpp
   support/evaluated.cpp
   support/json_tree.cpp
-  support/main.cpp
   support/mutated_case.cpp
-  support/process.cpp
+  support/preconditions.cpp
   support/random_body.cpp
   support/random_document.cpp
   support/random_module.cpp
   support/random_test_blocks.cpp
   support/random_typed_blocks.cpp
   support/random_values.cpp
-  support/temporary_directory.cpp
-  support/terraform.cpp)
+  support/temporary_directory.cpp)
 target_include_directories(tfpp_test_support PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_compile_definitions(tfpp_test_support PUBLIC
-  BOOST_TEST_DYN_LINK
+  $<$<NOT:$<PLATFORM_ID:Windows>>:BOOST_TEST_DYN_LINK>
   TFPP_TEST_CASES="${CMAKE_CURRENT_SOURCE_DIR}/cases")
 target_link_libraries(tfpp_test_support
-  PUBLIC tfpp::compiled tfpp_developer_warnings Boost::unit_test_framework
-  PRIVATE tfpp_run_program)
+  PUBLIC tfpp::compiled tfpp_developer_warnings Boost::unit_test_framework)
+# On Windows, `main` comes from windows/BoostConfig.cmake.
+if(NOT WIN32)
+  target_sources(tfpp_test_support PRIVATE support/main.cpp support/process.cpp support/terraform.cpp)
+  target_link_libraries(tfpp_test_support PRIVATE tfpp_run_program)
+endif()
 # One precompiled header for all test binaries.
 target_precompile_headers(tfpp_test_support PRIVATE
   <boost/json/value.hpp>
@@ -127,7 +129,6 @@ tfpp_add_test(document
   document.test.cpp
   error.test.cpp
   ostream.test.cpp
-  save.test.cpp
   stream_writer.test.cpp
   write.test.cpp
   write_options.test.cpp)
@@ -193,7 +194,6 @@ tfpp_add_test(load RANDOM
   load/round_trip.test.cpp
   load/round_trip_cases.test.cpp
   load/syntax_page.test.cpp
-  load_directory.test.cpp
   places/path_finder.test.cpp
   rewrite.test.cpp
   rewrite/blocks.test.cpp
@@ -257,7 +257,6 @@ tfpp_add_test(check
   places/document_places.test.cpp)
 target_compile_definitions(tfpp_check_tests PRIVATE TFPP_DOCS="${PROJECT_SOURCE_DIR}/docs")
 tfpp_add_test(schema RANDOM
-  base/mapped_file.test.cpp
   base/opaque.test.cpp
   check/rules/attribute_paths.test.cpp
   check/rules/attributes.test.cpp
@@ -326,14 +325,48 @@ tfpp_add_test(text RANDOM
   text/short_text.test.cpp
   text/utf8.test.cpp
   text/version_constraint.test.cpp)
+tfpp_add_test(project RANDOM
+  edit/deep_merge.test.cpp
+  plan.test.cpp
+  plan/offline_planner.test.cpp
+  plan/predicates.test.cpp
+  project.test.cpp
+  project/folder_update.test.cpp
+  project/remote_state.test.cpp
+  refactor.test.cpp
+  scope.test.cpp
+  source_map.test.cpp
+  structs.test.cpp)
+# project/folder_update.test.cpp makes each of these calls fail in turn.
+if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
+  foreach(call IN ITEMS open read write close fchmod chmod rename unlink mkdir rmdir)
+    target_link_options(tfpp_project_tests PRIVATE LINKER:--wrap=${call})
+  endforeach()
+endif()
+# What depends on the operating system.
+tfpp_add_test(system
+  base/mapped_file.test.cpp
+  base/system.test.cpp
+  load_directory.test.cpp
+  save.test.cpp)
+
+# The remaining tests need POSIX.
+if(WIN32)
+  return()
+endif()
+
 tfpp_add_test(running
+  base/replacement_file.test.cpp
   terraform/program_run.test.cpp
   terraform/events.test.cpp
   terraform/json_output.test.cpp
   terraform/text_output.test.cpp
   terraform/program.test.cpp
   terraform/results.test.cpp)
-tfpp_add_test(running_judged JUDGED
+tfpp_add_test(running_judged JUDGED RANDOM
+  conformance/moves.test.cpp
+  conformance/offline_plans.test.cpp
+  conformance/projects.test.cpp
   support/terraform.test.cpp
   terraform/predicates.test.cpp
   terraform/working_directory.test.cpp)

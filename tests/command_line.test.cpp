@@ -3,6 +3,8 @@
 #include "support/fake_program.hpp"
 #include "support/process.hpp"
 #include "support/temporary_directory.hpp"
+#include <tfpp/source_map.hpp>
+#include <tfpp/tfpp.hpp>
 
 #include <boost/json/parse.hpp>
 #include <boost/json/value.hpp>
@@ -55,6 +57,27 @@ constexpr const char* formatted_text =
 constexpr const char* faulty = R"({"output": {"o": {"value": "${var.x}"}}})";
 
 BOOST_AUTO_TEST_SUITE(command_line)
+
+BOOST_AUTO_TEST_CASE(explain_adds_source_lines_to_terraforms_output) {
+  const Folder folder({});
+  const auto wrong = tfpp::Output("o").value(tfpp::var("missing"));
+  tfpp::Document().add(wrong).save(folder.path("main.tf.json"), {.source_map = true});
+  const std::string byte =
+      std::to_string(tfpp_test::read_file(folder.path("main.tf.json")).find("var."));
+  const std::string diagnostic =
+      R"({"severity":"error","summary":"No","range":{"filename":"main.tf.json",)"
+      R"("start":{"line":4,"column":1,"byte":)" +
+      byte + "}}}";
+  for (const std::string& output :
+       {R"({"valid":false,"diagnostics":[)" + diagnostic + "]}",
+        "{\"type\":\"version\"}\n{\"type\":\"diagnostic\",\"diagnostic\":" + diagnostic + "}\n"}) {
+    const ProcessResult result = tfpp_with_input("explain " + folder.path(), output);
+    BOOST_TEST(result.status == 1);
+    BOOST_TEST(has(result.out, tfpp::detail::to_text(wrong.where())), result.out);
+  }
+  BOOST_TEST(tfpp_with_input("explain", R"({"valid":true,"diagnostics":[]})").status == 0);
+  BOOST_TEST(tfpp_with_input("explain", "Success!").status == 2);
+}
 
 BOOST_AUTO_TEST_CASE(check_prints_nothing_for_a_valid_module) {
   const Folder folder(Files{{"main.tf.json", unformatted}});

@@ -5,9 +5,11 @@
 
 #include <boost/json/parse.hpp>
 #include <boost/test/unit_test.hpp>
+#ifndef _WIN32
 #include <sys/resource.h>
 #include <sys/wait.h>
 #include <unistd.h>
+#endif
 
 #include <cstddef>
 #include <stdexcept>
@@ -143,6 +145,8 @@ BOOST_AUTO_TEST_CASE(propagates_exceptions_from_the_callback) {
   BOOST_CHECK_THROW(fill(), std::runtime_error);
 }
 
+#ifndef _WIN32
+
 #if defined(__has_feature)
 constexpr bool is_sanitized = __has_feature(address_sanitizer);
 #else
@@ -201,6 +205,8 @@ BOOST_AUTO_TEST_CASE(does_not_keep_written_blocks_in_memory,
                          Resource("t", "r" + std::to_string(i)).set("text", std::string(100, 'x')));
                  }) > 4096);
 }
+
+#endif
 
 BOOST_AUTO_TEST_SUITE_END()
 

@@ -214,6 +214,13 @@ class FluentBody : public detail::BodyStore {
   template <detail::Included = detail::EditHeader>
   Derived& set_in(std::string_view path, const ValueView& value) TFPP_LIFETIMEBOUND;
 
+  /// Merges members into an object argument, at any depth. Requires <tfpp/edit.hpp>, which has the
+  /// details.
+  ///
+  ///     .set("tags", {{"a", 1}}).merge("tags", {{"b", 2}})  // "tags": {"a": 1, "b": 2}
+  template <detail::Included = detail::EditHeader>
+  Derived& merge(const Name& name, const ValueView& members) TFPP_LIFETIMEBOUND;
+
   /// Removes all nested blocks of `type`. Requires <tfpp/edit.hpp>.
   ///
   ///     web.erase_blocks("disk");

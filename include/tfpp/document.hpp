@@ -3,6 +3,7 @@
 
 #include <tfpp/base/included.hpp>
 #include <tfpp/base/opaque.hpp>
+#include <tfpp/base/path_text.hpp>
 #include <tfpp/base/prefetch.hpp>
 #include <tfpp/body.hpp>
 #include <tfpp/file_kind.hpp>
@@ -119,7 +120,7 @@ class Document : public detail::Printable {
   /// which has the details.
   template <detail::Included = detail::SaveHeader, class Hcl = detail::HclHeader,
             bool HasHcl = (requires { sizeof(Hcl); })>
-  bool save(const std::string& path, const SaveOptions& options = {}) const;
+  bool save(const PathText& path, const SaveOptions& options = {}) const;
 
   /// @name Reading
   /// These functions require <tfpp/access.hpp> and are documented there. The views that they return
@@ -175,6 +176,8 @@ class Document : public detail::Printable {
   /// @{
   template <class B, class F, detail::Included = detail::EditHeader>
   Document& edit(std::string_view address, F&& edit) TFPP_LIFETIMEBOUND;
+  template <class B, class F, detail::Included = detail::EditHeader>
+  std::size_t for_each(std::string_view pattern, F&& edit);
   template <detail::Included = detail::EditHeader>
   Document& erase(std::string_view address) TFPP_LIFETIMEBOUND;
   template <class Condition, detail::Included = detail::EditHeader>

@@ -3,6 +3,8 @@
 
 #include <tfpp/access.hpp>
 #include <tfpp/blocks/locals.hpp>
+#include <tfpp/edit/block_pattern.hpp>
+#include <tfpp/edit/deep_merge.hpp>
 #include <tfpp/edit/document_editor.hpp>
 #include <tfpp/edit/member.hpp>
 #include <tfpp/edit/nested.hpp>
@@ -16,6 +18,7 @@
 #include <string_view>
 #include <type_traits>
 #include <utility>
+#include <vector>
 
 /// The edit layer: modifies built or loaded documents in place.
 ///
@@ -71,6 +74,30 @@ Document& Document::edit(std::string_view address, F&& edit) {
   }
   editor.replace(entry, block);
   return *this;
+}
+
+/// Calls `edit(B&)` for each block of the class `B` that matches `pattern`, and returns their
+/// number. Takes time linear in the size of the document.
+///
+///     doc.for_each<Resource>("aws_*", [](Resource& r) { r.merge("tags", {{"Team", "web"}}); });
+///
+/// @tparam B `Resource`, `Data`, `Ephemeral`, `Module`, `Variable`, `Output`, `Provider`, or a
+/// class
+///   derived from one
+/// @param pattern the labels, separated by dots: `aws_*`, `aws_instance.web_?`. `*` matches any
+///   string and `?` one byte. Omitted labels match anything.
+/// @throws Error as `edit` does. The document is then unchanged.
+template <class B, class F, detail::Included>
+std::size_t Document::for_each(std::string_view pattern, F&& edit) {
+  std::vector<std::string> addresses;
+  for (const BlockView& block : blocks()) {
+    if (detail::is_of_class<B>(block) && detail::labels_match(block, pattern))
+      addresses.push_back(block.address());
+  }
+  Document edited = *this;
+  for (const std::string& address : addresses) edited.edit<B>(address, edit);
+  *this = std::move(edited);
+  return addresses.size();
 }
 
 /// Removes the block at `address`, but not the references to it (see `references_to`). Takes time

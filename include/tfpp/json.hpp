@@ -14,6 +14,7 @@
 #include <tfpp/error.hpp>
 #include <tfpp/expr/value_sink.hpp>
 #include <tfpp/expr/value_view.hpp>
+#include <tfpp/text/nearest_double.hpp>
 #include <tfpp/value.hpp>
 
 #include <boost/json/array.hpp>
@@ -97,7 +98,7 @@ class BoostJsonBuilder final : public ValueSink {
   }
   void number(std::string_view digits) override {
     add([&] {
-      if (std::int64_t small = 0; read(digits, small)) return stack_.push_int64(small);
+      if (std::int64_t integer = 0; read(digits, integer)) return stack_.push_int64(integer);
       if (std::uint64_t large = 0; read(digits, large)) return stack_.push_uint64(large);
       double real = 0;
       if (!read(digits, real))
@@ -147,6 +148,11 @@ class BoostJsonBuilder final : public ValueSink {
     const char* end = digits.data() + digits.size();
     const auto [stop, error] = std::from_chars(digits.data(), end, value);
     return error == std::errc() && stop == end;
+  }
+  static bool read(std::string_view digits, double& value) {
+    const std::optional<double> nearest = detail::text::nearest_double(digits);
+    value = nearest.value_or(0);
+    return nearest.has_value();
   }
   [[noreturn]] static void fail_expression(std::string_view text) {
     fail({"the expression `", text,

@@ -108,7 +108,7 @@ Loaded load_with_schemas(std::string text, const LoadOptions& options);
 /// Reads a file and loads it as `load` does. An unreadable file produces a diagnostic.
 ///
 ///     load_file("missing.tf.json").diagnostics()[0].rule   // "unreadable-file"
-[[nodiscard]] Loaded load_file(const std::string& path, LoadOptions options = {});
+[[nodiscard]] Loaded load_file(const PathText& path, LoadOptions options = {});
 
 }  // namespace v1
 }  // namespace tfpp

@@ -62,7 +62,7 @@ TFPP_INLINE Loaded load(std::string text, const LoadOptions& options) {
   return detail::load_without_schemas(std::move(text), options);
 }
 
-TFPP_INLINE Loaded load_file(const std::string& path, LoadOptions options) {
+TFPP_INLINE Loaded load_file(const PathText& path, LoadOptions options) {
   if (options.name.empty()) options.name = path;
   if (!options.syntax && detail::FileName(options.name).suffixes == nullptr)
     options.syntax = file_syntax(path);

@@ -43,12 +43,11 @@ LoadedDirectory with_schemas(const LoadedDirectory& directory, const LoadOptions
 ///     network->at("aws_vpc.main");   // a block from any of the files
 ///
 /// Unreadable or invalid files produce diagnostics, not exceptions. A declaration that appears in
-/// two files is reported with both locations. A file in native syntax is skipped with a warning.
+/// two files is reported with both locations.
 ///
 /// @param options Only `target` and `schemas` apply; the file names determine the rest.
 /// @see https://developer.hashicorp.com/terraform/language/files
-[[nodiscard]] LoadedDirectory load_directory(const std::string& path,
-                                             const LoadOptions& options = {});
+[[nodiscard]] LoadedDirectory load_directory(const PathText& path, const LoadOptions& options = {});
 
 }  // namespace v1
 }  // namespace tfpp

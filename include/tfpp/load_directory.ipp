@@ -30,7 +30,7 @@ TFPP_INLINE LoadedDirectory with_schemas(const LoadedDirectory& directory,
 
 }  // namespace detail
 
-TFPP_INLINE LoadedDirectory load_directory(const std::string& path, const LoadOptions& options) {
+TFPP_INLINE LoadedDirectory load_directory(const PathText& path, const LoadOptions& options) {
   detail::DirectoryLoader loader(options);
   loader.add_directory(path);
   LoadedDirectory loaded = std::move(loader).finish(path);

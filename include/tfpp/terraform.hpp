@@ -16,10 +16,15 @@
 ///
 /// @see https://developer.hashicorp.com/terraform/cli/commands
 
+#ifdef _WIN32
+#error "tfpp cannot run Terraform on Windows; save the files and run terraform yourself"
+#endif
+
+#include <tfpp/temporary_directory.hpp>
 #include <tfpp/terraform/error.hpp>
 #include <tfpp/terraform/options.hpp>
 #include <tfpp/terraform/predicates.hpp>
 #include <tfpp/terraform/program.hpp>
+#include <tfpp/terraform/project.hpp>
 #include <tfpp/terraform/results.hpp>
-#include <tfpp/terraform/temporary_directory.hpp>
 #include <tfpp/terraform/working_directory.hpp>

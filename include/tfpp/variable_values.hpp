@@ -23,6 +23,22 @@ class VariableValues : public detail::ValuesFile<VariableValues, FileKind::varia
  public:
   VariableValues(std::initializer_list<LiteralMember> values = {}) : ValuesFile(values) {}
 
+  /// Creates one value for each member of an object, a map or, with <tfpp/structs.hpp>, a struct.
+  ///
+  ///     VariableValues::from(Config{.env = "prod"})  // {"env": "prod"}
+  ///
+  /// @throws Error if `members` is not an object, or if a name is not an identifier.
+  [[nodiscard]] static VariableValues from(const LiteralView& members) {
+    const Literal stored(members);
+    if (stored.kind() != ValueKind::object)
+      detail::fail(
+          {"VariableValues::from: expected an object, but found ", detail::name_of(stored.kind())});
+    VariableValues values;
+    for (const ObjectMember& member : ValueReader(stored.node(), {}).members())
+      values.set(member.name, member.value);
+    return values;
+  }
+
   /// Takes over a loaded file, keeping its text for `Layout::as_loaded`.
   ///
   ///     VariableValues values(*load_file("prod.tfvars.json"));

@@ -8,6 +8,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <string>
 #include <string_view>
 
 /// Options for writing and saving documents.
@@ -143,6 +144,23 @@ class SchemasOption {
   Document (*conform_)(const Document&, const Schemas&) = nullptr;
 };
 
+/// A `bool` in `SaveOptions`: `{.source_map = true}`. Only programs that set it compile the code
+/// for source maps. Requires <tfpp/source_map.hpp>.
+class SourceMapOption {
+ public:
+  constexpr SourceMapOption() noexcept = default;
+  template <detail::Included Header = detail::SourceMapHeader>
+  constexpr SourceMapOption(bool is_on) noexcept : save_(is_on ? &Header::save : nullptr) {}
+
+  /// Internal. Writes the source map of a saved file, if this option is on.
+  void save(const Document& document, const std::string& path) const {
+    if (save_ != nullptr) save_(document, path);
+  }
+
+ private:
+  void (*save_)(const Document&, const std::string&) = nullptr;
+};
+
 /// Options for `to_json`, `to_hcl`, `write`, `write_chunks` and `StreamWriter`.
 ///
 ///     to_json(doc, {.layout = Layout::compact, .order = Order::sorted});
@@ -171,6 +189,8 @@ struct SaveOptions {
   bool override_file = false;
   /// Allows any file name, even one that Terraform would not recognize.
   bool any_name = false;
+  /// Also writes `NAME.map`, from which `tfpp explain` finds the C++ lines of Terraform's errors.
+  SourceMapOption source_map{};
 };
 
 }  // namespace v1

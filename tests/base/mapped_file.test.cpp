@@ -14,10 +14,12 @@ BOOST_AUTO_TEST_SUITE(base_mapped_file)
 BOOST_AUTO_TEST_CASE(gives_the_contents_or_the_error) {
   const tfpp_test::TemporaryDirectory folder;
   folder.write({{"full", "abc"}, {"empty", ""}});
-  BOOST_TEST(detail::MappedFile(folder.path() / "full").bytes() == "abc");
-  BOOST_TEST(detail::MappedFile(folder.path() / "empty").error() == 0);
+  BOOST_TEST(detail::MappedFile(PathText(folder.path() / "full")).bytes() == "abc");
+  BOOST_TEST(detail::MappedFile(PathText(folder.path() / "empty")).error() == 0);
+#ifndef _WIN32
   BOOST_TEST(detail::MappedFile("/dev/null").error() == 0);
-  BOOST_TEST(detail::MappedFile(folder.path() / "missing").error() == ENOENT);
+#endif
+  BOOST_TEST(detail::MappedFile(PathText(folder.path() / "missing")).error() == ENOENT);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

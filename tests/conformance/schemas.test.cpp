@@ -4,6 +4,7 @@
 // document and every collected file, and prints the agreement by kind of mistake.
 #include "support/check_folder.hpp"
 #include "support/collected_files.hpp"
+#include "support/planned_values.hpp"
 #include "support/random_resource.hpp"
 #include "support/shapes.hpp"
 #include <tfpp/diff.hpp>
@@ -319,6 +320,79 @@ BOOST_AUTO_TEST_CASE(check_finds_what_terraform_finds_in_collected_files,
   }
   std::cout << "check was compared with Terraform on " << judged
             << " collected files with schemas, of which Terraform rejects " << rejected << '\n';
+}
+
+/// Drops the files that Terraform cannot plan. Returns false if that does not help.
+bool compare_plans(Files& files, const std::string& schemas_text, KnownValues& known) {
+  const TemporaryDirectory directory;
+  directory.write({{"schemas.json", schemas_text}});
+  const ReplayJudge judge((directory.path() / "schemas.json").string());
+  ReplayJudge::Plan real = judge.plan(files);
+  for (; !real.verdict.valid; real = judge.plan(files)) {
+    const Errors errors = errors_of(real.verdict);
+    if (std::erase_if(files, [&](const auto& file) { return errors.contains(file.first); }) == 0 ||
+        files.empty())
+      return false;
+  }
+  directory.write(files);
+  const tfpp::Schemas schemas = *tfpp::parse_schemas(schemas_text);
+  known.compare(tfpp::plan_offline(tfpp::load_directory(directory.path()),
+                                   {.schemas = &schemas, .target = terraform_1_11}),
+                tfpp::parse_plan(json::serialize(real.planned)));
+  return true;
+}
+
+/// Replaces `var.any` with known instances, and elsewhere with an unknown value.
+std::string plannable(std::string text) {
+  for (std::size_t at = 0; (at = text.find("var.any", at)) != std::string::npos;) {
+    const std::string_view before = std::string_view(text).substr(0, text.rfind(':', at));
+    text.replace(at, 7,
+                 before.ends_with("\"count\"")      ? "2"
+                 : before.ends_with("\"for_each\"") ? "{ a = 1 }"
+                                                    : "terraform_data.unknown.output");
+  }
+  return text;
+}
+
+BOOST_AUTO_TEST_CASE(offline_plans_of_random_resources_agree, *random_test()) {
+  Random random(98);
+  KnownValues known;
+  std::size_t planned = 0;
+  for (std::size_t round = 0; round < 3 * test_rounds(); ++round) {
+    Excerpt excerpt(round % 3 == 0 ? shapes_path : random.pick(recorded_documents()), random);
+    excerpt.provider["provider"] = {{"block", json::object()}};
+    Files files = {
+        {"main.tf.json", random_resource_prelude},
+        {"unknown.tf", R"(resource "terraform_data" "unknown" { input = 1 })"},
+        {"terraform.tfvars.json", R"({"any": null, "text": "1", "list": [true], "secret": "s"})"}};
+    for (int i = 0; i < 200 && files.size() < 13; ++i) {
+      const SchemaSubject& subject = random.pick(excerpt.subjects);
+      const std::string name = "r" + std::to_string(i);
+      if (subject.kind != SchemaKind::resource) continue;
+      if (const auto file = RandomResource::file(random, subject, Mistake::none, name))
+        files[name + ".tf.json"] = plannable(print(*file).text);
+    }
+    planned += compare_plans(files, excerpt.text(), known) ? files.size() - 3 : 0;
+  }
+  BOOST_TEST(planned > 0U);
+  std::cout << "plan_offline agrees on " << known.count << " values of " << planned
+            << " random resources\n";
+}
+
+BOOST_AUTO_TEST_CASE(offline_plans_of_collected_files_agree, *needs_collected_configurations()) {
+  const json::object providers = fullest_providers();
+  KnownValues known;
+  int planned = 0;
+  for (const CollectedFile& file : collected_files()) {
+    if (!file.loads() || !file.name.ends_with(".tf.json")) continue;
+    BOOST_TEST_INFO_SCOPE(file.name);
+    Files files = {{"main.tf.json", file.text()}};
+    planned += compare_plans(files, excerpt_for(file.text(), providers), known) ? 1 : 0;
+    if (known.count > 20 && !is_exhaustive()) break;
+  }
+  BOOST_TEST(known.count > 20U);
+  std::cout << "plan_offline agrees on " << known.count << " values of " << planned
+            << " collected files\n";
 }
 
 BOOST_AUTO_TEST_CASE(schemas_settle_collected_files_without_changing_them,

@@ -51,7 +51,7 @@ void f() { set(std::make_unique<int>(1)); }
 // expect-first-error: a pointer is not a value: write [*]pointer
 void f() { set(std::make_shared<int>(1)); }
 #elif defined(CASE_scoped_enumeration)
-// expect-first-error: an enum is not a value: pass a string or static_cast<int>
+// expect-first-error: an enum is not a value: include <tfpp/structs.hpp>
 void f() { set(Colour::red); }
 #elif defined(CASE_enumeration)
 // expect-first-error: an enum is not a value

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "terraform.hpp"
 
+#include "preconditions.hpp"
 #include "process.hpp"
 #include "without_settings.hpp"
 #include <tfpp/terraform/program.hpp>
 
 #include <boost/json/value_to.hpp>
-#include <boost/test/tree/test_unit.hpp>
 #include <unistd.h>
 
 #include <cstdlib>
@@ -22,11 +22,6 @@ namespace {
 namespace json = boost::json;
 using tfpp::CommandOutput;
 using Words = std::vector<std::string>;
-
-std::string variable(const char* name) {
-  const char* value = std::getenv(name);
-  return value == nullptr ? "" : value;
-}
 
 /// A configuration in its own directory, and the command that runs Terraform on it.
 class Workspace {
@@ -114,8 +109,9 @@ Verdict plan_in(const Workspace& workspace) {
 }
 
 tfpp::TerraformProgram offline_terraform(const std::string& schemas) {
-  const auto file = std::filesystem::path(variable("TFPP_SCHEMAS")) / schemas;
-  return tfpp::TerraformProgram(variable("TFPP_TERRAFORM_OFFLINE"), {"-schemas", file.string()});
+  const auto file = std::filesystem::path(environment_variable("TFPP_SCHEMAS")) / schemas;
+  return tfpp::TerraformProgram(environment_variable("TFPP_TERRAFORM_OFFLINE"),
+                                {"-schemas", file.string()});
 }
 
 /// Extracts the status of each run.
@@ -142,21 +138,6 @@ void print(std::ostream& out, const std::vector<Complaint>& diagnostics) {
     }
     out << "\n    " << diagnostic.detail;
   }
-}
-
-boost::unit_test::precondition run_if(bool available, bool required, std::string message) {
-  return boost::unit_test::precondition(
-      [available, required, message = std::move(message)](boost::unit_test::test_unit_id id) {
-        boost::test_tools::assertion_result result(available || required);
-        if (!result) {
-          result.message() << message;
-          // Boost.Test does not report skipped tests at its default log level.
-          std::cerr << "skipped "
-                    << boost::unit_test::framework::get(id, boost::unit_test::TUT_ANY).full_name()
-                    << ": " << message << '\n';
-        }
-        return result;
-      });
 }
 
 }  // namespace
@@ -240,8 +221,8 @@ std::map<std::string, json::value> TerraformJudge::init_and_outputs(const Files&
 }
 
 bool ReplayJudge::available() {
-  return is_program(variable("TFPP_TERRAFORM_OFFLINE")) &&
-         std::filesystem::is_directory(variable("TFPP_SCHEMAS"));
+  return is_program(environment_variable("TFPP_TERRAFORM_OFFLINE")) &&
+         std::filesystem::is_directory(environment_variable("TFPP_SCHEMAS"));
 }
 
 std::string ReplayJudge::skip_message() {
@@ -265,24 +246,13 @@ ReplayJudge::Plan ReplayJudge::plan(const Files& files) const {
 }
 
 boost::unit_test::precondition needs_terraform() {
-  return run_if(TerraformJudge::available(), variable("TFPP_REQUIRE_TERRAFORM") == "1",
+  return run_if(TerraformJudge::available(), environment_variable("TFPP_REQUIRE_TERRAFORM") == "1",
                 TerraformJudge::skip_message());
 }
 
 boost::unit_test::precondition needs_recorded_schemas() {
-  return run_if(ReplayJudge::available(), !variable("TFPP_TERRAFORM_OFFLINE").empty(),
+  return run_if(ReplayJudge::available(), !environment_variable("TFPP_TERRAFORM_OFFLINE").empty(),
                 ReplayJudge::skip_message());
-}
-
-std::filesystem::path collected_configurations(const char* folder) {
-  return std::filesystem::path(variable("TFPP_SHARED")) / folder;
-}
-
-boost::unit_test::precondition needs_collected_configurations() {
-  return run_if(std::filesystem::is_directory(collected_configurations("corpus/tfjson")) &&
-                    std::filesystem::is_directory(collected_configurations("spec/cases")),
-                !variable("TFPP_SHARED").empty(),
-                "TFPP_SHARED does not point to a directory with corpus/tfjson and spec/cases");
 }
 
 }  // namespace tfpp_test

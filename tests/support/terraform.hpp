@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include "preconditions.hpp"
 #include "temporary_directory.hpp"
 
 #include <boost/json/value.hpp>
@@ -111,13 +112,8 @@ class ReplayJudge {
 
 /// Test decorators: `BOOST_AUTO_TEST_CASE(name, *needs_terraform())`. If Terraform is missing, the
 /// test is skipped with a message, or fails if TFPP_REQUIRE_TERRAFORM=1. Recorded schemas are
-/// required if TFPP_TERRAFORM_OFFLINE is set. TFPP_SHARED points to a directory with third-party
-/// configurations in `corpus/tfjson` and `spec/cases`.
+/// required if TFPP_TERRAFORM_OFFLINE is set.
 [[nodiscard]] boost::unit_test::precondition needs_terraform();
 [[nodiscard]] boost::unit_test::precondition needs_recorded_schemas();
-[[nodiscard]] boost::unit_test::precondition needs_collected_configurations();
-
-/// Returns a subdirectory of TFPP_SHARED.
-[[nodiscard]] std::filesystem::path collected_configurations(const char* folder);
 
 }  // namespace tfpp_test

@@ -34,7 +34,7 @@ BOOST_AUTO_TEST_CASE(work_in_test_assertions) {
   BOOST_TEST(TerraformError(TerraformFailure::killed, "x").failure() == TerraformFailure::killed);
   BOOST_TEST(InitResult{.ok = true});
   BOOST_TEST(ValidateResult{.valid = true});
-  BOOST_TEST(PlanResult{.ok = true});
+  BOOST_TEST(Plan{.ok = true});
   BOOST_TEST(ApplyResult{.ok = true});
   BOOST_TEST(TestResult{.ok = true});
   BOOST_TEST(FormatResult{.ok = true});
@@ -67,7 +67,7 @@ BOOST_AUTO_TEST_CASE(command_results_print_their_diagnostics) {
 }
 
 BOOST_AUTO_TEST_CASE(a_plan_prints_its_changes) {
-  PlanResult plan{.ok = true};
+  Plan plan{.ok = true};
   BOOST_TEST(printed(plan) == "no changes\n");
   plan.has_changes = true;
   plan.changes.push_back({.address = "a.b", .action = ChangeAction::create});
@@ -75,13 +75,13 @@ BOOST_AUTO_TEST_CASE(a_plan_prints_its_changes) {
   plan.changes.push_back({.address = "a.new", .previous_address = "a.old"});
   plan.outputs.push_back({.name = "ip", .action = ChangeAction::update});
   BOOST_TEST(printed(plan) == "a.b: create\na.new (was a.old): no-op\noutput.ip: update\n");
-  BOOST_TEST(printed(PlanResult{.diagnostics = one_error()}) == "plan failed\nerror: No\n");
+  BOOST_TEST(printed(Plan{.diagnostics = one_error()}) == "plan failed\nerror: No\n");
 }
 
 BOOST_AUTO_TEST_CASE(a_state_prints_its_addresses) {
   State state;
   state.resources.push_back({.address = "a.b[0]"});
-  state.outputs["ip"].exact = List{"10.0.0.1"};
+  state.outputs["ip"].value = JsonValue(List{"10.0.0.1"});
   state.outputs["key"].sensitive = true;
   BOOST_TEST(printed(state) == "a.b[0]\noutput.ip: [\"10.0.0.1\"]\noutput.key: (sensitive)\n");
 }

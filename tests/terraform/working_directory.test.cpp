@@ -155,7 +155,7 @@ BOOST_AUTO_TEST_CASE(runs_the_full_resource_lifecycle, *needs_terraform()) {
   watched.on_progress = [&](const ProgressEvent& event) { types.emplace_back(event.type); };
   // Template markers in variables are literal.
   const Object variables{{"env", "${x} \"q\" é"}, {"zones", List{"a", 1, nullptr, {{"k", true}}}}};
-  const PlanResult plan = directory->plan({.variables = variables, .out = "kept", .run = watched});
+  const Plan plan = directory->plan({.variables = variables, .out = "kept", .run = watched});
   BOOST_TEST(plan.ok, plan.diagnostics.text());
   BOOST_TEST(plan.has_changes);
   BOOST_TEST_REQUIRE((plan.find("terraform_data.web") != nullptr));
@@ -163,10 +163,10 @@ BOOST_AUTO_TEST_CASE(runs_the_full_resource_lifecycle, *needs_terraform()) {
   BOOST_TEST((change.action == ChangeAction::create));
   BOOST_TEST(change.type == "terraform_data");
   BOOST_TEST(change.before.is_null());
-  BOOST_TEST(change.after.at("input") == "${x} \"q\" é-web");
+  BOOST_TEST(change.after["input"].as_string() == "${x} \"q\" é-web");
   BOOST_TEST(plan.outputs.size() == 2U);
   BOOST_TEST((std::find(types.begin(), types.end(), "planned_change") != types.end()));
-  const PlanResult again = directory->show_plan("kept", directory.run());
+  const Plan again = directory->show_plan("kept", directory.run());
   BOOST_TEST(again.has_changes);
   BOOST_TEST(again.changes.size() == 1U);
 
@@ -174,26 +174,26 @@ BOOST_AUTO_TEST_CASE(runs_the_full_resource_lifecycle, *needs_terraform()) {
   BOOST_TEST(apply.ok, apply.diagnostics.text());
   BOOST_TEST(apply.added == 1U);
   const OutputValues outputs = directory->output(directory.run());
-  BOOST_TEST(outputs.at("web").value == "${x} \"q\" é-web");
+  BOOST_TEST(outputs.at("web").value.as_string() == "${x} \"q\" é-web");
   BOOST_TEST(!outputs.at("web").sensitive);
   BOOST_TEST(outputs.at("zones").sensitive);
-  BOOST_TEST(outputs.at("zones").value.as_array().size() == 4U);
+  BOOST_TEST(outputs.at("zones").value.size() == 4U);
   const State state = directory->show(directory.run());
   BOOST_TEST_REQUIRE((state.find("terraform_data.web") != nullptr));
-  BOOST_TEST(state.find("terraform_data.web")->values.at("output") == "${x} \"q\" é-web");
+  BOOST_TEST(state.find("terraform_data.web")->values["output"].as_string() == "${x} \"q\" é-web");
   BOOST_TEST(!state.find("terraform_data.web")->is_data);
 
-  const PlanResult unchanged = directory->plan({.variables = variables, .run = directory.run()});
+  const Plan unchanged = directory->plan({.variables = variables, .run = directory.run()});
   BOOST_TEST(unchanged.ok);
   BOOST_TEST(!unchanged.has_changes);
-  const PlanResult other = directory->plan(
+  const Plan other = directory->plan(
       {.variables = {{"env", "prod"}}, .targets = {"terraform_data.web"}, .run = directory.run()});
   BOOST_TEST((other.find("terraform_data.web")->action == ChangeAction::update));
   BOOST_TEST(other.diagnostics.warning_count() == 1U);  // Terraform warns about -target.
-  const PlanResult anew = directory->plan({.variables = variables,
-                                           .replace = {"terraform_data.web"},
-                                           .refresh = false,
-                                           .run = directory.run()});
+  const Plan anew = directory->plan({.variables = variables,
+                                     .replace = {"terraform_data.web"},
+                                     .refresh = false,
+                                     .run = directory.run()});
   BOOST_TEST((anew.find("terraform_data.web")->action == ChangeAction::replace));
 
   const ApplyResult destroy = directory->destroy({.run = directory.run()});
@@ -206,10 +206,9 @@ BOOST_AUTO_TEST_CASE(reads_variable_files_and_rejects_expressions, *needs_terraf
   Fixture directory;
   directory->save("main.tf.json", small_module());
   directory.write("prod.tfvars", "env = \"prod\"\n");
-  const PlanResult plan =
-      directory->plan({.variable_files = {"prod.tfvars"}, .run = directory.run()});
+  const Plan plan = directory->plan({.variable_files = {"prod.tfvars"}, .run = directory.run()});
   BOOST_TEST_REQUIRE(plan.ok, plan.diagnostics.text());
-  BOOST_TEST(plan.find("terraform_data.web")->after.at("input") == "prod-web");
+  BOOST_TEST(plan.find("terraform_data.web")->after["input"].as_string() == "prod-web");
   BOOST_CHECK_THROW(static_cast<void>(directory->plan({.variables = {{"env", expr("var.x")}}})),
                     Error);
 }
@@ -219,7 +218,7 @@ BOOST_AUTO_TEST_CASE(a_failed_plan_returns_a_result, *needs_terraform()) {
   Document doc;
   doc.add(Resource("terraform_data", "a").set("input", expr("tonumber(\"x\")")));
   directory->save("main.tf.json", doc);
-  const PlanResult plan = directory->plan({.run = directory.run()});
+  const Plan plan = directory->plan({.run = directory.run()});
   BOOST_TEST(!plan);
   BOOST_TEST(!plan.has_changes);
   BOOST_TEST(plan.json.is_null());
@@ -236,7 +235,7 @@ BOOST_AUTO_TEST_CASE(reports_unknown_flags, *needs_terraform()) {
   Fixture directory;
   RunOptions run = directory.run();
   run.arguments = {"-no-such-flag"};
-  const PlanResult plan = directory->plan({.run = run});
+  const Plan plan = directory->plan({.run = run});
   BOOST_TEST(!plan);
   BOOST_TEST(plan.diagnostics.text().find("-no-such-flag") != std::string::npos,
              plan.diagnostics.text());
@@ -343,23 +342,23 @@ BOOST_AUTO_TEST_CASE(numbers_keep_all_digits, *needs_terraform()) {
           Resource("terraform_data", "a").set("input", number(big)));
   directory->save("main.tf.json", doc);
   BOOST_TEST(directory->init({.run = directory.run()}).ok);
-  const PlanResult plan = directory->plan({.out = "p", .run = directory.run()});
+  const Plan plan = directory->plan({.out = "p", .run = directory.run()});
   BOOST_TEST_REQUIRE(plan.ok, plan.diagnostics.text());
-  const auto text = [](const Value& value) {
-    return to_json(VariableValues({{"v", Literal(value)}}), {.layout = Layout::compact});
+  const auto text = [](const JsonValue& value) {
+    return to_json(VariableValues({{"v", value}}), {.layout = Layout::compact});
   };
   const std::string input = "{\"v\":{\"input\":" + big + ",\"triggers_replace\":null}}";
-  BOOST_TEST(text(plan.find("terraform_data.a")->exact_after) == input);
-  BOOST_TEST(text(directory->show_plan("p", directory.run()).outputs.at(0).exact_after) ==
+  BOOST_TEST(text(plan.find("terraform_data.a")->after) == input);
+  BOOST_TEST(text(directory->show_plan("p", directory.run()).outputs.at(0).after) ==
              "{\"v\":" + big + "}");
   BOOST_TEST(directory->apply({.plan_file = "p", .run = directory.run()}).ok);
   const OutputValues outputs = directory->output(directory.run());
-  BOOST_TEST(outputs.at("big").exact.text() == big);
-  BOOST_TEST(outputs.at("huge").exact.text() == "1" + std::string(400, '0'));
-  BOOST_TEST(outputs.at("small").exact.text() == "0.1000000000000000000000000000001");
+  BOOST_TEST(outputs.at("big").value.as_number_text() == big);
+  BOOST_TEST(outputs.at("huge").value.as_number_text() == "1" + std::string(400, '0'));
+  BOOST_TEST(outputs.at("small").value.as_number_text() == "0.1000000000000000000000000000001");
   const State state = directory->show(directory.run());
-  BOOST_TEST(state.outputs.at("big").exact.text() == big);
-  BOOST_TEST(text(state.find("terraform_data.a")->exact).find("\"output\":" + big) !=
+  BOOST_TEST(state.outputs.at("big").value.as_number_text() == big);
+  BOOST_TEST(text(state.find("terraform_data.a")->values).find("\"output\":" + big) !=
              std::string::npos);
 }
 
@@ -369,7 +368,7 @@ BOOST_AUTO_TEST_CASE(configuration_for_imports_is_generated, *needs_terraform())
   doc.add(Import(resource("terraform_data", "a")).id("abc"));
   directory->save("main.tf.json", doc);
   BOOST_TEST(directory->init({.run = directory.run()}).ok);
-  const PlanResult plan =
+  const Plan plan =
       directory->plan({.generate_config_out = "generated.tf", .run = directory.run()});
   BOOST_TEST(plan.ok, plan.diagnostics.text());
   BOOST_TEST(directory.read("generated.tf").find("resource \"terraform_data\" \"a\"") !=
@@ -379,7 +378,7 @@ BOOST_AUTO_TEST_CASE(configuration_for_imports_is_generated, *needs_terraform())
 BOOST_AUTO_TEST_CASE(ignores_text_around_the_json) {
   const FakeProgram after("echo '{\"o\":{\"value\":12345678901234567890123}}'; echo 'Warning: x'");
   const OutputValues outputs = directory_of(after).output();
-  BOOST_TEST(outputs.at("o").exact.text() == "12345678901234567890123");
+  BOOST_TEST(outputs.at("o").value.as_number_text() == "12345678901234567890123");
   const FakeProgram before("echo 'Warning: x'; echo; echo '{\"valid\":true}'");
   BOOST_TEST(directory_of(before).validate().valid);
   BOOST_TEST(directory_of(before).show().resources.empty());

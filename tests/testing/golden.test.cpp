@@ -28,11 +28,11 @@ class EnvironmentVariable {
   ~EnvironmentVariable() { set(before_ ? before_->c_str() : nullptr); }
 
   void set(const char* value) const {
-    if (value == nullptr) {
-      ::unsetenv(name_);
-    } else {
-      ::setenv(name_, value, 1);
-    }
+#ifdef _WIN32
+    ::_putenv_s(name_, value == nullptr ? "" : value);
+#else
+    value == nullptr ? ::unsetenv(name_) : ::setenv(name_, value, 1);
+#endif
   }
 
  private:

@@ -91,8 +91,8 @@ BOOST_AUTO_TEST_CASE(a_missing_value_matches_only_absent) {
 BOOST_AUTO_TEST_CASE(braces_take_matchers_for_members) {
   BOOST_TEST(both({{"a", "web-1"}, {"b", 2}}, {{"a", regex("^web")}, {"b", 2}}) == "");
   BOOST_TEST(both({{"a", {{"b", 1.5}}}}, Object{{"a", {{"b", 1.5}}}}) == "");
-  BOOST_TEST(both({{"a", {{"b", 1.5}}}, {"c", 1}}, {{"a", {{"b", near(1.4, 0.2)}}}, {"c", 1}}) ==
-             "");
+  BOOST_TEST(
+      both({{"a", {{"b", 1.5}}}, {"c", 1}}, {{"a", {{"b", close_to(1.4, 0.2)}}}, {"c", 1}}) == "");
   BOOST_TEST(both({{"a", 1}, {"b", 2}}, {{"a", 1}}) == "v.b: expected nothing, found 2");
   BOOST_TEST(both(Object{}, {{"a", 1}, {"c", absent()}}) == "v.a: expected 1, found nothing");
   BOOST_TEST(both("x", {{"a", regex("y")}}) ==
@@ -161,18 +161,18 @@ BOOST_AUTO_TEST_CASE(literal_matches_a_string_but_not_an_expression) {
   BOOST_TEST(both(var("a"), literal("${var.a}")) == R"(v: expected "$${var.a}", found "${var.a}")");
 }
 
-BOOST_AUTO_TEST_CASE(near_matches_numbers_within_a_tolerance) {
-  BOOST_TEST(both(1.05, near(1, 0.1)) == "");
-  BOOST_TEST(both(number("0.95"), near(1, 0.1)) == "");
-  BOOST_TEST(both(1, near(1, 0)) == "");
-  BOOST_TEST(both(1.2, near(1, 0.1)) == "v: expected a number within 0.1 of 1, found 1.2");
-  BOOST_TEST(both("1", near(1, 0.1)) == R"(v: expected a number within 0.1 of 1, found "1")");
-  BOOST_TEST(both(number("1e999"), near(1, 0.1)) ==
+BOOST_AUTO_TEST_CASE(close_to_matches_numbers_within_a_tolerance) {
+  BOOST_TEST(both(1.05, close_to(1, 0.1)) == "");
+  BOOST_TEST(both(number("0.95"), close_to(1, 0.1)) == "");
+  BOOST_TEST(both(1, close_to(1, 0)) == "");
+  BOOST_TEST(both(1.2, close_to(1, 0.1)) == "v: expected a number within 0.1 of 1, found 1.2");
+  BOOST_TEST(both("1", close_to(1, 0.1)) == R"(v: expected a number within 0.1 of 1, found "1")");
+  BOOST_TEST(both(number("1e999"), close_to(1, 0.1)) ==
              "v: expected a number within 0.1 of 1, found 1e999");
   const double nan = std::numeric_limits<double>::quiet_NaN();
-  BOOST_TEST(both(1, near(nan, 0.1)) ==
-             "error: near: expected a finite number and a finite, non-negative tolerance");
-  BOOST_TEST(both(1, near(1, -1)).starts_with("error: near"));
+  BOOST_TEST(both(1, close_to(nan, 0.1)) ==
+             "error: close_to: expected a finite number and a finite, non-negative tolerance");
+  BOOST_TEST(both(1, close_to(1, -1)).starts_with("error: close_to"));
 }
 
 BOOST_AUTO_TEST_CASE(lists_are_matched_as_a_whole_or_in_parts) {

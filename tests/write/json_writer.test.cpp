@@ -57,6 +57,36 @@ BOOST_AUTO_TEST_CASE(indents_deep_values) {
   BOOST_TEST((packed == to_json(document, {.layout = Layout::compact})));
 }
 
+// The padding makes the value too large for the fast path, so the general writer writes the same
+// pieces.
+BOOST_AUTO_TEST_CASE(the_fast_path_and_the_general_path_agree) {
+  const std::string padding(2 * detail::PlainJsonWriter::largest, 'x');
+  const Value values[] = {nullptr,
+                          true,
+                          -1,
+                          0.5,
+                          "",
+                          "a\"\\\n${b}%{c}é",
+                          var("a"),
+                          tmpl("\"{}", var("a")),
+                          List<>(),
+                          Object(),
+                          List{1, List<>(), "a"},
+                          Value{{"${k}", {{"\"", List{var("a")}}}}}};
+  for (const Layout layout : {Layout::pretty, Layout::compact}) {
+    for (const Value& value : values) {
+      const auto text_with = [&](std::string_view pad) {
+        return to_json(Document().add(Resource("t", "n")
+                                          .set("a", {{"pad", pad}, {"v", value}})
+                                          .block("b", {{"v", value}})),
+                       {.layout = layout});
+      };
+      std::string general = text_with(padding);
+      BOOST_TEST(general.erase(general.find(padding), padding.size()) == text_with(""));
+    }
+  }
+}
+
 BOOST_AUTO_TEST_CASE(writes_values_of_every_size_around_its_limits) {
   for (std::size_t size = 0; size < 70; ++size) {
     const std::string key(size, 'k');

@@ -36,6 +36,10 @@ struct CheckArguments {
 /// Checks modules, or lists the rules.
 [[nodiscard]] Exit check(const CheckArguments& arguments);
 
+/// Prints the diagnostics that Terraform wrote to standard input, with the C++ lines from the
+/// source maps in `directory`.
+[[nodiscard]] Exit explain(const std::string& directory);
+
 struct FormatArguments {
   std::vector<std::string> paths{"."};
   std::string order = "insertion";

@@ -33,9 +33,11 @@ struct CommandLine {
   SchemaDiffArguments schema_diff_arguments{};
   SchemaPackArguments schema_pack_arguments{};
   std::string project{};
+  std::string explained = ".";
   std::string shell{};
   CLI::App* init = nullptr;
   CLI::App* check = nullptr;
+  CLI::App* explain = nullptr;
   CLI::App* fmt = nullptr;
   CLI::App* hcl = nullptr;
   CLI::App* json = nullptr;
@@ -57,6 +59,10 @@ struct CommandLine {
     init = app.add_subcommand("init", "Create a C++ project that generates a configuration");
     init->add_option("path", project, "Directory to create it in")->required();
     add_check();
+    explain = app.add_subcommand("explain",
+                                 "Add C++ lines to Terraform's -json output on standard input");
+    explain->add_option("path", explained, "Directory that Terraform ran in, with its source maps")
+        ->check(CLI::ExistingDirectory);
     add_fmt();
     add_conversions();
     add_diff();
@@ -243,6 +249,7 @@ struct CommandLine {
 Exit run(CommandLine& line) {
   if (line.init->parsed()) return init(line.project);
   if (line.check->parsed()) return check(line.check_arguments);
+  if (line.explain->parsed()) return explain(line.explained);
   if (line.fmt->parsed()) return format(line.format_arguments);
   if (line.hcl->parsed()) return convert(line.convert_arguments, tfpp::Syntax::native);
   if (line.json->parsed()) return convert(line.convert_arguments, tfpp::Syntax::json);

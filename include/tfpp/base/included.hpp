@@ -16,14 +16,16 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-struct AccessHeader;   ///< Completed by access.hpp.
-struct ViewHeader;     ///< Completed by view/block_view.hpp, which access.hpp includes.
-struct EditHeader;     ///< Completed by edit.hpp.
-struct HclHeader;      ///< Completed by write_hcl.hpp.
-struct RewriteHeader;  ///< Completed by rewrite.hpp.
-struct SaveHeader;     ///< Completed by save.hpp.
-struct SchemaHeader;   ///< Completed by schema.hpp.
-struct TypedHeader;    ///< Completed by expr/typed.hpp, which expr.hpp includes.
+struct AccessHeader;     ///< Completed by access.hpp.
+struct ViewHeader;       ///< Completed by view/block_view.hpp, which access.hpp includes.
+struct EditHeader;       ///< Completed by edit.hpp.
+struct HclHeader;        ///< Completed by write_hcl.hpp.
+struct RewriteHeader;    ///< Completed by rewrite.hpp.
+struct SaveHeader;       ///< Completed by save.hpp.
+struct SchemaHeader;     ///< Completed by schema.hpp.
+struct SourceMapHeader;  ///< Completed by source_map.hpp.
+struct TerraformHeader;  ///< Completed by terraform.hpp.
+struct TypedHeader;      ///< Completed by expr/typed.hpp, which expr.hpp includes.
 
 /// A class is instantiated during overload resolution, so its message comes before any error about
 /// an incomplete return type.
@@ -39,6 +41,8 @@ struct IncludeCheck : std::true_type {
   static_assert(!lacks<RewriteHeader>, "include <tfpp/rewrite.hpp> to use Layout::as_loaded");
   static_assert(!lacks<SaveHeader>, "include <tfpp/save.hpp> to save a document");
   static_assert(!lacks<SchemaHeader>, "include <tfpp/schema.hpp> to use provider schemas");
+  static_assert(!lacks<SourceMapHeader>, "include <tfpp/source_map.hpp> to write a source map");
+  static_assert(!lacks<TerraformHeader>, "include <tfpp/terraform.hpp> to run Terraform");
   static_assert(!lacks<TypedHeader>, "include <tfpp/expr.hpp> to give an expression a type");
 };
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <sys/stat.h>
+#include <tfpp/base/system.hpp>
 
 #include <cerrno>
 #include <cstddef>
-#include <cstdio>
+#include <cstdint>
 #include <string>
 
 namespace tfpp {
@@ -16,20 +16,21 @@ namespace detail {
 /// otherwise.
 inline std::string read_file(const std::string& path, int& error) {
   std::string text;
-  error = 0;
-  std::FILE* file = std::fopen(path.c_str(), "rbe");
-  if (file == nullptr) {
-    error = errno;
-    return text;
-  }
-  struct stat status {};
-  if (::fstat(::fileno(file), &status) == 0 && status.st_size > 0)
-    text.reserve(static_cast<std::size_t>(status.st_size) + 1);
+  const system::File file(system::open_for_reading(path));
+  error = file ? 0 : errno;
+  if (!file) return text;
+  // A directory may report an absurd size.
+  const bool is_regular = system::type_of(path) == system::FileType::regular;
+  if (const std::int64_t size = system::size_of(file.descriptor()); is_regular && size > 0)
+    text.reserve(static_cast<std::size_t>(size) + 1);
   char buffer[1U << 16];
-  while (const std::size_t read = std::fread(buffer, 1, sizeof buffer, file))
-    text.append(buffer, read);
-  if (std::ferror(file) != 0) error = errno;
-  std::fclose(file);  // NOLINT(bugprone-unused-return-value): it was only read
+  while (const std::ptrdiff_t count = file.read(buffer, sizeof buffer)) {
+    if (count < 0) {
+      error = errno;
+      break;
+    }
+    text.append(buffer, static_cast<std::size_t>(count));
+  }
   return text;
 }
 

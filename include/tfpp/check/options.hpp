@@ -128,10 +128,10 @@ inline void check_names(const CheckOptions& options) {
     const auto is_own = [&](const CheckRule& rule) { return rule.id == id; };
     if (find_rule(id) != nullptr || std::any_of(options.rules.begin(), options.rules.end(), is_own))
       return;
-    const std::string near = CheckedModule::suggestion(id, [](const auto& consider) {
+    const std::string nearby = CheckedModule::suggestion(id, [](const auto& consider) {
       for (const Rule& rule : all_rules) consider(rule.id);
     });
-    fail({"cannot ", action, " unknown rule \"", id, "\".", near});
+    fail({"cannot ", action, " unknown rule \"", id, "\".", nearby});
   };
   for (const std::string& id : options.disabled) check(id, "disable");
   for (const std::string& id : options.errors) check(id, "raise the severity of");

@@ -293,8 +293,10 @@ class Converter {
     return values.front().type();
   }
 
-  static std::string index_step(std::size_t index) { return "[" + std::to_string(index) + "]"; }
-  static std::string key_step(std::string_view key) { return "[" + quoted_text(key) + "]"; }
+  static std::string index_step(std::size_t index) {
+    return joined({"[", std::to_string(index), "]"});
+  }
+  static std::string key_step(std::string_view key) { return joined({"[", quoted_text(key), "]"}); }
 
   const EvaluatedValue& value_;
   EvaluationBudget& budget_;

@@ -111,7 +111,8 @@ void reject_value() {
                   "char32_t strings to std::string first");
   } else if constexpr (std::is_enum_v<T>) {
     static_assert(is_value<T>,
-                  "an enum is not a value: pass a string or static_cast<int>(e), or define "
+                  "an enum is not a value: include <tfpp/structs.hpp> to write its name, pass a "
+                  "string or static_cast<int>(e), or define "
                   "emit_value(tfpp::ValueSink&, E) in the enum's namespace");
   } else if constexpr (DurationLike<T>) {
     static_assert(is_value<T>,
@@ -147,7 +148,8 @@ void reject_value() {
   } else {
     static_assert(is_value<T>,
                   "this type is not a value: define emit_value(tfpp::ValueSink& sink, const T& t) "
-                  "in its namespace, or write its members as {{\"name\", t.member}}");
+                  "in its namespace, write its members as {{\"name\", t.member}}, or include "
+                  "<tfpp/structs.hpp> if it is a plain struct");
   }
 }
 

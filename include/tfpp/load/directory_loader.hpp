@@ -8,7 +8,6 @@
 #include <tfpp/load/module_assembler.hpp>
 #include <tfpp/schema/module_schemas.hpp>
 
-#include <filesystem>
 #include <string>
 #include <system_error>
 #include <utility>
@@ -25,20 +24,20 @@ class DirectoryLoader {
       : options_(options), selection_(options.target) {}
 
   /// Loads the module's files in `directory`, and the test files in its `tests` subdirectory.
-  void add_directory(const std::filesystem::path& directory) {
+  void add_directory(const std::string& directory) {
+    const bool has_separator = system::name_offset(directory) == directory.size();
+    const std::string prefix = has_separator ? directory : directory + '/';
     std::error_code error;
-    for (const std::string& name : selection_.list(directory, error))
-      add_file((directory / name).string());
+    for (const std::string& name : selection_.list(directory, error)) add_file(prefix + name);
     if (error) {
-      const Finding finding(rules::unreadable_folder,
-                            joined({"The directory ", directory.string(),
-                                    " cannot be read: ", error.message(), "."}));
-      diagnostics_.add(diagnostic_for_path(finding, directory.string()));
+      const Finding finding(
+          rules::unreadable_folder,
+          joined({"The directory ", directory, " cannot be read: ", error.message(), "."}));
+      diagnostics_.add(diagnostic_for_path(finding, directory));
     }
     // This directory is optional, so errors are ignored.
-    const std::filesystem::path tests = directory / "tests";
-    for (const std::string& name : selection_.list(tests, error)) {
-      if (file_kind(name) == FileKind::test) add_file((tests / name).string());
+    for (const std::string& name : selection_.list(prefix + "tests", error)) {
+      if (file_kind(name) == FileKind::test) add_file(joined({prefix, "tests/", name}));
     }
   }
 
@@ -89,8 +88,7 @@ class DirectoryLoader {
 
   void add(const std::string& path, Loaded loaded) {
     diagnostics_.add(loaded.diagnostics());
-    const std::string name = std::filesystem::path(path).filename().string();
-    files_.push_back({path, is_override_name(name), *std::move(loaded)});
+    files_.push_back({path, is_override_name(path), *std::move(loaded)});
   }
 
   const LoadOptions& options_;

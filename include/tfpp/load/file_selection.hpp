@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/system.hpp>
 #include <tfpp/error.hpp>
 #include <tfpp/file_kind.hpp>
 #include <tfpp/grammar.hpp>
 
 #include <algorithm>
-#include <filesystem>
+#include <cerrno>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -24,13 +25,15 @@ class FileSelection {
   explicit FileSelection(std::optional<grammar::Target> target) noexcept : target_(target) {}
 
   /// Returns the names of the selected files in `directory`, sorted.
-  [[nodiscard]] std::vector<std::string> list(const std::filesystem::path& directory,
+  [[nodiscard]] std::vector<std::string> list(const std::string& directory,
                                               std::error_code& error) const {
     std::vector<std::string> names;
-    for (const auto& entry : std::filesystem::directory_iterator(directory, error)) {
-      std::string name = entry.path().filename().string();
-      if (is_read(name) && !entry.is_directory(error)) names.push_back(std::move(name));
-    }
+    const bool is_listed = system::for_each_entry(directory, [&](std::string_view name) {
+      if (is_read(name) &&
+          system::type_of(joined({directory, "/", name})) != system::FileType::directory)
+        names.emplace_back(name);
+    });
+    error.assign(is_listed ? 0 : errno, std::generic_category());
     std::sort(names.begin(), names.end());
     std::vector<std::string> selected;
     for (const std::string& name : names) {

@@ -40,7 +40,7 @@ struct LiteralSyntax {
     const bool is_negative = own.op() == SyntaxOperator::negate;
     if (const SyntaxNode digits = is_negative ? *own.begin() : own;
         digits.kind() == SyntaxKind::number)
-      return sink.number((is_negative ? "-" : "") + json_number(digits.text()));
+      return sink.number(joined({is_negative ? "-" : "", json_number(digits.text())}));
     const bool has_keys = own.kind() == SyntaxKind::object;
     if (!has_keys && own.kind() != SyntaxKind::tuple) throw Error("expected a literal");
     has_keys ? sink.begin_object() : sink.begin_list();

@@ -63,17 +63,17 @@ class LoadReporter {
   /// @param item whether native syntax spells it as an argument or as a block; null for JSON
   [[gnu::cold]] void unknown_property(const grammar::BlockType& row, std::string_view name,
                                       TokenIndex token, Tag item = Tag::null) {
-    const std::string_view near = grammar::nearest_name(row, name);
+    const std::string_view nearby = grammar::nearest_name(row, name);
     std::string detail = grammar::is_reserved(row, name)
                              ? joined({"Terraform does not allow \"", name, "\" here."})
                              : joined({"No argument or block is named \"", name, "\" here."});
-    if (near == name && item != Tag::null && state_.context().has(since_of(row, name))) {
+    if (nearby == name && item != Tag::null && state_.context().has(since_of(row, name))) {
       detail = wrong_item_text(name, item);
-    } else if (near == name) {
+    } else if (nearby == name) {
       detail = grammar::unavailable_text(joined({"\"", name, "\" here"}), since_of(row, name),
                                          state_.context().target_or_default());
-    } else if (!near.empty()) {
-      detail += joined({" Did you mean \"", near, "\"?"});
+    } else if (!nearby.empty()) {
+      detail += joined({" Did you mean \"", nearby, "\"?"});
     }
     add({rules::unknown_property, unknown_property_summary(row, name, item), std::move(detail)},
         token);

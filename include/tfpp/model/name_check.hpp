@@ -36,8 +36,8 @@ inline constexpr grammar::BlockType moved_from_row{.name = ""};
   const bool reserved = grammar::is_reserved(row, name);
   const std::string message = reserved ? joined({"Terraform reserves the name \"", name, "\" here"})
                                        : joined({"there is no ", what, " \"", name, "\" here"});
-  if (const std::string_view near = grammar::nearest_name(row, name); !near.empty()) {
-    fail({message, "; did you mean \"", near, "\"?"});
+  if (const std::string_view nearby = grammar::nearest_name(row, name); !nearby.empty()) {
+    fail({message, "; did you mean \"", nearby, "\"?"});
   }
   fail({message, reserved ? "" : "; use raw() for an argument that tfpp does not know yet"});
 }

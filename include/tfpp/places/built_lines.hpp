@@ -38,6 +38,9 @@ class BuiltLines {
 
   [[nodiscard]] const DocumentPlaces& places() const noexcept { return places_; }
 
+  /// Returns the built block for a top-level block of the loaded document, or null.
+  [[nodiscard]] const char* built(std::uint32_t entry) const noexcept { return built_[entry]; }
+
   /// Sets `built_at` in a diagnostic for this document.
   void add_to(Diagnostic& diagnostic) const {
     const std::size_t offset = diagnostic.range.start.offset;

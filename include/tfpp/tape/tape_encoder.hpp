@@ -283,7 +283,9 @@ template <bool Expressions>
     std::initializer_list<BasicView<Expressions>> elements) noexcept {
   char* out = header + sizeof(Node);
   for (const BasicView<Expressions>& element : elements) {
-    if (out > limit || (out = put_simple_value(out, element)) == nullptr) return nullptr;
+    if (out > limit) return nullptr;
+    out = put_simple_value(out, element);
+    if (out == nullptr) return nullptr;
   }
   const auto size = static_cast<std::uint32_t>(out - header);
   write_node(header, Node{Tag::list, 0, 1, size - std::uint32_t{sizeof(Node)}});

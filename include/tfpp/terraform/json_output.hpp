@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/access.hpp>
 #include <tfpp/diagnostic.hpp>
-#include <tfpp/load.hpp>
 #include <tfpp/terraform/error.hpp>
 #include <tfpp/terraform/results.hpp>
 
@@ -73,39 +71,6 @@ inline std::string_view json_in(std::string_view out) {
   return found.empty() ? out : found;
 }
 
-/// A command's JSON output, loaded without rounding its numbers.
-class ExactJson {
- public:
-  /// @param text a JSON value
-  explicit ExactJson(std::string_view text)
-      : document_(*load(joined({R"({"json":)", text, "}"}), {.kind = FileKind::variables})) {}
-
-  /// Returns a reader that is valid for the lifetime of this object.
-  [[nodiscard]] ValueReader root() const { return DocumentAccess::header(document_).get("json"); }
-
- private:
-  Document document_;
-};
-
-/// Returns a copy of the value, or null if it does not exist.
-inline Value exact_value(const ValueReader& at) {
-  return at.exists() ? at.to_value() : Value(nullptr);
-}
-
-/// Calls `f` with each element of `list` and the corresponding element of `exact`.
-template <class F>
-void for_each_element(const boost::json::value& list, const ValueReader& exact, const F& f) {
-  auto at = exact.begin();
-  const auto end = exact.end();
-  if (const boost::json::array* elements = list.if_array()) {
-    for (const boost::json::value& element : *elements) {
-      const bool has_exact = !(at == end);
-      f(element, has_exact ? *at : ValueReader());
-      if (has_exact) ++at;
-    }
-  }
-}
-
 /// Returns the named member, or a null value if it is missing.
 inline const boost::json::value& member(const boost::json::value& object, std::string_view name) {
   static const boost::json::value null;
@@ -140,7 +105,6 @@ void for_each_element(const boost::json::value& list, const F& f) {
   }
 }
 
-/// Calls `f` for each name and value of an object.
 template <class F>
 void for_each_member(const boost::json::value& object, const F& f) {
   if (const boost::json::object* members = object.if_object()) {
@@ -177,95 +141,6 @@ inline Diagnostics diagnostics_from(const boost::json::value& list) {
   Diagnostics out;
   for_each_element(list, [&](const boost::json::value& entry) { out.add(diagnostic_from(entry)); });
   return out;
-}
-
-/// Converts a plan's action list, such as `["delete", "create"]`.
-inline ChangeAction action_from(const boost::json::value& actions) {
-  const boost::json::array* list = actions.if_array();
-  if (list == nullptr || list->empty()) return ChangeAction::other;
-  if (list->size() == 2) return ChangeAction::replace;
-  const auto is = [&](std::string_view name) {
-    const boost::json::string* text = list->front().if_string();
-    return text != nullptr && std::string_view(text->data(), text->size()) == name;
-  };
-  if (is("no-op")) return ChangeAction::no_op;
-  if (is("create")) return ChangeAction::create;
-  if (is("read")) return ChangeAction::read;
-  if (is("update")) return ChangeAction::update;
-  if (is("delete")) return ChangeAction::destroy;
-  if (is("forget")) return ChangeAction::forget;
-  return ChangeAction::other;
-}
-
-/// Fills `result` from the output of `terraform show -json PLAN`.
-inline void take_plan(PlanResult& result, boost::json::value plan, const ValueReader& exact = {}) {
-  const auto take_change = [&](const boost::json::value& json, const ValueReader& exact_json) {
-    const boost::json::value& change = member(json, "change");
-    const ValueReader exact_change = exact_json["change"];
-    ResourceChange& entry = result.changes.emplace_back();
-    entry.address = text_member(json, "address");
-    entry.previous_address = text_member(json, "previous_address");
-    entry.type = text_member(json, "type");
-    entry.name = text_member(json, "name");
-    entry.action = action_from(member(change, "actions"));
-    entry.before = member(change, "before");
-    entry.after = member(change, "after");
-    entry.exact_before = exact_value(exact_change["before"]);
-    entry.exact_after = exact_value(exact_change["after"]);
-    entry.json = json;
-  };
-  for_each_element(member(plan, "resource_changes"), exact["resource_changes"], take_change);
-  for_each_member(
-      member(plan, "output_changes"), [&](std::string_view name, const boost::json::value& json) {
-        OutputChange& entry = result.outputs.emplace_back();
-        entry.name = name;
-        entry.action = action_from(member(json, "actions"));
-        entry.sensitive = member(json, "after_sensitive") != boost::json::value(false);
-        entry.before = member(json, "before");
-        entry.after = member(json, "after");
-        const ValueReader exact_change = exact["output_changes"][name];
-        entry.exact_before = exact_value(exact_change["before"]);
-        entry.exact_after = exact_value(exact_change["after"]);
-        entry.after_unknown = member(json, "after_unknown") != boost::json::value(false);
-      });
-  result.json = std::move(plan);
-}
-
-inline OutputValues outputs_from(const boost::json::value& json, const ValueReader& exact = {}) {
-  OutputValues out;
-  for_each_member(json, [&](std::string_view name, const boost::json::value& output) {
-    out.emplace(name,
-                OutputValue{member(output, "value"), member(output, "type"),
-                            true_member(output, "sensitive"), exact_value(exact[name]["value"])});
-  });
-  return out;
-}
-
-/// Adds the resources of a module and its descendants to `state`.
-inline void take_module(State& state, const boost::json::value& module, const ValueReader& exact) {
-  const auto take_resource = [&](const boost::json::value& json, const ValueReader& exact_json) {
-    StateResource& entry = state.resources.emplace_back();
-    entry.address = text_member(json, "address");
-    entry.is_data = text_member(json, "mode") == "data";
-    entry.type = text_member(json, "type");
-    entry.name = text_member(json, "name");
-    entry.values = member(json, "values");
-    entry.exact = exact_value(exact_json["values"]);
-  };
-  for_each_element(member(module, "resources"), exact["resources"], take_resource);
-  for_each_element(member(module, "child_modules"), exact["child_modules"],
-                   [&](const boost::json::value& child, const ValueReader& exact_child) {
-                     take_module(state, child, exact_child);
-                   });
-}
-
-inline State state_from(boost::json::value json, const ValueReader& exact = {}) {
-  State state;
-  const boost::json::value& values = member(json, "values");
-  state.outputs = outputs_from(member(values, "outputs"), exact["values"]["outputs"]);
-  take_module(state, member(values, "root_module"), exact["values"]["root_module"]);
-  state.json = std::move(json);
-  return state;
 }
 
 }  // namespace detail

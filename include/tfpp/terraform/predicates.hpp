@@ -4,9 +4,9 @@
 #include <tfpp/access.hpp>
 #include <tfpp/blocks/terraform.hpp>
 #include <tfpp/document.hpp>
+#include <tfpp/temporary_directory.hpp>
 #include <tfpp/terraform/options.hpp>
 #include <tfpp/terraform/program.hpp>
-#include <tfpp/terraform/temporary_directory.hpp>
 #include <tfpp/terraform/working_directory.hpp>
 #include <tfpp/testing/verdict.hpp>
 

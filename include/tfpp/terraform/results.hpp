@@ -4,28 +4,20 @@
 #include <tfpp/base/output.hpp>
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/error.hpp>
-#include <tfpp/expr/operators.hpp>
 #include <tfpp/grammar/types.hpp>
 #include <tfpp/grammar/version_text.hpp>
-#include <tfpp/value.hpp>
+#include <tfpp/plan/values.hpp>
 
 #include <boost/json/value.hpp>
 
 #include <cstddef>
 #include <cstdint>
-#include <functional>
-#include <map>
 #include <string>
 #include <string_view>
 #include <vector>
 
 /// The results of Terraform commands. All can be printed with `<<`. A `json` member holds
-/// Terraform's original output.
-///
-/// `boost::json::value` rounds large numbers to the nearest `double`. The `exact` members keep all
-/// digits and can be passed back as arguments or variables:
-///
-///     outputs.at("big").exact.text()    // 123456789012345678901234567890
+/// Terraform's original output. For `Plan` and `State`, see <tfpp/plan.hpp>.
 ///
 /// @see https://developer.hashicorp.com/terraform/internals/json-format
 namespace tfpp {
@@ -49,15 +41,6 @@ Stream& operator<<(Stream& stream, const TerraformVersion& program) {
       stream, detail::joined({grammar::product_name(program.product), " ", program.version,
                               program.platform.empty() ? "" : " on ", program.platform}));
 }
-
-namespace detail {
-
-/// Returns a summary line followed by the diagnostics.
-inline std::string result_text(std::string_view line, const Diagnostics& diagnostics) {
-  return joined({line, diagnostics.empty() ? "" : "\n", diagnostics.text()});
-}
-
-}  // namespace detail
 
 /// The result of `terraform init`.
 struct InitResult {
@@ -92,116 +75,6 @@ Stream& operator<<(Stream& stream, const ValidateResult& result) {
       stream, detail::result_text(result.valid ? "valid" : "not valid", result.diagnostics));
 }
 
-/// The planned action for a resource, data source or output.
-enum class ChangeAction : std::uint8_t {
-  no_op,
-  create,
-  read,
-  update,
-  destroy,
-  /// Destroy and then create, or the reverse with `create_before_destroy`.
-  replace,
-  forget,  ///< Remove from the state without destroying.
-  other    ///< An action that this version of tfpp does not know; see the JSON.
-};
-
-/// Prints the name of the action: `create`.
-template <detail::TextStream Stream>
-Stream& operator<<(Stream& stream, ChangeAction action) {
-  constexpr std::string_view words[] = {"no-op",   "create",  "read",   "update",
-                                        "destroy", "replace", "forget", "other"};
-  return detail::write_text(stream, words[static_cast<std::size_t>(action)]);
-}
-
-/// A resource or data source in a plan.
-struct ResourceChange {
-  /// `module.network.aws_subnet.a[0]`
-  std::string address{};
-  /// The old address, if the resource is being moved.
-  std::string previous_address{};
-  std::string type{};
-  std::string name{};
-  ChangeAction action = ChangeAction::no_op;
-  /// The attributes before and after the change, or null if the resource does not exist. `after`
-  /// omits values that are unknown until apply.
-  boost::json::value before{};
-  boost::json::value after{};
-  /// `before` and `after` with unrounded numbers.
-  Value exact_before = nullptr;
-  Value exact_after = nullptr;
-  /// The corresponding element of `resource_changes`.
-  boost::json::value json{};
-};
-
-/// Prints, for example, `aws_instance.web: create`.
-template <detail::TextStream Stream>
-Stream& operator<<(Stream& stream, const ResourceChange& change) {
-  detail::write_text(stream, change.address);
-  if (!change.previous_address.empty())
-    detail::write_text(stream, detail::joined({" (was ", change.previous_address, ")"}));
-  return detail::write_text(stream, ": ") << change.action;
-}
-
-/// An output value in a plan.
-struct OutputChange {
-  std::string name{};
-  ChangeAction action = ChangeAction::no_op;
-  bool sensitive = false;
-  boost::json::value before{};
-  boost::json::value after{};
-  /// `before` and `after` with unrounded numbers.
-  Value exact_before = nullptr;
-  Value exact_after = nullptr;
-  /// Whether `after` is unknown until apply.
-  bool after_unknown = false;
-};
-
-/// Prints, for example, `output.ip: update`.
-template <detail::TextStream Stream>
-Stream& operator<<(Stream& stream, const OutputChange& change) {
-  return detail::write_text(stream, detail::joined({"output.", change.name, ": "}))
-         << change.action;
-}
-
-/// The result of `terraform plan`.
-struct PlanResult {
-  bool ok = false;
-  /// Whether there is anything to apply.
-  bool has_changes = false;
-  /// All resources and data sources in the plan, including unchanged ones.
-  std::vector<ResourceChange> changes{};
-  std::vector<OutputChange> outputs{};
-  Diagnostics diagnostics{};
-  /// The output of `terraform show -json PLAN`. Null if planning failed.
-  boost::json::value json{};
-
-  explicit operator bool() const noexcept { return ok; }
-
-  /// Returns the change for `address`, or null: `plan.find("aws_instance.web")`. Linear.
-  [[nodiscard]] const ResourceChange* find(std::string_view address) const noexcept {
-    for (const ResourceChange& change : changes) {
-      if (change.address == address) return &change;
-    }
-    return nullptr;
-  }
-};
-
-/// Prints one line per change, or `no changes`, followed by the diagnostics.
-template <detail::TextStream Stream>
-Stream& operator<<(Stream& stream, const PlanResult& result) {
-  if (!result.ok)
-    return detail::write_text(stream, detail::result_text("plan failed", result.diagnostics));
-  if (!result.has_changes) detail::write_text(stream, "no changes\n");
-  for (const ResourceChange& change : result.changes) {
-    if (change.action != ChangeAction::no_op || !change.previous_address.empty())
-      detail::write_text(stream << change, "\n");
-  }
-  for (const OutputChange& change : result.outputs) {
-    if (change.action != ChangeAction::no_op) detail::write_text(stream << change, "\n");
-  }
-  return stream << result.diagnostics;
-}
-
 /// The result of `terraform apply` or `terraform destroy`.
 struct ApplyResult {
   bool ok = false;
@@ -221,72 +94,6 @@ Stream& operator<<(Stream& stream, const ApplyResult& result) {
       {std::to_string(result.added), " added, ", std::to_string(result.changed), " changed, ",
        std::to_string(result.destroyed), " destroyed", result.ok ? "" : ", then failed"});
   return detail::write_text(stream, detail::result_text(counts, result.diagnostics));
-}
-
-/// An output value in the state.
-struct OutputValue {
-  boost::json::value value{};
-  /// The type in Terraform's JSON notation: `"string"`, `["list", "string"]`.
-  boost::json::value type{};
-  bool sensitive = false;
-  /// `value` with unrounded numbers.
-  Value exact = nullptr;
-};
-
-/// Prints the value in native syntax, or `(sensitive)`.
-template <detail::TextStream Stream>
-Stream& operator<<(Stream& stream, const OutputValue& output) {
-  return detail::write_text(stream, output.sensitive ? "(sensitive)" : to_native(output.exact));
-}
-
-using OutputValues = std::map<std::string, OutputValue, std::less<>>;
-
-/// A resource or data source in the state.
-struct StateResource {
-  std::string address{};
-  /// True for a data source, false for a managed resource.
-  bool is_data = false;
-  std::string type{};
-  std::string name{};
-  /// The resource's attributes.
-  boost::json::value values{};
-  /// `values` with unrounded numbers.
-  Value exact = nullptr;
-};
-
-/// Prints the address.
-template <detail::TextStream Stream>
-Stream& operator<<(Stream& stream, const StateResource& resource) {
-  return detail::write_text(stream, resource.address);
-}
-
-/// The result of `terraform show`: the current state.
-struct State {
-  /// All resources, including those in child modules.
-  std::vector<StateResource> resources{};
-  OutputValues outputs{};
-  /// `terraform show -json`
-  boost::json::value json{};
-
-  /// Returns the resource at `address`, or null: `state.find("aws_instance.web")`. Linear.
-  [[nodiscard]] const StateResource* find(std::string_view address) const noexcept {
-    for (const StateResource& resource : resources) {
-      if (resource.address == address) return &resource;
-    }
-    return nullptr;
-  }
-};
-
-/// Prints the resource addresses and then the outputs, one per line.
-template <detail::TextStream Stream>
-Stream& operator<<(Stream& stream, const State& state) {
-  for (const StateResource& resource : state.resources)
-    detail::write_text(stream << resource, "\n");
-  for (const auto& [name, output] : state.outputs) {
-    detail::write_text(stream, detail::joined({"output.", name, ": "}));
-    detail::write_text(stream << output, "\n");
-  }
-  return stream;
 }
 
 enum class TestStatus : std::uint8_t { pending, skipped, passed, failed, errored };

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/plan/reader.hpp>
 #include <tfpp/save.hpp>
 #include <tfpp/schema.hpp>
+#include <tfpp/temporary_directory.hpp>
 #include <tfpp/terraform/built_block_locator.hpp>
 #include <tfpp/terraform/command_line.hpp>
 #include <tfpp/terraform/events.hpp>
 #include <tfpp/terraform/program.hpp>
-#include <tfpp/terraform/temporary_directory.hpp>
 
 #include <filesystem>
 #include <functional>
@@ -25,7 +26,7 @@ inline namespace v1 {
 ///     WorkingDirectory directory(TerraformProgram(), "out");
 ///     directory.save("main.tf.json", doc);
 ///     directory.init();
-///     const PlanResult plan = directory.plan({.variables = {{"env", "prod"}}});
+///     const Plan plan = directory.plan({.variables = {{"env", "prod"}}});
 ///     if (!plan) std::cerr << plan.diagnostics;    // includes C++ source locations
 ///     if (plan.has_changes) directory.apply();
 ///
@@ -51,8 +52,15 @@ class WorkingDirectory {
   /// @throws Error like `Document::save`.
   bool save(const std::string& file, const Document& document, const SaveOptions& options = {}) {
     const bool has_changed = document.save((path_ / file).native(), options);
-    documents_.insert_or_assign(file, document);
+    track(file, document);
     return has_changed;
+  }
+
+  /// Like `save`, for a document that has already been saved as `file`. Writes nothing.
+  ///
+  ///     directory.track("../modules/network/main.tf.json", network);
+  void track(const std::string& file, Document document) {
+    documents_.insert_or_assign(file, std::move(document));
   }
 
   /// Runs `terraform init` to set up modules, providers and the backend. Call it before other
@@ -136,7 +144,7 @@ class WorkingDirectory {
   ///     std::cout << directory.plan({.out = "tfplan"});    // aws_instance.web: create
   ///
   /// @throws Error if `variables` contains an expression.
-  [[nodiscard]] PlanResult plan(const PlanOptions& options = {}) const {
+  [[nodiscard]] Plan plan(const PlanOptions& options = {}) const {
     const TemporaryDirectory scratch;
     const std::filesystem::path file = options.out.empty() ? scratch.path() / "plan" : options.out;
     detail::CommandLine line("plan");
@@ -147,30 +155,24 @@ class WorkingDirectory {
     line.planning(options, scratch.path());
     detail::EventLog log;
     CommandOutput output = run(line, options.run, log);
-    PlanResult result;
+    Plan result;
     result.ok = output.status == 0 || output.status == 2;
     const bool has_changes = output.status == 2;
     result = with_diagnostics(std::move(result), "plan", std::move(output), log);
     if (!result.ok) return result;
     RunOptions show = options.run;
     show.arguments.clear();  // The extra flags apply only to `plan`.
-    take_plan(result, run_show(file, show));
-    result.has_changes = has_changes;
-    return result;
+    Plan plan = show_plan(file, show);
+    plan.has_changes = has_changes;
+    plan.diagnostics = std::move(result.diagnostics);
+    return plan;
   }
 
   /// Reads a plan that was saved with `PlanOptions::out`: `directory.show_plan("tfplan")`.
   /// @throws TerraformError (`rejected`) if Terraform cannot read the file.
-  [[nodiscard]] PlanResult show_plan(const std::filesystem::path& file,
-                                     const RunOptions& options = {}) const {
-    PlanResult result;
-    take_plan(result, run_show(file, options));
-    result.ok = !detail::true_member(result.json, "errored");
-    for (const ResourceChange& change : result.changes)
-      result.has_changes |= change.action != ChangeAction::no_op;
-    for (const OutputChange& output : result.outputs)
-      result.has_changes |= output.action != ChangeAction::no_op;
-    return result;
+  [[nodiscard]] Plan show_plan(const std::filesystem::path& file,
+                               const RunOptions& options = {}) const {
+    return detail::plan_from(run_show(file, options));
   }
 
   /// Runs `terraform apply` without asking for approval.
@@ -202,19 +204,17 @@ class WorkingDirectory {
 
   /// Runs `terraform output` and returns all output values, including sensitive ones.
   ///
-  ///     directory.output().at("ip").value    // "10.0.0.1"
+  ///     directory.output().at("ip").value.as_string()    // "10.0.0.1"
   ///
   /// @throws TerraformError (`rejected`) if Terraform cannot read the state.
   [[nodiscard]] OutputValues output(const RunOptions& options = {}) const {
-    const JsonOutput parsed = run_for_json({"output", "-json", "-no-color"}, options);
-    return detail::outputs_from(parsed.json, parsed.exact.root());
+    return detail::outputs_from(run_for_json({"output", "-json", "-no-color"}, options));
   }
 
   /// Runs `terraform show` and returns the state: `directory.show().find("aws_instance.web")`.
   /// @throws TerraformError (`rejected`) if Terraform cannot read the state.
   [[nodiscard]] State show(const RunOptions& options = {}) const {
-    JsonOutput parsed = run_show({}, options);
-    return detail::state_from(std::move(parsed.json), parsed.exact.root());
+    return detail::state_from(run_show({}, options));
   }
 
   /// Runs `terraform test` on the `.tftest.json` and `.tftest.hcl` files.
@@ -295,30 +295,20 @@ class WorkingDirectory {
     return result;
   }
 
-  /// The output of a command that prints a single JSON document.
-  struct JsonOutput {
-    boost::json::value json;
-    detail::ExactJson exact;
-  };
-
-  static void take_plan(PlanResult& result, JsonOutput parsed) {
-    detail::take_plan(result, std::move(parsed.json), parsed.exact.root());
-  }
-
-  [[nodiscard]] JsonOutput run_for_json(const std::vector<std::string>& arguments,
-                                        const RunOptions& options) const {
+  /// Runs a command that prints a single JSON object.
+  [[nodiscard]] JsonValue run_for_json(const std::vector<std::string>& arguments,
+                                       const RunOptions& options) const {
     CommandOutput output = program_.run(arguments, path_, quiet(options));
     if (output.status != 0)
       detail::fail_rejected(program_.name_of(arguments.front()), std::move(output));
-    const std::string_view text = detail::json_in(output.out);
-    std::optional<boost::json::value> json = detail::read_json(text);
-    if (!json || !json->is_object())
-      detail::fail_unreadable(program_.name_of(arguments.front()), std::move(output));
-    return {*std::move(json), detail::ExactJson(text)};
+    Diagnostics ignored;
+    JsonValue json = detail::parse_json_object(detail::json_in(output.out), {}, ignored);
+    if (!json) detail::fail_unreadable(program_.name_of(arguments.front()), std::move(output));
+    return json;
   }
 
-  [[nodiscard]] JsonOutput run_show(const std::filesystem::path& file,
-                                    const RunOptions& options) const {
+  [[nodiscard]] JsonValue run_show(const std::filesystem::path& file,
+                                   const RunOptions& options) const {
     std::vector<std::string> arguments{"show", "-json", "-no-color"};
     if (!file.empty()) arguments.push_back(file.native());
     return run_for_json(arguments, options);
@@ -327,13 +317,10 @@ class WorkingDirectory {
   /// Records the provider versions from the dependency lock file.
   void add_versions(Schemas& installed, RunOptions options) const {
     options.arguments.clear();
-    const JsonOutput parsed = run_for_json({"version", "-json"}, options);
-    const boost::json::object* selections =
-        detail::member(parsed.json, "provider_selections").if_object();
-    if (selections == nullptr) return;
-    for (const auto& [source, selected] : *selections) {
-      if (selected.is_string() && installed.find_provider(source) != nullptr)
-        installed.set_version(source, selected.get_string());
+    const JsonValue json = run_for_json({"version", "-json"}, options);
+    for (const ObjectMember& selected : json["provider_selections"].members()) {
+      if (selected.value.is_string() && installed.find_provider(selected.name) != nullptr)
+        installed.set_version(selected.name, selected.value.as_string());
     }
   }
 

@@ -23,17 +23,29 @@ class BlockSearch {
  public:
   BlockSearch(const testing::Subject& subject, const testing::Selector& selector,
               std::vector<testing::Expectation> expected)
-      : subject_(subject), selector_(selector), expected_(std::move(expected)) {
-    problem_ = subject.problem();
+      : BlockSearch(selector.description(), subject.problem(), std::move(expected)) {
+    if (problem_.empty()) candidates_ = selector.find(subject.document());
+    if (problem_.empty() && candidates_.empty()) nothing_found_ = suggest(subject, selector);
+  }
+  /// Searches objects other than blocks.
+  /// @param problem Why every verdict fails, or an empty string.
+  /// @param nothing_found The message if there are no candidates.
+  BlockSearch(std::string description, std::string problem,
+              std::vector<testing::Expectation> expected, std::vector<Candidate> candidates = {},
+              std::string nothing_found = {})
+      : description_(std::move(description)),
+        expected_(std::move(expected)),
+        problem_(std::move(problem)),
+        candidates_(std::move(candidates)),
+        nothing_found_(std::move(nothing_found)) {
     for (const testing::Expectation& expectation : expected_) {
       if (problem_.empty()) problem_ = expectation.error();
     }
-    if (problem_.empty()) candidates_ = selector.find(subject.document());
   }
 
   [[nodiscard]] testing::Verdict some() const {
     if (!problem_.empty()) return {false, problem_};
-    if (candidates_.empty()) return {false, nothing_found()};
+    if (candidates_.empty()) return {false, nothing_found_};
     const Candidate* nearest = nullptr;
     std::vector<Mismatch> differences;
     for (const Candidate& candidate : candidates_) {
@@ -47,18 +59,17 @@ class BlockSearch {
       differences = record.mismatches();
     }
     const bool is_only = candidates_.size() == 1;
-    std::string message = is_only
-                              ? joined({nearest->address, nearest->origin, " does not match:"})
-                              : joined({"no ", selector_.description(), " matches; the closest of ",
-                                        std::to_string(candidates_.size()), " is ",
-                                        nearest->address, nearest->origin, ":"});
+    std::string message = is_only ? joined({nearest->address, nearest->origin, " does not match:"})
+                                  : joined({"no ", description_, " matches; the closest of ",
+                                            std::to_string(candidates_.size()), " is ",
+                                            nearest->address, nearest->origin, ":"});
     append(message, differences, "\n  ");
     return {false, std::move(message)};
   }
 
   [[nodiscard]] testing::Verdict all() const {
     if (!problem_.empty()) return {false, problem_};
-    if (candidates_.empty()) return {false, nothing_found()};
+    if (candidates_.empty()) return {false, nothing_found_};
     std::string wrong;
     std::size_t count = 0;
     for (const Candidate& candidate : candidates_) {
@@ -72,28 +83,27 @@ class BlockSearch {
       append(wrong, record.mismatches(), "\n    ");
     }
     const std::string total = std::to_string(candidates_.size());
-    if (count == 0) return {true, joined({selector_.description(), ": all ", total, " match"})};
+    if (count == 0) return {true, joined({description_, ": all ", total, " match"})};
     if (count > max_shown)
       wrong += joined({"\n  and ", std::to_string(count - max_shown), " more"});
-    return {false, joined({selector_.description(), ": ", std::to_string(count), " of ", total,
+    return {false, joined({description_, ": ", std::to_string(count), " of ", total,
                            " do not match:", wrong})};
   }
 
   [[nodiscard]] testing::Verdict none() const {
     if (!problem_.empty()) return {false, problem_};
     const std::vector<const Candidate*> found = matching();
-    if (found.empty()) return {true, joined({"there is no matching ", selector_.description()})};
-    return {false,
-            joined({"expected no matching ", selector_.description(), ", found ", list(found)})};
+    if (found.empty()) return {true, joined({"there is no matching ", description_})};
+    return {false, joined({"expected no matching ", description_, ", found ", list(found)})};
   }
 
   [[nodiscard]] testing::Verdict count(std::size_t expected) const {
     if (!problem_.empty()) return {false, problem_};
     const std::vector<const Candidate*> found = matching();
-    std::string message = joined({selector_.description(), ": expected ", std::to_string(expected),
-                                  ", found ", std::to_string(found.size())});
+    std::string message = joined({description_, ": expected ", std::to_string(expected), ", found ",
+                                  std::to_string(found.size())});
     if (!found.empty()) message.append(": ").append(list(found));
-    if (candidates_.empty() && expected != 0) message.append("; ").append(nothing_found());
+    if (candidates_.empty() && expected != 0) message.append("; ").append(nothing_found_);
     return {found.size() == expected, std::move(message)};
   }
 
@@ -136,10 +146,10 @@ class BlockSearch {
   }
 
   /// Returns the message for a selector that selects nothing, with suggestions.
-  [[nodiscard]] std::string nothing_found() const {
-    std::string message = joined({"there is no ", selector_.description()});
-    const std::vector<Candidate> others = selector_.find_others(subject_.document());
-    const std::string wanted = selector_.wanted();
+  static std::string suggest(const testing::Subject& subject, const testing::Selector& selector) {
+    std::string message = joined({"there is no ", selector.description()});
+    const std::vector<Candidate> others = selector.find_others(subject.document());
+    const std::string wanted = selector.wanted();
     const Candidate* nearest = nullptr;
     SimilarNames similar(wanted);
     for (const Candidate& other : others) {
@@ -163,11 +173,11 @@ class BlockSearch {
     return {address, type, rest, rest.substr(0, rest.rfind('.'))};
   }
 
-  const testing::Subject& subject_;
-  const testing::Selector& selector_;
+  std::string description_;
   std::vector<testing::Expectation> expected_;
-  std::string problem_{};
-  std::vector<Candidate> candidates_{};
+  std::string problem_;
+  std::vector<Candidate> candidates_;
+  std::string nothing_found_;
 };
 
 }  // namespace detail

@@ -34,8 +34,8 @@ TFPP_INLINE void Expectation::match(const detail::Place& block, detail::MatchRec
       return record.take(std::move(own));
     }
     if (!below.exists() && at.exists() && !step.is_index) {
-      if (const std::string near = at.nearest_name(step.name); !near.empty())
-        hint = detail::joined({"; did you mean ", near, "?"});
+      if (const std::string nearby = at.nearest_name(step.name); !nearby.empty())
+        hint = detail::joined({"; did you mean ", nearby, "?"});
     }
     at = std::move(below);
   }

@@ -116,9 +116,9 @@ template <std::convertible_to<Matcher>... More>
 ///     with("tags.Name", regex("^web-"))
 [[nodiscard]] Matcher regex(const std::string& pattern);
 
-/// Matches a number within `tolerance` of `number`: `with("threshold", near(0.8, 0.01))`. Both must
-/// be finite, and `tolerance` must not be negative.
-[[nodiscard]] Matcher near(double number, double tolerance);
+/// Matches a number within `tolerance` of `number`: `with("threshold", close_to(0.8, 0.01))`. Both
+/// must be finite, and `tolerance` must not be negative.
+[[nodiscard]] Matcher close_to(double number, double tolerance);
 
 /// Matches the content of a JSON string or a `jsonencode` call, such as an IAM policy.
 ///

@@ -87,9 +87,10 @@ TFPP_INLINE Matcher regex(const std::string& pattern) {
   }
 }
 
-TFPP_INLINE Matcher near(double number, double tolerance) {
+TFPP_INLINE Matcher close_to(double number, double tolerance) {
   if (!std::isfinite(number) || !std::isfinite(tolerance) || tolerance < 0)
-    return Matcher::invalid("near: expected a finite number and a finite, non-negative tolerance");
+    return Matcher::invalid(
+        "close_to: expected a finite number and a finite, non-negative tolerance");
   return Matcher(std::make_shared<const detail::NearRule>(number, tolerance));
 }
 

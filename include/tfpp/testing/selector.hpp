@@ -65,6 +65,13 @@ class Selector {
   [[nodiscard]] std::vector<detail::Candidate> find_others(const Document& document) const {
     return find(document, {});
   }
+  /// Internal: returns whether it selects a resource or module call. `kind` is a resource's type.
+  [[nodiscard]] bool selects(std::string_view block_type, std::string_view kind,
+                             std::string_view name) const {
+    const bool is_module = block_type == grammar::module_block.name;
+    return block_type == type_ &&
+           matches(is_module ? std::vector{name} : std::vector{kind, name}, parts_);
+  }
   /// Internal: returns the name without its address prefix.
   [[nodiscard]] std::string wanted() const {
     std::string out;

@@ -4,6 +4,7 @@
 #include <tfpp/expr/native_printer.hpp>
 #include <tfpp/grammar/type_keywords.hpp>
 #include <tfpp/tape/list_views.hpp>
+#include <tfpp/text/nearest_double.hpp>
 #include <tfpp/type.hpp>
 #include <tfpp/value.hpp>
 #include <tfpp/view/text_role.hpp>
@@ -18,6 +19,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <type_traits>
 #include <utility>
 #include <vector>
 
@@ -169,11 +171,8 @@ class ValueReader {
   /// @throws Error if the value is not a number or is out of range.
   [[nodiscard]] double as_double() const {
     const std::string_view digits = as_number_text();
-    double value = 0;
-    const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), value);
-    if (error != std::errc() || end != digits.data() + digits.size())
-      fail({"the number ", digits, " is out of range for a double; read it with as_number_text()"});
-    return value;
+    if (const std::optional<double> value = detail::text::nearest_double(digits)) return *value;
+    fail({"the number ", digits, " is out of range for a double; read it with as_number_text()"});
   }
 
   /// Returns the value as an expression in native syntax, as it would appear inside `${ }`.
@@ -314,6 +313,12 @@ class ValueReader {
   /// Internal. Returns the node, or null if the value is absent.
   [[nodiscard]] const char* node() const noexcept { return node_; }
   [[nodiscard]] const detail::ValuePlace& place() const noexcept { return place_; }
+  /// Throws an `Error` that names the place of this value.
+  [[noreturn]] void fail(std::initializer_list<std::string_view> parts) const {
+    std::string place = place_.block == nullptr ? "" : detail::describe_with_place(place_.block);
+    place.append(place.empty() || place_.name.empty() ? "" : ", ").append(place_.name);
+    detail::fail({place, place.empty() ? "" : ": ", detail::joined(parts)});
+  }
 
  private:
   [[nodiscard]] detail::Node node_of() const {
@@ -358,12 +363,6 @@ class ValueReader {
             "`; read it with as_expr()"});
     }
     fail({"expected ", expected, ", but found ", detail::name_of(found)});
-  }
-  [[noreturn]] void fail(std::initializer_list<std::string_view> parts) const {
-    const std::string block =
-        place_.block == nullptr ? std::string("body") : detail::describe_with_place(place_.block);
-    detail::fail(
-        {block, place_.name.empty() ? "" : ", ", place_.name, ": ", detail::joined(parts)});
   }
 
   const char* node_ = nullptr;
@@ -473,7 +472,9 @@ inline ValueReader ValueReader::operator[](std::string_view name) const noexcept
 
 template <class T>
 T ValueReader::as() const {
-  if constexpr (std::same_as<T, bool>) {
+  if constexpr (requires { read_value(*this, std::type_identity<T>()); }) {
+    return read_value(*this, std::type_identity<T>());
+  } else if constexpr (std::same_as<T, bool>) {
     return as_bool();
   } else if constexpr (detail::text::Integer<T>) {
     return as_integer<T>();
@@ -508,7 +509,8 @@ T ValueReader::as() const {
   } else {
     static_assert(detail::GrowingList<T>,
                   "a value can be read as bool, an integer, float, double, std::string, Expr, "
-                  "Value, Object, List<>, Type, or a std::vector or std::map of these");
+                  "Value, Object, List<>, Type, or a std::vector or std::map of these; include "
+                  "<tfpp/structs.hpp> for structs, enums and optionals");
   }
 }
 

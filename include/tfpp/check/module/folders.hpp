@@ -92,7 +92,7 @@ class ModuleFolders {
 
   /// Resolves `source` relative to the calling module's directory, `from`.
   static std::string path_of(const std::string& from, std::string_view source) {
-    return (std::filesystem::path(from) / source).lexically_normal().string();
+    return (std::filesystem::path(from) / source).lexically_normal().generic_string();
   }
   /// Returns a key that is equal for all paths to the same directory.
   static std::string identity_of(const std::string& path) {
@@ -125,8 +125,7 @@ class ModuleFolders {
  private:
   const ModuleFolder* find_identity(const std::string& path) {
     const auto [at, is_new] = known_.try_emplace(identity_of(path), nullptr);
-    std::error_code error;
-    if (is_new && std::filesystem::is_directory(path, error)) {
+    if (is_new && system::type_of(path) == system::FileType::directory) {
       const LoadedDirectory loaded = load_directory(path, {.target = options_.target});
       at->second = &folders_.emplace_back(with_schemas(loaded, options_), options_.target);
     }

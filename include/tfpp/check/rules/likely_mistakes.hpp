@@ -95,16 +95,16 @@ class LikelyMistakeCheck {
   /// Returns the meta-argument that differs from `name` only by one letter, a transposition or
   /// underscores.
   static std::string_view meta_name_near(const grammar::BlockType& row, std::string_view name) {
-    std::string_view near;
+    std::string_view nearby;
     const auto consider = [&](std::string_view listed) {
-      if (near.empty() && is_typo(listed, name)) near = listed;
+      if (nearby.empty() && is_typo(listed, name)) nearby = listed;
     };
     if (grammar::find_argument(row, name) != nullptr || grammar::find_block(row, name) != nullptr)
-      return near;
+      return nearby;
     for (const grammar::Argument& argument : row.arguments) consider(argument.name);
     for (const grammar::NestedBlock& nested : row.blocks) consider(nested.type->name);
     if (row.content == grammar::Content::provider_schema) consider(grammar::dynamic_block.name);
-    return near;
+    return nearby;
   }
   /// Returns whether `name` looks like a typo. Plurals and variants of short names do not count,
   /// because they are usually different words.

@@ -123,16 +123,17 @@ class ProviderCheck {
     const ProviderName name = provider_name(text_in(own));
     if (name.alias.empty() || configured_.contains(keys_.key(name))) return;
     const std::string wanted = joined({name.name, ".", name.alias});
-    const std::string near = CheckedModule::suggestion(wanted, [&](const auto& consider) {
+    const std::string nearby = CheckedModule::suggestion(wanted, [&](const auto& consider) {
       for (const BlockView& other : module_.merged().blocks(grammar::provider_block.name)) {
         if (const auto alias = other.get("alias").template try_as<std::string>())
           consider(joined({other.label(0), ".", *alias}));
       }
     });
-    problems_.add({rules::undeclared_provider_configuration,
-                   joined({"The provider \"", name.name,
-                           "\" has no configuration with the alias \"", name.alias, "\".", near})},
-                  {own.node()});
+    problems_.add(
+        {rules::undeclared_provider_configuration,
+         joined({"The provider \"", name.name, "\" has no configuration with the alias \"",
+                 name.alias, "\".", nearby})},
+        {own.node()});
   }
 
   /// Warns if the provider that a resource type implies is required under another local name.

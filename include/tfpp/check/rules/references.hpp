@@ -229,12 +229,12 @@ class ReferenceCheck {
 
   void check_local(const CheckedExpression& expression, const Steps& steps, std::string_view name) {
     if (!module_.is_whole() || module_.has_local(name)) return;
-    const std::string near = CheckedModule::suggestion(name, [&](const auto& consider) {
+    const std::string nearby = CheckedModule::suggestion(name, [&](const auto& consider) {
       for (const ArgumentView& local : module_.merged().locals()) consider(local.name);
     });
     report(expression, steps, 1,
            {rules::undeclared_local,
-            joined({"There is no local value \"", name, "\" in the module.", near})});
+            joined({"There is no local value \"", name, "\" in the module.", nearby})});
   }
 
   void check_module(const CheckedExpression& expression, const Steps& steps,
@@ -351,19 +351,19 @@ class ReferenceCheck {
     const std::string_view type = steps[first];
     const std::string_view name = steps[first + 1];
     const grammar::BlockType& row = declaring_block(kind);
-    std::string near;
+    std::string nearby;
     if (kind == AddressKind::resource && module_.find(grammar::data_block.name, {type, name})) {
-      near = joined({" Did you mean the data source data.", type, ".", name, "?"});
+      nearby = joined({" Did you mean the data source data.", type, ".", name, "?"});
     } else {
       const std::string wanted = joined({type, ".", name});
-      near = CheckedModule::suggestion(wanted, [&](const auto& consider) {
+      nearby = CheckedModule::suggestion(wanted, [&](const auto& consider) {
         for (const BlockView& block : module_.merged().blocks(row.name))
           consider(joined({block.label(0), ".", block.label(1)}));
       });
     }
     report(expression, steps, first + 1,
            {rules::undeclared_resource, joined({"There is no ", row.name, " \"", type, "\" \"",
-                                                name, "\" in the module.", near})});
+                                                name, "\" in the module.", nearby})});
   }
 
   /// Rejects a condition that refers to its own resource by address.

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/save.hpp>
+#include <tfpp/base/path_text.hpp>
+#include <tfpp/base/replacement_file.hpp>
 
 #include <cerrno>
-#include <cstdlib>
 #include <filesystem>
+#include <random>
 #include <string>
 #include <system_error>
 #include <utility>
@@ -23,10 +24,14 @@ class TemporaryDirectory {
   /// @throws Error if the directory cannot be created.
   TemporaryDirectory() {
     std::error_code error;
-    std::string pattern = (std::filesystem::temp_directory_path(error) / "tfpp-XXXXXX").native();
-    if (error || ::mkdtemp(pattern.data()) == nullptr)
-      detail::fail_file("create the directory", pattern, error ? error.value() : errno);
-    path_ = pattern;
+    const std::filesystem::path parent = std::filesystem::temp_directory_path(error);
+    if (error) detail::fail_file("create a directory in", "the temporary directory", error.value());
+    std::random_device random;
+    while (true) {
+      path_ = parent / ("tfpp-" + std::to_string(random()));
+      if (detail::system::make_private_directory(PathText(path_))) return;
+      if (errno != EEXIST) detail::fail_file("create the directory", PathText(path_), errno);
+    }
   }
   TemporaryDirectory(TemporaryDirectory&& other) noexcept
       : path_(std::exchange(other.path_, std::filesystem::path())) {}

@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <utility>
+
+namespace tfpp {
+inline namespace v1 {
+
+/// A parameter type for a path: a UTF-8 string or a `std::filesystem::path`.
+///
+///     doc.save(std::filesystem::path("out") / "main.tf.json");
+class PathText : public std::string {
+ public:
+  // NOLINTBEGIN(google-explicit-constructor): implicit conversion is the purpose of this type.
+  PathText(std::string text) noexcept : std::string(std::move(text)) {}
+  PathText(std::string_view text) : std::string(text) {}
+  PathText(const char* text) : std::string(text) {}
+  template <class Path>
+  requires requires(const Path& path) { path.generic_u8string(); }
+  PathText(const Path& path) {
+    for (const char8_t c : path.generic_u8string()) push_back(static_cast<char>(c));
+  }
+  // NOLINTEND(google-explicit-constructor)
+};
+
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,126 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/base/inline.hpp>
+#include <tfpp/check.hpp>
+#include <tfpp/plan.hpp>
+#include <tfpp/plan/change_search.hpp>
+#include <tfpp/plan/offline_planner.hpp>
+#include <tfpp/plan/reader.hpp>
+
+#include <cstddef>
+#include <deque>
+#include <memory>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+
+TFPP_INLINE Plan load_plan(const PathText& path) {
+  Diagnostics problems;
+  const JsonValue json = detail::load_json_object(path, problems);
+  return detail::checked_plan(json, path, std::move(problems));
+}
+
+TFPP_INLINE Plan parse_plan(std::string_view text) {
+  Diagnostics problems;
+  const JsonValue json = detail::parse_json_object(text, {}, problems);
+  return detail::checked_plan(json, {}, std::move(problems));
+}
+
+TFPP_INLINE State load_state(const PathText& path) {
+  Diagnostics problems;
+  const JsonValue json = detail::load_json_object(path, problems);
+  return detail::checked_state(json, path, std::move(problems));
+}
+
+TFPP_INLINE State parse_state(std::string_view text) {
+  Diagnostics problems;
+  const JsonValue json = detail::parse_json_object(text, {}, problems);
+  return detail::checked_state(json, {}, std::move(problems));
+}
+
+TFPP_INLINE State parse_outputs(std::string_view text) {
+  State state;
+  state.json = detail::parse_json_object(text, {}, state.diagnostics);
+  state.outputs = detail::outputs_from(state.json);
+  return state;
+}
+
+TFPP_INLINE Plan plan_offline(const LoadedDirectory& root, const OfflineOptions& options) {
+  const JsonValue variables(options.variables);
+  const Schemas* const schemas =
+      options.schemas != nullptr ? options.schemas : detail::supplied_schemas(*root);
+  Diagnostics problems = check(root, {.target = options.target, .schemas = schemas});
+  if (problems.has_errors()) return {.diagnostics = std::move(problems)};
+  const LoadedDirectory module =
+      detail::with_schemas(root, {.target = options.target, .schemas = schemas});
+  return detail::OfflinePlanner(module, options.target, variables).run();
+}
+
+TFPP_INLINE Plan plan_offline(const Document& document, const OfflineOptions& options) {
+  // Only this check knows the C++ lines.
+  Diagnostics problems = check(document, {.target = options.target, .schemas = options.schemas});
+  if (problems.has_errors()) return {.diagnostics = std::move(problems)};
+  OfflineOptions own = options;
+  if (own.schemas == nullptr) own.schemas = detail::supplied_schemas(document);
+  return plan_offline(detail::as_module(document, options.target), own);
+}
+
+namespace detail {
+
+TFPP_INLINE LoadedDirectory as_module(const Document& document,
+                                      const std::optional<Target>& target) {
+  const Source& source = DocumentAccess::source(document);
+  const WriteOptions write{.target = target ? target : source.target};
+  const std::string name = joined({"main", file_suffix(document.kind(), source.syntax)});
+  return load_module({}, {{name, document.kind(), text_in_syntax(document, write, source.syntax)}},
+                     {.target = write.target});
+}
+
+TFPP_INLINE testing::Verdict judge_changes(const Plan& plan,
+                                           const testing::ChangeSelector& selector,
+                                           Quantifier quantifier, std::size_t count,
+                                           std::vector<testing::Expectation> expected) {
+  std::deque<Value> values;
+  std::vector<Candidate> candidates;
+  for (const ResourceChange& change : plan.changes) {
+    if (!is_selected(change, selector)) continue;
+    const bool is_gone = change.action == ChangeAction::destroy;
+    const ValueReader& known = is_gone ? change.before : change.after;
+    const ValueReader& mask = change.after_unknown;
+    values.emplace_back(WithUnknowns{known, is_gone ? ValueReader() : mask});
+    candidates.push_back(
+        {change.address, {}, Place(values.back().node(), grammar::Reading::expression)});
+  }
+  const std::string what =
+      joined({"resource ", selector.pattern == "*" ? "" : joined({"\"", selector.pattern, "\" "}),
+              "to ", word_of(selector.action)});
+  const std::string others = changes_text(plan);
+  const BlockSearch search(
+      what, failure_of(plan), std::move(expected), std::move(candidates),
+      joined({"there is no ", what, "; the plan has ", others.empty() ? "no changes" : others}));
+  if (quantifier == Quantifier::exactly) return search.count(count);
+  if (quantifier == Quantifier::all) return search.all();
+  return quantifier == Quantifier::some ? search.some() : search.none();
+}
+
+}  // namespace detail
+
+namespace testing {
+
+TFPP_INLINE Matcher unknown() { return Matcher(std::make_shared<const detail::UnknownRule>()); }
+
+TFPP_INLINE Verdict is_no_op(const Plan& plan) {
+  if (!plan) return {false, detail::failure_of(plan)};
+  const std::string changes = detail::changes_text(plan);
+  return {changes.empty(),
+          changes.empty() ? "the plan has no changes" : "expected no changes, found " + changes};
+}
+
+}  // namespace testing
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,129 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/plan/values.hpp>
+#include <tfpp/testing/expectation.hpp>
+#include <tfpp/testing/verdict.hpp>
+
+#include <concepts>
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+/// Predicates about plans. Their expectations apply to the values after the change or, for a
+/// resource that is only destroyed, before it. A plan that failed fails every predicate.
+namespace tfpp {
+inline namespace v1 {
+namespace testing {
+
+/// Selects changes by action and address. Created by `creates`, `destroys` and so on.
+struct ChangeSelector {
+  ChangeAction action = ChangeAction::no_op;
+  /// An address, with or without its instance key, or a resource type. `*` matches any string.
+  std::string pattern = "*";
+};
+
+}  // namespace testing
+
+namespace detail {
+
+enum class Quantifier : std::uint8_t { some, none, all, exactly };
+
+/// The implementation of the predicates below.
+testing::Verdict judge_changes(const Plan& plan, const testing::ChangeSelector& selector,
+                               Quantifier quantifier, std::size_t count,
+                               std::vector<testing::Expectation> expected);
+
+}  // namespace detail
+
+namespace testing {
+
+/// Matches a value that is unknown until apply: `with("id", unknown())`.
+[[nodiscard]] Matcher unknown();
+
+/// @name Selectors for each action
+/// `destroys` includes replacements, because they destroy the object too.
+///
+///     none(plan, destroys("aws_db_*"))
+///
+/// @{
+[[nodiscard]] inline ChangeSelector creates(std::string_view pattern = "*") {
+  return {ChangeAction::create, std::string(pattern)};
+}
+[[nodiscard]] inline ChangeSelector updates(std::string_view pattern = "*") {
+  return {ChangeAction::update, std::string(pattern)};
+}
+[[nodiscard]] inline ChangeSelector replaces(std::string_view pattern = "*") {
+  return {ChangeAction::replace, std::string(pattern)};
+}
+[[nodiscard]] inline ChangeSelector destroys(std::string_view pattern = "*") {
+  return {ChangeAction::destroy, std::string(pattern)};
+}
+/// @}
+
+/// Passes if at least one selected change matches.
+///
+///     BOOST_TEST(has(plan, updates("aws_instance"), with("monitoring", true)));
+template <std::same_as<Expectation>... Expectations>
+Verdict has(const Plan& plan, const ChangeSelector& selector, const Expectations&... expected) {
+  return detail::judge_changes(plan, selector, detail::Quantifier::some, 0, {expected...});
+}
+
+/// @name Shorthands for `has`
+///
+///     BOOST_TEST(creates(plan, "aws_instance.web", with("ami", "ami-1"), with("id", unknown())));
+///
+/// @{
+template <std::same_as<Expectation>... Expectations>
+Verdict creates(const Plan& plan, std::string_view pattern, const Expectations&... expected) {
+  return has(plan, creates(pattern), expected...);
+}
+template <std::same_as<Expectation>... Expectations>
+Verdict updates(const Plan& plan, std::string_view pattern, const Expectations&... expected) {
+  return has(plan, updates(pattern), expected...);
+}
+template <std::same_as<Expectation>... Expectations>
+Verdict replaces(const Plan& plan, std::string_view pattern, const Expectations&... expected) {
+  return has(plan, replaces(pattern), expected...);
+}
+template <std::same_as<Expectation>... Expectations>
+Verdict destroys(const Plan& plan, std::string_view pattern, const Expectations&... expected) {
+  return has(plan, destroys(pattern), expected...);
+}
+/// @}
+
+/// Passes if no selected change matches.
+///
+///     BOOST_TEST(none(plan, destroys()));
+template <std::same_as<Expectation>... Expectations>
+Verdict none(const Plan& plan, const ChangeSelector& selector, const Expectations&... expected) {
+  return detail::judge_changes(plan, selector, detail::Quantifier::none, 0, {expected...});
+}
+
+/// Passes if there are selected changes, and all of them match.
+///
+///     BOOST_TEST(all(plan, creates("aws_*"), with("tags.Owner")));
+template <std::same_as<Expectation>... Expectations>
+Verdict all(const Plan& plan, const ChangeSelector& selector, const Expectations&... expected) {
+  return detail::judge_changes(plan, selector, detail::Quantifier::all, 0, {expected...});
+}
+
+/// Passes if exactly `count` selected changes match.
+///
+///     BOOST_TEST(count_is(plan, creates("aws_subnet.private"), 3));
+template <std::same_as<Expectation>... Expectations>
+Verdict count_is(const Plan& plan, const ChangeSelector& selector, std::size_t count,
+                 const Expectations&... expected) {
+  return detail::judge_changes(plan, selector, detail::Quantifier::exactly, count, {expected...});
+}
+
+/// Passes if the plan changes no resource and no output. Moves alone are not changes.
+///
+///     BOOST_TEST(is_no_op(directory.plan()));
+Verdict is_no_op(const Plan& plan);
+
+}  // namespace testing
+}  // namespace v1
+}  // namespace tfpp

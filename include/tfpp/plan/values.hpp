@@ -1,0 +1,249 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/base/output.hpp>
+#include <tfpp/diagnostic.hpp>
+#include <tfpp/expr/operators.hpp>
+#include <tfpp/load/json_value.hpp>
+
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+
+/// The types that describe plans and states. All can be printed with `<<`. A `json` member holds
+/// Terraform's original output, including the parts that have no member of their own.
+///
+/// @see https://developer.hashicorp.com/terraform/internals/json-format
+namespace tfpp {
+inline namespace v1 {
+
+/// The planned action for a resource, data source or output.
+enum class ChangeAction : std::uint8_t {
+  no_op,
+  create,
+  read,
+  update,
+  destroy,
+  /// Destroy and then create, or the reverse with `create_before_destroy`.
+  replace,
+  forget,  ///< Remove from the state without destroying.
+  other    ///< An action that this version of tfpp does not know; see the JSON.
+};
+
+namespace detail {
+
+constexpr std::string_view word_of(ChangeAction action) noexcept {
+  constexpr std::string_view words[] = {"no-op",   "create",  "read",   "update",
+                                        "destroy", "replace", "forget", "other"};
+  return words[static_cast<std::size_t>(action)];
+}
+
+/// Returns a summary line followed by the diagnostics.
+inline std::string result_text(std::string_view line, const Diagnostics& diagnostics) {
+  return joined({line, diagnostics.empty() ? "" : "\n", diagnostics.text()});
+}
+
+}  // namespace detail
+
+/// Prints the name of the action: `create`.
+template <detail::TextStream Stream>
+Stream& operator<<(Stream& stream, ChangeAction action) {
+  return detail::write_text(stream, detail::word_of(action));
+}
+
+/// The change of a resource or data source in a plan.
+struct ResourceChange {
+  /// `module.network.aws_subnet.a[0]`
+  std::string address{};
+  /// The old address, if the resource is being moved.
+  std::string previous_address{};
+  /// `module.network`, or empty in the root module.
+  std::string module_address{};
+  /// True for a data source, false for a managed resource.
+  bool is_data = false;
+  std::string type{};
+  std::string name{};
+  /// The instance key: a number, a string, or nothing.
+  JsonValue index{};
+  ChangeAction action = ChangeAction::no_op;
+  /// Terraform's reason for the action, such as `replace_because_cannot_update`. Often empty.
+  std::string reason{};
+  /// The attributes before and after the change, or null if the resource does not exist. `after`
+  /// omits values that are unknown until apply.
+  JsonValue before{};
+  JsonValue after{};
+  /// These have the shape of the value, with `true` for each unknown or sensitive part.
+  JsonValue after_unknown{};
+  JsonValue before_sensitive{};
+  JsonValue after_sensitive{};
+  /// The attributes that force a replacement. Each is a list of steps: `[["tags", "Name"]]`.
+  JsonValue replace_paths{};
+  /// The ID of the object to import, if any.
+  std::string import_id{};
+  /// The corresponding element of `resource_changes`.
+  JsonValue json{};
+};
+
+/// Prints, for example, `aws_instance.web: create`.
+template <detail::TextStream Stream>
+Stream& operator<<(Stream& stream, const ResourceChange& change) {
+  detail::write_text(stream, change.address);
+  if (!change.previous_address.empty())
+    detail::write_text(stream, detail::joined({" (was ", change.previous_address, ")"}));
+  return detail::write_text(stream, ": ") << change.action;
+}
+
+/// The change of an output value in a plan.
+struct OutputChange {
+  std::string name{};
+  ChangeAction action = ChangeAction::no_op;
+  bool sensitive = false;
+  JsonValue before{};
+  JsonValue after{};
+  /// Has the shape of the value, with `true` for each part that is unknown until apply.
+  JsonValue after_unknown{};
+};
+
+/// Prints, for example, `output.ip: update`.
+template <detail::TextStream Stream>
+Stream& operator<<(Stream& stream, const OutputChange& change) {
+  return detail::write_text(stream, detail::joined({"output.", change.name, ": "}))
+         << change.action;
+}
+
+/// The result of the conditions of one resource, output, variable or `check` block.
+struct CheckResult {
+  /// `aws_instance.web[0]`, `check.health`
+  std::string address{};
+  /// `pass`, `fail`, `error` or `unknown`
+  std::string status{};
+  /// The error messages of the conditions that failed.
+  std::vector<std::string> problems{};
+};
+
+/// An output value in the state.
+struct OutputValue {
+  JsonValue value{};
+  /// The type in Terraform's JSON notation: `"string"`, `["list", "string"]`.
+  JsonValue type{};
+  bool sensitive = false;
+};
+
+/// Prints the value in native syntax, or `(sensitive)`.
+template <detail::TextStream Stream>
+Stream& operator<<(Stream& stream, const OutputValue& output) {
+  return detail::write_text(stream,
+                            output.sensitive ? "(sensitive)" : to_native(Value(output.value)));
+}
+
+/// Output values by name.
+using OutputValues = std::map<std::string, OutputValue, std::less<>>;
+
+/// A resource or data source in the state.
+struct StateResource {
+  std::string address{};
+  /// `module.network`, or empty in the root module.
+  std::string module_address{};
+  /// True for a data source, false for a managed resource.
+  bool is_data = false;
+  std::string type{};
+  std::string name{};
+  /// The resource's attributes.
+  JsonValue values{};
+  /// Has the shape of `values`, with `true` for each sensitive part.
+  JsonValue sensitive_values{};
+};
+
+/// Prints the address.
+template <detail::TextStream Stream>
+Stream& operator<<(Stream& stream, const StateResource& resource) {
+  return detail::write_text(stream, resource.address);
+}
+
+/// A state, as `terraform show -json` prints it.
+struct State {
+  /// All resources, including those in child modules.
+  std::vector<StateResource> resources{};
+  OutputValues outputs{};
+  std::vector<CheckResult> checks{};
+  /// Why the state could not be loaded.
+  Diagnostics diagnostics{};
+  JsonValue json{};
+
+  /// Returns true if the state was loaded.
+  explicit operator bool() const noexcept { return !diagnostics.has_errors(); }
+
+  /// Returns the resource at `address`, or null: `state.find("aws_instance.web")`. Linear.
+  [[nodiscard]] const StateResource* find(std::string_view address) const noexcept {
+    for (const StateResource& resource : resources) {
+      if (resource.address == address) return &resource;
+    }
+    return nullptr;
+  }
+};
+
+/// Prints the resource addresses and then the outputs, one per line.
+template <detail::TextStream Stream>
+Stream& operator<<(Stream& stream, const State& state) {
+  for (const StateResource& resource : state.resources)
+    detail::write_text(stream << resource, "\n");
+  for (const auto& [name, output] : state.outputs) {
+    detail::write_text(stream, detail::joined({"output.", name, ": "}));
+    detail::write_text(stream << output, "\n");
+  }
+  return stream << state.diagnostics;
+}
+
+/// A plan, as `terraform show -json PLAN` prints it.
+struct Plan {
+  /// Whether planning, or loading the plan, succeeded.
+  bool ok = false;
+  /// Whether there is anything to apply.
+  bool has_changes = false;
+  /// False if the plan leaves out some resources, for example because of `-target`.
+  bool is_complete = true;
+  /// All resources and data sources in the plan, including unchanged ones.
+  std::vector<ResourceChange> changes{};
+  /// The changes that were made outside Terraform.
+  std::vector<ResourceChange> drift{};
+  std::vector<OutputChange> outputs{};
+  std::vector<CheckResult> checks{};
+  State prior_state{};
+  Diagnostics diagnostics{};
+  /// Does not exist if planning failed.
+  JsonValue json{};
+
+  /// Returns `ok`.
+  explicit operator bool() const noexcept { return ok; }
+
+  /// Returns the change for `address`, or null: `plan.find("aws_instance.web")`. Linear.
+  [[nodiscard]] const ResourceChange* find(std::string_view address) const noexcept {
+    for (const ResourceChange& change : changes) {
+      if (change.address == address) return &change;
+    }
+    return nullptr;
+  }
+};
+
+/// Prints one line per change, or `no changes`, followed by the diagnostics.
+template <detail::TextStream Stream>
+Stream& operator<<(Stream& stream, const Plan& plan) {
+  if (!plan.ok)
+    return detail::write_text(stream, detail::result_text("plan failed", plan.diagnostics));
+  if (!plan.has_changes) detail::write_text(stream, "no changes\n");
+  for (const ResourceChange& change : plan.changes) {
+    if (change.action != ChangeAction::no_op || !change.previous_address.empty())
+      detail::write_text(stream << change, "\n");
+  }
+  for (const OutputChange& change : plan.outputs) {
+    if (change.action != ChangeAction::no_op) detail::write_text(stream << change, "\n");
+  }
+  return stream << plan.diagnostics;
+}
+
+}  // namespace v1
+}  // namespace tfpp

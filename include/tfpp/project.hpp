@@ -1,0 +1,171 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+/// The project layer: all roots, modules and other files that one program generates.
+///
+///     Root network("network"), app("app");
+///     network.add(vpc, Output("vpc_id").value(vpc.attr("id")));
+///     app.add(Resource("aws_subnet", "a").set("vpc_id", app.read(network).attr("vpc_id")));
+///     std::cout << Project().add(network, app).save("out");
+///
+/// In: roots and local modules. Out: a folder, with a manifest of what was generated there. This
+/// layer never runs Terraform. It is expensive to compile, so link `tfpp::compiled`.
+///
+/// @see docs/architecture/project.md
+
+#include <tfpp/check.hpp>
+#include <tfpp/plan.hpp>
+#include <tfpp/project/folders.hpp>
+#include <tfpp/project/report.hpp>
+#include <tfpp/testing/verdict.hpp>
+
+#include <concepts>
+#include <functional>
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+
+class TerraformProgram;
+class WorkingDirectory;
+struct ProjectApplyOptions;
+struct ProjectApplyResult;
+
+/// A set of roots and local modules. Like a document, it is a value that stores copies.
+class Project {
+ public:
+  /// Adds copies of roots and local modules. Later changes to the originals do not affect it.
+  ///
+  ///     project.add(network_module, network, app);
+  ///
+  /// @throws Error if the project already has a folder with that path. The message names both C++
+  ///   lines.
+  template <class... Folders>
+  requires(sizeof...(Folders) > 0 &&
+           (std::derived_from<Folders, ProjectFolder<Folders>> &&
+            ...)) Project& add(const Folders&... folders) TFPP_LIFETIMEBOUND {
+    (add_folder(folders), ...);
+    return *this;
+  }
+
+  /// Adds a file that belongs to no root: `project.file("README.md", "Generated.\n")`.
+  /// @throws Error if the path is absolute, contains `..` or is taken.
+  Project& file(std::string_view path, std::string_view text) TFPP_LIFETIMEBOUND {
+    own_.file(path, text);
+    return *this;
+  }
+  /// Adds a copy of a file or directory that belongs to no root; see `ProjectFolder::copy`.
+  Project& copy(std::string_view path, const PathText& source) TFPP_LIFETIMEBOUND {
+    own_.copy(path, source);
+    return *this;
+  }
+
+  /// Returns the roots in the order in which they were added.
+  [[nodiscard]] const std::vector<Root>& roots() const noexcept { return roots_; }
+  /// Returns the local modules in the order in which they were added.
+  [[nodiscard]] const std::vector<LocalModule>& modules() const noexcept { return modules_; }
+
+  /// Returns the paths of the roots, each after those that it reads: `{"network", "app"}`.
+  /// @throws Error if roots read each other in a cycle, with the C++ line of each read, or if a
+  /// root
+  ///   that is read is missing.
+  [[nodiscard]] std::vector<std::string> in_order() const;
+
+  /// Returns the documents by path, including the generated ones, for use in tests.
+  ///
+  ///     has_resource(project.documents().at("app/main.tf.json"), "aws_subnet")
+  ///
+  /// @throws Error like `save`, apart from errors about the folder.
+  [[nodiscard]] std::map<std::string, Document, std::less<>> documents() const;
+
+  /// Makes `folder` contain the project. Writes the files that differ, and removes those that an
+  /// earlier save wrote and this one does not. Other files, such as states, are left alone.
+  ///
+  ///     std::cout << project.save("out");   // 2 written, 3 unchanged, 1 removed
+  ///
+  /// The folder's `.tfpp-manifest.json` lists the generated files. If a save is interrupted, each
+  /// file is either old or new, and the next save finishes the work. Two saves into one folder must
+  /// not run at the same time.
+  ///
+  /// @throws Error before anything changes, if someone else wrote or changed a file that would be
+  ///   replaced or removed, if a module or root is missing, if roots form a cycle, if a backend
+  ///   cannot be read by another root, or if a document cannot be written. Also if a system call
+  ///   fails.
+  SaveReport save(const PathText& folder, const ProjectOptions& options = {}) const;
+
+  /// Passes if `save` would change nothing. Otherwise the message says how each file differs.
+  ///
+  ///     if (const auto current = project.is_current("out"); !current) std::cerr << current;
+  ///
+  /// @throws Error if `save` would, except for edited files, which fail the verdict.
+  [[nodiscard]] testing::Verdict is_current(const PathText& folder,
+                                            ProjectOptions options = {}) const;
+
+  /// @name Running Terraform
+  /// These functions require <tfpp/terraform.hpp> and are documented there.
+  /// @{
+  template <detail::Included = detail::TerraformHeader>
+  [[nodiscard]] WorkingDirectory working_directory(const TerraformProgram& program,
+                                                   const PathText& folder,
+                                                   std::string_view root) const;
+  template <detail::Included = detail::TerraformHeader>
+  ProjectApplyResult apply_in_order(const TerraformProgram& program, const PathText& folder,
+                                    const ProjectApplyOptions& options) const;
+  template <detail::Included = detail::TerraformHeader>
+  ProjectApplyResult apply_in_order(const TerraformProgram& program, const PathText& folder) const;
+  /// @}
+
+  /// Internal. Returns the files that belong to no root.
+  [[nodiscard]] const detail::FolderContent& own_files() const noexcept { return own_.content(); }
+
+ private:
+  void add_folder(const Root& root) {
+    claim(root.content());
+    roots_.push_back(root);
+  }
+  void add_folder(const LocalModule& module) {
+    claim(module.content());
+    modules_.push_back(module);
+  }
+  void claim(const detail::FolderContent& folder) {
+    const auto [other, is_new] = folders_.try_emplace(folder.path, folder.where);
+    if (is_new) return;
+    detail::fail({"the project has two folders named ", folder.path, ", created at ",
+                  detail::to_text(other->second), " and at ", detail::to_text(folder.where),
+                  "; rename one of them"});
+  }
+
+  std::vector<Root> roots_{};
+  std::vector<LocalModule> modules_{};
+  LocalModule own_{"."};
+  std::map<std::string, std::source_location> folders_{};
+};
+
+/// Checks all roots and modules. Diagnostics have the file's path in the project and the C++ line.
+/// In addition to the usual rules, `undeclared-root-output` finds reads of outputs that do not
+/// exist.
+///
+///     if (const Diagnostics found = check(project); found.has_errors()) std::cerr << found;
+///
+/// It works on a copy in a temporary directory. `options.directory` is ignored.
+/// @throws Error if the project cannot be saved, or if the options name an unknown rule.
+[[nodiscard]] Diagnostics check(const Project& project, const CheckOptions& options = {});
+
+/// Plans each root without Terraform; see `plan_offline` in <tfpp/plan.hpp>. Returns the plans by
+/// path. Values from other roots are unknown.
+///
+///     creates(plan_offline(project, {.schemas = &schemas}).at("network"), "aws_vpc.main")
+///
+/// @throws Error if the project cannot be saved, or if `options.variables` contains an expression.
+[[nodiscard]] std::map<std::string, Plan> plan_offline(const Project& project,
+                                                       const OfflineOptions& options = {});
+
+}  // namespace v1
+}  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/project.ipp>
+#endif

@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/base/inline.hpp>
+#include <tfpp/project.hpp>
+#include <tfpp/project/move_recorder.hpp>
+#include <tfpp/project/project_check.hpp>
+
+#include <map>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+inline Assembly assembly_of(const Project& project) {
+  return {project.roots(), project.modules(), project.own_files()};
+}
+
+inline std::string listed(const std::vector<std::string>& paths) {
+  std::string out;
+  for (const std::string& path : paths) out.append(out.empty() ? "" : ", ").append(path);
+  return out;
+}
+
+}  // namespace detail
+
+TFPP_INLINE std::vector<std::string> Project::in_order() const {
+  return detail::RootOrder(roots_).paths();
+}
+
+TFPP_INLINE std::map<std::string, Document, std::less<>> Project::documents() const {
+  return detail::assembly_of(*this).documents();
+}
+
+TFPP_INLINE SaveReport Project::save(const PathText& folder, const ProjectOptions& options) const {
+  using namespace detail;
+  if (folder.empty())
+    throw Error("cannot save a project without a folder; write \".\" for the current one");
+  Assembly assembly = assembly_of(*this);
+  Manifest manifest = Manifest::load(joined({folder, "/", manifest_file}));
+  std::map<std::string, MoveSuggestions> moves =
+      MoveRecorder(assembly, manifest, options).run(folder);
+  FolderUpdate update(folder, assembly.render(options.write, options.source_map),
+                      std::move(manifest), options.dry_run);
+  SaveReport& report = update.report();
+  report.moves = std::move(moves);
+  if (options.dry_run) return std::move(report);
+  if (!report.edited.empty() && !options.overwrite_edits) {
+    fail({"cannot save the project in ", folder, ": someone else wrote or changed ",
+          listed(report.edited), "; move the changes into the program and delete ",
+          report.edited.size() == 1 ? "that file" : "those files",
+          ", or set ProjectOptions::overwrite_edits"});
+  }
+  update.apply();
+  return std::move(report);
+}
+
+TFPP_INLINE testing::Verdict Project::is_current(const PathText& folder,
+                                                 ProjectOptions options) const {
+  options.dry_run = true;
+  const SaveReport report = save(folder, options);
+  if (!report.has_changes()) return {true, detail::joined({folder, " is current"})};
+  std::string message =
+      detail::joined({folder, " is out of date; saving the project would\n", report.diff});
+  if (!report.edited.empty())
+    message += "Someone else wrote or changed " + detail::listed(report.edited) + ".\n";
+  message.pop_back();
+  return {false, std::move(message)};
+}
+
+TFPP_INLINE Diagnostics check(const Project& project, const CheckOptions& options) {
+  return detail::check_project(detail::assembly_of(project), project.roots(), project.modules(),
+                               options);
+}
+
+TFPP_INLINE std::map<std::string, Plan> plan_offline(const Project& project,
+                                                     const OfflineOptions& options) {
+  const detail::Assembly assembly = detail::assembly_of(project);
+  detail::Staging staging(assembly, {.target = options.target});
+  std::map<std::string, Plan> plans;
+  for (const std::string& root : assembly.order()) {
+    Plan& plan = plans[root] = plan_offline(staging.load_folder(root), options);
+    plan.diagnostics = staging.located(plan.diagnostics);
+  }
+  return plans;
+}
+
+}  // namespace v1
+}  // namespace tfpp

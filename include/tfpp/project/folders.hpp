@@ -1,0 +1,262 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/base/read_file.hpp>
+#include <tfpp/base/replacement_file.hpp>
+#include <tfpp/blocks/module.hpp>
+#include <tfpp/blocks/output.hpp>
+#include <tfpp/blocks/terraform.hpp>
+#include <tfpp/identifiers.hpp>
+#include <tfpp/project/paths.hpp>
+#include <tfpp/save.hpp>
+#include <tfpp/test_file.hpp>
+#include <tfpp/variable_values.hpp>
+
+#include <functional>
+#include <initializer_list>
+#include <map>
+#include <source_location>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+
+class LocalModule;
+
+namespace detail {
+
+/// The bytes of a file in a project.
+struct FileContent {
+  std::string text{};
+  bool is_executable = false;
+};
+
+/// A dependency on another folder of the project.
+struct FolderLink {
+  std::string path{};
+  std::source_location where{};
+};
+
+/// What roots and local modules consist of. File names are relative to `path`.
+struct FolderContent {
+  std::string path{};
+  std::source_location where{};
+  std::map<std::string, Document, std::less<>> documents{};
+  std::map<std::string, FileContent, std::less<>> files{};
+  std::vector<FolderLink> calls{};
+  /// Only roots have these: the roots that it reads, and the outputs that it asks them for.
+  std::vector<FolderLink> reads{};
+  std::vector<std::pair<std::string, tfpp::Output>> requests{};
+};
+
+/// Returns the name of the `terraform_remote_state` block for the root at `path`.
+inline std::string remote_state_name(std::string_view path) {
+  return path == "." ? "root" : identifier(path);
+}
+
+}  // namespace detail
+
+/// The functions that roots and local modules share. File names are relative to the folder and use
+/// `/` on every system. A name that is absolute, contains `..` or is already taken throws `Error`.
+template <class Derived>
+class ProjectFolder {
+ public:
+  /// Returns the folder's path within the project, such as `modules/network`.
+  [[nodiscard]] const std::string& path() const noexcept { return content_.path; }
+
+  /// Adds blocks to `main.tf.json`, and fails like `Document::add`.
+  ///
+  ///     network.add(vpc, Output("vpc_id").value(vpc.attr("id")));
+  template <class... Blocks>
+  Derived& add(const Blocks&... blocks) TFPP_LIFETIMEBOUND {
+    document().add(blocks...);
+    return self();
+  }
+
+  /// Returns a document of the folder, and creates it if necessary. The name selects its kind and
+  /// its syntax. The reference is valid as long as this object.
+  ///
+  ///     network.document("outputs.tf").add(Output("vpc_id").value(vpc.attr("id")));
+  ///
+  /// @throws Error if Terraform would not read a file with this name.
+  Document& document(std::string_view name = "main.tf.json") TFPP_LIFETIMEBOUND {
+    if (const auto found = content_.documents.find(name); found != content_.documents.end())
+      return found->second;
+    return insert(name, detail::DocumentAccess::make(file_kind(name)));
+  }
+
+  /// Adds a document of any kind: `network.file("tests/smoke.tftest.json", tests)`.
+  /// @throws Error if Terraform would not read this kind of document under that name.
+  Derived& file(std::string_view name, Document document) TFPP_LIFETIMEBOUND {
+    insert(name, std::move(document));
+    return self();
+  }
+
+  /// Adds a file with these bytes: `app.file("templates/motd.tftpl", "Hello, ${name}!\n")`.
+  Derived& file(std::string_view name, std::string_view text) TFPP_LIFETIMEBOUND {
+    content_.files.emplace(new_name(name), detail::FileContent{std::string(text)});
+    return self();
+  }
+
+  /// Adds a copy of a file or a directory tree, which is read at once. Executable files stay so. In
+  /// a tree, state files and names that start with a dot are skipped.
+  ///
+  ///     app.copy("policies", "src/policies");
+  ///
+  /// @param name The name of the copy, or `.` for the folder itself.
+  /// @throws Error if `source` cannot be read.
+  Derived& copy(std::string_view name, const PathText& source) TFPP_LIFETIMEBOUND {
+    if (detail::system::type_of(source) != detail::system::FileType::directory) {
+      int error = 0;
+      detail::FileContent content{detail::read_file(source, error),
+                                  detail::system::is_executable(source)};
+      if (error != 0) detail::fail_file("copy", source, error);
+      content_.files.emplace(new_name(name), std::move(content));
+      return self();
+    }
+    const bool is_listed =
+        detail::system::for_each_entry(source, [&, folder = name](std::string_view entry) {
+          if (!entry.starts_with('.') && entry.find(".tfstate") == std::string_view::npos)
+            copy(detail::path_in(folder, entry), detail::joined({source, "/", entry}));
+        });
+    if (!is_listed) detail::fail_file("copy", source, errno);
+    return self();
+  }
+
+  /// Returns a `module` block whose `source` leads from this folder to a local module. Set its
+  /// arguments and add it. The project must also contain the module.
+  ///
+  ///     app.add(app.call("vpc", network_module).set("cidr", "10.0.0.0/16"));
+  ///     // "module": {"vpc": {"source": "../modules/network", "cidr": "10.0.0.0/16"}}
+  [[nodiscard]] Module call(std::string_view name, const LocalModule& module,
+                            const std::source_location& where = std::source_location::current());
+
+  /// Internal.
+  [[nodiscard]] const detail::FolderContent& content() const noexcept { return content_; }
+
+ protected:
+  ProjectFolder(std::string_view path, const std::source_location& where)
+      : content_{path == "." ? "." : detail::checked_path(path), where} {}
+
+  [[nodiscard]] detail::FolderContent& own_content() noexcept { return content_; }
+
+ private:
+  Derived& self() noexcept TFPP_LIFETIMEBOUND { return static_cast<Derived&>(*this); }
+
+  [[nodiscard]] std::string new_name(std::string_view name) const {
+    std::string checked = detail::checked_path(name);
+    if (content_.documents.contains(checked) || content_.files.contains(checked))
+      detail::fail({"the folder ", path(), " already has a file named ", checked});
+    return checked;
+  }
+
+  Document& insert(std::string_view name, Document document) {
+    std::string checked = new_name(name);
+    detail::check_kind_of_name(checked, document.kind());
+    return content_.documents.emplace(std::move(checked), std::move(document)).first->second;
+  }
+
+  detail::FolderContent content_;
+};
+
+/// A module that is saved once and called by several roots or other modules.
+///
+///     LocalModule network("modules/network");
+///     network.add(cidr, vpc);
+///     const auto dns = LocalModule("modules/dns").copy(".", "third_party/dns");
+///
+/// @see https://developer.hashicorp.com/terraform/language/modules/sources#local-paths
+class LocalModule : public ProjectFolder<LocalModule> {
+ public:
+  /// @param path A relative path within the project.
+  /// @throws Error if the path is absolute or contains `..`.
+  explicit LocalModule(std::string_view path,
+                       const std::source_location& where = std::source_location::current())
+      : ProjectFolder(path, where) {}
+  /// Creates a module with `document` as its `main.tf.json`, and fails like the overload above.
+  LocalModule(std::string_view path, Document document,
+              const std::source_location& where = std::source_location::current())
+      : ProjectFolder(path, where) {
+    file("main.tf.json", std::move(document));
+  }
+};
+
+template <class Derived>
+Module ProjectFolder<Derived>::call(std::string_view name, const LocalModule& module,
+                                    const std::source_location& where) {
+  Module block(name, where);
+  block.source(detail::relative_path(path(), module.path()), where);
+  content_.calls.push_back({module.path(), where});
+  return block;
+}
+
+/// A root module: a folder in which Terraform runs, with a state of its own.
+///
+///     Root app("prod/app");
+///     app.backend("s3", {{"bucket", "states"}, {"key", "app"}, {"region", "eu-west-1"}});
+///     app.add(Resource("aws_subnet", "a").set("vpc_id", app.read(network).attr("vpc_id")));
+class Root : public ProjectFolder<Root> {
+ public:
+  /// @param path A relative path within the project, or `.` for the project's own folder.
+  /// @throws Error if the path is absolute or contains `..`.
+  explicit Root(std::string_view path,
+                const std::source_location& where = std::source_location::current())
+      : ProjectFolder(path, where) {}
+
+  /// Adds the backend to `main.tf.json`: `"terraform": {"backend": {"s3": {...}}}`. A backend in
+  /// any other document of the root works too.
+  /// @throws Error if that file already has a backend.
+  Root& backend(std::string_view type, std::initializer_list<MemberView> settings,
+                const std::source_location& where = std::source_location::current())
+      TFPP_LIFETIMEBOUND {
+    return add(Terraform(where).backend(type, settings, where));
+  }
+
+  /// Adds `terraform.tfvars.json`, which Terraform reads by itself.
+  ///
+  ///     app.values({{"env", "prod"}});
+  ///
+  /// @throws Error if the root already has that file.
+  Root& values(VariableValues values) TFPP_LIFETIMEBOUND {
+    return file("terraform.tfvars.json", std::move(values));
+  }
+
+  /// Adds `tests/NAME.tftest.json`: `app.test("smoke", tests)`.
+  /// @throws Error if the root already has that file.
+  Root& test(std::string_view name, TestFile tests) TFPP_LIFETIMEBOUND {
+    return file(detail::joined({"tests/", name, file_suffix_of_tests}), std::move(tests));
+  }
+
+  /// Returns the outputs of another root, which must then be applied first. The project writes one
+  /// `terraform_remote_state` block for it, from the backend that `other` has in the project.
+  ///
+  ///     app.read(network).attr("vpc_id")  // data.terraform_remote_state.network.outputs.vpc_id
+  ///
+  /// @see https://developer.hashicorp.com/terraform/language/state/remote-state-data
+  [[nodiscard]] Expr read(const Root& other,
+                          const std::source_location& where = std::source_location::current()) {
+    own_content().reads.push_back({other.path(), where});
+    return data("terraform_remote_state", detail::remote_state_name(other.path())).attr("outputs");
+  }
+
+  /// Returns one output of another root, and has the project declare it there.
+  ///
+  ///     app.read(network, Output("vpc_id").value(vpc.attr("id")))
+  ///
+  /// Saving fails if `other` has a different output of that name.
+  [[nodiscard]] Expr read(const Root& other, const Output& output,
+                          const std::source_location& where = std::source_location::current()) {
+    Expr value = read(other, where).attr(output.referred_label(0));
+    own_content().requests.emplace_back(other.path(), output);
+    return value;
+  }
+
+ private:
+  static constexpr std::string_view file_suffix_of_tests = detail::file_suffix(FileKind::test);
+};
+
+}  // namespace v1
+}  // namespace tfpp

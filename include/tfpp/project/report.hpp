@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/base/output.hpp>
+#include <tfpp/refactor/suggestions.hpp>
+#include <tfpp/write_options.hpp>
+
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+
+/// Says how long the `moved` blocks that `Project::save` adds are kept. Keep them until every state
+/// has been applied.
+struct MoveHistory {
+  /// Your project's version. New moves are recorded with it.
+  unsigned version = 1;
+  /// Moves that were recorded with a lower version than this are dropped.
+  unsigned drop_before = 0;
+};
+
+/// Options for `Project::save` and `Project::is_current`.
+///
+///     std::cout << project.save("out", {.dry_run = true}).diff;
+struct ProjectOptions {
+  WriteOptions write{};
+  /// Changes nothing, and fills in `SaveReport::diff`.
+  bool dry_run = false;
+  /// Replaces and removes files even if someone else wrote or changed them.
+  bool overwrite_edits = false;
+  /// Writes a source map next to each document; see <tfpp/source_map.hpp>.
+  bool source_map = false;
+  /// Compares each root with its saved version, and records what `suggest_moves` finds in the
+  /// root's `moved.tf.json`. Moves that were recorded earlier are kept with or without this option.
+  std::optional<MoveHistory> moves{};
+};
+
+/// What `Project::save` did, or would do. Paths are relative to the project's folder, and sorted.
+struct SaveReport {
+  std::vector<std::string> written{};
+  std::vector<std::string> unchanged{};
+  std::vector<std::string> removed{};
+  /// The files among `written` and `removed` that someone else wrote or changed.
+  std::vector<std::string> edited{};
+  /// The new moves and the refused ones, for each root that has any.
+  std::map<std::string, MoveSuggestions> moves{};
+  /// For a dry run, how each file would change.
+  std::string diff{};
+
+  /// Returns whether any file is written or removed.
+  [[nodiscard]] bool has_changes() const noexcept { return !written.empty() || !removed.empty(); }
+
+  /// Returns a line for each change, and a summary: `1 written, 4 unchanged, 0 removed`.
+  [[nodiscard]] std::string text() const {
+    std::string out;
+    for (const std::string& path : written) out += detail::joined({"write  ", path, "\n"});
+    for (const std::string& path : removed) out += detail::joined({"remove ", path, "\n"});
+    for (const auto& [root, found] : moves)
+      out += detail::joined({"moves in ", root, ":\n", found.text()});
+    return out + detail::joined({std::to_string(written.size()), " written, ",
+                                 std::to_string(unchanged.size()), " unchanged, ",
+                                 std::to_string(removed.size()), " removed\n"});
+  }
+
+  /// Prints `text()`.
+  template <detail::TextStream Stream>
+  friend Stream& operator<<(Stream& stream, const SaveReport& report) {
+    return detail::write_text(stream, report.text());
+  }
+};
+
+}  // namespace v1
+}  // namespace tfpp

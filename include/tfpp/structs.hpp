@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+/// Converts plain structs and enums to values, type constraints and variables, and back.
+///
+///     enum class Tier { web, database };
+///     struct Service { std::string name; int port = 80; Tier tier; };
+///
+///     .set("input", Service{.name = "api"})  // "input": {"name": "api", "port": 80, "tier": "web"}
+///     types::of<Service>()       // object({ name = string, port = optional(number, 80), tier = string })
+///     reader.as<Service>()       // throws, for example, "input.port: expected a number, but found a string"
+///
+/// A plain struct is an aggregate without base classes and C arrays, or any class with
+/// `BOOST_DESCRIBE_STRUCT`. A trailing underscore is dropped from names, so `default_` becomes
+/// `default`. A type's own `emit_value` takes precedence.
+///
+/// Include this header before you first use such a type as a value. It needs Boost's headers.
+///
+/// @see https://developer.hashicorp.com/terraform/language/expressions/type-constraints
+
+#include <tfpp/access.hpp>
+#include <tfpp/blocks/variable.hpp>
+#include <tfpp/structs/struct_reader.hpp>
+#include <tfpp/variable_values.hpp>
+
+#include <source_location>
+#include <string>
+#include <string_view>
+#include <type_traits>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+
+/// Writes a struct as an object. Members that are empty optionals are omitted.
+///
+///     Value(Service{.name = "api"})  // {"name": "api", "port": 80, "tier": "web"}
+template <detail::PlainStruct T>
+void emit_value(ValueSink& sink, const T& object) {
+  sink.begin_object();
+  detail::for_each_field<T>([&](std::string_view name, const auto& get) {
+    const ValueView value(get(object));
+    if (value.is_absent()) return;
+    sink.key(name);
+    sink.value(value);
+  });
+  sink.end_object();
+}
+
+/// Writes an enumerator as its name: `Value(Tier::web)` is `"web"`.
+/// @throws Error if the value has no name. Without `BOOST_DESCRIBE_ENUM`, only the values from -128
+///   to 127 have one, or from 0 to 255 if the underlying type is unsigned.
+template <class E>
+requires std::is_enum_v<E>
+void emit_value(ValueSink& sink, const E& value) {
+  for (const auto& [enumerator, name] : detail::enumerators<E>())
+    if (enumerator == value) return sink.text(name, false);
+  detail::fail({"the enum value ", std::to_string(+static_cast<std::underlying_type_t<E>>(value)),
+                " has no name; if it is a large enumerator, add BOOST_DESCRIBE_ENUM"});
+}
+
+/// Extends `ValueReader::as` to structs, enums, optionals, paths, `Number`, and containers of
+/// these. As in Terraform, a missing or null attribute gets its default, and extra attributes are
+/// ignored.
+///
+///     outputs.at("services").value.as<std::vector<Service>>()
+///
+/// @throws Error with the path of the member, such as `services[1].port`, if a value is missing or
+///   has the wrong type.
+template <class T>
+requires(detail::needs_struct_reader<T>()) T
+    read_value(const ValueReader& value, std::type_identity<T> /*type*/) {
+  return detail::StructReader(value.place()).read<T>(value);
+}
+
+namespace types {
+
+/// Returns the type constraint for values of the C++ type `T`.
+///
+///     types::of<std::map<std::string, std::vector<int>>>()  // map(list(number))
+///
+/// A member is optional if it is a `std::optional`, or if it has a default member initializer. An
+/// initializer such as `= 0` or `= false` cannot be detected, so write `std::optional<bool> on =
+/// false;` for that. A struct must not contain itself.
+/// @throws Error if a default is an expression.
+template <class T>
+[[nodiscard]] Type of() {
+  return type(detail::type_text_of<T>());
+}
+
+}  // namespace types
+
+/// Returns one variable for each member of the struct `T`, with its type and default. The variables
+/// accept `VariableValues::from(T{...})`.
+///
+///     doc.add(variables_of<Service>());  // "variable": {"name": {"type": "string"}, "port": {...
+///
+/// @throws Error if a default is an expression, or if Terraform reserves the name of a member.
+template <detail::PlainStruct T>
+[[nodiscard]] std::vector<Variable> variables_of(
+    const std::source_location& where = std::source_location::current()) {
+  std::vector<Variable> variables;
+  detail::for_each_attribute<T>(
+      [&](std::string_view name, const auto& get, const auto& default_value) {
+        using Member = std::remove_cvref_t<decltype(get(std::declval<T&>()))>;
+        Variable& variable = variables.emplace_back(name, where).type(types::of<Member>());
+        if (default_value) {
+          variable.default_(*default_value);
+        } else if (detail::is_std_optional<Member>) {
+          variable.default_(nullptr);
+        }
+      });
+  return variables;
+}
+
+}  // namespace v1
+}  // namespace tfpp

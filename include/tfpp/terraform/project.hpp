@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/project.hpp>
+#include <tfpp/terraform/working_directory.hpp>
+
+#include <algorithm>
+#include <cstddef>
+#include <filesystem>
+#include <functional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+/// Runs Terraform in the roots of a project.
+namespace tfpp {
+inline namespace v1 {
+
+namespace detail {
+struct TerraformHeader {};  // See base/included.hpp.
+}  // namespace detail
+
+/// Options for `Project::apply_in_order`. `init` and `apply` are used for every root. With
+/// `apply.destroy`, the order is reversed.
+struct ProjectApplyOptions {
+  InitOptions init{};
+  ApplyOptions apply{};
+  /// Called before each root, with its path, its number from 1, and the number of roots.
+  std::function<void(std::string_view root, std::size_t number, std::size_t count)> on_root{};
+};
+
+/// The result of `Project::apply_in_order`.
+struct ProjectApplyResult {
+  /// The roots that were attempted, in order, with their results. Only the last can have failed.
+  std::vector<std::pair<std::string, ApplyResult>> roots{};
+  /// The roots that were not attempted because of a failure.
+  std::vector<std::string> skipped{};
+
+  /// Returns true if all roots were applied.
+  explicit operator bool() const noexcept { return roots.empty() || roots.back().second.ok; }
+};
+
+/// Prints a line for each root: `network: 1 added, 0 changed, 0 destroyed`.
+template <detail::TextStream Stream>
+Stream& operator<<(Stream& stream, const ProjectApplyResult& result) {
+  for (const auto& [root, applied] : result.roots) {
+    detail::write_text(detail::write_text(stream, root), ": ") << applied;
+    if (applied.diagnostics.empty()) detail::write_text(stream, "\n");
+  }
+  for (const std::string& root : result.skipped)
+    detail::write_text(detail::write_text(stream, root), ": skipped\n");
+  return stream;
+}
+
+/// Returns the working directory of a root, in the `folder` that the project was saved to. Its
+/// diagnostics name the C++ lines of the root and of the project's modules.
+///
+///     project.working_directory(terraform, "out", "network").plan()
+///
+/// @throws Error if the project has no such root, or cannot be saved.
+template <detail::Included>
+WorkingDirectory Project::working_directory(const TerraformProgram& program, const PathText& folder,
+                                            std::string_view root) const {
+  if (std::none_of(roots_.begin(), roots_.end(),
+                   [&](const Root& each) { return each.path() == root; }))
+    detail::fail({"the project has no root ", root});
+  WorkingDirectory directory(program, detail::joined({folder, "/", root}));
+  for (auto& [path, document] : documents()) {
+    std::string file = detail::relative_path(root, path);
+    if (file.starts_with("./")) file.erase(0, 2);
+    directory.track(file, std::move(document));
+  }
+  return directory;
+}
+
+/// Runs `terraform init` and `terraform apply` in each root, in the order of `in_order`, without
+/// asking for approval. Stops at the first root that fails.
+///
+///     project.save("out");
+///     std::cout << project.apply_in_order(terraform, "out");
+///
+/// @param folder where the project was saved
+/// @throws Error like `in_order`. TerraformError if Terraform cannot be run.
+template <detail::Included>
+ProjectApplyResult Project::apply_in_order(const TerraformProgram& program, const PathText& folder,
+                                           const ProjectApplyOptions& options) const {
+  std::vector<std::string> order = in_order();
+  if (options.apply.destroy) std::reverse(order.begin(), order.end());
+  ProjectApplyResult result;
+  for (const std::string& root : order) {
+    if (!result) {
+      result.skipped.push_back(root);
+      continue;
+    }
+    if (options.on_root) options.on_root(root, result.roots.size() + 1, order.size());
+    const WorkingDirectory directory = working_directory(program, folder, root);
+    const InitResult init = directory.init(options.init);
+    result.roots.emplace_back(
+        root, init ? directory.apply(options.apply) : ApplyResult{.diagnostics = init.diagnostics});
+  }
+  return result;
+}
+/// Applies all roots with the default options.
+template <detail::Included>
+ProjectApplyResult Project::apply_in_order(const TerraformProgram& program,
+                                           const PathText& folder) const {
+  return apply_in_order(program, folder, {});
+}
+
+}  // namespace v1
+}  // namespace tfpp

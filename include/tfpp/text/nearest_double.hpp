@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <cerrno>
+#include <charconv>
+#include <clocale>
+#include <cstdlib>
+#include <limits>
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail::text {
+
+/// Converts a valid JSON number. Returns nothing if it would overflow, or underflow to zero.
+inline std::optional<double> nearest_double(std::string_view number) {
+#ifdef __cpp_lib_to_chars
+  double value = 0;
+  if (std::from_chars(number.data(), number.data() + number.size(), value).ec != std::errc())
+    return std::nullopt;
+#else
+  // libc++ before version 20 has no from_chars for double. strtod expects the locale's decimal
+  // point.
+  std::string local(number);
+  if (const auto point = local.find('.'); point != std::string::npos)
+    local.replace(point, 1, std::localeconv()->decimal_point);
+  errno = 0;
+  const double value = std::strtod(local.c_str(), nullptr);
+  constexpr double infinity = std::numeric_limits<double>::infinity();
+  if (errno == ERANGE && (value == 0 || value == infinity || value == -infinity))
+    return std::nullopt;
+#endif
+  return value;
+}
+
+}  // namespace detail::text
+}  // namespace v1
+}  // namespace tfpp

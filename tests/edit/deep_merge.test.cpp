@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: BSL-1.0
+#include "support/written.hpp"
+#include <tfpp/edit.hpp>
+#include <tfpp/tfpp.hpp>
+
+#include <boost/test/unit_test.hpp>
+
+#include <string>
+
+namespace deep_merge_tests {
+
+using namespace tfpp;
+using tfpp_test::rejects;
+
+std::string merged(const ValueView& before, const ValueView& added) {
+  return Resource("a_b", "c").set("tags", before).merge("tags", added).get("tags").json();
+}
+
+BOOST_AUTO_TEST_SUITE(deep_merge)
+
+BOOST_AUTO_TEST_CASE(merges_objects_at_any_depth) {
+  BOOST_TEST(merged({{"a", 1}, {"b", {{"c", 2}, {"d", 3}}}}, {{"b", {{"d", 4}}}, {"e", 5}}) ==
+             R"({"a":1,"b":{"c":2,"d":4},"e":5})");
+  BOOST_TEST(merged({{"a", List{1}}}, {{"a", List{2}}}) == R"({"a":[2]})");
+  BOOST_TEST(Resource("a_b", "c").merge("tags", {{"a", 1}}).get("tags").json() == R"({"a":1})");
+}
+
+BOOST_AUTO_TEST_CASE(keeps_expressions) {
+  BOOST_TEST(merged(var("tags"), {{"a", 1}}) == R"x("${merge(var.tags, { a = 1 })}")x");
+  BOOST_TEST(merged({{"a", var("x")}}, {{"b", 1}}) == R"({"a":"${var.x}","b":1})");
+  BOOST_TEST(merged(var("a"), var("b")) == R"x("${merge(var.a, var.b)}")x");
+}
+
+BOOST_AUTO_TEST_CASE(rejects_what_is_not_an_object) {
+  BOOST_TEST(rejects([] { return merged("text", {{"a", 1}}); }, {"tags: cannot merge a string"}));
+  BOOST_TEST(rejects([] { return merged({{"a", 1}}, 2); }, {"expected an object"}));
+}
+
+BOOST_AUTO_TEST_CASE(for_each_edits_the_matching_blocks_of_one_class) {
+  Document doc;
+  doc.add(Resource("aws_a", "one"), Resource("aws_b", "two"), Resource("gcp_a", "one"),
+          Data("aws_a", "one"));
+  BOOST_TEST(doc.for_each<Resource>("aws_*", [](Resource& r) { r.set("x", 1); }) == 2U);
+  BOOST_TEST(doc.for_each<Resource>("*_a.o?e", [](Resource& r) { r.set("y", 2); }) == 2U);
+  BOOST_TEST(to_json(doc, {.layout = Layout::compact}) ==
+             R"({"resource":{"aws_a":{"one":{"x":1,"y":2}},"aws_b":{"two":{"x":1}},)"
+             R"("gcp_a":{"one":{"y":2}}},"data":{"aws_a":{"one":{}}}})");
+}
+
+BOOST_AUTO_TEST_CASE(for_each_changes_nothing_if_an_edit_throws) {
+  Document doc;
+  doc.add(Resource("a_b", "good"), Resource("a_b", "bad").set("tags", 1));
+  const std::string before = to_json(doc);
+  BOOST_CHECK_THROW(doc.for_each<Resource>("*",
+                                           [](Resource& r) {
+                                             r.merge("tags", {{"a", 1}});
+                                           }),
+                    Error);
+  BOOST_TEST(to_json(doc) == before);
+}
+
+BOOST_AUTO_TEST_SUITE_END()
+
+}  // namespace deep_merge_tests

@@ -1,0 +1,142 @@
+// SPDX-License-Identifier: BSL-1.0
+#include "support/folder_contents.hpp"
+#include "support/written.hpp"
+#include <tfpp/project.hpp>
+#include <tfpp/tfpp.hpp>
+
+#include <boost/test/unit_test.hpp>
+
+#include <string>
+#include <vector>
+
+namespace project_tests {
+
+using namespace tfpp;
+using tfpp_test::files_in;
+using tfpp_test::rejects;
+using tfpp_test::says;
+using Folder = tfpp_test::TemporaryDirectory;
+
+Project one_resource(std::string_view name, int input = 1) {
+  return Project().add(Root("app").add(Resource("terraform_data", name).set("input", input)));
+}
+
+BOOST_AUTO_TEST_SUITE(projects)
+
+BOOST_AUTO_TEST_CASE(save_every_kind_of_file) {
+  const Folder sources;
+  sources.write(
+      {{"main.tf", "# by hand\n"}, {"a/b.txt", "b"}, {".hidden", ""}, {"terraform.tfstate", ""}});
+  const auto copied = LocalModule("modules/copied").copy(".", sources.path());
+  Root app("prod/app");
+  app.add(app.call("m", copied), Variable("env"))
+      .values({{"env", "prod"}})
+      .file("motd.tftpl", "${a}");
+  app.test("smoke", TestFile().add(Run("plan")));
+  app.document("outputs.tf").add(Output("o").value(1));
+  const Folder out;
+  BOOST_TEST(
+      Project().add(copied, app).file("README.md", "x").save(out.path()).text() ==
+      "write  README.md\nwrite  modules/copied/a/b.txt\nwrite  modules/copied/main.tf\n"
+      "write  prod/app/main.tf.json\nwrite  prod/app/motd.tftpl\nwrite  prod/app/outputs.tf\n"
+      "write  prod/app/terraform.tfvars.json\nwrite  prod/app/tests/smoke.tftest.json\n"
+      "8 written, 0 unchanged, 0 removed\n");
+  auto files = files_in(out.path());
+  BOOST_TEST(says(files["prod/app/main.tf.json"], {R"("source": "../../modules/copied")"}));
+  BOOST_TEST(files["prod/app/outputs.tf"] == "output \"o\" {\n  value = 1\n}\n");
+}
+
+BOOST_AUTO_TEST_CASE(a_dry_run_prints_the_difference_and_changes_nothing) {
+  const Folder out;
+  one_resource("a").save(out.path());
+  const auto before = files_in(out.path());
+  BOOST_TEST(one_resource("a").is_current(out.path()));
+  BOOST_TEST(!one_resource("a", 2).is_current(out.path()));
+  BOOST_TEST(says(one_resource("a", 2).save(out.path(), {.dry_run = true}).diff,
+                  {"change app/main.tf.json", "terraform_data.a", "input: 1 -> 2"}));
+  BOOST_TEST((files_in(out.path()) == before));
+}
+
+BOOST_AUTO_TEST_CASE(files_of_other_origin_are_replaced_only_on_request) {
+  const Folder out;
+  out.write({{"app/main.tf.json", "{}"}, {"app/terraform.tfstate", "state"}});
+  BOOST_TEST(rejects([&] { return one_resource("a").save(out.path()); }, {"app/main.tf.json"}));
+  BOOST_TEST(one_resource("a").save(out.path(), {.overwrite_edits = true}).edited.size() == 1U);
+  BOOST_TEST(Project().save(out.path()).removed.size() == 1U);
+  BOOST_TEST(files_in(out.path()).at("app/terraform.tfstate") == "state");
+}
+
+BOOST_AUTO_TEST_CASE(a_manifest_cannot_reach_outside_its_folder) {
+  const Folder out;
+  out.write(
+      {{"victim", ""}, {"p/.tfpp-manifest.json", R"({"version": 1, "files": {"../victim": []}})"}});
+  BOOST_TEST(rejects([&] { return Project().save(out.path() / "p", {.overwrite_edits = true}); },
+                     {"../victim"}));
+  BOOST_TEST(files_in(out.path()).contains("victim"));
+}
+
+BOOST_AUTO_TEST_CASE(reject_what_cannot_be_saved) {
+  const Folder out;
+  for (const char* path : {"", "/a", "a/../b", "a//b", "a\\b", "C:a"})
+    BOOST_TEST(rejects([&] { return Root(path); }, {"is not a path within a project"}));
+  BOOST_TEST(
+      rejects([] { return Project().add(Root("a"), LocalModule("a")); }, {"two folders named a"}));
+  BOOST_TEST(rejects([&] { return Project().file("a", "").file("A/b", "").save(out.path()); },
+                     {"cannot both exist"}));
+  Root app("app");
+  app.add(app.call("m", LocalModule("forgotten")));
+  BOOST_TEST(rejects([&] { return Project().add(app).save(out.path()); },
+                     {"calls the module forgotten", "Project::add"}));
+  BOOST_TEST(files_in(out.path()).empty());
+}
+
+BOOST_AUTO_TEST_CASE(order_roots_by_what_they_read) {
+  Root a("a");
+  Root b("b");
+  Root c("c");
+  a.add(Output("o").value(a.read(c).attr("o")));
+  c.add(Output("o").value(c.read(b).attr("o")));
+  BOOST_TEST(Project().add(a, b, c).in_order() == (std::vector<std::string>{"b", "c", "a"}));
+  b.add(Output("o").value(b.read(c).attr("o")));
+  const std::string file = tfpp_test::this_file();
+  BOOST_TEST(rejects([&] { return Project().add(a, b, c).in_order(); }, {"any order", file, file}));
+}
+
+BOOST_AUTO_TEST_CASE(check_names_the_file_and_the_line_of_each_mistake) {
+  LocalModule module("modules/m");
+  const auto wrong = Output("o").value(var("missing"));
+  module.add(wrong);
+  Root base("base");
+  base.add(Output("vpc_id").value(1), base.call("m", module));
+  Root app("app");
+  app.add(Output("o").value(app.read(base).attr("vpc")), app.call("m", module));
+  const Diagnostics found = check(Project().add(module, base, app));
+  BOOST_TEST(found.size() == 2U, found);
+  BOOST_TEST(says(found.text(), {"modules/m/main.tf.json", tfpp_test::line_of(wrong)}));
+  BOOST_TEST(says(found.text(), {"app/main.tf.json", "vpc"}));
+}
+
+BOOST_AUTO_TEST_CASE(recorded_moves_form_a_chain_until_they_expire) {
+  const Folder out;
+  const auto moves_after = [&](std::string_view name, MoveHistory history) {
+    one_resource(name).save(out.path(), {.moves = history});
+    std::string moves;
+    const Loaded moved = load_file(out.path() / "app/moved.tf.json");
+    for (const BlockView& block : moved->blocks())
+      moves += block.get("from").json() + block.get("to").json();
+    return moves;
+  };
+  const std::string a_b = R"("terraform_data.a""terraform_data.b")";
+  const std::string b_c = R"("terraform_data.b""terraform_data.c")";
+  BOOST_TEST(moves_after("a", {.version = 1}) == "");
+  BOOST_TEST(moves_after("b", {.version = 2}) == a_b);
+  BOOST_TEST(moves_after("b", {.version = 2}) == a_b);
+  BOOST_TEST(moves_after("c", {.version = 3}) == a_b + b_c);
+  BOOST_TEST(moves_after("c", {.version = 4, .drop_before = 3}) == b_c);
+  // Going back must not leave a cycle.
+  BOOST_TEST(moves_after("b", {.version = 5}) == R"("terraform_data.c""terraform_data.b")");
+}
+
+BOOST_AUTO_TEST_SUITE_END()
+
+}  // namespace project_tests

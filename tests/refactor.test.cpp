@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: BSL-1.0
+#include "support/written.hpp"
+#include <tfpp/refactor.hpp>
+#include <tfpp/tfpp.hpp>
+
+#include <boost/test/unit_test.hpp>
+
+#include <string>
+
+namespace refactor_tests {
+
+using namespace tfpp;
+using namespace tfpp::testing;
+using tfpp_test::says;
+
+template <class... Blocks>
+Document document(const Blocks&... blocks) {
+  Document doc;
+  doc.add(blocks...);
+  return doc;
+}
+
+Resource thing(std::string_view name, const ValueView& input) {
+  return Resource("terraform_data", name).set("input", input);
+}
+
+BOOST_AUTO_TEST_SUITE(refactoring)
+
+BOOST_AUTO_TEST_CASE(finds_renames_whose_references_changed_too) {
+  const auto chain = [](std::string_view first, std::string_view second) {
+    return document(thing(first, 1), thing(second, thing(first, 1).attr("id")));
+  };
+  BOOST_TEST(suggest_moves(chain("a", "b"), chain("c", "d")).text() ==
+             "terraform_data.a -> terraform_data.c (same content)\n"
+             "terraform_data.b -> terraform_data.d (same content)\n");
+  BOOST_TEST(suggest_moves(chain("a", "b"), chain("a", "b")).text() == "");
+}
+
+BOOST_AUTO_TEST_CASE(moves_into_for_each) {
+  const Document after =
+      document(thing("all", expr("each.value")).for_each(Object{{"x", 1}, {"y", 2}}));
+  const MoveSuggestions found = suggest_moves(document(thing("a", 2), thing("b", 1)), after);
+  BOOST_TEST_REQUIRE(found.moves.size() == 2U, found);
+  BOOST_TEST(found.moves[0].to == R"(terraform_data.all["y"])");
+  BOOST_TEST(found.moves[1].to == R"(terraform_data.all["x"])");
+}
+
+BOOST_AUTO_TEST_CASE(refuses_to_guess) {
+  const MoveSuggestions found =
+      suggest_moves(document(thing("a", 1)), document(thing("b", 1), thing("c", 1)));
+  BOOST_TEST(found.moves.empty());
+  BOOST_TEST(says(found.text(),
+                  {"terraform_data.a is not moved", "terraform_data.b or terraform_data.c"}));
+  BOOST_TEST(suggest_moves(document(thing("a", 1)), document(thing("b", 2))).text() == "");
+}
+
+BOOST_AUTO_TEST_CASE(respects_existing_blocks) {
+  const Document before = document(thing("a", 1));
+  BOOST_TEST(
+      suggest_moves(before, document(thing("b", 1), Moved("terraform_data.a", "terraform_data.b")))
+          .text() == "");
+  BOOST_TEST(suggest_moves(before, document(thing("b", 1), Removed("terraform_data.a"))).text() ==
+             "");
+}
+
+BOOST_AUTO_TEST_CASE(the_guard_passes_once_the_moves_are_added) {
+  const Document before = document(thing("a", 1));
+  Document after = document(thing("b", 1));
+  const Verdict verdict = keeps_addresses(before, after, resources("terraform_*"));
+  BOOST_TEST(!verdict);
+  BOOST_TEST(says(verdict.message(), {"terraform_data.a would be destroyed", "terraform_data.b"}));
+  after.add(suggest_moves(before, after).blocks());
+  BOOST_TEST(keeps_addresses(before, after, resources("terraform_*")));
+  BOOST_TEST(!keeps_addresses(before, after, resources("misspelled_*")));
+}
+
+BOOST_AUTO_TEST_SUITE_END()
+
+}  // namespace refactor_tests
