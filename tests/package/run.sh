@@ -28,6 +28,8 @@ try() {
   local output
   if output=$("${@:2}" 2>&1); then
     printf 'package: %s: works\n' "$1"
+  elif (($? == 77)); then
+    printf 'package: %s: skipped, because the tool is not installed\n' "$1"
   else
     printf 'package: %s: FAILS\n%s\n' "$1" "$output"
     failed=1
@@ -35,10 +37,10 @@ try() {
 }
 
 # Follows the README. The build must give no warnings and produce only installed files: the command
-# line, its manual page and its completions.
+# line, its manual page and its completions. Optimizing would take minutes; `.ci/run release` does that.
 builds_and_installs() {
   local log=$work/plain.log
-  { cmake -S "$source_dir" -B "$work/plain" -DCMAKE_BUILD_TYPE=Release &&
+  { cmake -S "$source_dir" -B "$work/plain" -DCMAKE_BUILD_TYPE=Release -DCMAKE_CXX_FLAGS_RELEASE=-O0 &&
     cmake --build "$work/plain" --parallel "$(nproc)" &&
     cmake --install "$work/plain" --prefix "$work/command"; } 2>&1 | tee "$log" || return
   ! grep -E 'warning:|tests/|examples/' "$log" || return
@@ -84,6 +86,8 @@ try_consumers() {
   try "the README's CMake and pkg-config lines" ../readme/consumers.test.sh "$source_dir/README.md" g++
   try 'add_subdirectory' add_subdirectory/run.sh
   try 'FetchContent' ./fetch_content.sh
+  try 'Conan' ./package_managers.sh conan
+  try 'vcpkg' ./package_managers.sh vcpkg
   try 'the single header' works_as_a_single_header
   try '-fno-exceptions fails with the reason' rejects_disabled_exceptions
   try 'install of the core alone, no Boost' \
@@ -95,7 +99,7 @@ try_consumers() {
 }
 
 try 'install without a build' install_tfpp "$work/whole"
-# Most consumers use one core, so they run next to the optimized build.
+# Most consumers use one core, so they run next to the full build.
 try_consumers &
 try 'cmake, build, install' builds_and_installs
 try 'tfpp_generate with find_package and Ninja' generate/run.sh Ninja "$work/command"

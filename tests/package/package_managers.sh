@@ -1,0 +1,43 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: BSL-1.0
+# package_managers.sh conan|vcpkg: installs tfpp with that tool, and builds a consumer. Boost comes from
+# the system, so that no network is needed. Exits with 77 if the tool is missing.
+set -euo pipefail
+cd "$(dirname "${BASH_SOURCE[0]}")"
+root=$(cd ../.. && pwd)
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+
+mkdir "$work/app"
+cp main.cpp "$work/app"
+printf '%s\n' 'cmake_minimum_required(VERSION 3.24)' 'project(app LANGUAGES CXX)' 'find_package(tfpp REQUIRED)' \
+  'add_executable(consumer main.cpp)' 'target_link_libraries(consumer PRIVATE tfpp::tfpp)' >"$work/app/CMakeLists.txt"
+
+with_conan() {
+  export CONAN_HOME=$work/home
+  local options=(--no-remote -o 'tfpp/*:boost=system' -s compiler.cppstd=20)
+  conan profile detect
+  conan create "$root/packaging" "${options[@]}"
+  conan install --requires 'tfpp/[*]' -g CMakeToolchain --output-folder "$work/out" "${options[@]}"
+  ./cmake_consumer.sh "$work/app" --toolchain "$work/out/conan_toolchain.cmake"
+}
+
+with_vcpkg() {
+  local port
+  for port in boost-describe boost-json boost-preprocessor; do
+    mkdir -p "$work/ports/$port"
+    printf '{"name": "%s", "version": "1.81.0"}\n' "$port" >"$work/ports/$port/vcpkg.json"
+    echo 'set(VCPKG_POLICY_EMPTY_PACKAGE enabled)' >"$work/ports/$port/portfile.cmake"
+  done
+  VCPKG_FORCE_SYSTEM_BINARIES=1 VCPKG_DISABLE_METRICS=1 vcpkg install tfpp --enforce-port-checks \
+    --overlay-ports="$root/packaging/vcpkg" --overlay-ports="$work/ports" --binarysource=clear \
+    --x-install-root="$work/installed" --x-buildtrees-root="$work/trees" \
+    --x-packages-root="$work/packages" --downloads-root="$work/downloads"
+  ./cmake_consumer.sh "$work/app" -DCMAKE_PREFIX_PATH="$(echo "$work"/installed/*-*)"
+}
+
+version=$(sed -nE 's/^#define TFPP_VERSION_[A-Z]+ ([0-9]+)$/\1/p' "$root/include/tfpp/version.hpp" | paste -sd.)
+grep -q "\"version\": \"$version\"" "$root/packaging/vcpkg/tfpp/vcpkg.json" ||
+  { echo "the vcpkg port must have the version $version" && exit 1; }
+command -v "$1" >/dev/null || exit 77
+"with_$1"
