@@ -27,7 +27,11 @@ nav:
       - docs/documents.md
       - docs/modules.md
       - docs/environments.md
+      - docs/projects.md
+      - docs/components.md
+      - docs/refactoring.md
       - docs/settings.md
+      - docs/structs.md
       - docs/typed-classes.md
       - docs/schemas.md
       - docs/editing.md
@@ -35,6 +39,7 @@ nav:
       - docs/converting.md
       - docs/checking.md
       - docs/unit-tests.md
+      - docs/plans.md
       - docs/running-terraform.md
       - docs/terraform-tests.md
       - docs/streaming.md
