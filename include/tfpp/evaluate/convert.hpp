@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/error.hpp>
 #include <tfpp/evaluate/mismatch.hpp>
 #include <tfpp/evaluate/value.hpp>
 #include <tfpp/grammar/type_keywords.hpp>
