@@ -82,8 +82,7 @@ Document& Document::edit(std::string_view address, F&& edit) {
 ///     doc.for_each<Resource>("aws_*", [](Resource& r) { r.merge("tags", {{"Team", "web"}}); });
 ///
 /// @tparam B `Resource`, `Data`, `Ephemeral`, `Module`, `Variable`, `Output`, `Provider`, or a
-/// class
-///   derived from one
+///   class derived from one
 /// @param pattern the labels, separated by dots: `aws_*`, `aws_instance.web_?`. `*` matches any
 ///   string and `?` one byte. Omitted labels match anything.
 /// @throws Error as `edit` does. The document is then unchanged.

@@ -70,8 +70,7 @@ class Project {
 
   /// Returns the paths of the roots, each after those that it reads: `{"network", "app"}`.
   /// @throws Error if roots read each other in a cycle, with the C++ line of each read, or if a
-  /// root
-  ///   that is read is missing.
+  ///   root that is read is missing.
   [[nodiscard]] std::vector<std::string> in_order() const;
 
   /// Returns the documents by path, including the generated ones, for use in tests.

@@ -26,7 +26,7 @@ inline namespace v1 {
 inline constexpr std::string_view source_map_suffix = ".map";
 
 /// Adds the C++ line and the block's address to each diagnostic whose file has a source map. A map
-/// that is unreadable, or older than its file, is ignored.
+/// that is unreadable, or whose file has changed, is ignored.
 ///
 ///     std::cerr << with_source_lines(directory.validate().diagnostics, directory.path());
 ///

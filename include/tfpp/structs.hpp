@@ -10,9 +10,9 @@
 ///     types::of<Service>()       // object({ name = string, port = optional(number, 80), tier = string })
 ///     reader.as<Service>()       // throws, for example, "input.port: expected a number, but found a string"
 ///
-/// A plain struct is an aggregate without base classes and C arrays, or any class with
-/// `BOOST_DESCRIBE_STRUCT`. A trailing underscore is dropped from names, so `default_` becomes
-/// `default`. A type's own `emit_value` takes precedence.
+/// A plain struct is an aggregate with at most 100 members and without base classes and C arrays,
+/// or any class with `BOOST_DESCRIBE_STRUCT`. A trailing underscore is dropped from names, so
+/// `default_` becomes `default`. A type's own `emit_value` takes precedence.
 ///
 /// Include this header before you first use such a type as a value. It needs Boost's headers.
 ///
@@ -82,7 +82,7 @@ namespace types {
 /// A member is optional if it is a `std::optional`, or if it has a default member initializer. An
 /// initializer such as `= 0` or `= false` cannot be detected, so write `std::optional<bool> on =
 /// false;` for that. A struct must not contain itself.
-/// @throws Error if a default is an expression.
+/// @throws Error if a default is an expression, or if the only member of a struct is `for_`.
 template <class T>
 [[nodiscard]] Type of() {
   return type(detail::type_text_of<T>());

@@ -115,7 +115,7 @@ def sweep(options, rng, count):
 
         Path(folder, "main.cpp").write_text(source)
         run(options.compiler, "-std=c++20", "-Wall", "-Wextra", "-Werror", "-DTFPP_SEPARATE_COMPILATION",
-            f"-I{ROOT}/include", "main.cpp", options.library.resolve(), "-lboost_json", "-o", "program")
+            f"-I{ROOT}/include", "main.cpp", options.archive.resolve(), "-lboost_json", "-o", "program")
         run("./program")
         run("terraform", "apply", "-auto-approve", "-no-color")
         run("./program", "read", text=run("terraform", "output", "-json"))
@@ -123,7 +123,7 @@ def sweep(options, rng, count):
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("library", type=Path, help="libtfpp_compiled.a")
+    parser.add_argument("archive", type=Path, help="libtfpp_compiled.a")
     parser.add_argument("--compiler", default="g++")
     parser.add_argument("--count", type=int, default=200)
     parser.add_argument("--seed", type=int, default=1)

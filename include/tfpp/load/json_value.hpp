@@ -81,7 +81,7 @@ inline JsonValue load_json_object(const std::string& path, Diagnostics& diagnost
   return {};
 }
 
-/// Returns a string member, or an empty string if there is none.
+/// Returns the member `name` if it is a string. Otherwise returns an empty string.
 inline std::string string_in(const ValueReader& object, std::string_view name) {
   return object[name].is_string() ? object[name].as_string() : std::string();
 }

@@ -14,8 +14,9 @@
 #include <string_view>
 #include <vector>
 
-/// The types that describe plans and states. All can be printed with `<<`. A `json` member holds
-/// Terraform's original output, including the parts that have no member of their own.
+/// The types that describe plans and states. All but `CheckResult` can be printed with `<<`. A
+/// `json` member holds Terraform's original output, including the parts that have no member of
+/// their own.
 ///
 /// @see https://developer.hashicorp.com/terraform/internals/json-format
 namespace tfpp {

@@ -101,7 +101,7 @@ class ProjectFolder {
     return self();
   }
 
-  /// Adds a copy of a file or a directory tree, which is read at once. Executable files stay so. In
+  /// Reads a file or a directory tree now, and adds a copy. Executable files remain executable. In
   /// a tree, state files and names that start with a dot are skipped.
   ///
   ///     app.copy("policies", "src/policies");
@@ -215,7 +215,7 @@ class Root : public ProjectFolder<Root> {
     return add(Terraform(where).backend(type, settings, where));
   }
 
-  /// Adds `terraform.tfvars.json`, which Terraform reads by itself.
+  /// Adds `terraform.tfvars.json`, which Terraform loads automatically.
   ///
   ///     app.values({{"env", "prod"}});
   ///

@@ -4,8 +4,8 @@
 // The structs layer: finds the members of plain structs and the names of enumerators.
 //
 // In: a C++ type. Out: its names and members, at compile time. Boost.Describe is used for a type
-// that has its annotations. Otherwise Boost.PFR finds the members, and the names come from the
-// signature that the compiler prints for a function template.
+// that has its annotations. Otherwise structured bindings find the members, and the names come from
+// the signature that the compiler prints for a function template.
 //
 // This layer knows nothing about blocks or documents. See docs/architecture/structs.md.
 
@@ -44,8 +44,8 @@ constexpr std::string_view last_name_in(std::string_view signature) noexcept {
   return name.empty() || (name[0] >= '0' && name[0] <= '9') ? "" : without_underscore(name);
 }
 
-// Members. Boost.PFR would do this, but it crashes g++ 12 on a member such as `vector<string>
-// a{"a"}`.
+// Members. Boost.PFR is not used, because with g++ 12 it crashes the compiler on a member such as
+// `vector<string> zones{"a"}`.
 
 inline constexpr std::size_t most_members = 100;
 
