@@ -14,14 +14,24 @@ if(TFPP_YYJSON)
   target_compile_definitions(yyjson INTERFACE TFPP_HAS_YYJSON)
 endif()
 
+add_library(implementations STATIC
+  implementations/handwritten.cpp
+  implementations/tfpp.cpp
+  implementations/yyjson.cpp
+  implementations/boost_json.cpp
+  implementations/tfpp_files.cpp)
+target_include_directories(implementations PRIVATE .)
+target_link_libraries(implementations
+  PRIVATE tfpp::tfpp tfpp_developer_warnings $<TARGET_NAME_IF_EXISTS:yyjson>)
+
 function(tfpp_add_benchmark target)
   add_executable(${target} ${ARGN})
-  target_link_libraries(${target} PRIVATE tfpp::tfpp Boost::json tfpp_developer_warnings
-    $<TARGET_NAME_IF_EXISTS:yyjson>)
+  target_link_libraries(${target} PRIVATE tfpp::tfpp tfpp_developer_warnings)
 endfunction()
 
 # Runs one implementation of the workload; `benchmarks` starts it many times.
 tfpp_add_benchmark(workload_run workload_run.cpp)
+target_link_libraries(workload_run PRIVATE implementations)
 
 # Measures every performance goal and prints a report.
 configure_file(paths.hpp.in paths.hpp @ONLY)
@@ -39,12 +49,13 @@ endforeach()
 
 # `cmake --build ... --target workload_check` runs the check.
 tfpp_add_benchmark(check_workload workload_check.cpp)
+target_link_libraries(check_workload PRIVATE implementations)
 add_custom_target(workload_check COMMAND check_workload USES_TERMINAL)
 add_test(NAME workload COMMAND check_workload)
 
 if(benchmark_FOUND)
   tfpp_add_benchmark(microbenchmarks microbenchmarks.cpp)
-  target_link_libraries(microbenchmarks PRIVATE benchmark::benchmark)
+  target_link_libraries(microbenchmarks PRIVATE implementations benchmark::benchmark)
 else()
   message(STATUS "No Google Benchmark (Debian: libbenchmark-dev): no microbenchmarks")
 endif()

@@ -2,30 +2,19 @@
 #pragma once
 
 #include "workload.hpp"
-#include "workload_boost_json.hpp"
-#include "workload_handwritten.hpp"
-#include "workload_tfpp.hpp"
-#include <tfpp/load.hpp>
 
-#ifdef TFPP_HAS_YYJSON
-#include "workload_yyjson.hpp"
-#endif
-
-#include <boost/json/monotonic_resource.hpp>
-#include <boost/json/parse.hpp>
 #include <unistd.h>
 
 #include <algorithm>
-#include <array>
 #include <cstddef>
 #include <cstdio>
-#include <cstring>
 #include <filesystem>
 #include <functional>
 #include <memory>
 #include <stdexcept>
 #include <string>
 #include <string_view>
+#include <vector>
 
 /// The implementations to measure, by name.
 namespace bench {
@@ -92,67 +81,31 @@ Job build_only(std::size_t n, Style) {
   };
 }
 
-/// Reads the text of the workload: `read(text)`.
-template <auto read>
-Job read_only(std::size_t n, Style style) {
-  return [text = workload_handwritten(n, style)](const std::string&) -> std::size_t {
-    read(text);
-    return text.size();
-  };
+// Each library has its own source file in implementations/. A compiler limits how much it inlines
+// in one translation unit, so libraries that share a file slow each other down.
+
+using Implementations = std::vector<Implementation>;
+Implementations handwritten_implementations();
+Implementations tfpp_implementations();
+Implementations tfpp_file_implementations();
+Implementations yyjson_implementations();
+Implementations boost_json_implementations();
+
+inline const Implementations& implementations() {
+  static const Implementations all = [] {
+    Implementations list;
+    for (const auto part :
+         {handwritten_implementations, tfpp_implementations, yyjson_implementations,
+          boost_json_implementations, tfpp_file_implementations})
+      for (const Implementation& each : part()) list.push_back(each);
+    return list;
+  }();
+  return all;
 }
-
-/// Copies the finished text. This is the lower bound for any writer.
-inline Job copy_only(std::size_t n, Style style) {
-  const auto text = std::make_shared<std::string>(workload_handwritten(n, style));
-  const auto copy = std::make_shared<std::string>(text->size(), '\0');
-  return [=](const std::string& path) {
-    std::memcpy(copy->data(), text->data(), text->size());
-    return put(*copy, path);
-  };
-}
-
-inline std::string native_tfpp(std::size_t n, Style) { return tfpp::to_hcl(build_tfpp(n)); }
-
-inline void parse_boost(std::string_view text) {
-  boost::json::monotonic_resource memory;
-  const boost::json::value root = boost::json::parse(text, &memory);
-}
-
-/// Loads a file that another implementation wrote.
-inline Job load_file(std::size_t, Style) {
-  return [](const std::string& path) -> std::size_t {
-    if (path.empty()) return 0;
-    const tfpp::Loaded loaded = tfpp::load_file(path);
-    if (!loaded) throw std::runtime_error("cannot load " + path);
-    return std::filesystem::file_size(path);
-  };
-}
-
-inline constexpr std::array implementations{
-    Implementation{"memcpy", copy_only},
-    Implementation{"handwritten", whole<workload_handwritten>},
-    Implementation{"tfpp", whole<workload_tfpp>},
-    Implementation{"tfpp-stream", streamed<stream_tfpp>},
-    Implementation{"tfpp-save", streamed<save_tfpp>},
-    Implementation{"tfpp-write-only", print_only<build_tfpp, print_tfpp>},
-    Implementation{"tfpp-native", whole<native_tfpp>, false},
-    Implementation{"tfpp-hold", build_only<build_tfpp>, false},
-#ifdef TFPP_HAS_YYJSON
-    Implementation{"yyjson", whole<workload_yyjson>},
-#endif
-    Implementation{"boost-tuned", whole<workload_boost_tuned>},
-    Implementation{"boost-tuned-plain", whole<workload_boost_tuned_plain>},
-    Implementation{"boost-naive", whole<workload_boost_naive>},
-    Implementation{"boost-write-only", print_only<build_boost_tuned, print_boost_tuned>},
-    Implementation{"boost-hold", build_only<build_boost_tuned>, false},
-    Implementation{"boost-parse", read_only<parse_boost>, false},
-    Implementation{"tfpp-load-file", load_file, false},
-};
 
 inline const Implementation* find_implementation(std::string_view name) {
-  const auto* const found = std::find_if(implementations.begin(), implementations.end(),
-                                         [&](const auto& each) { return each.name == name; });
-  return found == implementations.end() ? nullptr : found;
+  const auto found = std::ranges::find(implementations(), name, &Implementation::name);
+  return found == implementations().end() ? nullptr : &*found;
 }
 
 }  // namespace bench

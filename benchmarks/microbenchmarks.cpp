@@ -26,7 +26,7 @@ void run(benchmark::State& state, const bench::Implementation& implementation) {
 
 int main(int argc, char** argv) {
   bench::keep_memory_warm();
-  for (const auto& implementation : bench::implementations) {
+  for (const auto& implementation : bench::implementations()) {
     benchmark::RegisterBenchmark(
         std::string(implementation.name).c_str(),
         [&implementation](benchmark::State& state) { run(state, implementation); })

@@ -2,6 +2,7 @@
 // Checks that all implementations produce the same, correct text.
 #include "implementations.hpp"
 #include "workload.hpp"
+#include "workload_handwritten.hpp"
 
 #include <boost/json/parse.hpp>
 #include <boost/json/value.hpp>
@@ -84,7 +85,7 @@ std::string_view without_last_newline(std::string_view text) {
 
 void check_that_all_agree(std::size_t n, Style style) {
   const std::string expected = bench::workload_handwritten(n, style);
-  for (const auto& implementation : bench::implementations) {
+  for (const auto& implementation : bench::implementations()) {
     if (!implementation.gives_text) continue;
     const std::string what = std::string(implementation.name) + ", N = " + std::to_string(n) +
                              (style == Style::pretty ? ", pretty" : ", compact");

@@ -84,7 +84,7 @@ void run(const Options& options) {
 int main(int argc, char** argv) try {
   const std::vector<std::string_view> arguments(argv + 1, argv + argc);
   if (arguments.size() == 1 && arguments[0] == "--list") {
-    for (const auto& each : bench::implementations)
+    for (const auto& each : bench::implementations())
       std::printf("%.*s\n", static_cast<int>(each.name.size()), each.name.data());
     return 0;
   }
