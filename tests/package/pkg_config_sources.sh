@@ -10,9 +10,7 @@ export PKG_CONFIG_PATH=$2/share/pkgconfig
 read -ra flags < <(pkg-config --cflags "$3")
 read -ra sources < <(pkg-config --variable="$4" "$3")
 read -ra libraries < <(pkg-config --libs "$3")
-compile() { "${CXX:-g++}" -std=c++20 "${@:3}" -c "$1" -o "$2/$(basename "$1").o"; }
-export -f compile
-printf '%s\0' *.cpp "${sources[@]}" |
-  xargs -0 -P "$(nproc)" -I '{}' bash -c 'compile "$@"' bash '{}' "$build" "${flags[@]}" "${@:5}"
-"${CXX:-g++}" "$build"/*.o -o "$build/consumer" "${libraries[@]}"
+# One translation unit compiles in half the time.
+printf '#include "%s"\n' "$PWD"/*.cpp "${sources[@]}" >"$build/all.cpp"
+"${CXX:-g++}" -std=c++20 "${flags[@]}" "${@:5}" "$build/all.cpp" -o "$build/consumer" "${libraries[@]}"
 "$build/consumer" | diff ../expected.tf.json -

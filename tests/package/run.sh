@@ -40,7 +40,8 @@ try() {
 # line, its manual page and its completions. Optimizing would take minutes; `.ci/run release` does that.
 builds_and_installs() {
   local log=$work/plain.log
-  { cmake -S "$source_dir" -B "$work/plain" -DCMAKE_BUILD_TYPE=Release -DCMAKE_CXX_FLAGS_RELEASE=-O0 &&
+  { cmake -S "$source_dir" -B "$work/plain" -DCMAKE_BUILD_TYPE=Release -DCMAKE_CXX_FLAGS_RELEASE=-O0 \
+    -DCMAKE_UNITY_BUILD=ON &&
     cmake --build "$work/plain" --parallel "$(nproc)" &&
     cmake --install "$work/plain" --prefix "$work/command"; } 2>&1 | tee "$log" || return
   ! grep -E 'warning:|tests/|examples/' "$log" || return
