@@ -189,7 +189,7 @@ class Merger {
   };
   for (const BlockTree::Entry& entry : tree.entries()) {
     const std::string_view type = text_of(type_of_block(base + entry.block));
-    add_comments_before(tree.find_child(base, 0, detail::text::hash(type), type));
+    add_comments_before(tree.find_child(base, 0, type));
     merger.add(base + entry.block);
   }
   add_comments_before(BlockTree::none);

@@ -58,7 +58,7 @@ class BlockTree {
   [[nodiscard]] std::uint32_t find_equal(const char* base, const char* block) const {
     std::uint32_t at = 0;
     for_each_key(block, [&](const char* key) {
-      if (at != none) at = find_child(base, at, text::hash(text_of(key)), text_of(key));
+      if (at != none) at = find_child(base, at, text_of(key));
     });
     return at == none ? none : node(at).first_entry;
   }
@@ -120,10 +120,15 @@ class BlockTree {
     while (entry < entries_.size()) block(entry++);
   }
 
-  /// Returns the child of `parent` with the key `text`, or `none`. `hash` is its `text::hash`.
+  /// Returns the child of `parent` with the key `text`, or `none`.
+  [[nodiscard]] std::uint32_t find_child(const char* base, std::uint32_t parent,
+                                         std::string_view text) const {
+    return nodes_.empty() ? none : find_child(base, parent, OffsetIndex::near_hash(text), text);
+  }
+
+ private:
   [[nodiscard]] std::uint32_t find_child(const char* base, std::uint32_t parent, std::uint32_t hash,
                                          std::string_view text) const {
-    if (nodes_.empty()) return none;
     if (nodes_[parent].children > linear_search_limit) {
       return index_.find(mix(parent, hash), [&](std::uint32_t id) {
         return nodes_[id].parent == parent && matches(base, id, hash, text);
@@ -135,7 +140,6 @@ class BlockTree {
     return none;
   }
 
- private:
   /// Creates the root and clears any state left over from a move.
   void start() {
     nodes_.push_back({});
@@ -161,7 +165,7 @@ class BlockTree {
 
   std::uint32_t find_or_add_child(const char* base, std::uint32_t parent, const char* key,
                                   std::string_view text) {
-    const std::uint32_t hash = text::hash(text);
+    const std::uint32_t hash = OffsetIndex::near_hash(text);
     const auto offset = static_cast<std::size_t>(key - base);
     if (nodes_[parent].children > linear_search_limit) {
       const std::uint32_t child = index_.find_or_insert(
@@ -181,7 +185,7 @@ class BlockTree {
   }
 
   static std::uint32_t mix(std::uint32_t parent, std::uint32_t hash) noexcept {
-    return hash ^ (parent * 0x85EBCA6BU);
+    return hash + (parent * 0x85EBCA6BU << 8U);
   }
 
   /// Links a new child to `parent`. The caller is responsible for updating the hash index.

@@ -98,7 +98,7 @@ class DocumentRewriter {
       const char* block = base + entry.block;
       if (comment != BlockTree::none) {
         const std::string_view type = text_of(type_of_block(block));
-        take_comments(tree.find_child(base, 0, text::hash(type), type));
+        take_comments(tree.find_child(base, 0, type));
       }
       after.push_back({block});
       origins_.resize(after.size(), BlockTree::none);

@@ -120,7 +120,7 @@ class BlockFinder {
   }
 
   [[nodiscard]] std::uint32_t child(std::uint32_t parent, std::string_view name) const {
-    return tree_.find_child(base_, parent, text::hash(name), name);
+    return tree_.find_child(base_, parent, name);
   }
 
   const Document& document_;

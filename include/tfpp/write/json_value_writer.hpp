@@ -82,6 +82,9 @@ class JsonValueWriter {
                        [&](char* out) { return plain().put_body(out, item, end, line_); });
   }
 
+  /// Says how far the next block is from the current one, so that it can be loaded in time.
+  void expect_block_at(std::ptrdiff_t distance) noexcept { ahead_ = distance; }
+
   // Arguments and values.
 
   /// Returns the form in which the argument at `item` is written.
@@ -242,7 +245,7 @@ class JsonValueWriter {
   [[nodiscard]] Output& out() noexcept { return out_; }
 
  private:
-  [[nodiscard]] PlainJsonWriter plain() const noexcept { return {pretty_, forms_}; }
+  [[nodiscard]] PlainJsonWriter plain() const noexcept { return {pretty_, forms_, ahead_}; }
 
   /// Calls `put` with room for the output of `bytes` of tape. Returns whether it wrote them.
   template <class Put>
@@ -280,6 +283,7 @@ class JsonValueWriter {
   bool checks_required_;
   TextForms forms_ = {};
   const char* block_ = nullptr;
+  std::ptrdiff_t ahead_ = 0;
   std::string_view argument_{};
 };
 

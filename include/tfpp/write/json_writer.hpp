@@ -362,7 +362,7 @@ class JsonWriter : public JsonValueWriter {
 
   static std::uint32_t find_group(const char* base, const BlockTree& tree, std::uint32_t parent,
                                   const char* key) {
-    return tree.find_child(base, parent, text::hash(text_of(key)), text_of(key));
+    return tree.find_child(base, parent, text_of(key));
   }
 
   /// Writes the groups under `parent`, sorted if `sorts` is set. Returns the new value of `first`.
@@ -391,8 +391,12 @@ class JsonWriter : public JsonValueWriter {
         continue;
       }
       // The processor cannot predict the next block, because types alternate on the tape.
-      if (const std::uint32_t after = tree.node(id).next_sibling; after != BlockTree::none)
-        prefetch<20>(base + tree.node(after).key, -128);
+      if (const std::uint32_t after = tree.node(id).next_sibling; after != BlockTree::none) {
+        const char* const next_key = base + tree.node(after).key;
+        prefetch<2>(next_key, -64);
+        prefetch<2>(&tree.node(after), 16 * sizeof(BlockTree::Node));
+        expect_block_at(next_key - (base + tree.node(id).key));
+      }
       next(first);
       first = false;
       write_member(base, tree, id, sorts);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/prefetch.hpp>
 #include <tfpp/model/block_node.hpp>
 #include <tfpp/text/escape.hpp>
 
@@ -45,8 +46,9 @@ class PlainJsonWriter {
   /// whose eight bytes become two lines.
   static constexpr std::size_t room(std::size_t bytes) noexcept { return 10 * bytes + 128; }
 
-  PlainJsonWriter(bool is_pretty, const TextForms& forms) noexcept
-      : forms_(forms), indent_(is_pretty ? 2 : 0), colon_(is_pretty ? 3 : 2) {}
+  /// @param ahead The distance on the tape to the block that will be written next.
+  PlainJsonWriter(bool is_pretty, const TextForms& forms, std::ptrdiff_t ahead) noexcept
+      : forms_(forms), ahead_(ahead), indent_(is_pretty ? 2 : 0), colon_(is_pretty ? 3 : 2) {}
 
   /// Writes the items in [first, end) as an object.
   char* put_body(char* out, const char* first, const char* end, std::size_t line) const noexcept {
@@ -55,6 +57,9 @@ class PlainJsonWriter {
     *out++ = '{';
     std::uint64_t seen_types = 0;
     for (const char* item = first; item != end; *out++ = ',') {
+      // An item is about one cache line, so this loads memory as fast as it is used.
+      prefetch(item, ahead_);
+      prefetch(out, output_ahead);
       out = put_line(out, inner);
       const Node node = read_node(item);
       if (is_usual_argument(item)) [[likely]] {
@@ -84,6 +89,9 @@ class PlainJsonWriter {
   /// These limits let one or two wide stores write a line break or a key.
   static constexpr std::size_t longest_line = 32;
   static constexpr std::size_t longest_key = 64;
+
+  /// Lies beyond the room that most bodies reserve, which a string fills with zeros.
+  static constexpr std::ptrdiff_t output_ahead = 16384;
 
   static constexpr std::size_t location_size = sizeof(std::source_location);
 
@@ -321,6 +329,7 @@ class PlainJsonWriter {
   }
 
   const TextForms& forms_;
+  std::ptrdiff_t ahead_;
   std::size_t indent_;
   /// The length of the closing quote and the colon of a key.
   std::size_t colon_;
