@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: BSL-1.0
-"""The arguments of the example that generate_functions.py writes for each Terraform function."""
+"""The examples and parameter notes that generate_functions.py writes for Terraform's functions."""
 from dataclasses import dataclass
 
 
@@ -134,4 +134,51 @@ UNEVALUATED = {
     "timestamp": [],
     "try": [Var("settings.port"), 80],
     "uuid": [],
+}
+
+# Terraform's descriptions do not name the parameters. A function with several needs a sentence here.
+PARAMETERS = {
+    "bcrypt": "`str` is the string to hash, and the optional `cost` defaults to 10.",
+    "chunklist": "Each chunk has `size` elements of `list_`, except that the last may have fewer.",
+    "cidrhost": "`prefix` is in CIDR notation, and a negative `hostnum` counts from the end of the range.",
+    "cidrsubnet": "The result extends `prefix` by `newbits` bits, which hold the number `netnum`.",
+    "cidrsubnets": "Each of `newbits` is the number of bits by which one subnet extends `prefix`.",
+    "contains": "`value` is not converted to the element type of `list_`.",
+    "element": "`index` starts at 0 and wraps around at the end of `list_`.",
+    "endswith": "The result is true if `str` ends with `suffix`.",
+    "fileset": "The names match `pattern` and are relative to `path`.",
+    "format": "Each verb in `format`, such as `%s`, takes the next of `args`.",
+    "formatdate": "`time` is in RFC 3339 format, and `format` uses sequences such as `YYYY-MM-DD`.",
+    "formatlist": "`format` is applied once per index of the lists in `args`; other arguments are repeated.",
+    "indent": "`spaces` is the number of spaces to add after each newline in `str`.",
+    "index": "Evaluation fails if `list_` does not contain `value`.",
+    "join": "`separator` goes between the elements of all `lists`.",
+    "log": "The result is the power to which `base` must be raised to give `num`.",
+    "lookup": "If `input_map` lacks `key`, the result is `default_`.",
+    "matchkeys": "An element of `values` is kept if the element of `keys` at the same index is in `searchset`.",
+    "parseint": "`number` holds the digits, and `base` is from 2 to 62.",
+    "pow": "The result is `num` raised to `power`.",
+    "regex": "Evaluation fails if `pattern` matches no part of `string_`.",
+    "regexall": "The list is empty if `pattern` matches no part of `string_`.",
+    "replace": "Each `substr` in `str` becomes `replace`. A `substr` between slashes is a regular expression.",
+    "rsadecrypt": "`ciphertext` is in Base64, and `privatekey` is in PEM format.",
+    "setintersection": "An element is kept if it is in `first_set` and in all `other_sets`.",
+    "setsubtract": "An element is kept if it is in `a` but not in `b`.",
+    "setunion": "An element is kept if it is in `first_set` or in any of `other_sets`.",
+    "slice": "The result starts at `start_index` of `list_` and ends before `end_index`.",
+    "split": "The parts of `str` do not include `separator`.",
+    "startswith": "The result is true if `str` starts with `prefix`.",
+    "strcontains": "The result is true if `str` contains `substr`.",
+    "substr": "`offset` and `length` count the characters of `str`. A length of -1 takes the rest.",
+    "templatefile": "`vars` is an object with the variables that the template at `path` can use.",
+    "templatestring": "`template_` must be a reference to a string, and `vars` is an object with its variables.",
+    "textdecodebase64": "`source` is the Base64 text, and `encoding` is an IANA name such as `UTF-16LE`.",
+    "textencodebase64": "`string_` is first converted to `encoding`, an IANA name such as `UTF-16LE`.",
+    "timeadd": "`timestamp` is in RFC 3339 format, and `duration` is a string such as `1h30m`.",
+    "timecmp": "The result is -1, 0 or 1 if `timestamp_a` is before, at or after `timestamp_b`.",
+    "trim": "Any character in `cutset` is removed from both ends of `str`.",
+    "trimprefix": "`str` is unchanged if it does not start with `prefix`.",
+    "trimsuffix": "`str` is unchanged if it does not end with `suffix`.",
+    "uuidv5": "`namespace_` is `dns`, `url`, `oid`, `x500` or a UUID, and `name` is a string within it.",
+    "zipmap": "`keys` and `values` must have the same length.",
 }

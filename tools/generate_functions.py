@@ -14,7 +14,7 @@ import tempfile
 import textwrap
 
 sys.dont_write_bytecode = True  # keeps __pycache__ out of the source tree
-from function_examples import EVALUATED, UNEVALUATED, Var
+from function_examples import EVALUATED, PARAMETERS, UNEVALUATED, Var
 
 KEYWORDS = {"default", "string", "list", "map", "float", "int", "new", "template", "try", "delete", "class", "namespace"}
 environment = dict(os.environ, CHECKPOINT_DISABLE="1")
@@ -170,7 +170,8 @@ for name in sorted(functions):
     signature = functions[name]
     fixed = [cpp_name(p["name"]) for p in signature.get("parameters", [])]
     rest = signature.get("variadic_parameter")
-    for line in textwrap.wrap(one_sentence(signature.get("description", "")), 94):
+    description = one_sentence(signature.get("description", "")) + " " + PARAMETERS.get(name, "")
+    for line in textwrap.wrap(description, 94):
         print(f"/// {line}")
     print_example(name, example_results)
     parameters = []

@@ -114,6 +114,7 @@ namespace fn {
 
 /// Computes a hash of the given string using the Blowfish cipher, returning a string in the
 /// _Modular Crypt Format_ usually expected in the shadow password file on many Unix systems.
+/// `str` is the string to hash, and the optional `cost` defaults to 10.
 ///
 ///     fn::bcrypt(var("password"))   // bcrypt(var.password)
 ///
@@ -153,7 +154,8 @@ template <class... More>
   return Ref<types::string>(detail::call("chomp", {&str}));
 }
 
-/// Splits a single list into fixed-size chunks, returning a list of lists.
+/// Splits a single list into fixed-size chunks, returning a list of lists. Each chunk has `size`
+/// elements of `list_`, except that the last may have fewer.
 ///
 ///     fn::chunklist(List{1, 2, 3}, 2)   // evaluates to [[1, 2], [3]]
 ///
@@ -164,7 +166,8 @@ template <class... More>
 }
 
 /// Calculates a full host IP address for a given host number within a given IP network address
-/// prefix.
+/// prefix. `prefix` is in CIDR notation, and a negative `hostnum` counts from the end of the
+/// range.
 ///
 ///     fn::cidrhost("10.0.0.0/24", 5)   // evaluates to "10.0.0.5"
 ///
@@ -183,7 +186,8 @@ template <class... More>
   return Ref<types::string>(detail::call("cidrnetmask", {&prefix}));
 }
 
-/// Calculates a subnet address within given IP network address prefix.
+/// Calculates a subnet address within given IP network address prefix. The result extends
+/// `prefix` by `newbits` bits, which hold the number `netnum`.
 ///
 ///     fn::cidrsubnet("10.0.0.0/16", 8, 2)   // evaluates to "10.0.2.0/24"
 ///
@@ -194,7 +198,8 @@ template <class... More>
   return Ref<types::string>(detail::call("cidrsubnet", {&prefix, &newbits, &netnum}));
 }
 
-/// Calculates a sequence of consecutive IP address ranges within a particular CIDR prefix.
+/// Calculates a sequence of consecutive IP address ranges within a particular CIDR prefix. Each
+/// of `newbits` is the number of bits by which one subnet extends `prefix`.
 ///
 ///     fn::cidrsubnets("10.0.0.0/16", 8, 8)   // evaluates to ["10.0.0.0/24", "10.0.1.0/24"]
 ///
@@ -248,6 +253,7 @@ template <class... More>
 }
 
 /// Determines whether a given list or set contains a given single value as one of its elements.
+/// `value` is not converted to the element type of `list_`.
 ///
 ///     fn::contains(List{"a", "b"}, "b")   // evaluates to true
 ///
@@ -285,7 +291,8 @@ template <class... More>
   return Ref<types::list(types::any)>(detail::call("distinct", {&list_}));
 }
 
-/// Retrieves a single element from a list.
+/// Retrieves a single element from a list. `index` starts at 0 and wraps around at the end of
+/// `list_`.
 ///
 ///     fn::element(List{"a", "b"}, 3)   // evaluates to "b"
 ///
@@ -294,7 +301,8 @@ template <class... More>
   return detail::call("element", {&list_, &index});
 }
 
-/// Takes two values: a string to check and a suffix string.
+/// Takes two values: a string to check and a suffix string. The result is true if `str` ends with
+/// `suffix`.
 ///
 ///     fn::endswith("main.tf", ".tf")   // evaluates to true
 ///
@@ -370,7 +378,8 @@ template <class... More>
   return Ref<types::string>(detail::call("filemd5", {&path}));
 }
 
-/// Enumerates a set of regular file names given a path and pattern.
+/// Enumerates a set of regular file names given a path and pattern. The names match `pattern` and
+/// are relative to `path`.
 ///
 ///     fn::fileset("scripts", "*.sh")   // fileset("scripts", "*.sh")
 ///
@@ -428,6 +437,7 @@ template <class... More>
 }
 
 /// Produces a string by formatting a number of other values according to a specification string.
+/// Each verb in `format`, such as `%s`, takes the next of `args`.
 ///
 ///     fn::format("web-%03d", 7)   // evaluates to "web-007"
 ///
@@ -437,7 +447,8 @@ template <class... More>
   return detail::call_variadic("format", {&format}, args...);
 }
 
-/// Converts a timestamp into a different time format.
+/// Converts a timestamp into a different time format. `time` is in RFC 3339 format, and `format`
+/// uses sequences such as `YYYY-MM-DD`.
 ///
 ///     fn::formatdate("DD MMM YYYY", "2026-01-31T00:00:00Z")   // evaluates to "31 Jan 2026"
 ///
@@ -448,7 +459,8 @@ template <class... More>
 }
 
 /// Produces a list of strings by formatting a number of other values according to a specification
-/// string.
+/// string. `format` is applied once per index of the lists in `args`; other arguments are
+/// repeated.
 ///
 ///     fn::formatlist("web-%s", List{"a", "b"})   // evaluates to ["web-a", "web-b"]
 ///
@@ -459,7 +471,7 @@ template <class... More>
 }
 
 /// Adds a given number of spaces to the beginnings of all but the first line in a given multi-
-/// line string.
+/// line string. `spaces` is the number of spaces to add after each newline in `str`.
 ///
 ///     fn::indent(2, "a\nb")   // evaluates to "a\n  b"
 ///
@@ -469,7 +481,8 @@ template <class... More>
   return Ref<types::string>(detail::call("indent", {&spaces, &str}));
 }
 
-/// Finds the element index for a given value in a list.
+/// Finds the element index for a given value in a list. Evaluation fails if `list_` does not
+/// contain `value`.
 ///
 ///     fn::index(List{"a", "b"}, "b")   // evaluates to 1
 ///
@@ -488,7 +501,7 @@ template <class... More>
 }
 
 /// Produces a string by concatenating together all elements of a given list of strings with the
-/// given delimiter.
+/// given delimiter. `separator` goes between the elements of all `lists`.
 ///
 ///     fn::join("-", List{"a", "b"})   // evaluates to "a-b"
 ///
@@ -537,7 +550,8 @@ template <class... More>
   return Ref<types::number>(detail::call("length", {&value}));
 }
 
-/// Returns the logarithm of a given number in a given base.
+/// Returns the logarithm of a given number in a given base. The result is the power to which
+/// `base` must be raised to give `num`.
 ///
 ///     fn::log(16, 2)   // evaluates to 4
 ///
@@ -547,7 +561,8 @@ template <class... More>
   return Ref<types::number>(detail::call("log", {&num, &base}));
 }
 
-/// Retrieves the value of a single element from a map, given its key.
+/// Retrieves the value of a single element from a map, given its key. If `input_map` lacks `key`,
+/// the result is `default_`.
 ///
 ///     fn::lookup({{"a", 1}}, "b", 0)   // evaluates to 0
 ///
@@ -568,7 +583,8 @@ template <class... More>
 }
 
 /// Constructs a new list by taking a subset of elements from one list whose indexes match the
-/// corresponding indexes of values in another list.
+/// corresponding indexes of values in another list. An element of `values` is kept if the element
+/// of `keys` at the same index is in `searchset`.
 ///
 ///     fn::matchkeys(List{"a", "b"}, List{"eu", "us"}, List{"us"})   // evaluates to ["b"]
 ///
@@ -639,7 +655,7 @@ template <class... More>
 [[nodiscard]] inline Expr one(const ValueView& list_) { return detail::call("one", {&list_}); }
 
 /// Parses the given string as a representation of an integer in the specified base and returns
-/// the resulting number.
+/// the resulting number. `number` holds the digits, and `base` is from 2 to 62.
 ///
 ///     fn::parseint("ff", 16)   // evaluates to 255
 ///
@@ -668,7 +684,8 @@ template <class... More>
   return Ref<types::string>(detail::call("plantimestamp", {}));
 }
 
-/// Calculates an exponent, by raising its first argument to the power of the second argument.
+/// Calculates an exponent, by raising its first argument to the power of the second argument. The
+/// result is `num` raised to `power`.
 ///
 ///     fn::pow(2, 8)   // evaluates to 256
 ///
@@ -689,7 +706,8 @@ template <class... More>
   return Ref<types::list(types::number)>(detail::call_variadic("range", {}, params...));
 }
 
-/// Applies a regular expression to a string and returns the matching substrings.
+/// Applies a regular expression to a string and returns the matching substrings. Evaluation fails
+/// if `pattern` matches no part of `string_`.
 ///
 ///     fn::regex("[0-9]+", "a1b22")   // evaluates to "1"
 ///
@@ -699,7 +717,8 @@ template <class... More>
   return detail::call("regex", {&pattern, &string_});
 }
 
-/// Applies a regular expression to a string and returns a list of all matches.
+/// Applies a regular expression to a string and returns a list of all matches. The list is empty
+/// if `pattern` matches no part of `string_`.
 ///
 ///     fn::regexall("[0-9]+", "a1b22")   // evaluates to ["1", "22"]
 ///
@@ -710,7 +729,8 @@ template <class... More>
 }
 
 /// Searches a given string for another given substring, and replaces each occurrence with a given
-/// replacement string.
+/// replacement string. Each `substr` in `str` becomes `replace`. A `substr` between slashes is a
+/// regular expression.
 ///
 ///     fn::replace("a-b", "-", "_")   // evaluates to "a_b"
 ///
@@ -731,7 +751,8 @@ template <class... More>
   return detail::call("reverse", {&list_});
 }
 
-/// Decrypts an RSA-encrypted ciphertext, returning the corresponding cleartext.
+/// Decrypts an RSA-encrypted ciphertext, returning the corresponding cleartext. `ciphertext` is
+/// in Base64, and `privatekey` is in PEM format.
 ///
 ///     fn::rsadecrypt(var("ciphertext"), var("key"))   // rsadecrypt(var.ciphertext, var.key)
 ///
@@ -752,7 +773,7 @@ template <class... More>
 }
 
 /// Takes multiple sets and produces a single set containing only the elements that all of the
-/// given sets have in common.
+/// given sets have in common. An element is kept if it is in `first_set` and in all `other_sets`.
 ///
 ///     fn::setintersection(List{"a", "b"}, List{"b", "c"})   // evaluates to ["b"]
 ///
@@ -778,7 +799,7 @@ template <class... More>
 }
 
 /// Returns a new set containing the elements from the first set that are not present in the
-/// second set.
+/// second set. An element is kept if it is in `a` but not in `b`.
 ///
 ///     fn::setsubtract(List{"a", "b"}, List{"b", "c"})   // evaluates to ["a"]
 ///
@@ -789,7 +810,7 @@ template <class... More>
 }
 
 /// Takes multiple sets and produces a single set containing the elements from all of the given
-/// sets.
+/// sets. An element is kept if it is in `first_set` or in any of `other_sets`.
 ///
 ///     fn::setunion(List{"a", "b"}, List{"b", "c"})   // evaluates to ["a", "b", "c"]
 ///
@@ -839,7 +860,8 @@ template <class... More>
   return Ref<types::number>(detail::call("signum", {&num}));
 }
 
-/// Extracts some consecutive elements from within a list.
+/// Extracts some consecutive elements from within a list. The result starts at `start_index` of
+/// `list_` and ends before `end_index`.
 ///
 ///     fn::slice(List{"a", "b", "c"}, 1, 3)   // evaluates to ["b", "c"]
 ///
@@ -859,7 +881,8 @@ template <class... More>
   return Ref<types::list(types::string)>(detail::call("sort", {&list_}));
 }
 
-/// Produces a list by dividing a given string at all occurrences of a given separator.
+/// Produces a list by dividing a given string at all occurrences of a given separator. The parts
+/// of `str` do not include `separator`.
 ///
 ///     fn::split(",", "a,b")   // evaluates to ["a", "b"]
 ///
@@ -869,7 +892,8 @@ template <class... More>
   return Ref<types::list(types::string)>(detail::call("split", {&separator, &str}));
 }
 
-/// Takes two values: a string to check and a prefix string.
+/// Takes two values: a string to check and a prefix string. The result is true if `str` starts
+/// with `prefix`.
 ///
 ///     fn::startswith("web-1", "web-")   // evaluates to true
 ///
@@ -879,7 +903,8 @@ template <class... More>
   return Ref<types::bool_>(detail::call("startswith", {&str, &prefix}));
 }
 
-/// Takes two values: a string to check and an expected substring.
+/// Takes two values: a string to check and an expected substring. The result is true if `str`
+/// contains `substr`.
 ///
 ///     fn::strcontains("hello", "ell")   // evaluates to true
 ///
@@ -898,7 +923,8 @@ template <class... More>
   return Ref<types::string>(detail::call("strrev", {&str}));
 }
 
-/// Extracts a substring from a given string by offset and (maximum) length.
+/// Extracts a substring from a given string by offset and (maximum) length. `offset` and `length`
+/// count the characters of `str`. A length of -1 takes the rest.
 ///
 ///     fn::substr("hello", 1, 3)   // evaluates to "ell"
 ///
@@ -917,7 +943,8 @@ template <class... More>
 [[nodiscard]] inline Expr sum(const ValueView& list_) { return detail::call("sum", {&list_}); }
 
 /// Reads the file at the given path and renders its content as a template using a supplied set of
-/// template variables.
+/// template variables. `vars` is an object with the variables that the template at `path` can
+/// use.
 ///
 ///     fn::templatefile("init.tftpl", {{"port", 80}})
 ///     // templatefile("init.tftpl", { port = 80 })
@@ -928,7 +955,8 @@ template <class... More>
 }
 
 /// Takes a string from elsewhere in the module and renders its content as a template using a
-/// supplied set of template variables.
+/// supplied set of template variables. `template_` must be a reference to a string, and `vars` is
+/// an object with its variables.
 ///
 ///     fn::templatestring(var("template"), {{"port", 80}})
 ///     // templatestring(var.template, { port = 80 })
@@ -940,7 +968,8 @@ template <class... More>
 }
 
 /// Decodes a string that was previously Base64-encoded, and then interprets the result as
-/// characters in a specified character encoding.
+/// characters in a specified character encoding. `source` is the Base64 text, and `encoding` is
+/// an IANA name such as `UTF-16LE`.
 ///
 ///     fn::textdecodebase64("aABpAA==", "UTF-16LE")   // evaluates to "hi"
 ///
@@ -952,7 +981,8 @@ template <class... More>
 
 /// Encodes the unicode characters in a given string using a specified character encoding,
 /// returning the result base64 encoded because Terraform language strings are always sequences of
-/// unicode characters.
+/// unicode characters. `string_` is first converted to `encoding`, an IANA name such as
+/// `UTF-16LE`.
 ///
 ///     fn::textencodebase64("hi", "UTF-16LE")   // evaluates to "aABpAA=="
 ///
@@ -962,7 +992,8 @@ template <class... More>
   return Ref<types::string>(detail::call("textencodebase64", {&string_, &encoding}));
 }
 
-/// Adds a duration to a timestamp, returning a new timestamp.
+/// Adds a duration to a timestamp, returning a new timestamp. `timestamp` is in RFC 3339 format,
+/// and `duration` is a string such as `1h30m`.
 ///
 ///     fn::timeadd("2026-01-31T00:00:00Z", "90m")   // evaluates to "2026-01-31T01:30:00Z"
 ///
@@ -973,7 +1004,8 @@ template <class... More>
 }
 
 /// Compares two timestamps and returns a number that represents the ordering of the instants
-/// those timestamps represent.
+/// those timestamps represent. The result is -1, 0 or 1 if `timestamp_a` is before, at or after
+/// `timestamp_b`.
 ///
 ///     fn::timecmp("2026-01-31T00:00:00Z", "2026-02-01T00:00:00Z")   // evaluates to -1
 ///
@@ -1067,7 +1099,8 @@ template <class... More>
   return Ref<types::map(types::list(types::string))>(detail::call("transpose", {&values}));
 }
 
-/// Removes the specified set of characters from the start and end of the given string.
+/// Removes the specified set of characters from the start and end of the given string. Any
+/// character in `cutset` is removed from both ends of `str`.
 ///
 ///     fn::trim("/api/", "/")   // evaluates to "api"
 ///
@@ -1077,7 +1110,8 @@ template <class... More>
   return Ref<types::string>(detail::call("trim", {&str, &cutset}));
 }
 
-/// Removes the specified prefix from the start of the given string.
+/// Removes the specified prefix from the start of the given string. `str` is unchanged if it does
+/// not start with `prefix`.
 ///
 ///     fn::trimprefix("web-1", "web-")   // evaluates to "1"
 ///
@@ -1096,7 +1130,8 @@ template <class... More>
   return Ref<types::string>(detail::call("trimspace", {&str}));
 }
 
-/// Removes the specified suffix from the end of the given string.
+/// Removes the specified suffix from the end of the given string. `str` is unchanged if it does
+/// not end with `suffix`.
 ///
 ///     fn::trimsuffix("main.tf", ".tf")   // evaluates to "main"
 ///
@@ -1145,7 +1180,8 @@ template <class... More>
 }
 
 /// Generates a _name-based_ UUID, as described in RFC 4122 section 4.3, also known as a "version
-/// 5" UUID.
+/// 5" UUID. `namespace_` is `dns`, `url`, `oid`, `x500` or a UUID, and `name` is a string within
+/// it.
 ///
 ///     fn::uuidv5("dns", "example.com")   // evaluates to "cfbff0d1-9375-5685-968c-48ce8b15ae17"
 ///
@@ -1182,7 +1218,8 @@ template <class... More>
   return Ref<types::string>(detail::call("yamlencode", {&value}));
 }
 
-/// Constructs a map from a list of keys and a corresponding list of values.
+/// Constructs a map from a list of keys and a corresponding list of values. `keys` and `values`
+/// must have the same length.
 ///
 ///     fn::zipmap(List{"a", "b"}, List{1, 2})   // evaluates to { a = 1, b = 2 }
 ///
