@@ -169,7 +169,7 @@ BlockView Document::find(std::string_view address) const {
   return finder.view(finder.find(detail::BlockAddress::parse(address)));
 }
 
-/// Returns the managed resource with exactly this type and name, or an absent view.
+/// Returns the managed resource with exactly this `type` and `name`, or an absent view.
 ///
 ///     doc.find_resource("aws_instance", "web");  // same as doc.find("aws_instance.web")
 template <detail::Included>
@@ -178,7 +178,7 @@ BlockView Document::find_resource(std::string_view type, std::string_view name) 
   return finder.view(finder.find("resource", {type, name}));
 }
 
-/// Returns the data source with exactly this type and name, or an absent view.
+/// Returns the data source with exactly this `type` and `name`, or an absent view.
 template <detail::Included>
 BlockView Document::find_data_source(std::string_view type, std::string_view name) const {
   const detail::BlockFinder finder(*this);

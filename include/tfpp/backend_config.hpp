@@ -6,6 +6,7 @@
 #include <initializer_list>
 #include <utility>
 
+/// Files that supply backend settings to `terraform init`, instead of a `backend` block's body.
 namespace tfpp {
 inline namespace v1 {
 

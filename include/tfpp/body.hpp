@@ -84,8 +84,9 @@ class FluentBody : public detail::BodyStore {
  public:
   using BodyStore::BodyStore;
 
-  /// Sets an argument. An argument that is set again keeps its position, and an empty
-  /// `std::optional` removes it. Takes time linear in the size of the value for a new argument.
+  /// Sets the argument `name` to `value`. An argument that is set again keeps its position, and an
+  /// empty `std::optional` removes it. Takes time linear in the size of the value for a new
+  /// argument.
   ///
   ///     .set("ami", "ami-1")                  // "ami": "ami-1"
   ///     .set("tags", {{"Env", var("env")}})   // "tags": {"Env": "${var.env}"}
@@ -101,8 +102,8 @@ class FluentBody : public detail::BodyStore {
     return self();
   }
 
-  /// Adds a nested block with the given arguments. Several blocks of one type are written as an
-  /// array, in order.
+  /// Adds a nested block of this `type` with the given `arguments`. Several blocks of one type are
+  /// written as an array, in order.
   ///
   ///     .block("timeouts", {{"create", "5m"}})  // "timeouts": {"create": "5m"}
   ///
@@ -128,8 +129,8 @@ class FluentBody : public detail::BodyStore {
                  const std::source_location& where = std::source_location::current())
       TFPP_LIFETIMEBOUND;
 
-  /// Adds a nested block from an `Object` or a map, whose members become arguments. Given a range
-  /// of bodies, objects or maps, adds one block per element.
+  /// Adds a nested block from `bodies`: an `Object` or a map, whose members become arguments. Given
+  /// a range of bodies, objects or maps, adds one block per element.
   ///
   ///     .block("disk", std::vector{Body{{"size", 1}}, Body{{"size", 2}}})
   ///     // "disk": [{"size": 1}, {"size": 2}]
@@ -142,10 +143,10 @@ class FluentBody : public detail::BodyStore {
     return block(type, {}, bodies, where);
   }
 
-  /// Appends an element to an argument that native syntax lets you write as blocks, such as
-  /// `ingress` in a security group. In JSON such an argument is always a list, and each element
-  /// must contain every attribute in the provider's schema, with `null` for unused attributes. Use
-  /// `set(name, List{})` for an empty list.
+  /// Appends an element, given as `members`, a `body` or a function `fill`, to an argument that
+  /// native syntax lets you write as blocks, such as `ingress` in a security group. In JSON such an
+  /// argument is always a list, and each element must contain every attribute in the provider's
+  /// schema, with `null` for unused attributes. Use `set(name, List{})` for an empty list.
   ///
   ///     .block_in_list("ingress", {{"from_port", 80}, {"to_port", 80}, {"self", nullptr}})
   ///     // "ingress": [{"from_port": 80, "to_port": 80, "self": null}]
@@ -159,7 +160,7 @@ class FluentBody : public detail::BodyStore {
   template <detail::BodyFunction F>
   Derived& block_in_list(const Name& name, const F& fill) TFPP_LIFETIMEBOUND;
 
-  /// Adds a nested block with labels. The body can take any of the forms above.
+  /// Adds a nested block with `labels`. The body can take any of the forms above.
   ///
   ///     .block("setting", {"name"}, {{"value", 1}})  // "setting": {"name": {"value": 1}}
   ///
@@ -208,7 +209,8 @@ class FluentBody : public detail::BodyStore {
     return self();
   }
 
-  /// Sets a member inside an object argument. Requires <tfpp/edit.hpp>, which has the details.
+  /// Sets the member at `path`, inside an object argument, to `value`. Requires <tfpp/edit.hpp>,
+  /// which has the details.
   ///
   ///     .set_in("tags.Name", "web")  // "tags": {"Name": "web"}
   template <detail::Included = detail::EditHeader>
@@ -498,7 +500,8 @@ class Dynamic : public FluentBody<Dynamic> {
   Dynamic& iterator(std::string_view name) TFPP_LIFETIMEBOUND {
     return set("iterator", name, detail::no_location);
   }
-  /// Like `FluentBody::set`, but setting "iterator" fails in the same way as `iterator`.
+  /// Sets the argument `name` to `value` like `FluentBody::set`, but setting "iterator" fails in
+  /// the same way as `iterator`.
   Dynamic& set(const Name& name, const ValueView& value,
                std::source_location where = std::source_location::current()) TFPP_LIFETIMEBOUND {
     if (name.view() == "iterator") check_iterator(value);

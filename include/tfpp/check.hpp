@@ -16,6 +16,7 @@
 #include <tfpp/check/options.hpp>
 #include <tfpp/load_directory.hpp>
 
+/// Finds mistakes in a document, a loaded file or a module without running Terraform.
 namespace tfpp {
 inline namespace v1 {
 

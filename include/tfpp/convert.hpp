@@ -16,7 +16,7 @@
 namespace tfpp {
 inline namespace v1 {
 
-/// Returns a warning for each guess that writing a loaded document in the other syntax involves.
+/// Returns a warning for each guess that writing a loaded `document` in the other syntax involves.
 /// There are none for the blocks that `schemas` describes. Takes linear time.
 ///
 ///     assumptions(*load(R"({"resource": {"a": {"b": {"disk": [{}]}}}})"), Syntax::native)[0].summary

@@ -27,6 +27,10 @@
 #include <utility>
 #include <vector>
 
+/// Errors and warnings with their locations, as loading, checking and running Terraform report
+/// them.
+///
+///     for (const Diagnostic& each : check(doc)) std::cerr << each.summary << '\n';
 namespace tfpp {
 inline namespace v1 {
 
@@ -130,8 +134,11 @@ class Diagnostics {
 
   [[nodiscard]] const_iterator begin() const noexcept { return list_.begin(); }
   [[nodiscard]] const_iterator end() const noexcept { return list_.end(); }
+  /// Returns the number of errors and warnings together.
   [[nodiscard]] std::size_t size() const noexcept { return list_.size(); }
+  /// Returns true if there are neither errors nor warnings.
   [[nodiscard]] bool empty() const noexcept { return list_.empty(); }
+  /// Returns a diagnostic by its position in the list.
   /// @pre `index < size()`
   [[nodiscard]] const Diagnostic& operator[](std::size_t index) const noexcept {
     return list_[index];

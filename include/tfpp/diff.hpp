@@ -27,6 +27,7 @@ using DiffOptions = CompareOptions;
 ///
 ///     BOOST_TEST(diff(doc, *loaded) == no_changes);
 struct NoChanges {
+  /// Prints `no changes`.
   template <detail::TextStream Stream>
   friend Stream& operator<<(Stream& stream, const NoChanges& /*none*/) {
     return detail::write_text(stream, "no changes");
@@ -45,9 +46,12 @@ class Difference {
     return changes_.begin();
   }
   [[nodiscard]] std::vector<Change>::const_iterator end() const noexcept { return changes_.end(); }
+  /// Returns a change by its position.
+  /// @pre `i < size()`
   [[nodiscard]] const Change& operator[](std::size_t i) const noexcept { return changes_[i]; }
   /// Returns whether the documents are equal.
   [[nodiscard]] bool empty() const noexcept { return changes_.empty(); }
+  /// Returns the number of changes.
   [[nodiscard]] std::size_t size() const noexcept { return changes_.size(); }
 
   /// Returns a human-readable report, or `no changes`. Every line ends with a newline.
@@ -81,6 +85,7 @@ class Difference {
   }
   friend bool operator==(const Difference& a, NoChanges /*none*/) noexcept { return a.empty(); }
 
+  /// Prints `text()`.
   template <detail::TextStream Stream>
   friend Stream& operator<<(Stream& stream, const Difference& difference) {
     return detail::write_text(stream, difference.text());

@@ -18,6 +18,7 @@
 #include <string_view>
 #include <vector>
 
+/// `Document`, the model of one Terraform file.
 namespace tfpp {
 inline namespace v1 {
 
@@ -114,6 +115,7 @@ class Document : public detail::Printable {
 
   /// Returns the number of top-level blocks.
   [[nodiscard]] std::size_t size() const noexcept { return tree_.entries().size(); }
+  /// Returns true if there are no top-level blocks. The document may still have comments.
   [[nodiscard]] bool empty() const noexcept { return size() == 0; }
 
   /// Writes the document to a file and returns whether the file changed. Requires <tfpp/save.hpp>,
@@ -198,9 +200,11 @@ class Document : public detail::Printable {
     return detail::RequiredEquality<A>::type::of_documents(a, b);
   }
 
-  // The underlying storage, for use by the library only.
+  /// Internal. Returns the blocks and the comments between them.
   [[nodiscard]] const detail::Tape& tape() const noexcept { return tape_; }
+  /// Internal. Returns the index of the blocks.
   [[nodiscard]] const detail::BlockTree& tree() const noexcept { return tree_; }
+  /// Internal. Returns the file-level comments and values.
   [[nodiscard]] const detail::Tape& header() const noexcept { return header_.tape(); }
 
  protected:

@@ -150,6 +150,7 @@ std::size_t Document::erase_if(Condition&& condition) {
 /// replaced. A `for` variable or `dynamic` iterator with the same name is left alone. Other
 /// documents, such as the module's callers and tests, are not updated. Takes linear time.
 ///
+/// @param options whether to record the change in a `moved` block
 /// @throws Error if `from` does not exist or is a default provider configuration, if `to` is taken
 ///   or invalid, or if the addresses differ in more than the last name.
 template <detail::Included>
@@ -184,8 +185,8 @@ Document& Document::add_or_replace(const B& block) {
   return add(block);
 }
 
-/// Moves a block or local value to the end of another document. Takes time linear in the size of
-/// `from`.
+/// Moves the block or local value at `address` to the end of another document. Takes time linear in
+/// the size of `from`.
 ///
 ///     move_block(main, "output.ip", outputs);
 ///

@@ -11,6 +11,7 @@
 #include <string>
 #include <string_view>
 
+/// The exception that reports misuse of the API.
 namespace tfpp {
 inline namespace v1 {
 

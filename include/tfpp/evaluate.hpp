@@ -7,6 +7,7 @@
 
 #include <string_view>
 
+/// Computes the values and types of expressions without running Terraform.
 namespace tfpp {
 inline namespace v1 {
 

@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+/// Generates a sample file of variable values from a document's `variable` blocks.
 namespace tfpp {
 inline namespace v1 {
 

@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <string_view>
 
+/// The kinds of files that Terraform reads, and the suffixes that select a kind and a syntax.
 namespace tfpp {
 inline namespace v1 {
 

@@ -27,7 +27,8 @@ namespace grammar {
 
 // Versions.
 
-/// Returns whether a version of a product supports a feature introduced in `since`.
+/// Returns whether a `version` of a `product`, or a `target`, supports a feature introduced in
+/// `since`.
 ///
 ///     available(import_block.since, Product::terraform, {1, 4});  // false
 [[nodiscard]] constexpr bool available(Since since, Product product, Version version) {
@@ -38,7 +39,7 @@ namespace grammar {
   return available(since, target.product, target.version);
 }
 
-/// Returns the first versions that support both features.
+/// Returns the first versions that support both features `a` and `b`.
 ///
 ///     later({{1, 2}, {1, 9}}, {{1, 5}, {1, 7}});  // {{1, 5}, {1, 9}}
 [[nodiscard]] constexpr Since later(Since a, Since b) {
@@ -55,13 +56,14 @@ namespace grammar {
 
 // Names.
 
-/// Compares addresses before characters, because a setter and the grammar usually share a literal.
+/// Returns whether `a` and `b` are equal. Compares addresses before characters, because a setter
+/// and the grammar usually share a literal.
 [[nodiscard]] constexpr bool is_same_name(std::string_view a, std::string_view b) noexcept {
   return a.size() == b.size() &&
          ((!std::is_constant_evaluated() && a.data() == b.data()) || a == b);
 }
 
-/// Returns whether a space-separated list contains `word`.
+/// Returns whether a space-separated `list` contains `word`.
 ///
 ///     has_word("count for_each", "for");  // false
 [[nodiscard]] constexpr bool has_word(std::string_view list, std::string_view word) {
@@ -74,7 +76,7 @@ namespace grammar {
   }
 }
 
-/// Returns the argument called `name`, or null.
+/// Returns the element of `arguments` that is called `name`, or null.
 [[nodiscard]] constexpr const Argument* find_argument(List<Argument> arguments,
                                                       std::string_view name) {
   for (const Argument& argument : arguments) {
@@ -103,8 +105,8 @@ namespace grammar {
   return nullptr;
 }
 
-/// Returns the row of the nested block `name`, or null. Finds `dynamic` wherever it is allowed. An
-/// unlisted block may still be allowed; see `unlisted_block`.
+/// Returns the row of the block `name` inside `parent`, or null. Finds `dynamic` wherever it is
+/// allowed. An unlisted block may still be allowed; see `unlisted_block`.
 ///
 ///     find_block(data_block, "lifecycle");  // &data_lifecycle_block
 [[nodiscard]] constexpr const BlockType* find_block(const BlockType& parent,
@@ -173,7 +175,7 @@ constexpr bool is_top_level(const BlockType& row) {
   return has_word(block.reserved, name);
 }
 
-/// Returns whether `target` rejects `value` as this label.
+/// Returns whether `target` rejects `value` as this `label`.
 ///
 ///     is_rejected(variable_block.labels[0], "count", Target());  // true
 [[nodiscard]] constexpr bool is_rejected(const Label& label, std::string_view value,
@@ -184,7 +186,7 @@ constexpr bool is_top_level(const BlockType& row) {
   return false;
 }
 
-/// Returns whether any version of either product accepts `word` for a keyword argument. If the
+/// Returns whether any version of either product accepts `word` for a keyword `argument`. If the
 /// argument lists no keywords, it accepts every word.
 ///
 ///     has_keyword(provisioner_when, "destroy");  // true
@@ -207,7 +209,7 @@ constexpr bool is_top_level(const BlockType& row) {
   return has_keyword(argument, word);
 }
 
-/// Returns the role of an argument of `block`; `Role::none` if the argument is not listed.
+/// Returns the role of an `argument` of `block`; `Role::none` if the argument is not listed.
 ///
 ///     role_of(dynamic_block, "for_each");  // Role::dynamic_for_each
 [[nodiscard]] constexpr Role role_of(const BlockType& block, std::string_view argument) {
@@ -217,7 +219,7 @@ constexpr bool is_top_level(const BlockType& row) {
 
 // Readings.
 
-/// Returns how an argument of `block` is read, whether or not it is listed.
+/// Returns how an `argument` of `block` is read, whether or not it is listed.
 ///
 ///     reading_of(variable_block, "type");  // Reading::type_expression
 [[nodiscard]] constexpr Reading reading_of(const BlockType& block, std::string_view argument) {
@@ -252,7 +254,7 @@ constexpr bool is_top_level(const BlockType& row) {
   return is_constant ? Since{never, {1, 9}} : Since{never, {1, 11}};
 }
 
-/// Resolves a version-dependent reading for `target`. Provider references are returned unchanged,
+/// Resolves a version-dependent `reading` for `target`. Provider references are returned unchanged,
 /// although only OpenTofu allows instance keys in them.
 ///
 ///     reading_for(Reading::module_address, {Product::opentofu, {1, 8}});  // Reading::expression

@@ -46,6 +46,7 @@ concept BoostJson = std::same_as<T, boost::json::value> || std::same_as<T, boost
 /// Lets arguments accept `boost::json::value`, `object`, `array` and `string`. Strings are literal,
 /// so `${` has no special meaning. Integers keep all their digits, and a `double` is written with
 /// enough digits to round-trip.
+/// @param sink receives the contents of `json`
 /// @throws Error for NaN and infinity.
 template <detail::BoostJson T>
 void emit_value(ValueSink& sink, const T& json) {

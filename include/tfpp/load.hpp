@@ -15,6 +15,8 @@
 #include <string>
 #include <utility>
 
+/// Reads a file or a string, in JSON or native syntax, into a document. Mistakes in the text are
+/// returned as diagnostics.
 namespace tfpp {
 inline namespace v1 {
 
@@ -47,6 +49,7 @@ struct LoadOptions {
 ///     loaded->save("main.tf.json");
 class Loaded {
  public:
+  /// Combines a `document` with the `diagnostics` from loading it.
   Loaded(Document document, Diagnostics diagnostics)
       : document_(std::move(document)), diagnostics_(std::move(diagnostics)) {}
 
@@ -60,6 +63,7 @@ class Loaded {
   [[nodiscard]] Document& operator*() & noexcept { return document_; }
   [[nodiscard]] const Document& operator*() const& noexcept { return document_; }
   [[nodiscard]] Document operator*() && noexcept { return std::move(document_); }
+  /// Accesses the document, even if loading reported errors.
   [[nodiscard]] Document* operator->() noexcept { return &document_; }
   [[nodiscard]] const Document* operator->() const noexcept { return &document_; }
 

@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+/// Reads the files of a directory as one module.
 namespace tfpp {
 inline namespace v1 {
 

@@ -49,6 +49,8 @@ struct MergeConflict {
 };
 
 /// Prints `conflict.message()`.
+///
+///     std::cerr << conflict << '\n';
 template <detail::TextStream Stream>
 Stream& operator<<(Stream& stream, const MergeConflict& conflict) {
   return detail::write_text(stream, conflict.message());

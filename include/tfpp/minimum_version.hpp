@@ -13,6 +13,7 @@
 #include <string>
 #include <vector>
 
+/// Finds the oldest version of Terraform or OpenTofu that a configuration works with.
 namespace tfpp {
 inline namespace v1 {
 

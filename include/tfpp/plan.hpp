@@ -32,9 +32,14 @@ inline namespace v1 {
 ///     parse_state(text).outputs.at("ip").value.as_string()
 ///
 /// @{
+
+/// Reads a plan from a JSON file.
 [[nodiscard]] Plan load_plan(const PathText& path);
+/// Reads a plan from JSON text.
 [[nodiscard]] Plan parse_plan(std::string_view text);
+/// Reads a state from a JSON file.
 [[nodiscard]] State load_state(const PathText& path);
+/// Reads a state from JSON text.
 [[nodiscard]] State parse_state(std::string_view text);
 /// @}
 

@@ -51,13 +51,17 @@ class Project {
     return *this;
   }
 
-  /// Adds a file that belongs to no root: `project.file("README.md", "Generated.\n")`.
+  /// Adds a file at `path` that contains `text` and belongs to no root.
+  ///
+  ///     project.file("README.md", "Generated.\n");
+  ///
   /// @throws Error if the path is absolute, contains `..` or is taken.
   Project& file(std::string_view path, std::string_view text) TFPP_LIFETIMEBOUND {
     own_.file(path, text);
     return *this;
   }
-  /// Adds a copy of a file or directory that belongs to no root; see `ProjectFolder::copy`.
+  /// Copies the file or directory `source` to `path`, where it belongs to no root; see
+  /// `ProjectFolder::copy`.
   Project& copy(std::string_view path, const PathText& source) TFPP_LIFETIMEBOUND {
     own_.copy(path, source);
     return *this;

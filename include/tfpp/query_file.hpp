@@ -10,6 +10,7 @@
 
 #include <concepts>
 
+/// Query files, which tell `terraform query` which existing objects to list.
 namespace tfpp {
 inline namespace v1 {
 

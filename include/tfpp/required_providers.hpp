@@ -21,7 +21,7 @@ struct KnownProvider {
   std::string_view version{};
 };
 
-/// Adds a `required_providers` entry for each of the `known` providers that the document uses but
+/// Adds a `required_providers` entry for each of the `known` providers that `document` uses but
 /// does not declare. Each generated library wraps this function with its own providers.
 ///
 ///     require_used_providers(doc, {{"aws", "hashicorp/aws", "~> 6.0"}});

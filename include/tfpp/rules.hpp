@@ -7,6 +7,7 @@
 #include <string>
 #include <string_view>
 
+/// The rules that loading and checking apply. Each has an id and a page in `docs/rules`.
 namespace tfpp {
 inline namespace v1 {
 

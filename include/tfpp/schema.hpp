@@ -20,6 +20,8 @@
 #include <string_view>
 #include <utility>
 
+/// Loads provider schemas, which describe the arguments and blocks of each resource type, and
+/// applies them to documents.
 namespace tfpp {
 inline namespace v1 {
 
@@ -30,6 +32,7 @@ inline namespace v1 {
 ///     std::cerr << check(doc, {.schemas = &*schemas});
 class LoadedSchemas {
  public:
+  /// Combines `schemas` with the `diagnostics` from loading them.
   LoadedSchemas(Schemas schemas, Diagnostics diagnostics)
       : schemas_(std::move(schemas)), diagnostics_(std::move(diagnostics)) {}
 
@@ -43,6 +46,7 @@ class LoadedSchemas {
   /// Returns the schemas of the valid files.
   [[nodiscard]] const Schemas& operator*() const& noexcept { return schemas_; }
   [[nodiscard]] Schemas operator*() && noexcept { return std::move(schemas_); }
+  /// Accesses the schemas, even if loading reported errors.
   [[nodiscard]] const Schemas* operator->() const noexcept { return &schemas_; }
 
   /// Prints the diagnostics, or `no diagnostics`.
@@ -85,7 +89,7 @@ inline constexpr std::string_view packed_schemas_suffix = ".tfpp-schemas";
 ///     const Schemas schemas = *load_schemas("schemas/aws.json");
 [[nodiscard]] LoadedSchemas load_schemas(const std::string& path);
 
-/// Returns a copy of a document in which arguments and nested blocks have the form that their
+/// Returns a copy of `document` in which arguments and nested blocks have the form that their
 /// schemas call for, no matter whether `set`, `block` or the loader created them.
 ///
 /// - A nested block is stored as a block. It is written as an object if at most one is allowed, and

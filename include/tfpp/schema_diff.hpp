@@ -11,6 +11,7 @@
 #include <utility>
 #include <vector>
 
+/// Compares two versions of provider schemas, to show what an upgrade changes or breaks.
 namespace tfpp {
 inline namespace v1 {
 
@@ -23,14 +24,20 @@ struct SchemaDiffOptions {
 };
 
 /// The changes between two sets of schemas, grouped by provider and kind and sorted by name.
+///
+///     const SchemaDifference changes = diff(aws_5, aws_6);
+///     if (changes.has_breaking_changes()) std::cerr << changes;
 class SchemaDifference {
  public:
   explicit SchemaDifference(std::vector<SchemaChange> changes) : changes_(std::move(changes)) {}
 
+  /// Returns true if the comparison found no changes.
   [[nodiscard]] bool empty() const noexcept { return changes_.empty(); }
+  /// Returns the number of changes, breaking or not.
   [[nodiscard]] std::size_t size() const noexcept { return changes_.size(); }
   [[nodiscard]] auto begin() const noexcept { return changes_.begin(); }
   [[nodiscard]] auto end() const noexcept { return changes_.end(); }
+  /// Returns a change by its position.
   /// @pre `index < size()`
   [[nodiscard]] const SchemaChange& operator[](std::size_t index) const noexcept {
     return changes_[index];
@@ -49,6 +56,7 @@ class SchemaDifference {
     return empty() ? "no changes" : out;
   }
 
+  /// Prints `text()`.
   template <detail::TextStream Stream>
   friend Stream& operator<<(Stream& stream, const SchemaDifference& difference) {
     return detail::write_text(stream, difference.text());

@@ -15,6 +15,7 @@
 #include <utility>
 #include <vector>
 
+/// Name prefixes that let a reusable component add its blocks to one document several times.
 namespace tfpp {
 inline namespace v1 {
 
@@ -32,9 +33,10 @@ inline namespace v1 {
 /// A scope refers to its document and its parent, which must outlive it.
 class Scope {
  public:
+  /// Creates a scope that adds blocks to `document`, with `name` and an underscore as the prefix.
   /// @throws Error if `name` is not an identifier.
   Scope(Document& document, std::string_view name) : Scope(document, nullptr, name) {}
-  /// Creates a nested scope: `Scope(blue, "db")` turns `main` into `blue_db_main`.
+  /// Creates a scope inside `parent`: `Scope(blue, "db")` turns `main` into `blue_db_main`.
   /// @throws Error if `name` is not an identifier.
   Scope(Scope& parent, std::string_view name) : Scope(parent.document_, &parent, name) {}
   Scope(const Scope&) = delete;

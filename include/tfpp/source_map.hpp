@@ -25,8 +25,8 @@ inline namespace v1 {
 /// The source map of a file has the file's name, followed by this suffix.
 inline constexpr std::string_view source_map_suffix = ".map";
 
-/// Adds the C++ line and the block's address to each diagnostic whose file has a source map. A map
-/// that is unreadable, or whose file has changed, is ignored.
+/// Adds the C++ line and the block's address to each of the `diagnostics` whose file has a source
+/// map. A map that is unreadable, or whose file has changed, is ignored.
 ///
 ///     std::cerr << with_source_lines(directory.validate().diagnostics, directory.path());
 ///

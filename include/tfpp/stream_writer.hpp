@@ -14,6 +14,7 @@
 #include <utility>
 #include <vector>
 
+/// Writes very large configurations without building a `Document` first.
 namespace tfpp {
 inline namespace v1 {
 

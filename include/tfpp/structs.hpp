@@ -47,7 +47,7 @@ void emit_value(ValueSink& sink, const T& object) {
   sink.end_object();
 }
 
-/// Writes an enumerator as its name: `Value(Tier::web)` is `"web"`.
+/// Writes the enumerator `value` to `sink` as its name: `Value(Tier::web)` is `"web"`.
 /// @throws Error if the value has no name. Without `BOOST_DESCRIBE_ENUM`, only the values from -128
 ///   to 127 have one, or from 0 to 255 if the underlying type is unsigned.
 template <class E>
@@ -65,6 +65,7 @@ void emit_value(ValueSink& sink, const E& value) {
 ///
 ///     outputs.at("services").value.as<std::vector<Service>>()
 ///
+/// @param value the value to convert to a `T`
 /// @throws Error with the path of the member, such as `services[1].port`, if a value is missing or
 ///   has the wrong type.
 template <class T>

@@ -11,6 +11,7 @@
 #include <system_error>
 #include <utility>
 
+/// A scratch directory that deletes itself, for tests and for running Terraform.
 namespace tfpp {
 inline namespace v1 {
 
@@ -44,6 +45,7 @@ class TemporaryDirectory {
     if (!path_.empty()) std::filesystem::remove_all(path_, ignored);
   }
 
+  /// Returns the path of the directory, which exists until this object is destroyed.
   [[nodiscard]] const std::filesystem::path& path() const noexcept { return path_; }
 
  private:

@@ -15,7 +15,7 @@
 /// values using `Matcher`s. It returns a `Verdict`, which works with Boost.Test, GoogleTest, Catch2
 /// and a plain `if`. This layer depends on no test framework and never runs Terraform.
 ///
-/// After `using namespace tfpp;`, spell GoogleTest's namespace `::testing`.
+/// After `using namespace tfpp;`, write `::` before GoogleTest's namespace `testing`.
 ///
 /// This header is expensive to compile: include it only in tests, and link `tfpp::compiled`.
 ///

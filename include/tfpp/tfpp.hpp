@@ -7,8 +7,8 @@
 ///     doc.add(tfpp::Resource("aws_instance", "web").set("ami", "ami-1"));
 ///     doc.save("main.tf.json");
 ///
-/// To keep compilation fast, this header includes neither Boost nor <iostream>. Loading, checking,
-/// editing, comparing and native syntax have their own headers.
+/// To keep compilation fast, this header includes neither Boost nor `<iostream>`. Loading,
+/// checking, editing, comparing and native syntax have their own headers.
 ///
 /// @see https://developer.hashicorp.com/terraform/language/syntax/json
 

@@ -17,6 +17,7 @@
 #include <utility>
 #include <vector>
 
+/// Type constraints for variables: `Type`, the functions in `types` that build them, and a parser.
 namespace tfpp {
 inline namespace v1 {
 
@@ -94,8 +95,12 @@ class Type : public detail::Printable {
 };
 
 /// The result of `parse_type`: a type, or the errors in its source.
+///
+///     const ParsedType parsed = parse_type("list(string)");
+///     if (parsed.ok()) variable.type(parsed.type());
 class ParsedType {
  public:
+  /// Combines a `type` with the `problems` found while parsing it.
   ParsedType(Type type, std::vector<SyntaxProblem> problems)
       : type_(std::move(type)), problems_(std::move(problems)) {}
 
@@ -211,7 +216,7 @@ inline Type nested_type(std::string_view head, std::string_view inner, std::stri
 /// them are `KnownType`s, which convert to `Type`.
 namespace types {
 
-/// Returns the type of a list, set or map of `element`.
+/// Returns the type of a list of `element`.
 ///
 ///     types::list(types::object({{"port", types::number}}))   // list(object({ port = number }))
 ///
@@ -219,9 +224,15 @@ namespace types {
 [[nodiscard]] inline Type list(const Type& element) {
   return detail::nested_type("list(", element.text(), ")");
 }
+/// Returns the type of a set of `element`. Fails like `list`.
+///
+///     types::set(type("list(string)"))   // set(list(string))
 [[nodiscard]] inline Type set(const Type& element) {
   return detail::nested_type("set(", element.text(), ")");
 }
+/// Returns the type of a map of `element`. Fails like `list`.
+///
+///     types::map(types::object({{"port", types::number}}))   // map(object({ port = number }))
 [[nodiscard]] inline Type map(const Type& element) {
   return detail::nested_type("map(", element.text(), ")");
 }
@@ -241,6 +252,8 @@ namespace types {
 }
 
 /// The type of an object attribute: a plain type, or the result of `types::optional`.
+///
+///     types::object({{"name", types::string}, {"port", types::optional(types::number)}})
 class Attribute {
  public:
   // NOLINTBEGIN(google-explicit-constructor)
@@ -249,6 +262,7 @@ class Attribute {
   template <detail::TextLike T>
   Attribute(const T& text) : Attribute(Type(text)) {}
   // NOLINTEND(google-explicit-constructor)
+  /// Returns the attribute's type in native syntax, such as `optional(number)`.
   [[nodiscard]] std::string_view text() const noexcept { return text_; }
 
  private:
@@ -272,8 +286,8 @@ struct NamedAttribute {
   return Attribute(detail::joined({"optional(", type.text(), ")"}));
 }
 
-/// Marks an attribute as optional, with a default. `object` checks the default against `type`. An
-/// expression as the default does not compile.
+/// Marks an attribute as optional, with `default_value` as its default. `object` checks the default
+/// against `type`. An expression as the default does not compile.
 ///
 ///     types::object({{"port", types::optional(types::number, 8080)}})
 ///     // object({ port = optional(number, 8080) })
@@ -315,8 +329,12 @@ template <class Tree = SyntaxTree>
 }  // namespace v1
 }  // namespace tfpp
 
+/// Lets a `Type` be the key of an unordered container.
+///
+///     std::unordered_set<tfpp::Type> seen;
 template <>
 struct std::hash<tfpp::Type> {
+  /// Returns `type.hash()`.
   template <std::same_as<tfpp::Type> T>
   std::size_t operator()(const T& type) const {
     return type.hash();

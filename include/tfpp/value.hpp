@@ -235,8 +235,8 @@ class Object : public detail::StoredValue {
     require(ValueKind::object);
   }
 
-  /// Sets a member. An existing member keeps its position, and an empty `std::optional` removes it.
-  /// Takes time linear in the size of the object.
+  /// Sets the member `key` to `value`. An existing member keeps its position, and an empty
+  /// `std::optional` removes it. Takes time linear in the size of the object.
   ///
   ///     Object{{"a", 1}, {"b", 2}}.set("a", 3)  // {"a": 3, "b": 2}
   ///
@@ -352,7 +352,9 @@ class List : public detail::StoredList {
       : StoredList(ElementsOf<R>{range}) {}
 };
 
+/// Internal. A braced list of values deduces the plain list.
 List(std::initializer_list<ValueView>)->List<0>;
+/// Internal. A list in braces becomes an element instead of being copied.
 template <int Nesting>
 explicit List(List<Nesting>) -> List<Nesting + 1>;
 

@@ -6,6 +6,7 @@
 #include <initializer_list>
 #include <utility>
 
+/// Files that assign values to input variables.
 namespace tfpp {
 inline namespace v1 {
 

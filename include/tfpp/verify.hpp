@@ -11,12 +11,16 @@
 #include <string>
 #include <utility>
 
+/// Checks that a document keeps its meaning when it is written and loaded again.
+///
+///     if (const Verification verified = verify(doc); !verified) std::cerr << verified;
 namespace tfpp {
 inline namespace v1 {
 
 /// The result of `verify`.
 class Verification {
  public:
+  /// Combines the `diagnostics` from loading the text with the `differences` from the original.
   Verification(Diagnostics diagnostics, Difference differences)
       : diagnostics_(std::move(diagnostics)), differences_(std::move(differences)) {}
 

@@ -11,6 +11,7 @@
 #define TFPP_QUOTE(x) #x
 #define TFPP_DOTTED(x, y, z) TFPP_QUOTE(x) "." TFPP_QUOTE(y) "." TFPP_QUOTE(z)
 
+/// The version of tfpp, as a string and as macros for the preprocessor.
 namespace tfpp {
 inline namespace v1 {
 

@@ -56,7 +56,8 @@ inline void write_json(Output& out, const Document& document, const WriteOptions
   return out.take();
 }
 
-/// Passes the JSON text to `write` in chunks, without building it in memory as a whole.
+/// Passes the JSON text of `document` to `write` in chunks, without building it in memory as a
+/// whole.
 ///
 ///     std::size_t total = 0;
 ///     write_chunks(doc, [&](const char*, std::size_t size) { total += size; });
@@ -69,7 +70,8 @@ void write_chunks(const Document& document, Write&& write, const WriteOptions& o
   out.flush();
 }
 
-/// Writes the JSON text to a stream. Check the stream's state afterward to detect I/O errors.
+/// Writes the JSON text of `document` to `stream`. Check the stream's state afterward to detect I/O
+/// errors.
 ///
 ///     write(std::cout, doc, {.order = Order::sorted});
 ///

@@ -38,8 +38,8 @@ constexpr int take_version_number(std::string_view& text) noexcept {
 
 }  // namespace detail
 
-/// Returns the target for a product and version. Writing and checking use a target to decide which
-/// language features are available.
+/// Returns the target for a `product` and version. Writing and checking use a target to decide
+/// which language features are available.
 ///
 ///     to_json(doc, {.target = target(opentofu, "1.8.3")});
 ///
@@ -66,7 +66,9 @@ class Output;
 struct LayoutAccess;
 }  // namespace detail
 
-/// The formatting of the text. Use it like an enumeration: `{.layout = Layout::compact}`.
+/// The formatting of the text. Use it like an enumeration.
+///
+///     to_json(doc, {.layout = Layout::compact})
 class Layout {
   /// A layout whose writer is `Header::write`. Only programs that use it compile that writer.
   template <class Header>
@@ -121,8 +123,10 @@ enum class Form : std::uint8_t {
   general,
 };
 
-/// A `const Schemas*` in the options of the writer and of comparisons: `{.schemas = &schemas}`.
-/// Only programs that set it compile the code for schemas. Requires <tfpp/schema.hpp>.
+/// A `const Schemas*` in the options of the writer and of comparisons. Only programs that set it
+/// compile the code for schemas. Requires <tfpp/schema.hpp>.
+///
+///     to_json(doc, {.schemas = &schemas})
 class SchemasOption {
  public:
   constexpr SchemasOption() noexcept = default;
@@ -144,8 +148,10 @@ class SchemasOption {
   Document (*conform_)(const Document&, const Schemas&) = nullptr;
 };
 
-/// A `bool` in `SaveOptions`: `{.source_map = true}`. Only programs that set it compile the code
-/// for source maps. Requires <tfpp/source_map.hpp>.
+/// A `bool` in `SaveOptions`. Only programs that set it compile the code for source maps. Requires
+/// <tfpp/source_map.hpp>.
+///
+///     doc.save("main.tf.json", {.source_map = true});
 class SourceMapOption {
  public:
   constexpr SourceMapOption() noexcept = default;

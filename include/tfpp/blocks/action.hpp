@@ -7,6 +7,7 @@
 #include <source_location>
 #include <string_view>
 
+/// The `action` block, for provider operations outside the lifecycle of a resource.
 namespace tfpp {
 inline namespace v1 {
 

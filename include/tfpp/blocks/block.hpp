@@ -30,6 +30,7 @@ inline namespace v1 {
 /// @see https://developer.hashicorp.com/terraform/language/syntax/configuration#blocks
 class Block : public FluentBody<Block> {
  public:
+  /// Creates the block `type` with its `labels` and a copy of `body`.
   /// @throws Error if `type` is not an identifier, or if it is a known type that does not allow the
   ///   given labels, arguments or nested blocks.
   Block(const Name& type, std::initializer_list<std::string_view> labels, const Body& body = Body(),

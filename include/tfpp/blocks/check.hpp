@@ -6,6 +6,7 @@
 #include <source_location>
 #include <string_view>
 
+/// The `check` block and its assertions.
 namespace tfpp {
 inline namespace v1 {
 
@@ -31,7 +32,8 @@ class Check : public FluentBody<Check> {
   ///   `lifecycle`.
   Check& data(const Data& data) TFPP_LIFETIMEBOUND { return block(data); }
 
-  /// Adds an assertion. A check needs at least one. The underscore avoids the `assert` macro.
+  /// Adds an assertion, which warns with `error_message` if `condition` is false. A check needs at
+  /// least one. The underscore avoids the `assert` macro.
   ///
   ///     .assert_(local("status") == 200, "Site is down.")
   ///     // "assert": {"condition": "${local.status == 200}", "error_message": "Site is down."}

@@ -6,6 +6,7 @@
 #include <source_location>
 #include <string_view>
 
+/// OpenTofu's `language` block.
 namespace tfpp {
 inline namespace v1 {
 

@@ -20,7 +20,7 @@ inline namespace v1 {
 template <class Derived>
 class WithPreconditions {
  public:
-  /// Adds a condition that is checked before the object is evaluated. If it is false, Terraform
+  /// Adds a `condition` that is checked before the object is evaluated. If it is false, Terraform
   /// fails with `error_message`.
   ///
   ///     .precondition(var("n") > 0, "n must be positive.")
@@ -188,8 +188,8 @@ class Lifecycle : public FluentBody<Lifecycle>, public WithPreconditions<Lifecyc
     return block(trigger);
   }
 
-  /// Adds a condition that is checked after the object is evaluated. It can refer to the object as
-  /// `self`.
+  /// Adds a `condition` that is checked after the object is evaluated. It can refer to the object
+  /// as `self`. If it is false, Terraform fails with `error_message`.
   ///
   ///     .postcondition(self.attr("encrypted"), "Not encrypted.")
   ///     // "postcondition": {"condition": "${self.encrypted}", "error_message": "Not encrypted."}

@@ -7,6 +7,7 @@
 #include <source_location>
 #include <string_view>
 
+/// The `list` block of query files.
 namespace tfpp {
 inline namespace v1 {
 
@@ -59,7 +60,7 @@ class ListResource : public FluentBody<ListResource>,
     return block("config", body, where);
   }
 
-  /// Returns a reference to this query, one of its attributes, or one of its instances.
+  /// Returns a reference to this query.
   ///
   ///     all.ref()          // list.aws_instance.all
   ///     all.attr("data")   // list.aws_instance.all.data
@@ -67,7 +68,9 @@ class ListResource : public FluentBody<ListResource>,
   [[nodiscard]] Expr ref() const {
     return detail::reference("list", {referred_label(0), referred_label(1)});
   }
+  /// Returns a reference to an attribute of this query, such as `data`.
   [[nodiscard]] Expr attr(std::string_view name) const { return ref().attr(name); }
+  /// Returns a reference to one instance of a query that uses `count` or `for_each`.
   [[nodiscard]] Expr operator[](const ValueView& key) const { return ref()[key]; }
 };
 

@@ -7,6 +7,7 @@
 #include <source_location>
 #include <string_view>
 
+/// The `locals` block.
 namespace tfpp {
 inline namespace v1 {
 

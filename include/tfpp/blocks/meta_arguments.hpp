@@ -21,6 +21,7 @@ class ProviderReference {
   /// @param alias The alias of the configuration, or empty for the default configuration.
   explicit ProviderReference(std::string_view local_name, std::string_view alias = {})
       : text_(detail::joined({local_name, alias.empty() ? "" : ".", alias})) {}
+  /// Returns the reference in native syntax: `aws` or `aws.west`.
   [[nodiscard]] std::string_view text() const noexcept { return text_; }
 
   /// Returns a reference to one instance of a configuration that uses `for_each` (OpenTofu 1.9;

@@ -7,12 +7,16 @@
 #include <source_location>
 #include <string_view>
 
+/// The `module` block and the provider configurations that it passes to the child module.
 namespace tfpp {
 inline namespace v1 {
 
 /// One entry of `providers`: a name in the child module and the configuration passed under that
 /// name.
+///
+///     ProviderMapping("aws.replica", west)  // "aws.replica": "aws.west"
 struct ProviderMapping {
+  /// Passes the configuration `in_caller` to the child module, which knows it as `in_child`.
   template <ProviderLike P>
   ProviderMapping(std::string_view in_child, const P& in_caller)
       : name(in_child), configuration(detail::provider_reference(in_caller)) {}

@@ -8,6 +8,7 @@
 #include <source_location>
 #include <string_view>
 
+/// The `output` block.
 namespace tfpp {
 inline namespace v1 {
 

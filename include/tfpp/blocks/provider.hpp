@@ -6,6 +6,7 @@
 #include <source_location>
 #include <string_view>
 
+/// The `provider` block, which configures a provider.
 namespace tfpp {
 inline namespace v1 {
 

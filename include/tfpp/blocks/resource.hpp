@@ -113,7 +113,7 @@ class Resource : public ProviderObject<Resource> {
     return block(provisioner);
   }
 
-  /// Returns a reference to the block of this kind with the given labels. Implements `ref`.
+  /// Returns a reference to the resource with this `type` and `name`. Implements `ref`.
   static Expr reference(std::string_view type, std::string_view name) {
     return resource(type, name);
   }
@@ -132,7 +132,7 @@ class Data : public ProviderObject<Data> {
        const std::source_location& where = std::source_location::current())
       : ProviderObject(grammar::data_block, "data", detail::TypeAndName(type, name), where) {}
 
-  /// Returns a reference to the block of this kind with the given labels. Implements `ref`.
+  /// Returns a reference to the data source with this `type` and `name`. Implements `ref`.
   static Expr reference(std::string_view type, std::string_view name) { return data(type, name); }
 };
 
@@ -151,7 +151,7 @@ class Ephemeral : public ProviderObject<Ephemeral> {
       : ProviderObject(grammar::ephemeral_block, "ephemeral", detail::TypeAndName(type, name),
                        where) {}
 
-  /// Returns a reference to the block of this kind with the given labels. Implements `ref`.
+  /// Returns a reference to the ephemeral resource with this `type` and `name`. Implements `ref`.
   static Expr reference(std::string_view type, std::string_view name) {
     return ephemeral(type, name);
   }

@@ -152,8 +152,9 @@ class Run : public FluentBody<Run>, public WithOverrides<Run> {
   }
   Run& variables(const Variables& values) TFPP_LIFETIMEBOUND { return block(values); }
 
-  /// Adds an assertion, which may refer to anything that the module declares, including its
-  /// outputs. The underscore avoids the `assert` macro.
+  /// Adds an assertion, which fails the run with `error_message` if `condition` is false. It may
+  /// refer to anything that the module declares, including its outputs. The underscore avoids the
+  /// `assert` macro.
   ///
   ///     .assert_(output("size") == 3, "Wrong size.")
   ///     // "assert": {"condition": "${output.size == 3}", "error_message": "Wrong size."}
@@ -236,6 +237,7 @@ class Run : public FluentBody<Run>, public WithOverrides<Run> {
   }
 
   /// Adds the backend that holds the run's initial state (experimental Terraform builds only).
+  /// `type` selects the backend, and `arguments` are its settings.
   ///
   ///     .backend("local", {{"path", "a.tfstate"}})  // "backend": {"local": {"path": "a.tfstate"}}
   ///

@@ -92,7 +92,7 @@ class Terraform : public FluentBody<Terraform> {
     return set("required_version", constraint, detail::no_location);
   }
 
-  /// Adds an entry to `required_providers`, replacing any entry with the same name.
+  /// Adds `requirement` to `required_providers`, replacing any entry with the same name.
   ///
   ///     .required_provider("aws", {.source = "hashicorp/aws", .version = "~> 5.0"})
   ///     // "required_providers": {"aws": {"source": "hashicorp/aws", "version": "~> 5.0"}}
@@ -116,7 +116,8 @@ class Terraform : public FluentBody<Terraform> {
     return *this;
   }
 
-  /// Adds the backend that stores the state.
+  /// Adds the backend that stores the state. `type` selects the backend, and `arguments` or `body`
+  /// holds its settings.
   ///
   ///     .backend("s3", {{"bucket", "states"}})  // "backend": {"s3": {"bucket": "states"}}
   ///
@@ -153,8 +154,8 @@ class Terraform : public FluentBody<Terraform> {
   /// @throws Error if there is already a `backend` or `cloud` block.
   Terraform& cloud(const Cloud& cloud) TFPP_LIFETIMEBOUND { return block(cloud); }
 
-  /// Passes metadata about this module to a provider. Expressions are evaluated when the provider's
-  /// resources are planned.
+  /// Passes `arguments` to the provider `local_name`, as metadata about this module. Expressions
+  /// are evaluated when the provider's resources are planned.
   ///
   ///     .provider_meta("google", {{"module_name", "net"}})
   ///     // "provider_meta": {"google": {"module_name": "net"}}

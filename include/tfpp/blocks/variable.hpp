@@ -7,6 +7,7 @@
 #include <source_location>
 #include <string_view>
 
+/// The `variable` block and its validation rules.
 namespace tfpp {
 inline namespace v1 {
 
@@ -91,7 +92,8 @@ class Variable : public FluentBody<Variable> {
     return set("const", on, detail::no_location);
   }
 
-  /// Adds a validation rule. The condition must refer to this variable.
+  /// Adds a validation rule, which rejects a value with `error_message` if `condition` is false.
+  /// The condition must refer to this variable.
   ///
   ///     .validation(var("n") > 0, "n must be positive.")
   ///     // "validation": {"condition": "${var.n > 0}", "error_message": "n must be positive."}

@@ -54,6 +54,7 @@ class ModuleFiles {
   }
   // NOLINTEND(google-explicit-constructor)
 
+  /// Returns the files in the order in which they were given.
   [[nodiscard]] const std::vector<ModuleFile>& files() const noexcept { return files_; }
 
  private:

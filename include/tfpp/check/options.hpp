@@ -20,10 +20,12 @@
 namespace tfpp {
 inline namespace v1 {
 
-/// Collects the findings of a custom rule. See `CheckRule` for an example.
+/// Collects the findings of a custom rule; see `CheckRule`.
+///
+///     if (report.module().outputs().empty()) report.warning(doc, "No outputs");
 class RuleReport {
  public:
-  /// For internal use.
+  /// Internal. Adds the findings of `rule` to `problems`.
   RuleReport(const Document& module, const Rule& rule, detail::CheckProblems& problems)
       : module_(module), rule_(rule), problems_(problems) {}
 
@@ -41,7 +43,7 @@ class RuleReport {
   void error(const Where& where, std::string_view summary, std::string_view detail = {}) {
     add(Severity::error, node_of(where), summary, detail);
   }
-  /// Reports a warning. The parameters are the same as for `error`.
+  /// Reports a warning. `where`, `summary` and `detail` are the same as for `error`.
   template <class Where>
   void warning(const Where& where, std::string_view summary, std::string_view detail = {}) {
     add(Severity::warning, node_of(where), summary, detail);

@@ -17,6 +17,8 @@
 namespace tfpp {
 inline namespace v1 {
 
+/// Whether something exists only in the second document, only in the first, or differs between
+/// them.
 enum class ChangeKind : std::uint8_t { added, removed, changed };
 
 /// One difference between two documents.
@@ -57,6 +59,8 @@ inline std::string change_line(const Change& change, std::string_view subject) {
 }  // namespace detail
 
 /// Prints `added`, `removed` or `changed`.
+///
+///     std::cout << ChangeKind::added;  // added
 template <detail::TextStream Stream>
 Stream& operator<<(Stream& stream, ChangeKind kind) {
   constexpr std::string_view words[] = {"added", "removed", "changed"};

@@ -25,7 +25,8 @@ enum class Severity : std::uint8_t {
 ///
 ///     Finding(rules::invalid_index, "The list is empty.").summary   // "Invalid index"
 struct Finding {
-  /// Uses the rule's summary. The rule must outlive the finding.
+  /// Creates a finding with the summary of the rule `violated`, and `explanation` as its detail.
+  /// The rule must outlive the finding.
   Finding(const Rule& violated, std::string explanation)
       : Finding(violated, violated.summary, std::move(explanation)) {}
   /// Uses `headline` as the summary, for a rule whose summary depends on the configuration.

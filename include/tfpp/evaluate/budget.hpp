@@ -8,6 +8,10 @@ inline namespace v1 {
 
 /// Limits the work of evaluation. Once the budget is exhausted, all remaining results are unknown,
 /// so even deeply nested loops finish quickly.
+///
+///     EvaluationBudget budget(10);
+///     budget.spend(4);  // true
+///     budget.spend(7);  // false, and the budget is now exhausted
 class EvaluationBudget {
  public:
   /// The default: enough for realistic expressions, and exhausted in under a second.
@@ -24,6 +28,7 @@ class EvaluationBudget {
     steps_ -= steps;
     return true;
   }
+  /// Returns true if no steps are left.
   [[nodiscard]] bool is_exhausted() const noexcept { return steps_ == 0; }
 
  private:

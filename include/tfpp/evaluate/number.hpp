@@ -18,6 +18,10 @@ inline namespace v1 {
 
 /// A number that is known exactly: `mantissa * 10^exponent`.
 ///
+///     EvaluatedNumber::parse("1.5e3")->text()                  // "1500"
+///     divide(EvaluatedNumber(1), EvaluatedNumber(4))->text()   // "0.25"
+///     divide(EvaluatedNumber(1), EvaluatedNumber(3))           // std::nullopt
+///
 /// Terraform computes with 512 bits of precision. This class holds up to 18 decimal digits with an
 /// exponent from -60 to 60. An operation returns nothing if Terraform might round its result, or if
 /// the result is out of range, negative zero or infinite.
@@ -71,9 +75,13 @@ class EvaluatedNumber {
     return digits.insert(digits.size() - fraction, 1, '.');
   }
 
+  /// Returns true for 0, which has no sign.
   [[nodiscard]] constexpr bool is_zero() const noexcept { return mantissa_ == 0; }
+  /// Returns true if the number is less than 0.
   [[nodiscard]] constexpr bool is_negative() const noexcept { return mantissa_ < 0; }
+  /// Returns true if the number has no fractional part, however large it is.
   [[nodiscard]] constexpr bool is_integer() const noexcept { return exponent_ >= 0; }
+  /// Converts the number to a C++ integer.
   /// @returns nothing if the number is a fraction or does not fit.
   [[nodiscard]] constexpr std::optional<std::int64_t> integer() const noexcept {
     if (exponent_ < 0) return std::nullopt;
@@ -96,11 +104,13 @@ class EvaluatedNumber {
     return a_scaled.value_or(0) <=> b_scaled.value_or(0);
   }
 
+  /// Returns the number with the opposite sign, or nothing for 0.
   [[nodiscard]] constexpr std::optional<EvaluatedNumber> negated() const noexcept {
     if (is_zero()) return std::nullopt;
     return make(-mantissa_, exponent_);
   }
 
+  /// Returns `a + b`, or nothing if the result is not known exactly.
   friend constexpr std::optional<EvaluatedNumber> add(const EvaluatedNumber& a,
                                                       const EvaluatedNumber& b) noexcept {
     if (!a.is_binary() || !b.is_binary()) return std::nullopt;
@@ -112,12 +122,14 @@ class EvaluatedNumber {
     return make(sum, exponent);
   }
 
+  /// Returns `a - b`, or nothing if the result is not known exactly.
   friend constexpr std::optional<EvaluatedNumber> subtract(const EvaluatedNumber& a,
                                                            const EvaluatedNumber& b) noexcept {
     if (b.is_zero()) return a;
     return add(a, EvaluatedNumber(-b.mantissa_, b.exponent_));
   }
 
+  /// Returns `a * b`, or nothing if the result is not known exactly or might be negative zero.
   friend constexpr std::optional<EvaluatedNumber> multiply(const EvaluatedNumber& a,
                                                            const EvaluatedNumber& b) noexcept {
     if (!a.is_binary() || !b.is_binary()) return std::nullopt;
@@ -128,6 +140,7 @@ class EvaluatedNumber {
     return make(product, a.exponent_ + b.exponent_);
   }
 
+  /// Returns `a / b`.
   /// @returns nothing if the result is inexact or the divisor is zero.
   friend constexpr std::optional<EvaluatedNumber> divide(const EvaluatedNumber& a,
                                                          const EvaluatedNumber& b) noexcept {
@@ -155,7 +168,8 @@ class EvaluatedNumber {
     return quotient && quotient->is_binary() ? quotient : std::nullopt;
   }
 
-  /// Returns the remainder with the sign of `a`, or nothing if an operand is a fraction.
+  /// Returns `a % b` with the sign of `a`, or nothing if an operand is a fraction. If `b` is 0,
+  /// returns `a`.
   friend constexpr std::optional<EvaluatedNumber> remainder(const EvaluatedNumber& a,
                                                             const EvaluatedNumber& b) noexcept {
     if (b.is_zero()) return a;

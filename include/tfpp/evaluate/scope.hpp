@@ -36,6 +36,7 @@ struct ReferencedValue {
 
 /// The result of looking up a path for a function such as `file`.
 struct ReferencedFile {
+  /// What exists at the path. `unknown` means that the scope cannot tell.
   enum class Kind : std::uint8_t { unknown, missing, directory, file };
   Kind kind = Kind::unknown;
   /// The file's contents; empty if they are unknown, for example because the file is too large.
@@ -44,6 +45,13 @@ struct ReferencedFile {
 
 /// Resolves the references, functions and files that an expression uses. Derive from it to provide
 /// values. In the base class, all references are unknown and no file is read.
+///
+///     struct Production : EvaluationScope {
+///       ReferencedValue value_of(const SyntaxNode& reference) override {
+///         if (reference.text() != "var") return {};
+///         return {EvaluatedValue::string("prod"), 1};  // every variable is "prod"
+///       }
+///     };
 class EvaluationScope {
  public:
   EvaluationScope() = default;
@@ -93,12 +101,15 @@ class EvaluationScope {
 };
 
 /// The result of evaluating an expression.
+///
+///     if (result.ok() && result.value.is_wholly_known()) use(result.value);
 struct Evaluated {
   /// Unknown if there are errors.
   EvaluatedValue value{};
   /// In the order in which Terraform reports them.
   std::vector<EvaluationProblem> problems{};
 
+  /// Returns true if there are no problems. The value may still be unknown.
   [[nodiscard]] bool ok() const noexcept { return problems.empty(); }
 };
 

@@ -30,6 +30,10 @@ enum class EvaluatedKind : std::uint8_t {
 
 /// The type of an evaluated value. As a constraint, it may contain `any` and optional attributes.
 ///
+///     const auto names = EvaluatedType::list(EvaluatedType::string());
+///     names.name()                     // "list of string"
+///     names.element().is_primitive()   // true
+///
 /// Copies are cheap, because nested types are shared and immutable.
 /// @see https://developer.hashicorp.com/terraform/language/expressions/type-constraints
 class EvaluatedType {
@@ -38,30 +42,45 @@ class EvaluatedType {
 
   /// Creates the unknown type, `any`.
   EvaluatedType() noexcept = default;
+  /// Returns the type `bool`.
   static EvaluatedType boolean() noexcept { return EvaluatedType(EvaluatedKind::boolean); }
+  /// Returns the type `number`.
   static EvaluatedType number() noexcept { return EvaluatedType(EvaluatedKind::number); }
+  /// Returns the type `string`.
   static EvaluatedType string() noexcept { return EvaluatedType(EvaluatedKind::string); }
+  /// Returns the type `list(element)`.
   static EvaluatedType list(EvaluatedType element) {
     return collection(EvaluatedKind::list, std::move(element));
   }
+  /// Returns the type `set(element)`.
   static EvaluatedType set(EvaluatedType element) {
     return collection(EvaluatedKind::set, std::move(element));
   }
+  /// Returns the type `map(element)`.
   static EvaluatedType map(EvaluatedType element) {
     return collection(EvaluatedKind::map, std::move(element));
   }
+  /// Returns the type of a collection of `element`.
   /// @param kind list, set or map
   static EvaluatedType collection(EvaluatedKind kind, EvaluatedType element);
+  /// Returns the type of a tuple whose elements have these types, in order.
   static EvaluatedType tuple(std::vector<EvaluatedType> elements);
+  /// Returns the type of an object.
   /// @param attributes in any order; duplicates are dropped
   static EvaluatedType object(std::vector<Attribute> attributes);
 
+  /// Returns the outermost kind: `list` for a list of strings.
   [[nodiscard]] EvaluatedKind kind() const noexcept { return kind_; }
+  /// Returns whether the outermost kind is `kind`.
   [[nodiscard]] bool is(EvaluatedKind kind) const noexcept { return kind_ == kind; }
+  /// Returns true if the type itself is unknown or `any`. To search nested types too, use
+  /// `has_dynamic`.
   [[nodiscard]] bool is_dynamic() const noexcept { return kind_ == EvaluatedKind::dynamic; }
+  /// Returns true for a bool, number or string.
   [[nodiscard]] bool is_primitive() const noexcept {
     return kind_ >= EvaluatedKind::boolean && kind_ <= EvaluatedKind::string;
   }
+  /// Returns true for a list, set or map.
   [[nodiscard]] bool is_collection() const noexcept {
     return kind_ >= EvaluatedKind::list && kind_ <= EvaluatedKind::map;
   }
@@ -87,6 +106,7 @@ class EvaluatedType {
   [[nodiscard]] EvaluatedType without_optional() const;
   /// Returns the size of the type as a tree.
   [[nodiscard]] std::size_t weight() const noexcept;
+  /// Returns the number of nesting levels: 1 for a string, 2 for a list of strings.
   [[nodiscard]] std::size_t depth() const noexcept;
 
   /// Returns Terraform's name for the type: `list of string`, `object`.
@@ -117,6 +137,7 @@ struct EvaluatedType::Attribute {
   friend bool operator==(const Attribute&, const Attribute&) = default;
 };
 
+/// Internal. The parts of a collection, tuple or object type, which copies share.
 struct EvaluatedType::Inner {
   /// A collection has exactly one entry.
   std::vector<EvaluatedType> elements{};

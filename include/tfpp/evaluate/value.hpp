@@ -23,18 +23,31 @@ inline namespace v1 {
 /// A bit set of the marks that Terraform propagates from a value to results derived from it.
 enum class EvaluatedMarks : std::uint8_t { none = 0, sensitive = 1, ephemeral = 2 };
 
+/// Returns the union of two sets of marks.
+///
+///     EvaluatedMarks::sensitive | EvaluatedMarks::ephemeral
 constexpr EvaluatedMarks operator|(EvaluatedMarks a, EvaluatedMarks b) noexcept {
   return static_cast<EvaluatedMarks>(static_cast<unsigned>(a) | static_cast<unsigned>(b));
 }
-/// Whether `marks` has `mark`.
+/// Returns whether `marks` includes `mark`.
+///
+///     has_mark(value.marks(), EvaluatedMarks::sensitive)
 constexpr bool has_mark(EvaluatedMarks marks, EvaluatedMarks mark) noexcept {
   return (static_cast<unsigned>(marks) & static_cast<unsigned>(mark)) != 0;
 }
+/// Returns `marks` without `mark`.
+///
+///     without_mark(EvaluatedMarks::sensitive, EvaluatedMarks::sensitive)  // EvaluatedMarks::none
 constexpr EvaluatedMarks without_mark(EvaluatedMarks marks, EvaluatedMarks mark) noexcept {
   return static_cast<EvaluatedMarks>(static_cast<unsigned>(marks) & ~static_cast<unsigned>(mark));
 }
 
 /// The value of an expression: known, null or unknown. It always has a type, which may be dynamic.
+///
+///     const auto pair = EvaluatedValue::tuple({EvaluatedValue::string("a"), EvaluatedValue()});
+///     pair.elements()[0].as_string()   // "a"
+///     pair.is_known()                  // true
+///     pair.is_wholly_known()           // false
 ///
 /// Copies are cheap, because the contents are shared and immutable. A value that exceeds
 /// `max_depth` or `max_weight` becomes unknown, which bounds stack and memory use.
@@ -47,13 +60,17 @@ class EvaluatedValue {
 
   /// Creates an unknown value of unknown type.
   EvaluatedValue() noexcept = default;
+  /// Creates a value of which only the type is known.
   static EvaluatedValue unknown(EvaluatedType type = {}) {
     return {std::move(type), State::unknown, {}};
   }
+  /// Creates a null of the given type.
   static EvaluatedValue null(EvaluatedType type = {}) { return {std::move(type), State::null, {}}; }
+  /// Creates a known bool.
   static EvaluatedValue boolean(bool value) {
     return {EvaluatedType::boolean(), State::known, value};
   }
+  /// Creates a known number.
   static EvaluatedValue number(EvaluatedNumber value) {
     return {EvaluatedType::number(), State::known, value};
   }
@@ -61,33 +78,46 @@ class EvaluatedValue {
   static EvaluatedValue count(std::size_t value) {
     return number(EvaluatedNumber(static_cast<std::int32_t>(value)));
   }
+  /// Creates a known string.
   /// @param value UTF-8; it is normalized, as Terraform does
   static EvaluatedValue string(std::string_view value);
+  /// Creates a tuple. Its elements may have different types.
   static EvaluatedValue tuple(std::vector<EvaluatedValue> elements);
+  /// Creates an object. Its members may have different types.
   /// @param members in any order; the last duplicate wins
   static EvaluatedValue object(std::vector<Member> members);
+  /// Creates a list of `elements`.
   /// @pre All elements are of the type `element`.
   static EvaluatedValue list(EvaluatedType element, std::vector<EvaluatedValue> elements);
+  /// Creates a map of `members`.
+  /// @pre All members are of the type `element`.
   static EvaluatedValue map(EvaluatedType element, std::vector<Member> members);
-  /// The set is unknown unless every element is wholly known, because elements might be equal.
+  /// Creates a set of `elements`, which have the type `element`. The set is unknown unless every
+  /// element is wholly known, because elements might be equal.
   static EvaluatedValue set(EvaluatedType element, std::vector<EvaluatedValue> elements);
 
+  /// Returns the type, which null and unknown values have too.
   [[nodiscard]] const EvaluatedType& type() const noexcept { return type_; }
+  /// Returns the outermost kind of the type.
   [[nodiscard]] EvaluatedKind kind() const noexcept { return type_.kind(); }
   /// Null counts as known, and so does a list with unknown elements.
   [[nodiscard]] bool is_known() const noexcept { return state_ != State::unknown; }
+  /// Returns true if the value is known to be null.
   [[nodiscard]] bool is_null() const noexcept { return state_ == State::null; }
   /// Returns true if the value is known and not null.
   [[nodiscard]] bool has_content() const noexcept { return state_ == State::known; }
   /// Returns true if neither the value nor any part of it is unknown.
   [[nodiscard]] bool is_wholly_known() const noexcept;
 
+  /// Returns the content of a bool.
   /// @pre `has_content()`, and the type is a boolean.
   [[nodiscard]] bool as_bool() const { return std::get<bool>(data_); }
+  /// Returns the content of a number.
   /// @pre `has_content()`, and the type is a number.
   [[nodiscard]] const EvaluatedNumber& as_number() const {
     return std::get<EvaluatedNumber>(data_);
   }
+  /// Returns the content of a string, as normalized UTF-8.
   /// @pre `has_content()`, and the type is a string.
   [[nodiscard]] const std::string& as_string() const {
     return *std::get<std::shared_ptr<const std::string>>(data_);
@@ -108,9 +138,11 @@ class EvaluatedValue {
     return kind() != EvaluatedKind::set || size() < 2 || type_.element().is_primitive();
   }
 
+  /// Returns the marks of the value itself. For those of its parts too, use `deep_marks`.
   [[nodiscard]] EvaluatedMarks marks() const noexcept { return marks_; }
   /// Returns the marks of the value and all its parts.
   [[nodiscard]] EvaluatedMarks deep_marks() const noexcept;
+  /// Returns a copy that has `marks` in addition to its own.
   [[nodiscard]] EvaluatedValue with_marks(EvaluatedMarks marks) const {
     EvaluatedValue out = *this;
     out.marks_ = out.marks_ | marks;
@@ -125,6 +157,7 @@ class EvaluatedValue {
 
   /// Returns the size of the value as a tree.
   [[nodiscard]] std::size_t weight() const noexcept { return type_.weight() + own_weight(); }
+  /// Returns the number of nesting levels, which `max_depth` limits.
   [[nodiscard]] std::size_t depth() const noexcept;
 
  private:
@@ -152,6 +185,7 @@ struct EvaluatedValue::Member {
   EvaluatedValue value{};
 };
 
+/// Internal. The contents of a collection, tuple or object, which copies share.
 struct EvaluatedValue::Items {
   std::vector<EvaluatedValue> values{};
   /// Used only by maps.
@@ -162,8 +196,10 @@ struct EvaluatedValue::Items {
   std::size_t depth = 1;
 };
 
-/// Implements Terraform's `==`. Any two nulls are equal; other values of different types are not.
-/// Returns nothing if the result depends on an unknown value. Takes linear time.
+/// Evaluates `a == b` as Terraform does. Any two nulls are equal; other values of different types
+/// are not. Returns nothing if the result depends on an unknown value. Takes linear time.
+///
+///     equal(EvaluatedValue::count(1), EvaluatedValue::string("1"))  // holds false
 std::optional<bool> equal(const EvaluatedValue& a, const EvaluatedValue& b);
 
 inline const EvaluatedValue::Items& EvaluatedValue::items() const noexcept {

@@ -80,8 +80,8 @@ Expr call_variadic(std::string_view name, std::initializer_list<const ValueView*
 
 }  // namespace detail
 
-/// Builds a call to the function `name`. Use it for provider functions and for functions that are
-/// not in `fn` yet. The last argument may be `expand(list)`.
+/// Builds a call to the function `name` with `arguments`. Use it for provider functions and for
+/// functions that are not in `fn` yet. The last argument may be `expand(list)`.
 ///
 ///     call("provider::aws::arn_parse", var("arn"))   // provider::aws::arn_parse(var.arn)
 ///

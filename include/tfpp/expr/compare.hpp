@@ -79,8 +79,9 @@ inline bool same_node(const SyntaxNode& a, const SyntaxNode& b) {
 
 }  // namespace detail
 
-/// Returns whether two trees have the same structure, ignoring spacing, comments, redundant
-/// parentheses and the spelling of numbers and strings. Takes linear time and does not recurse.
+/// Returns whether the trees `a` and `b` have the same structure, ignoring spacing, comments,
+/// redundant parentheses and the spelling of numbers and strings. Takes linear time and does not
+/// recurse.
 ///
 ///     same(parse_expression("1e2").tree(), parse_expression("100").tree())   // true
 [[nodiscard]] inline bool same(const SyntaxTree& a, const SyntaxTree& b) {
@@ -155,13 +156,18 @@ inline bool same_node(const SyntaxNode& a, const SyntaxNode& b) {
   return static_cast<std::size_t>(hash);
 }
 
-/// Function objects that wrap `hash` and `same` for unordered containers.
+/// A function object that wraps `hash` for unordered containers. Use it with `ExprEqual`.
 ///
 ///     std::unordered_set<Expr, ExprHash, ExprEqual>{var("a"), expr("var.a")}.size()   // 1
 struct ExprHash {
+  /// Returns `hash(e)`.
   std::size_t operator()(const Expr& e) const { return hash(e); }
 };
+/// A function object that wraps `same` for unordered containers. Use it with `ExprHash`.
+///
+///     ExprEqual()(expr("1+2"), expr("1 + 2"))   // true
 struct ExprEqual {
+  /// Returns `same(a, b)`.
   bool operator()(const Expr& a, const Expr& b) const { return same(a, b); }
 };
 

@@ -219,7 +219,8 @@ class ExpressionOperators : public Printable {
 /// @see https://developer.hashicorp.com/terraform/language/expressions
 class Expr : public detail::ExpressionOperators {
  public:
-  /// Adopts native syntax without checking it. Prefer `expr("...")`, which validates its input.
+  /// Adopts `text` as native syntax without checking it. `precedence` is that of its outermost
+  /// operator. Prefer `expr("...")`, which validates its input.
   static Expr from_native(detail::text::ShortText&& text, Precedence precedence) {
     return {std::move(text), precedence, false};
   }
@@ -280,10 +281,13 @@ class Expr : public detail::ExpressionOperators {
   template <KnownType T, detail::Included = detail::TypedHeader>
   [[nodiscard]] Ref<T> as() const;
 
-  /// Builds a logical or arithmetic negation.
+  /// Builds a logical negation.
   ///
   ///     !(var("a") && var("b"))   // !(var.a && var.b)
   [[nodiscard]] friend Expr operator!(const Expr& operand) { return detail::unary("!", operand); }
+  /// Builds an arithmetic negation.
+  ///
+  ///     -var("a")   // -var.a
   [[nodiscard]] friend Expr operator-(const Expr& operand) { return detail::unary("-", operand); }
 
   // Deleted: the value of an expression is not known until Terraform evaluates it.

@@ -148,6 +148,7 @@ consteval bool check_map_lambda() {
 /// and `v2` in a nested loop, and so on. Do not use them outside the lambda.
 ///
 /// An unsuitable lambda or option does not compile. Exceptions from the lambdas propagate.
+/// @param options at most one `where(...)`, which filters the elements
 template <class Lambda, class... Options>
 [[nodiscard]] Expr for_list(const ValueView& collection, Lambda&& lambda, Options... options) {
   constexpr bool fits = detail::check_list_lambda<std::remove_reference_t<Lambda>>();
@@ -163,8 +164,8 @@ template <class Lambda, class... Options>
 }
 
 /// Builds a `for` expression that transforms `collection` into an object. Works like `for_list`,
-/// except that `lambda` returns `entry(key, value)`. The options are `where(...)` and `grouped`, in
-/// any order.
+/// except that `lambda` returns `entry(key, value)`. The `options` are `where(...)` and `grouped`,
+/// in any order.
 ///
 ///     for_map(var("xs"), [](Expr k, Expr v) { return entry(k, v.attr("id")); })
 ///     // { for k, v in var.xs : k => v.id }

@@ -49,8 +49,10 @@ struct KnownType {
 
   friend constexpr bool operator==(const KnownType&, const KnownType&) = default;
 
+  /// Returns the spelling, such as `list(number)`.
   [[nodiscard]] constexpr std::string_view text() const noexcept { return spelling; }
 
+  /// Returns the outermost keyword: `Word::list` for `list(number)`.
   [[nodiscard]] constexpr types::Word word() const noexcept {
     using types::Word;
     switch (spelling[0]) {
@@ -72,7 +74,9 @@ struct KnownType {
         return Word::any;
     }
   }
+  /// Returns whether the outermost keyword is `which`.
   [[nodiscard]] constexpr bool is(types::Word which) const noexcept { return word() == which; }
+  /// Returns true for a string, number or bool.
   [[nodiscard]] constexpr bool is_scalar() const noexcept { return word() <= types::Word::bool_; }
 
   /// Returns the element type. This type must be a collection.
@@ -114,13 +118,19 @@ inline constexpr KnownType any_tuple{"tuple"};
 /// The type of `nullptr`. Not valid as a type constraint.
 inline constexpr KnownType null{"null"};
 
-/// Returns the type of a list, set or map of `element`.
+/// Returns the type of a list of `element`.
 ///
 ///     types::map(types::set(types::string))   // map(set(string))
 ///
 /// @throws Error if the spelling exceeds 47 characters. Convert `element` to `Type` in that case.
 [[nodiscard]] constexpr KnownType list(const KnownType& element) { return element.inside("list"); }
+/// Returns the type of a set of `element`. Fails like `list`.
+///
+///     types::set(types::string)   // set(string)
 [[nodiscard]] constexpr KnownType set(const KnownType& element) { return element.inside("set"); }
+/// Returns the type of a map of `element`. Fails like `list`.
+///
+///     types::map(types::number)   // map(number)
 [[nodiscard]] constexpr KnownType map(const KnownType& element) { return element.inside("map"); }
 
 }  // namespace types

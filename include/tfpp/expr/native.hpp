@@ -18,8 +18,12 @@ namespace tfpp {
 inline namespace v1 {
 
 /// The result of `parse_expression` or `parse_template`: a syntax tree and any syntax errors.
+///
+///     const ParsedSyntax parsed = parse_expression("1 +");
+///     if (!parsed.ok()) std::cerr << parsed.problems().front().summary;
 class ParsedSyntax {
  public:
+  /// Combines a `tree` with the `problems` found while parsing it.
   ParsedSyntax(SyntaxTree tree, std::vector<SyntaxProblem> problems)
       : tree_(std::move(tree)), problems_(std::move(problems)) {}
 

@@ -54,19 +54,19 @@ inline Expr reference(std::string_view root, std::initializer_list<std::string_v
 [[nodiscard]] inline Expr local(std::string_view name) {
   return detail::reference("local", {name});
 }
-/// Refers to a managed resource.
+/// Refers to the managed resource with this `type` and `name`.
 ///
 ///     resource("aws_vpc", "main").attr("id")   // aws_vpc.main.id
 [[nodiscard]] inline Expr resource(std::string_view type, std::string_view name) {
   return detail::reference("", {type, name});
 }
-/// Refers to a data source.
+/// Refers to the data source with this `type` and `name`.
 ///
 ///     data("aws_ami", "ubuntu").attr("id")   // data.aws_ami.ubuntu.id
 [[nodiscard]] inline Expr data(std::string_view type, std::string_view name) {
   return detail::reference("data", {type, name});
 }
-/// Refers to an ephemeral resource.
+/// Refers to the ephemeral resource with this `type` and `name`.
 ///
 ///     ephemeral("random_password", "db")   // ephemeral.random_password.db
 [[nodiscard]] inline Expr ephemeral(std::string_view type, std::string_view name) {
@@ -130,7 +130,7 @@ class Iterator {
   /// @throws Error if `name` is not an identifier.
   explicit Iterator(std::string_view name)
       : key(detail::reference("", {name, "key"})), value(detail::reference("", {name, "value"})) {}
-  /// Stands for the variables of a `for` expression.
+  /// Stands for `loop_key` and `loop_value`, the variables of a `for` expression.
   Iterator(Expr loop_key, Expr loop_value)
       : key(std::move(loop_key)), value(std::move(loop_value)) {}
   Expr key;    // NOLINT(misc-non-private-member-variables-in-classes)

@@ -265,9 +265,9 @@ inline bool fill_simple_template(text::ShortText& out, std::string_view format,
 
 }  // namespace detail
 
-/// Builds a template from a format string. Each `{}` is replaced by the next argument; write `{{`
-/// and `}}` for literal braces. Expressions and blocks are interpolated. The format and any string
-/// arguments are literal text.
+/// Builds a template from the string `format`. Each `{}` is replaced by the next of the
+/// `arguments`; write `{{` and `}}` for literal braces. Expressions and blocks are interpolated.
+/// The format and any string arguments are literal text.
 ///
 ///     tmpl("web-{}-{}", var("env"), 7)   // "web-${var.env}-7"
 ///

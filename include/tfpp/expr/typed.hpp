@@ -374,6 +374,7 @@ template <KnownType T>
 ///     cond(var<types::bool_>("big"), 8, 2)      // var.big ? 8 : 2
 ///     cond(var<types::bool_>("big"), 8, true)   // does not compile: results_have_no_common_type
 ///
+/// @param condition selects `yes` if it is true, and `no` otherwise
 /// @see https://developer.hashicorp.com/terraform/language/expressions/conditionals
 template <class Condition, class Yes = ValueView, class No = ValueView>
 requires((detail::Typed<Condition> || detail::Typed<Yes> ||

@@ -29,20 +29,29 @@ class ValueSink {
   ValueSink(const ValueSink&) = delete;
   ValueSink& operator=(const ValueSink&) = delete;
 
+  /// Emits `null`.
   virtual void null() = 0;
+  /// Emits `true` or `false`.
   virtual void boolean(bool value) = 0;
   /// Emits a number. `digits` must be a valid JSON number.
   virtual void number(std::string_view digits) = 0;
-  /// Emits a string. If `verbatim` is true, its template markers are not escaped (see `raw`).
+  /// Emits the string `value`. If `verbatim` is true, its template markers are not escaped (see
+  /// `raw`).
   virtual void text(std::string_view value, bool verbatim) = 0;
+  /// Emits an expression for Terraform to evaluate.
   virtual void expression(ExprView value) = 0;
+  /// Opens a list. The values up to the matching `end_list` are its elements.
   virtual void begin_list() = 0;
+  /// Closes the innermost list.
   virtual void end_list() = 0;
+  /// Opens an object. Emit a `key` and a value for each member, and then call `end_object`.
   virtual void begin_object() = 0;
+  /// Emits `name` as the key of the next member. `verbatim` is the same as for `text`.
   virtual void key(std::string_view name, bool verbatim) = 0;
   /// Emits a key whose hash and escaping are precomputed, which saves work for a tape.
   virtual void key(const detail::text::KeyText& name) { key(name.view(), false); }
   virtual void key(ExprView name) = 0;
+  /// Closes the innermost object.
   virtual void end_object() = 0;
   /// Copies a complete tape node and returns true, if this sink writes to a tape.
   virtual bool stored_node(const char* /*node*/) { return false; }

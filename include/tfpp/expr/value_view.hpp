@@ -22,6 +22,8 @@ inline namespace v1 {
 
 /// The key of an object member: a string, or an expression that evaluates to a string. A string
 /// literal is not copied, and is checked for valid UTF-8 at compile time.
+///
+///     Object{{"Name", "web"}, {var("key"), 1}}   // {"Name": "web", "${var.key}": 1}
 template <bool Expressions>
 class BasicKey {
  public:
@@ -40,6 +42,7 @@ class BasicKey {
   }
   // NOLINTEND(google-explicit-constructor)
 
+  /// Internal. Passes the key to `sink`.
   template <class Sink>
   [[gnu::always_inline]] decltype(auto) emit(Sink& sink) const {
     if (expr_ != nullptr) [[unlikely]]

@@ -8,6 +8,10 @@
 
 /// The provider, resource types and functions that Terraform itself implements.
 ///
+///     implied_local_name("aws_instance");                         // "aws"
+///     find_built_in_resource(resource_block, "terraform_data");   // not null
+///     is_impure_function("uuid");                                 // true
+///
 /// @see https://developer.hashicorp.com/terraform/language/resources/terraform-data
 namespace tfpp {
 inline namespace v1 {
@@ -35,7 +39,8 @@ inline constexpr BuiltInResource built_in_resources[] = {
     {&data_block, "terraform_remote_state"},
 };
 
-/// Returns the built-in resource with this block type and first label, or null.
+/// Returns the built-in resource that is declared by a `block` whose first label is `type`, or
+/// null.
 [[nodiscard]] constexpr const BuiltInResource* find_built_in_resource(
     const BlockType& block, std::string_view type) noexcept {
   for (const BuiltInResource& resource : built_in_resources) {
@@ -44,7 +49,7 @@ inline constexpr BuiltInResource built_in_resources[] = {
   return nullptr;
 }
 
-/// Returns whether a backend or a built-in resource type has a nested block called `name`.
+/// Returns whether `type`, a backend or a built-in resource type, has a nested block called `name`.
 [[nodiscard]] constexpr bool has_built_in_block(std::string_view type,
                                                 std::string_view name) noexcept {
   if (name == "assume_role") return type == "cos" || type == "oss";

@@ -17,6 +17,9 @@ namespace grammar {
 
 /// The functions `list` and `map` exist only to report that they were removed.
 inline constexpr Since removed_functions_since{{0, 15}};
+/// Returns whether a function exists only to report that it was removed.
+///
+///     is_removed_function("list");  // true
 constexpr bool is_removed_function(std::string_view name) noexcept {
   return name == "list" || name == "map";
 }

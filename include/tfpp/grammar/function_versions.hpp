@@ -56,6 +56,8 @@ inline constexpr FunctionVersion function_versions[] = {
 };
 
 /// Returns the versions that introduced the function `name`. Does not check that it exists.
+///
+///     function_since("provider::aws::arn_parse");  // scoped_functions_since
 [[nodiscard]] constexpr Since function_since(std::string_view name) {
   if (name.starts_with("provider::")) return scoped_functions_since;
   Since since;

@@ -9,6 +9,9 @@
 /// How each block and argument of an override file combines with the base configuration.
 /// `apply_override` and the checks both follow these tables.
 ///
+///     block_override(resource_block).block;              // &resource_block
+///     argument_override(resource_block, "ami").effect;   // OverrideEffect::replaces
+///
 /// @see https://developer.hashicorp.com/terraform/language/files/override
 /// @see https://github.com/hashicorp/terraform/blob/main/internal/configs/module_merge.go
 namespace tfpp {
@@ -102,7 +105,8 @@ inline constexpr ArgumentOverride argument_overrides[] = {
   return OverrideEffect::replaces;
 }
 
-/// Returns the rule for an argument of `block`. Arguments without an entry replace the base.
+/// Returns the rule for the argument `name` of `block`. Arguments without an entry replace the
+/// base.
 [[nodiscard]] constexpr ArgumentOverride argument_override(const BlockType& block,
                                                            std::string_view name) noexcept {
   for (const ArgumentOverride& rule : argument_overrides) {

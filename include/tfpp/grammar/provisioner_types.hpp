@@ -9,8 +9,11 @@ namespace tfpp {
 inline namespace v1 {
 namespace grammar {
 
-/// Returns the type constraint of an argument of a connection or a built-in provisioner, or an
-/// empty view if `row` is neither.
+/// Returns the type constraint of the argument `name` of a connection or a built-in provisioner, or
+/// an empty view if `row` is neither.
+///
+///     provisioner_argument_type(connection_block, "port");  // "number"
+///
 /// @pre `row` lists the argument as an expression.
 /// @see https://developer.hashicorp.com/terraform/language/resources/provisioners/connection
 constexpr std::string_view provisioner_argument_type(const BlockType& row,

@@ -6,11 +6,15 @@
 
 /// The keywords of type constraints, and the strings that convert to a bool.
 ///
+///     is_collection(type_keyword("set"));  // true
+///     converts_to_bool("yes");             // false
+///
 /// @see https://developer.hashicorp.com/terraform/language/expressions/type-constraints
 namespace tfpp {
 inline namespace v1 {
 namespace grammar {
 
+/// A keyword of a type constraint. `none` stands for any other word.
 enum class TypeKeyword : std::uint8_t {
   none,
   string,
@@ -51,12 +55,15 @@ enum class TypeKeyword : std::uint8_t {
   return keyword == TypeKeyword::list || keyword == TypeKeyword::set || keyword == TypeKeyword::map;
 }
 
+/// Returns whether Terraform converts a string to `true`, as it does `"true"` and `"1"`.
 [[nodiscard]] constexpr bool converts_to_true(std::string_view text) noexcept {
   return text == "true" || text == "1";
 }
+/// Returns whether Terraform converts a string to `false`, as it does `"false"` and `"0"`.
 [[nodiscard]] constexpr bool converts_to_false(std::string_view text) noexcept {
   return text == "false" || text == "0";
 }
+/// Returns whether Terraform accepts a string where it expects a bool.
 [[nodiscard]] constexpr bool converts_to_bool(std::string_view text) noexcept {
   return converts_to_true(text) || converts_to_false(text);
 }

@@ -13,18 +13,24 @@ inline namespace v1 {
 namespace grammar {
 
 /// A view of a constant array. With `std::span`, the tables take three times as long to compile.
+///
+///     for (const Argument& argument : variable_block.arguments) std::cout << argument.name;
 template <class T>
 class List {
  public:
   constexpr List() = default;
   template <std::size_t N>
   constexpr List(const T (&items)[N]) : first_(items), size_(N) {}
+  /// Views the `size` elements that start at `first`.
   constexpr List(const T* first, std::size_t size) : first_(first), size_(size) {}
 
   [[nodiscard]] constexpr const T* begin() const { return first_; }
   [[nodiscard]] constexpr const T* end() const { return first_ + size_; }
+  /// Returns the number of elements.
   [[nodiscard]] constexpr std::size_t size() const { return size_; }
+  /// Returns true if there are no elements, as in a default-constructed list.
   [[nodiscard]] constexpr bool empty() const { return size_ == 0; }
+  /// Returns an element, without checking the index.
   [[nodiscard]] constexpr const T& operator[](std::size_t i) const { return first_[i]; }
 
  private:
@@ -56,6 +62,7 @@ struct Since {
 /// Marks a feature that only experimental builds of Terraform accept.
 inline constexpr Since experimental{never, never};
 
+/// The two programs that implement the language.
 enum class Product : std::uint8_t { terraform, opentofu };
 
 /// The product and version that a configuration is written for.
@@ -198,6 +205,8 @@ struct NestedBlock {
 };
 
 /// Returns whether the parent must contain at least one such block.
+///
+///     is_required(*find_nested_block(resource_block, "lifecycle"));  // false
 constexpr bool is_required(const NestedBlock& nested) noexcept {
   return nested.occurrence == Occurrence::exactly_once ||
          nested.occurrence == Occurrence::at_least_once;
@@ -222,6 +231,9 @@ enum class Content : std::uint8_t {
 };
 
 /// Removes the first word from a space-separated list and returns it.
+///
+///     std::string_view words = "count for_each";
+///     take_word(words);  // "count", and words is now "for_each"
 constexpr std::string_view take_word(std::string_view& words) noexcept {
   const std::string_view word = words.substr(0, words.find(' '));
   words.remove_prefix(word.size() == words.size() ? word.size() : word.size() + 1);
@@ -246,7 +258,9 @@ enum class Uniqueness : std::uint8_t {
   labels_in_module,
 };
 
-/// Returns whether any of the arguments or nested blocks is required.
+/// Returns whether any of the `arguments` or nested `blocks` is required.
+///
+///     any_required(output_block.arguments, {});  // true, because of value
 constexpr bool any_required(List<Argument> arguments, List<NestedBlock> blocks) noexcept {
   for (const Argument& argument : arguments) {
     if (argument.required) return true;

@@ -8,6 +8,8 @@
 #include <string_view>
 
 /// Formats products and versions for messages.
+///
+///     target_text({Product::opentofu, {1, 8}});  // "OpenTofu 1.8"
 namespace tfpp {
 inline namespace v1 {
 namespace grammar {
@@ -17,6 +19,7 @@ namespace grammar {
   return detail::joined({std::to_string(version.major), ".", std::to_string(version.minor)});
 }
 
+/// Returns `Terraform` or `OpenTofu`.
 [[nodiscard]] constexpr std::string_view product_name(Product product) {
   return product == Product::terraform ? "Terraform" : "OpenTofu";
 }
@@ -42,7 +45,7 @@ namespace grammar {
   return text + '.';
 }
 
-/// Explains that `target` does not support `feature`, and names the versions that do.
+/// Explains that `target` does not support `feature`, and names the versions `since` that do.
 [[nodiscard]] inline std::string unavailable_text(std::string_view feature, Since since,
                                                   Target target) {
   return detail::joined(

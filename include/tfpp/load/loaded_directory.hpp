@@ -30,6 +30,8 @@ struct LoadedFile {
 ///     loaded.files()[0].path   // "network/main.tf.json"
 class LoadedDirectory {
  public:
+  /// Combines the `files` in the directory `path`, the `module` that they form, and the
+  /// `diagnostics` from loading them.
   LoadedDirectory(std::string path, Document module, std::vector<LoadedFile> files,
                   Diagnostics diagnostics)
       : path_(std::move(path)),
@@ -47,6 +49,7 @@ class LoadedDirectory {
   /// with overrides applied. File-level comments are omitted.
   [[nodiscard]] const Document& operator*() const& noexcept { return module_; }
   [[nodiscard]] Document operator*() && noexcept { return std::move(module_); }
+  /// Accesses the module that the files form, even if loading reported errors.
   [[nodiscard]] const Document* operator->() const noexcept { return &module_; }
 
   /// Returns the path of the directory.

@@ -22,6 +22,9 @@ void this_name_is_not_an_identifier();
 
 /// A parameter type for the name of an argument or nested block.
 ///
+///     web.set("ami", "ami-1");                // checked at compile time
+///     web.set(std::string("ami"), "ami-1");   // checked at run time
+///
 /// A string literal is validated and hashed at compile time and is never copied. Other strings are
 /// validated when they are used.
 class Name {
@@ -41,8 +44,11 @@ class Name {
   constexpr Name(const detail::text::KeyText& key) noexcept  // NOLINT(google-explicit-constructor)
       : key_(key) {}
 
+  /// Returns the characters of the name, which this object does not own.
   [[nodiscard]] constexpr std::string_view view() const noexcept { return key_.view(); }
+  /// Internal. Returns the hash by which a body finds the name.
   [[nodiscard]] constexpr std::uint32_t hash() const noexcept { return key_.hash(); }
+  /// Internal. Returns the name in the form that a tape stores.
   [[nodiscard]] constexpr const detail::text::KeyText& key() const noexcept { return key_; }
   /// Returns false if no open grammar row lists this name. May give false positives.
   [[nodiscard]] constexpr bool is_listed() const noexcept {

@@ -40,7 +40,9 @@ testing::Verdict judge_changes(const Plan& plan, const testing::ChangeSelector& 
 
 namespace testing {
 
-/// Matches a value that is unknown until apply: `with("id", unknown())`.
+/// Matches a value that is unknown until apply.
+///
+///     with("id", unknown())
 [[nodiscard]] Matcher unknown();
 
 /// @name Selectors for each action
@@ -49,21 +51,26 @@ namespace testing {
 ///     none(plan, destroys("aws_db_*"))
 ///
 /// @{
+
+/// Selects the resources that the plan creates.
 [[nodiscard]] inline ChangeSelector creates(std::string_view pattern = "*") {
   return {ChangeAction::create, std::string(pattern)};
 }
+/// Selects the resources that the plan updates in place.
 [[nodiscard]] inline ChangeSelector updates(std::string_view pattern = "*") {
   return {ChangeAction::update, std::string(pattern)};
 }
+/// Selects the resources that the plan replaces.
 [[nodiscard]] inline ChangeSelector replaces(std::string_view pattern = "*") {
   return {ChangeAction::replace, std::string(pattern)};
 }
+/// Selects the resources that the plan destroys or replaces.
 [[nodiscard]] inline ChangeSelector destroys(std::string_view pattern = "*") {
   return {ChangeAction::destroy, std::string(pattern)};
 }
 /// @}
 
-/// Passes if at least one selected change matches.
+/// Passes if `selector` finds at least one change in `plan` that matches all of `expected`.
 ///
 ///     BOOST_TEST(has(plan, updates("aws_instance"), with("monitoring", true)));
 template <std::same_as<Expectation>... Expectations>
@@ -76,25 +83,30 @@ Verdict has(const Plan& plan, const ChangeSelector& selector, const Expectations
 ///     BOOST_TEST(creates(plan, "aws_instance.web", with("ami", "ami-1"), with("id", unknown())));
 ///
 /// @{
+
+/// Passes if `plan` creates a resource that matches `pattern` and `expected`.
 template <std::same_as<Expectation>... Expectations>
 Verdict creates(const Plan& plan, std::string_view pattern, const Expectations&... expected) {
   return has(plan, creates(pattern), expected...);
 }
+/// Passes if `plan` updates a resource that matches `pattern` and `expected`.
 template <std::same_as<Expectation>... Expectations>
 Verdict updates(const Plan& plan, std::string_view pattern, const Expectations&... expected) {
   return has(plan, updates(pattern), expected...);
 }
+/// Passes if `plan` replaces a resource that matches `pattern` and `expected`.
 template <std::same_as<Expectation>... Expectations>
 Verdict replaces(const Plan& plan, std::string_view pattern, const Expectations&... expected) {
   return has(plan, replaces(pattern), expected...);
 }
+/// Passes if `plan` destroys or replaces a resource that matches `pattern` and `expected`.
 template <std::same_as<Expectation>... Expectations>
 Verdict destroys(const Plan& plan, std::string_view pattern, const Expectations&... expected) {
   return has(plan, destroys(pattern), expected...);
 }
 /// @}
 
-/// Passes if no selected change matches.
+/// Passes if `selector` finds no change in `plan` that matches all of `expected`.
 ///
 ///     BOOST_TEST(none(plan, destroys()));
 template <std::same_as<Expectation>... Expectations>
@@ -102,7 +114,7 @@ Verdict none(const Plan& plan, const ChangeSelector& selector, const Expectation
   return detail::judge_changes(plan, selector, detail::Quantifier::none, 0, {expected...});
 }
 
-/// Passes if there are selected changes, and all of them match.
+/// Passes if `selector` finds changes in `plan`, and each matches all of `expected`.
 ///
 ///     BOOST_TEST(all(plan, creates("aws_*"), with("tags.Owner")));
 template <std::same_as<Expectation>... Expectations>
@@ -110,7 +122,7 @@ Verdict all(const Plan& plan, const ChangeSelector& selector, const Expectations
   return detail::judge_changes(plan, selector, detail::Quantifier::all, 0, {expected...});
 }
 
-/// Passes if exactly `count` selected changes match.
+/// Passes if `selector` finds exactly `count` changes in `plan` that match all of `expected`.
 ///
 ///     BOOST_TEST(count_is(plan, creates("aws_subnet.private"), 3));
 template <std::same_as<Expectation>... Expectations>

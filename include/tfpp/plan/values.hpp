@@ -18,6 +18,10 @@
 /// `json` member holds Terraform's original output, including the parts that have no member of
 /// their own.
 ///
+///     const Plan plan = load_plan("plan.json");
+///     if (!plan) std::cerr << plan.diagnostics;
+///     if (const ResourceChange* web = plan.find("aws_instance.web")) std::cout << *web;
+///
 /// @see https://developer.hashicorp.com/terraform/internals/json-format
 namespace tfpp {
 inline namespace v1 {

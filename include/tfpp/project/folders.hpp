@@ -61,6 +61,8 @@ inline std::string remote_state_name(std::string_view path) {
 
 /// The functions that roots and local modules share. File names are relative to the folder and use
 /// `/` on every system. A name that is absolute, contains `..` or is already taken throws `Error`.
+///
+///     app.file("templates/motd.tftpl", "Hello, ${name}!\n").copy("policies", "src/policies");
 template <class Derived>
 class ProjectFolder {
  public:
@@ -88,14 +90,17 @@ class ProjectFolder {
     return insert(name, detail::DocumentAccess::make(file_kind(name)));
   }
 
-  /// Adds a document of any kind: `network.file("tests/smoke.tftest.json", tests)`.
+  /// Adds a `document` of any kind as the file `name`.
+  ///
+  ///     network.file("tests/smoke.tftest.json", tests);
+  ///
   /// @throws Error if Terraform would not read this kind of document under that name.
   Derived& file(std::string_view name, Document document) TFPP_LIFETIMEBOUND {
     insert(name, std::move(document));
     return self();
   }
 
-  /// Adds a file with these bytes: `app.file("templates/motd.tftpl", "Hello, ${name}!\n")`.
+  /// Adds a file with the bytes of `text`: `app.file("templates/motd.tftpl", "Hello, ${name}!\n")`.
   Derived& file(std::string_view name, std::string_view text) TFPP_LIFETIMEBOUND {
     content_.files.emplace(new_name(name), detail::FileContent{std::string(text)});
     return self();
@@ -126,15 +131,15 @@ class ProjectFolder {
     return self();
   }
 
-  /// Returns a `module` block whose `source` leads from this folder to a local module. Set its
-  /// arguments and add it. The project must also contain the module.
+  /// Returns the `module` block `name`, whose `source` leads from this folder to a local module.
+  /// Set its arguments and add it. The project must also contain the module.
   ///
   ///     app.add(app.call("vpc", network_module).set("cidr", "10.0.0.0/16"));
   ///     // "module": {"vpc": {"source": "../modules/network", "cidr": "10.0.0.0/16"}}
   [[nodiscard]] Module call(std::string_view name, const LocalModule& module,
                             const std::source_location& where = std::source_location::current());
 
-  /// Internal.
+  /// Internal. Returns everything that has been added to the folder.
   [[nodiscard]] const detail::FolderContent& content() const noexcept { return content_; }
 
  protected:
@@ -206,8 +211,11 @@ class Root : public ProjectFolder<Root> {
                 const std::source_location& where = std::source_location::current())
       : ProjectFolder(path, where) {}
 
-  /// Adds the backend to `main.tf.json`: `"terraform": {"backend": {"s3": {...}}}`. A backend in
-  /// any other document of the root works too.
+  /// Adds the backend `type`, with its `settings`, to `main.tf.json`. A backend in any other
+  /// document of the root works too.
+  ///
+  ///     app.backend("s3", {{"bucket", "states"}});  // "backend": {"s3": {"bucket": "states"}}
+  ///
   /// @throws Error if that file already has a backend.
   Root& backend(std::string_view type, std::initializer_list<MemberView> settings,
                 const std::source_location& where = std::source_location::current())
@@ -224,7 +232,10 @@ class Root : public ProjectFolder<Root> {
     return file("terraform.tfvars.json", std::move(values));
   }
 
-  /// Adds `tests/NAME.tftest.json`: `app.test("smoke", tests)`.
+  /// Adds `tests` as a test file called `name`.
+  ///
+  ///     app.test("smoke", tests);  // tests/smoke.tftest.json
+  ///
   /// @throws Error if the root already has that file.
   Root& test(std::string_view name, TestFile tests) TFPP_LIFETIMEBOUND {
     return file(detail::joined({"tests/", name, file_suffix_of_tests}), std::move(tests));
@@ -242,7 +253,7 @@ class Root : public ProjectFolder<Root> {
     return data("terraform_remote_state", detail::remote_state_name(other.path())).attr("outputs");
   }
 
-  /// Returns one output of another root, and has the project declare it there.
+  /// Returns one `output` of another root, and has the project declare it there.
   ///
   ///     app.read(network, Output("vpc_id").value(vpc.attr("id")))
   ///

@@ -39,6 +39,9 @@ struct ProjectOptions {
 };
 
 /// What `Project::save` did, or would do. Paths are relative to the project's folder, and sorted.
+///
+///     const SaveReport report = project.save("out");
+///     if (report.has_changes()) std::cout << report;
 struct SaveReport {
   std::vector<std::string> written{};
   std::vector<std::string> unchanged{};

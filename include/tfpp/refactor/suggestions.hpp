@@ -33,6 +33,10 @@ struct RefusedMove {
 };
 
 /// The result of `suggest_moves`.
+///
+///     const MoveSuggestions found = suggest_moves(before, after);
+///     std::cout << found;
+///     after.add(found.blocks());
 struct MoveSuggestions {
   std::vector<SuggestedMove> moves{};
   std::vector<RefusedMove> refused{};

@@ -22,6 +22,7 @@ class SchemaItem;
 template <class T>
 class SchemaRange {
  public:
+  /// A forward iterator that yields the elements by value.
   class Iterator {
    public:
     using iterator_category = std::forward_iterator_tag;
@@ -29,6 +30,7 @@ class SchemaRange {
     using difference_type = std::ptrdiff_t;
 
     Iterator() = default;
+    /// Internal. Points to the child `index` of `parent`.
     Iterator(detail::SchemaRecord parent, std::size_t index) noexcept
         : parent_(parent), index_(index) {}
 
@@ -52,8 +54,11 @@ class SchemaRange {
 
   [[nodiscard]] Iterator begin() const noexcept { return {parent_, first_}; }
   [[nodiscard]] Iterator end() const noexcept { return {parent_, parent_.count()}; }
+  /// Returns the number of elements, in constant time.
   [[nodiscard]] std::size_t size() const noexcept { return parent_.count() - first_; }
+  /// Returns true if there are no elements.
   [[nodiscard]] bool empty() const noexcept { return size() == 0; }
+  /// Returns an element by its position.
   /// @pre `index < size()`
   T operator[](std::size_t index) const noexcept { return T(parent_.child(first_ + index)); }
 
@@ -79,6 +84,7 @@ class SchemaType {
   /// Internal.
   explicit SchemaType(detail::SchemaRecord record) noexcept : record_(record) {}
 
+  /// Returns the outermost kind: `list` for a list of strings.
   [[nodiscard]] Kind kind() const noexcept { return record_.kind(); }
   /// Returns true for a list, set or map.
   [[nodiscard]] bool is_collection() const noexcept {
@@ -144,6 +150,7 @@ class SchemaItem {
   /// Internal.
   explicit SchemaItem(Record record) noexcept : record_(record) {}
 
+  /// Returns false if the item is absent, as after a failed lookup.
   explicit operator bool() const noexcept { return record_.at != 0; }
 
   /// Returns the name as a configuration spells it: `aws_instance`, `volume_size`.
@@ -230,11 +237,13 @@ class SchemaItem {
   /// Each string is empty unless the provider supplies it.
   /// @{
 
+  /// Returns the provider's documentation of this item; see `is_markdown`.
   [[nodiscard]] std::string_view description() const noexcept {
     return notes().child(Record::description).text();
   }
   /// Returns whether the description is Markdown rather than plain text.
   [[nodiscard]] bool is_markdown() const noexcept { return has(Record::markdown); }
+  /// Returns the provider's advice to users of a deprecated item.
   [[nodiscard]] std::string_view deprecation_message() const noexcept {
     return notes().child(Record::deprecation).text();
   }

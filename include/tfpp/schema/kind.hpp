@@ -70,7 +70,8 @@ inline std::optional<SchemaKind> schema_kind_of(const grammar::BlockType& row) n
 
 }  // namespace detail
 
-/// Returns the address of a schema, as differences and the command line show it.
+/// Returns the address of the schema with this `kind` and `name`, as differences and the command
+/// line show it.
 ///
 ///     schema_address(SchemaKind::data_source, "aws_ami");  // "data.aws_ami"
 [[nodiscard]] inline std::string schema_address(SchemaKind kind, std::string_view name) {

@@ -47,7 +47,7 @@ class ProviderSchema {
   [[nodiscard]] SchemaRange<SchemaItem> all(SchemaKind kind) const noexcept {
     return root_[detail::row_of(kind).property].items();
   }
-  /// Returns the schema with this name, or an absent item. Logarithmic.
+  /// Returns the schema with this `kind` and `name`, or an absent item. Logarithmic.
   [[nodiscard]] SchemaItem find(SchemaKind kind, std::string_view name) const noexcept {
     return root_[detail::row_of(kind).property][name];
   }
@@ -83,7 +83,8 @@ class Schemas {
     return found != providers_.end() && found->source() == wanted ? &*found : nullptr;
   }
 
-  /// Returns the schema from the first provider that has it, or an absent item.
+  /// Returns the schema with this `kind` and `name` from the first provider that has it, or an
+  /// absent item.
   ///
   ///     schemas.find(SchemaKind::ephemeral, "random_password")["result"].is_sensitive();  // true
   [[nodiscard]] SchemaItem find(SchemaKind kind, std::string_view name) const noexcept {
@@ -118,8 +119,8 @@ class Schemas {
     return *this;
   }
 
-  /// Records a provider's version, which Terraform does not print with the schemas. `check` then
-  /// reports a configuration that requires a different version.
+  /// Records the version of the provider `source`, which Terraform does not print with the schemas.
+  /// `check` then reports a configuration that requires a different version.
   ///
   ///     schemas.set_version("hashicorp/aws", "6.47.0");
   ///

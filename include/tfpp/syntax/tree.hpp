@@ -165,9 +165,11 @@ class SyntaxTree;
 ///     (*tree.root().begin()).text()            // 1
 class SyntaxNode {
  public:
+  /// Iterates over the children of a node in source order.
   class Iterator {
    public:
     constexpr Iterator() noexcept = default;
+    /// Internal. Points to the node `index` of `tree`.
     constexpr Iterator(const SyntaxTree* tree, detail::SyntaxIndex index) noexcept
         : tree_(tree), index_(index) {}
     constexpr SyntaxNode operator*() const noexcept { return {*tree_, index_}; }
@@ -181,10 +183,13 @@ class SyntaxNode {
     detail::SyntaxIndex index_ = detail::no_node;
   };
 
+  /// Internal. Views the node `index` of `tree`.
   constexpr SyntaxNode(const SyntaxTree& tree, detail::SyntaxIndex index) noexcept
       : tree_(&tree), index_(index) {}
 
+  /// Returns the kind, which determines what `text()` and the children mean.
   [[nodiscard]] constexpr SyntaxKind kind() const noexcept { return data().kind; }
+  /// Returns the operator of a `unary` or `binary` node.
   [[nodiscard]] constexpr SyntaxOperator op() const noexcept { return data().op; }
   /// Returns the node's name or literal value; see `SyntaxKind`.
   [[nodiscard]] constexpr std::string_view text() const noexcept;
@@ -205,19 +210,22 @@ class SyntaxNode {
     return kind() == SyntaxKind::splat && has(detail::dotted);
   }
 
-  /// Returns the start of the node's byte range in the source. `end_offset` returns the end.
+  /// Returns the start of the node's byte range in the source.
   [[nodiscard]] constexpr std::size_t begin_offset() const noexcept { return data().begin; }
+  /// Returns the offset just after the node's last byte in the source.
   [[nodiscard]] constexpr std::size_t end_offset() const noexcept { return data().end; }
 
   /// Iterates over the children in source order.
   [[nodiscard]] constexpr Iterator begin() const noexcept { return {tree_, data().first_child}; }
   [[nodiscard]] constexpr Iterator end() const noexcept { return {tree_, detail::no_node}; }
+  /// Returns true if the node has no children.
   [[nodiscard]] constexpr bool empty() const noexcept { return begin() == end(); }
 
   /// Returns the flags that matter when nodes are compared.
   [[nodiscard]] constexpr std::uint8_t flags() const noexcept {
     return static_cast<std::uint8_t>(data().flags & ~detail::enclosed);
   }
+  /// Internal. Returns whether the parser set `flag`.
   [[nodiscard]] constexpr bool has(detail::SyntaxFlags flag) const noexcept {
     return (data().flags & flag) != 0;
   }
@@ -243,6 +251,9 @@ class SyntaxTree {
   constexpr SyntaxTree() { nodes_.push_back({}); }
 
   /// Returns the root node.
+  ///
+  ///     syntax(expr("a + 1")).root().kind()   // SyntaxKind::binary
+  ///
   /// @pre The source had no syntax errors.
   [[nodiscard]] constexpr SyntaxNode root() const noexcept { return {*this, root_}; }
 

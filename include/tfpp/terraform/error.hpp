@@ -25,6 +25,8 @@ enum class TerraformFailure : std::uint8_t {
 };
 
 /// Prints the failure in words: `timed out`.
+///
+///     std::cerr << TerraformFailure::timed_out;  // timed out
 template <detail::TextStream Stream>
 Stream& operator<<(Stream& stream, TerraformFailure failure) {
   constexpr std::string_view words[] = {"not found", "cannot start", "timed out", "canceled",
@@ -34,12 +36,20 @@ Stream& operator<<(Stream& stream, TerraformFailure failure) {
 
 /// Thrown when a command cannot run or produces no result. Errors in the configuration are not
 /// thrown; they are returned as diagnostics.
+///
+///     try {
+///       directory.apply();
+///     } catch (const TerraformError& error) {
+///       std::cerr << error.failure() << ": " << error.err();
+///     }
 class TerraformError : public Error {
  public:
+  /// Creates an error of the kind `failure`, whose `what()` is `message`.
   TerraformError(TerraformFailure failure, const std::string& message, std::string out = {},
                  std::string err = {})
       : Error(message), failure_(failure), out_(std::move(out)), err_(std::move(err)) {}
 
+  /// Returns why the command produced no result.
   [[nodiscard]] TerraformFailure failure() const noexcept { return failure_; }
   /// Returns the standard output captured before the failure.
   [[nodiscard]] const std::string& out() const noexcept { return out_; }

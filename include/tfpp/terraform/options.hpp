@@ -60,6 +60,7 @@ struct RunOptions {
   std::vector<std::string> arguments{};
 };
 
+/// Options for `WorkingDirectory::init`.
 /// @see https://developer.hashicorp.com/terraform/cli/commands/init
 struct InitOptions {
   /// Whether to initialize the backend. `validate` does not need it.
@@ -76,11 +77,13 @@ struct InitOptions {
   RunOptions run{};
 };
 
+/// Options for `WorkingDirectory::validate`.
 /// @see https://developer.hashicorp.com/terraform/cli/commands/validate
 struct ValidateOptions {
   RunOptions run{};
 };
 
+/// Options for `WorkingDirectory::plan`.
 /// @see https://developer.hashicorp.com/terraform/cli/commands/plan
 struct PlanOptions {
   /// Input variables: `{{"env", "prod"}, {"zones", List{"a", "b"}}}`. They are passed in a
@@ -123,6 +126,7 @@ struct ApplyOptions {
   RunOptions run{};
 };
 
+/// Options for `WorkingDirectory::test`.
 /// @see https://developer.hashicorp.com/terraform/cli/commands/test
 struct TestOptions {
   Object variables{};
@@ -134,6 +138,7 @@ struct TestOptions {
   RunOptions run{};
 };
 
+/// Options for `WorkingDirectory::fmt`.
 /// @see https://developer.hashicorp.com/terraform/cli/commands/fmt
 struct FormatOptions {
   /// The files and directories to format. Defaults to the working directory.

@@ -21,8 +21,12 @@ inline namespace v1 {
 namespace testing {
 
 /// A verdict from Terraform. If Terraform is not installed, the verdict fails and is `skipped`.
+///
+///     const TerraformVerdict verdict = accepted_by_terraform(doc);
+///     if (!verdict.skipped()) BOOST_TEST(verdict);
 class [[nodiscard]] TerraformVerdict : public Verdict {
  public:
+  /// Creates a verdict that has `passed` or not, with `message` as its explanation.
   TerraformVerdict(bool passed, std::string message, bool is_skipped = false)
       : Verdict(passed, std::move(message)), skipped_(is_skipped) {}
 

@@ -14,6 +14,9 @@
 #include <vector>
 
 /// Runs Terraform in the roots of a project.
+///
+///     const ProjectApplyResult result = project.apply_in_order(terraform, "out");
+///     if (!result) std::cerr << result;
 namespace tfpp {
 inline namespace v1 {
 
@@ -53,8 +56,8 @@ Stream& operator<<(Stream& stream, const ProjectApplyResult& result) {
   return stream;
 }
 
-/// Returns the working directory of a root, in the `folder` that the project was saved to. Its
-/// diagnostics name the C++ lines of the root and of the project's modules.
+/// Returns a working directory that runs `program` in `root`, below the `folder` that the project
+/// was saved to. Its diagnostics name the C++ lines of the root and of the project's modules.
 ///
 ///     project.working_directory(terraform, "out", "network").plan()
 ///
@@ -81,6 +84,8 @@ WorkingDirectory Project::working_directory(const TerraformProgram& program, con
 ///     std::cout << project.apply_in_order(terraform, "out");
 ///
 /// @param folder where the project was saved
+/// @param program the Terraform or OpenTofu to run
+/// @param options the options of both commands. With `apply.destroy`, the order is reversed.
 /// @throws Error like `in_order`. TerraformError if Terraform cannot be run.
 template <detail::Included>
 ProjectApplyResult Project::apply_in_order(const TerraformProgram& program, const PathText& folder,

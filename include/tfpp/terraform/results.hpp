@@ -19,6 +19,8 @@
 /// The results of Terraform commands. All can be printed with `<<`. A `json` member holds
 /// Terraform's original output. For `Plan` and `State`, see <tfpp/plan.hpp>.
 ///
+///     if (const ValidateResult result = directory.validate(); !result) std::cerr << result;
+///
 /// @see https://developer.hashicorp.com/terraform/internals/json-format
 namespace tfpp {
 inline namespace v1 {
@@ -47,6 +49,7 @@ struct InitResult {
   bool ok = false;
   Diagnostics diagnostics{};
 
+  /// Returns true if the directory was initialized.
   explicit operator bool() const noexcept { return ok; }
 };
 
@@ -65,6 +68,7 @@ struct ValidateResult {
   /// `terraform validate -json`
   boost::json::value json{};
 
+  /// Returns true if the configuration is valid. There may still be warnings.
   explicit operator bool() const noexcept { return valid; }
 };
 
@@ -84,6 +88,7 @@ struct ApplyResult {
   std::size_t imported = 0;
   Diagnostics diagnostics{};
 
+  /// Returns true if the command succeeded.
   explicit operator bool() const noexcept { return ok; }
 };
 
@@ -96,6 +101,7 @@ Stream& operator<<(Stream& stream, const ApplyResult& result) {
   return detail::write_text(stream, detail::result_text(counts, result.diagnostics));
 }
 
+/// The outcome of a test file or of one `run` block.
 enum class TestStatus : std::uint8_t { pending, skipped, passed, failed, errored };
 
 /// Prints the name of the status: `passed`.
@@ -148,6 +154,7 @@ struct TestResult {
   /// All diagnostics, including those of individual runs.
   Diagnostics diagnostics{};
 
+  /// Returns true if the command succeeded, which requires that no test failed.
   explicit operator bool() const noexcept { return ok; }
 };
 
@@ -168,6 +175,7 @@ struct FormatResult {
   /// Errors for files that could not be parsed.
   Diagnostics diagnostics{};
 
+  /// Returns true if the command succeeded, whether or not any file needed formatting.
   explicit operator bool() const noexcept { return ok; }
 };
 

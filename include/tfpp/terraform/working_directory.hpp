@@ -37,15 +37,17 @@ inline namespace v1 {
 /// @see https://developer.hashicorp.com/terraform/cli/init
 class WorkingDirectory {
  public:
+  /// Prepares to run `program`, without starting it.
   /// @param path an existing directory
   WorkingDirectory(TerraformProgram program, const std::filesystem::path& path)
       : program_(std::move(program)), path_(std::filesystem::absolute(path)) {}
 
+  /// Returns the Terraform or OpenTofu that the commands run.
   [[nodiscard]] const TerraformProgram& program() const noexcept { return program_; }
   /// Returns the absolute path of the directory.
   [[nodiscard]] const std::filesystem::path& path() const noexcept { return path_; }
 
-  /// Saves a document and keeps a copy, so that diagnostics about the file can name the block and
+  /// Saves `document` and keeps a copy, so that diagnostics about the file can name the block and
   /// the C++ line that built it.
   /// @param file a path relative to this directory
   /// @return whether the file changed
@@ -56,7 +58,7 @@ class WorkingDirectory {
     return has_changed;
   }
 
-  /// Like `save`, for a document that has already been saved as `file`. Writes nothing.
+  /// Like `save`, for a `document` that has already been saved as `file`. Writes nothing.
   ///
   ///     directory.track("../modules/network/main.tf.json", network);
   void track(const std::string& file, Document document) {
@@ -104,6 +106,8 @@ class WorkingDirectory {
   /// Runs `terraform validate`.
   ///
   ///     std::cout << directory.validate();    // valid
+  ///
+  /// @throws TerraformError if the program prints no verdict.
   [[nodiscard]] ValidateResult validate(const ValidateOptions& options = {}) const {
     CommandOutput output =
         program_.run({"validate", "-json", "-no-color"}, path_, quiet(options.run));
@@ -244,6 +248,8 @@ class WorkingDirectory {
   /// Runs `terraform fmt`, which formats native-syntax files and ignores JSON files.
   ///
   ///     directory.fmt({.write = false}).files    // the files that need formatting
+  ///
+  /// @throws TerraformError if the program fails without reporting an error.
   FormatResult fmt(const FormatOptions& options = {}) const {
     detail::CommandLine line("fmt");
     line.flag("-list=true");

@@ -31,8 +31,9 @@ testing::Verdict count_blocks(const testing::Subject& subject, std::size_t count
 
 namespace testing {
 
-/// Passes if at least one selected block matches. The failure message names the closest block and
-/// every path where it differs. If no block is selected, it suggests similar names.
+/// Passes if `selector` finds at least one block in `subject` that matches all of `expected`. The
+/// failure message names the closest block and every path where it differs. If no block is
+/// selected, it suggests similar names.
 ///
 ///     BOOST_TEST(has(doc, resources("aws_instance"), with("instance_type", "t3.micro")));
 ///     // aws_instance.web (main.cpp:7) does not match:
@@ -50,29 +51,36 @@ Verdict has(const Subject& subject, const Selector& selector, const Expectations
 ///     BOOST_TEST(has_provider(doc, "aws.west"));
 ///
 /// @{
+
+/// Passes if `subject` has a managed resource that matches `name` and `expected`.
 template <std::same_as<Expectation>... Expectations>
 Verdict has_resource(const Subject& subject, std::string_view name,
                      const Expectations&... expected) {
   return has(subject, resources(name), expected...);
 }
+/// Passes if `subject` has a data source that matches `name` and `expected`.
 template <std::same_as<Expectation>... Expectations>
 Verdict has_data_source(const Subject& subject, std::string_view name,
                         const Expectations&... expected) {
   return has(subject, data_sources(name), expected...);
 }
+/// Passes if `subject` has an output that matches `name` and `expected`.
 template <std::same_as<Expectation>... Expectations>
 Verdict has_output(const Subject& subject, std::string_view name, const Expectations&... expected) {
   return has(subject, outputs(name), expected...);
 }
+/// Passes if `subject` has a variable that matches `name` and `expected`.
 template <std::same_as<Expectation>... Expectations>
 Verdict has_variable(const Subject& subject, std::string_view name,
                      const Expectations&... expected) {
   return has(subject, variables(name), expected...);
 }
+/// Passes if `subject` has a module call that matches `name` and `expected`.
 template <std::same_as<Expectation>... Expectations>
 Verdict has_module(const Subject& subject, std::string_view name, const Expectations&... expected) {
   return has(subject, modules(name), expected...);
 }
+/// Passes if `subject` has a provider configuration that matches `name` and `expected`.
 template <std::same_as<Expectation>... Expectations>
 Verdict has_provider(const Subject& subject, std::string_view name,
                      const Expectations&... expected) {
@@ -98,7 +106,7 @@ Verdict has_data_source(const Subject& subject, std::string_view name,
 }
 /// @}
 
-/// Passes if exactly `count` selected blocks match.
+/// Passes if `selector` finds exactly `count` blocks in `subject` that match all of `expected`.
 ///
 ///     BOOST_TEST(count_is(doc, resources("aws_subnet"), 3));
 template <std::same_as<Expectation>... Expectations>
@@ -107,8 +115,8 @@ Verdict count_is(const Subject& subject, const Selector& selector, std::size_t c
   return detail::count_blocks(subject, count, selector, {expected...});
 }
 
-/// Passes if every selected block matches. Fails if no block is selected, so that a misspelled
-/// selector cannot pass.
+/// Passes if every block that `selector` finds in `subject` matches all of `expected`. Fails if no
+/// block is selected, so that a misspelled selector cannot pass.
 ///
 ///     BOOST_TEST(all(doc, resources(), with("tags.Owner")));
 template <std::same_as<Expectation>... Expectations>
@@ -116,7 +124,7 @@ Verdict all(const Subject& subject, const Selector& selector, const Expectations
   return detail::all_blocks(subject, selector, {expected...});
 }
 
-/// Passes if no selected block matches.
+/// Passes if `selector` finds no block in `subject` that matches all of `expected`.
 ///
 ///     BOOST_TEST(none(doc, resources("aws_security_group_rule"), with("type", "ingress")));
 template <std::same_as<Expectation>... Expectations>

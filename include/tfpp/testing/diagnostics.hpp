@@ -24,8 +24,9 @@ Verdict checks_clean(const Subject& subject, const CheckOptions& options = {});
 ///     BOOST_TEST(checks_clean({&network, &services}));
 Verdict checks_clean(const ModuleFiles& files, const CheckOptions& options = {});
 
-/// Passes if `check` reports `rule` for the block at `address`. In both patterns, `*` matches any
-/// string and `?` matches one byte. A diagnostic outside any block has an empty address.
+/// Passes if `check` reports `rule` for the block of `subject` at `address`. In both patterns, `*`
+/// matches any string and `?` matches one byte. A diagnostic outside any block has an empty
+/// address.
 ///
 ///     BOOST_TEST(has_diagnostic(doc, "undeclared-variable", "aws_instance.web"));
 ///     BOOST_TEST(has_diagnostic(load(text), "json-syntax"));
@@ -33,7 +34,7 @@ Verdict checks_clean(const ModuleFiles& files, const CheckOptions& options = {})
 /// @throws Error if `options` names an unknown rule.
 Verdict has_diagnostic(const Subject& subject, std::string_view rule,
                        std::string_view address = "*", const CheckOptions& options = {});
-/// Checks several documents as the files of one module.
+/// Checks `files` together as one module.
 Verdict has_diagnostic(const ModuleFiles& files, std::string_view rule,
                        std::string_view address = "*", const CheckOptions& options = {});
 

@@ -14,8 +14,12 @@ inline namespace v1 {
 namespace testing {
 
 /// A path into a block and a matcher for the value at that path. Created by `with` and `without`.
+///
+///     const Expectation owned = with("tags.Owner");
+///     BOOST_TEST(all(doc, resources(), owned));
 class Expectation {
  public:
+  /// Expects the value at `path` to satisfy `matcher`. An invalid path does not throw; see `error`.
   Expectation(std::string_view path, Matcher matcher);
 
   /// Returns why the path or the matcher is invalid, or an empty string if both are valid.
@@ -31,7 +35,7 @@ class Expectation {
   std::string error_;
 };
 
-/// Expects the value or the nested blocks at `path` to match.
+/// Expects the value or the nested blocks at `path` to satisfy `matcher`.
 ///
 ///     with("instance_type", "t3.micro")
 ///     with("tags.Name", regex("^web-"))
@@ -46,7 +50,9 @@ class Expectation {
 }
 /// Expects any value at `path`, including null: `with("tags.Owner")`.
 [[nodiscard]] inline Expectation with(std::string_view path) { return {path, anything()}; }
-/// Expects no value and no block at `path`: `without("user_data")`.
+/// Expects no value and no block at `path`.
+///
+///     without("user_data")
 [[nodiscard]] inline Expectation without(std::string_view path) { return {path, absent()}; }
 
 }  // namespace testing

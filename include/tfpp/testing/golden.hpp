@@ -10,7 +10,7 @@ namespace tfpp {
 inline namespace v1 {
 
 namespace testing {
-/// Passes if the document's JSON equals the file at `path`, byte for byte. The failure message
+/// Passes if the JSON of `subject` equals the file at `path`, byte for byte. The failure message
 /// shows the `diff`, or the first differing line if only the formatting differs.
 ///
 ///     BOOST_TEST(matches_golden(doc, "tests/expected/network.tf.json"));

@@ -105,8 +105,11 @@ class Matcher {
   std::string error_{};
 };
 
-/// A member of an object in braces: `{"Name", regex("^web-")}`.
+/// A member of an object in braces.
+///
+///     with("tags", superset({{"Name", regex("^web-")}}))
 struct MemberMatcher {
+  /// Expects the value with the key `member` to satisfy `expected`.
   MemberMatcher(std::string_view member, Matcher expected)
       : name(member), matcher(std::move(expected)) {}
 

@@ -49,17 +49,25 @@ class CaptureRule final : public MatcherRule {
 
 namespace testing {
 
-/// Matches any value, including null: `with("ports", elements(80, anything()))`.
+/// Matches any value, including null.
+///
+///     with("ports", elements(80, anything()))
 [[nodiscard]] Matcher anything();
 
-/// Matches a missing value: `with("tags", superset({{"Owner", absent()}}))`.
+/// Matches a missing value.
+///
+///     with("tags", superset({{"Owner", absent()}}))
 [[nodiscard]] Matcher absent();
 
-/// Matches exactly this string, never an expression: `literal("${a}")`. A plain string does the
-/// same; `literal` makes the intent explicit.
+/// Matches exactly this string, never an expression. A plain string does the same; `literal` makes
+/// the intent explicit.
+///
+///     with("user_data", literal("echo ${HOME}"))
 [[nodiscard]] Matcher literal(std::string_view text);
 
-/// Matches an expression given in native syntax, ignoring formatting: `expr_equal("a.b + 1")`.
+/// Matches an expression given in native syntax, ignoring formatting.
+///
+///     with("count", expr_equal("var.n + 1"))
 [[nodiscard]] Matcher expr_equal(std::string_view native);
 
 /// Matches an object or block that has at least these members. Nested objects may also have extra
@@ -85,8 +93,8 @@ template <std::convertible_to<Matcher> T>
   return detail::scoped(Matcher(value), false);
 }
 
-/// Matches a list, or nested blocks, with exactly these elements in this order. For plain values,
-/// `List{...}` works too.
+/// Matches a list, or nested blocks, with exactly the elements `first` and `more`, in this order.
+/// For plain values, `List{...}` works too.
 ///
 ///     with("ebs_block_device", elements(superset({{"volume_size", 10}}), anything()))
 template <std::convertible_to<Matcher>... More>
@@ -94,7 +102,7 @@ template <std::convertible_to<Matcher>... More>
   return detail::exact_elements({first, Matcher(more)...});
 }
 
-/// Matches a list, or nested blocks, that includes each of these elements.
+/// Matches a list, or nested blocks, that includes the element `first` and each of `more`.
 ///
 ///     with("security_groups", contains("sg-1"))
 template <std::convertible_to<Matcher>... More>
@@ -102,7 +110,7 @@ template <std::convertible_to<Matcher>... More>
   return detail::contained_elements({first, Matcher(more)...});
 }
 
-/// Like `contains`, but the elements must appear in this order.
+/// Like `contains`, but `first` and `more` must appear in this order.
 ///
 ///     with("zones", contains_in_order("a", "c"))    // matches ["a", "b", "c"]
 template <std::convertible_to<Matcher>... More>
@@ -116,8 +124,10 @@ template <std::convertible_to<Matcher>... More>
 ///     with("tags.Name", regex("^web-"))
 [[nodiscard]] Matcher regex(const std::string& pattern);
 
-/// Matches a number within `tolerance` of `number`: `with("threshold", close_to(0.8, 0.01))`. Both
-/// must be finite, and `tolerance` must not be negative.
+/// Matches a number within `tolerance` of `number`. Both must be finite, and `tolerance` must not
+/// be negative.
+///
+///     with("threshold", close_to(0.8, 0.01))
 [[nodiscard]] Matcher close_to(double number, double tolerance);
 
 /// Matches the content of a JSON string or a `jsonencode` call, such as an IAM policy.

@@ -10,9 +10,9 @@ inline namespace v1 {
 
 namespace testing {
 
-/// Passes if the block `from` refers to `to` in an expression, in `depends_on` or in `provider`.
-/// Both are address patterns, where `*` matches any string and `?` matches one byte. `to` does not
-/// have to be declared in the document.
+/// Passes if the block `from` of `subject` refers to `to` in an expression, in `depends_on` or in
+/// `provider`. Both are address patterns, where `*` matches any string and `?` matches one byte.
+/// `to` does not have to be declared in the document.
 ///
 ///     BOOST_TEST(references(doc, "aws_subnet.a", "aws_vpc.main"));
 ///     BOOST_TEST(references(doc, "output.*", "var.env"));

@@ -37,6 +37,7 @@ namespace testing {
 /// first label (`aws_ami`). In each part, `*` matches any string and `?` matches one byte.
 class Selector {
  public:
+  /// Selects the blocks that match `name`. Prefer functions such as `resources` and `blocks`.
   /// @param type the block type: `resource`, `moved`
   /// @param root the address prefix: `data`, `var`
   /// @param noun the term used in messages
@@ -130,33 +131,59 @@ class Selector {
 
 /// @name Selectors for each block type. See `Selector` for the syntax of `name`.
 /// @{
+
+/// Selects managed resources by type, or by type and name.
+///
+///     resources("aws_instance.web*")
 [[nodiscard]] inline Selector resources(std::string_view name = "*") {
   return {"resource", "resource", "resource", name};
 }
+/// Selects data sources by type, or by type and name.
+///
+///     data_sources("aws_ami")
 [[nodiscard]] inline Selector data_sources(std::string_view name = "*") {
   return {"data", "data", "data source", name};
 }
+/// Selects ephemeral resources by type, or by type and name.
+///
+///     ephemerals("random_password.db")
 [[nodiscard]] inline Selector ephemerals(std::string_view name = "*") {
   return {"ephemeral", "ephemeral", "ephemeral resource", name};
 }
+/// Selects input variables by name.
+///
+///     all(doc, variables(), with("description"))
 [[nodiscard]] inline Selector variables(std::string_view name = "*") {
   return {"variable", "var", "variable", name};
 }
+/// Selects outputs by name.
+///
+///     all(doc, outputs("*_password"), with("sensitive", true))
 [[nodiscard]] inline Selector outputs(std::string_view name = "*") {
   return {"output", "output", "output", name};
 }
+/// Selects module calls by name.
+///
+///     has(doc, modules("vpc"), with("source", "./vpc"))
 [[nodiscard]] inline Selector modules(std::string_view name = "*") {
   return {"module", "module", "module", name};
 }
 /// Selects provider configurations: `aws` for any alias, `aws.west` for one alias.
+///
+///     has(doc, providers("aws.west"), with("region", "us-west-2"))
 [[nodiscard]] inline Selector providers(std::string_view name = "*") {
   return {"provider", "provider", "provider configuration", name};
 }
 /// Selects local values. Paths start inside the value; the empty path is the value itself.
+///
+///     has(doc, locals("tags"), with("Owner", "ops"))
 [[nodiscard]] inline Selector locals(std::string_view name = "*") {
   return {"local", "local", "local value", name};
 }
-/// Selects blocks of any type: `blocks("moved")`, `blocks("check", "health")`.
+/// Selects blocks of any type.
+///
+///     blocks("moved")
+///     blocks("check", "health")
 [[nodiscard]] inline Selector blocks(std::string_view type, std::string_view name = "*") {
   return {type, type, detail::joined({type, " block"}), name};
 }

@@ -35,12 +35,15 @@ namespace testing {
 /// instead of `!`, which drops the message and is also true for a subject that fails to load.
 class [[nodiscard]] Verdict {
  public:
+  /// Creates a verdict that has `passed` or not, with `message` as its explanation.
   Verdict(bool passed, std::string message) : passed_(passed), message_(std::move(message)) {}
 
+  /// Returns true if the predicate passed.
   [[nodiscard]] explicit operator bool() const noexcept { return passed_; }
   /// Returns the explanation. It can span several lines and has no trailing newline.
   [[nodiscard]] const std::string& message() const noexcept { return message_; }
 
+  /// Converts to the result type of a test framework, such as GoogleTest's, and keeps the message.
   template <detail::AssertionResult T>
   operator T() const {  // NOLINT(google-explicit-constructor): required by EXPECT_TRUE
     T result(passed_);
@@ -48,6 +51,7 @@ class [[nodiscard]] Verdict {
     return result;
   }
 
+  /// Prints `message()`.
   template <detail::TextStream Stream>
   friend Stream& operator<<(Stream& stream, const Verdict& verdict) {
     return detail::write_text(stream, verdict.message_);

@@ -122,6 +122,9 @@ constexpr bool is_json_number(std::string_view text) noexcept {
 /// A decimal number of any length, stored exactly as written. Created by `number`.
 class Number {
  public:
+  /// Returns the number as it was written.
+  ///
+  ///     number("1e400").text()   // "1e400"
   [[nodiscard]] std::string_view text() const noexcept { return text_; }
   friend bool operator==(const Number&, const Number&) = default;
 

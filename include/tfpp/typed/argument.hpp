@@ -16,6 +16,9 @@
 #include <utility>
 
 /// The parameter types of generated setters for arguments.
+///
+///     Data& input(Argument<names::input, Any> value) { return store(*this, value); }
+///     Data& output(ReadOnly<names::output>) const;
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
@@ -204,14 +207,14 @@ struct ReadOnly {
   // NOLINTEND(google-explicit-constructor)
 };
 
-/// Implements a setter.
+/// Stores `argument` in `owner` and returns `owner`. Implements a setter.
 template <class Owner>
 Owner& store(Owner& owner, const detail::PendingArgument& argument) {
   argument.store_in(owner.untyped());
   return owner;
 }
 
-/// Implements the setter for one entry of a map of blocks or objects.
+/// Stores `entry` under `key` in a map of blocks or objects. Implements a setter.
 template <class Owner, class Pending>
 Owner& store(Owner& owner, std::string_view key, Pending& entry) {
   entry.set_key(key);

@@ -15,6 +15,8 @@
 
 /// The base classes of generated top-level blocks. They repeat the meta-arguments of the untyped
 /// classes, which document them, so that a chain of calls keeps the generated type.
+///
+///     aws::Instance("web").count(2).ami("ami-1")  // count returns an aws::Instance&
 namespace tfpp {
 inline namespace v1 {
 namespace typed {
@@ -25,14 +27,17 @@ class RepeatedBlock : public TypedBody<Derived, Untyped> {
  public:
   using TypedBody<Derived, Untyped>::TypedBody;
 
+  /// Sets the number of instances; see `WithCountAndForEach::count`.
   Derived& count(const ValueView& instances,
                  Location where = Location::current()) TFPP_LIFETIMEBOUND {
     return this->derived(Untyped::count(instances, where));
   }
+  /// Creates an instance for each element of a map or set; see `WithCountAndForEach::for_each`.
   Derived& for_each(const ValueView& collection,
                     Location where = Location::current()) TFPP_LIFETIMEBOUND {
     return this->derived(Untyped::for_each(collection, where));
   }
+  /// Selects the provider configuration; see `WithProvider::provider`.
   template <ProviderLike P>
   Derived& provider(const P& configuration) TFPP_LIFETIMEBOUND {
     return this->derived(Untyped::provider(configuration));
@@ -63,6 +68,7 @@ class ReferableBlock : public RepeatedBlock<Derived, Untyped> {
     return RefTo<Attributes<R>, 1>((is_map ? Expr(fn::values(this->ref())) : this->ref()).splat());
   }
 
+  /// Declares dependencies that no reference shows; see `WithDependsOn::depends_on`.
   template <class... Objects>
   Derived& depends_on(const Objects&... objects) TFPP_LIFETIMEBOUND {
     return this->derived(Untyped::depends_on(objects...));
@@ -78,13 +84,16 @@ class ObjectBlock : public ReferableBlock<Derived, Untyped, R> {
  public:
   using ReferableBlock<Derived, Untyped, R>::ReferableBlock;
 
+  /// Adds the `lifecycle` block; see `ProviderObject::lifecycle`.
   Derived& lifecycle(const Lifecycle& settings) TFPP_LIFETIMEBOUND {
     return this->derived(Untyped::lifecycle(settings));
   }
+  /// Adds the connection settings for all provisioners; see `Resource::connection`.
   Derived& connection(const Connection& settings)
       TFPP_LIFETIMEBOUND requires std::same_as<Untyped, Resource> {
     return this->derived(Untyped::connection(settings));
   }
+  /// Adds a provisioner, which runs after those added earlier; see `Resource::provisioner`.
   Derived& provisioner(const Provisioner& step)
       TFPP_LIFETIMEBOUND requires std::same_as<Untyped, Resource> {
     return this->derived(Untyped::provisioner(step));
@@ -97,14 +106,17 @@ class ModuleBlock : public ReferableBlock<Derived, Untyped, R> {
  public:
   using ReferableBlock<Derived, Untyped, R>::ReferableBlock;
 
+  /// Sets where Terraform finds the module; see `Module::source`.
   Derived& source(const ValueView& address,
                   Location where = Location::current()) TFPP_LIFETIMEBOUND {
     return this->derived(Untyped::source(address, where));
   }
+  /// Restricts the versions of a registry module; see `Module::version`.
   Derived& version(const ValueView& constraint,
                    Location where = Location::current()) TFPP_LIFETIMEBOUND {
     return this->derived(Untyped::version(constraint, where));
   }
+  /// Passes provider configurations to the module; see `Module::providers`.
   Derived& providers(std::initializer_list<ProviderMapping> mappings) TFPP_LIFETIMEBOUND {
     return this->derived(Untyped::providers(mappings));
   }
@@ -116,10 +128,12 @@ class QueryBlock : public RepeatedBlock<Derived, Untyped> {
  public:
   using RepeatedBlock<Derived, Untyped>::RepeatedBlock;
 
+  /// Sets whether the results contain whole resources; see `ListResource::include_resource`.
   Derived& include_resource(const ValueView& on,
                             Location where = Location::current()) TFPP_LIFETIMEBOUND {
     return this->derived(Untyped::include_resource(on, where));
   }
+  /// Sets the maximum number of results; see `ListResource::limit`.
   Derived& limit(const ValueView& results,
                  Location where = Location::current()) TFPP_LIFETIMEBOUND {
     return this->derived(Untyped::limit(results, where));
@@ -132,9 +146,11 @@ class ProviderBlock : public TypedBody<Derived, Untyped> {
  public:
   using TypedBody<Derived, Untyped>::TypedBody;
 
+  /// Names an additional configuration of the provider; see `Provider::alias`.
   Derived& alias(std::string_view name) TFPP_LIFETIMEBOUND {
     return this->derived(Untyped::alias(name));
   }
+  /// Creates a configuration for each element (OpenTofu only); see `Provider::for_each`.
   Derived& for_each(const ValueView& collection,
                     Location where = Location::current()) TFPP_LIFETIMEBOUND {
     return this->derived(Untyped::for_each(collection, where));

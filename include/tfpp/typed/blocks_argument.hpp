@@ -12,6 +12,8 @@
 #include <utility>
 
 /// The parameter type of generated setters for nested blocks.
+///
+///     Data& store(Blocks<names::store, Store, single> value);  // a generated setter
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
@@ -189,7 +191,7 @@ class Blocks : public detail::PendingBlocks {
   }
 };
 
-/// Implements a setter.
+/// Stores `blocks` in `owner` and returns `owner`. Implements a setter.
 template <class Owner>
 Owner& store(Owner& owner, const detail::PendingBlocks& blocks) {
   blocks.store_in(owner.untyped());

@@ -11,6 +11,8 @@ inline namespace v1 {
 namespace typed {
 
 /// Checks one argument for the variadic parameter `Parameter`. It may also be `expand(list)`.
+///
+///     variadic<Parameter>(values)...  // in the call that a generated function builds
 template <class Parameter, class V>
 auto variadic(const V& argument) {
   if constexpr (detail::is_expansion<V>) {

@@ -134,6 +134,8 @@ namespace typed {
 
 /// The base of every generated class that has a body. It is an `Untyped`, such as a `Resource` or a
 /// `Body`, whose common setters return the generated class. `FluentBody` documents them.
+///
+///     aws::Instance("web").comment("Public.").ami("ami-1")  // comment returns an aws::Instance&
 template <class Derived, class Untyped = Body>
 class TypedBody : public Untyped {
  public:
@@ -148,18 +150,25 @@ class TypedBody : public Untyped {
   [[nodiscard]] Untyped& untyped() noexcept TFPP_LIFETIMEBOUND { return *this; }
   [[nodiscard]] const Untyped& untyped() const noexcept TFPP_LIFETIMEBOUND { return *this; }
 
+  /// Adds a comment; see `FluentBody::comment`.
   Derived& comment(std::string_view text) TFPP_LIFETIMEBOUND {
     return derived(Untyped::comment(text));
   }
+  /// Sets the argument `name` to `value` without checking it against the schema; see
+  /// `FluentBody::set`.
   Derived& set(const Name& name, const ValueView& value,
                Location where = Location::current()) TFPP_LIFETIMEBOUND {
     return derived(Untyped::set(name, value, where));
   }
+  /// Removes an argument; see `FluentBody::erase`.
   Derived& erase(const Name& name) TFPP_LIFETIMEBOUND { return derived(Untyped::erase(name)); }
+  /// Adds a nested block of this `type` with a copy of `body`, without checking it against the
+  /// schema; see `FluentBody::block`.
   Derived& block(const Name& type, const Body& body,
                  Location where = Location::current()) TFPP_LIFETIMEBOUND {
     return derived(Untyped::block(type, body, where));
   }
+  /// Adds a `dynamic` block; see `FluentBody::dynamic`.
   Derived& dynamic(const Dynamic& blocks) TFPP_LIFETIMEBOUND {
     return derived(Untyped::dynamic(blocks));
   }
@@ -177,6 +186,10 @@ class NestedObject : public detail::TypedObject {
   /// The attributes that JSON syntax does not let you omit. They are null unless they are set.
   static constexpr const char* tfpp_nulls = "";
 
+  /// Lets `object` be passed as a value, by emitting it to `sink`. Unset attributes that JSON
+  /// syntax requires are null.
+  ///
+  ///     Locals().set("rule", rule)  // rule is an object of a generated class
   friend void emit_value(ValueSink& sink, const NestedObject& object) {
     detail::emit_with_nulls(sink, object.untyped(), Derived::tfpp_nulls);
   }

@@ -12,6 +12,8 @@
 
 /// References that keep their type through attributes, indexes and splats.
 ///
+///     auto id() const { return refer<String>(*this, "id"); }  // a generated getter
+///
 /// After a splat, further steps apply to each element. `Splats` counts the splats so far, and `T`
 /// is the type that the next step sees.
 ///
@@ -112,7 +114,8 @@ class CollectionRef : public Ref<detail::after_splats(T::type, Splats)> {
   }
 };
 
-/// Implements a getter of a block or of a reference to an object.
+/// Refers to the attribute `name` of `owner`, which is a block or a reference to an object.
+/// Implements a getter.
 template <class T, class Owner>
 auto refer(const Owner& owner, const char* name) {
   if constexpr (std::derived_from<Owner, Expr>) {
@@ -122,8 +125,9 @@ auto refer(const Owner& owner, const char* name) {
   }
 }
 
-/// Like `refer`, for an attribute that a reference to a resource cannot name: `count`, or a name
-/// that is not an identifier. Terraform does not restrict the steps after a splat.
+/// Like `refer`, for an attribute `name` of `owner` that a reference to a resource cannot name:
+/// `count`, or a name that is not an identifier. Terraform does not restrict the steps after a
+/// splat.
 template <class T, class Owner>
 auto look_up(const Owner& owner, const char* name) {
   if constexpr (requires { requires Owner::tfpp_splats != 0; }) {

@@ -34,32 +34,40 @@ namespace typed {
 using Location = std::source_location;
 using detail::Blank;
 
+/// The schema type `string`.
 struct String {
   static constexpr KnownType type = types::string;
 };
+/// The schema type `number`.
 struct Number {
   static constexpr KnownType type = types::number;
 };
+/// The schema type `bool`.
 struct Bool {
   static constexpr KnownType type = types::bool_;
 };
+/// The type of an attribute that may have any type.
 struct Any {
   static constexpr KnownType type = types::any;
 };
+/// A tuple whose element types are not checked.
 struct Tuple {
   static constexpr KnownType type = types::any_tuple;
 };
 
+/// The schema type `list(T)`.
 template <class T>
 struct List {
   using Element = T;
   static constexpr KnownType type = detail::collection_type("list", T::type);
 };
+/// The schema type `set(T)`.
 template <class T>
 struct Set {
   using Element = T;
   static constexpr KnownType type = detail::collection_type("set", T::type);
 };
+/// The schema type `map(T)`.
 template <class T>
 struct Map {
   using Element = T;
@@ -90,6 +98,7 @@ enum Flag : unsigned {
 
 // The message of a static_assert cannot contain a template argument. An unavailable function puts
 // both the argument's name and a sentence on the first line of the error.
+/// @cond
 
 template <const char* Name, class Expected, class Found>
 __attribute__((unavailable("Terraform cannot convert this value to the argument's type"))) void
@@ -113,6 +122,7 @@ needs_key();
 template <const char* Name>
 __attribute__((unavailable("take the parameter by reference: [](auto& block) { ... }"))) void
 fills_a_copy();
+/// @endcond
 
 }  // namespace typed
 

@@ -71,6 +71,7 @@ class BlockView {
 
   /// Returns false if the view is absent.
   [[nodiscard]] bool exists() const noexcept { return node_ != nullptr; }
+  /// Returns `exists()`, so that a lookup can be tested with `if`.
   explicit operator bool() const noexcept { return exists(); }
 
   /// Returns the block type, such as `resource` or `lifecycle`. A plain `Body` has an empty type.
@@ -86,6 +87,7 @@ class BlockView {
     for (std::size_t i = 0; i < label_count(); ++i) out.push_back(label(i));
     return out;
   }
+  /// Returns the number of labels: 2 for a resource, and 0 for an absent view.
   [[nodiscard]] std::size_t label_count() const noexcept {
     return form_ == TextForm::block && exists() ? detail::read_node(node_).aux : 0U;
   }
@@ -201,6 +203,7 @@ class BlockView {
     if (!exists() || form_ > TextForm::items) return;
     for (const char* item = first_item(); item != end_; item = detail::after_item(item)) f(item);
   }
+  /// Internal. Calls `f` with the name and the value of each argument.
   template <class F>
   void for_each_argument(const F& f) const {
     if (!exists()) return;
@@ -216,6 +219,7 @@ class BlockView {
         f(detail::text_of(item), value_of(item));
     });
   }
+  /// Internal. Calls `f` with the node of each nested block.
   template <class F>
   void for_each_block(const F& f) const {
     for_each_item([&](const char* item) {

@@ -90,6 +90,7 @@ class ValueReader {
 
   /// Returns false if the reader is absent. An explicit `null` exists.
   [[nodiscard]] bool exists() const noexcept { return node_ != nullptr; }
+  /// Returns `exists()`, not the value. A stored `false` gives true.
   explicit operator bool() const noexcept { return exists(); }
 
   /// Returns the kind of the value, or `null` if it is absent. Takes constant time except for raw
@@ -104,10 +105,15 @@ class ValueReader {
     }
     return static_cast<ValueKind>(node.tag);
   }
+  /// Returns true for an explicit `null`, and for an absent value.
   [[nodiscard]] bool is_null() const { return kind() == ValueKind::null; }
+  /// Returns true for a literal string, but not for a template that contains an expression.
   [[nodiscard]] bool is_string() const { return kind() == ValueKind::text; }
+  /// Returns true if Terraform must evaluate the value, as it does a reference or a template.
   [[nodiscard]] bool is_expr() const { return kind() == ValueKind::expression; }
+  /// Returns true for a literal list, but not for an expression that yields one.
   [[nodiscard]] bool is_list() const { return kind() == ValueKind::list; }
+  /// Returns true for a literal object, but not for an expression that yields one.
   [[nodiscard]] bool is_object() const { return kind() == ValueKind::object; }
 
   /// Returns a string that is known without evaluation. Where Terraform reads a reference, keyword
@@ -242,6 +248,7 @@ class ValueReader {
   /// Returns the number of list elements or object members, or 0 for other kinds. Takes linear
   /// time.
   [[nodiscard]] std::size_t size() const noexcept;
+  /// Returns whether `size()` is 0, which includes all values other than lists and objects.
   [[nodiscard]] bool empty() const noexcept { return size() == 0; }
 
   /// Iterates over the elements of a list. The range is empty for other kinds.
@@ -293,13 +300,15 @@ class ValueReader {
     return out.take();
   }
 
-  /// Lets a reader be passed wherever a value is expected.
+  /// Lets a reader be passed wherever a value is expected. Emits `value` to `sink`, or null if it
+  /// is absent.
   ///
   ///     other.set("ami", web.get("ami"));
   friend void emit_value(ValueSink& sink, const ValueReader& value) {
     if (!value.exists()) return sink.null();
     emit_stored(sink, value.node_);
   }
+  /// Internal. Emits the value at `node`.
   static void emit_stored(ValueSink& sink, const char* node) {
     if (!sink.stored_node(node)) detail::emit_node(sink, node);
   }
@@ -312,8 +321,10 @@ class ValueReader {
 
   /// Internal. Returns the node, or null if the value is absent.
   [[nodiscard]] const char* node() const noexcept { return node_; }
+  /// Internal. Returns the block and argument that contain the value.
   [[nodiscard]] const detail::ValuePlace& place() const noexcept { return place_; }
-  /// Throws an `Error` that names the place of this value.
+  /// Reports a value that cannot be used.
+  /// @throws Error always. Its message is the location of this value, followed by `parts`.
   [[noreturn]] void fail(std::initializer_list<std::string_view> parts) const {
     std::string place = place_.block == nullptr ? "" : detail::describe_with_place(place_.block);
     place.append(place.empty() || place_.name.empty() ? "" : ", ").append(place_.name);
@@ -388,6 +399,7 @@ class ValueReader::Iterator {
   using iterator_category = std::input_iterator_tag;
 
   Iterator() = default;
+  /// Internal. Points to the element at `node`.
   Iterator(const char* node, const detail::ValuePlace& place) noexcept
       : node_(node), place_(place) {}
   [[nodiscard]] ValueReader operator*() const noexcept { return {node_, place_}; }
