@@ -19,7 +19,7 @@ extra_css: [site.css]
 markdown_extensions: [pymdownx.highlight, pymdownx.superfences, toc: {permalink: true}]
 nav:
   - Home: README.md
-  - Start: [docs/start.md, docs/installing.md, examples/README.md]
+  - Start: [docs/start.md, docs/installing.md, examples/README.md, docs/playground.md]
   - Guides:
       - docs/values.md
       - docs/expressions.md
