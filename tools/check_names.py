@@ -1,0 +1,67 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: BSL-1.0
+"""Checks that the C++ names in the prose of README.md and docs/ exist in the sources.
+
+Usage: tools/check_names.py [ROOT]
+
+The check reads the spans in `backticks` outside code blocks. It ignores comments in the sources.
+
+- A header, such as `<tfpp/load.hpp>` or `text/escape.hpp`, is the end of a file's path. Paths
+  that do not start with one of the repository's folders or layers are skipped.
+- A macro or variable such as `TFPP_INLINE` is a word in a source file. So is a call such as `size()`.
+  In a chain, only the first call is checked, because later ones may come from a provider's schema.
+- In a name such as `Document::add`, each pair of neighboring parts appears together in one source
+  file. Names from other libraries are skipped.
+"""
+import re
+import sys
+from pathlib import Path
+
+FOLDERS = ["include", "src", "tools", "tests", "examples", "benchmarks", "cmake", "packaging", ".ci"]
+CODE_OR_SPAN = re.compile(r"^ *```.*?^ *```|^ {4}[^\n]*|`([^`]+)`", re.M | re.S)
+COMMENT = re.compile(r"^\s*(//|# ).*", re.M)
+WORD = re.compile(r"(?:-D)?(\w+)")
+FOREIGN = {"std", "boost", "Boost"}
+
+
+class Sources:
+    def __init__(self, root):
+        files = [path for folder in FOLDERS for path in (root / folder).rglob("*") if path.is_file()]
+        files += root.glob("CMakeLists.txt")
+        self.paths = ["/" + path.relative_to(root).as_posix() for path in files]
+        self.folders = {"tfpp", *FOLDERS, *(path.name for path in root.glob("include/tfpp/*"))}
+        self.words = [set(WORD.findall(COMMENT.sub("", path.read_text(encoding="utf-8", errors="replace"))))
+                      for path in files if path.suffix not in (".md", ".json", ".tf")]
+
+    def has_words(self, *words):
+        return any(each.issuperset(words) for each in self.words)
+
+    def unknown_names(self, span):
+        for header in re.findall(r"(?<![\w*/])\w+(?:/[a-z0-9_]+)+\.[hi]pp\b", span):
+            if header.split("/")[0] in self.folders and not any(path.endswith("/" + header) for path in self.paths):
+                yield header
+        for word in re.findall(r"TFPP_\w+", span) + re.findall(r"\w+(?=\(\))", span)[:1]:
+            if not self.has_words(word):
+                yield word
+        for name in re.findall(r"\w+(?:::\w+)+", span):
+            parts = name.split("::")
+            if parts[0] not in FOREIGN and not all(map(self.has_words, parts, parts[1:])):
+                yield name
+
+
+def main():
+    root = Path(sys.argv[1]) if len(sys.argv) > 1 else Path(__file__).resolve().parents[1]
+    sources, problems = Sources(root), []
+    pages = [*root.glob("README.md"), *sorted(root.glob("docs/**/*.md"))]
+    for page in pages:
+        text = page.read_text(encoding="utf-8")
+        for match in CODE_OR_SPAN.finditer(text):
+            for name in sources.unknown_names(match[1] or ""):
+                line = text.count("\n", 0, match.start()) + 1
+                problems.append(f"{page.relative_to(root)}:{line}: the sources have no {name}")
+    print("\n".join(problems) or f"names: {len(pages)} pages match the sources")
+    return 1 if problems else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
