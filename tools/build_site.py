@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: BSL-1.0
-"""Builds the documentation site with MkDocs and Doxygen. Fails if a link is broken.
+"""Builds the documentation site with MkDocs and Doxygen. Fails if a link is broken, if a page names
+code that does not exist, or if the reference is incomplete.
 
 Usage: tools/build_site.py OUTPUT
 
@@ -76,9 +77,12 @@ def main():
                 "generated from the doc comments. [Which header to include](docs/headers.md) is a shorter list.\n")
     shutil.copy(ROOT / "docs/site.css", pages.folder)
     environment = {**os.environ, "TFPP_PAGES": str(pages.folder)}
-    subprocess.run(["doxygen", "docs/Doxyfile"], cwd=ROOT, env=environment, check=True)
-    subprocess.run(["mkdocs", "build", "--strict", "--config-file", "docs/mkdocs.yml", "--site-dir", output / "site"],
-                   cwd=ROOT, env=environment, check=True)
+    for command in (["tools/check_names.py"],
+                    ["doxygen", "docs/Doxyfile"],
+                    ["tools/check_reference.py", output / "xml"],
+                    ["mkdocs", "build", "--strict", "--config-file", "docs/mkdocs.yml", "--site-dir", output / "site"]):
+        if subprocess.run(command, cwd=ROOT, env=environment, check=False).returncode != 0:
+            sys.exit(f"{command[0]} failed")
     print(f"To read and search the site, run: python3 -m http.server --bind 127.0.0.1 --directory {output / 'site'}")
 
 

@@ -1,0 +1,15 @@
+#!/usr/bin/env perl
+# SPDX-License-Identifier: BSL-1.0
+# Prints a header as Doxygen should read it. Every line keeps its number.
+use strict;
+use warnings;
+
+local $/;
+$_ = <>;
+# The header comment describes the file, not the namespace that follows it.
+s{\A((?:(?!namespace ).*\n)*?)\n((?:///.*\n)+)(?=\n|namespace )}{$1/// \@file\n$2};
+# Users write tfpp::Document, not tfpp::v1::Document.
+s{^inline namespace v1 \{}{extern "C++" \{}mg;
+# A comment that starts with "Internal" hides a member that only the library should use.
+s{^( *///) (?=Internal\b)}{$1 \@private }mg;
+print;
