@@ -15,6 +15,9 @@ import subprocess
 import sys
 from pathlib import Path
 
+sys.dont_write_bytecode = True  # keeps __pycache__ out of the source tree
+from check_layers import reachable, read_includes, without_definitions
+
 ROOT = Path(__file__).resolve().parents[1]
 # Code comes first, so that brackets in it are not taken for links.
 CODE_OR_LINK = re.compile(r"^```.*?^```|^ {4}[^\n]*|`[^`\n]*`|\]\((?!\w+:)([^)#\s]*)(#[^)\s]*)?\)", re.M | re.S)
@@ -63,6 +66,23 @@ class Pages:
         self.write(source, CODE_OR_LINK.sub(lambda match: self.link(source, match), text))
 
 
+def name_public_headers(folder):
+    """Makes the reference name a public header for each class that a private header defines."""
+    headers = without_definitions(read_includes(ROOT))
+    reached = {name: reachable(headers, [name], lambda _: True)
+               for name in headers if re.fullmatch(r"tfpp/\w+\.hpp", name)}
+
+    def public(match):
+        # The usual header comes first, then the layer's own, then the one that includes the least.
+        candidates = ["tfpp/tfpp.hpp", f"{match[2]}.hpp", *sorted(reached, key=lambda name: len(reached[name]))]
+        header = next((name for name in candidates if match[1] in reached.get(name, [])), match[1])
+        return f"#include &lt;{header}&gt;"
+
+    for page in folder.glob("*.html"):
+        text = page.read_text(encoding="utf-8")
+        page.write_text(re.sub(r"#include &lt;((tfpp/(?!blocks/)\w+)/[\w/]+\.hpp)&gt;", public, text), encoding="utf-8")
+
+
 def main():
     if len(sys.argv) != 2:
         sys.exit(__doc__)
@@ -83,6 +103,7 @@ def main():
                     ["mkdocs", "build", "--strict", "--config-file", "docs/mkdocs.yml", "--site-dir", output / "site"]):
         if subprocess.run(command, cwd=ROOT, env=environment, check=False).returncode != 0:
             sys.exit(f"{command[0]} failed")
+    name_public_headers(output / "site/api")
     print(f"To read and search the site, run: python3 -m http.server --bind 127.0.0.1 --directory {output / 'site'}")
 
 

@@ -12,4 +12,6 @@ s{\A((?:(?!namespace ).*\n)*?)\n((?:///.*\n)+)(?=\n|namespace )}{$1/// \@file\n$
 s{^inline namespace v1 \{}{extern "C++" \{}mg;
 # A comment that starts with "Internal" hides a member that only the library should use.
 s{^( *///) (?=Internal\b)}{$1 \@private }mg;
+# In prose, "Terraform" is the program. The % keeps Doxygen from linking it to the class.
+s{^( *///<? (?! {4}).*)}{$1 =~ s/(?:`[^`]*`|"[^"]*")(*SKIP)(*FAIL)|(?<=[ (])(?=Terraform\b(?!::))/%/gr}mge;
 print;

@@ -7,10 +7,10 @@ command -v doxygen >/dev/null || { echo 'skipped: there is no doxygen on PATH'; 
 repository=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 root=$(mktemp -d)
 trap 'rm -rf "$root"' EXIT
-cd "$root" && mkdir -p include/tfpp pages && ln -s "$repository/tools" tools || exit
+cd "$root" && mkdir -p include/tfpp pages && ln -s "$repository"/{docs,tools} . || exit
 
 check() {
-  { cat "$repository/docs/Doxyfile"; echo 'GENERATE_HTML = NO'; } | TFPP_PAGES=pages doxygen - &&
+  { cat docs/Doxyfile; echo 'GENERATE_HTML = NO'; } | TFPP_PAGES=pages doxygen - &&
     tools/check_reference.py xml .
 }
 
