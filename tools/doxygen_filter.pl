@@ -14,4 +14,8 @@ s{^inline namespace v1 \{}{extern "C++" \{}mg;
 s{^( *///) (?=Internal\b)}{$1 \@private }mg;
 # In prose, "Terraform" is the program. The % keeps Doxygen from linking it to the class.
 s{^( *///<? (?! {4}).*)}{$1 =~ s/(?:`[^`]*`|"[^"]*")(*SKIP)(*FAIL)|(?<=[ (])(?=Terraform\b(?!::))/%/gr}mge;
+# Users call the members that public classes inherit from these bases, so they leave `detail`.
+my $bases = qr/ExpressionOperators|StoredList|StoredValue|ValuesFile/;
+s{^\n((?:(?:///|template ).*\n)*class (?:$bases) (?:.*\n)*?\};)}{\}\n$1 namespace detail \{}mg;
+s{detail::(?=(?:$bases)\b)}{}g;
 print;

@@ -58,7 +58,9 @@ inline bool holds_expression(const char* at) noexcept {
 /// A single value on its own tape. The common base of `Value`, `Literal`, `Object` and `List`.
 class StoredValue : public Printable {
  public:
-  /// Returns the kind of the value, such as `ValueKind::number` for `Value(1)`.
+  /// Returns the kind of the value.
+  ///
+  ///     Value(1).kind()  // ValueKind::number
   [[nodiscard]] ValueKind kind() const noexcept {
     return static_cast<ValueKind>(read_node(node()).tag);
   }
@@ -98,16 +100,19 @@ class StoredValue : public Printable {
     return RequiredEquality<A>::type::of_values(a, b);
   }
 
+  /// Lets `value` be passed wherever a value is expected, by emitting it to `sink`.
+  ///
+  ///     web.set("ports", List{80, 443});  // "ports": [80, 443]
   friend void emit_value(ValueSink& sink, const StoredValue& value) {
     emit_stored(sink, value.node());
   }
+  /// Internal. Emits the value at `node`.
   static void emit_stored(ValueSink& sink, const char* node) {
     check_not_moved_from(node);
     if (!sink.stored_node(node)) emit_node(sink, node);
   }
 
-  /// Returns the tape node, for use by the library only. A moved-from value reads as null and
-  /// cannot be written.
+  /// Internal. Returns the tape node. A moved-from value reads as null and cannot be written.
   [[nodiscard]] const char* node() const noexcept {
     return tape_.empty() ? moved_from_node : tape_.data();
   }

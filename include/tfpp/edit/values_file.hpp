@@ -20,8 +20,8 @@ namespace detail {
 template <class Derived, FileKind Kind>
 class ValuesFile : public Document {
  public:
-  /// Sets a value. An existing value keeps its position, and an empty optional removes it. On
-  /// average, takes time linear in the size of the value.
+  /// Sets `name` to `value`. An existing value keeps its position, and an empty optional removes
+  /// it. On average, takes time linear in the size of the value.
   ///
   ///     values.set("region", "eu-west-1");  // "region": "eu-west-1"
   ///
@@ -33,6 +33,8 @@ class ValuesFile : public Document {
     return derived();
   }
   /// Removes a value. Does nothing if it is not set.
+  ///
+  ///     values.erase("region");
   Derived& erase(const Name& name) TFPP_LIFETIMEBOUND {
     DocumentAccess::header(*this).erase(name);
     return derived();
@@ -52,6 +54,8 @@ class ValuesFile : public Document {
     return DocumentAccess::header(*this).get(name);
   }
   /// Returns all names and values in order.
+  ///
+  ///     for (const ArgumentView& each : values.values()) std::cout << each.name << '\n';
   [[nodiscard]] std::vector<ArgumentView> values() const {
     return DocumentAccess::header(*this).arguments();
   }

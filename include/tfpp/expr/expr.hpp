@@ -123,30 +123,36 @@ class ExpressionOperators : public Printable {
   /// @throws Error if an operand is NaN or infinite.
   /// @see https://developer.hashicorp.com/terraform/language/expressions/operators
   /// @{
+
+  /// Builds a sum of numbers.
   template <class L, class R>
   requires AnyOperands<L, R>
   [[nodiscard]] friend auto operator+(const L& left, const R& right) {
     check_arithmetic<L, R>();
     return binary(left, " + ", right, Precedence::additive);
   }
+  /// Builds a difference of numbers.
   template <class L, class R>
   requires AnyOperands<L, R>
   [[nodiscard]] friend auto operator-(const L& left, const R& right) {
     check_arithmetic<L, R>();
     return binary(left, " - ", right, Precedence::additive);
   }
+  /// Builds a product.
   template <class L, class R>
   requires AnyOperands<L, R>
   [[nodiscard]] friend auto operator*(const L& left, const R& right) {
     check_arithmetic<L, R>();
     return binary(left, " * ", right, Precedence::multiplicative);
   }
+  /// Builds a quotient, which Terraform does not round to a whole number.
   template <class L, class R>
   requires AnyOperands<L, R>
   [[nodiscard]] friend auto operator/(const L& left, const R& right) {
     check_arithmetic<L, R>();
     return binary(left, " / ", right, Precedence::multiplicative);
   }
+  /// Builds the remainder of a division.
   template <class L, class R>
   requires AnyOperands<L, R>
   [[nodiscard]] friend auto operator%(const L& left, const R& right) {
@@ -183,16 +189,19 @@ class ExpressionOperators : public Printable {
   [[nodiscard]] friend auto operator>=(const L& left, const R& right) {
     return binary(left, " >= ", right, Precedence::comparison);
   }
+  /// Builds a logical AND. C++ evaluates both operands.
   template <class L, class R>
   requires AnyOperands<L, R>
   [[nodiscard]] friend auto operator&&(const L& left, const R& right) {
     return binary(left, " && ", right, Precedence::logical_and);
   }
+  /// Builds a logical OR. C++ evaluates both operands.
   template <class L, class R>
   requires AnyOperands<L, R>
   [[nodiscard]] friend auto operator||(const L& left, const R& right) {
     return binary(left, " || ", right, Precedence::logical_or);
   }
+  /// Builds the logical negation of a block's reference.
   template <BlockOperand T>
   [[nodiscard]] friend auto operator!(const T& operand) {
     return unary("!", operand.ref());
