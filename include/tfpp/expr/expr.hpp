@@ -225,6 +225,7 @@ class ExpressionOperators : public Printable {
 ///
 /// A C++ string never converts to an `Expr` implicitly, and an `Expr` never converts to a string or
 /// to `bool`. Like the other operators, `==` builds an expression; compare with `same(a, b)`.
+/// `ExpressionOperators` lists the operators.
 /// @see https://developer.hashicorp.com/terraform/language/expressions
 class Expr : public detail::ExpressionOperators {
  public:
