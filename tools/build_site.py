@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: BSL-1.0
-"""Builds the documentation site with MkDocs and Doxygen. Fails if a link is broken.
+"""Builds the documentation site with MkDocs and Doxygen. Fails if a link is broken, if a page names
+code that does not exist, or if the reference is incomplete.
 
 Usage: tools/build_site.py OUTPUT
 
@@ -13,6 +14,9 @@ import shutil
 import subprocess
 import sys
 from pathlib import Path
+
+sys.dont_write_bytecode = True  # keeps __pycache__ out of the source tree
+from check_layers import reachable, read_includes, without_definitions
 
 ROOT = Path(__file__).resolve().parents[1]
 # Code comes first, so that brackets in it are not taken for links.
@@ -62,6 +66,23 @@ class Pages:
         self.write(source, CODE_OR_LINK.sub(lambda match: self.link(source, match), text))
 
 
+def name_public_headers(folder):
+    """Makes the reference name a public header for each class that a private header defines."""
+    headers = without_definitions(read_includes(ROOT))
+    reached = {name: reachable(headers, [name], lambda _: True)
+               for name in headers if re.fullmatch(r"tfpp/\w+\.hpp", name)}
+
+    def public(match):
+        # The usual header comes first, then the layer's own, then the one that includes the least.
+        candidates = ["tfpp/tfpp.hpp", f"{match[2]}.hpp", *sorted(reached, key=lambda name: len(reached[name]))]
+        header = next((name for name in candidates if match[1] in reached.get(name, [])), match[1])
+        return f"#include &lt;{header}&gt;"
+
+    for page in folder.glob("*.html"):
+        text = page.read_text(encoding="utf-8")
+        page.write_text(re.sub(r"#include &lt;((tfpp/(?!blocks/)\w+)/[\w/]+\.hpp)&gt;", public, text), encoding="utf-8")
+
+
 def main():
     if len(sys.argv) != 2:
         sys.exit(__doc__)
@@ -76,9 +97,13 @@ def main():
                 "generated from the doc comments. [Which header to include](docs/headers.md) is a shorter list.\n")
     shutil.copy(ROOT / "docs/site.css", pages.folder)
     environment = {**os.environ, "TFPP_PAGES": str(pages.folder)}
-    subprocess.run(["doxygen", "docs/Doxyfile"], cwd=ROOT, env=environment, check=True)
-    subprocess.run(["mkdocs", "build", "--strict", "--config-file", "docs/mkdocs.yml", "--site-dir", output / "site"],
-                   cwd=ROOT, env=environment, check=True)
+    for command in (["tools/check_names.py"],
+                    ["doxygen", "docs/Doxyfile"],
+                    ["tools/check_reference.py", output / "xml"],
+                    ["mkdocs", "build", "--strict", "--config-file", "docs/mkdocs.yml", "--site-dir", output / "site"]):
+        if subprocess.run(command, cwd=ROOT, env=environment, check=False).returncode != 0:
+            sys.exit(f"{command[0]} failed")
+    name_public_headers(output / "site/api")
     print(f"To read and search the site, run: python3 -m http.server --bind 127.0.0.1 --directory {output / 'site'}")
 
 

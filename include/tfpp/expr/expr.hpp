@@ -123,30 +123,36 @@ class ExpressionOperators : public Printable {
   /// @throws Error if an operand is NaN or infinite.
   /// @see https://developer.hashicorp.com/terraform/language/expressions/operators
   /// @{
+
+  /// Builds a sum of numbers.
   template <class L, class R>
   requires AnyOperands<L, R>
   [[nodiscard]] friend auto operator+(const L& left, const R& right) {
     check_arithmetic<L, R>();
     return binary(left, " + ", right, Precedence::additive);
   }
+  /// Builds a difference of numbers.
   template <class L, class R>
   requires AnyOperands<L, R>
   [[nodiscard]] friend auto operator-(const L& left, const R& right) {
     check_arithmetic<L, R>();
     return binary(left, " - ", right, Precedence::additive);
   }
+  /// Builds a product.
   template <class L, class R>
   requires AnyOperands<L, R>
   [[nodiscard]] friend auto operator*(const L& left, const R& right) {
     check_arithmetic<L, R>();
     return binary(left, " * ", right, Precedence::multiplicative);
   }
+  /// Builds a quotient, which Terraform does not round to a whole number.
   template <class L, class R>
   requires AnyOperands<L, R>
   [[nodiscard]] friend auto operator/(const L& left, const R& right) {
     check_arithmetic<L, R>();
     return binary(left, " / ", right, Precedence::multiplicative);
   }
+  /// Builds the remainder of a division.
   template <class L, class R>
   requires AnyOperands<L, R>
   [[nodiscard]] friend auto operator%(const L& left, const R& right) {
@@ -183,16 +189,19 @@ class ExpressionOperators : public Printable {
   [[nodiscard]] friend auto operator>=(const L& left, const R& right) {
     return binary(left, " >= ", right, Precedence::comparison);
   }
+  /// Builds a logical AND. C++ evaluates both operands.
   template <class L, class R>
   requires AnyOperands<L, R>
   [[nodiscard]] friend auto operator&&(const L& left, const R& right) {
     return binary(left, " && ", right, Precedence::logical_and);
   }
+  /// Builds a logical OR. C++ evaluates both operands.
   template <class L, class R>
   requires AnyOperands<L, R>
   [[nodiscard]] friend auto operator||(const L& left, const R& right) {
     return binary(left, " || ", right, Precedence::logical_or);
   }
+  /// Builds the logical negation of a block's reference.
   template <BlockOperand T>
   [[nodiscard]] friend auto operator!(const T& operand) {
     return unary("!", operand.ref());
@@ -216,10 +225,12 @@ class ExpressionOperators : public Printable {
 ///
 /// A C++ string never converts to an `Expr` implicitly, and an `Expr` never converts to a string or
 /// to `bool`. Like the other operators, `==` builds an expression; compare with `same(a, b)`.
+/// `ExpressionOperators` lists the operators.
 /// @see https://developer.hashicorp.com/terraform/language/expressions
 class Expr : public detail::ExpressionOperators {
  public:
-  /// Adopts native syntax without checking it. Prefer `expr("...")`, which validates its input.
+  /// Adopts `text` as native syntax without checking it. `precedence` is that of its outermost
+  /// operator. Prefer `expr("...")`, which validates its input.
   static Expr from_native(detail::text::ShortText&& text, Precedence precedence) {
     return {std::move(text), precedence, false};
   }
@@ -280,10 +291,13 @@ class Expr : public detail::ExpressionOperators {
   template <KnownType T, detail::Included = detail::TypedHeader>
   [[nodiscard]] Ref<T> as() const;
 
-  /// Builds a logical or arithmetic negation.
+  /// Builds a logical negation.
   ///
   ///     !(var("a") && var("b"))   // !(var.a && var.b)
   [[nodiscard]] friend Expr operator!(const Expr& operand) { return detail::unary("!", operand); }
+  /// Builds an arithmetic negation.
+  ///
+  ///     -var("a")   // -var.a
   [[nodiscard]] friend Expr operator-(const Expr& operand) { return detail::unary("-", operand); }
 
   // Deleted: the value of an expression is not known until Terraform evaluates it.
