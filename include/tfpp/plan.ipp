@@ -117,8 +117,9 @@ TFPP_INLINE Matcher unknown() { return Matcher(std::make_shared<const detail::Un
 TFPP_INLINE Verdict is_no_op(const Plan& plan) {
   if (!plan) return {false, detail::failure_of(plan)};
   const std::string changes = detail::changes_text(plan);
-  return {changes.empty(),
-          changes.empty() ? "the plan has no changes" : "expected no changes, found " + changes};
+  return {changes.empty(), changes.empty()
+                               ? "the plan has no changes"
+                               : detail::joined({"expected no changes, found ", changes})};
 }
 
 }  // namespace testing

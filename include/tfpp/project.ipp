@@ -66,7 +66,8 @@ TFPP_INLINE testing::Verdict Project::is_current(const PathText& folder,
   std::string message =
       detail::joined({folder, " is out of date; saving the project would\n", report.diff});
   if (!report.edited.empty())
-    message += "Someone else wrote or changed " + detail::listed(report.edited) + ".\n";
+    message +=
+        detail::joined({"Someone else wrote or changed ", detail::listed(report.edited), ".\n"});
   message.pop_back();
   return {false, std::move(message)};
 }

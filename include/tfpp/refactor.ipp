@@ -74,10 +74,12 @@ TFPP_INLINE Verdict keeps_addresses(const Subject& before, const Subject& after,
         {lost.empty() ? "" : "\n", item.address,
          side.is_excluded[i] ? " is named in a removed block" : " would be destroyed"});
     if (is_paired)
-      lost += "; it seems to have moved to " + matching.after().items[side.partners[i]].address;
+      lost += detail::joined(
+          {"; it seems to have moved to ", matching.after().items[side.partners[i]].address});
   }
   if (selected == 0)
-    return {false, "there is no " + selector.description() + " in the earlier version"};
+    return {false,
+            detail::joined({"there is no ", selector.description(), " in the earlier version"})};
   if (!lost.empty()) return {false, lost};
   return {true, detail::joined(
                     {selector.description(), ": all ", std::to_string(selected), " are kept"})};

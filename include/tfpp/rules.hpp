@@ -40,7 +40,7 @@ struct Rule {
   RuleStage stage = RuleStage::check;
 
   /// Returns the path of the rule's documentation, relative to the root of tfpp's repository.
-  [[nodiscard]] std::string page() const { return "docs/rules/" + std::string(id) + ".md"; }
+  [[nodiscard]] std::string page() const { return detail::joined({"docs/rules/", id, ".md"}); }
 
   friend constexpr bool operator==(const Rule& a, const Rule& b) noexcept { return a.id == b.id; }
 };
@@ -49,6 +49,7 @@ struct Rule {
 namespace rules {
 #define TFPP_RULE(name, id, stage, level, summary) \
   inline constexpr Rule name{id, summary, RuleLevel::level, RuleStage::stage};
+#include <tfpp/error.hpp>
 #include <tfpp/rules.def>
 #undef TFPP_RULE
 }  // namespace rules

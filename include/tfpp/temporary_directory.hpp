@@ -3,6 +3,7 @@
 
 #include <tfpp/base/path_text.hpp>
 #include <tfpp/base/replacement_file.hpp>
+#include <tfpp/error.hpp>
 
 #include <cerrno>
 #include <filesystem>
@@ -29,7 +30,7 @@ class TemporaryDirectory {
     if (error) detail::fail_file("create a directory in", "the temporary directory", error.value());
     std::random_device random;
     while (true) {
-      path_ = parent / ("tfpp-" + std::to_string(random()));
+      path_ = parent / (detail::joined({"tfpp-", std::to_string(random())}));
       if (detail::system::make_private_directory(PathText(path_))) return;
       if (errno != EEXIST) detail::fail_file("create the directory", PathText(path_), errno);
     }

@@ -39,7 +39,8 @@ class InterfaceBuilder {
   SchemaWord input(const BlockView& variable) {
     const ValueReader fallback = variable.get("default");
     std::string notes;
-    if (fallback && !is_set(variable, "sensitive")) notes = "\n\nDefault: " + fallback.json();
+    if (fallback && !is_set(variable, "sensitive"))
+      notes = joined({"\n\nDefault: ", fallback.json()});
     for (const BlockView& rule : variable.blocks("validation"))
       notes += joined({"\n\nMust satisfy `", readable(rule.get("condition")),
                        "`: ", readable(rule.get("error_message"))});

@@ -204,7 +204,7 @@ class BlockTranslator : public ValueTranslator {
     const ParsedType parsed = parse_type(text);
     if (!parsed.ok() || (keeps_spelling() && parsed.type().text() != text)) return {};
     if (grammar::is_complete_type(grammar::type_keyword(text)))
-      return {"types::" + NameScope().claim(std::string(text))};
+      return {joined({"types::", NameScope().claim(std::string(text))})};
     return {called("type", {source_literal(text)})};
   }
 

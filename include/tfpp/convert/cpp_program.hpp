@@ -217,7 +217,7 @@ class Program {
       statements.push_back(joined({has_struct ? "configuration." : "", file.function, "()",
                                    called(".save", arguments), ";"}));
     }
-    return "int main() {" + body_of(statements);
+    return joined({"int main() {", body_of(statements)});
   }
 
   static Pieces save_options(const LoadedFile& file) {

@@ -70,7 +70,7 @@ inline bool is_printable(std::string_view text) {
 inline std::string raw_literal(std::string_view text) {
   std::string mark;
   for (int number = 1; text.find(joined({")", mark, "\""})) != std::string_view::npos; ++number)
-    mark = "tf" + std::to_string(number);
+    mark = joined({"tf", std::to_string(number)});
   return joined({"R\"", mark, "(", text, ")", mark, "\""});
 }
 

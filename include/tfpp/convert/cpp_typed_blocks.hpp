@@ -124,7 +124,7 @@ class TypedClasses {
         node.aux == 0 ? calls_of(at, item, untyped, depth + 1) : std::nullopt;
     if (!calls) return std::nullopt;
     if (calls->others.empty()) return "[](auto&) {}";
-    const std::string name = depth == 0 ? "it" : "it" + std::to_string(depth + 1);
+    const std::string name = depth == 0 ? "it" : joined({"it", std::to_string(depth + 1)});
     return joined(
         {"[&](auto& ", name, ") {", indented('\n' + chained(name, calls->others), 2), ";\n}"});
   }

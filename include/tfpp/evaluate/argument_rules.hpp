@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/diagnostic/finding.hpp>
+#include <tfpp/error.hpp>
 #include <tfpp/evaluate/type_constraint.hpp>
 
 #include <algorithm>
@@ -72,9 +73,10 @@ inline std::optional<Finding> check_for_each(const EvaluatedValue& value) {
                    "for_each must not depend on an ephemeral value, because Terraform stores "
                    "its keys in instance addresses."};
   }
-  if (value.is_null()) return Finding{rule, "for_each is null" + expected};
+  if (value.is_null()) return Finding{rule, joined({"for_each is null", expected})};
   if (value.type().is_dynamic()) return std::nullopt;
-  const std::string is_of_type = "for_each is " + with_article(value.type().name()) + expected;
+  const std::string is_of_type =
+      joined({"for_each is ", with_article(value.type().name()), expected});
   if (value.kind() != map && value.kind() != set && value.kind() != object) {
     return Finding{
         rule, is_of_type +
@@ -98,8 +100,8 @@ inline std::optional<Finding> check_import_for_each(const EvaluatedValue& value)
                    "the imported objects."};
   }
   if (!value.type().is_primitive()) return std::nullopt;
-  return Finding{rule, "for_each is " + with_article(value.type().name()) +
-                           "; expected a list, set, map, tuple or object."};
+  return Finding{rule, joined({"for_each is ", with_article(value.type().name()),
+                               "; expected a list, set, map, tuple or object."})};
 }
 
 /// Checks the `for_each` of a `dynamic` block.
@@ -107,8 +109,9 @@ inline std::optional<Finding> check_dynamic_for_each(const EvaluatedValue& value
   const Rule& rule = rules::invalid_dynamic_for_each;
   const bool is_scalar = value.type().is_primitive();
   if (!is_scalar && !value.is_null()) return std::nullopt;
-  return Finding{rule, "for_each is " + (is_scalar ? with_article(value.type().name()) : "null") +
-                           "; expected a list, set, map, tuple or object."};
+  return Finding{rule,
+                 joined({"for_each is ", is_scalar ? with_article(value.type().name()) : "null",
+                         "; expected a list, set, map, tuple or object."})};
 }
 
 /// Checks a variable's `default` against its type and its `nullable` setting.
@@ -129,9 +132,9 @@ inline std::optional<Finding> check_import_id(const EvaluatedValue& value) {
   const Converted id = convert(value, EvaluatedType::string());
   if (!id.ok()) return Finding{rules::value_type, id.problem->about("id")};
   const std::string expected = "; it must be the provider's ID of the object to import.";
-  if (id.value.is_null()) return Finding{rule, "id is null" + expected};
+  if (id.value.is_null()) return Finding{rule, joined({"id is null", expected})};
   if (!id.value.is_known() || !id.value.as_string().empty()) return std::nullopt;
-  return Finding{rule, "id is empty" + expected};
+  return Finding{rule, joined({"id is empty", expected})};
 }
 
 /// Checks that a `condition` converts to a bool. It does not have to be true.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/error.hpp>
 #include <tfpp/evaluate/step_evaluator.hpp>
 
 #include <cstddef>
@@ -72,8 +73,8 @@ class BracketEvaluator : public StepEvaluator {
     loop.marks = all.marks();
     if (all.type().is_primitive()) {
       report(*loop.collection, rules::not_iterable,
-             "A for expression cannot iterate over " + with_article(all.type().name()) +
-                 "; expected a list, set, map, tuple or object.");
+             joined({"A for expression cannot iterate over ", with_article(all.type().name()),
+                     "; expected a list, set, map, tuple or object."}));
       return {};
     }
     if (loop.condition && !has_sound_condition(loop)) return {};
@@ -216,9 +217,9 @@ class BracketEvaluator : public StepEvaluator {
       return;
     }
     report(*loop.key, rules::duplicate_object_key,
-           "The key " + quoted_text(name) +
-               " appears more than once. Make the keys unique, or write ... after the value to "
-               "group the values by key.");
+           joined({"The key ", quoted_text(name),
+                   " appears more than once. Make the keys unique, or write ... after the value to "
+                   "group the values by key."}));
   }
 
   static Value collected(Loop& loop) {

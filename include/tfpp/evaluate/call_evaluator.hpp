@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/error.hpp>
 #include <tfpp/evaluate/file_functions.hpp>
 #include <tfpp/evaluate/function_names.hpp>
 #include <tfpp/evaluate/function_rules.hpp>
@@ -73,9 +74,9 @@ class CallEvaluator : public TemplateEvaluator {
     const std::string_view name = node.text();
     const std::size_t separator = name.rfind("::");
     if (separator == std::string_view::npos) {
-      std::string detail = "There is no function " + quoted_text(name) + ".";
+      std::string detail = joined({"There is no function ", quoted_text(name), "."});
       const std::string_view similar = similar_function(name);
-      if (!similar.empty()) detail += " Did you mean " + quoted_text(similar) + "?";
+      if (!similar.empty()) detail += joined({" Did you mean ", quoted_text(similar), "?"});
       report(name_place(node), rules::unknown_function, std::move(detail));
       return {};
     }
@@ -92,13 +93,14 @@ class CallEvaluator : public TemplateEvaluator {
         start < space.size() ? space.substr(start, space.find("::", start) - start) : "";
     if (provider.empty()) {
       return fail_provider(
-          node, "The call does not name a provider. Write the provider before the function: " +
-                    form + ".");
+          node,
+          joined({"The call does not name a provider. Write the provider before the function: ",
+                  form, "."}));
     }
     if (scope_.may_have_provider(provider))
       return call_provider(node, provider, name.substr(start + provider.size() + 2));
-    return fail_provider(node, "The module does not declare the provider " + quoted_text(provider) +
-                                   ". Add it to required_providers.");
+    return fail_provider(node, joined({"The module does not declare the provider ",
+                                       quoted_text(provider), ". Add it to required_providers."}));
   }
 
   Value call_provider(const SyntaxNode& node, std::string_view provider,
@@ -108,8 +110,9 @@ class CallEvaluator : public TemplateEvaluator {
     if (const FunctionSignature* signature = functions->find(function))
       return call_signature(node, *signature);
     if (functions->may_have_others()) return call_unknown(node);
-    return fail_provider(node, "The provider " + quoted_text(provider) + " has no function " +
-                                   quoted_text(function) + "." + functions->suggestion(function));
+    return fail_provider(node,
+                         joined({"The provider ", quoted_text(provider), " has no function ",
+                                 quoted_text(function), ".", functions->suggestion(function)}));
   }
 
   /// Calls a function whose signature is unknown.
@@ -179,8 +182,8 @@ class CallEvaluator : public TemplateEvaluator {
     const bool is_expandable = all.type().is_dynamic() || all.type().is_sequence();
     if (!is_expandable || all.is_null()) {
       report(last, rules::invalid_expansion,
-             "Expected a list, set or tuple before ..., but found " +
-                 (is_expandable ? "null" : with_article(all.type().name())) + ".");
+             joined({"Expected a list, set or tuple before ..., but found ",
+                     is_expandable ? "null" : with_article(all.type().name()), "."}));
       return std::nullopt;
     }
     if (!all.is_known() || !all.has_known_order() || !budget_.spend(all.size()))
@@ -236,7 +239,7 @@ class CallEvaluator : public TemplateEvaluator {
                      const std::string& reason) {
     report(argument.value ? places_.whole(argument.node) : places_.start(argument.node),
            rules::invalid_function_argument,
-           "The argument " + quoted_text(wanted.name) + " is invalid: " + reason + ".");
+           joined({"The argument ", quoted_text(wanted.name), " is invalid: ", reason, "."}));
   }
 
   // ---- the call itself
@@ -312,7 +315,7 @@ class CallEvaluator : public TemplateEvaluator {
       return {};
     }
     report(places_.inner(node), rules::function_error,
-           "The arguments are invalid: " + why.message + ".");
+           joined({"The arguments are invalid: ", why.message, "."}));
     return {};
   }
 };

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/error.hpp>
 #include <tfpp/evaluate/conditional_mismatch.hpp>
 #include <tfpp/evaluate/operator_evaluator.hpp>
 
@@ -27,10 +28,11 @@ class ConditionalEvaluator : public OperatorEvaluator {
     Outcome no = attempt(if_not);
     const Common common = common_type(yes, no);
     if (!common.exists) {
-      report(
-          {places_.whole(if_so).begin, places_.whole(if_not).end}, rules::inconsistent_conditional,
-          "The two results have no type in common: " +
-              conditional_mismatch(yes.value.type(), no.value.type()) + ". Convert one of them.");
+      report({places_.whole(if_so).begin, places_.whole(if_not).end},
+             rules::inconsistent_conditional,
+             joined({"The two results have no type in common: ",
+                     conditional_mismatch(yes.value.type(), no.value.type()),
+                     ". Convert one of them."}));
       return {};
     }
     const EvaluatedMarks branch_marks = yes.value.marks() | no.value.marks();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/error.hpp>
 #include <tfpp/evaluate/mismatch.hpp>
 #include <tfpp/evaluate/quoted_text.hpp>
 
@@ -16,15 +17,15 @@ inline std::string conditional_mismatch(const EvaluatedType& yes, const Evaluate
 /// Describes the first difference between two object types, or returns "".
 inline std::string object_difference(const EvaluatedType& yes, const EvaluatedType& no) {
   for (const EvaluatedType::Attribute& attribute : yes.attributes()) {
-    const std::string name = "attribute " + quoted_text(attribute.name);
+    const std::string name = joined({"attribute ", quoted_text(attribute.name)});
     const std::size_t i = no.find(attribute.name);
-    if (i == no.attributes().size()) return "only the first has the " + name;
+    if (i == no.attributes().size()) return joined({"only the first has the ", name});
     if (attribute.type != no.attributes()[i].type)
       return name + ": " + conditional_mismatch(attribute.type, no.attributes()[i].type);
   }
   for (const EvaluatedType::Attribute& attribute : no.attributes()) {
     if (yes.find(attribute.name) == yes.attributes().size())
-      return "only the second has the attribute " + quoted_text(attribute.name);
+      return joined({"only the second has the attribute ", quoted_text(attribute.name)});
   }
   return {};
 }
@@ -33,13 +34,13 @@ inline std::string object_difference(const EvaluatedType& yes, const EvaluatedTy
 inline std::string tuple_difference(const EvaluatedType& yes, const EvaluatedType& no) {
   const std::size_t size = yes.elements().size();
   if (size != no.elements().size()) {
-    return "the first is a tuple of length " + std::to_string(size) + ", the second of length " +
-           std::to_string(no.elements().size());
+    return joined({"the first is a tuple of length ", std::to_string(size),
+                   ", the second of length ", std::to_string(no.elements().size())});
   }
   for (std::size_t i = 0; i < size; ++i) {
     if (yes.elements()[i] != no.elements()[i]) {
-      return "element " + std::to_string(i) + ": " +
-             conditional_mismatch(yes.elements()[i], no.elements()[i]);
+      return joined({"element ", std::to_string(i), ": ",
+                     conditional_mismatch(yes.elements()[i], no.elements()[i])});
     }
   }
   return {};
@@ -53,9 +54,10 @@ inline std::string conditional_mismatch(const EvaluatedType& yes, const Evaluate
   if (yes.is(tuple) && no.is(tuple)) difference = tuple_difference(yes, no);
   if (!difference.empty()) return difference;
   if (yes.is_collection() && yes.kind() == no.kind())
-    return "each element: " + conditional_mismatch(yes.element(), no.element());
+    return joined({"each element: ", conditional_mismatch(yes.element(), no.element())});
   if (yes.name() == no.name()) return "their structures differ";
-  return "the first is " + with_article(yes.name()) + ", the second is " + with_article(no.name());
+  return joined(
+      {"the first is ", with_article(yes.name()), ", the second is ", with_article(no.name())});
 }
 
 }  // namespace detail

@@ -148,7 +148,7 @@ class Converter {
     for (const char c : text.substr(0, 8))
       lower += c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
     if (lower == "true" || lower == "false")
-      return fail("expected a bool; write " + quoted_text(lower) + " in lower case");
+      return fail(joined({"expected a bool; write ", quoted_text(lower), " in lower case"}));
     return fail("expected a bool, but this string is neither \"true\" nor \"false\"");
   }
 
@@ -171,7 +171,7 @@ class Converter {
         members.push_back({wanted.name, Value::null(wanted.type.without_optional())});
         continue;
       }
-      const Step step(path_, "." + wanted.name);
+      const Step step(path_, joined({".", wanted.name}));
       auto member = apply(value.elements()[i], wanted.type);
       if (!member) return std::nullopt;
       members.push_back({wanted.name, std::move(*member)});

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/error.hpp>
 #include <tfpp/evaluate/budget.hpp>
 #include <tfpp/evaluate/functions.hpp>
 #include <tfpp/evaluate/quoted_text.hpp>
@@ -70,7 +71,7 @@ class FileFunctions {
   CallResult call(std::string_view name, const Arguments& arguments) {
     const bool is_template = name == "templatefile" || name == "templatestring";
     if (is_template && !scope_.may_render_templates())
-      return fail("a template must not call " + std::string(name) + " itself");
+      return fail(joined({"a template must not call ", name, " itself"}));
     if (!reads_file(name)) return {};
     const bool are_known = std::all_of(arguments.begin(), arguments.end(),
                                        [](const Value& one) { return one.is_known(); });
@@ -82,8 +83,8 @@ class FileFunctions {
     if (!file.content || !budget_.spend(file.content->size() / 16)) return {};
     if (name != "file" && name != "templatefile") return {};
     if (text::find_invalid_utf8(*file.content) != std::string_view::npos) {
-      return fail("the file " + shown(arguments[0]) +
-                  " is not valid UTF-8; read binary files with filebase64");
+      return fail(joined({"the file ", shown(arguments[0]),
+                          " is not valid UTF-8; read binary files with filebase64"}));
     }
     if (name == "templatefile") return render(*file.content, arguments);
     return {Value::string(*file.content).with_marks(arguments[0].marks()), {}};
@@ -122,11 +123,12 @@ class FileFunctions {
       return fail(shown(path) + " is a directory, not a file", argument);
     // `${path.module}` starts with a dot. Paths that start with / or ~ need no hint either.
     const bool is_plain = path.as_string().find_first_of("./~") != 0;
-    return fail("there is no file " + shown(path) +
-                    (is_plain ? "; paths are relative to Terraform's working directory, so start "
-                                "the path with ${path.module}/ for a file of this module"
-                              : ""),
-                argument);
+    return fail(
+        joined({"there is no file ", shown(path),
+                is_plain ? "; paths are relative to Terraform's working directory, so start "
+                           "the path with ${path.module}/ for a file of this module"
+                         : ""}),
+        argument);
   }
 
   // ---- templates
@@ -149,8 +151,8 @@ class FileFunctions {
     TemplateScope scope(scope_, variables);
     Evaluated result = evaluate_rendered(parsed.tree(), source, scope, budget_);
     if (scope.missing()) {
-      return fail("the template " + shown(arguments[0]) + " refers to " +
-                      quoted_text(*scope.missing()) + ", which is not among its variables",
+      return fail(joined({"the template ", shown(arguments[0]), " refers to ",
+                          quoted_text(*scope.missing()), ", which is not among its variables"}),
                   1);
     }
     // Versions differ in how they propagate marks here.
@@ -164,14 +166,15 @@ class FileFunctions {
                            first.detail);
     }
     if (result.value.is_null())
-      return fail("the template " + shown(arguments[0]) +
-                  " evaluates to null; it must produce a value");
+      return fail(joined(
+          {"the template ", shown(arguments[0]), " evaluates to null; it must produce a value"}));
     return {std::move(result.value), {}};
   }
 
   static CallResult fail_template(const Value& path, std::size_t line, std::string_view summary,
                                   std::string_view detail) {
-    std::string message = "line " + std::to_string(line) + " of the template " + shown(path) + ": ";
+    std::string message =
+        joined({"line ", std::to_string(line), " of the template ", shown(path), ": "});
     message.append(summary).append(": ").append(detail);
     if (message.ends_with('.')) message.pop_back();
     return fail(std::move(message));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/error.hpp>
 #include <tfpp/evaluate/functions.hpp>
 
 #include <algorithm>
@@ -119,7 +120,8 @@ class FunctionRules {
     const Value& from = a[0];
     const Value& key = a[1];
     if (a.size() > 3)
-      return fail("lookup takes two or three arguments, but there are " + std::to_string(a.size()));
+      return fail(joined(
+          {"lookup takes two or three arguments, but there are ", std::to_string(a.size())}));
     if (from.type().is_dynamic()) return unknown();
     if (!is_object(from) && !is_map(from)) return fail_type("a map", from, 0);
     if (is_object(from)) {
@@ -328,7 +330,8 @@ class FunctionRules {
 
   CallResult range(const Arguments& a) {
     if (!a.empty() && a.size() <= 3) return {};
-    return fail("range takes one to three arguments, but there are " + std::to_string(a.size()));
+    return fail(
+        joined({"range takes one to three arguments, but there are ", std::to_string(a.size())}));
   }
 
   CallResult one_or_more(const Arguments& a) {
@@ -387,8 +390,8 @@ class FunctionRules {
     if (!is_list(values) && !is_tuple(values))
       return fail_type("a list or tuple of values", values);
     const auto fail_length = [&](std::size_t size) {
-      return fail("there are " + std::to_string(keys.size()) + " keys and " + std::to_string(size) +
-                  " values; expected the same number of each");
+      return fail(joined({"there are ", std::to_string(keys.size()), " keys and ",
+                          std::to_string(size), " values; expected the same number of each"}));
     };
     if (is_list(values)) {
       const bool are_counted = keys.is_wholly_known() && values.is_known();

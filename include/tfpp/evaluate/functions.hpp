@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/error.hpp>
 #include <tfpp/evaluate/convert.hpp>
 #include <tfpp/text/grapheme_cluster.hpp>
 
@@ -54,9 +55,8 @@ class Functions {
   }
   static CallResult fail_type(std::string expected, const Value& given,
                               std::size_t argument = CallProblem::no_argument) {
-    return fail(
-        "expected " + std::move(expected) + ", but found " + with_article(given.type().name()),
-        argument);
+    return fail(joined({"expected ", expected, ", but found ", with_article(given.type().name())}),
+                argument);
   }
   static CallResult unknown(EvaluatedType type = {}) {
     return {Value::unknown(std::move(type)), {}};

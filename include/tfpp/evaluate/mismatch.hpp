@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/error.hpp>
 #include <tfpp/evaluate/quoted_text.hpp>
 #include <tfpp/evaluate/unify.hpp>
 
@@ -43,8 +44,8 @@ inline std::string attribute_mismatch(const TypeRules& rules, const EvaluatedTyp
     if (part == nullptr) {
       if (!attribute.is_optional) missing.push_back(attribute.name);
     } else if (first.empty() && !rules.converts(*part, attribute.type)) {
-      first = "attribute " + quoted_text(attribute.name) + ": " +
-              mismatch(rules, *part, attribute.type);
+      first = joined({"attribute ", quoted_text(attribute.name), ": ",
+                      mismatch(rules, *part, attribute.type)});
     }
   }
   return missing.empty() ? first : missing_attributes(missing);
@@ -55,13 +56,13 @@ inline std::string tuple_mismatch(const TypeRules& rules, const EvaluatedType& g
                                   const EvaluatedType& wanted) {
   const std::size_t size = wanted.elements().size();
   if (given.elements().size() != size) {
-    return "expected a tuple of length " + std::to_string(size) + ", but found length " +
-           std::to_string(given.elements().size());
+    return joined({"expected a tuple of length ", std::to_string(size), ", but found length ",
+                   std::to_string(given.elements().size())});
   }
   for (std::size_t i = 0; i < size; ++i) {
     if (!rules.converts(given.elements()[i], wanted.elements()[i])) {
-      return "element " + std::to_string(i) + ": " +
-             mismatch(rules, given.elements()[i], wanted.elements()[i]);
+      return joined({"element ", std::to_string(i), ": ",
+                     mismatch(rules, given.elements()[i], wanted.elements()[i])});
     }
   }
   return {};
@@ -70,19 +71,20 @@ inline std::string tuple_mismatch(const TypeRules& rules, const EvaluatedType& g
 /// Explains why elements do not convert to a collection's element type, or returns "".
 inline std::string element_mismatch(const TypeRules& rules, const EvaluatedType& given,
                                     const EvaluatedType& element) {
-  if (given.is_collection()) return "each element: " + mismatch(rules, given.element(), element);
+  if (given.is_collection())
+    return joined({"each element: ", mismatch(rules, given.element(), element)});
   if (element.is_dynamic()) return "the elements have no type in common";
   if (given.is(EvaluatedKind::tuple)) {
     for (std::size_t i = 0; i < given.elements().size(); ++i) {
       if (!rules.converts(given.elements()[i], element))
-        return "element " + std::to_string(i) + ": " +
-               mismatch(rules, given.elements()[i], element);
+        return joined(
+            {"element ", std::to_string(i), ": ", mismatch(rules, given.elements()[i], element)});
     }
   } else {
     for (const EvaluatedType::Attribute& attribute : given.attributes()) {
       if (!rules.converts(attribute.type, element)) {
-        return "element " + quoted_text(attribute.name) + ": " +
-               mismatch(rules, attribute.type, element);
+        return joined({"element ", quoted_text(attribute.name), ": ",
+                       mismatch(rules, attribute.type, element)});
       }
     }
   }
@@ -103,8 +105,8 @@ inline std::string mismatch(const TypeRules& rules, const EvaluatedType& given,
   if (!inside.empty()) return inside;
   const std::string expected = with_article(wanted.constraint_name());
   const std::string here = with_article(given.name());
-  return "expected " + expected + ", but found " +
-         (here == expected ? here + " with a different structure" : here);
+  return joined({"expected ", expected, ", but found ",
+                 here == expected ? here + " with a different structure" : here});
 }
 
 }  // namespace detail

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/base/similar_names.hpp>
+#include <tfpp/error.hpp>
 #include <tfpp/evaluate/conditional_evaluator.hpp>
 
 #include <cstddef>
@@ -88,8 +89,8 @@ class StepEvaluator : public ConditionalEvaluator {
     const std::string_view name = step.text();
     if (from.is_null()) {
       return fail_step(step, rules::null_attribute,
-                       "This is null, which has no attribute " + quoted_text(name) +
-                           ". Use try() to provide a fallback.");
+                       joined({"This is null, which has no attribute ", quoted_text(name),
+                               ". Use try() to provide a fallback."}));
     }
     if (from.type().is_dynamic()) return Value().with_marks(from.marks());
     if (from.kind() == object) {
@@ -104,8 +105,8 @@ class StepEvaluator : public ConditionalEvaluator {
       const std::size_t i = from.find(name);
       if (i != from.size()) return from.elements()[i].with_marks(from.marks());
       return fail_step(step, rules::missing_map_element,
-                       "There is no key " + quoted_text(name) +
-                           " in the map. Use lookup() to provide a default.");
+                       joined({"There is no key ", quoted_text(name),
+                               " in the map. Use lookup() to provide a default."}));
     }
     return fail_attribute(step, no_attributes(from.type()));
   }
@@ -115,7 +116,8 @@ class StepEvaluator : public ConditionalEvaluator {
   }
 
   Value fail_missing_attribute(const SyntaxNode& step, const EvaluatedType& object) {
-    std::string detail = "There is no attribute " + quoted_text(step.text()) + " in the object.";
+    std::string detail =
+        joined({"There is no attribute ", quoted_text(step.text()), " in the object."});
     if (!scope_.is_provider_object(object)) return fail_attribute(step, std::move(detail));
     SimilarNames similar(step.text());
     for (const EvaluatedType::Attribute& attribute : object.attributes())
@@ -127,7 +129,8 @@ class StepEvaluator : public ConditionalEvaluator {
 
   static std::string no_attributes(const EvaluatedType& type) {
     using enum EvaluatedKind;
-    std::string detail = "This is " + with_article(type.name()) + ", which has no attributes.";
+    std::string detail =
+        joined({"This is ", with_article(type.name()), ", which has no attributes."});
     const bool has_objects = (type.is(list) || type.is(set)) && type.element().is(object);
     if (!has_objects) return detail;
     return detail +
@@ -160,8 +163,8 @@ class StepEvaluator : public ConditionalEvaluator {
             step,
             "A set cannot be indexed. Select all elements with [*], or convert it with tolist().");
       default:
-        return fail_index(
-            step, "This is " + with_article(from.type().name()) + ", which has no elements.");
+        return fail_index(step, joined({"This is ", with_article(from.type().name()),
+                                        ", which has no elements."}));
     }
   }
 
@@ -209,8 +212,8 @@ class StepEvaluator : public ConditionalEvaluator {
     const std::string count =
         size == 0 ? "no elements" : std::to_string(size) + ", numbered from 0";
     return fail_missing(step, from.marks() | key.marks(),
-                        "There is no element " + number.text() + ": the " +
-                            (is_list ? "list" : "tuple") + " has " + count + ".");
+                        joined({"There is no element ", number.text(), ": the ",
+                                is_list ? "list" : "tuple", " has ", count, "."}));
   }
 
   Value member(const SyntaxNode& step, const Value& from, const Value& key) {

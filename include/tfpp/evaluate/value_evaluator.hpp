@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/error.hpp>
 #include <tfpp/evaluate.hpp>
 #include <tfpp/evaluate/convert.hpp>
 #include <tfpp/evaluate/quoted_text.hpp>
@@ -136,8 +137,8 @@ class ValueEvaluator {
       } else if (const auto [place, is_new] = keys.emplace(name.value.as_string(), member.key);
                  !is_new) {
         fail_key(member, rules::duplicate_object_attribute,
-                 "The object already has the key " + quoted_text(place->first) +
-                     ". Remove one of the two.");
+                 joined({"The object already has the key ", quoted_text(place->first),
+                         ". Remove one of the two."}));
         problems_.back().earlier = place->second;
       } else {
         members.push_back({place->first, std::move(value)});

@@ -4,6 +4,7 @@
 // Finds and replaces the references in an expression.
 // See https://developer.hashicorp.com/terraform/language/expressions/references
 
+#include <tfpp/error.hpp>
 #include <tfpp/expr/visit.hpp>
 #include <tfpp/syntax/address.hpp>
 
@@ -227,8 +228,9 @@ Expr replace_references(const Expr& e, Replacement&& replacement) {
     for (const std::string& variable : reference.variables) {
       for (const std::string& root : roots) {
         if (root != variable) continue;
-        throw Error("cannot substitute `" + to_native(value) + "` for " + from.text() +
-                    ": the `for` variable " + variable + " would capture a name in it");
+        throw Error(
+            detail::joined({"cannot substitute `", to_native(value), "` for ", from.text(),
+                            ": the `for` variable ", variable, " would capture a name in it"}));
       }
     }
     return &text;

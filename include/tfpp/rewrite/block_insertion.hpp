@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/error.hpp>
 #include <tfpp/rewrite/item_matching.hpp>
 #include <tfpp/rewrite/json_editor.hpp>
 #include <tfpp/rewrite/piece_writer.hpp>
@@ -146,9 +147,9 @@ class BlockInsertion {
     const bool is_element = layout_.is_array(layout_.parent(object));
     std::string text = written(group, level);
     if (is_element && (repeats || editor_.is_alone(member))) {
-      return insert_item(object, "{" + text + "}", neighbor.follows);
+      return insert_item(object, joined({"{", text, "}"}), neighbor.follows);
     }
-    if (repeats) return editor_.pair_up(object, "{" + text + "}", neighbor.follows);
+    if (repeats) return editor_.pair_up(object, joined({"{", text, "}"}), neighbor.follows);
     insert_item(member, std::move(text), neighbor.follows);
   }
 
@@ -164,7 +165,7 @@ class BlockInsertion {
                            layout_.is_array(layout_.parent(parent));
     for (const std::uint32_t j : group) {
       if (is_single) {
-        insert_item(parent, "{" + written({j}, labels(j)) + "}", is_before);
+        insert_item(parent, joined({"{", written({j}, labels(j)), "}"}), is_before);
       } else if (is_element) {
         insert_item(body, PieceWriter::element(block(j)), is_before);
       } else {

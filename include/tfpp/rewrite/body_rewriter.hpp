@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/error.hpp>
 #include <tfpp/rewrite/block_insertion.hpp>
 #include <tfpp/rewrite/item_matching.hpp>
 #include <tfpp/rewrite/json_editor.hpp>
@@ -204,7 +205,7 @@ class BodyRewriter {
       if (tag == Tag::argument) {
         text = PieceWriter::argument(changed.item);
       } else if (tag == Tag::comment) {
-        text = "\"//\":" + written(changed);
+        text = joined({"\"//\":", written(changed)});
       } else {
         if (!blocks) {
           blocks.emplace(layout_, editor_, places.places(), after);

@@ -2,6 +2,7 @@
 // One difference between two schemas. Include <tfpp/schema_diff.hpp> to use it.
 #pragma once
 
+#include <tfpp/error.hpp>
 #include <tfpp/schema/kind.hpp>
 
 #include <cstdint>
@@ -52,8 +53,9 @@ struct SchemaChange {
   /// Returns the address of the changed item, such as `data.aws_ami.filter.name` or
   /// `provider.aws.region`.
   [[nodiscard]] std::string address() const {
-    std::string out =
-        kind ? schema_address(*kind, name) : "provider." + provider.substr(provider.rfind('/') + 1);
+    std::string out = kind
+                          ? schema_address(*kind, name)
+                          : detail::joined({"provider.", provider.substr(provider.rfind('/') + 1)});
     for (const std::string& step : path) out.append(".").append(step);
     return out;
   }

@@ -66,7 +66,8 @@ class CommandLine {
   }
   /// Adds a path after all flags. Prefixes `./` if the path looks like a flag.
   void last(const std::filesystem::path& path) {
-    operands_.push_back(path.native().starts_with('-') ? "./" + path.native() : path.native());
+    operands_.push_back(path.native().starts_with('-') ? joined({"./", path.native()})
+                                                       : path.native());
   }
 
   /// Adds the `-var-file` flags. Inline values are written to a file in `directory`.
@@ -83,9 +84,9 @@ class CommandLine {
   template <class Options>
   void planning(const Options& options, const std::filesystem::path& directory) {
     variables(options, directory);
-    for (const std::string& address : options.targets) flag("-target=" + address);
-    for (const std::string& address : options.exclude) flag("-exclude=" + address);
-    for (const std::string& address : options.replace) flag("-replace=" + address);
+    for (const std::string& address : options.targets) flag(joined({"-target=", address}));
+    for (const std::string& address : options.exclude) flag(joined({"-exclude=", address}));
+    for (const std::string& address : options.replace) flag(joined({"-replace=", address}));
     flag_if(options.destroy, "-destroy");
     flag_if(!options.refresh, "-refresh=false");
     flag_if(options.refresh_only, "-refresh-only");

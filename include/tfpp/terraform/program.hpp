@@ -204,7 +204,7 @@ class TerraformProgram {
   [[noreturn]] static void fail_stopped(const std::string& command, const RunOptions& options,
                                         detail::ProgramOutcome outcome) {
     TerraformFailure failure = TerraformFailure::killed;
-    std::string what = " was killed by signal " + std::to_string(outcome.status);
+    std::string what = detail::joined({" was killed by signal ", std::to_string(outcome.status)});
     if (outcome.end == detail::ProgramEnd::timed_out) {
       failure = TerraformFailure::timed_out;
       what = detail::joined(

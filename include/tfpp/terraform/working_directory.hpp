@@ -153,9 +153,9 @@ class WorkingDirectory {
     const std::filesystem::path file = options.out.empty() ? scratch.path() / "plan" : options.out;
     detail::CommandLine line("plan");
     line.flag("-json").flag("-input=false").flag("-detailed-exitcode");
-    line.flag("-out=" + file.native());
+    line.flag(detail::joined({"-out=", file.native()}));
     if (!options.generate_config_out.empty())
-      line.flag("-generate-config-out=" + options.generate_config_out.native());
+      line.flag(detail::joined({"-generate-config-out=", options.generate_config_out.native()}));
     line.planning(options, scratch.path());
     detail::EventLog log;
     CommandOutput output = run(line, options.run, log);
@@ -230,9 +230,9 @@ class WorkingDirectory {
     const TemporaryDirectory scratch;
     detail::CommandLine line("test");
     line.flag("-json").variables(options, scratch.path());
-    for (const std::string& file : options.filter) line.flag("-filter=" + file);
+    for (const std::string& file : options.filter) line.flag(detail::joined({"-filter=", file}));
     if (!options.test_directory.empty())
-      line.flag("-test-directory=" + options.test_directory.native());
+      line.flag(detail::joined({"-test-directory=", options.test_directory.native()}));
     detail::EventLog log;
     TestResult result;
     detail::TestEvents events(result);

@@ -178,8 +178,9 @@ class ImportCheck {
     const Converted converted =
         convert(result.value, scope_.types().constraint(schema.type()), scope_.budget());
     if (!converted.ok()) {
-      problems_.add({rules::value_type, converted.problem->about("The identity of " + target.type)},
-                    {identity.node()});
+      problems_.add(
+          {rules::value_type, converted.problem->about(joined({"The identity of ", target.type}))},
+          {identity.node()});
     } else if (converted.value.is_null()) {
       problems_.add({rules::import_identity,
                      joined({"identity is null; expected ", schema.type().text(), "."})},

@@ -219,7 +219,7 @@ class MoveCheck {
                         {at->block.node()});
           break;
         }
-        chain += " -> " + at->to.text;
+        chain += joined({" -> ", at->to.text});
         const auto next = by_from.find(at->to.text);
         at = next == by_from.end() ? nullptr : next->second;
       }
