@@ -87,6 +87,7 @@ try_consumers() {
   try "the README's CMake and pkg-config lines" ../readme/consumers.test.sh "$source_dir/README.md" g++
   try 'add_subdirectory' add_subdirectory/run.sh
   try 'FetchContent' ./fetch_content.sh
+  try 'CPM' ./fetch_content.sh cpm
   try 'Conan' ./package_managers.sh conan
   try 'vcpkg' ./package_managers.sh vcpkg
   try 'the single header' works_as_a_single_header
