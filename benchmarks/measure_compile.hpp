@@ -11,6 +11,7 @@
 #include <fstream>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 namespace bench {
@@ -18,7 +19,12 @@ namespace bench {
 /// Compiles sources without optimization, as in a user's edit-and-compile cycle.
 class Compiler {
  public:
-  explicit Compiler(const Settings& settings) : settings_(settings) {}
+  /// @param program A compiler and its options, instead of the compiler of `settings` in C++20
+  /// mode.
+  explicit Compiler(const Settings& settings, std::vector<std::string> program = {})
+      : settings_(settings),
+        program_(program.empty() ? std::vector<std::string>{settings.compiler, "-std=c++20"}
+                                 : std::move(program)) {}
 
   std::string source(const std::string& name, std::string_view text) const {
     std::string path = settings_.work_directory + '/' + name;
@@ -27,8 +33,8 @@ class Compiler {
   }
 
   Process run(const std::string& path) const {
-    std::vector<std::string> command{settings_.compiler, "-std=c++20", "-O0",
-                                     "-I" + settings_.work_directory};
+    std::vector<std::string> command = program_;
+    command.insert(command.end(), {"-O0", "-I" + settings_.work_directory});
     for (const auto& directory : settings_.include_directories) command.push_back("-I" + directory);
     command.insert(command.end(), {"-c", path, "-o", settings_.work_directory + "/compiled.o"});
     return run_process(command);
@@ -69,6 +75,7 @@ class Compiler {
   }
 
   const Settings& settings_;
+  std::vector<std::string> program_;
 };
 
 /// Returns a program with `count` distinct `_tf` literals of 60 characters each.
@@ -114,8 +121,8 @@ BOOST_AUTO_TEST_CASE(network_is_as_designed) {
 inline void measure_tests(const Compiler& compiler, Report& report) {
   constexpr std::string_view separate = "#define TFPP_SEPARATE_COMPILATION\n";
   const auto measure = [&](const char* name, std::string_view first, std::string_view framework,
-                           std::string_view test) {
-    Row row{name, "s", Bar::none, 0, {}};
+                           std::string_view test, double goal = 0) {
+    Row row{name, "s", goal == 0 ? Bar::none : Bar::at_most, goal, {}};
     const std::string text = std::string(first) + std::string(framework) + std::string(test);
     compiler.measure(compiler.source("tests.cpp", text), row);
     report.add(row);
@@ -123,10 +130,32 @@ inline void measure_tests(const Compiler& compiler, Report& report) {
   measure("compile time of unit tests, Boost.Test linked: without tfpp", "", linked_boost_test,
           empty_test);
   measure("with tfpp::compiled", separate, linked_boost_test, test_of_a_document);
-  measure("with tfpp::tfpp", "", linked_boost_test, test_of_a_document);
+  measure("with tfpp::tfpp", "", linked_boost_test, test_of_a_document, 8);
   measure("compile time of unit tests, Boost.Test included: without tfpp", "", included_boost_test,
           empty_test);
   measure("the same with tfpp::compiled", separate, included_boost_test, test_of_a_document);
+}
+
+/// Measures the compile time of the quickstart with each supported compiler that is installed.
+inline void measure_compilers(const Settings& settings, Report& report) {
+  const std::vector<std::vector<std::string>> programs{
+      {"g++", "-std=c++20"},
+      {"g++", "-std=c++23"},
+      {"clang++-16", "-std=c++20"},
+      {"clang++-19", "-std=c++23"},
+      {"clang++-22", "-std=c++26"},
+      {"clang++-22", "-std=c++26", "-stdlib=libc++"},
+      {"x86_64-w64-mingw32-g++-posix", "-std=c++20"}};
+  for (const std::vector<std::string>& program : programs) {
+    Row row{"quickstart with", "s", Bar::none, 0, {}};
+    for (const std::string& word : program) row.what.append(" ").append(word);
+    if (run_process({program.front(), "--version"}).succeeded) {
+      Compiler(settings, program).measure(settings.quickstart, row);
+    } else {
+      row.note = "not installed";
+    }
+    report.add(row);
+  }
 }
 
 inline void measure_compile(const Settings& settings, Report& report) {

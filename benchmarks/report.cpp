@@ -35,7 +35,8 @@ constexpr std::string_view usage =
     "  --json               the report as JSON\n"
     "  --gate               fail if a goal is missed\n"
     "  --only GROUP         build, text, load, memory, growth, instructions, expressions,\n"
-    "                       native, check, schemas, compile or typed; may be given several times\n"
+    "                       native, check, schemas, compile, compilers or typed;\n"
+    "                       may be given several times\n"
     "  --runs COUNT         runs of each measurement (7; quick: 3)\n"
     "  --memory-limit GIB   memory limit per run (12)\n"
     "  --schemas FILE       the schemas of the AWS provider, as JSON\n"
@@ -60,6 +61,8 @@ constexpr Group groups[] = {
     {"expressions", bench::measure_expressions},
     {"compile", [](const auto& settings, const auto&,
                    auto& report) { bench::measure_compile(settings, report); }},
+    {"compilers", [](const auto& settings, const auto&,
+                     auto& report) { bench::measure_compilers(settings, report); }},
     {"typed", [](const auto& settings, const auto&,
                  auto& report) { bench::measure_typed(settings, report); }},
     // These run last, because child processes inherit this process's peak memory.
