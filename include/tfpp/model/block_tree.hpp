@@ -123,7 +123,7 @@ class BlockTree {
   /// Returns the child of `parent` with the key `text`, or `none`.
   [[nodiscard]] std::uint32_t find_child(const char* base, std::uint32_t parent,
                                          std::string_view text) const {
-    return nodes_.empty() ? none : find_child(base, parent, OffsetIndex::near_hash(text), text);
+    return nodes_.empty() ? none : find_child(base, parent, text::hash(text), text);
   }
 
  private:
@@ -165,7 +165,7 @@ class BlockTree {
 
   std::uint32_t find_or_add_child(const char* base, std::uint32_t parent, const char* key,
                                   std::string_view text) {
-    const std::uint32_t hash = OffsetIndex::near_hash(text);
+    const std::uint32_t hash = text::hash(text);
     const auto offset = static_cast<std::size_t>(key - base);
     if (nodes_[parent].children > linear_search_limit) {
       const std::uint32_t child = index_.find_or_insert(
@@ -185,7 +185,7 @@ class BlockTree {
   }
 
   static std::uint32_t mix(std::uint32_t parent, std::uint32_t hash) noexcept {
-    return hash + (parent * 0x85EBCA6BU << 8U);
+    return hash ^ (parent * 0x85EBCA6BU);
   }
 
   /// Links a new child to `parent`. The caller is responsible for updating the hash index.

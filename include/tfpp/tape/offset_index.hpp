@@ -2,11 +2,9 @@
 #pragma once
 
 #include <tfpp/base/plain_array.hpp>
-#include <tfpp/text/key_text.hpp>
 
 #include <cstddef>
 #include <cstdint>
-#include <string_view>
 
 namespace tfpp {
 inline namespace v1 {
@@ -17,15 +15,6 @@ namespace detail {
 class OffsetIndex {
  public:
   static constexpr std::uint32_t none = UINT32_MAX;
-
-  /// Returns a hash that puts names next to each other if they differ only in their last byte.
-  /// Generated names are often numbered, and a large table costs a cache miss for each new region.
-  [[nodiscard]] static std::uint32_t near_hash(std::string_view name) noexcept {
-    if (name.empty()) return 0;
-    const auto last = static_cast<unsigned char>(name.back());
-    name.remove_suffix(1);
-    return text::hash(name) << 8U | last;
-  }
 
   [[nodiscard]] bool empty() const noexcept { return count_ == 0; }
   [[nodiscard]] std::size_t size() const noexcept { return count_; }
@@ -93,7 +82,7 @@ class OffsetIndex {
   };
 
   [[nodiscard]] std::size_t start(std::uint32_t hash) const noexcept {
-    return (((hash >> 8U) * std::size_t{0x9E3779B1U} >> 7U) + (hash & 0xFFU)) & (slots_.size() - 1);
+    return (hash * std::size_t{0x9E3779B1U} >> 7) & (slots_.size() - 1);
   }
   /// Grows the table so that at least half of the slots stay free.
   void make_room() {
