@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/filesystem_path.hpp>
 #include <tfpp/base/inline.hpp>
+#include <tfpp/base/system.hpp>
 #include <tfpp/convert.hpp>
 #include <tfpp/convert/assumptions.hpp>
 #include <tfpp/convert/cpp_program.hpp>
@@ -40,15 +42,16 @@ TFPP_INLINE std::string detail::cpp_program(std::vector<LoadedFile> files,
 }
 
 TFPP_INLINE std::string to_cpp(const Document& document, const CppOptions& options) {
-  const std::filesystem::path name = detail::DocumentAccess::source(document).name;
-  return detail::cpp_program({{.path = name.filename().string(), .document = document}}, options);
+  const std::string_view path = detail::DocumentAccess::source(document).name;
+  const std::string name(path.substr(detail::system::name_offset(path)));
+  return detail::cpp_program({{.path = name, .document = document}}, options);
 }
 
 TFPP_INLINE std::string to_cpp(const LoadedDirectory& directory, const CppOptions& options) {
   std::vector<LoadedFile> files = directory.files();
+  const std::filesystem::path folder = detail::filesystem_path(directory.path());
   for (LoadedFile& file : files)
-    file.path =
-        std::filesystem::path(file.path).lexically_relative(directory.path()).generic_string();
+    file.path = PathText(detail::filesystem_path(file.path).lexically_relative(folder));
   return detail::cpp_program(std::move(files), options);
 }
 

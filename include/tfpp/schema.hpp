@@ -11,6 +11,7 @@
 // https://developer.hashicorp.com/terraform/cli/commands/providers/schema
 #pragma once
 
+#include <tfpp/base/path_text.hpp>
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/document.hpp>
 #include <tfpp/schema/built_in.hpp>
@@ -76,14 +77,14 @@ inline constexpr std::string_view packed_schemas_suffix = ".tfpp-schemas";
 ///     load_packed("aws.tfpp-schemas")->resource("aws_instance").version();  // 2
 ///
 /// While the schemas are in use, the file may be deleted or replaced, but not modified in place.
-[[nodiscard]] LoadedSchemas load_packed(const std::string& path);
+[[nodiscard]] LoadedSchemas load_packed(const PathText& path);
 
 /// Loads a JSON file, a packed file or a directory. For a directory, it combines all `*.json` and
 /// `*.tfpp-schemas` files in name order with `Schemas::add`, and skips Terraform's own kinds of
 /// files, such as `*.tf.json`. Fails like `parse_schemas`.
 ///
 ///     const Schemas schemas = *load_schemas("schemas/aws.json");
-[[nodiscard]] LoadedSchemas load_schemas(const std::string& path);
+[[nodiscard]] LoadedSchemas load_schemas(const PathText& path);
 
 /// Returns a copy of a document in which arguments and nested blocks have the form that their
 /// schemas call for, no matter whether `set`, `block` or the loader created them.

@@ -12,14 +12,13 @@
 #include <tfpp/schema/packed.hpp>
 #include <tfpp/schema/reader.hpp>
 
+#include <cerrno>
 #include <cstdint>
 #include <cstring>
-#include <filesystem>
 #include <memory>
 #include <set>
 #include <string>
 #include <string_view>
-#include <system_error>
 #include <utility>
 
 namespace tfpp {
@@ -60,16 +59,16 @@ inline bool is_schema_file_name(std::string_view name) {
 
 inline LoadedSchemas load_schema_directory(const std::string& directory) {
   std::set<std::string> paths;
-  std::error_code error;
-  for (std::filesystem::directory_iterator entry(directory, error), end; entry != end;
-       entry.increment(error))
-    if (is_schema_file_name(entry->path().string())) paths.insert(entry->path().string());
-  if (error || paths.empty()) {
+  const std::string_view slash = system::name_offset(directory) == directory.size() ? "" : "/";
+  const bool is_listed = system::for_each_entry(directory, [&](std::string_view name) {
+    if (is_schema_file_name(name)) paths.insert(joined({directory, slash, name}));
+  });
+  if (paths.empty()) {
     return schema_failure(
         rules::invalid_schemas,
-        error ? joined({"The directory cannot be read: ", error.message(), "."})
-              : joined({"The directory contains no schemas. Expected files named *.json or *",
-                        packed_schemas_suffix, "."}),
+        !is_listed ? joined({"The directory cannot be read: ", std::strerror(errno), "."})
+                   : joined({"The directory contains no schemas. Expected files named *.json or *",
+                             packed_schemas_suffix, "."}),
         directory);
   }
   Schemas schemas;
@@ -97,17 +96,17 @@ TFPP_INLINE LoadedSchemas parse_schemas(std::string_view json, const std::string
   return schema_failure(std::move(diagnostic));
 }
 
-TFPP_INLINE LoadedSchemas load_packed(const std::string& path) {
+TFPP_INLINE LoadedSchemas load_packed(const PathText& path) {
   return detail::load_schema_file(path, /*must_be_packed=*/true);
 }
 
-TFPP_INLINE LoadedSchemas load_schemas(const std::string& path) {
-  std::error_code error;
-  if (std::filesystem::is_directory(path, error)) return detail::load_schema_directory(path);
+TFPP_INLINE LoadedSchemas load_schemas(const PathText& path) {
+  if (detail::system::type_of(path) == detail::system::FileType::directory)
+    return detail::load_schema_directory(path);
   return detail::load_schema_file(path, path.ends_with(packed_schemas_suffix));
 }
 
-TFPP_INLINE bool Schemas::save_packed(const std::string& path) const {
+TFPP_INLINE bool Schemas::save_packed(const PathText& path) const {
   const std::string bytes = detail::pack(*this);
   detail::ReplacementFile file(path);
   file.write(bytes.data(), bytes.size());

@@ -1,11 +1,17 @@
 // SPDX-License-Identifier: BSL-1.0
 // File behavior that must be the same on POSIX and on Windows.
 #include "support/folder_contents.hpp"
+#include "support/shapes.hpp"
 #include "support/written.hpp"
+#include <tfpp/check.hpp>
+#include <tfpp/check/module/folders.hpp>
 #include <tfpp/compare.hpp>
+#include <tfpp/convert.hpp>
 #include <tfpp/load_directory.hpp>
 #include <tfpp/project.hpp>
 #include <tfpp/rewrite.hpp>
+#include <tfpp/schema.hpp>
+#include <tfpp/testing.hpp>
 #include <tfpp/tfpp.hpp>
 
 #include <boost/test/unit_test.hpp>
@@ -22,6 +28,27 @@ namespace fs = std::filesystem;
 
 tfpp::Document sample(int value = 1) {
   return tfpp::Document().add(tfpp::Output("o").value(value));
+}
+
+/// Saves a root, a child module, a data file and schemas in `folder`, and reads them all back.
+void expect_usable(const fs::path& folder) {
+  using namespace tfpp;
+  const Document root =
+      Document().add(Module("m").source("./child")).add(Output("o").value(fn::file("data.txt")));
+  const std::string schemas = tfpp_test::read_file(tfpp_test::shapes_path);
+  Project()
+      .add(Root("r")
+               .file("main.tf.json", root)
+               .file("child/main.tf.json", sample())
+               .file("data.txt", "text"))
+      .file("schemas/shapes.json", schemas)
+      .save(folder);
+  BOOST_TEST(check(load_directory(folder / "r")).text() == "");
+  BOOST_TEST(tfpp::testing::Subject(folder / "r").problem() == "");
+  BOOST_TEST(load_schemas(folder / "schemas")->save_packed(folder / "all.tfpp-schemas"));
+  BOOST_TEST(!load_packed(folder / "all.tfpp-schemas")->providers().empty());
+  BOOST_TEST(detail::system::remove_file(PathText(folder / "all.tfpp-schemas")));
+  BOOST_TEST(Project().save(folder).removed.size() == 4U);
 }
 
 BOOST_AUTO_TEST_SUITE(operating_system)
@@ -55,6 +82,37 @@ BOOST_AUTO_TEST_CASE(paths_may_be_longer_than_260_characters) {
   BOOST_TEST(tfpp::Project().save(folder.path()).removed.size() == 1U);
   BOOST_TEST(!fs::exists(folder.path() / name));
 }
+
+BOOST_AUTO_TEST_CASE(modules_data_files_and_schemas_may_have_long_paths_in_utf8) {
+  const Folder folder;
+  const std::string name(100, 'n');
+  expect_usable(folder.path() / u8"größe-日本" / name / name / name);
+}
+
+BOOST_AUTO_TEST_CASE(golden_files_and_converted_modules_may_have_names_in_utf8) {
+  const Folder folder;
+  const fs::path path = folder.path() / u8"größe" / u8"日本.tf.json";
+  fs::create_directory(path.parent_path());
+  sample().save(path);
+  BOOST_TEST(tfpp::testing::matches_golden(sample(), path));
+  BOOST_TEST(to_cpp(tfpp::load_directory(path.parent_path())).find("\"日本.tf.json\"") !=
+             std::string::npos);
+}
+
+#ifdef _WIN32
+BOOST_AUTO_TEST_CASE(network_paths_keep_both_leading_separators) {
+  const fs::path share = R"(\\server\share\root)";
+  BOOST_TEST(tfpp::PathText(share) == "//server/share/root");
+  BOOST_TEST(to_native(tfpp::fn::file(share)) == R"(file("//server/share/root"))");
+  BOOST_TEST(tfpp::detail::ModuleFolders::path_of(share.string(), "../child") ==
+             "//server/share/child");
+}
+
+BOOST_AUTO_TEST_CASE(paths_may_have_the_prefix_for_long_paths) {
+  const Folder folder;
+  expect_usable(LR"(\\?\)" + (folder.path() / std::string(200, 'n')).native());
+}
+#endif
 
 BOOST_AUTO_TEST_CASE(an_open_file_is_replaced_whole_or_not_at_all) {
   const Folder folder;

@@ -61,7 +61,7 @@ BOOST_AUTO_TEST_CASE(passes_for_an_identical_file) {
 
 BOOST_AUTO_TEST_CASE(explains_how_to_create_a_missing_file) {
   BOOST_TEST(matches_golden(doc, file).message() ==
-             "cannot read " + file.string() +
+             "cannot read " + file.generic_string() +
                  ": No such file or directory\n"
                  "set TFPP_UPDATE_GOLDEN=1 in the environment to write the file");
   BOOST_TEST(!std::filesystem::exists(file));
@@ -69,13 +69,13 @@ BOOST_AUTO_TEST_CASE(explains_how_to_create_a_missing_file) {
 
 BOOST_AUTO_TEST_CASE(writes_the_file_on_request) {
   update.set("1");
-  BOOST_TEST(matches_golden(doc, file).message() == file.string() + " was written");
+  BOOST_TEST(matches_golden(doc, file).message() == file.generic_string() + " was written");
   BOOST_TEST(read_file(file) == to_json(doc));
   doc.add(Output("p").value(2));
   BOOST_TEST(matches_golden(doc, file));
   BOOST_TEST(read_file(file) == to_json(doc));
   update.set("0");
-  BOOST_TEST(matches_golden(doc, file).message() == file.string() + " matches");
+  BOOST_TEST(matches_golden(doc, file).message() == file.generic_string() + " matches");
   BOOST_TEST(!matches_golden(Document(), file));
   update.set("false");
   BOOST_TEST(!matches_golden(Document(), file));
@@ -107,7 +107,7 @@ BOOST_AUTO_TEST_CASE(writes_nothing_under_ci) {
 BOOST_AUTO_TEST_CASE(shows_semantic_differences) {
   directory.write({{"new/o.tf.json", to_json(Document().add(Output("o").value(2)))}});
   BOOST_TEST(matches_golden(doc, file).message() ==
-             file.string() +
+             file.generic_string() +
                  " differs:\n"
                  "~ output.o\n"
                  "    ~ value: 2 -> 1\n"
@@ -120,7 +120,7 @@ BOOST_AUTO_TEST_CASE(shows_the_first_line_that_differs_if_nothing_else_does) {
                    {"new/empty.json", ""}});
   const std::string hint = "\nset TFPP_UPDATE_GOLDEN=1 in the environment to write the file";
   BOOST_TEST(matches_golden(doc, file).message() ==
-             file.string() +
+             file.generic_string() +
                  " differs:\n"
                  "the meaning is the same; line 3 is the first that differs:\n"
                  "  expected \"    \\\"o\\\": { \\\"value\\\": 1 }\"\n"

@@ -51,14 +51,14 @@ BOOST_AUTO_TEST_CASE(has_a_problem_if_it_does_not_load) {
              "      |                          ^\n"
              "  JSON does not allow a comma after the last property; remove it.");
   const TemporaryDirectory directory;
-  const std::string missing = (directory.path() / "none.tf.json").string();
+  const std::string missing = (directory.path() / "none.tf.json").generic_string();
   BOOST_TEST(Subject(std::filesystem::path(missing)).problem() ==
              missing + " does not load:\n" + missing +
                  ":1:1: error: Failed to read file [unreadable-file]\n  The file " + missing +
                  " cannot be read: No such file or directory.");
   directory.write({{"a.tf.json", std::string(good)}, {"b.tf.json", std::string(good)}});
   const std::string problem = Subject(directory.path()).problem();
-  BOOST_TEST(problem.starts_with(directory.path().string() + " does not load:\n"), problem);
+  BOOST_TEST(problem.starts_with(directory.path().generic_string() + " does not load:\n"), problem);
   BOOST_TEST(problem.find("output \"o\" is declared twice") != std::string::npos, problem);
 }
 

@@ -20,7 +20,13 @@ class PathText : public std::string {
   template <class Path>
   requires requires(const Path& path) { path.generic_u8string(); }
   PathText(const Path& path) {
-    for (const char8_t c : path.generic_u8string()) push_back(static_cast<char>(c));
+    if constexpr (sizeof path.native()[0] == 1) {
+      for (const char8_t c : path.generic_u8string()) push_back(static_cast<char>(c));
+    } else {
+      // Windows. In libstdc++, the generic form of `\\server\share` is `/server/share`, a local
+      // path.
+      for (const char8_t c : path.u8string()) push_back(c == '\\' ? '/' : static_cast<char>(c));
+    }
   }
   // NOLINTEND(google-explicit-constructor)
 };

@@ -42,6 +42,7 @@ TFPP_WIN32(int) CloseHandle(void*);
 TFPP_WIN32(unsigned long) GetFileAttributesW(const wchar_t*);
 TFPP_WIN32(unsigned long) GetFinalPathNameByHandleW(void*, wchar_t*, unsigned long, unsigned long);
 TFPP_WIN32(unsigned long) GetFullPathNameW(const wchar_t*, unsigned long, wchar_t*, wchar_t**);
+TFPP_WIN32(unsigned long) GetLastError();
 TFPP_WIN32(int) MoveFileExW(const wchar_t*, const wchar_t*, unsigned long);
 TFPP_WIN32(int) MultiByteToWideChar(unsigned, unsigned long, const char*, int, wchar_t*, int);
 TFPP_WIN32(void*) OpenProcess(unsigned long, int, unsigned long);
@@ -76,18 +77,32 @@ inline std::wstring wide(const std::string& path) {
   given.resize(static_cast<std::size_t>(
       MultiByteToWideChar(utf8_code_page, 0, path.data(), size, given.data(), size)));
   std::wstring full(GetFullPathNameW(given.c_str(), 0, nullptr, nullptr), L'\0');
-  if (full.size() < 240 || given.starts_with(LR"(\\?\)")) return given;
+  // After the prefix, Windows accepts only backslashes, which the full path has.
+  if (full.size() < 240 && !given.starts_with(LR"(\\?\)")) return given;
   full.resize(GetFullPathNameW(given.c_str(), static_cast<unsigned long>(full.size()), full.data(),
                                nullptr));
+  if (full.starts_with(LR"(\\?\)")) return full;
   return full.starts_with(LR"(\\)") ? LR"(\\?\UNC)" + full.substr(1) : LR"(\\?\)" + full;
 }
 
 inline FileType type_of(const std::string& path) {
   constexpr unsigned long invalid = 0xFFFFFFFF;
   constexpr unsigned long directory = 0x10;
+  constexpr unsigned long file_not_found = 2;
+  constexpr unsigned long path_not_found = 3;
   const unsigned long attributes = GetFileAttributesW(wide(path).c_str());
-  if (attributes == invalid) return FileType::missing;
-  return (attributes & directory) != 0 ? FileType::directory : FileType::regular;
+  if (attributes != invalid)
+    return (attributes & directory) != 0 ? FileType::directory : FileType::regular;
+  const unsigned long error = GetLastError();
+  errno = error == file_not_found ? ENOENT : EACCES;
+  if (error == path_not_found) {
+    // Windows does not distinguish a missing directory from a file in its place.
+    const std::size_t end = path.find_last_of(separators);
+    const FileType parent =
+        end == std::string::npos || end == 0 ? FileType::directory : type_of(path.substr(0, end));
+    if (parent != FileType::missing) errno = parent == FileType::regular ? ENOTDIR : ENOENT;
+  }
+  return FileType::missing;
 }
 
 inline int open_for_reading(const std::string& path) {
@@ -137,7 +152,11 @@ inline bool replace(const std::string& from, const std::string& to) {
 inline bool remove_file(const std::string& path) { return ::_wunlink(wide(path).c_str()) == 0; }
 inline bool make_directory(const std::string& path) { return ::_wmkdir(wide(path).c_str()) == 0; }
 inline bool make_private_directory(const std::string& path) { return make_directory(path); }
-inline bool remove_directory(const std::string& path) { return ::_wrmdir(wide(path).c_str()) == 0; }
+inline bool remove_directory(const std::string& path) {
+  if (type_of(path) != FileType::regular) return ::_wrmdir(wide(path).c_str()) == 0;
+  errno = ENOTDIR;
+  return false;
+}
 
 template <class F>
 bool for_each_entry(const std::string& directory, const F& f) {
@@ -190,7 +209,7 @@ inline void unmap(std::string_view /*bytes*/) noexcept {}
 inline constexpr std::string_view separators = "/";
 inline constexpr std::string_view replace_hint{};
 
-/// Follows symbolic links.
+/// Follows symbolic links. Sets `errno` if the result is `missing`.
 inline FileType type_of(const std::string& path) {
   struct stat status {};
   if (::stat(path.c_str(), &status) != 0) return FileType::missing;
@@ -308,6 +327,11 @@ inline void unmap(std::string_view bytes) noexcept {
 /// Returns the offset of the last part of a path.
 inline std::size_t name_offset(std::string_view path) noexcept {
   return path.find_last_of(separators) + 1;
+}
+
+/// Returns whether a path starts with two separators, as `//server/share` does on Windows.
+inline bool is_network_path(std::string_view path) noexcept {
+  return separators.size() > 1 && path.size() > 2 && path.find_first_not_of(separators) == 2;
 }
 
 /// An open file. The destructor closes it.

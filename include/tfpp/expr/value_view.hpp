@@ -3,6 +3,7 @@
 
 // `ValueView` and `LiteralView`: the parameter types that accept any C++ value.
 
+#include <tfpp/base/path_text.hpp>
 #include <tfpp/base/plain_array.hpp>
 #include <tfpp/expr/rejected_value.hpp>
 #include <tfpp/grammar/listed_names.hpp>
@@ -310,8 +311,7 @@ class BasicView {
     } else if constexpr (detail::text::Real<T>) {
       sink.number(detail::text::NumberText(value).view());
     } else if constexpr (detail::PathLike<T>) {
-      const auto text = value.generic_u8string();
-      sink.text({reinterpret_cast<const char*>(text.data()), text.size()}, false);
+      sink.text(PathText(value), false);
     } else if constexpr (detail::ChangingRange<T>) {
       T copy = value;
       emit_range(sink, copy);

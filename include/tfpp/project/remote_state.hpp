@@ -2,11 +2,11 @@
 #pragma once
 
 #include <tfpp/access.hpp>
+#include <tfpp/base/filesystem_path.hpp>
 #include <tfpp/blocks/resource.hpp>
 #include <tfpp/load.hpp>
 #include <tfpp/project/folders.hpp>
 
-#include <filesystem>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -123,8 +123,7 @@ class RemoteState {
   [[nodiscard]] std::string rebased(const std::string& path) const {
     if (path.empty() || path.find_first_of("/~{\\") == 0 || path.find(':') == 1) return path;
     const std::string way = joined({relative_path(reader_.path, other_.path), "/", path});
-    return PathText(
-        std::filesystem::path(std::u8string(way.begin(), way.end())).lexically_normal());
+    return PathText(filesystem_path(way).lexically_normal());
   }
 
   void check(const ValueReader& settings) const {

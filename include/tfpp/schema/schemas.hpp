@@ -2,6 +2,7 @@
 // The owners of schemas. Include <tfpp/schema.hpp> to use them.
 #pragma once
 
+#include <tfpp/base/path_text.hpp>
 #include <tfpp/schema/item.hpp>
 #include <tfpp/schema/kind.hpp>
 #include <tfpp/schema/provider_source.hpp>
@@ -142,7 +143,7 @@ class Schemas {
   ///     schemas.save_packed("aws.tfpp-schemas");
   ///
   /// @throws Error if the file cannot be written. An existing file is then unchanged.
-  bool save_packed(const std::string& path) const;
+  bool save_packed(const PathText& path) const;
 
  private:
   [[nodiscard]] std::vector<ProviderSchema>::const_iterator position_of(

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/filesystem_path.hpp>
 #include <tfpp/base/inline.hpp>
 #include <tfpp/base/read_file.hpp>
 #include <tfpp/diff.hpp>
@@ -32,7 +33,7 @@ inline bool is_env_flag_set(const char* variable) {
 /// Compares a document's text with a file, and updates the file on request.
 class GoldenFile {
  public:
-  explicit GoldenFile(const std::filesystem::path& path) : path_(path.string()) {
+  explicit GoldenFile(const std::filesystem::path& path) : path_(PathText(path)) {
     expected_ = read_file(path_, error_);
   }
 
@@ -50,7 +51,7 @@ class GoldenFile {
       return {false, message += joined({"\n", update, " is ignored because CI is set"})};
     }
     std::error_code ignored;  // If this fails, save() reports the error.
-    const std::filesystem::path directory = std::filesystem::path(path_).parent_path();
+    const std::filesystem::path directory = filesystem_path(path_).parent_path();
     if (!directory.empty()) std::filesystem::create_directories(directory, ignored);
     document.save(path_, {.write = options, .override_file = true});
     return {true, joined({path_, " was written"})};

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/system.hpp>
 #include <tfpp/load_directory.hpp>
 #include <tfpp/testing/verdict.hpp>
 
@@ -9,7 +10,6 @@
 #include <optional>
 #include <string>
 #include <string_view>
-#include <system_error>
 
 namespace tfpp {
 inline namespace v1 {
@@ -33,11 +33,11 @@ class Subject {
   Subject(const LoadedDirectory& directory) { bind(directory, "the directory"); }
   template <std::same_as<std::filesystem::path> Path>
   Subject(const Path& path) {
-    std::error_code error;
-    if (std::filesystem::is_directory(path, error)) {
-      bind(own_directory_.emplace(load_directory(path.string())), path.string());
+    const PathText name = path;
+    if (detail::system::type_of(name) == detail::system::FileType::directory) {
+      bind(own_directory_.emplace(load_directory(name)), name);
     } else {
-      bind(own_text_.emplace(load_file(path.string())), path.string());
+      bind(own_text_.emplace(load_file(name)), name);
     }
   }
   /// A string is ambiguous: pass `load(text)` or `std::filesystem::path(text)`.

@@ -1,16 +1,17 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/filesystem_path.hpp>
 #include <tfpp/base/read_file.hpp>
 #include <tfpp/evaluate/scope.hpp>
 
+#include <cerrno>
 #include <cstddef>
 #include <cstdint>
 #include <filesystem>
 #include <optional>
 #include <string>
 #include <string_view>
-#include <system_error>
 #include <unordered_map>
 #include <utility>
 
@@ -28,10 +29,10 @@ struct ModulePlace {
   /// Returns the location of the module in `folder`.
   static ModulePlace of(const std::string& folder, const std::string& root) {
     if (folder == root) return {".", root};
-    std::filesystem::path path = std::filesystem::path(folder).lexically_normal();
-    path = path.lexically_relative(std::filesystem::path(root).lexically_normal());
+    std::filesystem::path path = filesystem_path(folder).lexically_normal();
+    path = path.lexically_relative(filesystem_path(root).lexically_normal());
     if (!path.has_filename()) path = path.parent_path();
-    return {path.generic_string(), root};
+    return {PathText(path), root};
   }
 };
 
@@ -59,31 +60,31 @@ class ModuleDataFiles {
   static bool is_distributed(std::string_view path) {
     return !path.starts_with('~') && path.find('\0') == std::string_view::npos &&
            path.find(".terraform") == std::string_view::npos &&
-           !std::filesystem::path(path).has_root_path();
+           !filesystem_path(path).has_root_path();
   }
 
   ReferencedFile look_at(std::string_view path) {
     using enum ReferencedFile::Kind;
     // Like Terraform, resolve `a/../b` to `b` even if `a` does not exist.
-    std::filesystem::path wanted = std::filesystem::path(path).lexically_normal();
+    std::filesystem::path wanted = filesystem_path(path).lexically_normal();
     if (!wanted.has_filename()) wanted = wanted.parent_path();
-    wanted = std::filesystem::path(root_) / wanted;
-    std::error_code error;
-    const std::filesystem::file_status status = std::filesystem::status(wanted, error);
-    // `not_a_directory` is excluded because the functions report it differently.
-    if (error == std::errc::no_such_file_or_directory) return {missing, {}};
-    if (error) return {};
-    if (std::filesystem::is_directory(status)) return {directory, {}};
-    if (!std::filesystem::is_regular_file(status)) return {};
-    return {file, read(wanted)};
+    const PathText full = filesystem_path(root_) / wanted;
+    const system::FileType type = system::type_of(full);
+    // `ENOTDIR` is excluded because the functions report it differently.
+    if (type == system::FileType::missing && errno == ENOENT) return {missing, {}};
+    if (type == system::FileType::directory) return {directory, {}};
+    if (type != system::FileType::regular) return {};
+    return {file, read(full)};
   }
 
-  std::optional<std::string> read(const std::filesystem::path& path) {
-    std::error_code error;
-    const std::uintmax_t size = std::filesystem::file_size(path, error);
-    if (error || size > max_size || total_size_ + size > max_total_size) return std::nullopt;
+  std::optional<std::string> read(const std::string& path) {
+    const system::File file(system::open_for_reading(path));
+    const std::int64_t size = file ? system::size_of(file.descriptor()) : -1;
+    if (size < 0 || std::cmp_greater(size, max_size) ||
+        total_size_ + static_cast<std::size_t>(size) > max_total_size)
+      return std::nullopt;
     int failure = 0;
-    std::string content = read_file(path.string(), failure);
+    std::string content = read_file(path, failure);
     if (failure != 0) return std::nullopt;
     total_size_ += content.size();
     return content;

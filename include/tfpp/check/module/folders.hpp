@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/filesystem_path.hpp>
 #include <tfpp/check/module/module.hpp>
 #include <tfpp/check/module/providers.hpp>
 #include <tfpp/check/module/unread_parts.hpp>
@@ -92,14 +93,19 @@ class ModuleFolders {
 
   /// Resolves `source` relative to the calling module's directory, `from`.
   static std::string path_of(const std::string& from, std::string_view source) {
-    return (std::filesystem::path(from) / source).lexically_normal().generic_string();
+    std::string path =
+        PathText((filesystem_path(from) / filesystem_path(source)).lexically_normal());
+    // libstdc++ reduces the two leading separators to one.
+    if (system::is_network_path(from) && !system::is_network_path(path)) path.insert(0, 1, '/');
+    return path;
   }
   /// Returns a key that is equal for all paths to the same directory.
   static std::string identity_of(const std::string& path) {
     std::error_code error;
-    const std::filesystem::path real = std::filesystem::weakly_canonical(path, error);
+    const std::filesystem::path real =
+        std::filesystem::weakly_canonical(filesystem_path(path), error);
     if (error) return path;
-    return (real.has_filename() ? real : real.parent_path()).string();
+    return PathText(real.has_filename() ? real : real.parent_path());
   }
 
   /// Returns the directory at `path`, or null if it does not exist. Constant time on average once

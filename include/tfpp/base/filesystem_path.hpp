@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/base/path_text.hpp>
+
+#include <filesystem>
+#include <string>
+#include <string_view>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Converts UTF-8 text to a path; `PathText` converts it back. On Windows, the path's own
+/// conversions from and to `std::string` use other encodings.
+inline std::filesystem::path filesystem_path(std::string_view text) {
+  return std::u8string(text.begin(), text.end());
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
