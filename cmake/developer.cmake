@@ -38,6 +38,8 @@ if(TFPP_BUILD_TESTS AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND NOT WIN32)
       break()
     endif()
   endforeach()
+endif()
+if(TFPP_BUILD_TESTS AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   target_compile_options(tfpp_developer_warnings INTERFACE --param=ggc-min-heapsize=1048576)
 endif()
 

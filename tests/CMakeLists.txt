@@ -24,7 +24,9 @@ target_compile_definitions(tfpp_test_support PUBLIC
 target_link_libraries(tfpp_test_support
   PUBLIC tfpp::compiled tfpp_developer_warnings Boost::unit_test_framework)
 # On Windows, `main` comes from windows/BoostConfig.cmake.
-if(NOT WIN32)
+if(WIN32)
+  target_sources(tfpp_test_support PRIVATE windows/no_terraform.cpp)
+else()
   target_sources(tfpp_test_support PRIVATE support/main.cpp support/process.cpp support/terraform.cpp)
   target_link_libraries(tfpp_test_support PRIVATE tfpp_run_program)
 endif()

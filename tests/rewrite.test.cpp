@@ -54,7 +54,7 @@ BOOST_AUTO_TEST_CASE(all_ways_of_writing_keep_the_text) {
       *loaded, [&](const char* data, std::size_t size) { pieces.append(data, size); }, as_loaded);
   BOOST_TEST(pieces == text);
   const TemporaryDirectory directory;
-  const std::string path = directory.path() / "main.tf.json";
+  const std::string path = (directory.path() / "main.tf.json").string();
   directory.write({{"main.tf.json", text}});
   const Loaded file = load_file(path);
   BOOST_TEST(!file->save(path, {.write = as_loaded}));

@@ -19,7 +19,7 @@ BOOST_AUTO_TEST_SUITE(schema)
 
 BOOST_AUTO_TEST_CASE(a_packed_file_outlives_its_name) {
   const tfpp_test::TemporaryDirectory folder;
-  const std::string path = folder.path() / "packed";
+  const std::string path = (folder.path() / "packed").string();
   BOOST_TEST(shapes().save_packed(path));
   BOOST_TEST(!shapes().save_packed(path));
   BOOST_TEST(load_schemas(path)->providers().size() == 1U);

@@ -145,7 +145,7 @@ BOOST_AUTO_TEST_CASE(propagates_exceptions_from_the_callback) {
   BOOST_CHECK_THROW(fill(), std::runtime_error);
 }
 
-#ifndef _WIN32
+#ifndef _WIN32  // Needs `fork`.
 
 #if defined(__has_feature)
 constexpr bool is_sanitized = __has_feature(address_sanitizer);

@@ -16,7 +16,7 @@ BOOST_AUTO_TEST_CASE(gives_the_contents_or_the_error) {
   folder.write({{"full", "abc"}, {"empty", ""}});
   BOOST_TEST(detail::MappedFile(PathText(folder.path() / "full")).bytes() == "abc");
   BOOST_TEST(detail::MappedFile(PathText(folder.path() / "empty")).error() == 0);
-#ifndef _WIN32
+#ifndef _WIN32  // Needs a POSIX device.
   BOOST_TEST(detail::MappedFile("/dev/null").error() == 0);
 #endif
   BOOST_TEST(detail::MappedFile(PathText(folder.path() / "missing")).error() == ENOENT);

@@ -284,7 +284,7 @@ BOOST_AUTO_TEST_CASE(paths_are_strings_in_generic_format) {
   BOOST_TEST(emitted(path / "main.tf") == "'modules/net/main.tf'");
   BOOST_TEST(emitted(std::vector{path}) == "['modules/net']");
   BOOST_TEST(said_literal(path) == "'modules/net'");
-  BOOST_TEST(emitted(std::filesystem::path("\xC3\xA4/b")) == "'\xC3\xA4/b'");
+  BOOST_TEST(emitted(std::filesystem::path(u8"\u00E4/b")) == "'\xC3\xA4/b'");
 }
 
 BOOST_AUTO_TEST_CASE(arrays_are_lists) {
