@@ -4,19 +4,29 @@
 #include <boost/test/unit_test.hpp>
 
 #include <algorithm>
+#include <chrono>
 #include <ctime>
 #include <limits>
 
 namespace tfpp_test {
+
+inline double clock_seconds() {
+#ifdef _WIN32
+  // Here `std::clock` also measures elapsed time, but in whole milliseconds, which is too coarse.
+  return std::chrono::duration<double>(std::chrono::steady_clock::now().time_since_epoch()).count();
+#else
+  return static_cast<double>(std::clock()) / CLOCKS_PER_SEC;
+#endif
+}
 
 /// Returns the CPU seconds that `work()` takes. Uses the best of several rounds to reduce noise.
 template <class F>
 double processor_seconds(const F& work, int rounds = 3) {
   double best = std::numeric_limits<double>::max();
   for (int round = 0; round < rounds; ++round) {
-    const std::clock_t start = std::clock();
+    const double start = clock_seconds();
     work();
-    best = std::min(best, static_cast<double>(std::clock() - start) / CLOCKS_PER_SEC);
+    best = std::min(best, clock_seconds() - start);
   }
   return best;
 }
