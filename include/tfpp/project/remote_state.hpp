@@ -4,6 +4,7 @@
 #include <tfpp/access.hpp>
 #include <tfpp/base/filesystem_path.hpp>
 #include <tfpp/blocks/resource.hpp>
+#include <tfpp/grammar/backend_settings.hpp>
 #include <tfpp/load.hpp>
 #include <tfpp/project/folders.hpp>
 
@@ -15,23 +16,6 @@
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
-
-/// The settings that say where a backend keeps a state, separated by spaces. A reader needs them in
-/// its configuration. Credentials and regions can come from the environment.
-inline constexpr std::pair<std::string_view, std::string_view> state_locations[] = {
-    {"azurerm", "storage_account_name container_name key"},
-    {"consul", "path"},
-    {"cos", "bucket"},
-    {"gcs", "bucket"},
-    {"http", "address"},
-    {"kubernetes", "secret_suffix"},
-    {"local", ""},
-    {"oci", "bucket namespace"},
-    {"oss", "bucket"},
-    {"pg", ""},
-    {"remote", "organization workspaces"},
-    {"s3", "bucket key"},
-};
 
 /// Returns the configuration files of a folder, with overrides last. Copied files are loaded.
 inline std::vector<Document> configuration_of(const FolderContent& folder) {
@@ -97,7 +81,8 @@ class RemoteState {
   [[nodiscard]] Value value_of(std::string_view name, const ValueReader& value) const {
     if (value.is_expr() || holds_expression(value.node()))
       reject({"its setting ", name, " is an expression, which only that root can evaluate"});
-    if (value.is_string()) return names_file(name) ? rebased(value.as_string()) : value.as_string();
+    if (value.is_string())
+      return grammar::names_file(type_, name) ? rebased(value.as_string()) : value.as_string();
     if (value.is_list() && name != "workspaces") {
       List<> elements;
       for (const ValueReader element : value)
@@ -112,13 +97,6 @@ class RemoteState {
     return name == "exec" ? Value(List{members}) : Value(members);
   }
 
-  [[nodiscard]] bool names_file(std::string_view setting) const noexcept {
-    if (type_ == "local") return setting == "path" || setting == "workspace_dir";
-    for (const std::string_view suffix : {"_file", "_files", "_path", "_paths", "_dir", "_bundle"})
-      if (setting.ends_with(suffix)) return true;
-    return type_ == "gcs" && setting == "credentials";
-  }
-
   /// Terraform resolves a relative path from the root that it runs in.
   [[nodiscard]] std::string rebased(const std::string& path) const {
     if (path.empty() || path.find_first_of("/~{\\") == 0 || path.find(':') == 1) return path;
@@ -127,7 +105,7 @@ class RemoteState {
   }
 
   void check(const ValueReader& settings) const {
-    for (auto [type, required] : state_locations) {
+    for (auto [type, required] : grammar::state_locations) {
       if (type != type_) continue;
       while (!required.empty()) {
         const std::string_view name = grammar::take_word(required);
