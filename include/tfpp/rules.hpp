@@ -3,6 +3,8 @@
 
 // The built-in rules: one constant per rule, and lookup by id for ids that come from users.
 
+#include <tfpp/error.hpp>
+
 #include <cstdint>
 #include <string>
 #include <string_view>
@@ -49,7 +51,6 @@ struct Rule {
 namespace rules {
 #define TFPP_RULE(name, id, stage, level, summary) \
   inline constexpr Rule name{id, summary, RuleLevel::level, RuleStage::stage};
-#include <tfpp/error.hpp>
 #include <tfpp/rules.def>
 #undef TFPP_RULE
 }  // namespace rules
