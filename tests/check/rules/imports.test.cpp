@@ -45,6 +45,13 @@ BOOST_AUTO_TEST_CASE(evaluates_the_id_for_each_element) {
   BOOST_TEST(rules_of(empty_id + R"("${var.v}")", named) == "");
 }
 
+BOOST_AUTO_TEST_CASE(evaluates_nothing_if_part_of_an_element_is_unknown) {
+  const std::string named = R"("for_each": {"k": 1})";
+  BOOST_TEST(repeated(R"({"k": {"id": "${terraform_data.b.id}"}})", named) == "");
+  BOOST_TEST(repeated(R"({"k": null, "l": "${terraform_data.b.id}"})", named) == "");
+  BOOST_TEST(repeated(R"(["${terraform_data.b.id}"])", named) == "");
+}
+
 BOOST_AUTO_TEST_CASE(the_index_must_fit_the_resource) {
   BOOST_TEST(repeated(R"({"k": "x"})", "") == "import-instance");
   BOOST_TEST(repeated(R"({"k": "x"})", R"("count": 1)") == "import-instance");

@@ -76,7 +76,7 @@ class ImportCheck {
       check_id(id, scope_);
       return;
     }
-    // Terraform skips the evaluation if the elements are unknown.
+    // Terraform skips the evaluation if any part of any element is unknown.
     const std::vector<EachScope::Pair> pairs = pairs_of(scope_.evaluate(for_each).value);
     if (parsed && !pairs.empty() && !check_index_scope(to, parsed->tree().root())) return;
     for (const EachScope::Pair& pair : pairs) {
@@ -190,14 +190,14 @@ class ImportCheck {
 
   // for_each
 
-  /// Returns the keys and values of a collection, or nothing unless all its keys are known.
+  /// Returns the keys and values of a collection, or nothing unless it is wholly known.
   static std::vector<EachScope::Pair> pairs_of(const EvaluatedValue& value) {
     using enum EvaluatedKind;
     std::vector<EachScope::Pair> pairs;
     const bool is_set = value.kind() == set;
     const bool is_known = value.has_content() && !value.type().is_primitive() &&
                           value.marks() == EvaluatedMarks::none &&
-                          value.size() <= Instances::most && (!is_set || value.is_wholly_known());
+                          value.size() <= Instances::most && value.is_wholly_known();
     if (!is_known) return pairs;
     const bool has_names = value.kind() == object || value.kind() == map;
     for (std::size_t i = 0; i < value.size(); ++i) {
