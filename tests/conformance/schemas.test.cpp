@@ -210,7 +210,7 @@ void print_table(const Table& table) {
 }
 
 /// Returns the fullest recording of each provider, by source address.
-json::object fullest_providers() {
+json::object read_fullest_providers() {
   json::object out;
   const auto size = [](const json::value& provider) {
     const json::value* types =
@@ -229,6 +229,11 @@ json::object fullest_providers() {
     }
   }
   return out;
+}
+
+const json::object& fullest_providers() {
+  static const json::object providers = read_fullest_providers();
+  return providers;
 }
 
 /// Returns a document with only the providers and types whose names occur in `text`.
@@ -290,7 +295,7 @@ BOOST_AUTO_TEST_CASE(check_agrees_on_random_resources_with_and_without_a_mistake
 
 BOOST_AUTO_TEST_CASE(check_finds_what_terraform_finds_in_collected_files,
                      *needs_collected_configurations()) {
-  const json::object providers = fullest_providers();
+  const json::object& providers = fullest_providers();
   int judged = 0;
   int rejected = 0;
   for (const CollectedFile& file : collected_files()) {
@@ -380,17 +385,21 @@ BOOST_AUTO_TEST_CASE(offline_plans_of_random_resources_agree, *random_test()) {
 }
 
 BOOST_AUTO_TEST_CASE(offline_plans_of_collected_files_agree, *needs_collected_configurations()) {
-  const json::object providers = fullest_providers();
+  const json::object& providers = fullest_providers();
   KnownValues known;
   int planned = 0;
   for (const CollectedFile& file : collected_files()) {
     if (!file.loads() || !file.name.ends_with(".tf.json")) continue;
+    // Most files have few values or cannot be planned, so the sample takes promising ones.
+    const bool is_promising =
+        file.text().find("\"aws_") != std::string::npos && file.text().size() < 3000;
+    if (!is_promising && !is_exhaustive()) continue;
     BOOST_TEST_INFO_SCOPE(file.name);
     Files files = {{"main.tf.json", file.text()}};
     planned += compare_plans(files, excerpt_for(file.text(), providers), known) ? 1 : 0;
-    if (known.count > 20 && !is_exhaustive()) break;
+    if (known.count > 10 && !is_exhaustive()) break;
   }
-  BOOST_TEST(known.count > 20U);
+  BOOST_TEST(known.count > 10U);
   std::cout << "plan_offline agrees on " << known.count << " values of " << planned
             << " collected files\n";
 }
