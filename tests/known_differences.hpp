@@ -47,34 +47,47 @@ struct KnownVerdict {
   std::string_view subject{};
   /// Whether tfpp's error is in the content of a `dynamic` block that has no elements.
   bool is_in_empty_dynamic = false;
+  /// Whether `terraform plan` must confirm tfpp's error. Child modules are checked as if they had
+  /// an instance, so "every plan" excludes `count = 0`.
+  bool fails_every_plan = false;
   std::string_view why{};
 };
-/// Child modules are checked as if they had an instance, so "every plan" excludes `count = 0`.
 inline constexpr KnownVerdict known_verdicts[] = {
     {.rule = "self-referential-block",
-     .why = "every plan fails; `terraform validate` does not detect self-references"},
+     .fails_every_plan = true,
+     .why = "`terraform validate` does not detect self-references"},
     {.rule = "moved-object-exists",
-     .why = "every plan fails; `terraform validate` does not check moved and removed blocks"},
+     .fails_every_plan = true,
+     .why = "`terraform validate` does not check moved and removed blocks"},
     {.rule = "redundant-move",
-     .why = "every plan fails; `terraform validate` does not check moved and removed blocks"},
+     .fails_every_plan = true,
+     .why = "`terraform validate` does not check moved and removed blocks"},
     {.rule = "ambiguous-move",
-     .why = "every plan fails; `terraform validate` does not check moved and removed blocks"},
+     .fails_every_plan = true,
+     .why = "`terraform validate` does not check moved and removed blocks"},
     {.rule = "move-cycle",
-     .why = "every plan fails; `terraform validate` does not check moved and removed blocks"},
+     .fails_every_plan = true,
+     .why = "`terraform validate` does not check moved and removed blocks"},
     {.rule = "removed-object-exists",
-     .why = "every plan fails; `terraform validate` does not check moved and removed blocks"},
+     .fails_every_plan = true,
+     .why = "`terraform validate` does not check moved and removed blocks"},
     {.rule = "plan-type-mismatch",
-     .why = "every plan fails; `terraform validate` does not know the values of variables"},
+     .fails_every_plan = true,
+     .why = "`terraform validate` does not know the values of variables"},
     {.rule = "planned-value",
-     .why = "every plan fails; `terraform validate` does not know which instances exist"},
+     .fails_every_plan = true,
+     .why = "`terraform validate` does not know which instances exist"},
     {.rule = "missing-trigger",
-     .why = "every plan fails; `terraform validate` does not resolve replace_triggered_by"},
+     .fails_every_plan = true,
+     .why = "`terraform validate` does not resolve replace_triggered_by"},
     {.rule = "each-out-of-place",
      .path = "module.",
-     .why = "every plan fails; `terraform validate` treats every module call as repeated"},
+     .fails_every_plan = true,
+     .why = "`terraform validate` treats every module call as repeated"},
     {.rule = "count-out-of-place",
      .path = "module.",
-     .why = "every plan fails; `terraform validate` treats every module call as repeated"},
+     .fails_every_plan = true,
+     .why = "`terraform validate` treats every module call as repeated"},
     {.summary = "Invalid backend configuration",
      .why = "tfpp does not know the settings of the backend that terraform_remote_state reads"},
     {.summary = "Missing region value",
@@ -100,11 +113,13 @@ inline constexpr KnownVerdict known_verdicts[] = {
      .path = "terraform.required_providers",
      .why = "Terraform silently drops the first of two equal keys in an entry"},
     {.file = ".tfvars.json",
-     .why = "every plan fails; `terraform validate` does not read the values of variables"},
+     .fails_every_plan = true,
+     .why = "`terraform validate` does not read the values of variables"},
     {.file = ".tftest.json",
      .why = "every `terraform test` fails; `terraform validate` does not check assertions"},
     {.file = ".tfvars",
-     .why = "every plan fails; `terraform validate` does not read the values of variables"},
+     .fails_every_plan = true,
+     .why = "`terraform validate` does not read the values of variables"},
 };
 
 /// A syntax error that Terraform reports at a different location.

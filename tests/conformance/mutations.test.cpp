@@ -201,8 +201,7 @@ bool is_known(const Judged& judged) {
     if (missed)
       return judged.what.find(each.summary) != std::string::npos &&
              judged.line.find(each.subject) != std::string::npos;
-    if (judged.plan == Judged::Plan::succeeds && each.why.starts_with("every plan fails"))
-      return false;
+    if (judged.plan == Judged::Plan::succeeds && each.fails_every_plan) return false;
     return (each.rule.empty() || each.rule == judged.what) && judged.file.ends_with(each.file) &&
            judged.path.starts_with(each.path);
   });
