@@ -53,7 +53,7 @@ class Functions {
   static CallResult fail(std::string message, std::size_t argument = CallProblem::no_argument) {
     return {{}, CallProblem{argument, std::move(message)}};
   }
-  static CallResult fail_type(std::string expected, const Value& given,
+  static CallResult fail_type(std::string_view expected, const Value& given,
                               std::size_t argument = CallProblem::no_argument) {
     return fail(joined({"expected ", expected, ", but found ", with_article(given.type().name())}),
                 argument);
