@@ -9,3 +9,11 @@
 #else
 #define TFPP_INLINE inline
 #endif
+
+/// Marks a function of a hot path that the optimizer must inline. Without optimization, inlining
+/// would only slow down the compiler.
+#ifdef __OPTIMIZE__
+#define TFPP_ALWAYS_INLINE [[gnu::always_inline]]
+#else
+#define TFPP_ALWAYS_INLINE
+#endif

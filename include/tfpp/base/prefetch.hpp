@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/inline.hpp>
+
 #include <cstddef>
 #include <cstdint>
 
@@ -11,7 +13,7 @@ namespace detail {
 /// Asks the processor to load `Lines` cache lines, starting `offset` bytes from `base`. The memory
 /// need not exist. A large document does not fit the cache, so waiting for memory is a major cost.
 template <std::size_t Lines = 1>
-[[gnu::always_inline]] inline void prefetch(const void* base, std::ptrdiff_t offset = 0) noexcept {
+TFPP_ALWAYS_INLINE inline void prefetch(const void* base, std::ptrdiff_t offset = 0) noexcept {
   const std::uintptr_t first =
       reinterpret_cast<std::uintptr_t>(base) + static_cast<std::uintptr_t>(offset);
 #pragma GCC unroll 32

@@ -3,6 +3,7 @@
 
 // `ValueView` and `LiteralView`: the parameter types that accept any C++ value.
 
+#include <tfpp/base/inline.hpp>
 #include <tfpp/base/path_text.hpp>
 #include <tfpp/base/plain_array.hpp>
 #include <tfpp/expr/rejected_value.hpp>
@@ -45,7 +46,7 @@ class BasicKey {
 
   /// Internal. Passes the key to `sink`.
   template <class Sink>
-  [[gnu::always_inline]] decltype(auto) emit(Sink& sink) const {
+  TFPP_ALWAYS_INLINE decltype(auto) emit(Sink& sink) const {
     if (expr_ != nullptr) [[unlikely]]
       return sink.key(expr_->view());
     return sink.key(text_);
@@ -190,7 +191,7 @@ class BasicView {
   /// Emits the value and returns true if the view directly holds a scalar or an expression.
   /// Otherwise returns false. `Sink` does not need the functions for lists and objects.
   template <class Sink>
-  [[gnu::always_inline]] bool emit_single(Sink& sink) const {
+  TFPP_ALWAYS_INLINE bool emit_single(Sink& sink) const {
     switch (kind_) {
       case Kind::text:
         sink.text(text_, false);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/inline.hpp>
 #include <tfpp/hcl/text.hpp>
 
 #include <cstddef>
@@ -62,7 +63,7 @@ class CommentFinder {
     return hash_ < end || slash_ < end;
   }
 
-  [[gnu::always_inline]] void find(TextSpan gap, PlainArray<CommentGroup>& groups) {
+  TFPP_ALWAYS_INLINE void find(TextSpan gap, PlainArray<CommentGroup>& groups) {
     if (!may_find_before(gap.end)) return;
     if (hash_ < gap.begin) hash_ = text_.find('#', gap.begin);
     if (slash_ < gap.begin) slash_ = text_.find('/', gap.begin);

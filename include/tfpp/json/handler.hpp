@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/inline.hpp>
+
 #include <boost/json/basic_parser_impl.hpp>
 
 #include <cstddef>
@@ -99,7 +101,7 @@ class JsonHandler {
     return true;
   }
   /// Returns the complete string of `size` bytes whose final part is `last`.
-  [[gnu::always_inline]] std::string_view whole(string_view last, std::size_t size) {
+  TFPP_ALWAYS_INLINE std::string_view whole(string_view last, std::size_t size) {
     if (last.size() == size) [[likely]]
       return view(last);
     keep(last);

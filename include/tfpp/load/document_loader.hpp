@@ -12,6 +12,7 @@
 //
 // Follows https://developer.hashicorp.com/terraform/language/syntax/json
 
+#include <tfpp/base/inline.hpp>
 #include <tfpp/load/block_loader.hpp>
 
 #include <cstddef>
@@ -114,7 +115,7 @@ class DocumentLoader : public BlockLoader {
   }
 
   template <class Append>
-  [[gnu::always_inline]] void scalar(bool is_null, const Append& append) {
+  TFPP_ALWAYS_INLINE void scalar(bool is_null, const Append& append) {
     next_token();
     const bool is_inner = in_value();
     if (!is_inner) {

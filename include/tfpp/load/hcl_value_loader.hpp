@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/inline.hpp>
 #include <tfpp/hcl/body_parser.hpp>
 #include <tfpp/hcl/comments.hpp>
 #include <tfpp/load/block_loader.hpp>
@@ -96,7 +97,7 @@ class HclValueLoader : public BlockLoader {
   static constexpr std::uint8_t all_needs = text::json_escape | text::template_escape;
 
   /// Collects the comments before `span`, and moves past it.
-  [[gnu::always_inline]] void pass(TextSpan span) {
+  TFPP_ALWAYS_INLINE void pass(TextSpan span) {
     if (comments_.may_find_before(span.begin)) [[unlikely]]
       collect_comments(span.begin);
     done_ = span.end;

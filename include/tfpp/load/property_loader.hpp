@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/inline.hpp>
 #include <tfpp/load/body_check.hpp>
 #include <tfpp/load/collecting_report.hpp>
 #include <tfpp/load/foreign_document.hpp>
@@ -86,7 +87,7 @@ class PropertyLoader : public ValueLoader {
   }
 
   /// Marks the start of the value of an argument or comment.
-  [[gnu::always_inline]] void begin_property_value() {
+  TFPP_ALWAYS_INLINE void begin_property_value() {
     property().value_token = token();
     if (property().type == PropertyType::comment) [[unlikely]] {
       property().at = tape().size();
@@ -121,8 +122,8 @@ class PropertyLoader : public ValueLoader {
   }
 
  private:
-  [[gnu::always_inline]] void start_argument(std::string_view name, std::uint32_t hash,
-                                             grammar::Reading reading) {
+  TFPP_ALWAYS_INLINE void start_argument(std::string_view name, std::uint32_t hash,
+                                         grammar::Reading reading) {
     property().type = PropertyType::argument;
     property().reading = reading;
     property().form = loaded_form(reading);

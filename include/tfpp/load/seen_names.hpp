@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/inline.hpp>
 #include <tfpp/base/plain_array.hpp>
 #include <tfpp/load/problem.hpp>
 #include <tfpp/tape/offset_index.hpp>
@@ -41,8 +42,8 @@ class SeenNames {
 
   /// Records the name at tape offset `at`. Returns its earlier occurrence, or null.
   /// @param mark Any hash of the name.
-  [[gnu::always_inline]] const Seen* add(const Tape& tape, std::size_t at, std::uint32_t mark,
-                                         TokenIndex token) {
+  TFPP_ALWAYS_INLINE const Seen* add(const Tape& tape, std::size_t at, std::uint32_t mark,
+                                     TokenIndex token) {
     const Seen* before = nullptr;
     std::uint64_t& bits = bits_[mark >> 6U & 3U];
     const std::uint64_t bit = std::uint64_t{1} << (mark & 63U);

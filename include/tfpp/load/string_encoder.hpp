@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/inline.hpp>
 #include <tfpp/expr/native.hpp>
 #include <tfpp/grammar/types.hpp>
 #include <tfpp/load/template_scan.hpp>
@@ -68,7 +69,7 @@ class StringEncoder {
   /// Appends a node with unmodified text. Returns which of the escapes in `Sought` it needs.
   /// @throws Error if the text is not UTF-8.
   template <std::uint8_t Sought = text::json_escape>
-  [[gnu::always_inline]] std::uint8_t append_node(Node node, std::string_view text) {
+  TFPP_ALWAYS_INLINE std::uint8_t append_node(Node node, std::string_view text) {
     if (is_in_source(text)) [[likely]]
       return tape_.append_json_text<Sought>(node, text);
     const std::size_t at = tape_.size();
@@ -78,7 +79,7 @@ class StringEncoder {
 
   /// The fast path: appends a string that has no escapes or markers. Returns false, and appends
   /// nothing, for any other string.
-  [[gnu::always_inline]] bool append_plain(std::string_view text) {
+  TFPP_ALWAYS_INLINE bool append_plain(std::string_view text) {
     if (!is_in_source(text)) [[unlikely]]
       return false;
     char* out = tape_.reserve(sizeof(Node) + text.size() + text::wide_padding);

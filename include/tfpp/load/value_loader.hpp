@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/inline.hpp>
 #include <tfpp/load/reporter.hpp>
 #include <tfpp/load/state.hpp>
 #include <tfpp/load/string_encoder.hpp>
@@ -30,7 +31,7 @@ class ValueLoader : public LoadState {
   StringEncoder& strings() noexcept { return strings_; }
   LoadReporter& reporter() noexcept { return reporter_; }
 
-  [[gnu::always_inline]] void append_text(std::string_view text, LoadedForm form) {
+  TFPP_ALWAYS_INLINE void append_text(std::string_view text, LoadedForm form) {
     if (form == LoadedForm::template_text && strings_.append_plain(text)) [[likely]]
       return;
     append_other_text(text, form);
@@ -77,7 +78,7 @@ class ValueLoader : public LoadState {
   }
 
   /// Appends a key to the innermost object.
-  [[gnu::always_inline]] void append_key(std::string_view name) {
+  TFPP_ALWAYS_INLINE void append_key(std::string_view name) {
     LoadFrame& frame = top();
     // If the object turns out to be a block, this member is a comment, so keep it verbatim.
     is_comment_member_ = frame.is_open && name == comment_property;

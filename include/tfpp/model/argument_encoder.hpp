@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/inline.hpp>
 #include <tfpp/expr/call.hpp>
 #include <tfpp/model/placement.hpp>
 #include <tfpp/tape/list_views.hpp>
@@ -26,8 +27,8 @@ inline Node argument_node(const text::KeyText& name, grammar::Reading reading, u
 }
 
 /// Writes the header and name of an argument for which `is_usual_argument` holds.
-[[gnu::always_inline]] inline void write_usual_name(char* out, const text::KeyText& name,
-                                                    unsigned flags) noexcept {
+TFPP_ALWAYS_INLINE inline void write_usual_name(char* out, const text::KeyText& name,
+                                                unsigned flags) noexcept {
   const auto size = static_cast<std::uint32_t>(name.view().size());
   write_static_node(
       out,
@@ -37,9 +38,9 @@ inline Node argument_node(const text::KeyText& name, grammar::Reading reading, u
 
 /// Appends the header and name of an argument. The value must be appended next.
 /// @param where The location to store, or null.
-[[gnu::always_inline]] inline void append_argument_name(
-    Tape& tape, const text::KeyText& name, grammar::Reading reading,
-    const std::source_location* where = nullptr) {
+TFPP_ALWAYS_INLINE inline void append_argument_name(Tape& tape, const text::KeyText& name,
+                                                    grammar::Reading reading,
+                                                    const std::source_location* where = nullptr) {
   const unsigned flags = where != nullptr ? unsigned{has_source_line} : 0U;
   if (name.is_static()) [[likely]] {
     const auto size = static_cast<std::uint32_t>(name.view().size());
@@ -79,9 +80,9 @@ inline bool is_usual_argument(const grammar::BlockType& row, const text::KeyText
 /// @param limit The last position at which there is room for a simple value.
 /// @param depth Set to 1 if a value is a list or an object.
 /// @return The end of the arguments, or null if one needs the general path.
-[[gnu::always_inline]] inline char* put_simple_arguments(
-    char* out, const char* limit, std::initializer_list<MemberView> arguments,
-    std::uint16_t& depth) noexcept {
+TFPP_ALWAYS_INLINE inline char* put_simple_arguments(char* out, const char* limit,
+                                                     std::initializer_list<MemberView> arguments,
+                                                     std::uint16_t& depth) noexcept {
   std::uint64_t seen = 0;
   for (const MemberView& argument : arguments) {
     const text::KeyText& name = argument.key.text();
@@ -186,7 +187,7 @@ inline void make_set_of_instances(Tape& tape, std::size_t at) {
 
 /// Appends an argument to a body that `row` describes and whose items start at offset `items`.
 /// Returns the nesting depth of the value.
-[[gnu::always_inline]] inline std::uint16_t append_argument(
+TFPP_ALWAYS_INLINE inline std::uint16_t append_argument(
     Tape& tape, const grammar::BlockType& row, const text::KeyText& name, bool is_listed,
     const ValueView& value, std::size_t items, const std::source_location* where = nullptr) {
   if (!is_usual_argument(row, name)) [[unlikely]]

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/inline.hpp>
 #include <tfpp/grammar/types.hpp>
 #include <tfpp/tape/tape.hpp>
 #include <tfpp/value.hpp>
@@ -75,9 +76,9 @@ inline void set_next_of_block(char* block, std::uint32_t next) noexcept {
 }
 
 /// Appends everything that precedes a block's items: the node header, `BlockHead`, type and labels.
-[[gnu::always_inline]] inline void append_block_head(Tape& tape, const grammar::BlockType& row,
-                                                     const text::KeyText& type, Labels labels,
-                                                     const std::source_location& where) {
+TFPP_ALWAYS_INLINE inline void append_block_head(Tape& tape, const grammar::BlockType& row,
+                                                 const text::KeyText& type, Labels labels,
+                                                 const std::source_location& where) {
   constexpr std::uint32_t fixed = sizeof(Node) + sizeof(BlockHead);
   const std::size_t at = tape.size();
   char* const out = tape.reserve(fixed + static_node_size);

@@ -3,6 +3,7 @@
 
 #include <tfpp/base/exchange.hpp>
 #include <tfpp/base/included.hpp>
+#include <tfpp/base/inline.hpp>
 #include <tfpp/fwd.hpp>
 #include <tfpp/model/argument_encoder.hpp>
 #include <tfpp/model/argument_index.hpp>
@@ -679,8 +680,7 @@ class BodyStore : public ExpressionOperators {
   // Nested blocks.
 
   /// Returns the grammar row for a nested block. Throws `Error` if the block is not allowed here.
-  [[gnu::always_inline]] const grammar::BlockType& place_nested(const Name& type,
-                                                                Labels labels) const {
+  TFPP_ALWAYS_INLINE const grammar::BlockType& place_nested(const Name& type, Labels labels) const {
     // Most nested blocks are defined by a provider and may have any labels.
     if (type.key().is_unlisted() && labels.size() <= max_labels &&
         row_->content == grammar::Content::provider_schema) [[likely]] {
@@ -729,9 +729,9 @@ class BodyStore : public ExpressionOperators {
 
   /// Completes the block that extends from `at` to the end of the tape.
   /// @param validated Whether its items have already been validated against `row`.
-  [[gnu::always_inline]] void finish_nested(std::size_t at, const grammar::BlockType& row,
-                                            const Name& type, std::uint16_t depth,
-                                            bool validated = true) {
+  TFPP_ALWAYS_INLINE void finish_nested(std::size_t at, const grammar::BlockType& row,
+                                        const Name& type, std::uint16_t depth,
+                                        bool validated = true) {
     if (depth + 1 > max_depth) fail_nesting();
     write_node_size(tape_.at(at), node_size(tape_.size() - at - sizeof(Node)));
     if (!validated) adopt_row(tape_.at(at), row);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/inline.hpp>
 #include <tfpp/base/plain_array.hpp>
 #include <tfpp/text/identifier.hpp>
 
@@ -326,7 +327,7 @@ class Lexer {
     return take(TokenType::open_heredoc, length + 1);
   }
 
-  [[gnu::always_inline]] constexpr void skip_blanks() noexcept {
+  TFPP_ALWAYS_INLINE constexpr void skip_blanks() noexcept {
     std::size_t at = at_;
 #ifdef __SSE2__
     if (!std::is_constant_evaluated() && at + 16 <= text_.size() && text_[at] == ' ')

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/inline.hpp>
 #include <tfpp/syntax/lexer.hpp>
 #include <tfpp/syntax/tree.hpp>
 
@@ -62,7 +63,7 @@ class TokenReader {
     return at_line_break() ? line_break_ : lexer_.token();
   }
 
-  [[gnu::always_inline]] constexpr Token read() {
+  TFPP_ALWAYS_INLINE constexpr Token read() {
     const Token token = peek();
     if (at_line_break()) {
       has_line_break_ = false;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/inline.hpp>
 #include <tfpp/expr/native.hpp>
 #include <tfpp/expr/value_view.hpp>
 #include <tfpp/tape/tape.hpp>
@@ -47,21 +48,21 @@ class PieceEncoder {
  public:
   PieceEncoder(Tape& tape, EncodeMode mode) noexcept : tape_(tape), mode_(mode) {}
 
-  [[gnu::always_inline]] void null() { tape_.append(Node{Tag::null, raw_flag(), 0, 0}); }
-  [[gnu::always_inline]] void boolean(bool value) {
+  TFPP_ALWAYS_INLINE void null() { tape_.append(Node{Tag::null, raw_flag(), 0, 0}); }
+  TFPP_ALWAYS_INLINE void boolean(bool value) {
     const auto flags = static_cast<std::uint8_t>(raw_flag() | (value ? is_true : 0));
     tape_.append(Node{Tag::boolean, flags, 0, 0});
   }
-  [[gnu::always_inline]] void number(std::string_view digits) {
+  TFPP_ALWAYS_INLINE void number(std::string_view digits) {
     tape_.append(Node{Tag::number, raw_flag(), 0, node_size(digits.size())}, digits);
   }
-  [[gnu::always_inline]] void text(std::string_view value, bool is_verbatim) {
+  TFPP_ALWAYS_INLINE void text(std::string_view value, bool is_verbatim) {
     const Node node{Tag::text, 0, 0, node_size(value.size())};
     if (!is_verbatim && mode_ != EncodeMode::raw) [[likely]]
       return tape_.append_scanned(node, value);
     tape_.append_scanned<text::json_escape>({node.tag, verbatim, 0, node.size}, value);
   }
-  [[gnu::always_inline]] void expression(ExprView value) {
+  TFPP_ALWAYS_INLINE void expression(ExprView value) {
     if (mode_ == EncodeMode::literal) [[unlikely]]
       fail_expression(value.text);
     if (value.text.empty() && !value.is_template) [[unlikely]]
@@ -71,7 +72,7 @@ class PieceEncoder {
   }
 
   /// Appends an object key and returns its `text::hash`.
-  [[gnu::always_inline]] std::uint32_t key(const text::KeyText& name) {
+  TFPP_ALWAYS_INLINE std::uint32_t key(const text::KeyText& name) {
     if (!name.is_static() || mode_ == EncodeMode::raw) {
       text(name.view(), false);
       return name.hash();
@@ -132,8 +133,8 @@ inline constexpr std::size_t longest_simple_value = 80;
 ///
 /// It calls nothing and cannot fail, so its callers need no stack frame and no rollback.
 template <bool Expressions>
-[[gnu::always_inline]] inline char* put_simple_value(char* out,
-                                                     const BasicView<Expressions>& value) noexcept {
+TFPP_ALWAYS_INLINE inline char* put_simple_value(char* out,
+                                                 const BasicView<Expressions>& value) noexcept {
   constexpr std::size_t longest = longest_simple_value;
   char* const payload = out + sizeof(Node);
   if (const std::string_view* string = value.as_text()) {

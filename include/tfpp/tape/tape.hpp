@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/base/exchange.hpp>
+#include <tfpp/base/inline.hpp>
 #include <tfpp/base/plain_array.hpp>
 #include <tfpp/error.hpp>
 #include <tfpp/text/key_text.hpp>
@@ -236,7 +237,7 @@ class Tape {
   }
 
   /// Gives an empty tape a buffer that is large enough for most lists and objects.
-  [[gnu::always_inline]] void start_value() {
+  TFPP_ALWAYS_INLINE void start_value() {
     use(SpareBuffers::of_thread().values.take());
     if (data_ == nullptr) allocate(SpareBuffers::smallest_value);
   }
@@ -253,7 +254,7 @@ class Tape {
   [[nodiscard]] const char* at(std::size_t offset) const noexcept { return data_ + offset; }
 
   /// Returns space for `bytes` more bytes plus padding. The pointer is valid until the tape grows.
-  [[gnu::always_inline]] char* reserve(std::size_t bytes) {
+  TFPP_ALWAYS_INLINE char* reserve(std::size_t bytes) {
     if (!has_room(bytes)) [[unlikely]]
       grow(bytes + text::scan_padding);
     return data_ + size_;
@@ -284,12 +285,12 @@ class Tape {
     size_ += count;
     std::memcpy(out, from.data(), count);
   }
-  [[gnu::always_inline]] void append(Node node) {
+  TFPP_ALWAYS_INLINE void append(Node node) {
     write_node(reserve(sizeof node), node);
     size_ += sizeof node;
   }
   /// Appends a node header followed by `characters`.
-  [[gnu::always_inline]] void append(Node node, std::string_view characters) {
+  TFPP_ALWAYS_INLINE void append(Node node, std::string_view characters) {
     char* out = reserve_for(sizeof node + characters.size(), characters);
     write_node(out, node);
     text::copy_text(out + sizeof node, characters.data(), characters.size());
@@ -298,7 +299,7 @@ class Tape {
   /// Appends a node header and `characters`, and flags which of the `Sought` escapes they need.
   /// @throws Error if `characters` is not valid UTF-8. The tape is then unchanged.
   template <std::uint8_t Sought = text::json_escape | text::template_escape>
-  [[gnu::always_inline]] void append_scanned(Node node, std::string_view characters) {
+  TFPP_ALWAYS_INLINE void append_scanned(Node node, std::string_view characters) {
     char* out = reserve_for(sizeof node + characters.size(), characters);
     node.flags = static_cast<std::uint8_t>(
         node.flags | text::copy_scanned<Sought>(out + sizeof node, characters));
@@ -309,7 +310,7 @@ class Tape {
   /// must be outside this tape and followed by `text::wide_padding` readable bytes. Returns the
   /// escapes needed.
   template <std::uint8_t Sought = text::json_escape | text::template_escape>
-  [[gnu::always_inline]] std::uint8_t append_json_text(Node node, std::string_view characters) {
+  TFPP_ALWAYS_INLINE std::uint8_t append_json_text(Node node, std::string_view characters) {
     char* out = reserve(sizeof node + characters.size() + text::wide_padding);
     const std::uint8_t needs = text::copy_unescaped_scanned<Sought>(out + sizeof node, characters);
     node.flags = static_cast<std::uint8_t>(node.flags | needs);
@@ -318,7 +319,7 @@ class Tape {
     return needs;
   }
   /// Appends a node header and a pointer to `characters`, which must have static storage duration.
-  [[gnu::always_inline]] void append_static(Node node, const char* characters) {
+  TFPP_ALWAYS_INLINE void append_static(Node node, const char* characters) {
     write_static_node(reserve(static_node_size), node, characters);
     size_ += static_node_size;
   }
@@ -333,7 +334,7 @@ class Tape {
 
  private:
   /// Like `reserve`, but updates `characters` if it points into this tape and the tape moves.
-  [[gnu::always_inline]] char* reserve_for(std::size_t bytes, std::string_view& characters) {
+  TFPP_ALWAYS_INLINE char* reserve_for(std::size_t bytes, std::string_view& characters) {
     if (!has_room(bytes)) [[unlikely]]
       characters = {grow_for(bytes, characters.data()), characters.size()};
     return data_ + size_;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/inline.hpp>
 #include <tfpp/tape/piece_encoder.hpp>
 
 #include <cstddef>
@@ -263,9 +264,9 @@ std::uint16_t append_value(Tape& tape, EncodeMode mode, const BasicView<Expressi
 /// Returns whether an earlier member, from `first` on, has the same key hash as `member`. `seen` is
 /// a filter of their hashes, which usually makes the search unnecessary.
 template <bool Expressions>
-[[gnu::always_inline]] inline bool may_repeat_key(const BasicMember<Expressions>* first,
-                                                  const BasicMember<Expressions>& member,
-                                                  std::uint64_t& seen) noexcept {
+TFPP_ALWAYS_INLINE inline bool may_repeat_key(const BasicMember<Expressions>* first,
+                                              const BasicMember<Expressions>& member,
+                                              std::uint64_t& seen) noexcept {
   const std::uint32_t hash = member.key.text().hash();
   if ((seen >> (hash & 63U) & 1U) != 0) [[unlikely]] {
     for (; first != &member; ++first)
@@ -278,7 +279,7 @@ template <bool Expressions>
 /// The fast path for a list of simple values. Writes it and returns its end, or returns null.
 /// @param limit The last position at which there is room for a simple value.
 template <bool Expressions>
-[[gnu::always_inline]] inline char* put_simple_list(
+TFPP_ALWAYS_INLINE inline char* put_simple_list(
     char* const header, const char* limit,
     std::initializer_list<BasicView<Expressions>> elements) noexcept {
   char* out = header + sizeof(Node);
@@ -293,7 +294,7 @@ template <bool Expressions>
 }
 
 /// Like `put_simple_value`, for a stored list or object that is small and not nested.
-[[gnu::always_inline]] inline char* put_simple_stored(char* out, const ValueView& value) noexcept {
+TFPP_ALWAYS_INLINE inline char* put_simple_stored(char* out, const ValueView& value) noexcept {
   const char* const from = value.as_stored();
   if (from == nullptr || depth_of(from) != 1) return nullptr;
   const std::size_t size = sizeof(Node) + read_node(from).size;
@@ -304,7 +305,7 @@ template <bool Expressions>
 
 /// Like `put_simple_list`, for an object whose keys are distinct string literals.
 template <bool Expressions>
-[[gnu::always_inline]] inline char* put_simple_object(
+TFPP_ALWAYS_INLINE inline char* put_simple_object(
     char* const header, const char* limit,
     std::initializer_list<BasicMember<Expressions>> members) noexcept {
   char* out = header + sizeof(Node);
@@ -364,7 +365,7 @@ template <bool Expressions>
 /// Calls `put(out, limit)` for the free space of `tape`, and commits its output unless it returns
 /// null. Returns whether it did.
 template <class Put>
-[[gnu::always_inline]] inline bool append_simple(Tape& tape, const Put& put) noexcept {
+TFPP_ALWAYS_INLINE inline bool append_simple(Tape& tape, const Put& put) noexcept {
   if (!tape.has_room(simple_value_room)) return false;
   const char* const end = put(tape.at(tape.size()), tape.last_position_for(simple_value_room));
   if (end != nullptr) tape.advance_to(end);

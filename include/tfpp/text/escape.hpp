@@ -13,6 +13,7 @@
 //
 // See https://developer.hashicorp.com/terraform/language/expressions/strings#escape-sequences
 
+#include <tfpp/base/inline.hpp>
 #include <tfpp/error.hpp>
 #include <tfpp/text/bytes16.hpp>
 #include <tfpp/text/grapheme.hpp>
@@ -59,7 +60,7 @@ struct SpecialBytes {
 /// Marks the special bytes, which need the slow path: bytes that JSON escapes, non-ASCII bytes and,
 /// if `Markers` is set, opening braces.
 template <bool Markers>
-[[gnu::always_inline]] inline Bytes16 special_bytes(Bytes16 bytes) noexcept {
+TFPP_ALWAYS_INLINE inline Bytes16 special_bytes(Bytes16 bytes) noexcept {
   // Swapping the codes of space and quote lets one comparison catch both quotes and control
   // characters.
   constexpr unsigned char swap = '"' ^ ' ';
@@ -70,7 +71,7 @@ template <bool Markers>
 /// Returns whether `size` bytes contain no special byte. The sixteen bytes after the end must be
 /// readable; their values are ignored.
 template <bool Markers>
-[[gnu::always_inline]] inline bool is_plain(const char* data, std::size_t size) noexcept {
+TFPP_ALWAYS_INLINE inline bool is_plain(const char* data, std::size_t size) noexcept {
   for (std::size_t at = 0; at < size; at += 16) {
     const unsigned found = mask16(special_bytes<Markers>(load16(data + at)));
     const unsigned inside = size - at >= 16 ? 0xFFFFU : (1U << (size - at)) - 1U;
@@ -81,8 +82,8 @@ template <bool Markers>
 
 /// Implements `copy_plain` for fewer than sixteen bytes.
 template <bool Markers>
-[[gnu::always_inline]] inline bool copy_short_plain(char* to, const char* from,
-                                                    std::size_t size) noexcept {
+TFPP_ALWAYS_INLINE inline bool copy_short_plain(char* to, const char* from,
+                                                std::size_t size) noexcept {
   // The two halves may overlap, so some bytes are examined twice.
   if (size >= 8) {
     const Bytes16 bytes = load_halves16(from, from + size - 8);
@@ -100,8 +101,7 @@ template <bool Markers>
 /// Copies `size` bytes and returns whether they contain no special byte. The test is nearly free
 /// because each byte is already in a register.
 template <bool Markers>
-[[gnu::always_inline]] inline bool copy_plain(char* to, const char* from,
-                                              std::size_t size) noexcept {
+TFPP_ALWAYS_INLINE inline bool copy_plain(char* to, const char* from, std::size_t size) noexcept {
   if (size < 16) return copy_short_plain<Markers>(to, from, size);
   // The last chunk may overlap the previous chunk.
   const Bytes16 last = load16(from + size - 16);
@@ -117,8 +117,8 @@ template <bool Markers>
 
 /// Copies from offset `at` up to the next special byte, advances `out`, and returns the offset of
 /// that byte or the size of `text`. Both buffers must be followed by sixteen more bytes.
-[[gnu::always_inline]] inline std::size_t copy_until_special(char*& out, std::string_view text,
-                                                             std::size_t at) noexcept {
+TFPP_ALWAYS_INLINE inline std::size_t copy_until_special(char*& out, std::string_view text,
+                                                         std::size_t at) noexcept {
   while (true) {
     const Bytes16 bytes = load16(text.data() + at);
     store16(out, bytes);
@@ -137,7 +137,7 @@ template <bool Markers>
 /// Like `special_bytes`, for a string known to need no JSON escapes. Only the top bit of each
 /// result byte is meaningful.
 template <bool Markers>
-[[gnu::always_inline]] inline Bytes16 special_bytes_of_unescaped(Bytes16 bytes) noexcept {
+TFPP_ALWAYS_INLINE inline Bytes16 special_bytes_of_unescaped(Bytes16 bytes) noexcept {
   return Markers ? bytes | equal16(bytes, '{') : bytes;
 }
 
@@ -145,8 +145,8 @@ template <bool Markers>
 /// `wide_padding` bytes. All sizes up to 32 take the same path, because a branch on the size would
 /// be unpredictable.
 template <bool Markers>
-[[gnu::always_inline]] inline bool copy_unescaped_padded(char* to, const char* from,
-                                                         std::size_t size) noexcept {
+TFPP_ALWAYS_INLINE inline bool copy_unescaped_padded(char* to, const char* from,
+                                                     std::size_t size) noexcept {
   std::uint32_t found = 0;
   while (true) {
     const Bytes16 low = load16(from);
@@ -253,7 +253,7 @@ inline constexpr std::size_t wide_padding = 32;
 
 /// Returns the `TextNeeds` of `text`, which must be followed by `scan_padding` readable bytes.
 /// @throws Error with the byte offset if `text` is not valid UTF-8.
-[[gnu::always_inline]] inline std::uint8_t scan_padded(std::string_view text) {
+TFPP_ALWAYS_INLINE inline std::uint8_t scan_padded(std::string_view text) {
   return is_plain<true>(text.data(), text.size()) ? std::uint8_t{nothing} : scan_slow_path(text);
 }
 
@@ -261,7 +261,7 @@ inline constexpr std::size_t wide_padding = 32;
 /// `scan_padding` readable bytes.
 /// @throws Error with the byte offset if `text` is not valid UTF-8.
 template <std::uint8_t Mask = json_escape | template_escape>
-[[gnu::always_inline]] inline std::uint8_t copy_scanned(char* to, std::string_view text) {
+TFPP_ALWAYS_INLINE inline std::uint8_t copy_scanned(char* to, std::string_view text) {
   constexpr bool markers = (Mask & template_escape) != 0;
   if (copy_plain<markers>(to, text.data(), text.size())) [[likely]]
     return nothing;
@@ -272,7 +272,7 @@ template <std::uint8_t Mask = json_escape | template_escape>
 /// Like `copy_scanned`, for the contents of a JSON string that has no backslash. Source and
 /// destination must both be followed by `wide_padding` bytes.
 template <std::uint8_t Mask = json_escape | template_escape>
-[[gnu::always_inline]] inline std::uint8_t copy_unescaped_scanned(char* to, std::string_view text) {
+TFPP_ALWAYS_INLINE inline std::uint8_t copy_unescaped_scanned(char* to, std::string_view text) {
   constexpr bool markers = (Mask & template_escape) != 0;
   if (copy_unescaped_padded<markers>(to, text.data(), text.size())) [[likely]]
     return nothing;

@@ -4,6 +4,7 @@
 // Recognizes identifiers and other kinds of names.
 // See https://developer.hashicorp.com/terraform/language/syntax/configuration#identifiers
 
+#include <tfpp/base/inline.hpp>
 #include <tfpp/text/bytes16.hpp>
 #include <tfpp/text/short_text.hpp>
 #include <tfpp/text/tables/identifier_ranges.hpp>
@@ -170,7 +171,7 @@ constexpr bool is_identifier(std::string_view text) noexcept {
 }
 
 /// Returns whether `text` is an identifier that consists of ASCII characters.
-[[gnu::always_inline]] inline bool is_ascii_identifier(std::string_view text) noexcept {
+TFPP_ALWAYS_INLINE inline bool is_ascii_identifier(std::string_view text) noexcept {
 #ifdef __SSE2__
   if (text.size() >= 4 && text.size() <= 32) return is_short_ascii_identifier(text);
 #endif

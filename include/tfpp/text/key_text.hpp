@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/inline.hpp>
 #include <tfpp/text/escape.hpp>
 #include <tfpp/text/identifier.hpp>
 
@@ -37,7 +38,7 @@ constexpr std::uint64_t mix_hash(std::uint64_t value, std::uint64_t word) noexce
 
 /// Hashes a name. The result is the same at compile time and at run time, and never appears in any
 /// output.
-[[gnu::always_inline]] constexpr std::uint32_t hash(std::string_view text) noexcept {
+TFPP_ALWAYS_INLINE constexpr std::uint32_t hash(std::string_view text) noexcept {
   const std::size_t size = text.size();
   const char* at = text.data();
   std::uint64_t value = size * 0x9E3779B97F4A7C15U;

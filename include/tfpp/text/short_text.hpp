@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/inline.hpp>
+
 // Fast copying and storage of short strings.
 
 #include <cstddef>
@@ -15,8 +17,8 @@ inline namespace v1 {
 namespace detail::text {
 
 /// Copies fewer than sixteen bytes, using loads and stores that may overlap.
-[[gnu::always_inline]] inline void copy_short_text(char* to, const char* from,
-                                                   std::size_t size) noexcept {
+TFPP_ALWAYS_INLINE inline void copy_short_text(char* to, const char* from,
+                                               std::size_t size) noexcept {
   if (size >= 8) {
     std::uint64_t head = 0;
     std::uint64_t tail = 0;
@@ -39,8 +41,7 @@ namespace detail::text {
 }
 
 /// Copies `size` bytes without a function call, so the caller need not save its registers.
-[[gnu::always_inline]] inline void copy_text(char* to, const char* from,
-                                             std::size_t size) noexcept {
+TFPP_ALWAYS_INLINE inline void copy_text(char* to, const char* from, std::size_t size) noexcept {
   if (size < 16) return copy_short_text(to, from, size);
   for (std::size_t at = 0; at < size - 16; at += 16) {
     std::memcpy(to + at, from + at, 16);
@@ -51,13 +52,13 @@ namespace detail::text {
 }
 
 /// Copies `text` and returns the end of the output.
-[[gnu::always_inline]] inline char* put_text(char* to, std::string_view text) noexcept {
+TFPP_ALWAYS_INLINE inline char* put_text(char* to, std::string_view text) noexcept {
   copy_text(to, text.data(), text.size());
   return to + text.size();
 }
 
 /// Compares two strings. Names are short, so this is faster than a call to `memcmp`.
-[[gnu::always_inline]] inline bool same_name(std::string_view a, std::string_view b) noexcept {
+TFPP_ALWAYS_INLINE inline bool same_name(std::string_view a, std::string_view b) noexcept {
   if (a.size() != b.size()) return false;
   if (a.data() == b.data()) return true;
   const auto word = [](const char* at) {
@@ -113,7 +114,7 @@ class ShortText {
   [[nodiscard]] char back() const noexcept { return data_[size_ - 1]; }
   [[nodiscard]] bool ends_with(char c) const noexcept { return size_ != 0 && back() == c; }
 
-  [[gnu::always_inline]] void append(std::string_view text) {
+  TFPP_ALWAYS_INLINE void append(std::string_view text) {
     if (capacity_ - size_ < text.size()) [[unlikely]]
       return append_grown(text);
     char* const end = data_ + size_;
@@ -133,7 +134,7 @@ class ShortText {
     return *this;
   }
   /// Appends `count` bytes for the caller to fill in, and returns their start.
-  [[gnu::always_inline]] char* extend(std::size_t count) {
+  TFPP_ALWAYS_INLINE char* extend(std::size_t count) {
     if (capacity_ - size_ < count) [[unlikely]]
       std::free(grow(count));
     char* const end = data_ + size_;

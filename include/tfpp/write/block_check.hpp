@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/inline.hpp>
 #include <tfpp/model/placement.hpp>
 #include <tfpp/write/variable_default.hpp>
 
@@ -91,8 +92,8 @@ inline void check_default(const char* block, const BlockHead& head) {
 }
 
 /// Throws if Terraform would reject a built block as incomplete or inconsistent.
-[[gnu::always_inline]] inline void check_finished(const char* block, const BlockHead& head,
-                                                  const char* outer, const char* around) {
+TFPP_ALWAYS_INLINE inline void check_finished(const char* block, const BlockHead& head,
+                                              const char* outer, const char* around) {
   if (head.row->has_required_items) [[unlikely]]
     check_complete(block, head, outer, around);
   if (head.row == &grammar::variable_block) [[unlikely]]

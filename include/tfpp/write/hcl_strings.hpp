@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/inline.hpp>
 #include <tfpp/base/output.hpp>
 #include <tfpp/expr/native.hpp>
 #include <tfpp/hcl/text.hpp>
@@ -42,14 +43,14 @@ inline bool is_plain_template(std::string_view text) noexcept {
 }
 
 /// Returns whether the name of an argument, a key or a block type is an ASCII identifier.
-[[gnu::always_inline]] inline bool has_ascii_name(const char* at, Node node) noexcept {
+TFPP_ALWAYS_INLINE inline bool has_ascii_name(const char* at, Node node) noexcept {
   return (node.flags & ascii_name) != 0 || text::is_ascii_identifier(text_of(at, node));
 }
 
 /// Stands in for a string where the memory is already reserved.
 struct ReservedText {
   void operator+=(char c) noexcept { *end++ = c; }
-  [[gnu::always_inline]] void operator+=(std::string_view text) noexcept {
+  TFPP_ALWAYS_INLINE void operator+=(std::string_view text) noexcept {
     text::copy_text(end, text.data(), text.size());
     end += text.size();
   }
@@ -58,14 +59,14 @@ struct ReservedText {
 };
 
 /// Writes `count` spaces, and up to 32 more. Returns the position after the first `count`.
-[[gnu::always_inline]] inline char* put_spaces(char* out, std::size_t count) noexcept {
+TFPP_ALWAYS_INLINE inline char* put_spaces(char* out, std::size_t count) noexcept {
   std::memset(out, ' ', 32);
   if (count > 32) [[unlikely]]
     std::memset(out, ' ', count);
   return out + count;
 }
 
-[[gnu::always_inline]] inline void append_line_break(Output& out, std::size_t margin) {
+TFPP_ALWAYS_INLINE inline void append_line_break(Output& out, std::size_t margin) {
   char* at = out.reserve(margin + 33);
   *at = '\n';
   out.advance(put_spaces(at + 1, margin));

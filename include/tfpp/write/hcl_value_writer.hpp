@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/inline.hpp>
 #include <tfpp/base/output.hpp>
 #include <tfpp/grammar/readings.hpp>
 #include <tfpp/hcl/spacing.hpp>
@@ -51,7 +52,7 @@ class HclValueWriter {
     rest_of_line,
   };
 
-  [[gnu::always_inline]] void write_value(const char* value, grammar::Reading reading, Room room) {
+  TFPP_ALWAYS_INLINE void write_value(const char* value, grammar::Reading reading, Room room) {
     const Node node = read_node(value);
     switch (node.tag) {
       case Tag::null:
@@ -98,7 +99,7 @@ class HclValueWriter {
   }
 
  protected:
-  [[gnu::always_inline]] void put(std::string_view text) {
+  TFPP_ALWAYS_INLINE void put(std::string_view text) {
     char* out = out_.reserve(text.size());
     text::copy_text(out, text.data(), text.size());
     out_.advance(out + text.size());
@@ -107,11 +108,11 @@ class HclValueWriter {
     out_.advance(put_spaces(out_.reserve(width + 33), width > used ? width - used + 1 : 1));
     put("= ");
   }
-  [[gnu::always_inline]] void new_line() { append_line_break(out_, margin_); }
+  TFPP_ALWAYS_INLINE void new_line() { append_line_break(out_, margin_); }
 
   /// The fast path: writes `name = value` on a new line. The name must be an ASCII identifier.
-  [[gnu::always_inline]] void write_line(std::string_view name, std::size_t width,
-                                         const char* value, grammar::Reading reading) {
+  TFPP_ALWAYS_INLINE void write_line(std::string_view name, std::size_t width, const char* value,
+                                     grammar::Reading reading) {
     const Node node = read_node(value);
     const bool is_plain =
         node.tag == Tag::text && node.flags == 0 && reading == grammar::Reading::expression;
@@ -212,7 +213,7 @@ class HclValueWriter {
   }
 
   /// Moves on to the next element or closing bracket, and writes the comments before it.
-  [[gnu::always_inline]] void pass_element(bool has_room) {
+  TFPP_ALWAYS_INLINE void pass_element(bool has_room) {
     if (comments_.next != comments_.end) [[unlikely]]
       write_inner_comments(has_room);
   }
@@ -233,7 +234,7 @@ class HclValueWriter {
           block_, argument_,
           {"lists and objects are nested more than 200 deep, which tfpp supports only in JSON"});
   }
-  [[gnu::always_inline]] void close(char bracket, bool tall) {
+  TFPP_ALWAYS_INLINE void close(char bracket, bool tall) {
     --depth_;
     pass_element(tall);
     if (tall) {
@@ -312,7 +313,7 @@ class HclValueWriter {
     return first;
   }
 
-  [[gnu::always_inline]] static bool is_bare(const char* key) noexcept {
+  TFPP_ALWAYS_INLINE static bool is_bare(const char* key) noexcept {
     const Node node = read_node(key);
     return node.tag == Tag::text && has_ascii_name(key, node) &&
            (node.size != 3 || text_of(key, node) != "for");

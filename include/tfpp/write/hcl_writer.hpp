@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/inline.hpp>
 #include <tfpp/document.hpp>
 #include <tfpp/write/assumed_blocks.hpp>
 #include <tfpp/write/hcl_value_writer.hpp>
@@ -113,7 +114,7 @@ class HclWriter : public HclValueWriter {
     std::uint32_t width = 0;
   };
 
-  [[gnu::always_inline]] void write_name(const char* at) {
+  TFPP_ALWAYS_INLINE void write_name(const char* at) {
     argument_ = text_of(at);
     if (!has_ascii_name(at, read_node(at))) [[unlikely]]
       check_unusual_name();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/inline.hpp>
 #include <tfpp/base/prefetch.hpp>
 #include <tfpp/model/block_node.hpp>
 #include <tfpp/text/escape.hpp>
@@ -126,8 +127,8 @@ class PlainJsonWriter {
   }
 
   /// Writes the value at `value` and advances past it.
-  [[gnu::always_inline]] char* put_next_value(char* out, const char*& value, TextForm form,
-                                              std::size_t line) const noexcept {
+  TFPP_ALWAYS_INLINE char* put_next_value(char* out, const char*& value, TextForm form,
+                                          std::size_t line) const noexcept {
     const char* const at = value;
     const Node node = read_node(at);
     const std::uint32_t head = read_node_head(at);
@@ -285,7 +286,7 @@ class PlainJsonWriter {
     return (key.flags & needs) == 0 && key.size <= longest_key;
   }
 
-  [[gnu::always_inline]] char* put_key(char* out, std::string_view name) const noexcept {
+  TFPP_ALWAYS_INLINE char* put_key(char* out, std::string_view name) const noexcept {
     *out++ = '"';
     text::copy_text(out, name.data(), name.size());
     out += name.size();
@@ -293,7 +294,7 @@ class PlainJsonWriter {
     return out + colon_;
   }
 
-  [[gnu::always_inline]] static char* put_line(char* out, std::size_t line) noexcept {
+  TFPP_ALWAYS_INLINE static char* put_line(char* out, std::size_t line) noexcept {
     std::memcpy(out, "\n                               ", longest_line);
     return out + line;
   }
@@ -306,8 +307,7 @@ class PlainJsonWriter {
   }
 
   /// Copies 16 bytes at a time, which is safe because tapes are padded.
-  [[gnu::always_inline]] static char* put_characters(char* out, const char* value,
-                                                     Node node) noexcept {
+  TFPP_ALWAYS_INLINE static char* put_characters(char* out, const char* value, Node node) noexcept {
     const char* characters = value + sizeof node;
     std::memcpy(out, characters, text::scan_padding);
     for (std::size_t at = text::scan_padding; at < node.size; at += text::scan_padding)
@@ -315,7 +315,7 @@ class PlainJsonWriter {
     return out + node.size;
   }
 
-  [[gnu::always_inline]] static char* put_quoted(char* out, const char* value, Node node) noexcept {
+  TFPP_ALWAYS_INLINE static char* put_quoted(char* out, const char* value, Node node) noexcept {
     *out++ = '"';
     out = put_characters(out, value, node);
     *out = '"';
