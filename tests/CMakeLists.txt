@@ -16,7 +16,7 @@ add_library(tfpp_test_support STATIC
   support/random_test_blocks.cpp
   support/random_typed_blocks.cpp
   support/random_values.cpp
-  support/temporary_directory.cpp)
+  support/scratch_directory.cpp)
 target_include_directories(tfpp_test_support PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_compile_definitions(tfpp_test_support PUBLIC
   $<$<NOT:$<PLATFORM_ID:Windows>>:BOOST_TEST_DYN_LINK>
@@ -36,6 +36,7 @@ target_precompile_headers(tfpp_test_support PRIVATE
   <boost/test/unit_test.hpp>
   <string>
   <tfpp/load_directory.hpp>
+  <tfpp/temporary_directory.hpp>
   <tfpp/tfpp.hpp>
   <vector>)
 # This file must include Boost.Test after its #define.
@@ -79,12 +80,13 @@ function(tfpp_add_test name)
   set(listed_tests ${listed_tests} ${sources} PARENT_SCOPE)
 endfunction()
 
-# Few binaries with several files each: linking costs more than compiling a small test.
-tfpp_add_test(base
+# The programs are few, because each one compiles the library's inline functions again.
+tfpp_add_test(syntax RANDOM
   base/glob.test.cpp
   base/similar_names.test.cpp
   base/stable_sort.test.cpp
   base/string_arena.test.cpp
+  expr/literal.test.cpp
   file_kind.test.cpp
   grammar.test.cpp
   grammar/address_words.test.cpp
@@ -94,8 +96,58 @@ tfpp_add_test(base
   grammar/provisioner_types.test.cpp
   grammar/type_keywords.test.cpp
   grammar/version_text.test.cpp
+  syntax/lexer.test.cpp
+  syntax/parser.test.cpp
+  syntax/printer.test.cpp
+  syntax/random.test.cpp
+  syntax/template_parts.test.cpp
+  syntax/tree.test.cpp
+  text/bytes16.test.cpp
+  text/code_point.test.cpp
+  text/escape.test.cpp
+  text/grapheme.test.cpp
+  text/grapheme_cluster.test.cpp
+  text/identifier.test.cpp
+  text/key_text.test.cpp
+  text/normalization.test.cpp
+  text/number.test.cpp
+  text/short_text.test.cpp
+  text/utf8.test.cpp
+  text/version_constraint.test.cpp
   version.test.cpp)
-tfpp_add_test(blocks RANDOM
+tfpp_add_test(expr RANDOM
+  base/exchange.test.cpp
+  base/plain_array.test.cpp
+  expr/call.test.cpp
+  expr/canonical.test.cpp
+  expr/compare.test.cpp
+  expr/directives.test.cpp
+  expr/expr.test.cpp
+  expr/functions.test.cpp
+  expr/iteration.test.cpp
+  expr/loop.test.cpp
+  expr/native.test.cpp
+  expr/native_printer.test.cpp
+  expr/operators.test.cpp
+  expr/reference.test.cpp
+  expr/references.test.cpp
+  expr/template.test.cpp
+  expr/typed.test.cpp
+  expr/value_view.test.cpp
+  expr/visit.test.cpp
+  identifiers.test.cpp
+  model/name.test.cpp
+  syntax/address.test.cpp
+  syntax/native_text.test.cpp
+  syntax/traversal.test.cpp
+  tape/offset_index.test.cpp
+  tape/piece_encoder.test.cpp
+  tape/tape.test.cpp
+  tape/tape_encoder.test.cpp
+  type.test.cpp
+  value.test.cpp)
+tfpp_add_test(document RANDOM
+  base/output.test.cpp
   blocks/action.test.cpp
   blocks/block.test.cpp
   blocks/changes.test.cpp
@@ -115,35 +167,119 @@ tfpp_add_test(blocks RANDOM
   blocks/run.test.cpp
   blocks/terraform.test.cpp
   blocks/variable.test.cpp
-  body.test.cpp)
-tfpp_add_test(document
+  body.test.cpp
+  document.test.cpp
+  error.test.cpp
+  model/argument_check.test.cpp
   model/argument_encoder.test.cpp
   model/argument_index.test.cpp
   model/block_node.test.cpp
   model/block_tree.test.cpp
   model/body_store.test.cpp
-  write/json_writer.test.cpp
-  base/output.test.cpp
   model/placement.test.cpp
-  model/argument_check.test.cpp
   model/reading_check.test.cpp
-  write/variable_default.test.cpp
-  document.test.cpp
-  error.test.cpp
   ostream.test.cpp
   stream_writer.test.cpp
   write.test.cpp
+  write/json_writer.test.cpp
+  write/variable_default.test.cpp
   write_options.test.cpp)
-tfpp_add_test(compare RANDOM
+tfpp_add_test(edit RANDOM
+  access.test.cpp
+  backend_config.test.cpp
   compare.test.cpp
-  compare/random.test.cpp
-  view/block_address.test.cpp
-  view/block_finder.test.cpp
   compare/body_comparison.test.cpp
   compare/canonical_form.test.cpp
   compare/canonical_source.test.cpp
-  diff.test.cpp)
-tfpp_add_test(evaluate
+  compare/random.test.cpp
+  diff.test.cpp
+  edit.test.cpp
+  edit/corpus.test.cpp
+  edit/member.test.cpp
+  json.test.cpp
+  merge.test.cpp
+  query_file.test.cpp
+  test_file.test.cpp
+  variable_values.test.cpp
+  view/block_address.test.cpp
+  view/block_finder.test.cpp
+  view/path.test.cpp)
+tfpp_add_test(load RANDOM
+  base/mapped_file.test.cpp
+  base/system.test.cpp
+  convert.test.cpp
+  diagnostic.test.cpp
+  diagnostic/finding.test.cpp
+  hcl/body_parser.test.cpp
+  hcl/comments.test.cpp
+  hcl/spacing.test.cpp
+  json/repair.test.cpp
+  json/scanner.test.cpp
+  json/source_text.test.cpp
+  json/string.test.cpp
+  load.test.cpp
+  load/cases.test.cpp
+  load/hcl_loader.test.cpp
+  load/round_trip.test.cpp
+  load/round_trip_cases.test.cpp
+  load/syntax_page.test.cpp
+  load_directory.test.cpp
+  native/random.test.cpp
+  places/hcl_items.test.cpp
+  places/path_finder.test.cpp
+  rewrite.test.cpp
+  rewrite/blocks.test.cpp
+  rewrite/edits.test.cpp
+  rewrite/hcl_rewriter.test.cpp
+  rewrite/random.test.cpp
+  save.test.cpp
+  verify.test.cpp
+  write/hcl_writer.test.cpp)
+tfpp_add_test(check RANDOM
+  base/opaque.test.cpp
+  check.test.cpp
+  check/cases.test.cpp
+  check/corpus.test.cpp
+  check/module/data_files.test.cpp
+  check/module/overrides.test.cpp
+  check/module/reference_steps.test.cpp
+  check/module/required_version.test.cpp
+  check/module/scope.test.cpp
+  check/module/target_address.test.cpp
+  check/module/unread_parts.test.cpp
+  check/module/value_references.test.cpp
+  check/rules/action_triggers.test.cpp
+  check/rules/addresses.test.cpp
+  check/rules/attribute_paths.test.cpp
+  check/rules/attributes.test.cpp
+  check/rules/child_modules.test.cpp
+  check/rules/computed_keys.test.cpp
+  check/rules/conditions.test.cpp
+  check/rules/cycles.test.cpp
+  check/rules/encryption.test.cpp
+  check/rules/evaluation.test.cpp
+  check/rules/features.test.cpp
+  check/rules/imports.test.cpp
+  check/rules/likely_mistakes.test.cpp
+  check/rules/lint.test.cpp
+  check/rules/marks.test.cpp
+  check/rules/meta_arguments.test.cpp
+  check/rules/module_arguments.test.cpp
+  check/rules/module_constants.test.cpp
+  check/rules/module_source.test.cpp
+  check/rules/moves.test.cpp
+  check/rules/plan.test.cpp
+  check/rules/planned_scope.test.cpp
+  check/rules/planned_types.test.cpp
+  check/rules/provider_bodies.test.cpp
+  check/rules/providers.test.cpp
+  check/rules/references.test.cpp
+  check/rules/schema_names.test.cpp
+  check/rules/settings.test.cpp
+  check/rules/test_files.test.cpp
+  check/rules/unevaluated.test.cpp
+  check/rules/unused.test.cpp
+  check/rules/variable_values.test.cpp
   evaluate.test.cpp
   evaluate/argument_rules.test.cpp
   evaluate/bracket_evaluator.test.cpp
@@ -162,171 +298,23 @@ tfpp_add_test(evaluate
   evaluate/type_constraint.test.cpp
   evaluate/unify.test.cpp
   evaluate/value.test.cpp
-  evaluate/value_evaluator.test.cpp)
-tfpp_add_test(expr RANDOM
-  syntax/address.test.cpp
-  expr/call.test.cpp
-  expr/canonical.test.cpp
-  expr/compare.test.cpp
-  expr/directives.test.cpp
-  expr/expr.test.cpp
-  expr/functions.test.cpp
-  expr/iteration.test.cpp
-  expr/loop.test.cpp
-  expr/native.test.cpp
-  expr/native_printer.test.cpp
-  syntax/native_text.test.cpp
-  expr/operators.test.cpp
-  expr/reference.test.cpp
-  expr/references.test.cpp
-  expr/template.test.cpp
-  syntax/traversal.test.cpp
-  expr/typed.test.cpp
-  expr/value_view.test.cpp
-  expr/visit.test.cpp)
-tfpp_add_test(load RANDOM
-  diagnostic.test.cpp
-  diagnostic/finding.test.cpp
-  json/repair.test.cpp
-  json/scanner.test.cpp
-  json/source_text.test.cpp
-  json/string.test.cpp
-  load.test.cpp
-  load/cases.test.cpp
-  load/round_trip.test.cpp
-  load/round_trip_cases.test.cpp
-  load/syntax_page.test.cpp
-  places/path_finder.test.cpp
-  rewrite.test.cpp
-  rewrite/blocks.test.cpp
-  rewrite/edits.test.cpp
-  rewrite/random.test.cpp
-  verify.test.cpp)
-tfpp_add_test(native RANDOM
-  convert.test.cpp
-  hcl/body_parser.test.cpp
-  hcl/comments.test.cpp
-  hcl/spacing.test.cpp
-  load/hcl_loader.test.cpp
-  native/random.test.cpp
-  places/hcl_items.test.cpp
-  rewrite/hcl_rewriter.test.cpp
-  write/hcl_writer.test.cpp)
-tfpp_add_test(check
-  check.test.cpp
-  check/rules/action_triggers.test.cpp
-  check/rules/addresses.test.cpp
-  check/cases.test.cpp
-  check/rules/child_modules.test.cpp
-  check/rules/computed_keys.test.cpp
-  check/rules/conditions.test.cpp
-  check/corpus.test.cpp
-  check/rules/cycles.test.cpp
-  check/rules/encryption.test.cpp
-  check/rules/evaluation.test.cpp
-  check/rules/features.test.cpp
-  check/rules/imports.test.cpp
-  check/rules/lint.test.cpp
-  check/rules/marks.test.cpp
-  check/rules/meta_arguments.test.cpp
-  check/rules/module_arguments.test.cpp
-  check/rules/module_constants.test.cpp
-  check/module/data_files.test.cpp
-  check/module/scope.test.cpp
-  check/rules/module_source.test.cpp
-  check/rules/moves.test.cpp
-  check/module/overrides.test.cpp
-  check/rules/planned_types.test.cpp
-  check/rules/plan.test.cpp
-  schema/provider_source.test.cpp
-  check/rules/providers.test.cpp
-  check/module/reference_steps.test.cpp
-  check/rules/references.test.cpp
-  check/module/required_version.test.cpp
-  rules.test.cpp
-  check/rules/settings.test.cpp
-  check/rules/likely_mistakes.test.cpp
-  check/module/target_address.test.cpp
-  check/module/unread_parts.test.cpp
-  check/rules/test_files.test.cpp
-  check/rules/unevaluated.test.cpp
-  check/rules/unused.test.cpp
-  check/module/value_references.test.cpp
-  check/rules/variable_values.test.cpp
+  evaluate/value_evaluator.test.cpp
   example_values.test.cpp
   implied_providers.test.cpp
   minimum_version.test.cpp
-  places/document_places.test.cpp)
-target_compile_definitions(tfpp_check_tests PRIVATE TFPP_DOCS="${PROJECT_SOURCE_DIR}/docs")
-tfpp_add_test(schema RANDOM
-  base/opaque.test.cpp
-  check/rules/attribute_paths.test.cpp
-  check/rules/attributes.test.cpp
-  check/rules/planned_scope.test.cpp
-  check/rules/provider_bodies.test.cpp
-  check/rules/schema_names.test.cpp
   places/built_lines.test.cpp
+  places/document_places.test.cpp
+  rules.test.cpp
   schema.test.cpp
   schema/conformer.test.cpp
   schema/item.test.cpp
   schema/module_schemas.test.cpp
   schema/packed.test.cpp
+  schema/provider_source.test.cpp
   schema/reader.test.cpp
   schema/version.test.cpp
   schema_diff.test.cpp)
-tfpp_add_test(syntax RANDOM
-  syntax/lexer.test.cpp
-  expr/literal.test.cpp
-  syntax/parser.test.cpp
-  syntax/random.test.cpp
-  syntax/tree.test.cpp
-  syntax/printer.test.cpp
-  syntax/template_parts.test.cpp)
-tfpp_add_test(value
-  tape/offset_index.test.cpp
-  tape/piece_encoder.test.cpp
-  base/exchange.test.cpp
-  base/plain_array.test.cpp
-  tape/tape.test.cpp
-  tape/tape_encoder.test.cpp
-  identifiers.test.cpp
-  model/name.test.cpp
-  type.test.cpp
-  value.test.cpp)
-tfpp_add_test(model RANDOM
-  access.test.cpp
-  view/path.test.cpp
-  backend_config.test.cpp
-  edit.test.cpp
-  edit/member.test.cpp
-  edit/corpus.test.cpp
-  json.test.cpp
-  merge.test.cpp
-  query_file.test.cpp
-  test_file.test.cpp
-  variable_values.test.cpp)
-tfpp_add_test(testing
-  testing/blocks.test.cpp
-  testing/diagnostics.test.cpp
-  testing/golden.test.cpp
-  testing/matchers.test.cpp
-  testing/references.test.cpp
-  testing/round_trip.test.cpp
-  testing/subject.test.cpp
-  testing/verdict.test.cpp)
-tfpp_add_test(text RANDOM
-  text/bytes16.test.cpp
-  text/code_point.test.cpp
-  text/escape.test.cpp
-  text/grapheme.test.cpp
-  text/grapheme_cluster.test.cpp
-  text/identifier.test.cpp
-  text/key_text.test.cpp
-  text/normalization.test.cpp
-  text/number.test.cpp
-  text/short_text.test.cpp
-  text/utf8.test.cpp
-  text/version_constraint.test.cpp)
+target_compile_definitions(tfpp_check_tests PRIVATE TFPP_DOCS="${PROJECT_SOURCE_DIR}/docs")
 tfpp_add_test(project RANDOM
   edit/deep_merge.test.cpp
   plan.test.cpp
@@ -338,19 +326,21 @@ tfpp_add_test(project RANDOM
   refactor.test.cpp
   scope.test.cpp
   source_map.test.cpp
-  structs.test.cpp)
+  structs.test.cpp
+  testing/blocks.test.cpp
+  testing/diagnostics.test.cpp
+  testing/golden.test.cpp
+  testing/matchers.test.cpp
+  testing/references.test.cpp
+  testing/round_trip.test.cpp
+  testing/subject.test.cpp
+  testing/verdict.test.cpp)
 # project/folder_update.test.cpp makes each of these calls fail in turn.
 if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
   foreach(call IN ITEMS open read write close fchmod chmod rename unlink mkdir rmdir)
     target_link_options(tfpp_project_tests PRIVATE LINKER:--wrap=${call})
   endforeach()
 endif()
-# What depends on the operating system.
-tfpp_add_test(system
-  base/mapped_file.test.cpp
-  base/system.test.cpp
-  load_directory.test.cpp
-  save.test.cpp)
 
 # The remaining tests need POSIX.
 if(WIN32)
@@ -359,26 +349,16 @@ endif()
 
 tfpp_add_test(running
   base/replacement_file.test.cpp
-  terraform/program_run.test.cpp
   terraform/events.test.cpp
   terraform/json_output.test.cpp
-  terraform/text_output.test.cpp
   terraform/program.test.cpp
-  terraform/results.test.cpp)
-tfpp_add_test(running_judged JUDGED RANDOM
-  conformance/moves.test.cpp
-  conformance/offline_plans.test.cpp
-  conformance/projects.test.cpp
-  support/terraform.test.cpp
-  terraform/predicates.test.cpp
-  terraform/working_directory.test.cpp)
-tfpp_add_test(grammar_judged JUDGED
+  terraform/program_run.test.cpp
+  terraform/results.test.cpp
+  terraform/text_output.test.cpp)
+tfpp_add_test(check_judged JUDGED RANDOM
   conformance/bug_cases.test.cpp
   conformance/check_verdicts.test.cpp
-  conformance/grammar_acceptance.test.cpp)
-tfpp_add_test(schemas_judged JUDGED RANDOM
-  conformance/schemas.test.cpp)
-tfpp_add_test(mutations_judged JUDGED RANDOM
+  conformance/grammar_acceptance.test.cpp
   conformance/mutations.test.cpp)
 tfpp_add_test(expr_judged JUDGED RANDOM
   conformance/escaping.test.cpp
@@ -396,18 +376,26 @@ tfpp_add_test(files_judged JUDGED RANDOM
   conformance/editing.test.cpp
   conformance/json_scanner.test.cpp
   conformance/load_corpus.test.cpp
+  conformance/moves.test.cpp
   conformance/native_syntax.test.cpp
+  conformance/offline_plans.test.cpp
   conformance/overriding.test.cpp
+  conformance/projects.test.cpp
   conformance/round_trip.test.cpp
+  conformance/schemas.test.cpp
   conformance/test_files.test.cpp
-  conformance/variable_values.test.cpp)
+  conformance/variable_values.test.cpp
+  support/terraform.test.cpp
+  terraform/predicates.test.cpp
+  terraform/working_directory.test.cpp)
 
 # Start the slow tests first.
 set_tests_properties(check expr_judged files_judged load PROPERTIES COST 30)
 
-set(command_line_tests command_line.test.cpp generate.test.cpp)
-set(typed_tests
+set(tool_tests
   built_in.test.cpp
+  command_line.test.cpp
+  generate.test.cpp
   required_providers.test.cpp
   typed/argument.test.cpp
   typed/block.test.cpp
@@ -417,15 +405,12 @@ set(typed_tests
 if(TARGET tfpp_command)
   tfpp_generate(fixtures SCHEMA schema/shapes.json typed/collisions.json)
   tfpp_generate(network MODULE typed/network SOURCE ./network)
-  tfpp_add_test(typed ${typed_tests})
-  target_link_libraries(tfpp_typed_tests PRIVATE fixtures network)
-
-  tfpp_add_test(command_line ${command_line_tests})
-  target_compile_definitions(tfpp_command_line_tests
-    PRIVATE TFPP_COMMAND="$<TARGET_FILE:tfpp_command>")
-  add_dependencies(tfpp_command_line_tests tfpp_command)
+  tfpp_add_test(tool ${tool_tests})
+  target_link_libraries(tfpp_tool_tests PRIVATE fixtures network)
+  target_compile_definitions(tfpp_tool_tests PRIVATE TFPP_COMMAND="$<TARGET_FILE:tfpp_command>")
+  add_dependencies(tfpp_tool_tests tfpp_command)
 else()
-  list(APPEND listed_tests ${command_line_tests} ${typed_tests})
+  list(APPEND listed_tests ${tool_tests})
 endif()
 
 add_subdirectory(constraints)

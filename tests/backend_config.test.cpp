@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include "support/temporary_directory.hpp"
+#include "support/scratch_directory.hpp"
 #include "support/written.hpp"
 #include <tfpp/backend_config.hpp>
 #include <tfpp/merge.hpp>
@@ -54,7 +54,7 @@ BOOST_AUTO_TEST_CASE(is_one_object_of_names_and_values) {
 }
 
 BOOST_AUTO_TEST_CASE(requires_a_known_file_name) {
-  const TemporaryDirectory folder;
+  const ScratchDirectory folder;
   const BackendConfig config({{"path", "x"}});
   const auto save = [&](const char* name) {
     return [&config, path = (folder.path() / name).string()] { return config.save(path); };

@@ -2,7 +2,7 @@
 // End-to-end tests of the `tfpp` executable.
 #include "support/fake_program.hpp"
 #include "support/process.hpp"
-#include "support/temporary_directory.hpp"
+#include "support/scratch_directory.hpp"
 #include <tfpp/source_map.hpp>
 #include <tfpp/tfpp.hpp>
 
@@ -29,7 +29,7 @@ ProcessResult tfpp(std::vector<std::string> arguments) {
 
 /// Runs the tool with `text` as its standard input.
 ProcessResult tfpp_with_input(const std::string& arguments, const std::string& text) {
-  const tfpp_test::TemporaryDirectory folder;
+  const tfpp_test::ScratchDirectory folder;
   folder.write({{"input", text}});
   const std::string command =
       std::string(TFPP_COMMAND) + " " + arguments + " <" + (folder.path() / "input").string();
@@ -42,7 +42,7 @@ bool has(std::string_view text, std::string_view part) {
 
 /// A temporary directory with the given files.
 struct Folder {
-  tfpp_test::TemporaryDirectory directory{};
+  tfpp_test::ScratchDirectory directory{};
   explicit Folder(const Files& files) { directory.write(files); }
   [[nodiscard]] std::string path(std::string_view name = "") const {
     return name.empty() ? directory.path().string() : (directory.path() / name).string();

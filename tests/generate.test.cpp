@@ -30,7 +30,7 @@ Files files_in(const fs::path& folder) {
 }
 
 struct Generated {
-  TemporaryDirectory folder{};
+  ScratchDirectory folder{};
 
   /// Returns the standard output, or `failed: ` and the standard error.
   std::string gen(std::vector<std::string> arguments) const {

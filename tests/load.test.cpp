@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include "support/temporary_directory.hpp"
+#include "support/scratch_directory.hpp"
 #include "support/written.hpp"
 #include <tfpp/access.hpp>
 #include <tfpp/compare.hpp>
@@ -574,7 +574,7 @@ BOOST_AUTO_TEST_SUITE_END()
 BOOST_AUTO_TEST_SUITE(load_files)
 
 BOOST_AUTO_TEST_CASE(a_file_is_read_and_named) {
-  const TemporaryDirectory folder;
+  const ScratchDirectory folder;
   const std::string path = (folder.path() / "main.tf.json").string();
   std::ofstream(path) << R"({"output": {"o": {}}})";
   const Loaded loaded = load_file(path);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include "support/temporary_directory.hpp"
+#include "support/scratch_directory.hpp"
 #include "support/written.hpp"
 #include <tfpp/load_directory.hpp>
 #include <tfpp/tfpp.hpp>
@@ -43,7 +43,7 @@ struct Folder {
     return std::filesystem::path(path).filename().string();
   }
 
-  TemporaryDirectory directory{};
+  ScratchDirectory directory{};
 };
 
 BOOST_AUTO_TEST_SUITE(load_a_directory)

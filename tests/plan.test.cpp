@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include "support/temporary_directory.hpp"
+#include "support/scratch_directory.hpp"
 #include "support/terraform.hpp"
 #include <tfpp/plan.hpp>
 #include <tfpp/tfpp.hpp>

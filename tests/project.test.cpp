@@ -15,7 +15,7 @@ using namespace tfpp;
 using tfpp_test::files_in;
 using tfpp_test::rejects;
 using tfpp_test::says;
-using Folder = tfpp_test::TemporaryDirectory;
+using Folder = tfpp_test::ScratchDirectory;
 
 Project one_resource(std::string_view name, int input = 1) {
   return Project().add(Root("app").add(Resource("terraform_data", name).set("input", input)));

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/kept_text.hpp"
-#include "support/temporary_directory.hpp"
+#include "support/scratch_directory.hpp"
 #include "support/written.hpp"
 #include <tfpp/rewrite.hpp>
 #include <tfpp/tfpp.hpp>
@@ -53,7 +53,7 @@ BOOST_AUTO_TEST_CASE(all_ways_of_writing_keep_the_text) {
   write_chunks(
       *loaded, [&](const char* data, std::size_t size) { pieces.append(data, size); }, as_loaded);
   BOOST_TEST(pieces == text);
-  const TemporaryDirectory directory;
+  const ScratchDirectory directory;
   const std::string path = (directory.path() / "main.tf.json").string();
   directory.write({{"main.tf.json", text}});
   const Loaded file = load_file(path);

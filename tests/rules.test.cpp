@@ -3,8 +3,8 @@
 // The page's invalid example must violate only that rule, and its valid example must pass.
 // `TFPP_UPDATE_GOLDEN=1` regenerates the index.
 #include "support/checked.hpp"
+#include "support/scratch_directory.hpp"
 #include "support/shapes.hpp"
-#include "support/temporary_directory.hpp"
 #include <tfpp/grammar/version_text.hpp>
 
 #include <boost/test/unit_test.hpp>
@@ -83,7 +83,7 @@ bool is_summary_of(std::string_view summary, std::string_view pattern) {
 
 /// Checks an example, ignoring lint rules other than `about`.
 std::vector<Diagnostic> found(const Example& example, const Rule& about) {
-  const tfpp_test::TemporaryDirectory folder;
+  const tfpp_test::ScratchDirectory folder;
   folder.write(example.files);
   const LoadedDirectory loaded = load_directory(folder.path().string(), {.target = example.target});
   std::vector<Diagnostic> out;

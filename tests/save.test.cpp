@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include "support/temporary_directory.hpp"
+#include "support/scratch_directory.hpp"
 #include "support/written.hpp"
 #include <tfpp/query_file.hpp>
 #include <tfpp/save.hpp>
@@ -33,7 +33,7 @@ std::ptrdiff_t files_in(const fs::path& folder) {
 BOOST_AUTO_TEST_SUITE(save_file)
 
 BOOST_AUTO_TEST_CASE(writes_the_same_text_as_to_json) {
-  const TemporaryDirectory folder;
+  const ScratchDirectory folder;
   const auto path = folder.path() / "main.tf.json";
   BOOST_TEST(sample().save(path.string()));
   BOOST_TEST(read_file(path) == to_json(sample()));
@@ -44,7 +44,7 @@ BOOST_AUTO_TEST_CASE(writes_the_same_text_as_to_json) {
 }
 
 BOOST_AUTO_TEST_CASE(accepts_a_relative_path) {
-  const TemporaryDirectory folder;
+  const ScratchDirectory folder;
   const auto before = fs::current_path();
   fs::current_path(folder.path());
   BOOST_TEST(sample().save("main.tf.json"));
@@ -53,7 +53,7 @@ BOOST_AUTO_TEST_CASE(accepts_a_relative_path) {
 }
 
 BOOST_AUTO_TEST_CASE(writes_files_larger_than_one_chunk) {
-  const TemporaryDirectory folder;
+  const ScratchDirectory folder;
   const auto path = folder.path() / "main.tf.json";
   Document document;
   for (int i = 0; i < 20'000; ++i) document.add(Output("o" + std::to_string(i)).value(i));
@@ -68,7 +68,7 @@ BOOST_AUTO_TEST_CASE(writes_files_larger_than_one_chunk) {
 BOOST_AUTO_TEST_SUITE(names)
 
 BOOST_AUTO_TEST_CASE(rejects_the_name_of_another_kind_of_file) {
-  const TemporaryDirectory folder;
+  const ScratchDirectory folder;
   const auto path = [&](const char* name) { return (folder.path() / name).string(); };
   for (const char* name : {"a.tftest.json", "a.tofutest.json", "a.tfmock.json", "a.tfquery.json",
                            "a.tfvars.json", "a.tfvars", "a.tftest.hcl"}) {
@@ -84,7 +84,7 @@ BOOST_AUTO_TEST_CASE(rejects_the_name_of_another_kind_of_file) {
 }
 
 BOOST_AUTO_TEST_CASE(requires_a_name_that_terraform_recognizes) {
-  const TemporaryDirectory folder;
+  const ScratchDirectory folder;
   const auto path = [&](const std::string& name) { return (folder.path() / name).string(); };
   for (const char* name :
        {".tf.json", "main.json", "noext", "main", "main.tf.jsn", "MAIN.TF.JSON", "x.TF.json",
@@ -111,7 +111,7 @@ BOOST_AUTO_TEST_SUITE_END()
 BOOST_AUTO_TEST_SUITE(names_of_override_files)
 
 BOOST_AUTO_TEST_CASE(rejects_override_names_by_default) {
-  const TemporaryDirectory folder;
+  const ScratchDirectory folder;
   for (const char* name :
        {"override.tf.json", "db_override.tf.json", "_override.tf.json", "x_override.tofu.json"}) {
     const std::string path = (folder.path() / name).string();
@@ -123,7 +123,7 @@ BOOST_AUTO_TEST_CASE(rejects_override_names_by_default) {
 }
 
 BOOST_AUTO_TEST_CASE(allows_incomplete_blocks_in_override_files) {
-  const TemporaryDirectory folder;
+  const ScratchDirectory folder;
   const std::string path = (folder.path() / "x_override.tf.json").string();
   Document document;
   document.add(Output("o").sensitive());
@@ -135,7 +135,7 @@ BOOST_AUTO_TEST_CASE(allows_incomplete_blocks_in_override_files) {
 }
 
 BOOST_AUTO_TEST_CASE(recognizes_the_same_override_names_as_terraform) {
-  const TemporaryDirectory folder;
+  const ScratchDirectory folder;
   for (const char* name : {"overrides.tf.json", "dboverride.tf.json", "Override.tf.json",
                            "override_x.tf.json", "x_OVERRIDE.tf.json"})
     BOOST_TEST(sample().save((folder.path() / name).string()), name);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
+#include "support/scratch_directory.hpp"
 #include "support/shapes.hpp"
-#include "support/temporary_directory.hpp"
 
 #include <boost/test/unit_test.hpp>
 
@@ -18,7 +18,7 @@ constexpr const char* small =
 BOOST_AUTO_TEST_SUITE(schema)
 
 BOOST_AUTO_TEST_CASE(a_packed_file_outlives_its_name) {
-  const tfpp_test::TemporaryDirectory folder;
+  const tfpp_test::ScratchDirectory folder;
   const std::string path = (folder.path() / "packed").string();
   BOOST_TEST(shapes().save_packed(path));
   BOOST_TEST(!shapes().save_packed(path));
@@ -29,7 +29,7 @@ BOOST_AUTO_TEST_CASE(a_packed_file_outlives_its_name) {
 }
 
 BOOST_AUTO_TEST_CASE(reports_unreadable_and_invalid_files) {
-  const tfpp_test::TemporaryDirectory folder;
+  const tfpp_test::ScratchDirectory folder;
   BOOST_TEST(
       load_schemas(folder.path() / "no.json").diagnostics()[0].violates(rules::unreadable_file));
   BOOST_TEST(load_schemas(folder.path()).diagnostics()[0].violates(rules::invalid_schemas));
@@ -38,7 +38,7 @@ BOOST_AUTO_TEST_CASE(reports_unreadable_and_invalid_files) {
 }
 
 BOOST_AUTO_TEST_CASE(combines_the_files_of_a_directory) {
-  const tfpp_test::TemporaryDirectory folder;
+  const tfpp_test::ScratchDirectory folder;
   folder.write({{"a.json", small}, {"main.tf.json", "{}"}, {"notes.txt", ""}, {"z.json", "1"}});
   shapes().save_packed(folder.path() / "b.tfpp-schemas");
   const LoadedSchemas loaded = load_schemas(folder.path());

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include "support/temporary_directory.hpp"
+#include "support/scratch_directory.hpp"
 #include <tfpp/source_map.hpp>
 #include <tfpp/tfpp.hpp>
 #include <tfpp/write_hcl.hpp>
@@ -13,7 +13,7 @@ namespace source_map_tests {
 using namespace tfpp;
 
 struct Saved {
-  tfpp_test::TemporaryDirectory folder{};
+  tfpp_test::ScratchDirectory folder{};
   Resource block{"a_b", "c"};
   std::string name;
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include "support/temporary_directory.hpp"
+#include "support/scratch_directory.hpp"
 #include "support/written.hpp"
 #include <tfpp/diff.hpp>
 #include <tfpp/merge.hpp>
@@ -111,7 +111,7 @@ BOOST_AUTO_TEST_CASE(keeps_the_loaded_text) {
 }
 
 BOOST_AUTO_TEST_CASE(requires_a_json_file_name) {
-  const TemporaryDirectory folder;
+  const ScratchDirectory folder;
   const auto path = [&](const char* name) { return (folder.path() / name).string(); };
   const VariableValues values = sample();
   for (const char* name : {"terraform.tfvars.json", "x.auto.tfvars.json", "prod.json"})

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include "support/temporary_directory.hpp"
+#include "support/scratch_directory.hpp"
 #include <tfpp/base/mapped_file.hpp>
 
 #include <boost/test/unit_test.hpp>
@@ -12,7 +12,7 @@ using namespace tfpp_test;
 BOOST_AUTO_TEST_SUITE(base_mapped_file)
 
 BOOST_AUTO_TEST_CASE(gives_the_contents_or_the_error) {
-  const tfpp_test::TemporaryDirectory folder;
+  const tfpp_test::ScratchDirectory folder;
   folder.write({{"full", "abc"}, {"empty", ""}});
   BOOST_TEST(detail::MappedFile(PathText(folder.path() / "full")).bytes() == "abc");
   BOOST_TEST(detail::MappedFile(PathText(folder.path() / "empty")).error() == 0);

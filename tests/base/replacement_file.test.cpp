@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 // Saving on POSIX systems: modes, links, locks and limits. system.test.cpp has the portable tests.
-#include "support/temporary_directory.hpp"
+#include "support/scratch_directory.hpp"
 #include "support/written.hpp"
 #include <tfpp/save.hpp>
 #include <tfpp/tfpp.hpp>
@@ -92,7 +92,7 @@ class WithoutPrivileges {
 BOOST_AUTO_TEST_SUITE(replacement_file)
 
 BOOST_AUTO_TEST_CASE(leaves_an_identical_file_alone) {
-  const TemporaryDirectory folder;
+  const ScratchDirectory folder;
   const auto path = folder.path() / "main.tf.json";
   sample().save(path.string());
   fs::last_write_time(path, fs::file_time_type::clock::now() - std::chrono::hours(24));
@@ -110,7 +110,7 @@ BOOST_AUTO_TEST_CASE(leaves_an_identical_file_alone) {
 }
 
 BOOST_AUTO_TEST_CASE(keeps_the_mode_and_obeys_the_mask_for_new_files) {
-  const TemporaryDirectory folder;
+  const ScratchDirectory folder;
   const auto path = folder.path() / "main.tf.json";
   const ::mode_t mask = ::umask(027);
   sample().save(path.string());
@@ -123,7 +123,7 @@ BOOST_AUTO_TEST_CASE(keeps_the_mode_and_obeys_the_mask_for_new_files) {
 }
 
 BOOST_AUTO_TEST_CASE(follows_symbolic_links) {
-  const TemporaryDirectory folder;
+  const ScratchDirectory folder;
   fs::create_directory(folder.path() / "real");
   const auto real = folder.path() / "real/main.tf.json";
   const auto link = folder.path() / "main.tf.json";
@@ -138,7 +138,7 @@ BOOST_AUTO_TEST_CASE(follows_symbolic_links) {
 }
 
 BOOST_AUTO_TEST_CASE(follows_dangling_symbolic_links) {
-  const TemporaryDirectory folder;
+  const ScratchDirectory folder;
   fs::create_directory(folder.path() / "real");
   const auto link = folder.path() / "main.tf.json";
   fs::create_symlink("real/main.tf.json", link);
@@ -150,7 +150,7 @@ BOOST_AUTO_TEST_CASE(follows_dangling_symbolic_links) {
 BOOST_AUTO_TEST_SUITE(leftovers)
 
 BOOST_AUTO_TEST_CASE(removes_temporary_files_of_dead_processes) {
-  const TemporaryDirectory folder;
+  const ScratchDirectory folder;
   const std::string path = (folder.path() / "main.tf.json").string();
   // Kill a child process while it is writing.
   const ::pid_t child = ::fork();
@@ -200,7 +200,7 @@ BOOST_AUTO_TEST_SUITE(failures)
 template <class Failing>
 void check_untouched(const Failing& failing, std::initializer_list<std::string_view> message,
                      const Document& document) {
-  const TemporaryDirectory folder;
+  const ScratchDirectory folder;
   const auto path = folder.path() / "main.tf.json";
   sample().save(path.string());
   const Identity before(path);
@@ -238,7 +238,7 @@ BOOST_AUTO_TEST_CASE(an_invalid_document_leaves_the_file_unchanged) {
 }
 
 BOOST_AUTO_TEST_CASE(reports_an_unwritable_directory) {
-  const TemporaryDirectory folder;
+  const ScratchDirectory folder;
   const auto path = folder.path() / "main.tf.json";
   sample().save(path.string());
   fs::permissions(folder.path(), fs::perms(0555));
@@ -253,7 +253,7 @@ BOOST_AUTO_TEST_CASE(reports_an_unwritable_directory) {
 }
 
 BOOST_AUTO_TEST_CASE(reports_a_missing_directory) {
-  const TemporaryDirectory folder;
+  const ScratchDirectory folder;
   const std::string path = (folder.path() / "none/main.tf.json").string();
   BOOST_TEST(rejects([&] { return sample().save(path); }, {"cannot create", path, "No such file"}));
   BOOST_TEST(rejects([&] { return sample().save(""); }, {"cannot", "any_name"}));
@@ -261,7 +261,7 @@ BOOST_AUTO_TEST_CASE(reports_a_missing_directory) {
 }
 
 BOOST_AUTO_TEST_CASE(does_not_replace_a_directory) {
-  const TemporaryDirectory folder;
+  const ScratchDirectory folder;
   const auto path = folder.path() / "main.tf.json";
   fs::create_directory(path);
   BOOST_TEST(rejects([&] { return sample().save(path.string()); }, {"cannot", path.string()}));
@@ -271,7 +271,7 @@ BOOST_AUTO_TEST_CASE(does_not_replace_a_directory) {
 
 BOOST_AUTO_TEST_CASE(does_not_replace_a_special_file) {
   // Otherwise root could replace /dev/null.
-  const TemporaryDirectory folder;
+  const ScratchDirectory folder;
   const auto path = folder.path() / "pipe.tf.json";
   BOOST_REQUIRE(::mkfifo(path.c_str(), 0600) == 0);
   // Opening a pipe blocks unless it has both a reader and a writer.

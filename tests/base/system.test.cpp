@@ -22,7 +22,7 @@
 
 namespace system_tests {
 
-using Folder = tfpp_test::TemporaryDirectory;
+using Folder = tfpp_test::ScratchDirectory;
 using tfpp_test::files_in;
 namespace fs = std::filesystem;
 

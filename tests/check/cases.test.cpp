@@ -4,7 +4,7 @@
 // `TFPP_SHOW_AGREEMENT=1` prints the agreement rate.
 #include "known_differences.hpp"
 #include "support/checked.hpp"
-#include "support/temporary_directory.hpp"
+#include "support/scratch_directory.hpp"
 
 #include <boost/json/parse.hpp>
 #include <boost/json/value.hpp>
@@ -107,7 +107,7 @@ class CaseFolder {
   }
 
  private:
-  tfpp_test::TemporaryDirectory directory_;
+  tfpp_test::ScratchDirectory directory_;
 };
 
 BOOST_AUTO_TEST_SUITE(check_cases)

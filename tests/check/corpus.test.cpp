@@ -4,7 +4,7 @@
 // the agreement rate.
 #include "support/checked.hpp"
 #include "support/collected_files.hpp"
-#include "support/temporary_directory.hpp"
+#include "support/scratch_directory.hpp"
 #include "support/terraform.hpp"
 
 #include <boost/test/unit_test.hpp>
@@ -64,7 +64,7 @@ bool is_broken(const Diagnostics& own) {
 }
 
 Diagnostics errors_of(const CollectedFile& file) {
-  const tfpp_test::TemporaryDirectory folder;
+  const tfpp_test::ScratchDirectory folder;
   // The verdicts come from Terraform, which ignores `.tofu.json` files.
   std::string name = file.name;
   if (constexpr std::string_view tofu = ".tofu.json"; name.ends_with(tofu))

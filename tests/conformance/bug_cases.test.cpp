@@ -431,7 +431,7 @@ BOOST_AUTO_TEST_CASE(rejects_invalid_comments) {
 }
 
 BOOST_AUTO_TEST_CASE(rejects_invalid_file_names) {
-  const TemporaryDirectory folder;
+  const ScratchDirectory folder;
   const auto save = [&](const char* name) {
     return [&folder, name] { return output_of(1).save((folder.path() / name).string()); };
   };

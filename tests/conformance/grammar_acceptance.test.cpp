@@ -535,7 +535,7 @@ BOOST_AUTO_TEST_CASE(terraform_accepts_ephemeral_resources) {
 }
 
 BOOST_AUTO_TEST_CASE(nested_and_generated_blocks_keep_their_order) {
-  const TemporaryDirectory folder;
+  const ScratchDirectory folder;
   folder.write({{"toy.json", std::string(toy_schema)}});
   const auto plan = ReplayJudge((folder.path() / "toy.json").string()).plan(with_schema());
   BOOST_TEST_REQUIRE(plan.verdict.valid, plan.verdict);

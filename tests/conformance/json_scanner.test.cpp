@@ -3,7 +3,7 @@
 // and at the same locations. Set TFPP_TEST_ROUNDS=50 to test fifty times as many inputs.
 #include "support/json_texts.hpp"
 #include "support/random_json.hpp"
-#include "support/temporary_directory.hpp"
+#include "support/scratch_directory.hpp"
 #include "support/terraform.hpp"
 #include <tfpp/json/scanner.hpp>
 #include <tfpp/json/source_text.hpp>

@@ -129,7 +129,7 @@ Judged::Plan plan_for(const Files& files, const Judged& judged) {
 Judged judge(const RecordedCase& one, bool has_stub) {
   const PrintedTree printed = print(one.root);
   const Files files = files_of(one, printed);
-  const TemporaryDirectory directory;
+  const ScratchDirectory directory;
   directory.write(files);
   Judged out;
   bool rejects = false;

@@ -43,7 +43,7 @@ std::string without_fmt_defects(std::string_view text) {
 BOOST_AUTO_TEST_SUITE(native_judged, *needs_terraform())
 
 BOOST_AUTO_TEST_CASE(terraform_fmt_leaves_random_documents_alone, *random_test()) {
-  const TemporaryDirectory folder;
+  const ScratchDirectory folder;
   for (std::uint32_t number = 0; number < 250 * test_rounds(); ++number) {
     Random random(number);
     Parts parts;

@@ -167,7 +167,7 @@ std::map<std::string, Mistake> generate(const Excerpt& excerpt, Random& random, 
 
 void compare_on(const std::string& document, Random& random, Table& table) {
   const Excerpt excerpt(document, random);
-  const TemporaryDirectory directory;
+  const ScratchDirectory directory;
   directory.write({{"p.json", excerpt.text()}});
   const tfpp::Schemas schemas = *tfpp::parse_schemas(excerpt.text());
   Files files = {{"main.tf.json", random_resource_prelude}};
@@ -254,7 +254,7 @@ std::string excerpt_for(std::string_view text, const json::object& providers) {
 
 /// Returns Terraform's verdict on a collected file, or nothing if a provider or module is missing.
 std::optional<Verdict> verdict_on(const Files& files, const std::string& schemas) {
-  const TemporaryDirectory directory;
+  const ScratchDirectory directory;
   directory.write({{"schemas.json", schemas}});
   Verdict verdict = ReplayJudge((directory.path() / "schemas.json").string()).validate(files);
   for (const Complaint& one : verdict.diagnostics)
@@ -329,7 +329,7 @@ BOOST_AUTO_TEST_CASE(check_finds_what_terraform_finds_in_collected_files,
 
 /// Drops the files that Terraform cannot plan. Returns false if that does not help.
 bool compare_plans(Files& files, const std::string& schemas_text, KnownValues& known) {
-  const TemporaryDirectory directory;
+  const ScratchDirectory directory;
   directory.write({{"schemas.json", schemas_text}});
   const ReplayJudge judge((directory.path() / "schemas.json").string());
   ReplayJudge::Plan real = judge.plan(files);

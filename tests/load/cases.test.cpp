@@ -2,7 +2,7 @@
 // Compares the loader with Terraform's recorded verdicts (tools/record_cases.py). Both must accept
 // the same files, and report syntax and structure errors with the same summary and line.
 #include "known_differences.hpp"
-#include "support/temporary_directory.hpp"
+#include "support/scratch_directory.hpp"
 #include <tfpp/compare.hpp>
 #include <tfpp/load.hpp>
 #include <tfpp/tfpp.hpp>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include "support/temporary_directory.hpp"
+#include "support/scratch_directory.hpp"
 #include <tfpp/access.hpp>
 #include <tfpp/compare.hpp>
 #include <tfpp/load_directory.hpp>
@@ -81,7 +81,7 @@ BOOST_AUTO_TEST_CASE(reports_terraforms_summary_and_place) {
 }
 
 BOOST_AUTO_TEST_CASE(reads_a_mixed_directory_as_each_product_does) {
-  const tfpp_test::TemporaryDirectory folder;
+  const tfpp_test::ScratchDirectory folder;
   folder.write({{"a.tf", "locals { a = 1 }"},
                 {"a.tofu", "locals { a = 2 }"},
                 {"a.tf.json", R"({"locals": {"b": 1}})"},

@@ -23,7 +23,7 @@ using namespace tfpp;
 using tfpp_test::Files;
 using tfpp_test::files_in;
 using tfpp_test::Random;
-using Folder = tfpp_test::TemporaryDirectory;
+using Folder = tfpp_test::ScratchDirectory;
 
 const std::string manifest_name = ".tfpp-manifest.json";
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
+#include "support/scratch_directory.hpp"
 #include "support/shapes.hpp"
-#include "support/temporary_directory.hpp"
 #include <tfpp/edit.hpp>
 #include <tfpp/rewrite.hpp>
 #include <tfpp/testing.hpp>
@@ -62,7 +62,7 @@ BOOST_AUTO_TEST_CASE(the_provider_argument_and_the_requirements_choose_the_schem
 }
 
 BOOST_AUTO_TEST_CASE(a_requirement_applies_to_the_other_files_of_a_directory) {
-  const tfpp_test::TemporaryDirectory folder;
+  const tfpp_test::ScratchDirectory folder;
   folder.write(
       {{"a.tf.json", server(R"("provider":"x","boot":{})")},
        {"b.tf", ""},

@@ -19,14 +19,14 @@ std::string format_finding(bool is_warning, const std::string& file, std::size_t
 }  // namespace
 
 tfpp::Diagnostics check_folder_fully(const Files& files, const tfpp::CheckOptions& options) {
-  const TemporaryDirectory directory;
+  const ScratchDirectory directory;
   directory.write(files);
   return tfpp::check(tfpp::load_directory(directory.path().string(), {.target = options.target}),
                      options);
 }
 
 Findings check_folder(const Files& files, const tfpp::CheckOptions& options) {
-  const TemporaryDirectory directory;
+  const ScratchDirectory directory;
   directory.write(files);
   Findings out;
   for (const tfpp::Diagnostic& one : tfpp::check(

@@ -7,7 +7,7 @@
 namespace tfpp_test {
 
 std::string checked(const Files& files, const tfpp::CheckOptions& options) {
-  const TemporaryDirectory folder;
+  const ScratchDirectory folder;
   folder.write(files);
   const tfpp::LoadedDirectory loaded =
       tfpp::load_directory(folder.path().string(), {.target = options.target});

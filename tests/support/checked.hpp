@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include "temporary_directory.hpp"
+#include "scratch_directory.hpp"
 #include <tfpp/check.hpp>
 
 #include <cstdint>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include "temporary_directory.hpp"
+#include "scratch_directory.hpp"
 
 #include <chrono>
 #include <filesystem>
@@ -22,7 +22,7 @@ class FakeProgram {
   [[nodiscard]] const std::filesystem::path& folder() const noexcept { return directory_.path(); }
 
  private:
-  TemporaryDirectory directory_;
+  ScratchDirectory directory_;
 };
 
 class Stopwatch {

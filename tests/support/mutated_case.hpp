@@ -3,7 +3,7 @@
 
 #include "hostile_text.hpp"
 #include "json_tree.hpp"
-#include "temporary_directory.hpp"
+#include "scratch_directory.hpp"
 
 #include <cstddef>
 #include <string>

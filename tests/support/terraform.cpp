@@ -37,7 +37,7 @@ class Workspace {
 
  private:
   tfpp::TerraformProgram program_;
-  TemporaryDirectory directory_;
+  ScratchDirectory directory_;
   tfpp::RunOptions options_;
 };
 

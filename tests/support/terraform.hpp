@@ -2,7 +2,7 @@
 #pragma once
 
 #include "preconditions.hpp"
-#include "temporary_directory.hpp"
+#include "scratch_directory.hpp"
 
 #include <boost/json/value.hpp>
 #include <boost/test/tree/decorator.hpp>

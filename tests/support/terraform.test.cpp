@@ -61,7 +61,7 @@ BOOST_AUTO_TEST_CASE(settings_do_not_reach_the_judges) {
 BOOST_AUTO_TEST_CASE(temporary_directory_goes_away_with_its_files) {
   std::filesystem::path path;
   {
-    const TemporaryDirectory directory;
+    const ScratchDirectory directory;
     path = directory.path();
     directory.write({{"modules/a/main.tf.json", "{}"}});
     BOOST_TEST(read_file(path / "modules/a/main.tf.json") == "{}");

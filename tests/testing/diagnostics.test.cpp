@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include "support/temporary_directory.hpp"
+#include "support/scratch_directory.hpp"
 #include <tfpp/check.hpp>
 #include <tfpp/testing/diagnostics.hpp>
 #include <tfpp/tfpp.hpp>
@@ -20,7 +20,7 @@ constexpr const char* undeclared = R"({"output":{"o":{"value":"${var.w}"}}})";
 BOOST_AUTO_TEST_SUITE(predicates_about_diagnostics)
 
 BOOST_AUTO_TEST_CASE(a_valid_configuration_is_clean) {
-  const TemporaryDirectory directory;
+  const ScratchDirectory directory;
   directory.write({{"main.tf.json", clean}});
   const auto v = tfpp::Variable("v");
   BOOST_TEST(checks_clean(Document().add(v, Output("o").value(v))));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include "support/temporary_directory.hpp"
+#include "support/scratch_directory.hpp"
 #include <tfpp/testing/golden.hpp>
 #include <tfpp/tfpp.hpp>
 
@@ -41,7 +41,7 @@ class EnvironmentVariable {
 };
 
 struct Golden {
-  TemporaryDirectory directory{};
+  ScratchDirectory directory{};
   std::filesystem::path file = directory.path() / "new" / "o.tf.json";
   EnvironmentVariable update{"TFPP_UPDATE_GOLDEN", nullptr};
   EnvironmentVariable ci{"CI", nullptr};

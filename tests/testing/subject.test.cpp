@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include "support/temporary_directory.hpp"
+#include "support/scratch_directory.hpp"
 #include <tfpp/testing/subject.hpp>
 #include <tfpp/tfpp.hpp>
 
@@ -26,7 +26,7 @@ std::size_t size(const Subject& subject) {
 BOOST_AUTO_TEST_SUITE(subject)
 
 BOOST_AUTO_TEST_CASE(accepts_a_document_loaded_json_a_file_or_a_directory) {
-  const TemporaryDirectory directory;
+  const ScratchDirectory directory;
   directory.write({{"a.tf.json", std::string(good)}, {"b.tf.json", R"({"variable":{"v":{}}})"}});
   BOOST_TEST(size(Document().add(Output("o").value(1))) == 1U);
   BOOST_TEST(size(Document()) == 0U);
@@ -50,7 +50,7 @@ BOOST_AUTO_TEST_CASE(has_a_problem_if_it_does_not_load) {
              "    1 | {\"output\":{\"o\":{\"value\":1,}}}\n"
              "      |                          ^\n"
              "  JSON does not allow a comma after the last property; remove it.");
-  const TemporaryDirectory directory;
+  const ScratchDirectory directory;
   const std::string missing = (directory.path() / "none.tf.json").generic_string();
   BOOST_TEST(Subject(std::filesystem::path(missing)).problem() ==
              missing + " does not load:\n" + missing +
@@ -63,7 +63,7 @@ BOOST_AUTO_TEST_CASE(has_a_problem_if_it_does_not_load) {
 }
 
 BOOST_AUTO_TEST_CASE(with_warnings_has_no_problem) {
-  const TemporaryDirectory directory;
+  const ScratchDirectory directory;
   directory.write({{"a.tf.json", std::string(good)}, {"native.tf", ""}});
   BOOST_TEST(size(directory.path()) == 1U);
 }

@@ -46,7 +46,7 @@ std::string template_escaped(std::string_view text) {
   return out;
 }
 
-std::string quoted(std::string_view text) {
+std::string quoted_text(std::string_view text) {
   std::string out;
   append_quoted(out, text);
   return out;
@@ -228,22 +228,22 @@ BOOST_AUTO_TEST_SUITE_END()
 BOOST_AUTO_TEST_SUITE(native_strings)
 
 BOOST_AUTO_TEST_CASE(quoting_escapes_backslashes_control_characters_and_markers) {
-  BOOST_TEST(quoted("") == R"("")");
-  BOOST_TEST(quoted("a\"b\\c") == R"("a\"b\\c")");
-  BOOST_TEST(quoted("\n\r\t\b") == R"("\n\r\t\u0008")");
-  BOOST_TEST(quoted(std::string_view("\0\x7f", 2)) == R"("\u0000\u007f")");
-  BOOST_TEST(quoted("${a}%{b}$${c}") == R"("$${a}%%{b}$$${c}")");
-  BOOST_TEST(quoted("$ % { $") == R"("$ % { $")");
-  BOOST_TEST(quoted("{$\n{") == R"("{$\n{")");
-  BOOST_TEST(quoted("\ufeffx") == R"("\uFEFFx")");
-  BOOST_TEST(quoted("é😀\u2028") == "\"é😀\u2028\"");
+  BOOST_TEST(quoted_text("") == R"("")");
+  BOOST_TEST(quoted_text("a\"b\\c") == R"("a\"b\\c")");
+  BOOST_TEST(quoted_text("\n\r\t\b") == R"("\n\r\t\u0008")");
+  BOOST_TEST(quoted_text(std::string_view("\0\x7f", 2)) == R"("\u0000\u007f")");
+  BOOST_TEST(quoted_text("${a}%{b}$${c}") == R"("$${a}%%{b}$$${c}")");
+  BOOST_TEST(quoted_text("$ % { $") == R"("$ % { $")");
+  BOOST_TEST(quoted_text("{$\n{") == R"("{$\n{")");
+  BOOST_TEST(quoted_text("\ufeffx") == R"("\uFEFFx")");
+  BOOST_TEST(quoted_text("é😀\u2028") == "\"é😀\u2028\"");
 }
 
 BOOST_AUTO_TEST_CASE(quoting_leaves_no_bare_quote_or_line_break, *tfpp_test::random_test()) {
   tfpp_test::Random random(4);
   for (int i = 0; i < 5000; ++i) {
     const std::string text = tfpp_test::hostile_text(random, 12);
-    const std::string all = quoted(text);
+    const std::string all = quoted_text(text);
     std::string_view inside(all);
     inside.remove_prefix(1);
     inside.remove_suffix(1);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include "support/temporary_directory.hpp"
+#include "support/scratch_directory.hpp"
 #include <tfpp/edit.hpp>
 #include <tfpp/load.hpp>
 #include <tfpp/schema.hpp>
@@ -121,7 +121,7 @@ BOOST_AUTO_TEST_CASE(knows_the_blocks_of_backends) {
 }
 
 BOOST_AUTO_TEST_CASE(the_name_of_a_saved_file_selects_the_syntax) {
-  const tfpp_test::TemporaryDirectory folder;
+  const tfpp_test::ScratchDirectory folder;
   const auto saved = [&](const Document& doc, const char* name) {
     doc.save((folder.path() / name).string());
     return tfpp_test::read_file(folder.path() / name);
@@ -153,7 +153,7 @@ BOOST_AUTO_TEST_CASE(a_provider_source_with_only_escaped_markers_stays_literal) 
 }
 
 BOOST_AUTO_TEST_CASE(saving_without_the_writer_names_its_header_and_creates_no_file) {
-  const tfpp_test::TemporaryDirectory folder;
+  const tfpp_test::ScratchDirectory folder;
   // These are the template arguments in a file that lacks <tfpp/write_hcl.hpp>.
   const auto save = [&] {
     Document().save<detail::SaveHeader, detail::HclHeader, false>(folder.path() / "main.tf");

@@ -15,7 +15,7 @@ std::string merged(const std::string& base, const std::string& over, const Files
   Files files = others;
   files["main.tf.json"] = base;
   files["x_override.tf.json"] = over;
-  const TemporaryDirectory folder;
+  const ScratchDirectory folder;
   folder.write(files);
   std::string out;
   for (const tfpp::Diagnostic& one : tfpp::check(tfpp::load_directory(folder.path().string()))) {

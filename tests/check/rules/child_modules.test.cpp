@@ -185,7 +185,7 @@ BOOST_AUTO_TEST_CASE(override_files_add_to_calls) {
 }
 
 BOOST_AUTO_TEST_CASE(in_memory_documents_can_be_given_a_directory) {
-  const tfpp_test::TemporaryDirectory directory;
+  const tfpp_test::ScratchDirectory directory;
   directory.write({{"c/main.tf.json", child}});
   Document doc;
   doc.add(Module("m").source("./c").set("sise", 1));

@@ -64,7 +64,7 @@ std::string severities(const std::string& provider, const std::string& more = ""
                        const Files& others = {}) {
   Files files = others;
   files["main.tf.json"] = R"({"provider": {"p": )" + provider + "}" + more + "}";
-  const tfpp_test::TemporaryDirectory folder;
+  const tfpp_test::ScratchDirectory folder;
   folder.write(files);
   std::string out;
   for (const tfpp::Diagnostic& one : tfpp::check(tfpp::load_directory(folder.path().string())))

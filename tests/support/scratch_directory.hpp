@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/temporary_directory.hpp>
+
 #include <filesystem>
 #include <map>
 #include <string>
@@ -10,21 +12,11 @@ namespace tfpp_test {
 /// The files of a configuration: relative path -> content.
 using Files = std::map<std::string, std::string>;
 
-/// A new directory. The destructor removes it with all its contents.
-class TemporaryDirectory {
+/// A temporary directory that a test fills with files.
+class ScratchDirectory : public tfpp::TemporaryDirectory {
  public:
-  TemporaryDirectory();
-  ~TemporaryDirectory();
-  TemporaryDirectory(const TemporaryDirectory&) = delete;
-  TemporaryDirectory& operator=(const TemporaryDirectory&) = delete;
-
-  [[nodiscard]] const std::filesystem::path& path() const noexcept { return path_; }
-
   /// Writes each file and creates its parent directories.
   void write(const Files& files) const;
-
- private:
-  std::filesystem::path path_;
 };
 
 /// Returns the contents of a file. @throws std::runtime_error if it cannot be read.
