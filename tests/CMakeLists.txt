@@ -46,7 +46,7 @@ set_target_properties(tfpp_test_support PROPERTIES UNITY_BUILD ON UNITY_BUILD_BA
 
 set(listed_tests)
 
-# All test programs that do not run Terraform.
+# The Boost.Test programs that do not run Terraform.
 add_custom_target(tfpp_unit_tests)
 
 # The programs that `./dev hunt` runs with new seeds.

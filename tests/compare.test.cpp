@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
+#include "support/sanitized.hpp"
 #include <tfpp/diff.hpp>
 #include <tfpp/load.hpp>
 #include <tfpp/test_file.hpp>
@@ -214,7 +215,7 @@ BOOST_AUTO_TEST_CASE(ignores_source_locations) {
 }
 
 BOOST_AUTO_TEST_CASE(compares_reordered_documents_in_subquadratic_time) {
-  constexpr int count = 50'000;
+  constexpr int count = 50'000 / tfpp_test::sanitized;
   Document forth;
   Document back;
   Body names;

@@ -48,7 +48,7 @@ struct KnownVerdict {
   /// Whether tfpp's error is in the content of a `dynamic` block that has no elements.
   bool is_in_empty_dynamic = false;
   /// Whether `terraform plan` must confirm tfpp's error. Child modules are checked as if they had
-  /// an instance, so "every plan" excludes `count = 0`.
+  /// an instance, so a call with `count = 0` is an exception.
   bool fails_every_plan = false;
   std::string_view why{};
 };

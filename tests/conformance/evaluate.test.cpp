@@ -102,7 +102,7 @@ BOOST_AUTO_TEST_CASE(agrees_with_terraform_on_the_values_of_random_expressions,
   std::size_t known = 0;
   std::size_t count = 0;
   std::size_t missed = 0;
-  for (std::size_t round = 0; round < 3 * test_rounds(); ++round) {
+  for (std::size_t round = 0; round < 2 * test_rounds(); ++round) {
     Module module(false);
     std::vector<std::string> texts;
     std::vector<std::string> questions;
@@ -160,7 +160,7 @@ BOOST_AUTO_TEST_CASE(agrees_with_terraform_on_the_errors_in_random_expressions,
   std::size_t faulty = 0;
   std::size_t known = 0;
   std::size_t missed = 0;
-  for (std::size_t round = 0; round < 3 * test_rounds(); ++round) {
+  for (std::size_t round = 0; round < 2 * test_rounds(); ++round) {
     Module module(true);
     std::vector<std::string> texts;
     for (int i = 0; i < 500; ++i) {

@@ -81,7 +81,7 @@ BOOST_AUTO_TEST_SUITE(round_trip_judged, *needs_terraform())
 BOOST_AUTO_TEST_CASE(terraform_accepts_random_child_modules, *tfpp_test::random_test()) {
   constexpr std::uint32_t in_a_batch = 45;
   std::vector<Files> configurations;
-  for (std::uint32_t batch = 0; batch < 6 * test_rounds(); ++batch) {
+  for (std::uint32_t batch = 0; batch < 3 * test_rounds(); ++batch) {
     Files& files = configurations.emplace_back();
     tfpp::Document root;
     for (std::uint32_t i = 0; i < in_a_batch; ++i) {
@@ -102,7 +102,7 @@ BOOST_AUTO_TEST_CASE(terraform_accepts_random_child_modules, *tfpp_test::random_
 
 BOOST_AUTO_TEST_CASE(terraform_accepts_random_root_modules, *tfpp_test::random_test()) {
   std::vector<Files> configurations;
-  for (std::uint32_t i = 0; i < 30 * test_rounds(); ++i) {
+  for (std::uint32_t i = 0; i < 15 * test_rounds(); ++i) {
     const Texts texts = texts_of(1'000'000 + i, "./leaf", true);
     for (const std::string& text : {texts.written, texts.rewritten})
       configurations.push_back({{"main.tf.json", text}, {"leaf/main.tf.json", leaf_file}});

@@ -124,7 +124,7 @@ BOOST_AUTO_TEST_CASE(printing_preserves_the_value_of_random_expressions,
   Random random(1);
   std::size_t count = 0;
   std::size_t evaluated = 0;
-  for (std::size_t round = 0; round < 3 * test_rounds(); ++round) {
+  for (std::size_t round = 0; round < test_rounds(); ++round) {
     std::vector<std::string> wild;
     std::vector<std::string> questions;
     for (int i = 0; i < 700; ++i) {

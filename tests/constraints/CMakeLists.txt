@@ -3,6 +3,10 @@
 # format of the files.
 function(tfpp_add_constraints)
   cmake_parse_arguments(PARSE_ARGV 0 arg "" "" "FLAGS")
+  if(CMAKE_CXX_COMPILER_ID MATCHES Clang)
+    # Otherwise each case instantiates the templates of the precompiled header again.
+    list(APPEND arg_FLAGS -fpch-instantiate-templates)
+  endif()
   foreach(file IN LISTS arg_UNPARSED_ARGUMENTS)
     cmake_path(GET file STEM LAST_ONLY name)
     cmake_path(REPLACE_EXTENSION name "")

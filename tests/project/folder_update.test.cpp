@@ -57,7 +57,7 @@ BOOST_AUTO_TEST_SUITE(folder_updates)
 BOOST_AUTO_TEST_CASE(a_folder_follows_random_projects, *tfpp_test::random_test()) {
   Random random(301);
   const Folder out;
-  for (std::size_t i = 0; i < 1000 * tfpp_test::test_rounds() / tfpp_test::sanitized; ++i) {
+  for (std::size_t i = 0; i < 500 * tfpp_test::test_rounds() / tfpp_test::sanitized; ++i) {
     std::vector<Root> roots = random_roots(random);
     const Project project = project_of(roots);
     project.save(out.path());

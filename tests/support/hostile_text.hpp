@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include "sanitized.hpp"
+
 #include <boost/test/tree/decorator.hpp>
 
 #include <cstddef>
@@ -39,17 +41,6 @@ inline std::size_t test_rounds() {
   const char* given = std::getenv("TFPP_TEST_ROUNDS");
   return given == nullptr ? 1 : std::strtoul(given, nullptr, 10);
 }
-
-/// Sanitized builds are ten times slower, so they run a tenth of the inputs.
-#ifdef __has_feature
-#if __has_feature(address_sanitizer)
-inline constexpr std::size_t sanitized = 10;
-#else
-inline constexpr std::size_t sanitized = 1;
-#endif
-#else
-inline constexpr std::size_t sanitized = 1;
-#endif
 
 /// A seeded random number generator. Each `stream` is an independent sequence, so that tests do not
 /// affect each other.

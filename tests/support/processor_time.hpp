@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include "sanitized.hpp"
+
 #include <boost/test/unit_test.hpp>
 
 #include <algorithm>
@@ -32,9 +34,14 @@ double processor_seconds(const F& work, int rounds = 3) {
 }
 
 /// Fails the test unless `work(count)` scales linearly. An input 50 times larger may take 400 times
-/// as long; quadratic work would take 2,500 times as long.
+/// as long; quadratic work would take 2,500 times as long. Sanitizers distort the times, so
+/// they only watch one run of medium size.
 template <class F>
 void hold_to_linear_time(const F& work, int count) {
+  if (sanitized != 1) {
+    work(5 * count);
+    return;
+  }
   const double few = processor_seconds([&] { work(count); }, 9);
   const double many = processor_seconds([&] { work(50 * count); }, 2);
   BOOST_TEST(many < 400 * few);

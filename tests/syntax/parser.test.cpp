@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/processor_time.hpp"
+#include "support/sanitized.hpp"
 #include "support/syntax.hpp"
 #include <tfpp/syntax/parser.hpp>
 
@@ -327,7 +328,7 @@ BOOST_AUTO_TEST_CASE(directives_nest_without_bound) {
 }
 
 BOOST_AUTO_TEST_CASE(chains_have_no_bound) {
-  constexpr std::size_t count = 100000;
+  constexpr std::size_t count = 100000 / tfpp_test::sanitized;
   for (const std::string& text :
        {"a" + repeat(" + a", count), "a" + repeat(" || a && b", count), "a" + repeat(".b", count),
         "a" + repeat("[0]", count), "a" + repeat("[*]", count), "(a + b)" + repeat(".c", count),
@@ -392,8 +393,8 @@ BOOST_AUTO_TEST_CASE(parses_in_linear_time) {
                                        "${~a~} "}) {
     for (const std::string_view head : {"", "${", "\"", "<<E\n"}) {
       // 32 times the input may take 256 times as long. Quadratic growth would take 1024 times.
-      const std::string text = std::string(head) + repeat(piece, 500);
-      const std::string longer = std::string(head) + repeat(piece, 16000);
+      const std::string text = std::string(head) + repeat(piece, 500 / tfpp_test::sanitized);
+      const std::string longer = std::string(head) + repeat(piece, 16000 / tfpp_test::sanitized);
       const auto parse_both = [](const std::string& what) {
         return [&what] {
           static_cast<void>(parse_expression(what));

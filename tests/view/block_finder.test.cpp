@@ -81,7 +81,8 @@ BOOST_AUTO_TEST_CASE(finds_every_address_reported_for_random_documents, *tfpp_te
   std::size_t from_check = 0;
   std::size_t from_diff = 0;
   Document previous;
-  for (std::uint32_t number = 0; number < 500 * tfpp_test::test_rounds(); ++number) {
+  for (std::uint32_t number = 0; number < 500 / tfpp_test::sanitized * tfpp_test::test_rounds();
+       ++number) {
     Random random(7000 + number);
     tfpp_test::Parts parts;
     const RandomDocument built = any_document(random, parts);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/check_folder.hpp"
+#include "support/sanitized.hpp"
 #include <tfpp/check/rules/cycles.hpp>
 
 #include <boost/test/unit_test.hpp>
@@ -125,7 +126,7 @@ BOOST_AUTO_TEST_CASE(an_overridden_argument_adds_no_dependencies) {
 }
 
 BOOST_AUTO_TEST_CASE(checks_many_local_values_in_linear_time) {
-  constexpr std::size_t many = 100000;
+  constexpr std::size_t many = 100000 / tfpp_test::sanitized;
   std::string text = "{\"locals\": {";
   for (std::size_t i = 0; i < many; ++i)
     text += "\"l" + std::to_string(i) + "\": \"${local.l" + std::to_string(i + 1) + "}\",\n";

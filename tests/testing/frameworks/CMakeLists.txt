@@ -16,7 +16,6 @@ function(tfpp_add_framework_test name framework)
   add_executable(${target} ${name}.cpp)
   target_link_libraries(${target} PRIVATE tfpp::compiled tfpp_developer_warnings ${framework})
   add_test(NAME ${test} COMMAND ${target})
-  add_dependencies(tfpp_unit_tests ${target})
 endfunction()
 
 tfpp_add_framework_test(googletest GTest::gtest_main)
