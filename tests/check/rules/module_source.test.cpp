@@ -40,6 +40,26 @@ BOOST_AUTO_TEST_CASE(a_source_is_a_path_a_registry_address_or_a_remote_address) 
   }
 }
 
+BOOST_AUTO_TEST_CASE(a_colon_alone_does_not_make_a_remote_address) {
+  for (const std::string source :
+       {"a:", "a+b.c-d:e", "git@h:p", "git::/abs", "git::git@h:p", "git::github.com/a/b",
+        "git::", "s3::s3.amazonaws.com/a/b", "x.com:443/a/b"})
+    BOOST_TEST(broken(source) == "", source);
+  for (const std::string source :
+       {":./c", ":", "c/d:e", "1a:b", "a_b:c", "git@h:", "git@:p", "me@h:p", "git::c", "git::./c",
+        "::a", "gitlab.com/a/b", "github.com/a", "x.amazonaws.com", "c?x=a:b", "c//d:e"})
+    BOOST_TEST(broken(source) == "module-source", source);
+}
+
+BOOST_AUTO_TEST_CASE(a_subdirectory_must_be_inside_the_package) {
+  for (const std::string source :
+       {"c/d/e//f/../g", "https://x/y//z/../..", "git::https://x/y?ref=a//../b", "./c//../d"})
+    BOOST_TEST(broken(source) == "", source);
+  for (const std::string source : {"https://x/y//../z", "c/d/e//../f", "/abs//a/../../.."})
+    BOOST_TEST(broken(source) == "module-source", source);
+  BOOST_TEST(broken("c/d/e//../f", "\"1.0\"") == "registry-source");
+}
+
 BOOST_AUTO_TEST_CASE(numbers_and_bools_are_read_as_invalid_sources) {
   for (const std::string source : {"12", "1.5", "true"}) {
     const std::string rules =

@@ -72,14 +72,71 @@ class RegistrySource {
   }
 };
 
-/// Returns whether a module source might be a remote address. This is deliberately lenient, because
-/// Terraform leaves the exact rules to its download library.
-inline bool may_be_remote_source(std::string_view source) noexcept {
-  return source.find(':') != std::string_view::npos ||
-         starts_with_any(source, {"/", "\\", "github.com/", "gitlab.com/", "bitbucket.org/"}) ||
-         source.find("amazonaws.com") != std::string_view::npos ||
-         source.find("googleapis.com") != std::string_view::npos;
-}
+/// Splits the addresses of remote modules: `[METHOD::]PACKAGE[//SUBDIRECTORY][?QUERY]`.
+class RemoteSource {
+ public:
+  explicit RemoteSource(std::string_view source) noexcept {
+    source = source.substr(0, source.find('?'));
+    const std::size_t scheme = source.find("://");
+    const std::size_t slashes = source.find("//", scheme == npos ? 0 : scheme + 3);
+    package_ = source.substr(0, slashes);
+    if (slashes != npos) subdirectory_ = source.substr(slashes + 2);
+    const std::size_t method = package_.find_first_not_of(alphanumeric);
+    if (method != 0 && method != npos && package_.substr(method).starts_with("::") &&
+        method + 2 != package_.size())
+      package_.remove_prefix(method + 2);
+  }
+
+  /// Returns whether the package is a URL, an absolute path on any system, or a shorthand that
+  /// Terraform knows.
+  [[nodiscard]] bool is_recognized() const noexcept {
+    if (is_url() || is_ssh_address()) return true;
+    if (package_.starts_with("github.com/")) return std::ranges::count(package_, '/') >= 2;
+    return starts_with_any(package_, {"/", "\\\\", "bitbucket.org/"}) ||
+           package_.find(".amazonaws.com/") != npos || package_.find("googleapis.com/") != npos;
+  }
+
+  /// Returns whether the subdirectory is outside the package. Terraform overlooks a lone `..`.
+  [[nodiscard]] bool leaves_package() const noexcept {
+    std::size_t ups = 0;
+    std::size_t depth = 0;
+    for (std::string_view rest = subdirectory_; !rest.empty();) {
+      const std::string_view name = rest.substr(0, rest.find('/'));
+      rest.remove_prefix(std::min(name.size() + 1, rest.size()));
+      if (name.empty() || name == ".") continue;
+      if (name != "..") {
+        ++depth;
+      } else if (depth != 0) {
+        --depth;
+      } else {
+        ++ups;
+      }
+    }
+    return ups != 0 && ups + depth > 1;
+  }
+
+ private:
+  static constexpr std::size_t npos = std::string_view::npos;
+  static constexpr std::string_view in_scheme =
+      "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789+-.";
+  static constexpr std::string_view alphanumeric = in_scheme.substr(0, 62);
+  static constexpr std::string_view letters = in_scheme.substr(0, 52);
+
+  /// Only the scheme is checked.
+  [[nodiscard]] bool is_url() const noexcept {
+    const std::size_t end = package_.find_first_not_of(in_scheme);
+    return end != npos && package_[end] == ':' && letters.find(package_.front()) != npos;
+  }
+  /// Matches `git@HOST:PATH`.
+  [[nodiscard]] bool is_ssh_address() const noexcept {
+    constexpr std::string_view user = "git@";
+    const std::size_t colon = package_.find(':');
+    return package_.starts_with(user) && colon > user.size() && colon < package_.size() - 1;
+  }
+
+  std::string_view package_{};
+  std::string_view subdirectory_{};
+};
 
 /// Checks that the source of each module call has a form that Terraform can install.
 ///
@@ -97,10 +154,15 @@ class ModuleSourceCheck {
     const std::optional<std::string_view> given = text_given_by(source);
     if (!given || may_be_evaluated(*given)) return;
     const std::string_view text = *given;
-    if (has_version(block)) {
+    const bool is_local = is_local_source(text);
+    if (!is_local && RemoteSource(text).leaves_package()) {
+      problems_.add({has_version(block) ? rules::registry_source : rules::module_source,
+                     joined({"The subdirectory in \"", text,
+                             "\" is outside the package. Expected a path below it after //."})},
+                    {source.node()});
+    } else if (has_version(block)) {
       check_registry(source, text);
-    } else if (!is_local_source(text) && !RegistrySource::matches(text) &&
-               !may_be_remote_source(text)) {
+    } else if (!is_local && !RegistrySource::matches(text) && !RemoteSource(text).is_recognized()) {
       problems_.add({rules::module_source,
                      joined({"\"", text,
                              "\" is not a module source. Expected a local path that starts with ./ "
