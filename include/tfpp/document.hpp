@@ -223,10 +223,11 @@ class Document : public detail::Printable {
     const std::size_t at = tape_.size();
     try {
       append_top_level(tape_, block, row);
-      prefetch<16>(tape_.at(tape_.size()));
       declarations_.enter(
           tree_, tape_.data(), tape_.at(at), BlockTree::none,
           [&](const Collision& collision) { fail_collision(collision, block.where()); });
+      // This comes last, so that the lookup of the name does not wait behind it.
+      prefetch<16>(tape_.at(tape_.size()));
     } catch (...) {
       tape_.truncate(at);
       throw;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/system.hpp>
+
 #include <cstddef>
 #include <cstring>
 #include <string>
@@ -57,7 +59,10 @@ class Output {
 class StringOutput final : public Output {
  public:
   /// @param expected The estimated size of the text, in bytes.
-  explicit StringOutput(std::size_t expected) { text_.reserve(expected); }
+  explicit StringOutput(std::size_t expected) {
+    text_.reserve(expected);
+    system::prefer_huge_pages(text_.data(), expected);
+  }
 
   /// Returns the text so far.
   [[nodiscard]] std::string_view view() const noexcept { return {text_.data(), used()}; }

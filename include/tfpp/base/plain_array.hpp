@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/base/exchange.hpp>
+#include <tfpp/base/system.hpp>
 
 #include <cstddef>
 #include <cstdlib>
@@ -101,6 +102,7 @@ class PlainArray {
     } else {
       void* data = std::realloc(static_cast<void*>(data_), capacity * sizeof(T));
       if (data == nullptr) throw std::bad_alloc();
+      system::prefer_huge_pages(data, capacity * sizeof(T));
       data_ = static_cast<T*>(data);
     }
     capacity_ = capacity;

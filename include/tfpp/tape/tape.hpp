@@ -4,6 +4,7 @@
 #include <tfpp/base/exchange.hpp>
 #include <tfpp/base/inline.hpp>
 #include <tfpp/base/plain_array.hpp>
+#include <tfpp/base/system.hpp>
 #include <tfpp/error.hpp>
 #include <tfpp/text/key_text.hpp>
 #include <tfpp/text/short_text.hpp>
@@ -370,6 +371,7 @@ class Tape {
   [[gnu::noinline]] void allocate(std::size_t capacity) {
     void* data = std::realloc(data_, capacity);
     if (data == nullptr) throw std::bad_alloc();
+    system::prefer_huge_pages(data, capacity);
     data_ = static_cast<char*>(data);
     capacity_ = capacity;
   }
