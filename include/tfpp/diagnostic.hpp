@@ -70,7 +70,7 @@ struct Diagnostic {
   std::string address{};
   /// The path within the block, such as `tags.Name`; empty for the whole block or if unknown.
   std::string path{};
-  SourceRange range{};
+  SourceRange range = SourceRange();  // With braces, g++ 12 gives false warnings at -O3.
   /// The C++ line of the `set` call for the argument, or else the line that built the innermost
   /// enclosing block, if this program built it. The column is 0.
   std::optional<SourceRange> built_at{};

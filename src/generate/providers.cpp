@@ -55,7 +55,9 @@ constexpr BlockKind configuration_kind{"ProviderBlock", "Provider", &grammar::pr
                                        /*is_named=*/false};
 
 const KindRow& kind_row(SchemaKind kind) {
-  return *std::ranges::find(kind_rows, kind, &KindRow::kind);
+  for (const KindRow& row : kind_rows)
+    if (row.kind == kind) return row;
+  throw tfpp::Error(joined({"cannot generate a class for a ", tfpp::detail::row_of(kind).noun}));
 }
 
 /// Returns a line that links to the registry, if the provider comes from there.
