@@ -326,7 +326,7 @@ inline void unmap(std::string_view bytes) noexcept {
 
 /// Asks for huge pages behind a large buffer, if the system has them. They save most of the page
 /// faults, which otherwise take a third of the time for a large document.
-inline void prefer_huge_pages([[maybe_unused]] const void* buffer,
+inline void prefer_huge_pages([[maybe_unused]] void* buffer,
                               [[maybe_unused]] std::size_t size) noexcept {
 #ifdef MADV_HUGEPAGE
   // The last huge page, of 2 MiB, may stay almost empty.
