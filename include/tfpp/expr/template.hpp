@@ -218,12 +218,15 @@ inline bool fill_simple_template(text::ShortText& out, std::string_view format,
       return false;
     }
   }
+  // If g++ sees that the format is short, it warns about the code that copies longer texts.
+  const char* characters = format.data();
+  __asm__("" : "+r"(characters));
   char* const start = out.extend(longest);
   char* to = start;
   std::size_t done = 0;
   for (const ValueView* value = values; placeholders != 0; placeholders &= placeholders - 1) {
     const auto at = static_cast<std::size_t>(__builtin_ctzll(placeholders));
-    to = text::put_text(to, {format.data() + done, at - done});
+    to = text::put_text(to, {characters + done, at - done});
     done = at + 2;
     if (const Expr* e = value->as_expr()) {
       to = text::put_text(text::put_text(text::put_text(to, "${"), e->view().text), "}");
@@ -232,7 +235,7 @@ inline bool fill_simple_template(text::ShortText& out, std::string_view format,
     }
     ++value;
   }
-  to = text::put_text(to, {format.data() + done, format.size() - done});
+  to = text::put_text(to, {characters + done, format.size() - done});
   out.truncate(static_cast<std::size_t>(to - start));
   return true;
 }

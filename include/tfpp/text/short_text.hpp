@@ -42,8 +42,6 @@ TFPP_ALWAYS_INLINE inline void copy_short_text(char* to, const char* from,
 
 /// Copies `size` bytes without a function call, so the caller need not save its registers.
 TFPP_ALWAYS_INLINE inline void copy_text(char* to, const char* from, std::size_t size) noexcept {
-  // If g++ sees that `from` is a short literal, it warns about the branches for longer texts.
-  if (__builtin_constant_p(size) == 0) __asm__("" : "+r"(from));
   if (size < 16) return copy_short_text(to, from, size);
   for (std::size_t at = 0; at < size - 16; at += 16) {
     std::memcpy(to + at, from + at, 16);
