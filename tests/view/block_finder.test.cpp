@@ -99,9 +99,9 @@ BOOST_AUTO_TEST_CASE(finds_every_address_reported_for_random_documents, *tfpp_te
     previous = built.document;
   }
   BOOST_TEST(kinds.size() >= 5U);
-  BOOST_TEST(from_load > 100U);
-  BOOST_TEST(from_check > 100U);
-  BOOST_TEST(from_diff > 100U);
+  BOOST_TEST(from_load > 100U / tfpp_test::sanitized);
+  BOOST_TEST(from_check > 100U / tfpp_test::sanitized);
+  BOOST_TEST(from_diff > 100U / tfpp_test::sanitized);
 }
 
 BOOST_AUTO_TEST_CASE(finds_the_block_of_a_diagnostic_among_its_siblings) {
