@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #include <tfpp/grammar.hpp>
+#include <tfpp/text/identifier.hpp>
 
 #include <boost/test/unit_test.hpp>
 
@@ -163,6 +164,13 @@ BOOST_AUTO_TEST_CASE(only_files_and_unlisted_blocks_have_no_name) {
   BOOST_TEST(nameless == 5u + 3u);
 }
 
+// The loader stores these names without examining them.
+BOOST_AUTO_TEST_CASE(block_types_are_ascii_identifiers) {
+  for (const BlockType* row : all_rows())
+    BOOST_TEST((row->name.empty() || tfpp::detail::text::is_ascii_identifier(row->name)),
+               row->name);
+}
+
 BOOST_AUTO_TEST_CASE(excluded_and_needed_names_exist) {
   for (const BlockType* row : all_rows()) {
     const auto names = names_of(*row);
@@ -246,9 +254,10 @@ BOOST_AUTO_TEST_CASE(a_reserved_name_is_not_available_in_every_version) {
   }
 }
 
+// The fast paths of the builder and the loader rely on this for the bodies of providers.
 BOOST_AUTO_TEST_CASE(only_open_bodies_say_how_the_rest_is_read) {
   for (const BlockType* row : all_rows()) {
-    if (row->content != Content::closed) continue;
+    if (row->content != Content::closed && row->content != Content::provider_schema) continue;
     BOOST_TEST((row->rest == Reading::expression));
     BOOST_TEST((row->rest_name == NameKind::text));
   }

@@ -87,6 +87,21 @@ BOOST_AUTO_TEST_CASE(strings_keep_their_value) {
              R"({"locals":{"a":"é/😀"}})");
 }
 
+// The parser delivers a string with escapes in several parts.
+BOOST_AUTO_TEST_CASE(no_part_of_a_string_leaks_into_the_next_token) {
+  const std::string lines = [] {
+    std::string text;
+    for (int i = 0; i < 3000; ++i) text += R"(a\n)";
+    return text;
+  }();
+  const std::string tokens[] = {R"("a\nb")", R"("\nb")",        R"("")",
+                                "12",        '"' + lines + '"', R"("\n)" + lines + '"'};
+  for (const std::string& first : tokens) {
+    for (const std::string& second : tokens)
+      check_kept(R"({"locals":{"a":[)" + first + ',' + second + R"(,{"k\n":)" + first + "}]}}");
+  }
+}
+
 BOOST_AUTO_TEST_CASE(templates_keep_their_spelling) {
   check_kept(R"({"locals":{"a":"${ var.a }","b":"x${~ var.a ~}y","c":"%{ if true }1%{ endif }"}})");
   check_kept(R"({"locals":{"a":{"${var.k}":1,"$${k}":2}}})");
@@ -152,6 +167,15 @@ BOOST_AUTO_TEST_CASE(comments_of_any_type_keep_their_position) {
   check_kept(R"({"//":["two","lines"],"locals":{"//":"${not a template","a":1}})");
   // Inside a value, "//" is an ordinary key.
   check_kept(R"({"locals":{"a":{"//":"${var.x}"}}})");
+}
+
+BOOST_AUTO_TEST_CASE(a_possible_comment_does_not_affect_the_values_after_it) {
+  for (const std::string comment : {R"("${")", R"(["${"])", R"({"a":["${"]})"}) {
+    const std::string start = R"({"resource":{"t":{"a":{"disk":[{"//":)" + comment;
+    BOOST_TEST(load(start + "}]}}}}").diagnostics().size() == 0U);
+    BOOST_TEST(load(start + R"(,"size":"${"}]}}}})").diagnostics().size() == 1U);
+    BOOST_TEST(load(start + R"(},"${"]}}}})").diagnostics().size() == 1U);
+  }
 }
 
 BOOST_AUTO_TEST_CASE(keeps_properties_that_depend_on_a_provider_schema) {
@@ -482,6 +506,40 @@ BOOST_AUTO_TEST_CASE(explains_malformed_json) {
 BOOST_AUTO_TEST_CASE(repairs_invalid_unicode_as_terraform_does) {
   BOOST_TEST(rewritten("{\"locals\":{\"a\":\"x\xFFy\",\"b\":\"\\ud800\"}}") ==
              "{\"locals\":{\"a\":\"x\uFFFDy\",\"b\":\"\uFFFD\"}}");
+}
+
+// The parser does not validate UTF-8 at first, so every path of the loader must notice it.
+BOOST_AUTO_TEST_CASE(invalid_utf8_is_repaired_wherever_it_occurs) {
+  const std::string texts[] = {
+      R"({"@":{"@":1}})",
+      R"({"//":"@","locals":{"//":["@"]}})",
+      R"({"resource":{"@":{"a":{}},"t":{"@":{}}}})",
+      R"({"resource":{"t":{"@":null}}})",
+      R"({"resource":{"t":{"a":[[["@"]],"@"]}}})",
+      R"({"resource":{"t":{"a":{"@":1,"x":{"@":1,"@":2},"depends_on":["@"],"provider":"@"}}}})",
+      R"({"locals":{"@":1}})",
+      R"({"locals":{"a":"\n@"}})",
+      R"({"locals":{"a":"$${@"}})",
+      R"({"locals":{"a":"${b}@"}})",
+      R"({"locals":{"a":"${f(\"@\")}"}})",
+      R"({"locals":{"a":"${@}"}})",
+      R"({"variable":{"v":{"default":"@","@":1}}})"};
+  // Strings far from the end of the text take another path.
+  for (const std::string& padding : {std::string(), std::string(64, ' ')}) {
+    for (const std::string& text : texts) {
+      const auto outcome = [&](std::string_view character) {
+        std::string filled = text + padding;
+        for (std::size_t at = 0; (at = filled.find('@')) != std::string::npos;)
+          filled.replace(at, 1, character);
+        const Loaded loaded = load(filled);
+        std::string out = to_json(*loaded, compact);
+        for (const tfpp::Diagnostic& one : loaded.diagnostics()) out += one.summary + one.detail;
+        return out;
+      };
+      for (const std::string_view invalid : {"\xFF", "\x80", "\xC3"})
+        BOOST_TEST(outcome(invalid) == outcome("\uFFFD"));
+    }
+  }
 }
 
 BOOST_AUTO_TEST_CASE(rejects_excessive_nesting) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/base/exchange.hpp>
+#include <tfpp/base/inline.hpp>
 #include <tfpp/base/system.hpp>
 
 #include <cstddef>
@@ -62,7 +63,7 @@ class PlainArray {
   [[nodiscard]] constexpr const T& operator[](std::size_t i) const noexcept { return data_[i]; }
   [[nodiscard]] constexpr T& back() noexcept { return data_[size_ - 1]; }
 
-  constexpr void push_back(T item) {
+  TFPP_ALWAYS_INLINE constexpr void push_back(T item) {
     if (size_ == capacity_) [[unlikely]]
       grow();
     data_[size_++] = item;

@@ -51,23 +51,24 @@ class JsonHandler {
     reader_.end_array();
     return accepted(ec);
   }
-  bool on_key_part(string_view part, std::size_t /*size*/, error_code& /*ec*/) {
-    return keep(part);
+  bool on_key_part(string_view part, std::size_t size, error_code& /*ec*/) {
+    return keep(part, size);
   }
-  bool on_key(string_view last, std::size_t size, error_code& /*ec*/) {
+  TFPP_ALWAYS_INLINE bool on_key(string_view last, std::size_t size, error_code& /*ec*/) {
     reader_.name(whole(last, size));
-    parts_.clear();
     return true;
   }
-  bool on_string_part(string_view part, std::size_t /*size*/, error_code& /*ec*/) {
-    return keep(part);
+  bool on_string_part(string_view part, std::size_t size, error_code& /*ec*/) {
+    return keep(part, size);
   }
-  bool on_string(string_view last, std::size_t size, error_code& ec) {
+  TFPP_ALWAYS_INLINE bool on_string(string_view last, std::size_t size, error_code& ec) {
     reader_.text(whole(last, size));
-    parts_.clear();
     return accepted(ec);
   }
-  bool on_number_part(string_view part, error_code& /*ec*/) { return keep(part); }
+  bool on_number_part(string_view part, error_code& /*ec*/) {
+    digits_.append(part.data(), part.size());
+    return true;
+  }
   bool on_int64(std::int64_t /*value*/, string_view last, error_code& ec) {
     return number(last, ec);
   }
@@ -96,7 +97,10 @@ class JsonHandler {
   bool accepted(error_code& ec) const { return !Reader::rejects_tokens || proceed(ec); }
   static std::string_view view(string_view text) noexcept { return {text.data(), text.size()}; }
 
-  bool keep(string_view part) {
+  /// Stores a part, with which the string reaches `size` bytes. This drops any earlier string, so
+  /// strings in one part never touch the buffer.
+  [[gnu::noinline]] bool keep(string_view part, std::size_t size) {
+    if (size == part.size()) parts_.clear();
     parts_.append(part.data(), part.size());
     return true;
   }
@@ -104,17 +108,22 @@ class JsonHandler {
   TFPP_ALWAYS_INLINE std::string_view whole(string_view last, std::size_t size) {
     if (last.size() == size) [[likely]]
       return view(last);
-    keep(last);
+    keep(last, size);
     return parts_;
   }
   bool number(string_view last, error_code& ec) {
-    reader_.number(whole(last, parts_.size() + last.size()));
-    parts_.clear();
+    if (digits_.empty()) [[likely]] {
+      reader_.number(view(last));
+    } else {
+      reader_.number(digits_.append(last.data(), last.size()));
+      digits_.clear();
+    }
     return accepted(ec);
   }
 
   Reader& reader_;
   std::string parts_{};
+  std::string digits_{};
 };
 
 /// How far the parser got.
@@ -124,11 +133,15 @@ struct JsonOutcome {
   std::size_t offset = 0;
 };
 
+/// Whether the parser rejects invalid UTF-8, or leaves that to the reader, which is faster.
+enum class Utf8 : bool { validated, unchecked };
+
 /// Passes the tokens of `text` to `reader`, up to the first error.
 template <class Reader>
-JsonOutcome parse_json(std::string_view text, Reader& reader) {
+JsonOutcome parse_json(std::string_view text, Reader& reader, Utf8 utf8 = Utf8::validated) {
   boost::json::parse_options options;
   options.max_depth = Reader::max_open_brackets;
+  options.allow_invalid_utf8 = utf8 == Utf8::unchecked;
   boost::json::basic_parser<JsonHandler<Reader>> parser(options, reader);
   JsonOutcome out;
   out.offset = parser.write_some(false, text.data(), text.size(), out.error);

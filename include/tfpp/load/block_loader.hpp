@@ -35,7 +35,7 @@ class BlockLoader : public PropertyLoader {
   }
 
   /// Stores a label for the blocks that follow.
-  void start_label(std::string_view text) {
+  [[gnu::noinline]] void start_label(std::string_view text) {
     LoadFrame& frame = top();
     frame.has_labels = true;
     label(frame.labels).assign(text, strings().is_in_source(text), token());
@@ -61,8 +61,7 @@ class BlockLoader : public PropertyLoader {
                                                   : listed;
 
     const std::size_t at = tape().size();
-    append_block_head(tape(), row, text::KeyText::from_text(type), {views, labels},
-                      std::source_location());
+    append_block_head(tape(), row, key_of_type(row, type), {views, labels}, std::source_location());
     LoadedLabel* const stored = &label(0);
     for (std::size_t i = 0; i < listed.labels.size(); ++i)
       stored[i].check(listed, i, context(), reporter());
@@ -76,6 +75,7 @@ class BlockLoader : public PropertyLoader {
       if (&row == &grammar::provider_nested_block && top().kind == Kind::blocks)
         add_flag(tape().at(at), in_array);
     }
+    body.is_open = row.content == grammar::Content::provider_schema && !body.schema;
     if (parent().last_block != OpenBody::no_block) body_check().check_siblings(parent());
   }
 
@@ -104,6 +104,13 @@ class BlockLoader : public PropertyLoader {
  private:
   OpenBody& parent() noexcept { return bodies()[bodies().size() - 2]; }
 
+  /// Prefers the grammar's spelling of the type, which needs no copy.
+  static text::KeyText key_of_type(const grammar::BlockType& row, std::string_view type) noexcept {
+    return !type.empty() && text::same_name(type, row.name)
+               ? text::KeyText::from_static_identifier(row.name)
+               : text::KeyText::from_text(type);
+  }
+
   OpenBody& push_body(const grammar::BlockType& row, TokenIndex token) {
     OpenBody& body = bodies().push();
     body.row = &row;
@@ -111,6 +118,7 @@ class BlockLoader : public PropertyLoader {
     body.last_block = OpenBody::no_block;
     body.token = token;
     body.generates = false;
+    body.is_open = false;
     body.names.clear();
     body.blocks.clear();
     return body;

@@ -13,6 +13,7 @@
 // Follows https://developer.hashicorp.com/terraform/language/syntax/json
 
 #include <tfpp/base/inline.hpp>
+#include <tfpp/base/prefetch.hpp>
 #include <tfpp/load/block_loader.hpp>
 
 #include <cstddef>
@@ -57,8 +58,11 @@ class DocumentLoader : public BlockLoader {
   }
   void end_array() { end_object(); }
 
-  void name(std::string_view text) {
+  TFPP_ALWAYS_INLINE void name(std::string_view text) {
     next_token();
+    // There is about one name per cache line, so this loads memory as fast as it is used.
+    prefetch(text.data(), prefetch_distance);
+    prefetch(tape().at(tape().size()), prefetch_distance);
     const Kind kind = top().kind;
     if (kind == Kind::object) {
       append_key(text);
@@ -69,17 +73,25 @@ class DocumentLoader : public BlockLoader {
     }
   }
 
-  void text(std::string_view text) {
-    scalar(/*is_null=*/false, [&](LoadedForm form) { append_text(text, form); });
+  TFPP_ALWAYS_INLINE void text(std::string_view text) {
+    if (!begin_scalar(/*is_null=*/false)) return;
+    append_text(text, scalar_form());
+    end_scalar();
   }
   void number(std::string_view digits) {
-    scalar(/*is_null=*/false, [&](LoadedForm form) { append_number(digits, form); });
+    if (!begin_scalar(/*is_null=*/false)) return;
+    append_number(digits, scalar_form());
+    end_scalar();
   }
   void null() {
-    scalar(/*is_null=*/true, [&](LoadedForm form) { append_null(form); });
+    if (!begin_scalar(/*is_null=*/true)) return;
+    append_null(scalar_form());
+    end_scalar();
   }
   void boolean(bool value) {
-    scalar(/*is_null=*/false, [&](LoadedForm form) { append_boolean(value, form); });
+    if (!begin_scalar(/*is_null=*/false)) return;
+    append_boolean(value, scalar_form());
+    end_scalar();
   }
 
   /// Closes anything that a syntax error left open, and returns the findings.
@@ -96,6 +108,8 @@ class DocumentLoader : public BlockLoader {
   }
 
  private:
+  static constexpr std::ptrdiff_t prefetch_distance = 2048;
+
   /// Estimates the tape size from a sample, to avoid growing the tape. Whitespace disappears, and
   /// node headers replace the punctuation.
   static std::size_t expected_size(std::string_view source) noexcept {
@@ -114,16 +128,20 @@ class DocumentLoader : public BlockLoader {
     if (lacks_value) tape().truncate(property().at);
   }
 
-  template <class Append>
-  TFPP_ALWAYS_INLINE void scalar(bool is_null, const Append& append) {
+  /// Returns false, after handling the scalar, if no value belongs here.
+  TFPP_ALWAYS_INLINE bool begin_scalar(bool is_null) {
     next_token();
-    const bool is_inner = in_value();
-    if (!is_inner) {
-      if (!expects_value()) return misplaced_scalar(is_null);
-      begin_property_value();
+    if (in_value()) return true;
+    if (!expects_value()) [[unlikely]] {
+      misplaced_scalar(is_null);
+      return false;
     }
-    append(is_inner ? next_form() : property().form);
-    if (!is_inner) finish_property();
+    begin_property_value();
+    return true;
+  }
+  LoadedForm scalar_form() noexcept { return in_value() ? next_form() : property().form; }
+  TFPP_ALWAYS_INLINE void end_scalar() {
+    if (!in_value()) finish_property();
   }
 
   [[nodiscard]] bool expects_value() noexcept {

@@ -8,6 +8,7 @@
 #include <tfpp/load/finding_locator.hpp>
 #include <tfpp/load/hcl_loader.hpp>
 #include <tfpp/load/reload.hpp>
+#include <tfpp/text/utf8.hpp>
 
 #include <cstddef>
 #include <string>
@@ -66,11 +67,24 @@ class FileLoader {
 
   /// Loads `text` up to the first syntax error. Returns whether the parser accepted all of it.
   bool parse(std::string_view text) {
+    // The tape throws on invalid UTF-8, so the parser need not look for it. Findings may quote text
+    // that never reaches the tape.
+    const auto is_utf8 = [&] { return text::find_invalid_utf8(text) == std::string_view::npos; };
+    try {
+      parse(text, Utf8::unchecked);
+      if ((!error_ && findings_.empty()) || is_utf8()) return !error_;
+    } catch (const Error&) {
+      if (is_utf8()) throw;
+    }
+    document_ = DocumentAccess::make(document_.kind());
+    parse(text, Utf8::validated);
+    return !error_;
+  }
+  void parse(std::string_view text, Utf8 utf8) {
     DocumentLoader loader(document_, text, context_);
-    error_ = parse_json(text, loader).error;
+    error_ = parse_json(text, loader, utf8).error;
     stopped_at_ = loader.token();
     findings_ = loader.finish();
-    return !error_;
   }
 
   /// Starts over if the text has invalid Unicode, which Terraform accepts but the parser rejects.

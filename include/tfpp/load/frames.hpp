@@ -80,6 +80,9 @@ struct OpenBody {
   TokenIndex label = no_token;
   /// Whether the body contains a `dynamic` block.
   bool generates = false;
+  /// Whether a provider defines the body and its schema is unknown. An unlisted name is then an
+  /// argument that is read as an expression, and that may stand for nested blocks.
+  bool is_open = false;
   /// The schema of the body, and that of its current property. Absent if unknown.
   SchemaItem schema{};
   SchemaItem nested{};
@@ -102,6 +105,8 @@ struct OpenProperty {
   LoadedForm form = LoadedForm::raw;
   /// Whether a provider might treat the value as nested blocks.
   bool is_open = false;
+  /// Whether this is an unlisted argument of an open body. It needs no check but for duplicates.
+  bool is_usual = false;
   /// Whether the name is reserved for a block. That is an error only if the value contains a block.
   bool is_reserved_block = false;
   /// The token of the name.

@@ -26,44 +26,16 @@ class PropertyLoader : public ValueLoader {
 
  protected:
   /// Starts a property of the innermost body and determines its type.
-  void start_property(std::string_view name) {
-    const grammar::BlockType& row = *bodies().top().row;
-    if (reporter().is_muted() && bodies().size() == 1) reporter().set_muted(false);
+  TFPP_ALWAYS_INLINE void start_property(std::string_view name) {
+    const std::uint32_t hash = text::hash(name);
     property().token = token();
     property().value_token = no_token;
     property().listed = nullptr;
-    property().is_open = false;
-    if (name == comment_property) {
-      property().type = PropertyType::comment;
-      property().form = LoadedForm::raw;
-      return;
-    }
-    const std::uint32_t hash = text::hash(name);
-    grammar::Reading reading = row.rest;
-    if (row.content == grammar::Content::closed || Name::is_listed(hash)) {
-      const grammar::Argument* listed = grammar::find_argument(row, name);
-      if (listed != nullptr && context().has(listed->since)) {
-        property().listed = listed;
-        reading = listed->reading;
-      } else if (const grammar::BlockType* block = find_known_block(row, name)) {
-        // An attribute called `dynamic` takes precedence over such blocks.
-        if (block == &grammar::dynamic_block && bodies().top().schema &&
-            start_provider_item(name, hash))
-          return;
-        property().type = PropertyType::block;
-        property().row = block;
-        return;
-      } else if (row.content == grammar::Content::closed || grammar::is_reserved(row, name)) {
-        return start_unknown(row, name, hash);
-      }
-    }
-    if (bodies().top().schema && start_provider_item(name, hash)) [[unlikely]]
-      return;
-    start_argument(name, hash, reading);
-    if (property().listed != nullptr) return;
-    property().is_open =
-        row.content == grammar::Content::provider_schema || row.content == grammar::Content::open;
-    if (row.rest_name != grammar::NameKind::text) body_check().check_argument_name(name);
+    // Most properties are arguments that a provider defines.
+    if (!bodies().top().is_open || Name::is_listed(hash) || name == comment_property) [[unlikely]]
+      return start_other_property(name, hash);
+    property().is_open = property().is_usual = true;
+    start_argument(name, hash, grammar::Reading::expression);
   }
 
   /// Starts a property that native syntax spells as an argument.
@@ -97,16 +69,10 @@ class PropertyLoader : public ValueLoader {
   }
 
   /// Checks an argument, or stores a comment, once its value is complete.
-  void finish_property() {
-    if (std::exchange(property().type, PropertyType::none) == PropertyType::comment)
-      return finish_comment();
-    if (conflict_.token != no_token) [[unlikely]]
-      check_conflict();
-    if (property().reading != grammar::Reading::expression && needs_reading_check())
-      check_reading();
-    if (property().listed != nullptr && !property().listed->excludes.empty())
-      body_check().check_excluded_arguments();
-    if (bodies().size() == 1) move_to_header();
+  TFPP_ALWAYS_INLINE void finish_property() {
+    if (!property().is_usual || conflict_.token != no_token) [[unlikely]]
+      return finish_other_property();
+    property().type = PropertyType::none;
   }
 
   BodyCheck body_check() noexcept { return {*this, reporter()}; }
@@ -122,6 +88,54 @@ class PropertyLoader : public ValueLoader {
   }
 
  private:
+  [[gnu::noinline]] void start_other_property(std::string_view name, std::uint32_t hash) {
+    const grammar::BlockType& row = *bodies().top().row;
+    if (reporter().is_muted() && bodies().size() == 1) reporter().set_muted(false);
+    property().is_open = property().is_usual = false;
+    if (name == comment_property) {
+      property().type = PropertyType::comment;
+      property().form = LoadedForm::raw;
+      return;
+    }
+    grammar::Reading reading = row.rest;
+    if (row.content == grammar::Content::closed || Name::is_listed(hash)) {
+      const grammar::Argument* listed = grammar::find_argument(row, name);
+      if (listed != nullptr && context().has(listed->since)) {
+        property().listed = listed;
+        reading = listed->reading;
+      } else if (const grammar::BlockType* block = find_known_block(row, name)) {
+        // An attribute called `dynamic` takes precedence over such blocks.
+        if (block == &grammar::dynamic_block && bodies().top().schema &&
+            start_provider_item(name, hash))
+          return;
+        property().type = PropertyType::block;
+        property().row = block;
+        return;
+      } else if (row.content == grammar::Content::closed || grammar::is_reserved(row, name)) {
+        return start_unknown(row, name, hash);
+      }
+    }
+    if (bodies().top().schema && start_provider_item(name, hash)) [[unlikely]]
+      return;
+    start_argument(name, hash, reading);
+    if (property().listed != nullptr) return;
+    property().is_open =
+        row.content == grammar::Content::provider_schema || row.content == grammar::Content::open;
+    if (row.rest_name != grammar::NameKind::text) body_check().check_argument_name(name);
+  }
+
+  [[gnu::noinline]] void finish_other_property() {
+    if (std::exchange(property().type, PropertyType::none) == PropertyType::comment)
+      return finish_comment();
+    if (conflict_.token != no_token) [[unlikely]]
+      check_conflict();
+    if (property().reading != grammar::Reading::expression && needs_reading_check())
+      check_reading();
+    if (property().listed != nullptr && !property().listed->excludes.empty())
+      body_check().check_excluded_arguments();
+    if (bodies().size() == 1) move_to_header();
+  }
+
   TFPP_ALWAYS_INLINE void start_argument(std::string_view name, std::uint32_t hash,
                                          grammar::Reading reading) {
     property().type = PropertyType::argument;

@@ -58,12 +58,11 @@ class SeenNames {
   }
 
   /// Returns a cheap hash for use as a mark.
-  static std::uint32_t mark_of(std::string_view name) noexcept {
-    if (name.empty()) return 0;
-    const auto first = static_cast<unsigned char>(name.front());
-    const auto middle = static_cast<unsigned char>(name[name.size() / 2]);
-    const auto last = static_cast<unsigned char>(name.back());
-    return static_cast<std::uint32_t>(name.size()) * 7U + first + middle * 5U + last * 3U;
+  TFPP_ALWAYS_INLINE static std::uint32_t mark_of(std::string_view name) noexcept {
+    if (name.size() < 4) return text::hash(name);
+    const std::uint64_t ends =
+        text::load_bytes<4>(name.data()) * 2 + text::load_bytes<4>(name.data() + name.size() - 4);
+    return static_cast<std::uint32_t>(ends * 0x9E3779B97F4A7C15U >> 32U);
   }
 
  private:

@@ -82,11 +82,14 @@ class StringEncoder {
   TFPP_ALWAYS_INLINE bool append_plain(std::string_view text) {
     if (!is_in_source(text)) [[unlikely]]
       return false;
-    char* out = tape_.reserve(sizeof(Node) + text.size() + text::wide_padding);
+    // The copy may alias anything, so members would be loaded again after it.
+    Tape& tape = tape_;
+    char* const out = tape.reserve(sizeof(Node) + text.size() + text::wide_padding);
+    const std::size_t end = tape.size() + sizeof(Node) + text.size();
     if (!text::copy_unescaped_padded<true>(out + sizeof(Node), text.data(), text.size()))
       return false;
     write_node(out, text_node(text));
-    tape_.advance(sizeof(Node) + text.size());
+    tape.truncate(end);
     return true;
   }
 
@@ -129,14 +132,14 @@ class StringEncoder {
     append_node({Tag::text, verbatim, 0, node_size(text.size())}, text);
   }
 
-  void append_expression(std::string_view text, std::uint8_t flags) {
+  TFPP_ALWAYS_INLINE void append_expression(std::string_view text, std::uint8_t flags) {
     append_node({Tag::expression, flags, static_cast<std::uint16_t>(Precedence::primary),
                  node_size(text.size())},
                 text);
   }
 
   /// Appends a template whose markers are all escaped as plain text, so `$${` becomes `${`.
-  void append_unescaped(std::string_view text) {
+  [[gnu::noinline]] void append_unescaped(std::string_view text) {
     char* const begin = tape_.reserve(sizeof(Node) + text.size()) + sizeof(Node);
     char* out = begin;
     std::size_t done = 0;
@@ -159,12 +162,13 @@ class StringEncoder {
     tape_.advance(sizeof node + plain.size());
   }
 
-  bool append_template(std::string_view text) {
-    if (is_in_source(text) && TemplateScan::is_short_reference(text)) {
+  TFPP_ALWAYS_INLINE bool append_template(std::string_view text) {
+    const bool is_unescaped = is_in_source(text);
+    if (is_unescaped && TemplateScan::is_short_reference(text)) {
       append_expression(text.substr(2, text.size() - 3), 0);
       return true;
     }
-    switch (TemplateScan::classify(text)) {
+    switch (TemplateScan::classify(text, is_unescaped)) {
       case TemplateScan::Kind::plain_text:
         append_node<text::json_escape>(text_node(text), text);
         return true;
@@ -180,6 +184,10 @@ class StringEncoder {
       case TemplateScan::Kind::complex:
         break;
     }
+    return append_parsed_template(text);
+  }
+
+  [[gnu::noinline]] bool append_parsed_template(std::string_view text) {
     const ParsedSyntax parsed = parse_template(text);
     if (parsed.ok()) {
       append_expression(text, is_template);

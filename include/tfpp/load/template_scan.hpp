@@ -31,7 +31,8 @@ class TemplateScan {
   };
 
   /// Returns the kind of `text`. Linear.
-  static Kind classify(std::string_view text) noexcept {
+  /// @param is_one_line Whether `text` is known to have no carriage return.
+  static Kind classify(std::string_view text, bool is_one_line) noexcept {
     if (text::byte_order_mark_length(text) != 0) return Kind::complex;
     const char* const end = text.data() + text.size();
     bool has_markers = false;
@@ -55,7 +56,7 @@ class TemplateScan {
       literal = at + 1;
     }
     if (!has_markers) return Kind::plain_text;
-    if (text.find('\r') != std::string_view::npos) return Kind::complex;
+    if (!is_one_line && text.find('\r') != std::string_view::npos) return Kind::complex;
     return is_live ? Kind::references : Kind::escaped_text;
   }
 

@@ -55,7 +55,7 @@ class ValueLoader : public LoadState {
       reporter_.truncate(findings_before_key_);
     ++values_;
     LoadFrame& frame = push(tag == Tag::list ? Kind::list : Kind::object);
-    frame.form = form;
+    frame.form = next_form_ = form;
     frame.is_open = is_open;
     frame.depth = 0;
     frame.at = tape().size();
@@ -74,6 +74,7 @@ class ValueLoader : public LoadState {
     --values_;
     if (!in_value()) return true;
     if (top().depth < depth) top().depth = depth;
+    next_form_ = top().form;
     return false;
   }
 
@@ -81,26 +82,22 @@ class ValueLoader : public LoadState {
   TFPP_ALWAYS_INLINE void append_key(std::string_view name) {
     LoadFrame& frame = top();
     // If the object turns out to be a block, this member is a comment, so keep it verbatim.
-    is_comment_member_ = frame.is_open && name == comment_property;
+    const bool is_comment = name == comment_property && frame.is_open;
+    next_form_ = is_comment ? LoadedForm::raw : frame.form;
     const std::size_t at = tape().size();
     key_ = at;
     const bool is_plain = frame.form == LoadedForm::template_text && strings_.append_plain(name);
-    if (!is_plain && !strings_.append(name, frame.form)) [[unlikely]]
-      report_key(frame.is_open);
+    if (!is_plain) [[unlikely]]
+      append_other_key(name, frame);
     const SeenNames::Seen* before = frame.names.add(tape(), at, SeenNames::mark_of(name), token());
-    if (before != nullptr && frame.form != LoadedForm::raw && !is_comment_member_) [[unlikely]] {
-      if (frame.is_open) {
-        repeated_keys_.push_back({at, token(), before->at, before->token});
-      } else {
-        report_duplicate_key(name, before->token, token());
-      }
-    }
+    if (before != nullptr && next_form_ != LoadedForm::raw) [[unlikely]]
+      note_repeated_key(name, *before, frame.is_open);
   }
 
   /// Starts the next value in the innermost list or object, and returns its form.
   LoadedForm next_form() noexcept {
     key_ = no_key;
-    return std::exchange(is_comment_member_, false) ? LoadedForm::raw : top().form;
+    return next_form_;
   }
 
   /// Removes a key whose value is missing because of a syntax error.
@@ -126,10 +123,12 @@ class ValueLoader : public LoadState {
       reporter_.syntax_error(rules::template_syntax, problem, token());
   }
 
-  /// Reports a key that is not a valid template. If its value is an object or array, the key may be
-  /// the label of a provider's block, and `open_value` withdraws the findings.
-  void report_key(bool may_be_label) {
-    if (may_be_label) {
+  /// Appends a key, and reports it if it is not a valid template. If its value is an object or
+  /// array, the key may be the label of a provider's block, and `open_value` withdraws the
+  /// findings.
+  [[gnu::noinline]] void append_other_key(std::string_view name, const LoadFrame& object) {
+    if (strings_.append(name, object.form)) return;
+    if (object.is_open) {
       invalid_key_ = token();
       findings_before_key_ = reporter_.findings().size();
     }
@@ -143,6 +142,13 @@ class ValueLoader : public LoadState {
     std::size_t before_at = 0;
     TokenIndex before = no_token;
   };
+
+  /// Reports the current key, or defers that if the object may be the body of a block.
+  [[gnu::noinline]] void note_repeated_key(std::string_view name, const SeenNames::Seen& before,
+                                           bool may_be_body) {
+    if (may_be_body) return repeated_keys_.push_back({key_, token(), before.at, before.token});
+    report_duplicate_key(name, before.token, token());
+  }
 
   /// Reports the repeated keys of a completed object. Only nested blocks may share a name.
   [[gnu::noinline]] void check_repeated_keys(std::size_t object) {
@@ -175,7 +181,8 @@ class ValueLoader : public LoadState {
   /// The number of open lists and objects.
   std::size_t values_ = 0;
   bool is_too_deep_ = false;
-  bool is_comment_member_ = false;
+  /// The form of the next value in the innermost list or object.
+  LoadedForm next_form_ = LoadedForm::raw;
   /// The repeated keys of all open objects.
   std::vector<RepeatedKey> repeated_keys_{};
   /// The most recent key that was not a valid template, and the number of findings before it.

@@ -313,10 +313,11 @@ class Tape {
   template <std::uint8_t Sought = text::json_escape | text::template_escape>
   TFPP_ALWAYS_INLINE std::uint8_t append_json_text(Node node, std::string_view characters) {
     char* out = reserve(sizeof node + characters.size() + text::wide_padding);
+    const std::size_t end = size_ + sizeof node + characters.size();
     const std::uint8_t needs = text::copy_unescaped_scanned<Sought>(out + sizeof node, characters);
     node.flags = static_cast<std::uint8_t>(node.flags | needs);
     write_node(out, node);
-    size_ += sizeof node + characters.size();
+    size_ = end;
     return needs;
   }
   /// Appends a node header and a pointer to `characters`, which must have static storage duration.

@@ -68,6 +68,12 @@ class KeyText {
     return key;
   }
   static KeyText from_text(std::string_view text) noexcept { return {text, text::hash(text)}; }
+  /// Requires an ASCII identifier with static storage duration.
+  static KeyText from_static_identifier(std::string_view text) noexcept {
+    KeyText key = from_text(text);
+    key.is_static_ = key.is_identifier_ = true;
+    return key;
+  }
 
   [[nodiscard]] constexpr std::string_view view() const noexcept { return text_; }
   [[nodiscard]] constexpr std::uint32_t hash() const noexcept { return hash_; }
