@@ -30,7 +30,7 @@ class Error : public std::runtime_error {
 namespace detail {
 
 /// Concatenates `parts`. This compiles much faster than a chain of `+`.
-inline std::string joined(std::initializer_list<std::string_view> parts) {
+[[gnu::noinline]] inline std::string joined(std::initializer_list<std::string_view> parts) {
   std::size_t size = 0;
   for (const std::string_view part : parts) size += part.size();
   std::string out(size, '\0');
@@ -40,13 +40,13 @@ inline std::string joined(std::initializer_list<std::string_view> parts) {
 }
 
 /// Throws an `Error` whose message is the concatenation of `parts`.
-[[noreturn]] inline void fail(std::initializer_list<std::string_view> parts) {
+[[noreturn, gnu::cold]] inline void fail(std::initializer_list<std::string_view> parts) {
   throw Error(joined(parts));
 }
 
 /// Formats a location as `file.cpp:12`. Directories are omitted so that messages are the same on
 /// every machine. Loaded blocks have no C++ location and get a placeholder.
-inline std::string to_text(const std::source_location& where) {
+[[gnu::cold]] inline std::string to_text(const std::source_location& where) {
   if (where.line() == 0) return "<loaded JSON>";
   std::string_view file = where.file_name();
   if (const auto slash = file.find_last_of("/\\"); slash != std::string_view::npos)

@@ -4,6 +4,7 @@
 #include <tfpp/base/similar_names.hpp>
 #include <tfpp/grammar/tables/files.hpp>
 #include <tfpp/grammar/types.hpp>
+#include <tfpp/text/short_text.hpp>
 
 #include <cstddef>
 #include <string_view>
@@ -59,8 +60,7 @@ namespace grammar {
 /// Returns whether `a` and `b` are equal. Compares addresses before characters, because a setter
 /// and the grammar usually share a literal.
 [[nodiscard]] constexpr bool is_same_name(std::string_view a, std::string_view b) noexcept {
-  return a.size() == b.size() &&
-         ((!std::is_constant_evaluated() && a.data() == b.data()) || a == b);
+  return std::is_constant_evaluated() ? a == b : detail::text::same_name(a, b);
 }
 
 /// Returns whether a space-separated `list` contains `word`.

@@ -132,6 +132,21 @@ BOOST_AUTO_TEST_CASE(copies_while_it_scans) {
   BOOST_TEST(copy_scanned<json_escape>(copy.data(), "${a}") == nothing);
 }
 
+BOOST_AUTO_TEST_CASE(a_padded_copy_examines_every_byte_and_none_of_the_padding) {
+  for (std::size_t size = 0; size <= 100; ++size) {
+    for (const char special : {'{', '\xC3'}) {
+      for (std::size_t at = 0; at < size + wide_padding; ++at) {
+        std::string text(size + wide_padding, 'a');
+        text[at] = special;
+        std::string copy(text.size(), '.');
+        const bool is_plain = copy_unescaped_padded<true>(copy.data(), text.data(), size);
+        if (is_plain != (at >= size) || copy.substr(0, size) != text.substr(0, size))
+          BOOST_ERROR("size " << size << ", offset " << at);
+      }
+    }
+  }
+}
+
 BOOST_AUTO_TEST_CASE(an_empty_string_needs_no_escaping) { BOOST_TEST(scan("") == nothing); }
 
 BOOST_AUTO_TEST_CASE(only_a_leading_byte_order_mark_counts) {

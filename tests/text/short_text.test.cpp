@@ -12,6 +12,7 @@
 namespace text_short_text_tests {
 
 using tfpp::detail::text::copy_text;
+using tfpp::detail::text::same_name;
 using tfpp::detail::text::ShortText;
 
 constexpr std::size_t lengths[] = {0, 1, 2, 3, 7, 8, 15, 16, 17, 31, 47, 48, 49, 95, 96, 97, 1000};
@@ -31,6 +32,16 @@ BOOST_AUTO_TEST_CASE(copies_every_length_without_overrunning) {
     std::string to(size + 2, '.');
     copy_text(to.data() + 1, from.data(), size);
     BOOST_TEST(to == '.' + from + '.');
+  }
+}
+
+BOOST_AUTO_TEST_CASE(names_differ_if_any_byte_does) {
+  for (std::size_t size = 0; size <= 40; ++size) {
+    const std::string name = letters(size);
+    BOOST_TEST(same_name(name, letters(size)));
+    BOOST_TEST(!same_name(name, letters(size + 1)));
+    for (std::size_t at = 0; at < size; ++at)
+      BOOST_TEST(!same_name(name, letters(size).replace(at, 1, "?")));
   }
 }
 

@@ -11,6 +11,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <string>
+#include <utility>
 
 namespace write_json_writer_tests {
 
@@ -83,6 +84,26 @@ BOOST_AUTO_TEST_CASE(the_fast_path_and_the_general_path_agree) {
       };
       std::string general = text_with(padding);
       BOOST_TEST(general.erase(general.find(padding), padding.size()) == text_with(""));
+    }
+  }
+}
+
+// The fast path examines sixteen bytes at a time, and a marker or a code point may span two chunks.
+BOOST_AUTO_TEST_CASE(escapes_special_characters_at_every_offset) {
+  const std::pair<std::string, std::string> spellings[] = {
+      {"\"", R"(\")"}, {"\\", R"(\\)"},        {"\n", R"(\n)"}, {"\x01", R"(\u0001)"},
+      {"${", "$${"},   {"%{", "%%{"},          {"{", "{"},      {"é", "é"},
+      {"😀", "😀"},      {"\u06DD", R"(\u06dd)"}};
+  for (std::size_t offset = 0; offset < 34; ++offset) {
+    // The quote makes every string need escaping.
+    const std::string start = '"' + std::string(offset, 'a');
+    for (const auto& [first, first_json] : spellings) {
+      for (const auto& [second, second_json] : spellings) {
+        const std::string json = to_json(Document().add(Output("o").value(start + first + second)),
+                                         {.layout = Layout::compact});
+        BOOST_TEST(json ==
+                   R"({"output":{"o":{"value":"\)" + start + first_json + second_json + "\"}}}");
+      }
     }
   }
 }

@@ -144,7 +144,8 @@ struct NativePiecePrinter {
 };
 
 /// Appends `value` as an operand, in parentheses if its precedence is below `minimum`.
-inline void append_operand(text::ShortText& out, const ValueView& value, Precedence minimum) {
+[[gnu::noinline]] inline void append_operand(text::ShortText& out, const ValueView& value,
+                                             Precedence minimum) {
   const NativePiecePrinter piece{out, minimum};
   if (value.emit_single(piece)) return;
   NativePrinter printer(out, minimum);

@@ -28,6 +28,11 @@ class ArgumentIndex {
  public:
   static constexpr std::size_t none = static_cast<std::size_t>(-1);
 
+  // With a member initializer, g++ clears the whole body with `rep stos`, which is slow to start.
+  ArgumentIndex() noexcept {
+    for (std::uint64_t& bits : seen_) bits = 0;
+  }
+
   /// Returns false if no argument is called `name`, which is the common case. May give false
   /// positives.
   [[nodiscard]] bool may_hold(const text::KeyText& name) const noexcept {
@@ -108,7 +113,7 @@ class ArgumentIndex {
   }
 
   /// A filter with one bit set per argument name, selected by its hash.
-  std::uint64_t seen_[filter_bits / 64] = {};
+  std::uint64_t seen_[filter_bits / 64];
   /// The same kind of filter for nested block types.
   std::uint64_t blocks_ = 0;
   std::uint32_t count_ = 0;

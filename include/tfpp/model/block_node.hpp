@@ -38,13 +38,21 @@ struct BlockHead {
 };
 static_assert(std::is_trivially_copyable_v<BlockHead>);
 
-inline BlockHead read_head(const char* block) noexcept {
+// These copy one field at a time. A copy of the whole struct would stall on fields that were just
+// stored, and the compiler would not drop the unused ones.
+
+TFPP_ALWAYS_INLINE inline BlockHead read_head(const char* block) noexcept {
+  const auto read = [&](std::size_t offset, auto& field) {
+    std::memcpy(static_cast<void*>(&field), block + sizeof(Node) + offset, sizeof field);
+  };
   BlockHead head;
-  std::memcpy(static_cast<void*>(&head), block + sizeof(Node), sizeof head);
+  read(offsetof(BlockHead, next), head.next);
+  read(offsetof(BlockHead, items), head.items);
+  read(offsetof(BlockHead, row), head.row);
+  read(offsetof(BlockHead, where), head.where);
   return head;
 }
 inline void write_head(char* block, const BlockHead& head) noexcept {
-  // A copy of the whole struct would stall on the fields that were just stored.
   const auto write = [&](std::size_t offset, const auto& field) {
     std::memcpy(block + sizeof(Node) + offset, static_cast<const void*>(&field), sizeof field);
   };
@@ -99,7 +107,7 @@ TFPP_ALWAYS_INLINE inline void append_block_head(Tape& tape, const grammar::Bloc
 }
 
 /// Returns a description such as `resource "aws_instance" "web"`.
-inline std::string describe_block(const char* block) {
+[[gnu::noinline]] inline std::string describe_block(const char* block) {
   const char* text = type_of_block(block);
   std::string out(text_of(text));
   for (int labels = read_node(block).aux; labels > 0; --labels) {

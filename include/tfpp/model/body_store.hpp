@@ -642,7 +642,7 @@ class BodyStore : public ExpressionOperators {
   }
 
   /// Recomputes the links between the nested blocks.
-  void relink() {
+  [[gnu::noinline]] void relink() {
     last_block_ = npos;
     for_each_item([this](char* item) {
       if (read_node(item).tag != Tag::block) return;

@@ -116,7 +116,7 @@ class Lexer {
     using namespace text;
     for (std::size_t at = at_; !std::is_constant_evaluated() && at + 16 <= text_.size(); at += 16) {
       const Bytes16 bytes = load16(text_.data() + at);
-      const unsigned special = mask16(below16(bytes, ' ') | equal16(bytes, '"') |
+      const unsigned special = mask16(~above16(bytes, ' ' - 1) | equal16(bytes, '"') |
                                       equal16(bytes, '\\') | equal16(bytes, '{'));
       if (special == 0) continue;
       at += static_cast<std::size_t>(std::countr_zero(special));

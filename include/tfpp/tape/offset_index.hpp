@@ -86,12 +86,20 @@ class OffsetIndex {
   }
   /// Grows the table so that at least half of the slots stay free.
   void make_room() {
-    if ((count_ + 1) * 2 <= slots_.size()) return;
+    if ((count_ + 1) * 2 > slots_.size()) [[unlikely]]
+      grow();
+  }
+  [[gnu::noinline]] void grow() {
     PlainArray<Slot> old(slots_.empty() ? 64 : slots_.size() * 2, Slot{});
     old.swap(slots_);
-    for (const Slot& slot : old) {
-      if (slot.value != none) put(slot);
+    // Half of the slots are free, so a branch on that would be unpredictable.
+    std::size_t used = 0;
+    for (const Slot slot : old) {
+      old[used] = slot;
+      used += slot.value != none ? 1U : 0U;
     }
+    old.truncate(used);
+    for (const Slot slot : old) put(slot);
   }
   void put(Slot slot) {
     std::size_t i = start(slot.hash);

@@ -69,7 +69,7 @@ inline void emit_node(ValueSink& sink, const char* at) {
 inline constexpr char moved_from_node[sizeof(Node)] = {};
 inline void check_not_moved_from(const char* node) {
   if (node == moved_from_node) [[unlikely]]
-    throw Error("cannot use a moved-from value");
+    fail({"cannot use a moved-from value"});
 }
 
 /// Returns the nesting depth of the value at `at`.

@@ -64,10 +64,10 @@ TFPP_ALWAYS_INLINE inline Bytes16 equal16(Bytes16 bytes, unsigned char byte) noe
 TFPP_ALWAYS_INLINE inline Bytes16 at_most16(Bytes16 bytes, unsigned char byte) noexcept {
   return reinterpret_cast<Bytes16>(bytes <= byte);
 }
-/// Marks the bytes that are less than `byte`, compared as signed: non-ASCII bytes are negative.
-TFPP_ALWAYS_INLINE inline Bytes16 below16(Bytes16 bytes, signed char byte) noexcept {
+/// Marks the bytes that are greater than `byte`, compared as signed.
+TFPP_ALWAYS_INLINE inline Bytes16 above16(Bytes16 bytes, signed char byte) noexcept {
   using Signed16 [[gnu::vector_size(16)]] = signed char;
-  return reinterpret_cast<Bytes16>(reinterpret_cast<Signed16>(bytes) < byte);
+  return reinterpret_cast<Bytes16>(reinterpret_cast<Signed16>(bytes) > byte);
 }
 /// Returns the top bit of each byte, with the first byte in the lowest bit.
 TFPP_ALWAYS_INLINE inline unsigned mask16(Bytes16 bytes) noexcept {

@@ -61,10 +61,10 @@ struct SpecialBytes {
 /// if `Markers` is set, opening braces.
 template <bool Markers>
 TFPP_ALWAYS_INLINE inline Bytes16 special_bytes(Bytes16 bytes) noexcept {
-  // Swapping the codes of space and quote lets one comparison catch both quotes and control
-  // characters.
-  constexpr unsigned char swap = '"' ^ ' ';
-  const Bytes16 special = below16(bytes ^ swap, ' ' + 1) | equal16(bytes, '\\');
+  // Swapping the codes of space and quote lets one signed comparison catch quotes, control
+  // characters and non-ASCII bytes. The bits are inverted because SSE2 can only test for "greater".
+  constexpr unsigned char swap = 0xFF ^ '"' ^ ' ';
+  const Bytes16 special = above16(bytes ^ swap, ~(' ' + 1)) | equal16(bytes, '\\');
   return Markers ? special | equal16(bytes, '{') : special;
 }
 
@@ -115,23 +115,10 @@ TFPP_ALWAYS_INLINE inline bool copy_plain(char* to, const char* from, std::size_
   return mask16(special) == 0;
 }
 
-/// Copies from offset `at` up to the next special byte, advances `out`, and returns the offset of
-/// that byte or the size of `text`. Both buffers must be followed by sixteen more bytes.
-TFPP_ALWAYS_INLINE inline std::size_t copy_until_special(char*& out, std::string_view text,
-                                                         std::size_t at) noexcept {
-  while (true) {
-    const Bytes16 bytes = load16(text.data() + at);
-    store16(out, bytes);
-    const unsigned special = mask16(special_bytes<true>(bytes));
-    const auto plain = static_cast<unsigned>(__builtin_ctz(special | 0x10000U));
-    out += plain;
-    at += plain;
-    if (at >= text.size()) {
-      out -= at - text.size();
-      return text.size();
-    }
-    if (special != 0) return at;
-  }
+/// Returns one bit for each special byte among the first `size` bytes, of which there are at most
+/// sixteen. Sixteen bytes must be readable.
+TFPP_ALWAYS_INLINE inline unsigned find_special(const char* data, std::size_t size) noexcept {
+  return mask16(special_bytes<true>(load16(data))) & ((1U << size) - 1U);
 }
 
 /// Like `special_bytes`, for a string known to need no JSON escapes. Only the top bit of each
@@ -141,27 +128,31 @@ TFPP_ALWAYS_INLINE inline Bytes16 special_bytes_of_unescaped(Bytes16 bytes) noex
   return Markers ? bytes | equal16(bytes, '{') : bytes;
 }
 
+/// Copies 32 bytes that need no JSON escapes. Returns zero if the first `size` are not special.
+template <bool Markers>
+TFPP_ALWAYS_INLINE inline std::uint32_t copy_unescaped32(char* to, const char* from,
+                                                         std::size_t size) noexcept {
+  const Bytes16 low = load16(from);
+  const Bytes16 high = load16(from + 16);
+  store16(to, low);
+  store16(to + 16, high);
+  const std::uint64_t special = mask16(special_bytes_of_unescaped<Markers>(low)) |
+                                mask16(special_bytes_of_unescaped<Markers>(high)) << 16U;
+  return static_cast<std::uint32_t>(special << (32 - size));
+}
+
 /// Like `copy_plain`, for a string known to need no JSON escapes. Both buffers must be followed by
 /// `wide_padding` bytes. All sizes up to 32 take the same path, because a branch on the size would
 /// be unpredictable.
 template <bool Markers>
 TFPP_ALWAYS_INLINE inline bool copy_unescaped_padded(char* to, const char* from,
                                                      std::size_t size) noexcept {
+  if (size <= 32) [[likely]]
+    return copy_unescaped32<Markers>(to, from, size) == 0;
   std::uint32_t found = 0;
-  while (true) {
-    const Bytes16 low = load16(from);
-    const Bytes16 high = load16(from + 16);
-    store16(to, low);
-    store16(to + 16, high);
-    const std::uint32_t special = mask16(special_bytes_of_unescaped<Markers>(low)) |
-                                  mask16(special_bytes_of_unescaped<Markers>(high)) << 16U;
-    if (size <= 32) [[likely]]
-      return (found | (special & ((std::uint64_t{1} << size) - 1U))) == 0;
-    found |= special;
-    from += 32;
-    to += 32;
-    size -= 32;
-  }
+  for (; size > 32; to += 32, from += 32, size -= 32)
+    found |= copy_unescaped32<Markers>(to, from, 32);
+  return (found | copy_unescaped32<Markers>(to, from, size)) == 0;
 }
 
 /// Classifies the special bytes in a string. Requires the same padding as `is_plain`.
@@ -203,9 +194,10 @@ inline bool copy_plain(char* to, const char* from, std::size_t size) noexcept {
   return is_plain<Markers>(from, size);
 }
 
-inline std::size_t copy_until_special(char*& out, std::string_view text, std::size_t at) noexcept {
-  while (at != text.size() && !is_special<true>(text[at])) *out++ = text[at++];
-  return at;
+inline unsigned find_special(const char* data, std::size_t size) noexcept {
+  unsigned found = 0;
+  for (std::size_t i = 0; i < size; ++i) found |= (is_special<true>(data[i]) ? 1U : 0U) << i;
+  return found;
 }
 
 template <bool Markers>
@@ -315,19 +307,10 @@ inline char* write_json_unit(char* out, std::uint32_t unit) noexcept {
   return out;
 }
 
-/// Writes the code point at offset `at`, escaped for JSON, and advances `at` past it. Returns the
-/// end of the output.
-inline char* write_json_code_point(char* out, std::string_view text, std::size_t& at) noexcept {
-  const char c = text[at];
-  const auto byte = static_cast<unsigned char>(c);
-  if (byte < 0x80) {
-    ++at;
-    const char letter = json_escapes.letter[byte];
-    if (letter == 'u') return write_json_unit(out, byte);
-    if (letter != 0) *out++ = '\\';
-    *out++ = letter != 0 ? letter : c;
-    return out;
-  }
+/// Implements `write_json_code_point` beyond ASCII. It is out of line because a compiler inlines
+/// only so much per file, and the user's hot code needs that budget more.
+[[gnu::noinline]] inline char* write_json_non_ascii(char* out, std::string_view text,
+                                                    std::size_t& at) noexcept {
   const CodePoint code = decode_utf8(text, at);
   if (joins_what_follows(code.value)) {
     at += code.length;
@@ -337,6 +320,20 @@ inline char* write_json_code_point(char* out, std::string_view text, std::size_t
   }
   for (std::size_t left = code.length == 0 ? 1 : code.length; left != 0; --left)
     *out++ = text[at++];
+  return out;
+}
+
+/// Writes the code point at offset `at`, escaped for JSON, and advances `at` past it. Returns the
+/// end of the output.
+inline char* write_json_code_point(char* out, std::string_view text, std::size_t& at) noexcept {
+  const char c = text[at];
+  const auto byte = static_cast<unsigned char>(c);
+  if (byte >= 0x80) return write_json_non_ascii(out, text, at);
+  ++at;
+  const char letter = json_escapes.letter[byte];
+  if (letter == 'u') return write_json_unit(out, byte);
+  if (letter != 0) *out++ = '\\';
+  *out++ = letter != 0 ? letter : c;
   return out;
 }
 

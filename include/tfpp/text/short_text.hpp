@@ -61,12 +61,16 @@ TFPP_ALWAYS_INLINE inline char* put_text(char* to, std::string_view text) noexce
 TFPP_ALWAYS_INLINE inline bool same_name(std::string_view a, std::string_view b) noexcept {
   if (a.size() != b.size()) return false;
   if (a.data() == b.data()) return true;
-  const auto word = [](const char* at) {
+  const auto word = [](const char* at, std::size_t size = 8) {
     std::uint64_t bytes = 0;
-    std::memcpy(&bytes, at, sizeof bytes);
+    std::memcpy(&bytes, at, size);
     return bytes;
   };
-  if (a.size() < 8) return a == b;
+  if (a.size() < 4) return a == b;
+  if (a.size() < 8) {
+    return word(a.data(), 4) == word(b.data(), 4) &&
+           word(a.data() + a.size() - 4, 4) == word(b.data() + b.size() - 4, 4);
+  }
   for (std::size_t at = 0; at < a.size() - 8; at += 8)
     if (word(a.data() + at) != word(b.data() + at)) return false;
   return word(a.data() + a.size() - 8) == word(b.data() + b.size() - 8);

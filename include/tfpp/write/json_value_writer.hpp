@@ -61,7 +61,7 @@ class JsonValueWriter {
     out_.advance(out + line_);
   }
   /// Writes `"key": ` for the name of an argument or for a text node.
-  void key(const char* key) {
+  [[gnu::noinline]] void key(const char* key) {
     const Node node = read_node(key);
     const std::string_view text = text_of(key, node);
     if ((node.flags & text::json_escape) != 0) return write_escaped_key(text);
@@ -93,7 +93,7 @@ class JsonValueWriter {
   }
 
   /// Writes a separator and the argument at `item`. Returns the position of the next item.
-  const char* write_argument(const char* item, bool first) {
+  [[gnu::noinline]] const char* write_argument(const char* item, bool first) {
     next(first);
     key(item);
     argument_ = text_of(item);
@@ -211,7 +211,7 @@ class JsonValueWriter {
     out_.append('"');
   }
 
-  void append_escaped(std::string_view text) {
+  [[gnu::noinline]] void append_escaped(std::string_view text) {
     while (!text.empty()) {
       std::size_t length = text.size() < chunk_size ? text.size() : chunk_size;
       // Do not split a code point.

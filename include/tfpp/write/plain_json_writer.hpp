@@ -204,26 +204,40 @@ class PlainJsonWriter {
   /// @param doubles_markers Whether `${` becomes `$${` and `%{` becomes `%%{`.
   [[gnu::noinline]] static char* put_escaped(char* out, const char* value, bool wraps,
                                              bool doubles_markers) noexcept {
+    constexpr std::size_t step = text::scan_padding;
     const std::string_view text = text_of(value);
     if (doubles_markers && text.starts_with(text::byte_order_mark)) return nullptr;
     out = wraps ? put_word(out, "\"${") : put_word(out, "\"");
-    for (std::size_t at = 0; (at = text::copy_until_special(out, text, at)) != text.size();) {
-      const char c = text[at];
-      if (c == '"') {
-        out = put_word(out, "\\\"");
-        ++at;
-      } else if (c == '{') {
-        const char before = at == 0 ? c : text[at - 1];
-        if (doubles_markers && (before == '$' || before == '%')) *out++ = before;
-        *out++ = c;
-        ++at;
-      } else if (c == '\r' && doubles_markers) {
-        return nullptr;
-      } else {
-        std::size_t next = at;
-        out = text::write_json_code_point(out, text, next);
-        at = next;
+    std::size_t done = 0;
+    const auto copy_up_to = [&](std::size_t at) {
+      std::memcpy(out, text.data() + done, step);
+      out += at - done;
+      done = at;
+    };
+    // One search finds all special bytes of a chunk, so no step waits for the one before it.
+    while (done != text.size()) {
+      const std::size_t begin = done;
+      const std::size_t size = text.size() - begin < step ? text.size() - begin : step;
+      for (unsigned found = text::find_special(text.data() + begin, size); found != 0;
+           found &= found - 1) {
+        const std::size_t at = begin + static_cast<unsigned>(__builtin_ctz(found));
+        if (at < done) continue;  // This byte belongs to the previous code point.
+        copy_up_to(at);
+        // A quote or a brace itself is copied with the text that follows it.
+        if (text[at] == '"') {
+          *out++ = '\\';
+        } else if (text[at] == '{') {
+          const char before = at == 0 ? '{' : text[at - 1];
+          if (doubles_markers && (before == '$' || before == '%')) *out++ = before;
+        } else if (text[at] == '\r' && doubles_markers) {
+          return nullptr;
+        } else {
+          std::size_t next = at;
+          out = text::write_json_code_point(out, text, next);
+          done = next;
+        }
       }
+      if (done < begin + size) copy_up_to(begin + size);
     }
     return wraps ? put_word(out, "}\"") : put_word(out, "\"");
   }
