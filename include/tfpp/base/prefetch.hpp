@@ -12,6 +12,8 @@ namespace detail {
 
 /// Asks the processor to load `Lines` cache lines, starting `offset` bytes from `base`. The memory
 /// need not exist. A large document does not fit the cache, so waiting for memory is a major cost.
+///
+/// g++ drops calls to a function that does nothing but prefetch, so force its inlining.
 template <std::size_t Lines = 1>
 TFPP_ALWAYS_INLINE inline void prefetch(const void* base, std::ptrdiff_t offset = 0) noexcept {
   const std::uintptr_t first =

@@ -53,8 +53,10 @@ class BlockLoader : public PropertyLoader {
   void begin_block(const grammar::BlockType& listed, std::string_view type, std::size_t labels,
                    TokenIndex token) {
     std::string_view views[max_labels];
-    label(max_labels - 1);  // Grow now: growing later would invalidate the views.
-    for (std::size_t i = 0; i < labels; ++i) views[i] = label(i).text();
+    // Asking for the last label grows the array now, so that the views stay valid.
+    LoadedLabel* const stored = &label(max_labels - 1) - (max_labels - 1);
+    for (std::size_t i = 0; i < labels; ++i) views[i] = stored[i].text();
+    if (labels != 0) document().tree().expect(views[labels - 1]);
     const grammar::BlockType& row =
         &listed == &grammar::provisioner_block    ? grammar::provisioner_block_of(views[0])
         : &listed == &grammar::provider_map_block ? grammar::provider_nested_block
@@ -62,7 +64,6 @@ class BlockLoader : public PropertyLoader {
 
     const std::size_t at = tape().size();
     append_block_head(tape(), row, key_of_type(row, type), {views, labels}, std::source_location());
-    LoadedLabel* const stored = &label(0);
     for (std::size_t i = 0; i < listed.labels.size(); ++i)
       stored[i].check(listed, i, context(), reporter());
     OpenBody& body = push_body(row, token);

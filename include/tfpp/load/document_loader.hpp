@@ -41,16 +41,8 @@ class DocumentLoader : public BlockLoader {
     tape().reserve(expected_size(source));
   }
 
-  void begin_object() {
-    next_token();
-    if (in_value()) return open_value(Tag::object, next_form(), top().is_open);
-    open(true);
-  }
-  void begin_array() {
-    next_token();
-    if (in_value()) return open_value(Tag::list, next_form(), top().is_open);
-    open(false);
-  }
+  void begin_object() { begin(Tag::object); }
+  void begin_array() { begin(Tag::list); }
   void end_object() {
     next_token();
     if (in_value()) return end_value();
@@ -128,6 +120,14 @@ class DocumentLoader : public BlockLoader {
     if (lacks_value) tape().truncate(property().at);
   }
 
+  TFPP_ALWAYS_INLINE void begin(Tag tag) {
+    next_token();
+    if (in_value()) return open_value(tag, next_form(), top().is_open);
+    if (!expects_value()) return open(tag == Tag::object);
+    begin_property_value();
+    open_value(tag, property().form, property().is_open);
+  }
+
   /// Returns false, after handling the scalar, if no value belongs here.
   TFPP_ALWAYS_INLINE bool begin_scalar(bool is_null) {
     next_token();
@@ -193,7 +193,8 @@ class DocumentLoader : public BlockLoader {
          row.name.empty() ? " To create blocks from an expression, use a dynamic block." : ""}));
   }
 
-  void open(bool is_object) {
+  /// Opens a bracket that does not belong to a value.
+  [[gnu::noinline]] void open(bool is_object) {
     if (frames().empty()) return open_file(is_object);
     switch (top().kind) {
       case Kind::body:
@@ -237,16 +238,8 @@ class DocumentLoader : public BlockLoader {
   }
 
   void open_property(bool is_object) {
-    switch (property().type) {
-      case PropertyType::argument:
-      case PropertyType::comment:
-        begin_property_value();
-        return open_value(is_object ? Tag::object : Tag::list, property().form, property().is_open);
-      case PropertyType::block:
-        return open_blocks(is_object, *property().row, 0);
-      case PropertyType::none:
-        push(Kind::skipped);
-    }
+    if (property().type == PropertyType::block) return open_blocks(is_object, *property().row, 0);
+    push(Kind::skipped);
   }
 
   /// Opens the bracket that follows a block type and its first `labels` labels.

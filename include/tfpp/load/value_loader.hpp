@@ -46,7 +46,7 @@ class ValueLoader : public LoadState {
   }
 
   /// Opens a list or object whose strings have this form.
-  void open_value(Tag tag, LoadedForm form, bool is_open) {
+  TFPP_ALWAYS_INLINE void open_value(Tag tag, LoadedForm form, bool is_open) {
     if (values_ == max_depth) {
       is_too_deep_ = true;
       return append_null(form);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/inline.hpp>
 #include <tfpp/base/plain_array.hpp>
 #include <tfpp/model/body_store.hpp>
 
@@ -79,6 +80,7 @@ class BlockTree {
         *recent = find_or_add_child(base, at, key, text);
       at = *recent++;
     }
+    recent_parent_ = at;
     at = find_or_add_child(base, at, key, text_of(key));
     Node& leaf = nodes_[at];
     if (unique && leaf.first_entry != none) return leaf.first_entry;
@@ -91,6 +93,12 @@ class BlockTree {
     }
     leaf.last_entry = id;
     return none;
+  }
+
+  /// Speeds up a later `add` of a block with this last label and the type of the previous block. A
+  /// large index has left the cache by the time it is needed again.
+  TFPP_ALWAYS_INLINE void expect(std::string_view label) const noexcept {
+    index_.expect(mix(recent_parent_, text::hash(label)));
   }
 
   /// Points `entry` at a new offset. The block there must have the same type and labels.
@@ -220,6 +228,8 @@ class BlockTree {
   PlainArray<Node> nodes_{};
   /// The path to the most recently added block.
   std::uint32_t recent_[1 + max_labels] = {};
+  /// The parent of that block's node.
+  std::uint32_t recent_parent_ = 0;
   PlainArray<Entry> entries_{};
   OffsetIndex index_{};
 };
