@@ -28,6 +28,12 @@ inline constexpr std::size_t usual_n = 10'000;
 
 inline std::size_t repetitions(const Settings& settings) { return settings.quick ? 5 : 15; }
 
+/// Compares the best times. A shared machine changes its speed between one process and the next, so
+/// even the median of the ratios in each round can be off by half.
+inline Measured ratio_of_best(const Samples& a, const Samples& b) {
+  return ratio(minimum(a.best), minimum(b.best));
+}
+
 /// Describes how much a ratio varies between runs: `0.95 to 1.02 in 7 runs`.
 inline std::string range_of_ratios(const std::vector<double>& a, const std::vector<double>& b) {
   std::vector<double> ratios(a.size());
@@ -57,7 +63,7 @@ inline void measure_build_and_write(const Settings& settings, const WorkloadRunn
       {"boost-tuned-plain", "tuned Boost.JSON tree, plain printer", 0.25}};
   for (const auto& [rival, text, bar] : goals) {
     report.add({"build + write / " + text, "x", Bar::at_most, bar,
-                paired_ratio(warm["tfpp"].best, warm[rival].best),
+                ratio_of_best(warm["tfpp"], warm[rival]),
                 runner.knows(rival) ? range_of_ratios(warm["tfpp"].best, warm[rival].best)
                                     : missing(rival)});
   }
@@ -74,7 +80,7 @@ inline void measure_build_and_write(const Settings& settings, const WorkloadRunn
     table.rows.push_back(
         {name,
          {minimum(warm[name].best), median(warm[name].middle),
-          paired_ratio(warm[name].best, warm["handwritten"].best), median(cold[name].cpu),
+          ratio_of_best(warm[name], warm["handwritten"]), median(cold[name].cpu),
           median(cold[name].wall), paired_ratio(cold[name].cpu, cold["handwritten"].cpu)}});
   }
   report.add(std::move(table));
