@@ -337,6 +337,8 @@ class Tape {
  private:
   /// Like `reserve`, but updates `characters` if it points into this tape and the tape moves.
   TFPP_ALWAYS_INLINE char* reserve_for(std::size_t bytes, std::string_view& characters) {
+    // No object is this large. Without the hint, g++ warns about sizes that wrap in `has_room`.
+    if (characters.size() > std::size_t{PTRDIFF_MAX}) __builtin_unreachable();
     if (!has_room(bytes)) [[unlikely]]
       characters = {grow_for(bytes, characters.data()), characters.size()};
     return data_ + size_;
