@@ -313,6 +313,7 @@ class Tape {
   template <std::uint8_t Sought = text::json_escape | text::template_escape>
   TFPP_ALWAYS_INLINE std::uint8_t append_json_text(Node node, std::string_view characters) {
     char* out = reserve(sizeof node + characters.size() + text::wide_padding);
+    // The copy may alias `size_`, so reading it afterward would cost another load.
     const std::size_t end = size_ + sizeof node + characters.size();
     const std::uint8_t needs = text::copy_unescaped_scanned<Sought>(out + sizeof node, characters);
     node.flags = static_cast<std::uint8_t>(node.flags | needs);
