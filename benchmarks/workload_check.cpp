@@ -66,7 +66,7 @@ std::string difference(std::string_view expected, std::string_view text) {
   const auto at = static_cast<std::size_t>(
       std::mismatch(expected.begin(), expected.end(), text.begin(), text.end()).first -
       expected.begin());
-  json::error_code error;
+  boost::system::error_code error;
   const json::value document = json::parse(text, error);
   std::string meaning = "they differ in meaning";
   if (error) {
@@ -100,7 +100,7 @@ void check_that_all_agree(std::size_t n, Style style) {
 void check_values() {
   const json::value root = json::parse(bench::workload_handwritten(200, Style::compact));
   const auto check_value = [&](std::string_view pointer, const json::value& expected) {
-    json::error_code error;
+    boost::system::error_code error;
     const json::value* const found = root.find_pointer(pointer, error);
     check(found != nullptr && *found == expected, pointer);
   };

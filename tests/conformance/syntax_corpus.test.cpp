@@ -31,7 +31,7 @@ std::string content(const std::filesystem::path& path) {
 /// Returns every string and property name with template markers, or nothing for invalid JSON.
 std::vector<std::string> templates_in(const std::string& text) {
   const json::parse_options options{.max_depth = 1000};
-  json::error_code error;
+  boost::system::error_code error;
   const json::value root = json::parse(text, error, {}, options);
   std::vector<std::string> result;
   if (error) return result;

@@ -41,7 +41,7 @@ BOOST_AUTO_TEST_CASE(replaces_unpaired_surrogates) {
 }
 
 BOOST_AUTO_TEST_CASE(produces_text_that_boost_json_accepts) {
-  boost::json::error_code error;
+  boost::system::error_code error;
   boost::json::parse("[\"\xe9\\ud800\"]", error);
   BOOST_TEST(error.failed());
   BOOST_TEST(boost::json::parse(repair_json_text("[\"\xe9\\ud800\"]")).at(0).as_string() ==

@@ -194,7 +194,7 @@ struct Handler {
   static constexpr std::size_t max_key_size = SIZE_MAX;
   static constexpr std::size_t max_string_size = SIZE_MAX;
   using View = boost::json::string_view;
-  using Error = boost::json::error_code;
+  using Error = boost::system::error_code;
 
   std::string_view text;
   std::vector<JsonToken> tokens;
@@ -256,7 +256,7 @@ BOOST_AUTO_TEST_CASE(tokens_match_the_events_of_boost_json, *tfpp_test::random_t
     boost::json::parse_options options;
     options.max_depth = 100;
     boost::json::basic_parser<Handler> parser(options, Handler{text, std::move(scan.tokens)});
-    boost::json::error_code error;
+    boost::system::error_code error;
     parser.write_some(false, text.data(), text.size(), error);
     const Handler& handler = parser.handler();
     BOOST_TEST(

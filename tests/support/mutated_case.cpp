@@ -170,7 +170,7 @@ std::vector<RecordedCase> recorded_cases() {
   std::vector<RecordedCase> out;
   for (const auto& [name, verdict] : verdicts.as_object()) {
     if (verdict.as_object().contains("as")) continue;
-    json::error_code error;
+    boost::system::error_code error;
     const json::value text =
         json::parse(read_file(folder / (std::string(name) + ".tf.json")), error);
     if (error || !text.is_object()) continue;

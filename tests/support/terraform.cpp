@@ -119,7 +119,7 @@ std::map<std::string, std::string> runs_of_lines(const std::string& text) {
   std::map<std::string, std::string> result;
   std::istringstream lines(text);
   for (std::string line; std::getline(lines, line);) {
-    json::error_code error;
+    boost::system::error_code error;
     const auto said = json::parse(line, error);
     if (error || !said.is_object()) continue;
     const auto* run = said.as_object().if_contains("test_run");

@@ -30,7 +30,7 @@ class JsonHandler {
 
   explicit JsonHandler(Reader& reader) noexcept : reader_(reader) {}
 
-  using error_code = boost::json::error_code;
+  using error_code = boost::system::error_code;
   using string_view = boost::json::string_view;
 
   static bool on_document_begin(error_code& /*ec*/) { return true; }
@@ -129,7 +129,7 @@ class JsonHandler {
 /// How far the parser got.
 struct JsonOutcome {
   /// `too_deep` also means that the reader stopped the parser.
-  boost::json::error_code error{};
+  boost::system::error_code error{};
   std::size_t offset = 0;
 };
 

@@ -132,7 +132,7 @@ class FileLoader {
   LoadContext context_;
   Document document_;
   std::vector<LoadProblem> findings_{};
-  boost::json::error_code error_{};
+  boost::system::error_code error_{};
   /// The last token that the parser delivered.
   TokenIndex stopped_at_ = no_token;
 };
