@@ -167,7 +167,8 @@ inline void adopt_items(char* first, const char* end, const grammar::BlockType& 
       const char* label = type_of_block(item);
       for (std::size_t i = 0; i < node.aux; ++i) labels[i] = text_of(label = after_value(label));
       const std::string_view type = text_of(type_of_block(item));
-      const grammar::BlockType& nested = nested_row(row, Name(type), {labels, node.aux});
+      const Name name(type);
+      const grammar::BlockType& nested = nested_row(row, name, {labels, node.aux});
       check_labels(nested, type, {labels, node.aux});
       check_siblings(row, first, first_block, item);
       adopt_row(item, nested);

@@ -69,7 +69,7 @@ class ModuleSchemas {
   /// @param versions whether to withhold the schemas of a version that the module rules out
   ModuleSchemas(const Document& module, const Schemas* schemas, const std::optional<Target>& target,
                 Versions versions = Versions::enforced)
-      : built_in_(built_in_schema(target.value_or(Target()))) {
+      : built_in_(target ? built_in_schema(*target) : built_in_schema(latest)) {
     if (schemas != nullptr) add_implied_names(schemas_.emplace(*schemas));
     providers_[std::string(grammar::built_in_provider)] = &built_in_;
     for_each_requirement(module, [&](std::string_view name, const ValueReader& entry) {
@@ -183,6 +183,9 @@ class ModuleSchemas {
     return found == chosen_.end() ? grammar::implied_local_name(type)
                                   : std::string_view(found->second);
   }
+
+  /// g++ 13 and later warn if a temporary target goes in where a reference comes out.
+  static constexpr Target latest{};
 
   const ProviderSchema& built_in_;
   std::optional<Schemas> schemas_{};
