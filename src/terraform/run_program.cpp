@@ -7,6 +7,7 @@
 #define BOOST_PROCESS_USE_STD_FS
 #endif
 
+#include "interrupter.hpp"
 #include <tfpp/terraform/error.hpp>
 #include <tfpp/terraform/program_run.hpp>
 
@@ -48,15 +49,10 @@
 #include <exception>
 #include <mutex>
 #include <optional>
-#include <stop_token>
 #include <string>
 #include <string_view>
 #include <system_error>
 #include <thread>
-
-#if defined(__linux__)
-#include <sys/prctl.h>
-#endif
 
 namespace tfpp {
 inline namespace v1 {
@@ -72,21 +68,19 @@ namespace process = boost::process;
 
 /// Prepares the child process before exec. Only async-signal-safe calls are allowed here.
 struct ChildSetup : process::extend::handler {
-  explicit ChildSetup(std::string folder) : directory(std::move(folder)) {}
+  ChildSetup(std::string folder, const Interrupter& watching)
+      : directory(std::move(folder)), interrupter(&watching) {}
 
   template <class Executor>
   void on_exec_setup(Executor& executor) const {
     // A new session can be terminated as a group, and has no terminal to prompt for passwords.
     ::setsid();
-#if defined(__linux__)
-    // Terraform shuts down gracefully if the parent dies.
-    ::prctl(PR_SET_PDEATHSIG, SIGINT);
-#endif
+    interrupter->announce_program();
     // The child must not inherit the parent's signal handling.
     for (const int signal : {SIGINT, SIGTERM, SIGPIPE, SIGCHLD, SIGHUP})
       ::signal(signal, SIG_DFL);  // NOLINT(cert-err33-c)
     sigset_t none;
-    ::sigemptyset(&none);
+    sigemptyset(&none);  // A macro on macOS.
     ::sigprocmask(SIG_SETMASK, &none, nullptr);
     // process::start_dir would ignore a failure and run in the wrong directory.
     if (::chdir(directory.c_str()) != 0) {
@@ -102,6 +96,7 @@ struct ChildSetup : process::extend::handler {
   }
 
   std::string directory;
+  const Interrupter* interrupter;
 };
 
 process::environment environment_of(const ProgramCall& call) {
@@ -144,33 +139,40 @@ class ProgramRun {
     read(err_);
     // Waits without reaping, so that the process ID stays valid for signals. A thread is the only
     // way to wait for this child without affecting others.
-    const std::jthread waiter([this] {
+    std::thread waiter([this] {
       siginfo_t info{};
       while (::waitid(P_PID, static_cast<id_t>(child_.id()), &info, WEXITED | WNOWAIT) != 0 &&
              errno == EINTR) {
       }
       asio::post(context_, [this] { ended(); });
     });
-    {
-      const std::stop_callback on_stop(
-          call_.stop, [this] { asio::post(context_, [this] { stop(ProgramEnd::canceled); }); });
-      if (call_.timeout) {
-        deadline_.expires_after(*call_.timeout);
-        deadline_.async_wait([this](const boost::system::error_code& error) {
-          if (!error) stop(ProgramEnd::timed_out);
-        });
-      }
-      try {
-        context_.run();
-      } catch (...) {
-        signal(SIGKILL);
-        throw;
-      }
+    try {
+      follow();
+    } catch (...) {
+      signal(SIGKILL);
+      waiter.join();
+      throw;
     }
+    waiter.join();
     return finish();
   }
 
  private:
+  /// Handles output, the deadline and cancellation until the program has ended.
+  void follow() {
+#ifdef __cpp_lib_jthread
+    const std::stop_callback on_stop(
+        call_.stop, [this] { asio::post(context_, [this] { stop(ProgramEnd::canceled); }); });
+#endif
+    if (call_.timeout) {
+      deadline_.expires_after(*call_.timeout);
+      deadline_.async_wait([this](const boost::system::error_code& error) {
+        if (!error) stop(ProgramEnd::timed_out);
+      });
+    }
+    context_.run();
+  }
+
   void start() {
     std::error_code error;
     try {
@@ -179,10 +181,12 @@ class ProgramRun {
       const std::lock_guard lock(one_at_a_time);
       out_.emplace(context_, false);
       err_.emplace(context_, true);
-      child_ = process::child(
-          process::exe = call_.program.native(), process::args = call_.arguments,
-          environment_of(call_), process::std_in<process::null, process::std_out> out_->pipe,
-          process::std_err > err_->pipe, ChildSetup(call_.directory.native()), error);
+      interrupter_.emplace(out_->pipe.native_source(), err_->pipe.native_source(), call_.scratch);
+      child_ = process::child(process::exe = call_.program.native(),
+                              process::args = call_.arguments, environment_of(call_),
+                              process::std_in<process::null, process::std_out> out_->pipe,
+                              process::std_err > err_->pipe,
+                              ChildSetup(call_.directory.native(), *interrupter_), error);
     } catch (const std::system_error& thrown) {
       error = thrown.code();
     }
@@ -227,7 +231,7 @@ class ProgramRun {
   void stop(ProgramEnd why) {
     if (end_ != ProgramEnd::exited || has_ended_) return;
     end_ = why;
-    signal(SIGINT);
+    interrupter_->interrupt();
     grace_.expires_after(call_.grace);
     grace_.async_wait([this](const boost::system::error_code& error) {
       if (!error) signal(SIGKILL);
@@ -250,6 +254,7 @@ class ProgramRun {
   }
 
   ProgramOutcome finish() {
+    interrupter_.reset();
     std::error_code ignored;
     child_.wait(ignored);
     if (thrown_) std::rethrow_exception(thrown_);
@@ -269,6 +274,7 @@ class ProgramRun {
   std::optional<Stream> out_{};
   std::optional<Stream> err_{};
   process::child child_{};
+  std::optional<Interrupter> interrupter_{};
   asio::steady_timer deadline_{context_};
   asio::steady_timer grace_{context_};
   ProgramEnd end_ = ProgramEnd::exited;

@@ -5,6 +5,8 @@
 
 #include <boost/test/unit_test.hpp>
 #include <sys/types.h>
+#include <sys/wait.h>
+#include <unistd.h>
 
 #include <chrono>
 #include <csignal>
@@ -159,6 +161,64 @@ BOOST_AUTO_TEST_CASE(stops_if_already_canceled) {
   ProgramCall call = call_of(program);
   call.stop = source.get_token();
   BOOST_TEST((run_program(call).end == ProgramEnd::canceled));
+}
+
+/// Counts its interrupts, and prints more than a pipe holds before it saves the count.
+constexpr const char* saves_slowly =
+    "count=0; trap 'count=$((count + 1))' INT; echo $$ >started.tmp; mv started.tmp started; "
+    "while [ $count = 0 ]; do sleep 0.01; done; echo stopping >stopping; "
+    "yes | head -c 200000 || exit; yes | head -c 200000 >&2 || exit; sleep 0.3; "
+    "[ -d scratch ] && echo $count >saved";
+
+template <class Condition>
+bool soon(const Condition& condition) {
+  for (int attempt = 0; attempt < 3000 && !condition(); ++attempt)
+    std::this_thread::sleep_for(10ms);
+  return condition();
+}
+
+/// Runs `call` in a new process group, and sends that group `signal` once `file` exists.
+void kill_caller(const ProgramCall& call, const char* file, int signal) {
+  const ::pid_t caller = ::fork();
+  BOOST_REQUIRE(caller >= 0);
+  if (caller == 0) {
+    ::setpgid(0, 0);
+    static_cast<void>(std::signal(signal, SIG_DFL));
+    run_program(call);
+    ::_exit(0);
+  }
+  BOOST_TEST(soon([&] { return std::filesystem::exists(call.directory / file); }));
+  ::kill(-caller, signal);
+  ::waitpid(caller, nullptr, 0);
+}
+
+BOOST_AUTO_TEST_CASE(a_dying_caller_leaves_one_interrupt_and_time_to_save) {
+  for (const int signal : {SIGINT, SIGTERM, SIGHUP, SIGKILL, 0}) {
+    BOOST_TEST_CONTEXT("signal " << signal) {
+      const FakeProgram program(saves_slowly);
+      ProgramCall call = call_of(program);
+      call.scratch = {program.folder() / "scratch"};
+      std::filesystem::create_directory(call.scratch[0]);
+      if (signal == 0) {
+        // The caller dies while the program handles the interrupt of a timeout.
+        call.timeout = 1s;
+        kill_caller(call, "stopping", SIGKILL);
+      } else {
+        kill_caller(call, "started", signal);
+      }
+      BOOST_TEST(soon([&] { return !std::filesystem::exists(call.scratch[0]); }));
+      BOOST_TEST(tfpp_test::read_file(program.folder() / "saved") == "1\n");
+    }
+  }
+}
+
+BOOST_AUTO_TEST_CASE(leaves_no_process_and_keeps_the_scratch_directory_after_a_normal_end) {
+  const FakeProgram program("exit 0");
+  ProgramCall call = call_of(program);
+  call.scratch = {program.folder()};
+  run_program(call);
+  BOOST_TEST(::waitpid(-1, nullptr, WNOHANG) == -1);
+  BOOST_TEST(std::filesystem::exists(program.path()));
 }
 
 BOOST_AUTO_TEST_CASE(does_not_inherit_blocked_signals) {

@@ -174,7 +174,9 @@ class TerraformProgram {
       call.environment.emplace_back(name, value);
     call.timeout = options.timeout;
     call.grace = options.grace;
+#ifdef __cpp_lib_jthread
     call.stop = options.stop;
+#endif
     if (options.on_progress) {
       call.on_line = [&](std::string_view line, bool is_error_stream) {
         report(options, line, is_error_stream);

@@ -6,11 +6,15 @@
 #include <filesystem>
 #include <functional>
 #include <optional>
-#include <stop_token>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
+#include <version>
+
+#ifdef __cpp_lib_jthread
+#include <stop_token>
+#endif
 
 namespace tfpp {
 inline namespace v1 {
@@ -29,9 +33,13 @@ struct ProgramCall {
   std::optional<std::chrono::milliseconds> timeout{};
   /// The time between SIGINT and SIGKILL.
   std::chrono::milliseconds grace{};
+#ifdef __cpp_lib_jthread
   std::stop_token stop{};
+#endif
   /// Receives each line without its line ending. An exception stops the program.
   std::function<void(std::string_view line, bool is_error_stream)> on_line{};
+  /// Directories to remove once the program has ended, if this process dies before it.
+  std::vector<std::filesystem::path> scratch{};
 };
 
 enum class ProgramEnd : std::uint8_t { exited, killed, timed_out, canceled };
@@ -45,7 +53,8 @@ struct ProgramOutcome {
 };
 
 /// Runs a program and waits for it. Stopping the program also stops its child processes. It has no
-/// standard input and no terminal, and no shell interprets its arguments. Thread-safe.
+/// standard input and no terminal, and no shell interprets its arguments. If this process dies,
+/// the program gets one SIGINT and may take its time to exit. Thread-safe.
 ///
 /// Defined in src/terraform/run_program.cpp, the only file that includes Boost.Process.
 /// @throws TerraformError (`cannot_start`) if the process cannot be created.
