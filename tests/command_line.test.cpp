@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 // End-to-end tests of the `tfpp` executable.
 #include "support/fake_program.hpp"
+#include "support/preconditions.hpp"
 #include "support/process.hpp"
 #include "support/scratch_directory.hpp"
 #include <tfpp/source_map.hpp>
@@ -283,14 +284,18 @@ BOOST_AUTO_TEST_CASE(graph_grays_out_objects_that_other_files_may_declare) {
   BOOST_TEST(whole.err == "");
 }
 
-BOOST_AUTO_TEST_CASE(graph_draws_with_graphviz) {
+BOOST_AUTO_TEST_CASE(graph_says_that_drawing_needs_graphviz) {
+  const Folder folder(Files{{"main.tf.json", unformatted}});
+  const ProcessResult result =
+      tfpp_test::run_process({TFPP_COMMAND, "graph", "--svg", folder.path()}, {"PATH=/nowhere"});
+  BOOST_TEST(result.status == 2);
+  BOOST_TEST(has(result.err, "--svg needs Graphviz"));
+}
+
+BOOST_AUTO_TEST_CASE(graph_draws_with_graphviz,
+                     *tfpp_test::run_if(tfpp_test::is_program("dot"), false, "install Graphviz")) {
   const Folder folder(Files{{"main.tf.json", unformatted}});
   const ProcessResult result = tfpp({"graph", "--svg", folder.path()});
-  if (!tfpp_test::is_program("dot")) {
-    BOOST_TEST(result.status == 2);
-    BOOST_TEST(has(result.err, "--svg needs Graphviz"));
-    return;
-  }
   BOOST_TEST(result.status == 0);
   BOOST_TEST(has(result.out, "<svg"));
   BOOST_TEST(has(result.out, "output.o"));

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
+#include "support/preconditions.hpp"
 #include "support/written.hpp"
 #include <tfpp/stream_writer.hpp>
 #include <tfpp/tfpp.hpp>
@@ -185,7 +186,7 @@ long growth_of_peak(const WarmUp& warm_up, const F& f) {
 
 // Sanitizers delay the reuse of freed memory.
 BOOST_AUTO_TEST_CASE(does_not_keep_written_blocks_in_memory,
-                     *boost::unit_test::enable_if<!is_sanitized>()) {
+                     *tfpp_test::run_if(!is_sanitized, false, "sanitizers distort memory usage")) {
   std::string last;
   StreamWriter out([&](const char* data, std::size_t size) { last.assign(data, size); });
   const auto add = [&](int first, int end) {

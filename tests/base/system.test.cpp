@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 // File behavior that must be the same on POSIX and on Windows.
 #include "support/folder_contents.hpp"
+#include "support/preconditions.hpp"
 #include "support/shapes.hpp"
 #include "support/written.hpp"
 #include <tfpp/check.hpp>
@@ -57,28 +58,31 @@ void expect_usable(const fs::path& folder) {
 BOOST_AUTO_TEST_SUITE(operating_system)
 
 #ifdef MADV_HUGEPAGE
-BOOST_AUTO_TEST_CASE(only_large_buffers_ask_for_huge_pages) {
-  // Returns whether Linux records the request for a new mapping.
-  const auto is_marked = [](std::size_t size, const auto& ask) {
-    void* const pages = ::mmap(nullptr, size, PROT_READ, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
-    BOOST_REQUIRE(pages != MAP_FAILED);
-    const auto count = [] {
-      std::ifstream maps("/proc/self/smaps");
-      return std::count(std::istream_iterator<std::string>(maps), {}, "hg");
-    };
-    // A marked neighbor would merge with the mapping, so leave the first and last bytes out.
-    constexpr std::size_t margin = 1U << 17U;
-    const auto before = count();
-    ask(static_cast<char*>(pages) + margin, size - 2 * margin);
-    const bool marked = count() > before;
-    ::munmap(pages, size);
-    return marked;
+/// Returns whether Linux records the request of `ask` for a new mapping.
+template <class Ask>
+bool is_marked(std::size_t size, const Ask& ask) {
+  void* const pages = ::mmap(nullptr, size, PROT_READ, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+  if (pages == MAP_FAILED) throw std::bad_alloc();
+  const auto count = [] {
+    std::ifstream maps("/proc/self/smaps");
+    return std::count(std::istream_iterator<std::string>(maps), {}, "hg");
   };
-  if (!is_marked(8U << 20U,
-                 [](char* at, std::size_t size) { ::madvise(at, size, MADV_HUGEPAGE); })) {
-    BOOST_TEST_MESSAGE("skipped because this system has no huge pages");
-    return;
-  }
+  // A marked neighbor would merge with the mapping, so leave the first and last bytes out.
+  constexpr std::size_t margin = 1U << 17U;
+  const auto before = count();
+  ask(static_cast<char*>(pages) + margin, size - 2 * margin);
+  const bool marked = count() > before;
+  ::munmap(pages, size);
+  return marked;
+}
+
+bool has_huge_pages() {
+  return is_marked(8U << 20U,
+                   [](char* at, std::size_t size) { ::madvise(at, size, MADV_HUGEPAGE); });
+}
+
+BOOST_AUTO_TEST_CASE(only_large_buffers_ask_for_huge_pages,
+                     *tfpp_test::run_if(has_huge_pages(), false, "the kernel has no huge pages")) {
   // Buffers from malloc do not start on a page boundary.
   const auto prefer = [](char* at, std::size_t size) {
     tfpp::detail::system::prefer_huge_pages(at + 16, size);

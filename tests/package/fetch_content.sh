@@ -5,7 +5,7 @@
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")"
 root=$(cd ../.. && pwd)
-[[ ${1:-} != cpm || -n ${TFPP_CPM:-} ]] || exit 77
+[[ ${1:-} != cpm || -n ${TFPP_CPM:-} ]] || { echo 'set TFPP_CPM to the path of CPM.cmake' && exit 77; }
 project=$(mktemp -d)
 trap 'rm -rf "$project"' EXIT
 cp main.cpp "$project"

@@ -39,5 +39,5 @@ with_vcpkg() {
 version=$(sed -nE 's/^#define TFPP_VERSION_[A-Z]+ ([0-9]+)$/\1/p' "$root/include/tfpp/version.hpp" | paste -sd.)
 grep -q "\"version\": \"$version\"" "$root/packaging/vcpkg/tfpp/vcpkg.json" ||
   { echo "the vcpkg port must have the version $version" && exit 1; }
-command -v "$1" >/dev/null || exit 77
+command -v "$1" >/dev/null || { echo "install $1" && exit 77; }
 "with_$1"

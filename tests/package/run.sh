@@ -23,15 +23,15 @@ installs_headers_only() {
     diff <(files_in "$work/whole") <(files_in "$work/headers")
 }
 
-# try WHAT COMMAND...
+# try WHAT COMMAND...: status 77 means skipped, and the last line of output then says what to install.
 try() {
   local output
   if output=$("${@:2}" 2>&1); then
-    printf 'package: %s: works\n' "$1"
+    printf '%s: passed\n' "$1"
   elif (($? == 77)); then
-    printf 'package: %s: skipped, because the tool is not installed\n' "$1"
+    printf '%s: skipped (%s)\n' "$1" "${output##*$'\n'}"
   else
-    printf 'package: %s: FAILS\n%s\n' "$1" "$output"
+    printf '%s: FAILED\n%s\n' "$1" "$output"
     failed=1
   fi
 }
@@ -46,7 +46,7 @@ builds_and_installs() {
     cmake --install "$work/plain" --prefix "$work/command"; } 2>&1 | tee "$log" || return
   ! grep -E 'warning:|tests/|examples/' "$log" || return
   diff -r "$work/whole/include" "$work/command/include" || return
-  ! grep -q 'Skipping the tfpp tool' "$log" || return 0
+  ! grep -q 'Skipping the tfpp tool' "$log" || { echo 'install libcli11-dev and libdtl-dev' && return 77; }
   [[ $("$work/command/bin/tfpp" --version) == tfpp\ * ]] &&
     [[ -s $work/command/share/man/man1/tfpp.1 ]] &&
     [[ -s $work/command/share/bash-completion/completions/tfpp ]]

@@ -97,8 +97,7 @@ BOOST_AUTO_TEST_CASE(falls_back_to_tofu) {
   const FakeProgram program(says_version);
   std::filesystem::rename(program.path(), program.folder() / "tofu");
   const ScopedVariable named("TFPP_TERRAFORM", "");
-  const ScopedVariable path("PATH", program.folder().string() + ":/bin:/usr/bin");
-  if (std::filesystem::exists("/bin/terraform")) return;
+  const ScopedVariable path("PATH", program.folder().string());
   BOOST_TEST(find_terraform()->path() == program.folder() / "tofu");
   const TerraformVersion version = find_terraform()->version();
   BOOST_TEST((version.product == grammar::Product::opentofu));

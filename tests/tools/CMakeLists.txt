@@ -9,3 +9,12 @@ set_tests_properties(tools/generate_functions PROPERTIES LABELS terraform SKIP_R
 add_test(NAME tools/grammar_gaps
   COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/grammar_gaps.test.sh ${CMAKE_CXX_COMPILER})
 set_tests_properties(tools/grammar_gaps PROPERTIES SKIP_RETURN_CODE 77)
+add_test(NAME tools/lint COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/lint.test.sh)
+set_tests_properties(tools/lint PROPERTIES SKIP_RETURN_CODE 77)
+
+add_executable(tfpp_counted_cases counted_cases.cpp)
+target_link_libraries(tfpp_counted_cases PRIVATE tfpp_test_support)
+target_precompile_headers(tfpp_counted_cases REUSE_FROM tfpp_test_support)
+add_test(NAME tools/counted_ctest
+  COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/counted_ctest.test.sh $<TARGET_FILE:tfpp_counted_cases>)
+add_test(NAME tools/count_gate COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/count_gate.test.sh)

@@ -3,7 +3,7 @@
 # tools/check_reference.py must accept a documented header and report each kind of gap. Skipped (77)
 # without doxygen.
 set -uo pipefail
-command -v doxygen >/dev/null || { echo 'skipped: there is no doxygen on PATH'; exit 77; }
+command -v doxygen >/dev/null || { echo 'install doxygen'; exit 77; }
 repository=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 root=$(mktemp -d)
 trap 'rm -rf "$root"' EXIT

@@ -7,15 +7,15 @@ cd "$(dirname "${BASH_SOURCE[0]}")/../.." || exit
 header=include/tfpp/expr/functions.hpp
 
 skip() {
-  printf 'skipped: %s\n' "$1"
+  printf '%s\n' "$1"
   exit 77
 }
 if ! command -v terraform >/dev/null; then
   [[ ${TFPP_REQUIRE_TERRAFORM:-} != 1 ]] || { echo 'there is no terraform on PATH'; exit 1; }
-  skip 'there is no terraform on PATH'
+  skip 'install terraform'
 fi
 for program in python3 clang-format-14; do
-  command -v "$program" >/dev/null || skip "there is no $program on PATH"
+  command -v "$program" >/dev/null || skip "install $program"
 done
 # Neither the developer's settings nor an earlier run may affect the output.
 unset "${!TF_@}"

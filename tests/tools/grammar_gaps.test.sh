@@ -4,7 +4,7 @@
 # Skipped (77) without python3.
 # usage: grammar_gaps.test.sh COMPILER
 set -uo pipefail
-command -v python3 >/dev/null || exit 77
+command -v python3 >/dev/null || { echo 'install python3' && exit 77; }
 tool=$(dirname "${BASH_SOURCE[0]}")/../../tools/grammar_gaps.py
 root=$(mktemp -d)
 trap 'rm -rf "$root"' EXIT

@@ -21,4 +21,5 @@ endfunction()
 
 boost_library(json "#include <boost/json/src.hpp>")
 boost_library(unit_test_framework
-  "#define BOOST_TEST_MODULE tfpp\n#include <boost/test/included/unit_test.hpp>")
+  "#define BOOST_TEST_MODULE tfpp\n#include <boost/test/included/unit_test.hpp>
+#include \"${CMAKE_CURRENT_LIST_DIR}/../support/case_report.hpp\"")

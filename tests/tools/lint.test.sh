@@ -1,0 +1,38 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: BSL-1.0
+# Tests that tools/lint.py finds a flaw in each kind of new file, and leaves old and moved files alone.
+set -euo pipefail
+root=$(realpath "$(dirname "${BASH_SOURCE[0]}")/../..")
+for program in git clang-tidy-16 shellcheck flake8 mypy; do
+  command -v "$program" >/dev/null || { echo 'install git, clang-tidy-16, shellcheck, flake8 and mypy' && exit 77; }
+done
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+cd "$work"
+git init -q
+mkdir include tests tools
+cp "$root/.clang-tidy" .
+echo 'typedef int Old;' >include/old.hpp
+echo 'import os' >tools/old.py
+git add .
+git -c user.name=test -c user.email=test@example.com commit -qm old
+git mv tools/old.py tools/moved.py
+echo '#include "old.hpp"' >include/new.hpp
+"$root/tools/lint.py" --since HEAD
+
+# finds FILE TEXT PROGRAM
+finds() {
+  printf '%b\n' "$2" >"$1"
+  if output=$("$root/tools/lint.py" --since HEAD --only "$3") || [[ $output != *"$1"* ]]; then
+    printf '%s finds nothing in %s:\n%s\n' "$3" "$1" "$output"
+    exit 1
+  fi
+  rm "$1"
+}
+
+finds include/flawed.hpp 'typedef int New;' clang-tidy
+finds tests/flawed.test.cpp 'typedef int New;' clang-tidy
+finds tools/flawed.cpp 'typedef int New;' clang-tidy
+finds tools/flawed '#!/bin/sh\ncd anywhere' shellcheck
+finds tests/flawed.py 'import os' flake8
+finds tools/flawed.py 'def untyped(value):\n    return value' mypy

@@ -1,0 +1,103 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: BSL-1.0
+"""Lints every file that was added after a commit, including files that are not committed yet.
+
+    tools/lint.py [--since COMMIT] [--only PROGRAM]
+
+C++ goes through clang-tidy, shell scripts through shellcheck, and Python through flake8 and, outside tests/, mypy.
+Files that are older or were only moved are left alone. Run it in the top folder of the repository.
+"""
+import argparse
+import re
+import shutil
+import subprocess
+import sys
+import tempfile
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+RELEASE_0_2 = "e2fb989"
+# Copies of what a release shipped or generated. They must stay as they were.
+FROZEN = re.compile(r"tests/compat/(0\.1|0\.2/generated)/")
+CXX_FLAGS = ["-std=c++20", "-Iinclude", "-Itests", "-Ibuild/tidy/tests/tfpp_generated", "-Itests/compat/0.2/generated",
+             "-DBOOST_TEST_DYN_LINK", "-DTFPP_SEPARATE_COMPILATION",
+             '-DTFPP_TEST_CASES=""', '-DTFPP_DOCS=""', '-DTFPP_COMMAND=""']
+
+Command = list[str]
+
+
+def git(*arguments: str) -> list[str]:
+    done = subprocess.run(["git", *arguments], stdout=subprocess.PIPE, text=True, check=False)
+    if done.returncode != 0:
+        sys.exit("lint: git cannot list the new files; in a shallow clone, run `git fetch --unshallow`")
+    return done.stdout.split("\0")[:-1]
+
+
+def new_files(commit: str) -> list[Path]:
+    names = git("diff", "-z", "--name-only", "--find-renames", "-l0", "--diff-filter=A", commit, "--")
+    names += git("ls-files", "-z", "--others", "--exclude-standard")
+    return sorted(Path(name) for name in names if not FROZEN.match(name) and Path(name).is_file())
+
+
+def is_script(file: Path, suffix: str, interpreter: bytes) -> bool:
+    if file.suffix:
+        return file.suffix == suffix
+    return re.match(rb"#!.*\b" + interpreter + rb"\b", file.read_bytes()[:100]) is not None
+
+
+def tidy_commands(files: list[Path], scratch: Path) -> list[Command]:
+    """Headers and test files are joined into one unit each, because every unit parses the library again."""
+    sources = [file for file in files if file.suffix in (".hpp", ".ipp", ".cpp")]
+    tests = [file for file in sources if file.name.endswith(".test.cpp") and file.parts[0] == "tests"]
+    programs = [file for file in sources if file.suffix == ".cpp" and file not in tests]
+    headers = [file for file in sources if file.suffix != ".cpp"]
+    groups = {"library": [file for file in headers if file.parts[0] == "include"],
+              "tests": [file for file in headers if file.parts[0] != "include"] + tests}
+    units = list(programs)
+    for name, group in groups.items():
+        if group:
+            units.insert(0, scratch / f"{name}.cpp")
+            units[0].write_text("".join(f'#include "{file.resolve()}"  // NOLINT\n' for file in group))
+    program = next((name for name in (f"clang-tidy-{n}" for n in range(16, 31)) if shutil.which(name)), "clang-tidy-16")
+    # The compiler spells a path as it was included, such as `tests/check/../support/x.hpp`.
+    names = "|".join(re.escape("/".join(file.parts[-2:])) for file in sources)
+    return [[program, "--quiet", "--config-file=.clang-tidy", f"--header-filter=(^|/)({names})$", str(unit),
+             "--", *CXX_FLAGS] for unit in units]
+
+
+def commands(files: list[Path], scratch: Path) -> list[Command]:
+    shell = [str(file) for file in files if is_script(file, ".sh", b"(ba)?sh")]
+    python = [str(file) for file in files if is_script(file, ".py", b"python3?")]
+    typed = [name for name in python if not name.startswith("tests/")]
+    others = [(["shellcheck", "--external-sources", "--source-path=SCRIPTDIR"], shell),
+              (["flake8", "--max-line-length=120"], python),
+              (["mypy", "--strict", "--follow-imports=silent", "--allow-untyped-calls", "--scripts-are-modules",
+                f"--cache-dir={scratch}/mypy"], typed)]
+    return tidy_commands(files, scratch) + [command + names for command, names in others if names]
+
+
+def passes(command: Command) -> bool:
+    subject = f" {Path(command[4]).name}" if command[0].startswith("clang-tidy") else ""
+    if not shutil.which(command[0]):
+        print(f"{command[0]} is not installed\n{command[0]}{subject}: FAILED")
+        return False
+    done = subprocess.run(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
+    verdict = "passed" if done.returncode == 0 else "FAILED"
+    print(f"{done.stdout if done.returncode else ''}{command[0]}{subject}: {verdict}", flush=True)
+    return done.returncode == 0
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("--since", default=RELEASE_0_2)
+    parser.add_argument("--only", default="")
+    options = parser.parse_args()
+    files = new_files(options.since)
+    print(f"{len(files)} files are new since {options.since}", flush=True)
+    with tempfile.TemporaryDirectory() as scratch, ThreadPoolExecutor(2) as pool:
+        chosen = [command for command in commands(files, Path(scratch)) if command[0].startswith(options.only)]
+        return 0 if all(list(pool.map(passes, chosen))) else 1
+
+
+if __name__ == "__main__":
+    sys.exit(main())
