@@ -54,4 +54,4 @@ nav:
       - docs/naming.md
       - docs/performance.md
       - CHANGELOG.md
-  - Inside: [ARCHITECTURE.md, docs/architecture/tests.md, CONTRIBUTING.md, docs/style.md, SECURITY.md]
+  - Inside: [ARCHITECTURE.md, docs/architecture/tests.md, docs/test-data.md, CONTRIBUTING.md, docs/style.md, SECURITY.md]
