@@ -1,11 +1,23 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/grammar/types.hpp>
+
 #include <string_view>
 
-/// The deliberate differences between tfpp and Terraform, each with its reason. The tests and
+/// The known differences between tfpp and Terraform or OpenTofu, each with its reason. The tests
+/// and
 /// `./dev hunt` do not count these as failures.
 namespace tfpp_test {
+
+/// The programs that the tests are run with. A list that names none is about Terraform 1.11.
+inline constexpr tfpp::grammar::Target terraform_1_11{tfpp::grammar::Product::terraform, {1, 11}};
+inline constexpr tfpp::grammar::Target terraform_1_15{tfpp::grammar::Product::terraform, {1, 15}};
+inline constexpr tfpp::grammar::Target opentofu_1_11{tfpp::grammar::Product::opentofu, {1, 11}};
+
+constexpr bool is_same_program(tfpp::grammar::Target a, tfpp::grammar::Target b) {
+  return a.product == b.product && a.version == b.version;
+}
 
 /// A recorded case (tests/cases) on which tfpp and Terraform disagree.
 struct KnownCase {
@@ -26,11 +38,97 @@ inline constexpr KnownCase known_cases_of_load[] = {
 inline constexpr KnownCase known_cases_of_check[] = {
     {"247", "Terraform counts escaped line breaks as lines; tfpp counts only real ones"},
     {"334", "in Terraform, another error hides the error in the condition"},
-    {"427", "every plan fails on two of the elements of replace_triggered_by"},
     {"457", "Terraform uses the provisioner's schema and reports the label instead of `dynamic`"},
     {"509", "whether a module was installed does not depend on the configuration"},
     {"555", "Terraform points at the backend; tfpp points at the second block"},
     {"607", "`terraform plan` points at the array of moved blocks; tfpp points at the block"},
+};
+
+/// Differences in the diagnostics of `check` for Terraform 1.15.
+inline constexpr KnownCase known_cases_of_terraform_1_15[] = {
+    {"247", "Terraform counts escaped line breaks as lines; tfpp counts only real ones"},
+    {"334", "in Terraform, another error hides the error in the condition"},
+    {"457", "Terraform uses the provisioner's schema and reports the label instead of `dynamic`"},
+    {"506", "Terraform crashes on a module whose source is null; tfpp accepts it"},
+    {"509", "whether a module was installed does not depend on the configuration"},
+    {"552", "tfpp uses the summary of Terraform 1.11 for a second backend"},
+    {"553", "`validate` rejects an unknown backend type; tfpp accepts it"},
+    {"555",
+     "tfpp uses the summary of Terraform 1.11, and points at the second block, not the backend"},
+    {"607", "Terraform's plan points at the array of moved blocks; tfpp points at the block"},
+    {"627", "tfpp reports an import without `id` with the summary and line of Terraform 1.11"},
+    {"642", "Terraform validates and plans an import block in a child module; tfpp rejects it"},
+};
+
+/// Differences in the diagnostics of `check` for OpenTofu 1.11.
+inline constexpr KnownCase known_cases_of_opentofu_1_11[] = {
+    {"129",
+     "OpenTofu parses a provider reference as an expression and reports a syntax error; tfpp uses "
+     "Terraform's summary"},
+    {"247", "OpenTofu counts escaped line breaks as lines; tfpp counts only real ones"},
+    {"273", "tfpp uses Terraform's summary for an unknown namespace of functions"},
+    {"274", "tfpp uses Terraform's summary for a function of a provider that is not required"},
+    {"334", "in OpenTofu, another error hides the error in the condition"},
+    {"341", "tfpp misses an ephemeral output in the root module"},
+    {"412", "OpenTofu points at `count`; tfpp points at `for_each`"},
+    {"417", "tfpp uses Terraform's summary for a set of numbers in for_each"},
+    {"421",
+     "OpenTofu parses a provider reference as an expression and reports a syntax error; tfpp uses "
+     "Terraform's summary"},
+    {"422", "OpenTofu says \"Expected string expression\"; tfpp uses Terraform's summary"},
+    {"423",
+     "OpenTofu rejects the instance key of the provider; tfpp reports its missing configuration"},
+    {"442", "OpenTofu says \"Expected string expression\"; tfpp uses Terraform's summary"},
+    {"457", "OpenTofu uses the provisioner's schema and reports the label instead of `dynamic`"},
+    {"481",
+     "tfpp uses Terraform's summary and points at the argument; OpenTofu points at `lifecycle`"},
+    {"506", "tfpp misses a module whose source is null"},
+    {"509", "whether a module was installed does not depend on the configuration"},
+    {"513",
+     "OpenTofu accepts `lifecycle` in a module call, and both go on to report the missing module, "
+     "with different summaries and lines"},
+    {"515",
+     "OpenTofu parses a provider reference as an expression and reports a syntax error; tfpp uses "
+     "Terraform's summary"},
+    {"518", "OpenTofu points at `count`; tfpp points at `for_each`"},
+    {"535", "tfpp does not compare required_version with the version of OpenTofu"},
+    {"555", "tfpp uses Terraform's summary, and points at the second block, not the backend"},
+    {"556", "tfpp uses Terraform's summary for a second cloud block"},
+    {"562", "tfpp does not compare required_version with the version of OpenTofu"},
+    {"600", "OpenTofu rejects the prefix `resource.` in a moved block; tfpp accepts it"},
+    {"607", "OpenTofu's plan points at the array of moved blocks; tfpp points at the block"},
+    {"618", "OpenTofu's plan points at the removed block; tfpp points at the resource"},
+    {"623", "OpenTofu says \"Expected string expression\"; tfpp uses Terraform's summary"},
+    {"624",
+     "OpenTofu accepts a data source as the target of an import and then misses its provider; tfpp "
+     "rejects the address"},
+    {"626", "OpenTofu validates and plans an import with an empty id; tfpp rejects it"},
+    {"628", "OpenTofu points at the array of import blocks; tfpp points at the second import"},
+    {"645", "tfpp misses a second `lifecycle` in a removed block"},
+    {"713", "tfpp misses a removed block in an override file"},
+    {"726", "OpenTofu's plan points at the variable; tfpp points at the value in the .tfvars file"},
+    {"822", "tfpp misses `terraform.applying` in an output that is not ephemeral"},
+    {"988", "tfpp misses an ephemeral value in an output that is not ephemeral"},
+    {"989", "tfpp misses an ephemeral value in an argument of a resource"},
+};
+
+/// Something that tfpp gets wrong with one program. The test that meets it asks
+/// `TerraformJudge::differs_in(name)`, and fails once the difference is gone.
+struct KnownBehavior {
+  tfpp::grammar::Target program{};
+  std::string_view name{};
+  std::string_view why{};
+};
+inline constexpr KnownBehavior known_behaviors[] = {
+    {opentofu_1_11, "status of test runs",
+     "tfpp reads a status only from events with `progress`, which OpenTofu does not print, so "
+     "files and runs stay pending"},
+    {opentofu_1_11, "templates in backend files",
+     "OpenTofu evaluates the strings of a -backend-config file as templates; tfpp writes `${` "
+     "unescaped"},
+    {opentofu_1_11, "ephemeral resources in a plan",
+     "OpenTofu lists the opening of an ephemeral resource in `resource_changes`, and tfpp counts "
+     "it as a change"},
 };
 
 /// A verdict on a whole configuration that `terraform validate` does not share.

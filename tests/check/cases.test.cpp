@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
-// Compares `check` with Terraform's recorded verdicts (tools/record_cases.py). Errors that need no
-// provider must have the same summary and line, and valid cases must have no errors.
+// Compares `check` with the recorded verdicts of three programs (tools/record_cases.py). Errors
+// that need no provider must have the same summary and line, and valid cases must have no errors.
 // `TFPP_SHOW_AGREEMENT=1` prints the agreement rate.
 #include "known_differences.hpp"
 #include "support/checked.hpp"
@@ -19,6 +19,7 @@
 #include <iostream>
 #include <ostream>
 #include <set>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -97,10 +98,10 @@ class CaseFolder {
     }
     directory_.write(files);
   }
-  [[nodiscard]] Findings check() const {
+  [[nodiscard]] Findings check(Target program) const {
     // The provider with which the cases were recorded.
     static const Schemas stub = *load_schemas(cases_folder / "../schema/stub.json");
-    const CheckOptions options{.target = Target{Product::terraform, {1, 11}}, .schemas = &stub};
+    const CheckOptions options{.target = program, .schemas = &stub};
     const LoadedDirectory loaded =
         load_directory(directory_.path().string(), {.target = options.target});
     return found(tfpp::check(loaded, options), directory_.path());
@@ -110,20 +111,20 @@ class CaseFolder {
   tfpp_test::ScratchDirectory directory_;
 };
 
-BOOST_AUTO_TEST_SUITE(check_cases)
-
-BOOST_AUTO_TEST_CASE(agree_with_terraform_on_summaries_and_lines) {
+void compare_with(std::string_view title, Target program, std::string_view file,
+                  std::span<const tfpp_test::KnownCase> known) {
   const json::value verdicts =
-      json::parse(tfpp_test::read_file(cases_folder / "verdicts.json"), {}, {.max_depth = 100});
+      json::parse(tfpp_test::read_file(cases_folder / file), {}, {.max_depth = 100});
   std::size_t judged = 0;
   std::size_t agreed = 0;
   std::size_t plan_errors = 0;
+  std::size_t excused = 0;
   for (const auto& [key, verdict] : verdicts.as_object()) {
     const std::string name(key);
     const std::string_view number = std::string_view(name).substr(0, 3);
     BOOST_TEST_CONTEXT(name) {
       const Findings terraform = recorded(verdict.at("diagnostics"));
-      const Findings own = CaseFolder(name, verdict).check();
+      const Findings own = CaseFolder(name, verdict).check(program);
       if (std::ranges::count(needs_provider, number) != 0) {
         BOOST_TEST(!terraform.empty(), "the case needs no excuse");
         BOOST_TEST((own.empty() || agree(own, terraform)), "a false alarm: " << own);
@@ -138,17 +139,35 @@ BOOST_AUTO_TEST_CASE(agree_with_terraform_on_summaries_and_lines) {
       const bool is_same =
           is_plan_error || (terraform.empty() ? own.empty() : agree(own, terraform));
       if (is_same) ++agreed;
-      const bool is_excused = std::ranges::count(tfpp_test::known_cases_of_check, number,
-                                                 &tfpp_test::KnownCase::number) != 0;
+      const bool is_excused = std::ranges::count(known, number, &tfpp_test::KnownCase::number) != 0;
+      if (is_excused) ++excused;
       BOOST_TEST(is_same != is_excused, (is_same ? "the case needs no excuse; found " : "found ")
-                                            << own << "; Terraform finds " << terraform);
+                                            << own << "; " << title << " finds " << terraform);
     }
   }
   BOOST_TEST(judged + std::size(needs_provider) == 594U);
+  BOOST_TEST(excused == known.size());
   if (std::getenv("TFPP_SHOW_AGREEMENT") != nullptr) {
-    std::cout << "check agrees with Terraform on " << agreed << " of " << judged << " cases ("
+    std::cout << "check agrees with " << title << " on " << agreed << " of " << judged << " cases ("
               << agreed - plan_errors << " with validate, " << plan_errors << " with plan only)\n";
   }
+}
+
+BOOST_AUTO_TEST_SUITE(check_cases)
+
+BOOST_AUTO_TEST_CASE(agree_with_terraform_on_summaries_and_lines) {
+  compare_with("Terraform 1.11", tfpp_test::terraform_1_11, "verdicts.json",
+               tfpp_test::known_cases_of_check);
+}
+
+BOOST_AUTO_TEST_CASE(agree_with_terraform_1_15) {
+  compare_with("Terraform 1.15", tfpp_test::terraform_1_15, "verdicts/terraform-1.15.json",
+               tfpp_test::known_cases_of_terraform_1_15);
+}
+
+BOOST_AUTO_TEST_CASE(agree_with_opentofu_1_11) {
+  compare_with("OpenTofu 1.11", tfpp_test::opentofu_1_11, "verdicts/opentofu-1.11.json",
+               tfpp_test::known_cases_of_opentofu_1_11);
 }
 
 BOOST_AUTO_TEST_SUITE_END()
