@@ -13,6 +13,7 @@
 #     plan SCHEMAS  validate and plan succeed with recorded provider schemas, using
 #                   `$TFPP_TERRAFORM_OFFLINE -schemas $TFPP_SCHEMAS/SCHEMAS COMMAND...`
 #
+# TFPP_TERRAFORM names Terraform or OpenTofu; the default is the `terraform` on PATH.
 # TFPP_UPDATE_GOLDEN=1 rewrites the expected files. The script exits with 77 (skipped) if Terraform
 # is not installed; TFPP_REQUIRE_TERRAFORM=1 makes that a failure.
 set -euo pipefail
@@ -26,6 +27,9 @@ fi
 program=$(realpath "$1")
 name=$(basename "$program")
 shift
+
+# The example and Terraform run in another directory.
+[[ ${TFPP_TERRAFORM:-} != [!/]*/* ]] || TFPP_TERRAFORM=$PWD/$TFPP_TERRAFORM
 
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
@@ -53,14 +57,17 @@ skip() {
   exit 77
 }
 
-terraform=(terraform)
+terraform=("${TFPP_TERRAFORM:-terraform}")
 if [[ $mode == plan ]]; then
   [[ -n ${TFPP_TERRAFORM_OFFLINE:-} ]] ||
-    skip 'TFPP_TERRAFORM_OFFLINE and TFPP_SCHEMAS name no recorded provider schemas'
+    skip 'set TFPP_TERRAFORM_OFFLINE and TFPP_SCHEMAS to recorded provider schemas (docs/architecture/tests.md)'
   terraform=("$TFPP_TERRAFORM_OFFLINE" -schemas "$TFPP_SCHEMAS/$schemas")
-elif ! command -v terraform >/dev/null; then
-  [[ ${TFPP_REQUIRE_TERRAFORM:-} != 1 ]] || { echo 'there is no terraform on PATH'; exit 1; }
-  skip 'there is no terraform on PATH'
+elif ! command -v "${terraform[0]}" >/dev/null; then
+  if [[ ${TFPP_REQUIRE_TERRAFORM:-} == 1 || -n ${TFPP_TERRAFORM:-} ]]; then
+    echo "cannot find the program ${terraform[0]}"
+    exit 1
+  fi
+  skip 'install Terraform, or run ./dev judges and name a program in TFPP_TERRAFORM'
 fi
 
 # Neither the developer's settings nor an earlier run may change the verdict.

@@ -384,9 +384,12 @@ tfpp_add_test(files_judged JUDGED RANDOM
   conformance/round_trip.test.cpp
   conformance/schemas.test.cpp
   conformance/test_files.test.cpp
-  conformance/variable_values.test.cpp
+  conformance/variable_values.test.cpp)
+# judges.sh runs this one again with other versions of Terraform and with OpenTofu.
+tfpp_add_test(runner_judged JUDGED
   support/terraform.test.cpp
   terraform/predicates.test.cpp
+  terraform/real_providers.test.cpp
   terraform/working_directory.test.cpp)
 
 # Start the slow tests first.

@@ -137,7 +137,7 @@ void compare_with_terraform(const std::vector<std::string>& texts) {
     const Files files = {{"main.tf.json", text}};
     tfpp::Diagnostics errors;
     for (const tfpp::Diagnostic& one :
-         tfpp::check(tfpp::load(text), {.target = tfpp::Target{tfpp::Product::terraform, {1, 11}}}))
+         tfpp::check(tfpp::load(text), {.target = tfpp_test::TerraformJudge::target()}))
       if (one.severity == tfpp::Severity::error) errors.add(one);
     Verdict verdict = TerraformJudge::validate(files);
     // Terraform reports some of these errors only when it plans.

@@ -108,7 +108,8 @@ BOOST_AUTO_TEST_CASE(suggested_moves_keep_every_object, *tfpp_test::random_test(
     }
     const TemporaryDirectory out;
     before.project().save(out.path());
-    const WorkingDirectory directory(TerraformProgram("terraform"), out.path() / "root");
+    const WorkingDirectory directory(TerraformProgram(tfpp_test::TerraformJudge::program()),
+                                     out.path() / "root");
     BOOST_TEST_REQUIRE(directory.init({.run = without_settings()}));
     BOOST_TEST_REQUIRE(directory.apply({.run = without_settings()}));
     const SaveReport report = after.project().save(out.path(), {.moves = MoveHistory{}});

@@ -134,7 +134,7 @@ Judged judge(const RecordedCase& one, bool has_stub) {
   Judged out;
   bool rejects = false;
   try {
-    const tfpp::Target target{tfpp::Product::terraform, {1, 11}};
+    const tfpp::Target target = tfpp_test::TerraformJudge::target();
     for (const tfpp::Diagnostic& each :
          tfpp::check(tfpp::load_directory(directory.path().string(), {.target = target}),
                      {.target = target, .schemas = has_stub ? &stub() : nullptr})) {

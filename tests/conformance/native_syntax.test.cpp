@@ -52,8 +52,9 @@ BOOST_AUTO_TEST_CASE(terraform_fmt_leaves_random_documents_alone, *random_test()
   }
   std::vector<std::string> environment = environment_without("TF_");
   environment.emplace_back("CHECKPOINT_DISABLE=1");
-  const ProcessResult result = run_process(
-      {"terraform", "fmt", "-check", "-diff", "-no-color", folder.path().string()}, environment);
+  const ProcessResult result = run_process({tfpp_test::TerraformJudge::program(), "fmt", "-check",
+                                            "-diff", "-no-color", folder.path().string()},
+                                           environment);
   BOOST_TEST(result.status == 0, "TFPP_TEST_SEED=" << test_seed() << '\n'
                                                    << result.out << result.err);
 }

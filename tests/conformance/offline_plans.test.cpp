@@ -101,7 +101,8 @@ BOOST_AUTO_TEST_CASE(every_known_value_equals_terraforms, *tfpp_test::random_tes
     }
     const TemporaryDirectory out;
     project.add(root).save(out.path());
-    const WorkingDirectory directory(TerraformProgram("terraform"), out.path() / "root");
+    const WorkingDirectory directory(TerraformProgram(tfpp_test::TerraformJudge::program()),
+                                     out.path() / "root");
     BOOST_TEST_REQUIRE(directory.init({.run = without_settings()}));
     tfpp_test::KnownValues known;
     known.compare(plan_offline(project).at("root"), directory.plan({.run = without_settings()}));

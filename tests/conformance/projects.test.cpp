@@ -89,7 +89,7 @@ BOOST_AUTO_TEST_CASE(three_roots_are_applied_in_order) {
   const TemporaryDirectory out;
   project.save(out.path());
 
-  const TerraformProgram program("terraform");
+  const TerraformProgram program(tfpp_test::TerraformJudge::program());
   ProjectApplyOptions options = isolated;
   std::string progress;
   options.on_root = [&](std::string_view root, std::size_t number, std::size_t count) {
@@ -119,8 +119,8 @@ BOOST_AUTO_TEST_CASE(applying_stops_at_the_first_failure) {
       Project().add(Root("first").add(wrong), Root("second").add(Output("o").value(1)));
   const TemporaryDirectory out;
   project.save(out.path());
-  const ProjectApplyResult result =
-      project.apply_in_order(TerraformProgram("terraform"), out.path(), isolated);
+  const ProjectApplyResult result = project.apply_in_order(
+      TerraformProgram(tfpp_test::TerraformJudge::program()), out.path(), isolated);
   BOOST_TEST(!result);
   BOOST_TEST(result.skipped == std::vector<std::string>{"second"});
   BOOST_TEST(
@@ -135,7 +135,8 @@ BOOST_AUTO_TEST_CASE(check_agrees_with_terraform_on_each_root, *tfpp_test::rando
     const TemporaryDirectory out;
     project.save(out.path());
     for (const std::string& root : project.in_order()) {
-      const WorkingDirectory directory(TerraformProgram("terraform"), out.path() / root);
+      const WorkingDirectory directory(TerraformProgram(tfpp_test::TerraformJudge::program()),
+                                       out.path() / root);
       const bool is_valid =
           directory.init(isolated.init) && directory.validate({.run = without_settings()});
       const std::string text = tfpp_test::read_file(directory.path() / "main.tf.json");

@@ -7,11 +7,13 @@
   convert  each file keeps its meaning in the other syntax, and `terraform fmt` leaves it alone
   cpp      the program from `tfpp cpp` compiles and writes the same configuration
 
+TFPP_TERRAFORM names Terraform or OpenTofu; the default is the `terraform` on PATH.
 repositories.tsv lists public repositories to run this on.
 """
 import argparse
 import collections
 import concurrent.futures
+import functools
 import json
 import os
 import random
@@ -22,6 +24,8 @@ import tempfile
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
+TERRAFORM = os.environ.get("TFPP_TERRAFORM") or "terraform"
+TERRAFORM = os.path.abspath(TERRAFORM) if os.sep in TERRAFORM else TERRAFORM
 NATIVE = (".tf", ".tfvars", ".tftest.hcl")
 JSON = (".tf.json", ".tfvars.json", ".tftest.json")
 LOAD_RULES = set(re.findall(r'"([\w-]+)",\s+load,', (ROOT / "include/tfpp/rules.def").read_text()))
@@ -45,6 +49,13 @@ def read(path):
 def write(path, text):
     path.parent.mkdir(parents=True, exist_ok=True)
     path.write_bytes(text.encode(errors="surrogateescape"))
+
+
+@functools.cache
+def target_flag():
+    """Returns the tool's --target for the product and version that TERRAFORM prints."""
+    product, version = re.match(r"(\w+) v(\d+\.\d+)", run(TERRAFORM, "version").stdout).groups()
+    return f"--target={product.lower()}:{version}"
 
 
 def suffix_of(path):
@@ -84,7 +95,7 @@ class Sweep:
                 write(self.work / "ours" / name, text)
                 write(self.work / "theirs" / name, text)
         run(self.tool, "fmt", self.work / "ours")
-        run("terraform", "fmt", cwd=self.work / "theirs")
+        run(TERRAFORM, "fmt", cwd=self.work / "theirs")
         for name, path in origins.items():
             if read(self.work / "ours" / name) == read(self.work / "theirs" / name):
                 self.record("same text")
@@ -113,11 +124,11 @@ class Sweep:
     def judge_reading(self, folder, case):
         path, text = case
         write(folder / "main.tf", text)
-        answer = run("terraform", "validate", "-json", cwd=folder).stdout
+        answer = run(TERRAFORM, "validate", "-json", cwd=folder).stdout
         if not answer:
             return ("Terraform crashes",)
         theirs = [each for each in json.loads(answer)["diagnostics"] if each["severity"] == "error"]
-        checked = run(self.tool, "check", "--target=terraform:1.11", "--format=github", "main.tf", cwd=folder)
+        checked = run(self.tool, "check", target_flag(), "--format=github", "main.tf", cwd=folder)
         if checked.returncode not in (0, 1):
             return "tfpp fails", f"{path}: {checked.stderr}"
         ours = [(int(line), summary.replace("%2C", ",").replace("%3A", ":"), rule) for line, summary, rule in re.findall(
@@ -144,7 +155,7 @@ class Sweep:
 
     def convert(self):
         self.each(self.judge_conversion, self.files(NATIVE + JSON))
-        changed = run("terraform", "fmt", "-check", "-diff", "-recursive", cwd=self.work)
+        changed = run(TERRAFORM, "fmt", "-check", "-diff", "-recursive", cwd=self.work)
         if changed.returncode != 0:
             self.record("not formatted", (changed.stdout + changed.stderr).decode()[:6000])
 
@@ -155,7 +166,8 @@ class Sweep:
         source = path
         for command, suffix in steps:
             target = folder / (path.name.removesuffix(suffix_of(path)) + suffix)
-            result = run(self.tool, command, source, "-o", target, "--target=terraform:1.11",  *self.schemas)
+            result = run(self.tool, command, source, "-o", target,
+                         "--target=terraform:1.11" if self.schemas else target_flag(), *self.schemas)
             if source == path and b"has errors" in result.stderr:
                 return ("does not load",)
             if result.returncode == 0:
@@ -173,7 +185,7 @@ class Sweep:
     def plan(self, folder, file):
         """Returns the planned changes, or the step that fails."""
         write(folder / ("main" + suffix_of(file)), read(file))
-        terraform = [os.environ["TFPP_TERRAFORM_OFFLINE"], "-schemas", self.options.schemas.resolve()] if self.schemas else ["terraform"]
+        terraform = [os.environ["TFPP_TERRAFORM_OFFLINE"], "-schemas", self.options.schemas.resolve()] if self.schemas else [TERRAFORM]
         for step in (["validate"], ["plan", "-input=false", "-out=plan"], ["show", "-json", "plan"]):
             result = run(*terraform, *step, cwd=folder)
             if result.returncode != 0:

@@ -13,6 +13,8 @@ import tempfile
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
+TERRAFORM = os.environ.get("TFPP_TERRAFORM") or "terraform"
+TERRAFORM = os.path.abspath(TERRAFORM) if os.sep in TERRAFORM else TERRAFORM
 STRINGS = ['""', '"a"', '"${x} %{y}"', r'"q\"\\\n"', '"é😀"', '"//"', '"null"']
 SINGLE = {
     "bool": ["true", "false"],
@@ -117,8 +119,8 @@ def sweep(options, rng, count):
         run(options.compiler, "-std=c++20", "-Wall", "-Wextra", "-Werror", "-DTFPP_SEPARATE_COMPILATION",
             f"-I{ROOT}/include", "main.cpp", options.archive.resolve(), "-lboost_json", "-o", "program")
         run("./program")
-        run("terraform", "apply", "-auto-approve", "-no-color")
-        run("./program", "read", text=run("terraform", "output", "-json"))
+        run(TERRAFORM, "apply", "-auto-approve", "-no-color")
+        run("./program", "read", text=run(TERRAFORM, "output", "-json"))
 
 
 def main():

@@ -1,14 +1,17 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "terraform.hpp"
 
+#include "known_differences.hpp"
 #include "preconditions.hpp"
 #include "process.hpp"
 #include "without_settings.hpp"
 #include <tfpp/terraform/program.hpp>
+#include <tfpp/write_options.hpp>
 
 #include <boost/json/value_to.hpp>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cstdlib>
 #include <iostream>
 #include <ostream>
@@ -140,6 +143,11 @@ void print(std::ostream& out, const std::vector<Complaint>& diagnostics) {
   }
 }
 
+bool is_terraform_required() {
+  return environment_variable("TFPP_REQUIRE_TERRAFORM") == "1" ||
+         !environment_variable("TFPP_TERRAFORM").empty();
+}
+
 }  // namespace
 
 tfpp::RunOptions without_settings() {
@@ -149,6 +157,8 @@ tfpp::RunOptions without_settings() {
     if (name.starts_with("TF_")) options.environment.push_back({std::string(name), {}});
   }
   options.environment.push_back({"TF_CLI_CONFIG_FILE", "/dev/null"});
+  // Without credentials, the s3 backend would ask the cloud's metadata service for some.
+  options.environment.push_back({"AWS_EC2_METADATA_DISABLED", "true"});
   // The runs are short and the tests use all cores. These settings save 40 % of the CPU time.
   options.environment.push_back({"GOGC", "400"});
   options.environment.push_back({"GOMAXPROCS", "1"});
@@ -168,39 +178,56 @@ std::ostream& operator<<(std::ostream& out, const TestReport& report) {
   return out;
 }
 
-bool TerraformJudge::available() { return is_program("terraform"); }
+bool TerraformJudge::available() { return is_program(program()); }
 
-std::string TerraformJudge::skip_message() { return "there is no terraform on PATH"; }
+std::string TerraformJudge::skip_message() {
+  return "install Terraform, or run `./dev judges` and name a program in TFPP_TERRAFORM";
+}
+
+tfpp::grammar::Target TerraformJudge::target() {
+  static const tfpp::grammar::Target found = [] {
+    const auto said = tfpp::TerraformProgram(program()).version(without_settings());
+    const std::size_t patch = said.version.find('.', said.version.find('.') + 1);
+    return tfpp::target(said.product, std::string_view(said.version).substr(0, patch));
+  }();
+  return found;
+}
+
+bool TerraformJudge::differs_in(std::string_view name) {
+  return std::ranges::any_of(known_behaviors, [&](const KnownBehavior& known) {
+    return known.name == name && is_same_program(known.program, target());
+  });
+}
 
 Verdict TerraformJudge::validate(const Files& files) {
-  return validate_in(Workspace(tfpp::TerraformProgram("terraform"), files));
+  return validate_in(Workspace(tfpp::TerraformProgram(program()), files));
 }
 
 Verdict TerraformJudge::get_and_validate(const Files& files) {
-  const Workspace workspace(tfpp::TerraformProgram("terraform"), files);
+  const Workspace workspace(tfpp::TerraformProgram(program()), files);
   static_cast<void>(workspace.run({"get", "-no-color"}));
   return validate_in(workspace);
 }
 
 Verdict TerraformJudge::init_and_validate(const Files& files) {
-  const Workspace workspace(tfpp::TerraformProgram("terraform"), files);
+  const Workspace workspace(tfpp::TerraformProgram(program()), files);
   const auto init = workspace.run({"init", "-backend=false", "-input=false", "-no-color"});
   if (init.status == 0) return validate_in(workspace);
   return {.diagnostics = {{.severity = "error", .summary = "terraform init", .detail = init.err}}};
 }
 
 Verdict TerraformJudge::plan(const Files& files) {
-  return plan_in(Workspace(tfpp::TerraformProgram("terraform"), files));
+  return plan_in(Workspace(tfpp::TerraformProgram(program()), files));
 }
 
 Verdict TerraformJudge::get_and_plan(const Files& files) {
-  const Workspace workspace(tfpp::TerraformProgram("terraform"), files);
+  const Workspace workspace(tfpp::TerraformProgram(program()), files);
   static_cast<void>(workspace.run({"get", "-no-color"}));
   return plan_in(workspace);
 }
 
 TestReport TerraformJudge::test(const Files& files) {
-  const Workspace workspace(tfpp::TerraformProgram("terraform"), files);
+  const Workspace workspace(tfpp::TerraformProgram(program()), files);
   const auto init = workspace.run({"init", "-backend=false", "-input=false", "-no-color"});
   if (init.status != 0) give_up("terraform init", init);
   const auto run = workspace.run({"test", "-json"});
@@ -210,11 +237,11 @@ TestReport TerraformJudge::test(const Files& files) {
 }
 
 std::map<std::string, json::value> TerraformJudge::outputs(const Files& files) {
-  return outputs_in(Workspace(tfpp::TerraformProgram("terraform"), files));
+  return outputs_in(Workspace(tfpp::TerraformProgram(program()), files));
 }
 
 std::map<std::string, json::value> TerraformJudge::init_and_outputs(const Files& files) {
-  const Workspace workspace(tfpp::TerraformProgram("terraform"), files);
+  const Workspace workspace(tfpp::TerraformProgram(program()), files);
   const auto init = workspace.run({"init", "-input=false", "-no-color"});
   if (init.status != 0) give_up("terraform init", init);
   return outputs_in(workspace);
@@ -226,7 +253,8 @@ bool ReplayJudge::available() {
 }
 
 std::string ReplayJudge::skip_message() {
-  return "TFPP_TERRAFORM_OFFLINE and TFPP_SCHEMAS do not point to recorded provider schemas";
+  return "set TFPP_TERRAFORM_OFFLINE and TFPP_SCHEMAS to a program that replays provider schemas "
+         "and to its schemas (docs/architecture/tests.md)";
 }
 
 Verdict ReplayJudge::validate(const Files& files) const {
@@ -246,8 +274,14 @@ ReplayJudge::Plan ReplayJudge::plan(const Files& files) const {
 }
 
 boost::unit_test::precondition needs_terraform() {
-  return run_if(TerraformJudge::available(), environment_variable("TFPP_REQUIRE_TERRAFORM") == "1",
+  return run_if(TerraformJudge::available(), is_terraform_required(),
                 TerraformJudge::skip_message());
+}
+
+boost::unit_test::precondition needs_providers() {
+  if (!environment_variable("TFPP_PROVIDERS").empty()) return needs_terraform();
+  return run_if(false, false,
+                "run `./dev judges` and set TFPP_PROVIDERS to build/judges/providers");
 }
 
 boost::unit_test::precondition needs_recorded_schemas() {

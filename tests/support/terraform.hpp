@@ -3,6 +3,7 @@
 
 #include "preconditions.hpp"
 #include "scratch_directory.hpp"
+#include <tfpp/grammar/types.hpp>
 
 #include <boost/json/value.hpp>
 #include <boost/test/tree/decorator.hpp>
@@ -12,6 +13,7 @@
 #include <iosfwd>
 #include <map>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -50,11 +52,24 @@ struct TestReport {
   friend std::ostream& operator<<(std::ostream& out, const TestReport& report);
 };
 
-/// Runs the `terraform` on PATH, for configurations that need only the built-in provider.
+/// Runs Terraform or OpenTofu, for configurations that need only the built-in provider.
 class TerraformJudge {
  public:
   [[nodiscard]] static bool available();
   [[nodiscard]] static std::string skip_message();
+
+  /// The program that TFPP_TERRAFORM names, or else `terraform`.
+  [[nodiscard]] static std::string program() {
+    const std::string named = environment_variable("TFPP_TERRAFORM");
+    return named.empty() ? "terraform" : named;
+  }
+
+  /// The product and the major and minor version that the program prints.
+  [[nodiscard]] static tfpp::grammar::Target target();
+
+  /// Whether `known_behaviors` in known_differences.hpp lists `name` for the program. Compare it
+  /// with the outcome, so that an obsolete entry fails: `BOOST_TEST(ok != differs_in("name"))`.
+  [[nodiscard]] static bool differs_in(std::string_view name);
 
   /// `terraform validate`.
   [[nodiscard]] static Verdict validate(const Files& files);
@@ -111,9 +126,12 @@ class ReplayJudge {
 };
 
 /// Test decorators: `BOOST_AUTO_TEST_CASE(name, *needs_terraform())`. If Terraform is missing, the
-/// test is skipped with a message, or fails if TFPP_REQUIRE_TERRAFORM=1. Recorded schemas are
-/// required if TFPP_TERRAFORM_OFFLINE is set.
+/// test is skipped with a message, or fails if TFPP_REQUIRE_TERRAFORM=1 or TFPP_TERRAFORM is
+/// set. Recorded schemas are required if TFPP_TERRAFORM_OFFLINE is set.
 [[nodiscard]] boost::unit_test::precondition needs_terraform();
 [[nodiscard]] boost::unit_test::precondition needs_recorded_schemas();
+
+/// Like `needs_terraform`, and also needs the mirror of real providers that TFPP_PROVIDERS names.
+[[nodiscard]] boost::unit_test::precondition needs_providers();
 
 }  // namespace tfpp_test

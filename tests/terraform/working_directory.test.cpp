@@ -24,6 +24,7 @@ using namespace tfpp;
 using tfpp_test::FakeProgram;
 using tfpp_test::needs_terraform;
 using tfpp_test::Stopwatch;
+using tfpp_test::TerraformJudge;
 
 /// A temporary working directory that ignores the developer's Terraform settings.
 class Fixture {
@@ -41,7 +42,7 @@ class Fixture {
 
  private:
   TemporaryDirectory folder_{};
-  WorkingDirectory directory_{TerraformProgram("terraform"), folder_.path()};
+  WorkingDirectory directory_{TerraformProgram(TerraformJudge::program()), folder_.path()};
 };
 
 std::size_t line_here(std::source_location here = std::source_location::current()) {
@@ -324,13 +325,29 @@ BOOST_AUTO_TEST_CASE(backend_settings_come_from_files, *needs_terraform()) {
   doc.add(Terraform().backend("local", Body()), Output("o").value(1));
   directory->save("main.tf.json", doc);
   BackendConfig({{"path", "one.tfstate"}}).save((directory->path() / "a.json").string());
-  BackendConfig({{"path", "x${y}.tfstate"}})
+  BackendConfig({{"path", "two.tfstate"}})
       .save((directory->path() / "b.local.tfbackend.json").string());
   const InitResult init = directory->init(
       {.backend_config_files = {"a.json", "b.local.tfbackend.json"}, .run = directory.run()});
   BOOST_TEST_REQUIRE(init.ok, init.diagnostics.text());
   BOOST_TEST(directory->apply({.run = directory.run()}).ok);
-  BOOST_TEST(directory.read("x${y}.tfstate").find("\"outputs\"") != std::string::npos);
+  BOOST_TEST(directory.read("two.tfstate").find("\"outputs\"") != std::string::npos);
+}
+
+BOOST_AUTO_TEST_CASE(backend_settings_are_literal, *needs_terraform()) {
+  Fixture directory;
+  Document doc;
+  doc.add(Terraform().backend("local", Body()), Output("o").value(1));
+  directory->save("main.tf.json", doc);
+  BackendConfig({{"path", "x${y}.tfstate"}})
+      .save((directory->path() / "a.json").string(),
+            {.write = {.target = TerraformJudge::target()}});
+  const InitResult init =
+      directory->init({.backend_config_files = {"a.json"}, .run = directory.run()});
+  const bool is_literal = init.ok && directory->apply({.run = directory.run()}).ok &&
+                          std::filesystem::exists(directory->path() / "x${y}.tfstate");
+  BOOST_TEST(is_literal != TerraformJudge::differs_in("templates in backend files"),
+             init.diagnostics.text());
 }
 
 BOOST_AUTO_TEST_CASE(numbers_keep_all_digits, *needs_terraform()) {
@@ -405,10 +422,13 @@ BOOST_AUTO_TEST_CASE(test_files_run, *needs_terraform()) {
   BOOST_TEST(good.passed == 2U);
   BOOST_TEST_REQUIRE(good.files.size() == 1U);
   BOOST_TEST(good.files[0].path == "good.tftest.json");
-  BOOST_TEST((good.files[0].status == TestStatus::passed));
+  const auto reported = [](TestStatus status) {
+    return TerraformJudge::differs_in("status of test runs") ? TestStatus::pending : status;
+  };
+  BOOST_TEST((good.files[0].status == reported(TestStatus::passed)));
   BOOST_TEST_REQUIRE(good.files[0].runs.size() == 2U);
   BOOST_TEST(good.files[0].runs[1].name == "plans");
-  BOOST_TEST((good.files[0].runs[1].status == TestStatus::passed));
+  BOOST_TEST((good.files[0].runs[1].status == reported(TestStatus::passed)));
 
   directory.write("bad.tftest.json", R"({"run": [
     {"fails": {"variables": {"env": "prod"},
@@ -419,7 +439,7 @@ BOOST_AUTO_TEST_CASE(test_files_run, *needs_terraform()) {
   BOOST_TEST(!bad.ok);
   BOOST_TEST_REQUIRE(bad.files.size() == 1U);
   BOOST_TEST_REQUIRE(bad.files[0].runs.size() == 2U);
-  BOOST_TEST((bad.files[0].runs[0].status == TestStatus::failed));
+  BOOST_TEST((bad.files[0].runs[0].status == reported(TestStatus::failed)));
   BOOST_TEST_REQUIRE(bad.files[0].runs[0].diagnostics.size() == 1U);
   BOOST_TEST(bad.files[0].runs[0].diagnostics[0].summary == "Test assertion failed");
   BOOST_TEST(bad.files[0].runs[0].diagnostics[0].detail == "is not for dev");
@@ -449,8 +469,9 @@ BOOST_AUTO_TEST_CASE(formats_native_syntax, *needs_terraform()) {
 
 BOOST_AUTO_TEST_CASE(reports_the_terraform_version, *needs_terraform()) {
   Fixture directory;
+  const bool is_opentofu = directory->program().run({"-help"}).out.starts_with("Usage: tofu");
   const TerraformVersion version = directory->program().version(directory.run());
-  BOOST_TEST((version.product == grammar::Product::terraform));
+  BOOST_TEST((version.product == (is_opentofu ? Product::opentofu : Product::terraform)));
   BOOST_TEST(version.version.starts_with("1."));
   BOOST_TEST(!version.platform.empty());
 }

@@ -1,0 +1,50 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: BSL-1.0
+# Runs the runner's tests and the examples with the programs that `./dev judges` installs, and compares the recorded
+# cases with those programs and with the `terraform` on PATH.
+#
+#     tests/judges.sh BUILD_DIR [JUDGES_DIR]
+#
+# BUILD_DIR is a finished build, such as build/dev. JUDGES_DIR is build/judges by default.
+set -euo pipefail
+root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
+build=${1:?usage: tests/judges.sh BUILD_DIR [JUDGES_DIR]}
+judges=${2:-$root/build/judges}
+[[ $judges == /* ]] || judges=$PWD/$judges
+status=0
+
+export CHECKPOINT_DISABLE=1 GOGC=400 GOMAXPROCS=1
+[[ ! -d $judges/providers ]] || export TFPP_PROVIDERS=$judges/providers
+[[ ! -f $judges/offline.tfrc ]] || export TF_CLI_CONFIG_FILE=$judges/offline.tfrc
+
+# verify_recording TITLE PROGRAM
+verify_recording() {
+  local name="recorded cases with $1" output code=0
+  output=$(TFPP_TERRAFORM=$2 "$root/tools/record_cases.py" --verify "$root/tests/cases" 2>&1) || code=$?
+  case $code in
+    0) echo "$name: passed" ;;
+    77) echo "$name: skipped ($output)" ;;
+    *)
+      printf '%s\n%s: FAILED\n' "$output" "$name"
+      status=1
+      ;;
+  esac
+}
+
+# judge_with TITLE PROGRAM
+judge_with() {
+  if [[ ! -x $2 ]]; then
+    printf '%s with %s: skipped (install it with ./dev judges)\n' 'runner and examples' "$1" 'recorded cases' "$1"
+    return
+  fi
+  echo "Runner and examples with $1"
+  # aws_web_stack is judged by the program that replays provider schemas, whatever TFPP_TERRAFORM says.
+  TFPP_TERRAFORM=$2 "$root/tools/counted_ctest.py" --test-dir "$build" --output-on-failure --no-tests=error \
+    --parallel "$(getconf _NPROCESSORS_ONLN)" -R '^runner_judged$|^examples/.*/terraform$' -E aws_web_stack || status=1
+  verify_recording "$@"
+}
+
+verify_recording 'the terraform on PATH' terraform
+judge_with 'Terraform 1.15' "$judges/bin/terraform"
+judge_with 'OpenTofu 1.11' "$judges/bin/tofu"
+exit "$status"
