@@ -23,6 +23,13 @@ target_compile_definitions(tfpp_test_support PUBLIC
   TFPP_TEST_CASES="${CMAKE_CURRENT_SOURCE_DIR}/cases")
 target_link_libraries(tfpp_test_support
   PUBLIC tfpp::compiled tfpp_developer_warnings Boost::unit_test_framework)
+# Newer g++ blames each `BOOST_TEST(condition, a << b)` for a conversion inside Boost.Test. The option
+# must follow the warnings, so it needs a target.
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13)
+  add_library(tfpp_boost_test_options INTERFACE)
+  target_compile_options(tfpp_boost_test_options INTERFACE -Wno-conversion)
+  target_link_libraries(tfpp_test_support PUBLIC tfpp_boost_test_options)
+endif()
 # On Windows, `main` comes from windows/BoostConfig.cmake.
 if(WIN32)
   target_sources(tfpp_test_support PRIVATE windows/no_terraform.cpp)

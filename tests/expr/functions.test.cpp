@@ -187,17 +187,19 @@ BOOST_AUTO_TEST_CASE(variadic_arguments_can_be_omitted) {
   BOOST_TEST(to_native(fn::merge()) == "merge()");
 }
 
+boost::json::object signatures_of_terraform() {
+  const auto run = tfpp_test::run_process(
+      {tfpp_test::TerraformJudge::program(), "metadata", "functions", "-json"},
+      tfpp_test::environment_without("TF_"));
+  BOOST_TEST_REQUIRE(run.status == 0, run.err);
+  return boost::json::parse(run.out).at("function_signatures").as_object();
+}
+
 BOOST_AUTO_TEST_CASE(terraform_has_the_same_functions_with_the_same_parameters,
                      *tfpp_test::needs_terraform()) {
-  const auto run = tfpp_test::run_process({"terraform", "metadata", "functions", "-json"},
-                                          tfpp_test::environment_without("TF_"));
-  BOOST_TEST_REQUIRE(run.status == 0, run.err);
-  const auto said = boost::json::parse(run.out);
-  const auto& signatures = said.at("function_signatures").as_object();
-  std::set<std::string> known;
+  const boost::json::object signatures = signatures_of_terraform();
   for (const Call& call : calls) {
     BOOST_TEST_CONTEXT(call.native) {
-      known.insert(name_of(call));
       const auto* signature = signatures.if_contains(name_of(call));
       if (signature == nullptr) {
         BOOST_ERROR("terraform does not know it");
@@ -209,11 +211,23 @@ BOOST_AUTO_TEST_CASE(terraform_has_the_same_functions_with_the_same_parameters,
       BOOST_TEST(signature->as_object().contains("variadic_parameter") == call.is_variadic);
     }
   }
-  // Later versions have more functions, which are available through `call`.
-  const auto version = tfpp_test::run_process({"terraform", "version", "-json"},
-                                              tfpp_test::environment_without("TF_"));
-  if (version.out.find("\"1.11.") == std::string::npos) return;
-  for (const auto& [name, signature] : signatures) {
+}
+
+// Other versions have more functions, which are available through `call`.
+boost::test_tools::assertion_result is_terraform_1_11(boost::unit_test::test_unit_id) {
+  using tfpp_test::TerraformJudge;
+  boost::test_tools::assertion_result result(
+      TerraformJudge::available() && TerraformJudge::target().product == terraform &&
+      TerraformJudge::target().version == grammar::Version{1, 11});
+  result.message() << "install Terraform 1.11";
+  return result;
+}
+
+BOOST_AUTO_TEST_CASE(terraform_1_11_has_no_other_functions,
+                     *boost::unit_test::precondition(is_terraform_1_11)) {
+  std::set<std::string> known;
+  for (const Call& call : calls) known.insert(name_of(call));
+  for (const auto& [name, signature] : signatures_of_terraform()) {
     if (name.find("::") == std::string_view::npos)
       BOOST_TEST(known.contains(std::string(name)), name << " is missing in fn::");
   }

@@ -12,6 +12,8 @@ boost::unit_test::precondition needs_terraform() {
   return run_if(false, false, "tfpp cannot run Terraform on Windows");
 }
 
+bool TerraformJudge::available() { return false; }
+tfpp::grammar::Target TerraformJudge::target() { std::abort(); }
 Verdict TerraformJudge::validate(const Files& /*files*/) { std::abort(); }
 Verdict TerraformJudge::init_and_validate(const Files& /*files*/) { std::abort(); }
 std::ostream& operator<<(std::ostream& /*out*/, const Verdict& /*verdict*/) { std::abort(); }

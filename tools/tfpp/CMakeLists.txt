@@ -16,6 +16,10 @@ add_executable(tfpp_command
   target.cpp terminal.cpp)
 set_target_properties(tfpp_command PROPERTIES OUTPUT_NAME tfpp)
 target_include_directories(tfpp_command SYSTEM PRIVATE ${DTL_INCLUDE_DIR})
+# dtl 1.20 has an invalid member function that nothing calls. Since version 15, g++ reports it anyway.
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 15)
+  target_compile_options(tfpp_command PRIVATE -Wno-template-body)
+endif()
 target_link_libraries(tfpp_command
   PRIVATE tfpp::compiled tfpp_generator_code tfpp_run_program tfpp_developer_warnings CLI11::CLI11)
 set_target_properties(tfpp_command PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)
