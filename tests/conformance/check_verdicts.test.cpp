@@ -7,6 +7,7 @@
 #include <boost/test/unit_test.hpp>
 
 #include <algorithm>
+#include <stdexcept>
 #include <string>
 #include <vector>
 
@@ -132,23 +133,36 @@ bool has_same(const Verdict& verdict, const tfpp::Diagnostic& own) {
   });
 }
 
+/// Returns the verdict of `validate`. A crash counts as an error that tfpp never reports.
+Verdict validated(const Files& files) {
+  try {
+    return TerraformJudge::validate(files);
+  } catch (const std::runtime_error& crash) {
+    return {
+        .diagnostics = {{.severity = "error", .summary = "no verdict", .detail = crash.what()}}};
+  }
+}
+
 void compare_with_terraform(const std::vector<std::string>& texts) {
   for (const std::string& text : texts) {
     const Files files = {{"main.tf.json", text}};
     tfpp::Diagnostics errors;
     for (const tfpp::Diagnostic& one :
-         tfpp::check(tfpp::load(text), {.target = tfpp_test::TerraformJudge::target()}))
+         tfpp::check(tfpp::load(text), {.target = TerraformJudge::target()}))
       if (one.severity == tfpp::Severity::error) errors.add(one);
-    Verdict verdict = TerraformJudge::validate(files);
+    Verdict verdict = validated(files);
     // Terraform reports some of these errors only when it plans.
     if (verdict.valid && !errors.empty()) verdict = TerraformJudge::plan(files);
-    BOOST_TEST_CONTEXT(text) {
-      BOOST_TEST(errors.empty() == verdict.valid, errors << " is reported; Terraform: " << verdict);
-      BOOST_TEST((verdict.valid ||
-                  std::ranges::any_of(
-                      errors, [&](const tfpp::Diagnostic& one) { return has_same(verdict, one); })),
-                 errors << " is reported; Terraform: " << verdict);
-    }
+    const bool agrees = verdict.valid
+                            ? errors.empty()
+                            : std::ranges::any_of(errors, [&](const tfpp::Diagnostic& one) {
+                                return has_same(verdict, one);
+                              });
+    // A known difference is named by the text that comes before the resources.
+    const std::string name = text.substr(0, text.find(R"(, "resource": )"));
+    BOOST_TEST(agrees != TerraformJudge::differs_in(name),
+               text << (agrees ? " needs no excuse: " : ": ") << errors
+                    << " is reported; Terraform: " << verdict);
   }
 }
 

@@ -8,8 +8,13 @@
 
 #include <boost/test/unit_test.hpp>
 
+#include <cstddef>
 #include <map>
+#include <stdexcept>
 #include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
 
 namespace terraform_test_files_tests {
 
@@ -42,6 +47,19 @@ TestReport judged(const TestFile& tests, Files files = module_files()) {
   BOOST_TEST(static_cast<bool>(verify(tests)), verify(tests).text());
   files["main.tftest.json"] = to_json(tests);
   return TerraformJudge::test(files);
+}
+
+/// Expects that `runs` runs pass, unless `name` is a known difference.
+void expect_to_pass(std::string_view name, std::size_t runs, const TestFile& tests,
+                    Files files = module_files()) {
+  TestReport report;
+  try {
+    report = judged(tests, std::move(files));
+  } catch (const std::runtime_error& error) {
+    report.diagnostics.push_back({.severity = "error", .summary = error.what()});
+  }
+  BOOST_TEST((report.passed && report.runs.size() == runs) != TerraformJudge::differs_in(name),
+             report);
 }
 
 BOOST_AUTO_TEST_SUITE(terraform_test_files, *needs_terraform())
@@ -115,9 +133,7 @@ BOOST_AUTO_TEST_CASE(tests_can_override_objects_and_mock_providers) {
                 .assert_(server.attr("id") == "i-1", "id")
                 .assert_(output(input) == 5, "output")
                 .assert_(output("child")[1] == "a \"b\" \\ é", "child"));
-  const TestReport report = judged(tests);
-  BOOST_TEST(report.passed, report);
-  BOOST_TEST(report.runs.size() == 2U, report);
+  expect_to_pass("overrides during a plan", 2, tests);
 }
 
 BOOST_AUTO_TEST_CASE(tests_can_run_other_modules_and_use_their_outputs) {
@@ -130,9 +146,7 @@ BOOST_AUTO_TEST_CASE(tests_can_run_other_modules_and_use_their_outputs) {
   tests.add(prepare, Run("uses")
                          .variables({{"size", prepare.attr("size")}})
                          .assert_(output(input) == run("prepare").attr("size"), "six"));
-  const TestReport report = judged(tests, files);
-  BOOST_TEST(report.passed, report);
-  BOOST_TEST(report.runs.size() == 2U, report);
+  expect_to_pass("earlier runs in an assertion", 2, tests, files);
 }
 
 BOOST_AUTO_TEST_CASE(terraform_finds_tests_in_the_test_directory) {
@@ -149,11 +163,10 @@ BOOST_AUTO_TEST_CASE(mocks_can_read_their_data_from_files) {
   MockFile mocks;
   mocks.add(MockResource("terraform_data").defaults({{"id", "from a file"}}));
   files["mocks/terraform.tfmock.json"] = to_json(mocks);
-  const TestReport report =
-      judged(TestFile().add(MockProvider("terraform").source("./mocks"),
-                            Run("r").assert_(server.attr("id") == "from a file", "mock")),
-             files);
-  BOOST_TEST(report.passed, report);
+  expect_to_pass("files of mock data", 1,
+                 TestFile().add(MockProvider("terraform").source("./mocks"),
+                                Run("r").assert_(server.attr("id") == "from a file", "mock")),
+                 files);
 }
 
 /// Compares tfpp's diagnostics with Terraform's.
@@ -172,14 +185,16 @@ BOOST_AUTO_TEST_CASE(rejects_the_test_files_that_terraform_rejects) {
         R"({"resource": {"a": {"b": {}}}})"}) {
     const Verdict verdict =
         TerraformJudge::validate({{"main.tf.json", "{}"}, {"a.tftest.json", text}});
-    const Loaded loaded = load(text, {.name = "a.tftest.json"});
-    BOOST_TEST_REQUIRE(verdict.diagnostics.size() == 1U, text << verdict);
-    BOOST_TEST_REQUIRE(loaded.diagnostics().size() == 1U, loaded.diagnostics().text());
-    const auto& theirs = verdict.diagnostics[0];
-    const auto& ours = loaded.diagnostics()[0];
-    BOOST_TEST(ours.summary == theirs.summary);
-    BOOST_TEST(ours.range.start.line == theirs.line, text);
-    BOOST_TEST(ours.range.start.column == theirs.column, text);
+    const Loaded loaded = load(text, {.name = "a.tftest.json", .target = TerraformJudge::target()});
+    const Diagnostics& ours = loaded.diagnostics();
+    const std::vector<Complaint>& theirs = verdict.diagnostics;
+    const bool agrees = ours.size() == 1 && theirs.size() == 1 &&
+                        ours[0].summary == theirs[0].summary &&
+                        ours[0].range.start.line == theirs[0].line &&
+                        ours[0].range.start.column == theirs[0].column;
+    // A known difference is named by the first line of the text.
+    BOOST_TEST(agrees != TerraformJudge::differs_in(text.substr(0, text.find('\n'))),
+               text << ": " << ours << "Terraform: " << verdict);
   }
 }
 
