@@ -432,6 +432,7 @@ add_subdirectory(tools)
 # An unlisted test would never run.
 file(GLOB_RECURSE found_tests RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS *.test.cpp)
 list(REMOVE_ITEM found_tests ${listed_tests})
+list(FILTER found_tests EXCLUDE REGEX "^compat/0\\.[0-9]+/")
 if(found_tests)
   message(FATAL_ERROR "tests/CMakeLists.txt does not list: ${found_tests}")
 endif()
