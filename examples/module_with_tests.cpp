@@ -47,9 +47,9 @@ TestFile tests() {
                .command(Command::plan)
                .variables({{"env", tmpl("not-{}", development.attr("name"))}})
                .expect_failures(env));
-  // Use a separate state, without the server from the earlier runs.
+  // Replace the server from the earlier runs, so that the override takes effect.
   file.add(Run("without_a_server")
-               .state_key("alone")
+               .plan_options(RunPlanOptions().replace(server))
                .override_resource(OverrideResource(server).values({{"output", {{"name", "none"}}}}))
                .assert_(output(name) == "none", "the name must come from the server"));
   return file;
