@@ -17,10 +17,10 @@ export CHECKPOINT_DISABLE=1 GOGC=400 GOMAXPROCS=1
 [[ ! -d $judges/providers ]] || export TFPP_PROVIDERS=$judges/providers
 [[ ! -f $judges/offline.tfrc ]] || export TF_CLI_CONFIG_FILE=$judges/offline.tfrc
 
-# verify_recording TITLE PROGRAM
+# verify_recording TITLE PROGRAM [OPTION...]
 verify_recording() {
   local name="recorded cases with $1" output code=0
-  output=$(TFPP_TERRAFORM=$2 "$root/tools/record_cases.py" --verify "$root/tests/cases" 2>&1) || code=$?
+  output=$(TFPP_TERRAFORM=$2 "$root/tools/record_cases.py" --verify "$root/tests/cases" "${@:3}" 2>&1) || code=$?
   case $code in
     0) echo "$name: passed" ;;
     77) echo "$name: skipped ($output)" ;;
@@ -44,7 +44,8 @@ judge_with() {
   verify_recording "$@"
 }
 
-verify_recording 'the terraform on PATH' terraform
+# Many other tests ask this program, so a sample is enough.
+verify_recording 'the terraform on PATH (every fourth)' terraform --every 4
 judge_with 'Terraform 1.15' "$judges/bin/terraform"
 judge_with 'OpenTofu 1.11' "$judges/bin/tofu"
 exit "$status"

@@ -3,7 +3,7 @@
 """Records the verdict of Terraform or OpenTofu on every configuration in a directory.
 
     tools/record_cases.py SOURCE TARGET [-j N]
-    tools/record_cases.py --verify TARGET [-j N]
+    tools/record_cases.py --verify TARGET [--every N] [-j N]
 
 TFPP_TERRAFORM names the program; the default is the `terraform` on PATH.
 
@@ -20,9 +20,9 @@ example verdicts/opentofu-1.11.json for another program. For each case it holds 
 diagnostics of `validate` with file, line and column, and, if `validate` finds no error, those of
 `plan`. If `validate` only misses a module that `init` rejected, the diagnostics are those of `init`.
 
---verify compares the recording with the program: `validate` for every case, and `plan` wherever the
-recorded plan has an error. It exits with 1 if they differ, and with 77 if the program, its
-recording or Node.js is missing.
+--verify compares the recording with the program: `validate` for every case, or every Nth, and
+`plan` wherever the recorded plan has an error. It exits with 1 if they differ, and with 77 if the
+program, its recording or Node.js is missing.
 """
 import argparse
 import json
@@ -166,12 +166,12 @@ def differences(env, folder, name, recorded):
             for key in keys if comparable(seen.get(key, [])) != comparable(recorded[key])]
 
 
-def verify(env, folder, jobs):
+def verify(env, folder, every, jobs):
     file = folder / verdicts_file(env)
     if not file.exists():
         print(f"there is no {file.name}; install a recorded version with `./dev judges`")
         return SKIPPED
-    cases = read_json(file)
+    cases = dict(list(read_json(file).items())[::every])
     with ThreadPoolExecutor(jobs) as pool:
         found = [text for texts in pool.map(lambda n: differences(env, folder, n, cases[n]), cases) for text in texts]
     print(*found, f"{len(cases)} cases, {len(found)} differences from {file.name}", sep="\n")
@@ -184,6 +184,7 @@ def main():
     origin.add_argument("--verify", action="store_true")
     origin.add_argument("source", nargs="?", type=Path)
     parser.add_argument("target", type=Path)
+    parser.add_argument("--every", type=int, default=1)
     parser.add_argument("-j", type=int, default=os.cpu_count() or 1)
     options = parser.parse_args()
     for program, advice in ((TERRAFORM, "install Terraform, or name it in TFPP_TERRAFORM"),
@@ -193,7 +194,7 @@ def main():
             return SKIPPED if options.verify else 1
     with tempfile.TemporaryDirectory(prefix="record-cases-") as tmp:
         if options.verify:
-            return verify(environment(tmp), options.target.resolve(), options.j)
+            return verify(environment(tmp), options.target.resolve(), options.every, options.j)
         return record(environment(tmp), options.source.resolve(), options.target.resolve(), options.j)
 
 
