@@ -92,7 +92,9 @@ case $mode in
       cat "$work/log"
       exit 1
     }
-    "${terraform[@]}" output -no-color >"$work/outputs"
+    # Each program words its warning about a module without outputs differently.
+    : >"$work/outputs"
+    [[ $("${terraform[@]}" output -json) == '{}' ]] || "${terraform[@]}" output -no-color >"$work/outputs"
     expect outputs "$name.outputs"
     ;;
 esac
