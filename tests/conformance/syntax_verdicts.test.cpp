@@ -273,7 +273,11 @@ std::string mutate(Random& random, const std::string& text) {
 BOOST_AUTO_TEST_SUITE(terraform_syntax_verdicts, *tfpp_test::needs_terraform())
 
 BOOST_AUTO_TEST_CASE(agrees_on_handwritten_inputs) {
-  compare_all({std::begin(syntax_texts), std::end(syntax_texts)});
+  std::vector<std::string> texts(std::begin(syntax_texts), std::end(syntax_texts));
+  // OpenTofu stops at a function of an unknown provider, before it parses the other inputs.
+  if (TerraformJudge::target().product == tfpp::grammar::Product::opentofu)
+    std::erase_if(texts, [](const std::string& text) { return text.starts_with("${provider::"); });
+  compare_all(texts);
 }
 
 BOOST_AUTO_TEST_CASE(agrees_on_mutated_inputs, *tfpp_test::random_test()) {
