@@ -25,9 +25,7 @@ endif()
 
 configure_package_config_file(cmake/tfppConfig.cmake.in tfppConfig.cmake
   INSTALL_DESTINATION ${package_dir} PATH_VARS data_dir CMAKE_INSTALL_BINDIR NO_SET_AND_CHECK_MACRO)
-# Before 1.0, a new minor version may be incompatible.
-write_basic_package_version_file(tfppConfigVersion.cmake
-  COMPATIBILITY SameMinorVersion ARCH_INDEPENDENT)
+configure_file(cmake/tfppConfigVersion.cmake.in tfppConfigVersion.cmake @ONLY)
 install(FILES
   cmake/tfppGenerate.cmake
   ${CMAKE_CURRENT_BINARY_DIR}/tfppConfig.cmake

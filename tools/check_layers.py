@@ -9,6 +9,8 @@ Usage: tools/check_layers.py [ROOT]
 - Includes form no cycle. The one exception is a header that ends with its own NAME.ipp.
 - Headers that docs/headers.md assigns to tfpp::core reach neither Boost nor a standard header that
   is expensive to compile.
+- compat/ and the headers that forward a path of release 0.1 are in no layer. Any header may include
+  compat/, and none may include a forwarding header.
 """
 import graphlib
 import re
@@ -17,6 +19,7 @@ from pathlib import Path, PurePosixPath
 
 INCLUDE = re.compile(r'\s*#\s*include\s*[<"]([^>"]+)[>"]')
 EXPENSIVE = {"filesystem", "iomanip", "iostream", "regex", "sstream"}
+FORWARDS = "// Forwards a path of release 0.1."
 
 
 def read_includes(root):
@@ -36,6 +39,22 @@ def without_definitions(headers):
         header: {name: line for name, line in includes.items() if name != header[:-4] + ".ipp"}
         for header, includes in headers.items()
     }
+
+
+def forwarding_headers(root, headers):
+    return {header for header in headers if FORWARDS in (root / "include" / header).read_text(encoding="utf-8")}
+
+
+def without_compat(headers, forwarding):
+    """Drops compat/ and the forwarding headers."""
+    return {header: includes for header, includes in headers.items()
+            if not header.startswith("tfpp/compat/") and header not in forwarding}
+
+
+def forwarding_problems(headers, forwarding):
+    for header, includes in headers.items():
+        for included in sorted(includes.keys() & forwarding):
+            yield f"include/{header}:{includes[included]}: <{included}> is only for programs of release 0.1"
 
 
 def is_at_root(header):
@@ -100,8 +119,10 @@ def main():
     root = Path(sys.argv[1]) if len(sys.argv) > 1 else Path(__file__).resolve().parent.parent
     layers = ["tfpp/" + name for name in (root / "tools/layers.txt").read_text().split()]
     headers = read_includes(root)
-    declarations = without_definitions(headers)
+    forwarding = forwarding_headers(root, headers)
+    declarations = without_definitions(without_compat(headers, forwarding))
     problems = [
+        *forwarding_problems(headers, forwarding),
         *layer_problems(declarations, layers),
         *cycle_problems(declarations),
         *core_problems(headers, (root / "docs/headers.md").read_text(encoding="utf-8")),

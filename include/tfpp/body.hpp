@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/base/included.hpp>
+#include <tfpp/compat/macros.hpp>
 #include <tfpp/expr/reference.hpp>
 #include <tfpp/file_kind.hpp>
 #include <tfpp/fwd.hpp>
@@ -201,6 +202,8 @@ class FluentBody : public detail::BodyStore {
   /// @throws Error if this block does not allow `dynamic` blocks.
   Derived& dynamic(const Dynamic& blocks) TFPP_LIFETIMEBOUND;
 
+  /// Internal: the name in release 0.1.
+  TFPP_DEPRECATED("erase") Derived& unset(const Name& name) { return erase(name); }
   /// Removes an argument. Does nothing if it is not set.
   ///
   ///     .set("a", 1).set("b", 2).erase("a")  // "b": 2

@@ -14,6 +14,7 @@
 
 #include <tfpp/base/output.hpp>
 #include <tfpp/base/stable_sort.hpp>
+#include <tfpp/compat/macros.hpp>
 #include <tfpp/diagnostic/finding.hpp>
 #include <tfpp/diagnostic/json_report.hpp>
 #include <tfpp/diagnostic/shown_line.hpp>
@@ -73,7 +74,7 @@ struct Diagnostic {
   SourceRange range = SourceRange();  // With braces, g++ 12 gives false warnings at -O3.
   /// The C++ line of the `set` call for the argument, or else the line that built the innermost
   /// enclosing block, if this program built it. The column is 0.
-  std::optional<SourceRange> built_at{};
+  std::optional<SourceRange> TFPP_RENAMED(built_at, made_at){};
   /// A second location, such as the first of two conflicting declarations.
   std::optional<SourceRange> related{};
   /// The caption for `related`.
@@ -153,6 +154,8 @@ class Diagnostics {
   /// Returns the number of warnings. Linear.
   [[nodiscard]] std::size_t warning_count() const noexcept { return size() - error_count(); }
 
+  /// Internal: the name in release 0.1.
+  TFPP_DEPRECATED("sort") void settle() { sort(); }
   /// Sorts stably by file and position. O(n log n).
   void sort() {
     detail::sort_stably(list_.begin(), list_.end(), [](const Diagnostic& a, const Diagnostic& b) {
@@ -328,11 +331,11 @@ inline void append_json(JsonReport& report, const Diagnostic& diagnostic) {
   report.member("detail", diagnostic.detail);
   if (!diagnostic.address.empty()) report.member("address", diagnostic.address);
   if (!diagnostic.rule.empty()) report.member("rule", diagnostic.rule);
-  if (diagnostic.built_at) {
+  if (diagnostic.TFPP_RENAMED(built_at, made_at)) {
     report.key("built_at");
     report.begin_object();
-    report.member("filename", diagnostic.built_at->file);
-    report.member("line", diagnostic.built_at->start.line);
+    report.member("filename", diagnostic.TFPP_RENAMED(built_at, made_at)->file);
+    report.member("line", diagnostic.TFPP_RENAMED(built_at, made_at)->start.line);
     report.end_object();
   }
   if (has_location(diagnostic)) append_json_range(report, diagnostic);
@@ -344,9 +347,9 @@ inline void append_json(JsonReport& report, const Diagnostic& diagnostic) {
 
 inline std::string Diagnostic::text() const {
   std::string out;
-  const bool is_nameless = built_at && range.file.empty();
+  const bool is_nameless = TFPP_RENAMED(built_at, made_at) && range.file.empty();
   if (is_nameless) {
-    detail::append_location(out, *built_at);
+    detail::append_location(out, *TFPP_RENAMED(built_at, made_at));
   } else if (detail::has_location(*this)) {
     detail::append_location(out, range);
   }
@@ -364,8 +367,8 @@ inline std::string Diagnostic::text() const {
     detail::append_location(out += "  ", *related);
     (out += related_note) += '\n';
   }
-  if (built_at && !is_nameless) {
-    detail::append_location(out += "  ", *built_at);
+  if (TFPP_RENAMED(built_at, made_at) && !is_nameless) {
+    detail::append_location(out += "  ", *TFPP_RENAMED(built_at, made_at));
     out += "built here\n";
   }
   return out;

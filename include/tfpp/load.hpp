@@ -120,3 +120,7 @@ Loaded load_with_schemas(std::string text, const LoadOptions& options);
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/load.ipp>
 #endif
+
+#ifdef TFPP_API_0_1
+#include <tfpp/compat/load.hpp>
+#endif

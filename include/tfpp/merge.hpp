@@ -3,6 +3,7 @@
 
 #include <tfpp/base/output.hpp>
 #include <tfpp/compare.hpp>
+#include <tfpp/compat/macros.hpp>
 #include <tfpp/edit/document_editor.hpp>
 #include <tfpp/edit/filter.hpp>
 #include <tfpp/edit/override.hpp>
@@ -24,14 +25,14 @@ inline namespace v1 {
 /// A declaration that `merge` skipped because the destination already has a conflicting one.
 struct MergeConflict {
   /// The skipped declaration, such as `resource "aws_instance" "web"` or `locals value "x"`.
-  std::string declaration{};
+  std::string TFPP_RENAMED(declaration, what){};
   /// The declaration that excludes it, such as `cloud` for `backend`. Empty for a duplicate.
-  std::string conflicts_with{};
+  std::string TFPP_RENAMED(conflicts_with, beside){};
   /// The address of the block that contains the declaration in the source document.
   std::string address{};
   /// The C++ source locations of the block that was kept and of the block that was skipped.
-  std::source_location existing{};
-  std::source_location incoming{};
+  std::source_location TFPP_RENAMED(existing, there){};
+  std::source_location TFPP_RENAMED(incoming, here){};
   /// Whether the two declarations are equal, in which case nothing was lost.
   bool identical = false;
 
@@ -39,12 +40,14 @@ struct MergeConflict {
   ///
   ///     variable "env" is declared twice, at main.cpp:12 and at network.cpp:7
   [[nodiscard]] std::string message() const {
-    const std::string first = detail::to_text(existing);
-    const std::string second = detail::to_text(incoming);
-    if (conflicts_with.empty())
-      return detail::joined({declaration, " is declared twice, at ", first, " and at ", second});
-    return detail::joined({declaration, ", at ", second, ", cannot be combined with ",
-                           conflicts_with, ", at ", first, "; Terraform allows only one of them"});
+    const std::string first = detail::to_text(TFPP_RENAMED(existing, there));
+    const std::string second = detail::to_text(TFPP_RENAMED(incoming, here));
+    if (TFPP_RENAMED(conflicts_with, beside).empty())
+      return detail::joined(
+          {TFPP_RENAMED(declaration, what), " is declared twice, at ", first, " and at ", second});
+    return detail::joined({TFPP_RENAMED(declaration, what), ", at ", second,
+                           ", cannot be combined with ", TFPP_RENAMED(conflicts_with, beside),
+                           ", at ", first, "; Terraform allows only one of them"});
   }
 };
 

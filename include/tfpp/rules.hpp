@@ -3,6 +3,7 @@
 
 // The built-in rules: one constant per rule, and lookup by id for ids that come from users.
 
+#include <tfpp/compat/macros.hpp>
 #include <tfpp/error.hpp>
 
 #include <cstdint>
@@ -19,6 +20,9 @@ enum class RuleLevel : std::uint8_t {
   tool,      ///< Terraform has no such rule, but tfpp could not finish its work.
   lint,      ///< Terraform accepts violations; tfpp reports them on request.
   custom,    ///< A `CheckRule` that the caller supplied.
+  /// @cond
+  own TFPP_DEPRECATED("tool") = tool,
+  /// @endcond
 };
 
 /// The step that applies a rule.
@@ -74,3 +78,7 @@ inline constexpr Rule all_rules[] = {
 
 }  // namespace v1
 }  // namespace tfpp
+
+#ifdef TFPP_API_0_1
+#include <tfpp/compat/rules.hpp>
+#endif

@@ -92,7 +92,8 @@ TFPP_INLINE Diagnostics with_source_lines(const Diagnostics& diagnostics,
       if (offset < detail::count_in(range, "begin") || offset >= detail::count_in(range, "end"))
         continue;
       const SourcePosition line{0, detail::count_in(range, "line"), 0};
-      diagnostic.built_at = SourceRange{detail::string_in(range, "file"), line, line};
+      diagnostic.TFPP_RENAMED(built_at, made_at) =
+          SourceRange{detail::string_in(range, "file"), line, line};
       if (diagnostic.address.empty()) diagnostic.address = detail::string_in(range, "address");
     }
     out.add(std::move(diagnostic));

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/base/included.hpp>
+#include <tfpp/compat/macros.hpp>
 #include <tfpp/error.hpp>
 #include <tfpp/fwd.hpp>
 #include <tfpp/grammar/types.hpp>
@@ -111,6 +112,9 @@ enum class Order : std::uint8_t {
   sorted,
   /// Meta-arguments, then other arguments in insertion order, then nested blocks.
   canonical,
+  /// @cond
+  as_set TFPP_DEPRECATED("insertion") = insertion,
+  /// @endcond
 };
 
 /// How blocks are nested in JSON. It has no effect on native syntax.

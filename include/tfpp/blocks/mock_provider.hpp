@@ -3,6 +3,7 @@
 
 #include <tfpp/blocks/meta_arguments.hpp>
 #include <tfpp/blocks/overrides.hpp>
+#include <tfpp/compat/macros.hpp>
 
 #include <source_location>
 #include <string_view>
@@ -128,6 +129,8 @@ class MockProvider : public FluentBody<MockProvider>,
     return block(values);
   }
 
+  /// Internal: the name in release 0.1.
+  TFPP_DEPRECATED("ref") ProviderReference reference() const { return ref(); }
   /// Returns a reference to this configuration for use in `Run::providers`.
   ///
   ///     MockProvider("aws").alias("fake").ref()  // aws.fake

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/blocks/meta_arguments.hpp>
+#include <tfpp/compat/macros.hpp>
 
 #include <source_location>
 #include <string_view>
@@ -53,6 +54,8 @@ class Provider : public FluentBody<Provider> {
     return block("_", body, where);
   }
 
+  /// Internal: the name in release 0.1.
+  TFPP_DEPRECATED("ref") ProviderReference reference() const { return ref(); }
   /// Returns a reference to this configuration for use in `provider` and `providers`.
   ///
   ///     west.ref()  // aws.west

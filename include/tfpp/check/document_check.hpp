@@ -58,7 +58,8 @@ class DocumentCheck {
     if (!errors.are_fatal()) {
       const bool is_whole =
           document_.kind() == FileKind::configuration && !errors.may_lack_blocks();
-      const CheckedModule module(*loaded, {{&*loaded}}, target_, options_.directory, is_whole);
+      const CheckedModule module(*loaded, {{&*loaded}}, target_,
+                                 options_.TFPP_RENAMED(directory, folder), is_whole);
       found = downgrade_unread(module, found);
       const CheckOptions options = errors.adapted(options_);
       found.add(

@@ -65,7 +65,8 @@ class ModuleFilesCheck {
     if (!unwritable.empty()) return unwritable;
     LoadOptions load;
     load.target = options_.target;
-    const LoadedDirectory module = load_module(options_.directory, std::move(texts), load);
+    const LoadedDirectory module =
+        load_module(options_.TFPP_RENAMED(directory, folder), std::move(texts), load);
     return with_lines(check_directory(module, options_), module);
   }
 

@@ -5,6 +5,7 @@
 
 #include <tfpp/check/module/module.hpp>
 #include <tfpp/check/module/report.hpp>
+#include <tfpp/compat/macros.hpp>
 #include <tfpp/rules.hpp>
 #include <tfpp/schema.hpp>
 
@@ -93,7 +94,7 @@ struct CheckOptions {
   std::vector<CheckRule> rules{};
   /// The document's directory, used to find local modules. If empty, local modules are not checked.
   /// A `LoadedDirectory` uses its own path instead.
-  std::string directory{};
+  std::string TFPP_RENAMED(directory, folder){};
   /// Whether to warn about likely mistakes that Terraform accepts.
   bool lint = false;
   /// The ids of built-in or custom rules to disable. To silence a rule in a single block, add the

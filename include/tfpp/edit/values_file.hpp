@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/access.hpp>
+#include <tfpp/compat/macros.hpp>
 #include <tfpp/document.hpp>
 #include <tfpp/value.hpp>
 
@@ -32,6 +33,8 @@ class ValuesFile : public Document {
     DocumentAccess::header(*this).set(name, Literal(value));
     return derived();
   }
+  /// Internal: the name in release 0.1.
+  TFPP_DEPRECATED("erase") Derived& unset(const Name& name) { return erase(name); }
   /// Removes a value. Does nothing if it is not set.
   ///
   ///     values.erase("region");

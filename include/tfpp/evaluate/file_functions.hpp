@@ -159,7 +159,7 @@ class FileFunctions {
     const bool is_marked = (arguments[0].marks() | variables.deep_marks()) != EvaluatedMarks::none;
     if (is_marked || budget_.is_exhausted()) return {};
     if (!result.ok()) {
-      const EvaluationProblem& first = result.problems.front();
+      const EvaluationProblem& first = result.TFPP_RENAMED(problems, faults).front();
       const auto begin = source.begin();
       const auto line = std::count(begin, begin + static_cast<std::ptrdiff_t>(first.begin), '\n');
       return fail_template(arguments[0], static_cast<std::size_t>(line) + 1, first.summary,

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/compat/macros.hpp>
 #include <tfpp/diagnostic/finding.hpp>
 #include <tfpp/evaluate/provider_functions.hpp>
 #include <tfpp/evaluate/value.hpp>
@@ -107,10 +108,10 @@ struct Evaluated {
   /// Unknown if there are errors.
   EvaluatedValue value{};
   /// In the order in which Terraform reports them.
-  std::vector<EvaluationProblem> problems{};
+  std::vector<EvaluationProblem> TFPP_RENAMED(problems, faults){};
 
   /// Returns true if there are no problems. The value may still be unknown.
-  [[nodiscard]] bool ok() const noexcept { return problems.empty(); }
+  [[nodiscard]] bool ok() const noexcept { return TFPP_RENAMED(problems, faults).empty(); }
 };
 
 }  // namespace v1

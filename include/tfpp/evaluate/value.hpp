@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/base/stable_sort.hpp>
+#include <tfpp/compat/macros.hpp>
 #include <tfpp/evaluate/number.hpp>
 #include <tfpp/evaluate/type.hpp>
 #include <tfpp/text/normalization.hpp>
@@ -109,6 +110,8 @@ class EvaluatedValue {
   /// Returns true if neither the value nor any part of it is unknown.
   [[nodiscard]] bool is_wholly_known() const noexcept;
 
+  /// Internal: the name in release 0.1.
+  TFPP_DEPRECATED("as_bool") bool as_boolean() const { return as_bool(); }
   /// Returns the content of a bool.
   /// @pre `has_content()`, and the type is a boolean.
   [[nodiscard]] bool as_bool() const { return std::get<bool>(data_); }

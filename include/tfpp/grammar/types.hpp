@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/compat/macros.hpp>
+
 #include <compare>
 #include <cstddef>
 #include <cstdint>
@@ -186,7 +188,7 @@ struct Label {
   std::string_view name;
   NameKind kind = NameKind::identifier;
   /// The values that the label must not have, such as `count` for a variable.
-  List<Word> rejected{};
+  List<Word> TFPP_RENAMED(rejected, refused){};
 };
 
 /// How many blocks of a type one body may hold.

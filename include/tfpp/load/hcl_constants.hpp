@@ -105,7 +105,7 @@ inline std::optional<Value> compute_constant(std::string_view source, Evaluation
   EvaluationScope nothing;
   Evaluated result =
       Evaluator<WithoutCalls>(source, nothing, budget).evaluate(parsed.tree().root());
-  problems = std::move(result.problems);
+  problems = std::move(result.TFPP_RENAMED(problems, faults));
   if (!problems.empty() || !result.value.is_wholly_known()) return std::nullopt;
   return Value(ComputedConstant{result.value});
 }

@@ -49,7 +49,7 @@ class BuiltLines {
     if (entry == BlockTree::none &&
         diagnostic.violates(rules::unknown_type, rules::redundant_ignore_changes))
       entry = BlockFinder(loaded_).find(BlockAddress::parse(diagnostic.address));
-    if (entry != BlockTree::none) diagnostic.built_at = at(entry, offset);
+    if (entry != BlockTree::none) diagnostic.TFPP_RENAMED(built_at, made_at) = at(entry, offset);
   }
 
   /// Returns the line of the innermost argument or block at `offset` that has a line. Linear in the

@@ -47,7 +47,7 @@ class BuiltBlockLocator {
     const BlockView block(loaded_->tape().at(found.block));
     if (diagnostic.address.empty()) diagnostic.address = block.address();
     diagnostic.path = path_at(*loaded_, places_, entry, offset);
-    diagnostic.built_at = lines_.at(entry, offset);
+    diagnostic.TFPP_RENAMED(built_at, made_at) = lines_.at(entry, offset);
   }
 
  private:

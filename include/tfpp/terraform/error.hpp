@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/base/output.hpp>
+#include <tfpp/compat/macros.hpp>
 #include <tfpp/error.hpp>
 
 #include <cstddef>
@@ -21,7 +22,11 @@ enum class TerraformFailure : std::uint8_t {
   canceled,      ///< The command was stopped through `RunOptions::stop`.
   killed,        ///< An external signal terminated the command.
   rejected,      ///< Terraform reported an error instead of a result.
-  unreadable     ///< The output is not in Terraform's format.
+  unreadable,    ///< The output is not in Terraform's format.
+  /// @cond
+  cancelled TFPP_DEPRECATED("canceled") = canceled,
+  refused TFPP_DEPRECATED("rejected") = rejected,
+  /// @endcond
 };
 
 /// Prints the failure in words: `timed out`.

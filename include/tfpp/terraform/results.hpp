@@ -189,3 +189,6 @@ Stream& operator<<(Stream& stream, const FormatResult& result) {
 
 }  // namespace v1
 }  // namespace tfpp
+
+// Names of release 0.1.
+#include <tfpp/compat/terraform.hpp>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/compat/macros.hpp>
 #include <tfpp/testing/matchers.hpp>
 #include <tfpp/view/path.hpp>
 
@@ -22,6 +23,8 @@ class Expectation {
   /// Expects the value at `path` to satisfy `matcher`. An invalid path does not throw; see `error`.
   Expectation(std::string_view path, Matcher matcher);
 
+  /// Internal: the name in release 0.1.
+  TFPP_DEPRECATED("error") const std::string& fault() const noexcept { return error(); }
   /// Returns why the path or the matcher is invalid, or an empty string if both are valid.
   [[nodiscard]] const std::string& error() const noexcept { return error_; }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/compat/macros.hpp>
 #include <tfpp/testing/match_record.hpp>
 #include <tfpp/value.hpp>
 
@@ -79,6 +80,8 @@ class Matcher {
     return out;
   }
 
+  /// Internal: the name in release 0.1.
+  TFPP_DEPRECATED("error") const std::string& fault() const noexcept { return error(); }
   /// Returns why the matcher is invalid (a malformed pattern, for example), or an empty string.
   [[nodiscard]] const std::string& error() const noexcept { return error_; }
   /// Describes the expected value for failure messages.
@@ -120,3 +123,7 @@ struct MemberMatcher {
 }  // namespace testing
 }  // namespace v1
 }  // namespace tfpp
+
+#ifdef TFPP_API_0_1
+#include <tfpp/compat/testing_namespace.hpp>
+#endif

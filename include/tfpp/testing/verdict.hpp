@@ -65,3 +65,7 @@ class [[nodiscard]] Verdict {
 }  // namespace testing
 }  // namespace v1
 }  // namespace tfpp
+
+#ifdef TFPP_API_0_1
+#include <tfpp/compat/testing_namespace.hpp>
+#endif

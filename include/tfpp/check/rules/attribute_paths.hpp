@@ -165,7 +165,8 @@ class AttributePathCheck {
     if (!parsed.ok()) return;
     TypedScope scope(scope_.types().exact(type));
     for (const EvaluationProblem& problem :
-         tfpp::evaluate(parsed.tree(), source, scope, scope_.budget()).problems) {
+         tfpp::evaluate(parsed.tree(), source, scope, scope_.budget())
+             .TFPP_RENAMED(problems, faults)) {
       problems_.add({rules::attribute_path, problem.summary, problem.detail},
                     {path.text.node(), begin + problem.begin - 1, problem.end - problem.begin},
                     path.severity);

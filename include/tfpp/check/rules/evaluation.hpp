@@ -217,7 +217,7 @@ class EvaluationCheck {
     if (tag == Tag::text || tag == Tag::expression) {
       const auto is_harmless = [&](const SyntaxTree& tree, std::string_view text) {
         const Evaluated result = tfpp::evaluate(tree, text, scope_, scope_.budget());
-        return result.problems.empty() && fits_any_template(result.value);
+        return result.ok() && fits_any_template(result.value);
       };
       if (!harmless_.cover(value, is_harmless)) report(scope_.evaluate(value).problems);
       return;

@@ -267,7 +267,7 @@ class ImportCheck {
     const ParsedSyntax parsed = parse_expression(source);
     if (!parsed.ok()) return true;
     const Evaluated key = tfpp::evaluate(parsed.tree(), source, scope, scope_.budget());
-    for (const EvaluationProblem& problem : key.problems) {
+    for (const EvaluationProblem& problem : key.TFPP_RENAMED(problems, faults)) {
       problems_.add(problem.finding(),
                     {to.node(), begin + problem.begin, problem.end - problem.begin});
     }
