@@ -201,6 +201,12 @@ BOOST_AUTO_TEST_CASE(fmt_filters_the_standard_input) {
   BOOST_TEST(result.out == formatted_text);
 }
 
+BOOST_AUTO_TEST_CASE(fmt_accepts_the_old_name_of_the_insertion_order) {
+  const ProcessResult result = tfpp_with_input("fmt --order as-set -", unformatted);
+  BOOST_TEST(result.status == 0);
+  BOOST_TEST(result.out == formatted_text);
+}
+
 BOOST_AUTO_TEST_CASE(fmt_skips_invalid_files_and_formats_the_others) {
   const Folder folder(Files{{"bad.tf.json", "{\"output\": }"}, {"main.tf.json", unformatted}});
   const ProcessResult result = tfpp({"fmt", folder.path()});

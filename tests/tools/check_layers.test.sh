@@ -57,4 +57,13 @@ expect fail 'no row assigns a header'
 header text/utf8.hpp tfpp/text/other.hpp
 header text/other.hpp tfpp/text/utf8.hpp
 expect fail 'form a cycle: tfpp/text/'
+header compat/old.hpp tfpp/text/utf8.hpp tfpp/value.hpp
+header text/utf8.hpp tfpp/compat/old.hpp
+expect pass '7 headers in order'
+header compat/old.hpp regex
+header text/utf8.hpp tfpp/compat/old.hpp
+expect fail 'old.hpp:2: tfpp::core must not include <regex>'
+echo '#include <tfpp/load.hpp>  // Forwards a path of release 0.1.' >"$root/include/tfpp/text/old.hpp"
+header tape/index.hpp tfpp/text/old.hpp
+expect fail 'index.hpp:2: <tfpp/text/old.hpp> is only for programs of release 0.1'
 exit "$failed"

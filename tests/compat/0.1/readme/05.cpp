@@ -1,0 +1,18 @@
+#include <tfpp/tfpp.hpp>
+using namespace tfpp;
+
+int main() {
+  const auto names = var<types::list(types::string)>("names");
+  const auto hosts = for_map(names, [](Expr name) {
+    return entry(name, tmpl("{}.example.com", fn::lower(name)));
+  });
+  Document doc;
+  doc.add(
+      Output("hosts").value(hosts),
+      Output("two").value(
+          "length(var.names) >= 2 ? slice(var.names, 0, 2) : []"_tf),
+      Output("text").value(tmpl("hosts:{}", template_for(names, [](Expr name) {
+                                  return tmpl(" {}", name);
+                                }))));
+  doc.save("main.tf.json");
+}
