@@ -14,6 +14,8 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 compiler=("${CXX:-g++}" -std=c++20 -O0 -Wall -Wextra -Wpedantic -Wconversion -Wshadow -Werror
   -I"$root/include" -DTFPP_SEPARATE_COMPILATION -DBOOST_TEST_DYN_LINK)
+# g++ is faster if it collects its garbage less often.
+"${compiler[0]}" --version | grep -q clang || compiler+=(--param=ggc-min-heapsize=1048576)
 libraries=("$build/libtfpp_run_program.a" "$build/libtfpp_compiled.a" -pthread
   -lboost_json -lboost_container -lboost_unit_test_framework)
 status=0
