@@ -323,6 +323,7 @@ tfpp_add_test(check RANDOM
   schema_diff.test.cpp)
 target_compile_definitions(tfpp_check_tests PRIVATE TFPP_DOCS="${PROJECT_SOURCE_DIR}/docs")
 tfpp_add_test(project RANDOM
+  compat/stored_data.test.cpp
   edit/deep_merge.test.cpp
   plan.test.cpp
   plan/offline_planner.test.cpp

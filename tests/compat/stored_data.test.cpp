@@ -1,0 +1,159 @@
+// SPDX-License-Identifier: BSL-1.0
+// Opens the files in data/, which earlier releases wrote.
+#include "compat/data/configuration.hpp"
+#include "compat/data/project.hpp"
+#include "support/scratch_directory.hpp"
+#include <tfpp/access.hpp>
+#include <tfpp/diff.hpp>
+#include <tfpp/load.hpp>
+#include <tfpp/schema.hpp>
+#include <tfpp/schema_diff.hpp>
+#include <tfpp/source_map.hpp>
+
+#include <boost/test/unit_test.hpp>
+
+#include <filesystem>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace stored_data_tests {
+
+using namespace tfpp;
+using Texts = std::vector<std::string>;
+
+std::filesystem::path stored(const char* name) {
+  return std::filesystem::path(TFPP_TEST_CASES).parent_path() / "compat/data" / name;
+}
+
+/// A copy of a stored project, to save into.
+struct StoredProject : tfpp_test::ScratchDirectory {
+  explicit StoredProject(const char* name) {
+    std::filesystem::copy(stored(name), path(), std::filesystem::copy_options::recursive);
+  }
+
+  [[nodiscard]] bool has(const char* name) const { return std::filesystem::exists(path() / name); }
+
+  /// Returns the differences between the saved `moved` blocks and those that lead along `names`.
+  [[nodiscard]] std::string moves_other_than(const Texts& names) const {
+    Document expected;
+    for (std::size_t i = 1; i < names.size(); ++i)
+      expected.add(Moved("terraform_data." + names[i - 1], "terraform_data." + names[i]));
+    const Loaded saved = load_file(path() / "app/moved.tf.json");
+    return equal(*saved, expected, {.comments = false}) ? "" : diff(expected, *saved).text();
+  }
+};
+
+/// Returns the address and the C++ line that the source map of `file` gives for `part` of it.
+std::string origin_of(const char* folder, const char* file, std::string_view part) {
+  Diagnostic reported;
+  reported.range.file = file;
+  reported.range.start.offset = tfpp_test::read_file(stored(folder) / file).find(part);
+  Diagnostics diagnostics;
+  diagnostics.add(reported);
+  const Diagnostic found = with_source_lines(diagnostics, stored(folder))[0];
+  if (!found.built_at) return "unknown";
+  return found.address + ' ' + found.built_at->file + ':' +
+         std::to_string(found.built_at->start.line);
+}
+
+BOOST_AUTO_TEST_SUITE(data_of_earlier_releases)
+
+BOOST_AUTO_TEST_CASE(configurations_load_with_their_meaning) {
+  for (const char* name : {"0.1/main.tf.json", "0.2/main.tf.json", "0.2/main.tf"}) {
+    BOOST_TEST_CONTEXT(name) {
+      const Loaded loaded = load_file(stored(name));
+      BOOST_TEST(loaded.diagnostics().text() == "");
+      BOOST_TEST(diff(stored_data::configuration(), *loaded).empty());
+      BOOST_TEST(loaded->at("terraform_data.web").get("input")["note"].as<std::string>() ==
+                 "a literal ${dollar}\n");
+    }
+  }
+}
+
+BOOST_AUTO_TEST_CASE(source_maps_lead_to_the_lines) {
+  for (const char* file : {"main.tf.json", "main.tf"}) {
+    BOOST_TEST(origin_of("0.2", file, "dev") == "var.env configuration.hpp:11");
+    BOOST_TEST(origin_of("0.2", file, "green") == "terraform_data.web configuration.hpp:13");
+    BOOST_TEST(origin_of("0.2", file, "dollar") == "terraform_data.web configuration.hpp:14");
+    BOOST_TEST(origin_of("0.2", file, "depends_on") == "output.id configuration.hpp:21");
+  }
+  BOOST_TEST(origin_of("0.2/project", "app/main.tf.json", "port") ==
+             "module.service project.hpp:21");
+}
+
+BOOST_AUTO_TEST_CASE(packed_schemas_have_all_that_was_packed) {
+  const LoadedSchemas packed = load_packed(stored("0.2/aws.tfpp-schemas"));
+  BOOST_TEST_REQUIRE(packed.diagnostics().text() == "");
+  BOOST_TEST(diff(*load_schemas(stored("schemas.json")), *packed).empty());
+  BOOST_TEST_REQUIRE(packed->providers().size() == 1U);
+  const ProviderSchema& aws = packed->providers()[0];
+  BOOST_TEST(aws.version() == "6.47.0");
+  BOOST_TEST(aws.configuration()["region"].is_optional());
+  BOOST_TEST(aws.find(SchemaKind::function, "arn_parse").parameters().size() == 1U);
+  BOOST_TEST(packed->data_source("aws_ami")["most_recent"].type().text() == "bool");
+
+  const SchemaItem instance = packed->resource("aws_instance");
+  BOOST_TEST(instance.version() == 2U);
+  BOOST_TEST(instance["ami"].is_required());
+  BOOST_TEST(instance["ami"].description() == "The image.");
+  BOOST_TEST(instance["id"].is_read_only());
+  BOOST_TEST(instance["password"].is_sensitive());
+  BOOST_TEST(instance["rules"].type().element()["port"].type().text() == "number");
+  BOOST_TEST(instance["tags"].is_deprecated());
+  BOOST_TEST(instance["disk"].is_block());
+  BOOST_TEST(instance["disk"].max_items() == 1U);
+}
+
+BOOST_AUTO_TEST_CASE(the_next_save_keeps_the_moves_and_removes_stale_files) {
+  const StoredProject folder("0.2/project");
+  folder.write({{"jobs/terraform.tfstate", "{}"}});
+  const SaveReport report = stored_data::project("third").save(folder.path());
+  const Texts stale{"app/main.tf.json.map",
+                    "app/moved.tf.json.map",
+                    "jobs/main.tf.json",
+                    "jobs/main.tf.json.map",
+                    "modules/service/main.tf.json.map",
+                    "modules/service/outputs.tf.map",
+                    "notes.txt"};
+  BOOST_TEST(report.removed == stale, boost::test_tools::per_element());
+  BOOST_TEST(report.edited.empty());
+  BOOST_TEST(!folder.has("notes.txt"));
+  BOOST_TEST(folder.has("jobs/terraform.tfstate"));
+  BOOST_TEST(folder.moves_other_than({"first", "second", "third"}) == "");
+}
+
+BOOST_AUTO_TEST_CASE(new_moves_join_the_recorded_ones) {
+  const StoredProject folder("0.2/project");
+  stored_data::project("fourth").save(folder.path(), {.moves = MoveHistory{.version = 4}});
+  BOOST_TEST(folder.moves_other_than({"first", "second", "third", "fourth"}) == "");
+}
+
+BOOST_AUTO_TEST_CASE(recorded_moves_keep_their_versions) {
+  const StoredProject folder("0.2/project");
+  stored_data::project("third").save(folder.path(),
+                                     {.moves = MoveHistory{.version = 4, .drop_before = 3}});
+  BOOST_TEST(folder.moves_other_than({"second", "third"}) == "");
+}
+
+BOOST_AUTO_TEST_CASE(the_manifest_tells_which_file_was_edited) {
+  const StoredProject folder("0.2/project");
+  folder.write({{"notes.txt", "Edited.\n"}});
+  const Project next = stored_data::project("third");
+  BOOST_CHECK_THROW(next.save(folder.path()), Error);
+  BOOST_TEST(next.save(folder.path(), {.overwrite_edits = true}).edited == Texts{"notes.txt"},
+             boost::test_tools::per_element());
+}
+
+BOOST_AUTO_TEST_CASE(the_next_save_finishes_an_interrupted_one) {
+  const StoredProject folder("0.2/interrupted");
+  const Project next = stored_data::project("third");
+  BOOST_TEST(next.save(folder.path()).edited.empty());
+  BOOST_TEST(next.is_current(folder.path()));
+  BOOST_TEST(load_file(folder.path() / "app/main.tf.json")->at("terraform_data.third").address() ==
+             "terraform_data.third");
+}
+
+BOOST_AUTO_TEST_SUITE_END()
+
+}  // namespace stored_data_tests
