@@ -51,6 +51,7 @@ nav:
       - docs/json-syntax.md
       - docs/rules/README.md
       - docs/command-line.md
+      - docs/compatibility.md
       - docs/naming.md
       - docs/performance.md
       - CHANGELOG.md
