@@ -32,7 +32,7 @@ BY_KIND = {
     "std::size_t": ["2"],
 }
 
-BY_NAME = {
+BY_NAME: dict[str, list[str]] = {
     "A": BLOCKS, "B": BLOCKS, "Blocks": BLOCKS, "Folders": BLOCKS,
     "Actions": ["tfpp::Action"],
     "Arguments": ["tfpp::Expr"],
