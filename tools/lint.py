@@ -17,11 +17,13 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 RELEASE_0_2 = "e2fb989"
-# Copies of what a release shipped or generated. They must stay as they were.
-FROZEN = re.compile(r"tests/compat/(0\.1|0\.2/generated)/")
+# Copies of what a release shipped, and what was generated from one. They must stay as they were.
+FROZEN = re.compile(r"tests/compat/(0\.1|0\.2/generated|0\.2/record)/")
 CXX_FLAGS = ["-std=c++20", "-Iinclude", "-Itests", "-Ibuild/tidy/tests/tfpp_generated", "-Itests/compat/0.2/generated",
              "-DBOOST_TEST_DYN_LINK", "-DTFPP_SEPARATE_COMPILATION",
              '-DTFPP_TEST_CASES=""', '-DTFPP_DOCS=""', '-DTFPP_COMMAND=""']
+
+INCLUDE = re.compile(r'^#include "(.*)"', re.MULTILINE)
 
 Command = list[str]
 
@@ -50,10 +52,11 @@ def tidy_commands(files: list[Path], scratch: Path) -> list[Command]:
     sources = [file for file in files if file.suffix in (".hpp", ".ipp", ".cpp")]
     tests = [file for file in sources if file.name.endswith(".test.cpp") and file.parts[0] == "tests"]
     programs = [file for file in sources if file.suffix == ".cpp" and file not in tests]
+    included = {file.parent / name for file in programs for name in INCLUDE.findall(file.read_text("utf-8"))}
     headers = [file for file in sources if file.suffix != ".cpp"]
     groups = {"library": [file for file in headers if file.parts[0] == "include"],
               "tests": [file for file in headers if file.parts[0] != "include"] + tests}
-    units = list(programs)
+    units = [file for file in programs if file not in included]
     for name, group in groups.items():
         if group:
             units.insert(0, scratch / f"{name}.cpp")
@@ -62,7 +65,7 @@ def tidy_commands(files: list[Path], scratch: Path) -> list[Command]:
     # The compiler spells a path as it was included, such as `tests/check/../support/x.hpp`.
     names = "|".join(re.escape("/".join(file.parts[-2:])) for file in sources)
     return [[program, "--quiet", "--config-file=.clang-tidy", f"--header-filter=(^|/)({names})$", str(unit),
-             "--", *CXX_FLAGS] for unit in units]
+             "--", *CXX_FLAGS, *["-DTFPP_API_0_1"] * unit.stem.endswith("_0_1")] for unit in units]
 
 
 def commands(files: list[Path], scratch: Path) -> list[Command]:
