@@ -60,7 +60,7 @@ skip() {
 terraform=("${TFPP_TERRAFORM:-terraform}")
 if [[ $mode == plan ]]; then
   [[ -n ${TFPP_TERRAFORM_OFFLINE:-} ]] ||
-    skip 'set TFPP_TERRAFORM_OFFLINE and TFPP_SCHEMAS to recorded provider schemas (docs/architecture/tests.md)'
+    skip 'set TFPP_TERRAFORM_OFFLINE and TFPP_SCHEMAS to recorded provider schemas (docs/test-data.md)'
   terraform=("$TFPP_TERRAFORM_OFFLINE" -schemas "$TFPP_SCHEMAS/$schemas")
 elif ! command -v "${terraform[0]}" >/dev/null; then
   if [[ ${TFPP_REQUIRE_TERRAFORM:-} == 1 || -n ${TFPP_TERRAFORM:-} ]]; then

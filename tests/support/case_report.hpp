@@ -7,7 +7,6 @@
 #include <boost/test/tree/observer.hpp>
 #include <boost/test/tree/test_case_counter.hpp>
 #include <boost/test/tree/traverse.hpp>
-#include <boost/test/unit_test_suite.hpp>
 
 #include <algorithm>
 #include <cstddef>
@@ -57,6 +56,6 @@ class CaseReport : public boost::unit_test::test_observer {
   std::size_t skipped_ = 0;
 };
 
-BOOST_TEST_GLOBAL_CONFIGURATION(CaseReport);
+inline CaseReport case_report;
 
 }  // namespace tfpp_test

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 // The programs that link tfpp::compiled and tfpp::terraform, as one translation unit.
 // The argument names the one to run.
+// NOLINTBEGIN(bugprone-suspicious-include)
 #include "programs/checking.cpp"
 #include "programs/custom_rule.cpp"
 #include "programs/editing.cpp"
@@ -15,6 +16,7 @@
 #include "programs/structs.cpp"
 #include "programs/unit_tests.cpp"
 #include "programs/versions.cpp"
+// NOLINTEND(bugprone-suspicious-include)
 
 #include <string_view>
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 // The programs that need only tfpp::core, as one translation unit.
 // The argument names the one to run.
+// NOLINTBEGIN(bugprone-suspicious-include)
 #include "programs/blocks.cpp"
 #include "programs/built_in_classes.cpp"
 #include "programs/comparing.cpp"
@@ -21,6 +22,7 @@
 #include "programs/typed_classes.cpp"
 #include "programs/typed_shapes.cpp"
 #include "programs/values.cpp"
+// NOLINTEND(bugprone-suspicious-include)
 
 #include <string_view>
 
