@@ -103,6 +103,7 @@ tfpp_add_test(syntax RANDOM
   grammar/provisioner_types.test.cpp
   grammar/type_keywords.test.cpp
   grammar/version_text.test.cpp
+  syntax/instance_address.test.cpp
   syntax/lexer.test.cpp
   syntax/parser.test.cpp
   syntax/printer.test.cpp
@@ -111,6 +112,7 @@ tfpp_add_test(syntax RANDOM
   syntax/tree.test.cpp
   text/bytes16.test.cpp
   text/code_point.test.cpp
+  text/encoding.test.cpp
   text/escape.test.cpp
   text/grapheme.test.cpp
   text/grapheme_cluster.test.cpp
@@ -118,6 +120,7 @@ tfpp_add_test(syntax RANDOM
   text/key_text.test.cpp
   text/normalization.test.cpp
   text/number.test.cpp
+  text/printable.test.cpp
   text/short_text.test.cpp
   text/utf8.test.cpp
   text/version_constraint.test.cpp

@@ -6,11 +6,15 @@
 #include <cerrno>
 #include <cstddef>
 #include <cstdint>
+#include <cstring>
 #include <string>
 
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
+
+/// Returns the reason for an `error` from `read_file`.
+inline std::string read_error_text(int error) { return std::strerror(error); }
 
 /// Returns the contents of the file at `path`. Sets `error` to `errno` on failure and to 0
 /// otherwise.
