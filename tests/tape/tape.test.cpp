@@ -6,6 +6,7 @@
 #include <cstddef>
 #include <string>
 #include <string_view>
+#include <thread>
 #include <utility>
 
 namespace tape_tape_tests {
@@ -124,6 +125,28 @@ BOOST_AUTO_TEST_CASE(detects_needed_escapes_when_appending) {
 BOOST_AUTO_TEST_CASE(rejects_sizes_that_overflow_the_header) {
   BOOST_TEST(node_size(0xFFFFFFFFU) == 0xFFFFFFFFU);
   BOOST_CHECK_THROW(static_cast<void>(node_size(std::size_t{0x100000000U})), Error);
+}
+
+BOOST_AUTO_TEST_CASE(a_tape_that_outlives_the_cache_of_its_thread_is_freed) {
+  bool is_cached_in_time = false;
+  bool is_cached_late = true;
+  std::thread([&] {
+    const auto is_cached = [] {
+      Tape().start_block();
+      const SpareBuffers::Buffer buffer = SpareBuffers::of_thread().blocks.take();
+      std::free(buffer.data);
+      return buffer.data != nullptr;
+    };
+    // Constructed before the cache is first used, so destroyed after it is closed.
+    static thread_local const struct Late {
+      bool (*probe)();
+      bool* result;
+      ~Late() { *result = probe(); }
+    } late{is_cached, &is_cached_late};
+    is_cached_in_time = is_cached();
+  }).join();
+  BOOST_TEST(is_cached_in_time);
+  BOOST_TEST(!is_cached_late);
 }
 
 BOOST_AUTO_TEST_SUITE_END()
