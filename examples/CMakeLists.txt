@@ -27,8 +27,18 @@ tfpp_add_example(json_comments apply)
 tfpp_add_example(json_block_types validate)
 tfpp_add_example(module_with_tests test)
 tfpp_add_example(aws_web_stack plan aws-v6-popular__assembled.json)
-tfpp_add_example(csv_to_resources apply ARGUMENTS ${CMAKE_CURRENT_SOURCE_DIR}/data)
 tfpp_add_example(streaming apply ARGUMENTS 3)
+
+find_library(CSV_LIBRARY csv)
+if(CSV_LIBRARY)
+  tfpp_add_example(csv_to_resources apply ARGUMENTS ${CMAKE_CURRENT_SOURCE_DIR}/data)
+  target_link_libraries(csv_to_resources PRIVATE ${CSV_LIBRARY})
+  add_test(NAME examples/csv_to_resources/forms
+    COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/csv_to_resources.test.sh $<TARGET_FILE:csv_to_resources>)
+else()
+  add_test(NAME examples/csv_to_resources COMMAND ${CMAKE_COMMAND} -E echo "install libcsv-dev")
+  set_tests_properties(examples/csv_to_resources PROPERTIES SKIP_REGULAR_EXPRESSION "^install ")
+endif()
 
 # These examples also load and check.
 foreach(name IN ITEMS project tour)

@@ -4,13 +4,12 @@
 //
 //     csv_to_resources [OUTDIR [DATA]]     reads DATA/*.csv (default examples/data), writes
 //                                          OUTDIR/services.tf.json and OUTDIR/records.tf.json
+#include "csv_table.hpp"
 #include <tfpp/tfpp.hpp>
 
 #include <charconv>
-#include <fstream>
 #include <iostream>
 #include <optional>
-#include <sstream>
 #include <stdexcept>
 #include <string>
 #include <tuple>
@@ -57,22 +56,26 @@ void read_field(const std::string& text, T& field) {
   if (error != std::errc() || end != text.data() + text.size())
     throw std::runtime_error('"' + text + "\" is not a number, or is out of range");
 }
-void read_field(const std::string& text, std::string& field) { field = text; }
+void read_field(const std::string& text, std::string& field) {
+  if (text.empty()) throw std::runtime_error("the cell is empty");
+  field = text;
+}
 template <class T>
 void read_field(const std::string& text, std::optional<T>& field) {
   if (!text.empty()) read_field(text, field.emplace());
 }
 
 template <HasColumns Row>
-Row read_row(const std::string& line) {
+Row read_row(const csv_table::Row& cells) {
   Row row;
-  std::istringstream rest(line);
-  const auto read_next = [&rest](auto& field) {
-    std::string text;
-    std::getline(rest, text, ',');
-    read_field(text, field);
+  const auto read = [&](const auto& column) {
+    try {
+      read_field(cells.cells.at(column.first), row.*column.second);
+    } catch (const std::runtime_error& error) {
+      throw std::runtime_error(column.first + std::string(": ") + error.what());
+    }
   };
-  std::apply([&](const auto&... column) { (read_next(row.*column.second), ...); }, Row::columns);
+  std::apply([&](const auto&... column) { (read(column), ...); }, Row::columns);
   return row;
 }
 
@@ -83,19 +86,18 @@ tfpp::Document configuration(const std::string& file, const std::string& kind) {
   tfpp::Document doc;
   doc.comment("Generated from " + kind + ".csv.");
   std::vector<tfpp::Expr> ids;
-  std::ifstream lines(file);
-  if (!lines) throw std::runtime_error(file + ": cannot be read");
-  std::string line;
-  std::getline(lines, line);  // Skip the header row.
-  for (int number = 2; std::getline(lines, line); ++number) {
+  const auto names =
+      std::apply([](const auto&... column) { return std::vector<std::string>{column.first...}; },
+                 Row::columns);
+  for (const csv_table::Row& cells : csv_table::read(file, names)) {
     try {
-      const auto row = read_row<Row>(line);
+      const auto row = read_row<Row>(cells);
       const auto resource =
           tfpp::Resource("terraform_data", kind + '_' + row.name).set("input", row);
       doc.add(resource);
       ids.push_back(resource.attr("output"));
     } catch (const std::runtime_error& error) {  // Includes tfpp::Error: bad names, duplicates.
-      throw std::runtime_error(file + ':' + std::to_string(number) + ": " + error.what());
+      csv_table::fail(file, cells.line, error.what());
     }
   }
   doc.add(tfpp::Output(kind).value(ids));
@@ -106,9 +108,10 @@ int main(int argc, char** argv) {
   const std::string directory = argc > 1 ? argv[1] : ".";
   const std::string data = argc > 2 ? argv[2] : "examples/data";
   try {
-    configuration<Service>(data + "/services.csv", "services")
-        .save(directory + "/services.tf.json");
-    configuration<Record>(data + "/records.csv", "records").save(directory + "/records.tf.json");
+    const auto services = configuration<Service>(data + "/services.csv", "services");
+    const auto records = configuration<Record>(data + "/records.csv", "records");
+    services.save(directory + "/services.tf.json");
+    records.save(directory + "/records.tf.json");
   } catch (const std::exception& error) {
     std::cerr << error.what() << '\n';
     return 1;
