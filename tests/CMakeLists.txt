@@ -224,6 +224,7 @@ tfpp_add_test(load RANDOM
   hcl/comments.test.cpp
   hcl/spacing.test.cpp
   json/repair.test.cpp
+  json/saved_output.test.cpp
   json/scanner.test.cpp
   json/source_text.test.cpp
   json/string.test.cpp
@@ -359,6 +360,7 @@ if(WIN32)
 endif()
 
 tfpp_add_test(running
+  base/read_file.test.cpp
   base/replacement_file.test.cpp
   terraform/events.test.cpp
   terraform/json_output.test.cpp

@@ -67,11 +67,11 @@ TFPP_INLINE Loaded load_file(const PathText& path, LoadOptions options) {
   if (!options.syntax && detail::FileName(options.name).suffixes == nullptr)
     options.syntax = file_syntax(path);
   int error = 0;
-  std::string text = detail::read_file(path, error);
+  std::string text = detail::read_file(path, error, detail::Content::text);
   if (error == 0) return load(std::move(text), options);
-  const Finding finding(
-      rules::unreadable_file,
-      detail::joined({"The file ", path, " cannot be read: ", std::strerror(error), "."}));
+  const Finding finding(rules::unreadable_file,
+                        detail::joined({"The file ", path,
+                                        " cannot be read: ", detail::read_error_text(error), "."}));
   Diagnostics diagnostics;
   diagnostics.add(detail::diagnostic_for_path(finding, path));
   return {Document(), std::move(diagnostics)};

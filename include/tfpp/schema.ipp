@@ -5,6 +5,7 @@
 #include <tfpp/base/mapped_file.hpp>
 #include <tfpp/edit/document_editor.hpp>
 #include <tfpp/json/handler.hpp>
+#include <tfpp/json/saved_output.hpp>
 #include <tfpp/json/source_text.hpp>
 #include <tfpp/save.hpp>
 #include <tfpp/schema.hpp>
@@ -40,8 +41,12 @@ inline LoadedSchemas load_schema_file(const std::string& path, bool must_be_pack
   if (file->error() != 0) {
     return schema_failure(
         rules::unreadable_file,
-        joined({"The file ", path, " cannot be read: ", std::strerror(file->error()), "."}), path);
+        joined({"The file ", path, " cannot be read: ", read_error_text(file->error()), "."}),
+        path);
   }
+  const std::string_view first = file->bytes().substr(0, 1U << 16U);
+  if (!first.empty() && first.find_first_not_of('\0') == std::string_view::npos)
+    return schema_failure(rules::invalid_schemas, "The file starts with zero bytes.", path);
   if (!must_be_packed && !file->bytes().starts_with(PackedHeader::own_magic))
     return parse_schemas(file->bytes(), path);
   try {
@@ -86,13 +91,16 @@ inline LoadedSchemas load_schema_directory(const std::string& directory) {
 TFPP_INLINE LoadedSchemas parse_schemas(std::string_view json, const std::string& name) {
   using namespace detail;
   SchemaReader reader;
-  const JsonOutcome outcome = parse_json(json, reader);
+  const SavedOutput saved(json);
+  const JsonOutcome outcome = parse_json(saved.json(), reader);
   if (!outcome.error) return {reader.finish(), {}};
-  Diagnostic diagnostic = to_diagnostic(
-      {rules::invalid_schemas,
-       reader.must_stop() ? reader.error()
-                          : joined({"The JSON cannot be read: ", outcome.error.message(), "."})});
-  SourceText(name, json).locate(diagnostic, outcome.offset, outcome.offset);
+  std::string reason = saved.explanation();
+  if (reason.empty() && reader.must_stop()) reason = reader.error();
+  if (reason.empty()) reason = joined({"The JSON cannot be read: ", outcome.error.message(), "."});
+  Diagnostic diagnostic = to_diagnostic({rules::invalid_schemas, std::move(reason)});
+  // Positions cost time for each byte, and the excerpt needs little after the error.
+  const std::size_t at = saved.start() + outcome.offset;
+  SourceText(name, saved.text().substr(0, at + 4096)).locate(diagnostic, at, at);
   return schema_failure(std::move(diagnostic));
 }
 

@@ -139,7 +139,11 @@ BOOST_AUTO_TEST_CASE(only_opentofu_allows_a_provider_instance_key) {
 BOOST_AUTO_TEST_CASE(an_expression_that_is_too_deep_for_the_parser_is_kept) {
   const std::string text =
       "{\"locals\":{\"a\":\"${" + std::string(300, '(') + "1" + std::string(300, ')') + "}\"}}";
-  BOOST_TEST(rewritten(text) == text);
+  const Loaded loaded = load(text);
+  BOOST_TEST(static_cast<bool>(loaded));
+  BOOST_TEST(to_json(*loaded, {.layout = Layout::compact}) == text);
+  BOOST_TEST_REQUIRE(loaded.diagnostics().size() == 1U);
+  BOOST_TEST(loaded.diagnostics()[0].rule == "too-deep");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

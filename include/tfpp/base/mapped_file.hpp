@@ -16,13 +16,14 @@ namespace detail {
 class MappedFile {
  public:
   explicit MappedFile(const std::string& path) : mapping_(system::map(path)) {
-    if (mapping_.empty()) copy_ = read_file(path, error_);
+    if (mapping_.empty()) copy_ = read_file(path, error_, Content::text);
+    if (mapping_.size() >= max_file_size) error_ = EFBIG;
   }
   MappedFile(const MappedFile&) = delete;
   MappedFile& operator=(const MappedFile&) = delete;
   ~MappedFile() { system::unmap(mapping_); }
 
-  /// Returns `errno` if the file could not be read, and 0 otherwise.
+  /// Returns a value for `read_error_text` if the file could not be read, and 0 otherwise.
   [[nodiscard]] int error() const noexcept { return error_; }
   [[nodiscard]] std::string_view bytes() const noexcept {
     return mapping_.empty() ? std::string_view(copy_) : mapping_;

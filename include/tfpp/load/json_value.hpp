@@ -3,10 +3,10 @@
 
 #include <tfpp/access.hpp>
 #include <tfpp/base/read_file.hpp>
+#include <tfpp/json/saved_output.hpp>
 #include <tfpp/load.hpp>
 
 #include <algorithm>
-#include <cstring>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -56,22 +56,31 @@ class JsonValue : public ValueReader
 
 namespace detail {
 
-/// Parses a JSON object. Otherwise adds a diagnostic, and returns a value that does not exist.
+/// Parses the JSON object in a `SavedOutput`. Otherwise adds a diagnostic, and returns a value that
+/// does not exist.
 /// @param name The file name for the diagnostic.
 inline JsonValue parse_json_object(std::string_view text, const std::string& name,
                                    Diagnostics& diagnostics) {
+  const SavedOutput saved(text);
   // As the value of a variable, the text is plain data in which `//` is an ordinary key.
-  const Loaded loaded = load(joined({"{\"json\":\n", text, "}"}), {.kind = FileKind::variables});
+  const Loaded loaded =
+      load(joined({"{\"json\":\n", saved.json(), "}"}), {.kind = FileKind::variables});
   const auto values = DocumentAccess::header(*loaded).arguments();
   if (loaded && values.size() == 1 && values[0].value.is_object())
     return JsonValue(values[0].value);
   Diagnostic problem =
       diagnostic_for_path({rules::root_not_object, "Expected one JSON object."}, name);
-  if (!loaded) {
-    const Diagnostic& first = loaded.diagnostics()[0];
+  if (std::string reason = saved.explanation(); !reason.empty()) {
+    problem =
+        diagnostic_for_path({rules::json_syntax, "Not a JSON object", std::move(reason)}, name);
+  } else if (!loaded) {
+    // Terraform's first message for malformed JSON is about the whole file.
+    const Diagnostics& found = loaded.diagnostics();
+    const bool is_general = found.size() > 1 && found[0].summary == "Root value must be object";
+    const Diagnostic& first = found[is_general ? 1 : 0];
     problem = diagnostic_for_path({rules::json_syntax, first.summary, first.detail}, name);
     problem.range.start.line = problem.range.end.line =
-        std::max<std::size_t>(first.range.start.line, 2) - 1;
+        std::max<std::size_t>(first.range.start.line, 2) - 1 + saved.skipped_lines();
     problem.range.start.column = problem.range.end.column = first.range.start.column;
   }
   diagnostics.add(std::move(problem));
@@ -81,11 +90,11 @@ inline JsonValue parse_json_object(std::string_view text, const std::string& nam
 /// Like `parse_json_object`, for the contents of a file.
 inline JsonValue load_json_object(const std::string& path, Diagnostics& diagnostics) {
   int error = 0;
-  const std::string text = read_file(path, error);
+  const std::string text = read_file(path, error, Content::text);
   if (error == 0) return parse_json_object(text, path, diagnostics);
   diagnostics.add(diagnostic_for_path(
       {rules::unreadable_file,
-       joined({"The file ", path, " cannot be read: ", std::strerror(error), "."})},
+       joined({"The file ", path, " cannot be read: ", read_error_text(error), "."})},
       path));
   return {};
 }

@@ -194,8 +194,6 @@ class StringEncoder {
       return true;
     }
     append_raw(text);
-    // A template that exceeds the parser's depth limit may still be valid.
-    if (parsed.problems().front().is_too_deep) return true;
     problems_ = parsed.problems();
     return false;
   }

@@ -119,6 +119,11 @@ class ValueLoader : public LoadState {
   }
 
   [[gnu::noinline]] void report_template() {
+    if (const SyntaxProblem& first = strings_.problems().front(); first.is_too_deep) {
+      // The template may be valid, and its text is kept, so the file still loads.
+      reporter_.add(native_syntax_finding(first), token()).severity = Severity::warning;
+      return;
+    }
     for (const SyntaxProblem& problem : strings_.problems())
       reporter_.syntax_error(rules::template_syntax, problem, token());
   }
