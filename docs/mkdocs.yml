@@ -53,6 +53,7 @@ nav:
       - docs/command-line.md
       - docs/compatibility.md
       - docs/naming.md
+      - docs/limits.md
       - docs/performance.md
       - CHANGELOG.md
   - Inside: [ARCHITECTURE.md, docs/architecture/tests.md, docs/test-data.md, CONTRIBUTING.md, docs/style.md, SECURITY.md]
