@@ -38,6 +38,19 @@ class PrivateDescriptor {
   int number_;
 };
 
+/// A pipe whose ends are closed with it.
+struct Pipe {
+  Pipe() {
+    if (::pipe(ends.data()) != 0) throw std::system_error(errno, std::generic_category());
+  }
+  Pipe(const Pipe&) = delete;
+  Pipe& operator=(const Pipe&) = delete;
+  ~Pipe() {
+    for (const int end : ends) ::close(end);
+  }
+  std::array<int, 2> ends{};
+};
+
 /// Sends a program exactly one SIGINT, on request or when this process dies. A second one would
 /// make Terraform exit without saving its state.
 ///
@@ -66,11 +79,11 @@ class Interrupter {
     }
   }
 
-  /// Names the calling process as the program. The child calls this before exec, so there is no
-  /// moment in which the program runs unwatched. Async-signal-safe.
+  /// Names the caller's process group as the program. The child calls this before exec, so there is
+  /// no moment in which the program runs unwatched. Async-signal-safe.
   void announce_program() const noexcept {
     std::array<char, 24> line{};
-    char* const end = std::to_chars(line.data(), line.data() + line.size() - 1, ::getpid()).ptr;
+    char* const end = std::to_chars(line.data(), line.data() + line.size() - 1, ::getpgrp()).ptr;
     *end = '\n';
     send(line.data(), static_cast<std::size_t>(end + 1 - line.data()));
   }
@@ -94,18 +107,6 @@ class Interrupter {
     [ $# = 0 ] || rm -rf -- "$@"
   )";
 
-  struct Pipe {
-    Pipe() {
-      if (::pipe(ends.data()) != 0) throw std::system_error(errno, std::generic_category());
-    }
-    Pipe(const Pipe&) = delete;
-    Pipe& operator=(const Pipe&) = delete;
-    ~Pipe() {
-      for (const int end : ends) ::close(end);
-    }
-    std::array<int, 2> ends{};
-  };
-
   explicit Interrupter(const Pipe& pipe) : input_(pipe.ends[0]), requests_(pipe.ends[1]) {}
 
   void spawn(std::vector<std::string>& words, const PrivateDescriptor& out,
@@ -126,7 +127,12 @@ class Interrupter {
     // In a group of its own, it survives Ctrl-C and any other signal to this process's group.
     ::posix_spawnattr_t attributes;
     ::posix_spawnattr_init(&attributes);
-    ::posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETPGROUP);
+    ::posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETPGROUP | POSIX_SPAWN_SETSIGDEF);
+    // The shell needs the exit status of its own children, even if this process ignores SIGCHLD.
+    sigset_t restored;
+    sigemptyset(&restored);
+    sigaddset(&restored, SIGCHLD);
+    ::posix_spawnattr_setsigdefault(&attributes, &restored);
     ::pid_t process = 0;
     const int error = ::posix_spawn(&process, "/bin/sh", &files, &attributes, arguments.data(),
                                     environment.data());

@@ -8,6 +8,7 @@
 #endif
 
 #include "interrupter.hpp"
+#include "status_keeper.hpp"
 #include <tfpp/terraform/error.hpp>
 #include <tfpp/terraform/program_run.hpp>
 
@@ -40,6 +41,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <array>
 #include <cerrno>
 #include <chrono>
@@ -53,6 +55,8 @@
 #include <string_view>
 #include <system_error>
 #include <thread>
+#include <utility>
+#include <vector>
 
 namespace tfpp {
 inline namespace v1 {
@@ -68,13 +72,17 @@ namespace process = boost::process;
 
 /// Prepares the child process before exec. Only async-signal-safe calls are allowed here.
 struct ChildSetup : process::extend::handler {
-  ChildSetup(std::string folder, const Interrupter& watching)
-      : directory(std::move(folder)), interrupter(&watching) {}
+  ChildSetup(std::string folder, const Interrupter& watching, const StatusKeeper* keeping)
+      : directory(std::move(folder)), interrupter(&watching), keeper(keeping) {}
 
   template <class Executor>
   void on_exec_setup(Executor& executor) const {
     // A new session can be terminated as a group, and has no terminal to prompt for passwords.
     ::setsid();
+    if (keeper != nullptr && !keeper->become_parent()) {
+      executor.set_error({errno, std::generic_category()}, "fork");
+      ::_exit(EXIT_FAILURE);
+    }
     interrupter->announce_program();
     // The child must not inherit the parent's signal handling.
     for (const int signal : {SIGINT, SIGTERM, SIGPIPE, SIGCHLD, SIGHUP})
@@ -97,7 +105,13 @@ struct ChildSetup : process::extend::handler {
 
   std::string directory;
   const Interrupter* interrupter;
+  const StatusKeeper* keeper;
 };
+
+/// Limits a duration to what a timer can hold.
+std::chrono::milliseconds capped(std::chrono::milliseconds time) {
+  return std::min<std::chrono::milliseconds>(time, std::chrono::years(100));
+}
 
 process::environment environment_of(const ProgramCall& call) {
   process::environment result;
@@ -165,7 +179,7 @@ class ProgramRun {
         call_.stop, [this] { asio::post(context_, [this] { stop(ProgramEnd::canceled); }); });
 #endif
     if (call_.timeout) {
-      deadline_.expires_after(*call_.timeout);
+      deadline_.expires_after(capped(*call_.timeout));
       deadline_.async_wait([this](const boost::system::error_code& error) {
         if (!error) stop(ProgramEnd::timed_out);
       });
@@ -182,11 +196,13 @@ class ProgramRun {
       out_.emplace(context_, false);
       err_.emplace(context_, true);
       interrupter_.emplace(out_->pipe.native_source(), err_->pipe.native_source(), call_.scratch);
-      child_ = process::child(process::exe = call_.program.native(),
-                              process::args = call_.arguments, environment_of(call_),
-                              process::std_in<process::null, process::std_out> out_->pipe,
-                              process::std_err > err_->pipe,
-                              ChildSetup(call_.directory.native(), *interrupter_), error);
+      if (StatusKeeper::is_needed()) keeper_.emplace();
+      child_ = process::child(
+          process::exe = call_.program.native(), process::args = call_.arguments,
+          environment_of(call_), process::std_in<process::null, process::std_out> out_->pipe,
+          process::std_err > err_->pipe,
+          ChildSetup(call_.directory.native(), *interrupter_, keeper_ ? &*keeper_ : nullptr),
+          error);
     } catch (const std::system_error& thrown) {
       error = thrown.code();
     }
@@ -232,9 +248,11 @@ class ProgramRun {
     if (end_ != ProgramEnd::exited || has_ended_) return;
     end_ = why;
     interrupter_->interrupt();
-    grace_.expires_after(call_.grace);
+    grace_.expires_after(capped(call_.grace));
     grace_.async_wait([this](const boost::system::error_code& error) {
-      if (!error) signal(SIGKILL);
+      if (error || has_ended_) return;
+      is_forced_ = true;
+      signal(SIGKILL);
     });
   }
 
@@ -253,13 +271,33 @@ class ProgramRun {
     });
   }
 
+  /// Returns the program's status as `waitpid` gives it, unless something else has taken it.
+  std::optional<int> reap() {
+    child_.detach();
+    int status = 0;
+    ::pid_t reaped = 0;
+    while ((reaped = ::waitpid(child_.id(), &status, 0)) < 0 && errno == EINTR) {
+    }
+    if (keeper_) {
+      if (const std::optional<int> kept = keeper_->status()) return kept;
+    }
+    return reaped < 0 ? std::nullopt : std::optional(status);
+  }
+
   ProgramOutcome finish() {
     interrupter_.reset();
-    std::error_code ignored;
-    child_.wait(ignored);
+    const std::optional<int> known = reap();
     if (thrown_) std::rethrow_exception(thrown_);
-    ProgramOutcome outcome{end_, 0, std::move(out_->text), std::move(err_->text)};
-    const int status = child_.native_exit_code();
+    if (!known && end_ == ProgramEnd::exited) {
+      throw TerraformError(
+          TerraformFailure::unreadable,
+          joined({"the exit status of ", call_.program.native(),
+                  " is lost; it was killed, or another thread waits for all child processes"}),
+          std::move(out_->text), std::move(err_->text));
+    }
+    ProgramOutcome outcome{end_, SIGKILL, std::move(out_->text), std::move(err_->text), is_forced_};
+    if (!known) return outcome;
+    const int status = *known;
     if (WIFSIGNALED(status)) {
       if (outcome.end == ProgramEnd::exited) outcome.end = ProgramEnd::killed;
       outcome.status = WTERMSIG(status);
@@ -275,10 +313,12 @@ class ProgramRun {
   std::optional<Stream> err_{};
   process::child child_{};
   std::optional<Interrupter> interrupter_{};
+  std::optional<StatusKeeper> keeper_{};
   asio::steady_timer deadline_{context_};
   asio::steady_timer grace_{context_};
   ProgramEnd end_ = ProgramEnd::exited;
   bool has_ended_ = false;
+  bool is_forced_ = false;
   int closed_ = 0;
   std::exception_ptr thrown_{};
 };
@@ -286,6 +326,18 @@ class ProgramRun {
 }  // namespace
 
 ProgramOutcome run_program(const ProgramCall& call) { return ProgramRun(call).run(); }
+
+std::vector<std::pair<std::string, std::string>> process_variables(std::string_view prefix) {
+  std::vector<std::pair<std::string, std::string>> found;
+  char** entry = boost::this_process::environment().native_handle();
+  for (; entry != nullptr && *entry != nullptr; ++entry) {
+    const std::string_view line = *entry;
+    const std::size_t sign = line.find('=');
+    if (line.starts_with(prefix) && sign != std::string_view::npos)
+      found.emplace_back(line.substr(0, sign), line.substr(sign + 1));
+  }
+  return found;
+}
 
 }  // namespace detail
 }  // namespace v1

@@ -235,6 +235,35 @@ BOOST_AUTO_TEST_CASE(does_not_inherit_blocked_signals) {
   BOOST_TEST(outcome.status == SIGINT);
 }
 
+void reap_all(int) {
+  while (::waitpid(-1, nullptr, WNOHANG) > 0) {
+  }
+}
+
+BOOST_AUTO_TEST_CASE(keeps_the_exit_status_however_sigchld_is_handled) {
+  for (const auto handler : {SIG_IGN, &reap_all}) {
+    struct sigaction action {};
+    struct sigaction before {};
+    action.sa_handler = handler;
+    action.sa_flags = SA_RESTART;
+    ::sigaction(SIGCHLD, &action, &before);
+    BOOST_TEST(run("exit 0").status == 0);
+    BOOST_TEST(run("exit 2").status == 2);
+    const ProgramOutcome killed = run("kill -TERM $$");
+    BOOST_TEST((killed.end == ProgramEnd::killed && killed.status == SIGTERM));
+
+    const FakeProgram program("trap 'exit 5' INT; echo ready; while :; do sleep 0.01; done");
+    ProgramCall call = call_of(program);
+    std::stop_source source;
+    call.stop = source.get_token();
+    call.on_line = [&](std::string_view, bool) { source.request_stop(); };
+    BOOST_TEST(run_program(call).status == 5);
+    call.program = program.folder() / "nobody";
+    BOOST_CHECK_THROW(run_program(call), tfpp::TerraformError);
+    ::sigaction(SIGCHLD, &before, nullptr);
+  }
+}
+
 BOOST_AUTO_TEST_CASE(reports_the_terminating_signal) {
   const ProgramOutcome outcome = run("kill -TERM $$");
   BOOST_TEST((outcome.end == ProgramEnd::killed));

@@ -50,6 +50,8 @@ struct ProgramOutcome {
   int status = 0;
   std::string out{};
   std::string err{};
+  /// Whether the program was killed because it did not exit within `ProgramCall::grace`.
+  bool is_forced = false;
 };
 
 /// Runs a program and waits for it. Stopping the program also stops its child processes. It has no
@@ -57,8 +59,12 @@ struct ProgramOutcome {
 /// the program gets one SIGINT and may take its time to exit. Thread-safe.
 ///
 /// Defined in src/terraform/run_program.cpp, the only file that includes Boost.Process.
-/// @throws TerraformError (`cannot_start`) if the process cannot be created.
+/// @throws TerraformError (`cannot_start`) if the process cannot be created, or (`unreadable`) if
+/// another thread takes its exit status away.
 ProgramOutcome run_program(const ProgramCall& call);
+
+/// Returns the names and values of this process's environment variables that start with `prefix`.
+std::vector<std::pair<std::string, std::string>> process_variables(std::string_view prefix);
 
 }  // namespace detail
 }  // namespace v1
