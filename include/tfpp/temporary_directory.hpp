@@ -26,7 +26,8 @@ class TemporaryDirectory {
   /// @throws Error if the directory cannot be created.
   TemporaryDirectory() {
     std::error_code error;
-    const std::filesystem::path parent = std::filesystem::temp_directory_path(error);
+    std::filesystem::path parent = std::filesystem::temp_directory_path(error);
+    if (!error) parent = std::filesystem::absolute(parent, error);
     if (error) detail::fail_file("create a directory in", "the temporary directory", error.value());
     std::random_device random;
     while (true) {
@@ -46,7 +47,7 @@ class TemporaryDirectory {
     if (!path_.empty()) std::filesystem::remove_all(path_, ignored);
   }
 
-  /// Returns the path of the directory, which exists until this object is destroyed.
+  /// Returns the absolute path of the directory, which exists until this object is destroyed.
   [[nodiscard]] const std::filesystem::path& path() const noexcept { return path_; }
 
  private:

@@ -22,7 +22,8 @@ using tfpp::detail::fail;
 
 tfpp::Schemas installed_provider(const Options& options) {
   const tfpp::TemporaryDirectory scratch;
-  tfpp::WorkingDirectory directory(tfpp::TerraformProgram(options.program), scratch.path());
+  auto directory =
+      tfpp::WorkingDirectory::in_scratch(tfpp::TerraformProgram(options.program), scratch);
   // Together with a module, the version is the module's.
   const std::string version = options.module.empty() ? options.version : "";
   directory.save("main.tf.json", tfpp::Document().add(tfpp::Terraform().required_provider(
@@ -39,7 +40,9 @@ fs::path installed_module(const Options& options, const fs::path& scratch) {
   if (!options.version.empty()) call.version(options.version);
   tfpp::Document().add(call).save((scratch / "main.tf.json").string());
   const tfpp::CommandOutput output =
-      tfpp::TerraformProgram(options.program).run({"get", "-no-color"}, scratch, {});
+      tfpp::TerraformProgram(options.program)
+          .run_with_scratch({"get", "-no-color"}, scratch, tfpp::detail::for_scratch_directory({}),
+                            {scratch});
   if (output.status == 0) {
     int error = 0;
     const boost::json::value manifest = boost::json::parse(
@@ -48,7 +51,7 @@ fs::path installed_module(const Options& options, const fs::path& scratch) {
       if (entry.at("Key") == "wanted") return scratch / entry.at("Dir").as_string().c_str();
   }
   fail({options.module, " is not a directory, and ", options.program,
-        " cannot install it as a module:\n", output.err});
+        " cannot install it as a module:\n", tfpp::detail::printable_output(output.err)});
 }
 
 std::string escaped_for_make(std::string_view path) {

@@ -20,7 +20,8 @@ BOOST_AUTO_TEST_CASE(counts_events_and_keeps_diagnostics) {
   reported.take(
       *read_json(R"({"type":"diagnostic","diagnostic":{"severity":"error","summary":"S"}})"));
   reported.take(*read_json("[1]"));
-  BOOST_TEST(reported.count == 2U);
+  reported.take(*read_json(R"({"@level":"error","@module":"provider","@message":"A log line"})"));
+  BOOST_TEST(reported.count == 3U);
   BOOST_REQUIRE(reported.diagnostics.size() == 1U);
   BOOST_TEST(reported.diagnostics[0].summary == "S");
 }

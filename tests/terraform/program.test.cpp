@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/fake_program.hpp"
+#include "support/scoped_variable.hpp"
 #include <tfpp/terraform/program.hpp>
 
 #include <boost/json/value.hpp>
@@ -14,29 +15,7 @@ namespace terraform_program_tests {
 using namespace std::chrono_literals;
 using namespace tfpp;
 using tfpp_test::FakeProgram;
-
-/// Sets an environment variable for the lifetime of the object.
-class ScopedVariable {
- public:
-  ScopedVariable(std::string name, const std::string& value) : name_(std::move(name)) {
-    const char* before = std::getenv(name_.c_str());
-    if (before != nullptr) before_ = before;
-    ::setenv(name_.c_str(), value.c_str(), 1);
-  }
-  ~ScopedVariable() {
-    if (before_) {
-      ::setenv(name_.c_str(), before_->c_str(), 1);
-    } else {
-      ::unsetenv(name_.c_str());
-    }
-  }
-  ScopedVariable(const ScopedVariable&) = delete;
-  ScopedVariable& operator=(const ScopedVariable&) = delete;
-
- private:
-  std::string name_;
-  std::optional<std::string> before_{};
-};
+using tfpp_test::ScopedVariable;
 
 auto fails_with(TerraformFailure failure, std::string_view what) {
   return [failure, what](const TerraformError& error) {
@@ -126,6 +105,33 @@ BOOST_AUTO_TEST_CASE(runs_a_command_with_leading_and_trailing_arguments) {
   BOOST_TEST(output.status == 9);
   BOOST_TEST(output.out == "-schemas x state list -more\n" +
                                std::filesystem::canonical(program.folder()).string() + "\n");
+}
+
+BOOST_AUTO_TEST_CASE(extra_flags_precede_operands) {
+  const FakeProgram program("printf '%s' \"$*\"");
+  const auto line = [&](const std::vector<std::string>& words, const char* extra = "-x") {
+    return TerraformProgram(program.path()).run(words, ".", {.arguments = {extra}}).out;
+  };
+  BOOST_TEST(line({"apply", "-input=false", "p"}) == "apply -input=false -x p");
+  BOOST_TEST(line({"-chdir=d", "state", "show", "a.b"}) == "-chdir=d state show -x a.b");
+  BOOST_TEST(line({"import", "-var", "a=1", "a.b", "id"}) == "import -var a=1 -x a.b id");
+  BOOST_TEST(line({"apply", "-target", "a.b"}) == "apply -x -target a.b");
+  BOOST_TEST(line({"fmt", "-"}) == "fmt -x -");
+  BOOST_TEST(line({"import", "a.b"}, "id") == "import a.b id");
+  BOOST_TEST(line({"run-all", "apply"}) == "run-all apply -x");
+  BOOST_TEST(line({"state"}) == "state -x");
+}
+
+BOOST_AUTO_TEST_CASE(says_when_the_grace_period_was_too_short) {
+  const FakeProgram program("trap '' INT; echo ready; sleep 100");
+  std::stop_source source;
+  RunOptions options{
+      .timeout = std::chrono::milliseconds::max(), .stop = source.get_token(), .grace = 1ms};
+  options.on_progress = [&](const ProgressEvent&) { source.request_stop(); };
+  BOOST_CHECK_EXCEPTION(TerraformProgram(program.path()).run({"test"}, ".", options),
+                        TerraformError,
+                        fails_with(TerraformFailure::canceled, "killed 1 ms after the interrupt"));
+  BOOST_TEST((RunOptions().grace >= 10min));
 }
 
 BOOST_AUTO_TEST_CASE(sets_automation_variables_unless_overridden) {

@@ -274,7 +274,6 @@ BOOST_AUTO_TEST_CASE(options_become_flags) {
   const WorkingDirectory directory = directory_of(program);
   directory.init({.backend = false,
                   .backend_config_files = {"b.json", "/c.json"},
-                  .backend_config = {{"key", "a b"}},
                   .upgrade = true,
                   .reconfigure = true,
                   .plugin_directories = {"/p"},
@@ -296,8 +295,7 @@ BOOST_AUTO_TEST_CASE(options_become_flags) {
   directory.test({.filter = {"f"}, .test_directory = "d"});
   const std::string expected =
       "init -no-color -input=false -backend=false "
-      "-backend-config=b.json -backend-config=/c.json -backend-config=key=a b -upgrade "
-      "-reconfigure "
+      "-backend-config=b.json -backend-config=/c.json -upgrade -reconfigure "
       "-plugin-dir=/p -json -get=false\n"
       "plan -no-color -json -input=false -detailed-exitcode -out=o -generate-config-out=g.tf "
       "-var-file=v -target=a.b -exclude=e.f -replace=c.d -destroy -refresh=false -refresh-only "
@@ -422,13 +420,10 @@ BOOST_AUTO_TEST_CASE(test_files_run, *needs_terraform()) {
   BOOST_TEST(good.passed == 2U);
   BOOST_TEST_REQUIRE(good.files.size() == 1U);
   BOOST_TEST(good.files[0].path == "good.tftest.json");
-  const auto reported = [](TestStatus status) {
-    return TerraformJudge::differs_in("status of test runs") ? TestStatus::pending : status;
-  };
-  BOOST_TEST((good.files[0].status == reported(TestStatus::passed)));
+  BOOST_TEST((good.files[0].status == TestStatus::passed));
   BOOST_TEST_REQUIRE(good.files[0].runs.size() == 2U);
   BOOST_TEST(good.files[0].runs[1].name == "plans");
-  BOOST_TEST((good.files[0].runs[1].status == reported(TestStatus::passed)));
+  BOOST_TEST((good.files[0].runs[1].status == TestStatus::passed));
 
   directory.write("bad.tftest.json", R"({"run": [
     {"fails": {"variables": {"env": "prod"},
@@ -439,7 +434,7 @@ BOOST_AUTO_TEST_CASE(test_files_run, *needs_terraform()) {
   BOOST_TEST(!bad.ok);
   BOOST_TEST_REQUIRE(bad.files.size() == 1U);
   BOOST_TEST_REQUIRE(bad.files[0].runs.size() == 2U);
-  BOOST_TEST((bad.files[0].runs[0].status == reported(TestStatus::failed)));
+  BOOST_TEST((bad.files[0].runs[0].status == TestStatus::failed));
   BOOST_TEST_REQUIRE(bad.files[0].runs[0].diagnostics.size() == 1U);
   BOOST_TEST(bad.files[0].runs[0].diagnostics[0].summary == "Test assertion failed");
   BOOST_TEST(bad.files[0].runs[0].diagnostics[0].detail == "is not for dev");

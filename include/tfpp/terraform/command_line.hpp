@@ -3,11 +3,11 @@
 
 #include <tfpp/error.hpp>
 #include <tfpp/save.hpp>
+#include <tfpp/terraform/backend_settings_file.hpp>
+#include <tfpp/terraform/options.hpp>
 #include <tfpp/value.hpp>
 #include <tfpp/write/json_value_writer.hpp>
 
-#include <algorithm>
-#include <cstddef>
 #include <filesystem>
 #include <string>
 #include <string_view>
@@ -18,16 +18,6 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Calls `f` for each non-empty line.
-template <class F>
-void for_each_line(std::string_view text, const F& f) {
-  while (!text.empty()) {
-    const std::size_t end = std::min(text.find('\n'), text.size());
-    if (end != 0) f(text.substr(0, end));
-    text.remove_prefix(std::min(end + 1, text.size()));
-  }
-}
-
 /// Writes a value without escaping template markers in its strings.
 class LiteralWriter : JsonValueWriter {
  public:
@@ -37,16 +27,24 @@ class LiteralWriter : JsonValueWriter {
   }
 };
 
+inline void save_text(std::string_view content, const std::filesystem::path& file) {
+  ReplacementFile written(file.native());
+  written.write(content.data(), content.size());
+  written.commit();
+}
+
+/// Returns `path` as an argument. Prefixes `./` if the path looks like a flag.
+inline std::string path_operand(const std::filesystem::path& path) {
+  return path.native().starts_with('-') ? joined({"./", path.native()}) : path.native();
+}
+
 /// Writes input variables to a `.tfvars.json` file, where strings are literal.
 inline void save_variables(const Object& variables, const std::filesystem::path& file) {
   if (variables.holds_expression())
     throw Error("the variables option contains an expression; pass literal values instead");
   StringOutput out(256);
   LiteralWriter(out).write(variables);
-  const std::string text = out.take();
-  ReplacementFile written(file.native());
-  written.write(text.data(), text.size());
-  written.commit();
+  save_text(out.take(), file);
 }
 
 /// Builds the argument list of a Terraform command.
@@ -64,10 +62,23 @@ class CommandLine {
   void paths(std::string_view flag, const std::vector<std::filesystem::path>& paths) {
     for (const std::filesystem::path& path : paths) flags_.push_back(joined({flag, path.native()}));
   }
-  /// Adds a path after all flags. Prefixes `./` if the path looks like a flag.
-  void last(const std::filesystem::path& path) {
-    operands_.push_back(path.native().starts_with('-') ? joined({"./", path.native()})
-                                                       : path.native());
+  /// Adds a path after all flags.
+  void last(const std::filesystem::path& path) { operands_.push_back(path_operand(path)); }
+
+  /// Adds the `-backend-config` flags. Inline settings are written to a file in `directory`.
+  void backend(const InitOptions& options, const std::filesystem::path& directory) {
+    std::vector<std::filesystem::path> files = options.backend_config_files;
+    if (!options.backend_config.empty()) {
+      files.push_back(directory / "backend_config.tfbackend");
+      save_text(backend_settings_text(options.backend_config), files.back());
+    }
+    for (const std::filesystem::path& file : files) {
+      if (file.native().find('=') == std::string::npos) continue;
+      fail({"init: the backend configuration path ", text::printable(file.native()),
+            " contains =, so Terraform would read it as key=value; ",
+            file.parent_path() == directory ? "change TMPDIR" : "rename the file"});
+    }
+    paths("-backend-config=", files);
   }
 
   /// Adds the `-var-file` flags. Inline values are written to a file in `directory`.

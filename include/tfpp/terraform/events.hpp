@@ -2,12 +2,15 @@
 #pragma once
 
 #include <tfpp/terraform/json_output.hpp>
+#include <tfpp/terraform/text_output.hpp>
 
 #include <boost/json/value.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 /// Reads the events that `init`, `plan`, `apply` and `test` print with `-json`, entry per line.
@@ -15,6 +18,40 @@
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
+
+/// Returns an error that names the objects which a test could not destroy.
+inline Diagnostic left_behind(const boost::json::value& event) {
+  Diagnostic error{.summary = "Test left resources behind",
+                   .detail = std::string(text_member(event, "@message"))};
+  for_each_element(member(member(event, "test_cleanup"), "failed_resources"),
+                   [&](const boost::json::value& object) {
+                     (error.detail += "\n- ") += text_member(object, "instance");
+                     if (const auto key = text_member(object, "deposed_key"); !key.empty())
+                       error.detail += joined({" (deposed object ", key, ")"});
+                   });
+  return error;
+}
+
+/// Returns the errors and warnings that `event` reports.
+inline Diagnostics diagnostics_of_event(const boost::json::value& event) {
+  const std::string_view type = text_member(event, "type");
+  Diagnostics found;
+  if (type == "diagnostic") {
+    found.add(diagnostic_from(member(event, "diagnostic")));
+  } else if (type == "test_cleanup" && text_member(event, "@level") != "info") {
+    found.add(left_behind(event));
+  } else if ((type.empty() || type == "log") && text_member(event, "@level") == "error") {
+    // OpenTofu's `init` reports some errors as plain text. A provider's log has the same form.
+    const std::string_view source = text_member(event, "@module");
+    if (!source.empty() && !source.ends_with(".ui")) return found;
+    std::string_view message = text_member(event, "@message");
+    message.remove_prefix(std::min(message.find_first_not_of(" \n"), message.size()));
+    if (message.empty()) return found;
+    found = TerraformText::diagnostics(message);
+    if (!found.has_errors()) found = TerraformText::diagnostics(joined({"Error: ", message}));
+  }
+  return found;
+}
 
 /// Counts a command's events and collects their diagnostics.
 struct EventLog {
@@ -25,13 +62,19 @@ struct EventLog {
   void take(const boost::json::value& event) {
     if (!event.is_object()) return;
     ++count;
-    if (text_member(event, "type") == "diagnostic")
-      diagnostics.add(diagnostic_from(member(event, "diagnostic")));
+    diagnostics.add(diagnostics_of_event(event));
   }
 };
 
-/// Reads the resource counts from the `change_summary` event of an apply.
+/// Counts the completed changes of an apply. Its summary, which only a successful apply prints,
+/// replaces the counts.
 inline void take_apply_event(ApplyResult& result, const boost::json::value& event) {
+  if (text_member(event, "type") == "apply_complete") {
+    const std::string_view action = text_member(member(event, "hook"), "action");
+    if (action == "create" || action == "replace") ++result.added;
+    if (action == "update") ++result.changed;
+    if (action == "delete" || action == "replace") ++result.destroyed;
+  }
   const boost::json::value& changes = member(event, "changes");
   if (text_member(event, "type") != "change_summary" || text_member(changes, "operation") == "plan")
     return;
@@ -63,10 +106,13 @@ class TestEvents {
     } else if (type == "test_run") {
       const boost::json::value& payload = member(event, "test_run");
       take_status(run(text_member(payload, "path"), text_member(payload, "run")).status, payload);
-    } else if (type == "diagnostic" && !text_member(event, "@testrun").empty()) {
+    } else if (Diagnostics found = diagnostics_of_event(event);
+               !found.empty() && !text_member(event, "@testrun").empty()) {
       run(text_member(event, "@testfile"), text_member(event, "@testrun"))
-          .diagnostics.add(diagnostic_from(member(event, "diagnostic")));
+          .diagnostics.add(std::move(found));
     }
+    if (type == "test_cleanup" && text_member(event, "@level") != "info")
+      file(text_member(event, "@testfile")).status = TestStatus::errored;
   }
 
  private:
@@ -88,8 +134,9 @@ class TestEvents {
   }
 
   static void take_status(TestStatus& status, const boost::json::value& payload) {
-    if (text_member(payload, "progress") == "complete")
-      status = test_status_from(text_member(payload, "status"));
+    if (const std::string_view word = text_member(payload, "status");
+        !word.empty() && status != TestStatus::errored)
+      status = test_status_from(word);
   }
 
   // Events for the same file are consecutive, so try the previous hit first.

@@ -4,6 +4,7 @@
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/terraform/error.hpp>
 #include <tfpp/terraform/results.hpp>
+#include <tfpp/text/utf8.hpp>
 
 #include <boost/json/array.hpp>
 #include <boost/json/object.hpp>
@@ -33,8 +34,9 @@ inline boost::json::parse_options json_options() {
   return options;
 }
 
-/// Parses `text`, or returns `std::nullopt` if it is not valid JSON.
+/// Parses `text`, or returns `std::nullopt` if it is not valid JSON. Skips a byte order mark.
 inline std::optional<boost::json::value> read_json(std::string_view text) {
+  text.remove_prefix(text::byte_order_mark_length(text));
   const boost::json::parse_options options = json_options();
   boost::system::error_code error;
   boost::json::value value = boost::json::parse({text.data(), text.size()}, error, {}, options);
@@ -54,11 +56,13 @@ inline std::size_t end_of_json(std::string_view text) {
 }
 
 /// Extracts the JSON object from a command's output, skipping surrounding lines such as a wrapper
-/// script's warnings. The object must start a line. Returns all of `out` unless there is exactly
-/// one object. Linear, except that every line that starts with a brace triggers a parse.
+/// script's warnings, and byte order marks. The object must start a line. Returns all of `out`
+/// unless there is exactly one object. Linear, except that every line that starts with a brace
+/// triggers a parse.
 inline std::string_view json_in(std::string_view out) {
   std::string_view found;
   for (std::size_t at = 0; at < out.size();) {
+    at += text::byte_order_mark_length(out.substr(at));
     if (const std::size_t size = end_of_json(out.substr(at)); size != 0) {
       if (!found.empty()) return out;
       found = out.substr(at, size);

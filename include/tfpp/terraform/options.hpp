@@ -30,7 +30,7 @@ struct ProgressEvent {
   bool is_error_stream = false;
   /// The event type, such as `apply_start` or `planned_change`. Empty if the line is not JSON.
   std::string_view type{};
-  /// The human-readable message.
+  /// The human-readable message, with control characters escaped.
   std::string_view message{};
   /// The parsed line, or null if the line is not JSON.
   const boost::json::value& json;
@@ -53,17 +53,19 @@ struct RunOptions {
   /// the standard library has no `std::stop_token`, as libc++ before version 20.
   std::stop_token stop{};
 #endif
-  /// The time that Terraform has after SIGINT to save its state and release its lock. After that,
-  /// it is killed together with its child processes.
-  std::chrono::milliseconds grace = std::chrono::seconds(10);
+  /// The time that Terraform has after SIGINT to save its state and release its lock, or to destroy
+  /// what a test has created. After that, it is killed together with its child processes.
+  std::chrono::milliseconds grace = std::chrono::minutes(10);
   /// Variables to set or unset. `TF_IN_AUTOMATION=1` and `CHECKPOINT_DISABLE=1` are set by default.
   std::vector<EnvironmentVariable> environment{};
-  /// Whether to start from this process's environment.
+  /// Whether to start from this process's environment. `WorkingDirectory` says what becomes of its
+  /// `TF_` variables.
   bool inherit_environment = true;
   /// Called on the calling thread for each line of output, except by `validate`, `output` and
   /// `show`. An exception stops the program and propagates to the caller.
   std::function<void(const ProgressEvent&)> on_progress{};
-  /// Extra flags, such as `-parallelism=3`. They follow the flags that tfpp generates.
+  /// Extra flags, such as `-parallelism=3`. They follow the flags that tfpp generates, and
+  /// precede operands such as a plan file.
   std::vector<std::string> arguments{};
 };
 
@@ -75,7 +77,9 @@ struct InitOptions {
   /// Backend settings files, as saved by `BackendConfig`. Later files take precedence. A path must
   /// not contain `=`, because Terraform would read it as `key=value`.
   std::vector<std::filesystem::path> backend_config_files{};
-  /// Backend settings that override the configuration and the files.
+  /// Backend settings that override the configuration and the files. They are passed in a temporary
+  /// file that only the current user can read. As with `-backend-config=NAME=VALUE`, a value is
+  /// literal text, or an expression such as `["a", "b"]` if the setting is a collection or object.
   std::vector<std::pair<std::string, std::string>> backend_config{};
   bool upgrade = false;
   bool reconfigure = false;

@@ -4,12 +4,14 @@
 #include <tfpp/access.hpp>
 #include <tfpp/blocks/terraform.hpp>
 #include <tfpp/document.hpp>
+#include <tfpp/file_kind.hpp>
 #include <tfpp/temporary_directory.hpp>
 #include <tfpp/terraform/options.hpp>
 #include <tfpp/terraform/program.hpp>
 #include <tfpp/terraform/working_directory.hpp>
 #include <tfpp/testing/verdict.hpp>
 
+#include <filesystem>
 #include <optional>
 #include <string>
 #include <utility>
@@ -64,11 +66,13 @@ inline constexpr detail::TerraformIsAvailable terraform_is_available{};
 struct AcceptOptions {
   /// Defaults to the result of `find_terraform`.
   std::optional<TerraformProgram> program{};
-  /// The file name. Terraform infers the kind of file from it.
+  /// The file name. Terraform infers the kind of file from it. The verdict fails if Terraform
+  /// does not read such a file.
   std::string file = "main.tf.json";
   SaveOptions save{};
   /// Input variables for `plans_in_terraform`.
   Object variables{};
+  /// Of this process's `TF_` variables, only those for downloads and logs are inherited.
   RunOptions run{};
 };
 
@@ -81,7 +85,8 @@ class TerraformTrial {
  public:
   TerraformTrial(const Document& document, const testing::AcceptOptions& options,
                  const TerraformProgram& program)
-      : run_(options.run), directory_(program, temporary_.path()) {
+      : run_(options.run), directory_(WorkingDirectory::in_scratch(program, temporary_)) {
+    run_.arguments.clear();  // The extra flags are not meant for `init`.
     directory_.save(options.file, document, options.save);
   }
 
@@ -124,6 +129,20 @@ class TerraformTrial {
   WorkingDirectory directory_;
 };
 
+/// Returns whether `program` reads the file called `file` when it validates a module.
+inline bool reads_file(const TerraformProgram& program, const std::filesystem::path& file,
+                       RunOptions options) {
+  const std::string name = file.filename().native();
+  const std::filesystem::path folder = file.lexically_normal().parent_path();
+  const FileName parts(name);
+  const bool is_test = parts.kind == FileKind::test;
+  if (name.starts_with('.') || (!parts.is_configuration() && !is_test)) return false;
+  if (!folder.empty() && (!is_test || folder != "tests")) return false;
+  options.arguments.clear();
+  return !parts.suffixes->native.starts_with(".tofu") ||
+         program.version(options).product == grammar::Product::opentofu;
+}
+
 template <class Try>
 testing::TerraformVerdict try_in_terraform(const Document& document,
                                            const testing::AcceptOptions& options,
@@ -137,6 +156,11 @@ testing::TerraformVerdict try_in_terraform(const Document& document,
             true};
   }
   TerraformTrial trial(document, options, *program);
+  if (!reads_file(*program, options.file, options.run)) {
+    return {false, joined({"cannot tell: ", program->path().filename().native(),
+                           " does not read a file called ", text::printable(options.file),
+                           "; use a name such as main.tf.json"})};
+  }
   return attempt(trial);
 }
 

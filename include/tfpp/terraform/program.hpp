@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/terraform/environment.hpp>
 #include <tfpp/terraform/error.hpp>
 #include <tfpp/terraform/json_output.hpp>
 #include <tfpp/terraform/options.hpp>
@@ -14,6 +15,7 @@
 #include <cstddef>
 #include <cstdlib>
 #include <filesystem>
+#include <initializer_list>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -60,13 +62,61 @@ inline std::string command_name(const std::filesystem::path& program,
   return name;
 }
 
-/// Quotes the first non-empty line, truncated to 200 bytes.
-inline std::string beginning_of(std::string_view text) {
-  const std::size_t begin = text.find_first_not_of(" \r\n\t");
+/// Returns where extra flags belong in `arguments`. Terraform reads no flags after an operand.
+inline std::size_t end_of_flags(const std::vector<std::string>& arguments) {
+  const auto is_any = [&](std::size_t at, std::initializer_list<std::string_view> words) {
+    return at < arguments.size() &&
+           std::find(words.begin(), words.end(), arguments[at]) != words.end();
+  };
+  std::size_t at = 0;
+  while (at < arguments.size() && arguments[at].starts_with('-')) ++at;
+  if (is_any(at, {"providers", "state", "workspace"})) {
+    ++at;
+  } else if (!is_any(at, {"apply", "fmt", "force-unlock", "import", "output", "show", "taint",
+                          "untaint"})) {
+    return arguments.size();
+  }
+  for (++at; at < arguments.size(); ++at) {
+    const std::string& word = arguments[at];
+    if (word.size() < 2 || word.front() != '-' || word == "--") return at;
+    if (is_any(at, {"-var", "-var-file"})) {
+      ++at;
+    } else if (word.find('=') == std::string::npos && at + 1 < arguments.size() &&
+               !arguments[at + 1].starts_with('-')) {
+      return at;  // The next word is an operand, or this flag's value.
+    }
+  }
+  return arguments.size();
+}
+
+/// Quotes the first non-empty line, truncated to 200 bytes. JSON is cut after its first member,
+/// and before any `value`, because outputs, plans and states hold secrets.
+inline std::string beginning_of(std::string_view output) {
+  const std::size_t begin = output.find_first_not_of(" \r\n\t");
   if (begin == std::string_view::npos) return "nothing";
-  text.remove_prefix(begin);
-  text = text.substr(0, std::min<std::size_t>(text.find('\n'), 200));
-  return joined({"\"", plain_line(text), "\""});
+  output.remove_prefix(begin);
+  std::string line = plain_line(output.substr(0, std::min<std::size_t>(output.find('\n'), 200)));
+  std::size_t colon = line.find("\":");
+  if (colon != std::string::npos && line.find("\"value") > colon)
+    colon = line.find("\":", colon + 1);
+  if (colon != std::string::npos) line.replace(colon + 2, std::string::npos, "...");
+  return joined({"\"", text::printable(line), "\""});
+}
+
+/// Returns the errors and warnings that a failed command printed as text.
+inline Diagnostics reasons_in(const CommandOutput& output) {
+  Diagnostics found = TerraformText::diagnostics(output.err);
+  bool has_usage = false;
+  for_each_line(output.err, [&](std::string_view line) {
+    const std::string plain = plain_line(line);
+    has_usage |= plain.starts_with("Usage: terraform ") || plain.starts_with("Usage: tofu ");
+  });
+  if (has_usage && !found.has_errors()) {
+    found.add(Diagnostic{.summary = "Failed to parse command-line flags",
+                         .detail = "The program printed only its usage. Check that it has the "
+                                   "flags in RunOptions::arguments."});
+  }
+  return found;
 }
 
 /// Returns the part of the output to quote in an error. If the output is JSON followed by other
@@ -90,9 +140,10 @@ inline std::string_view shown_part_of(std::string_view out) {
 
 /// Throws the errors that the command wrote to standard error.
 [[noreturn]] inline void fail_rejected(const std::string& command, CommandOutput output) {
-  const Diagnostics reasons = TerraformText::diagnostics(output.err);
+  const Diagnostics reasons = reasons_in(output);
   if (!reasons.has_errors()) fail_unreadable(command, std::move(output));
-  throw TerraformError(TerraformFailure::rejected, joined({command, ": ", reasons.text()}),
+  throw TerraformError(TerraformFailure::rejected,
+                       joined({command, ": ", printable_output(reasons.text())}),
                        std::move(output.out), std::move(output.err));
 }
 
@@ -137,14 +188,17 @@ class TerraformProgram {
   /// @throws TerraformError if the program cannot be run, or is not Terraform or OpenTofu.
   [[nodiscard]] TerraformVersion version(const RunOptions& options = {}) const {
     // Only the text output names the product, so both formats are needed.
-    CommandOutput text = run({"version"}, ".", options);
-    TerraformVersion result;
-    if (text.out.starts_with("OpenTofu v")) {
-      result.product = grammar::Product::opentofu;
-    } else if (!text.out.starts_with("Terraform v")) {
-      detail::fail_unreadable(name_of("version"), std::move(text));
-    }
-    CommandOutput output = run({"version", "-json"}, ".", options);
+    const RunOptions plain = detail::without_inherited_flags(options);
+    CommandOutput text = run({"version"}, ".", plain);
+    std::optional<grammar::Product> product;
+    detail::for_each_line(text.out, [&](std::string_view line) {
+      const std::string words = detail::plain_line(line);
+      if (!product && words.starts_with("OpenTofu v")) product = grammar::Product::opentofu;
+      if (!product && words.starts_with("Terraform v")) product = grammar::Product::terraform;
+    });
+    if (!product) detail::fail_unreadable(name_of("version"), std::move(text));
+    TerraformVersion result{.product = *product};
+    CommandOutput output = run({"version", "-json"}, ".", plain);
     std::optional<boost::json::value> json = detail::read_json(detail::json_in(output.out));
     if (output.status != 0 || !json) detail::fail_unreadable(name_of("version"), std::move(output));
     result.version = detail::text_member(*json, "terraform_version");
@@ -154,7 +208,8 @@ class TerraformProgram {
   }
 
   /// Runs any command and returns its output, whatever the exit status. No shell interprets the
-  /// arguments. The program has no standard input and no terminal, so it cannot prompt.
+  /// arguments. The program has no standard input and no terminal, so it cannot prompt. As in a
+  /// shell, it inherits all `TF_` variables.
   ///
   ///     program.run({"state", "list"}, "out").out    // "aws_instance.web\n"
   ///
@@ -162,11 +217,23 @@ class TerraformProgram {
   CommandOutput run(const std::vector<std::string>& arguments,
                     const std::filesystem::path& directory = ".",
                     const RunOptions& options = {}) const {
+    return run_with_scratch(arguments, directory, options, {});
+  }
+
+  /// Internal: like `run`. If this process dies first, the `scratch` directories are removed.
+  CommandOutput run_with_scratch(const std::vector<std::string>& arguments,
+                                 const std::filesystem::path& directory, const RunOptions& options,
+                                 std::vector<std::filesystem::path> scratch) const {
+    const bool has_flags = !options.arguments.empty() && options.arguments.front().starts_with('-');
+    const std::size_t place = has_flags ? detail::end_of_flags(arguments) : arguments.size();
     detail::ProgramCall call;
+    call.scratch = std::move(scratch);
     call.program = path_;
     call.arguments = arguments_;
     call.arguments.insert(call.arguments.end(), arguments.begin(), arguments.end());
-    call.arguments.insert(call.arguments.end(), options.arguments.begin(), options.arguments.end());
+    call.arguments.insert(
+        call.arguments.end() - static_cast<std::ptrdiff_t>(arguments.size() - place),
+        options.arguments.begin(), options.arguments.end());
     call.directory = directory;
     call.inherit_environment = options.inherit_environment;
     call.environment = {{"TF_IN_AUTOMATION", "1"}, {"CHECKPOINT_DISABLE", "1"}};
@@ -196,11 +263,12 @@ class TerraformProgram {
  private:
   static void report(const RunOptions& options, std::string_view line, bool is_error_stream) {
     std::optional<boost::json::value> json;
+    line.remove_prefix(detail::text::byte_order_mark_length(line));
     if (line.starts_with('{')) json = detail::read_json(line);
     const boost::json::value event = json ? *std::move(json) : boost::json::value();
     const std::string_view message = detail::text_member(event, "@message");
-    options.on_progress({line, is_error_stream, detail::text_member(event, "type"),
-                         message.empty() ? line : message, event});
+    const std::string shown = detail::printable_output(message.empty() ? line : message);
+    options.on_progress({line, is_error_stream, detail::text_member(event, "type"), shown, event});
   }
 
   [[noreturn]] static void fail_stopped(const std::string& command, const RunOptions& options,
@@ -214,6 +282,12 @@ class TerraformProgram {
     } else if (outcome.end == detail::ProgramEnd::canceled) {
       failure = TerraformFailure::canceled;
       what = " was stopped on request";
+    }
+    if (outcome.is_forced) {
+      what += detail::joined(
+          {". It was killed ", std::to_string(options.grace.count()),
+           " ms after the interrupt (RunOptions::grace), so it may have left a lock, or objects "
+           "that no state records"});
     }
     throw TerraformError(failure, command + what, std::move(outcome.out), std::move(outcome.err));
   }

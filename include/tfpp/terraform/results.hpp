@@ -7,6 +7,7 @@
 #include <tfpp/grammar/types.hpp>
 #include <tfpp/grammar/version_text.hpp>
 #include <tfpp/plan/values.hpp>
+#include <tfpp/text/printable.hpp>
 
 #include <boost/json/value.hpp>
 
@@ -40,8 +41,9 @@ struct TerraformVersion {
 template <detail::TextStream Stream>
 Stream& operator<<(Stream& stream, const TerraformVersion& program) {
   return detail::write_text(
-      stream, detail::joined({grammar::product_name(program.product), " ", program.version,
-                              program.platform.empty() ? "" : " on ", program.platform}));
+      stream, detail::text::printable(
+                  detail::joined({grammar::product_name(program.product), " ", program.version,
+                                  program.platform.empty() ? "" : " on ", program.platform})));
 }
 
 /// The result of `terraform init`.
@@ -79,7 +81,8 @@ Stream& operator<<(Stream& stream, const ValidateResult& result) {
       stream, detail::result_text(result.valid ? "valid" : "not valid", result.diagnostics));
 }
 
-/// The result of `terraform apply` or `terraform destroy`.
+/// The result of `terraform apply` or `terraform destroy`. After a failure, it counts the changes
+/// that were completed, except imports, which Terraform then does not report.
 struct ApplyResult {
   bool ok = false;
   std::size_t added = 0;
@@ -92,12 +95,16 @@ struct ApplyResult {
   explicit operator bool() const noexcept { return ok; }
 };
 
-/// Prints, for example, `1 added, 0 changed, 2 destroyed`, followed by the diagnostics.
+/// Prints, for example, `1 added, 0 changed, 2 destroyed`, followed by the diagnostics. If there
+/// were imports, the line starts like `3 imported, `.
 template <detail::TextStream Stream>
 Stream& operator<<(Stream& stream, const ApplyResult& result) {
-  const std::string counts = detail::joined(
-      {std::to_string(result.added), " added, ", std::to_string(result.changed), " changed, ",
-       std::to_string(result.destroyed), " destroyed", result.ok ? "" : ", then failed"});
+  const std::string imports =
+      result.imported == 0 ? "" : detail::joined({std::to_string(result.imported), " imported, "});
+  const std::string counts = detail::joined({imports, std::to_string(result.added), " added, ",
+                                             std::to_string(result.changed), " changed, ",
+                                             std::to_string(result.destroyed), " destroyed",
+                                             result.ok ? "" : ", then failed"});
   return detail::write_text(stream, detail::result_text(counts, result.diagnostics));
 }
 
@@ -121,7 +128,7 @@ struct TestRunResult {
 /// Prints, for example, `setup: failed`, followed by the diagnostics.
 template <detail::TextStream Stream>
 Stream& operator<<(Stream& stream, const TestRunResult& run) {
-  detail::write_text(stream, run.name);
+  detail::write_text(stream, detail::text::printable(run.name));
   detail::write_text(detail::write_text(stream, ": ") << run.status,
                      run.diagnostics.empty() ? "" : "\n");
   return stream << run.diagnostics;
@@ -137,7 +144,7 @@ struct TestFileResult {
 /// Prints, for example, `main.tftest.json: passed`, followed by one line per run.
 template <detail::TextStream Stream>
 Stream& operator<<(Stream& stream, const TestFileResult& file) {
-  detail::write_text(stream, file.path);
+  detail::write_text(stream, detail::text::printable(file.path));
   detail::write_text(stream, ": ") << file.status;
   for (const TestRunResult& run : file.runs) detail::write_text(stream, "\n  ") << run;
   return stream;
@@ -154,7 +161,8 @@ struct TestResult {
   /// All diagnostics, including those of individual runs.
   Diagnostics diagnostics{};
 
-  /// Returns true if the command succeeded, which requires that no test failed.
+  /// Returns true if the command succeeded, which requires that no test failed and that
+  /// everything the tests created was destroyed.
   explicit operator bool() const noexcept { return ok; }
 };
 
@@ -183,7 +191,7 @@ struct FormatResult {
 template <detail::TextStream Stream>
 Stream& operator<<(Stream& stream, const FormatResult& result) {
   for (const std::string& file : result.files)
-    detail::write_text(detail::write_text(stream, file), "\n");
+    detail::write_text(detail::write_text(stream, detail::text::printable(file)), "\n");
   return stream << result.diagnostics;
 }
 

@@ -2,6 +2,8 @@
 #pragma once
 
 #include <tfpp/diagnostic.hpp>
+#include <tfpp/text/printable.hpp>
+#include <tfpp/text/utf8.hpp>
 
 #include <algorithm>
 #include <charconv>
@@ -10,6 +12,7 @@
 #include <string_view>
 #include <system_error>
 #include <utility>
+#include <vector>
 
 /// Reads Terraform's human-readable output, which it uses for invalid flags and for commands that
 /// have no `-json` option.
@@ -17,8 +20,45 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Strips color codes and the box-drawing frame from a line.
+/// Calls `f` for each non-empty line.
+template <class F>
+void for_each_line(std::string_view text, const F& f) {
+  while (!text.empty()) {
+    const std::size_t end = std::min(text.find('\n'), text.size());
+    if (end != 0) f(text.substr(0, end));
+    text.remove_prefix(std::min(end + 1, text.size()));
+  }
+}
+
+/// Like `printable`, but keeps line breaks and tabs.
+inline std::string printable_output(std::string_view lines) {
+  std::string out;
+  for (std::size_t end = 0; (end = lines.find_first_of("\n\t")) != std::string_view::npos;) {
+    (out += text::printable(lines.substr(0, end))) += lines[end];
+    lines.remove_prefix(end + 1);
+  }
+  return out += text::printable(lines);
+}
+
+/// Returns the file names in the output of `fmt`, without the differences that `-diff` adds.
+inline std::vector<std::string> formatted_files(std::string_view out) {
+  constexpr std::string_view header = "--- old/";
+  std::vector<std::string> lines;
+  std::vector<std::string> with_differences;
+  out.remove_prefix(text::byte_order_mark_length(out));
+  for_each_line(out, [&](std::string_view line) {
+    if (line.ends_with('\r')) line.remove_suffix(1);
+    if (line.starts_with(header) && !lines.empty() &&
+        line.substr(header.size()).starts_with(lines.back()))
+      with_differences.push_back(lines.back());
+    lines.emplace_back(line);
+  });
+  return with_differences.empty() ? lines : with_differences;
+}
+
+/// Strips a byte order mark, color codes and the box-drawing frame from a line.
 inline std::string plain_line(std::string_view line) {
+  line.remove_prefix(text::byte_order_mark_length(line));
   std::string out;
   for (std::size_t at = 0; at < line.size(); ++at) {
     if (line.substr(at, 2) == "\x1b[") {
