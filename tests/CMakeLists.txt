@@ -362,12 +362,14 @@ endif()
 tfpp_add_test(running
   base/read_file.test.cpp
   base/replacement_file.test.cpp
+  terraform/environment.test.cpp
   terraform/events.test.cpp
   terraform/json_output.test.cpp
   terraform/program.test.cpp
   terraform/program_run.test.cpp
   terraform/results.test.cpp
-  terraform/text_output.test.cpp)
+  terraform/text_output.test.cpp
+  terraform/verdicts.test.cpp)
 tfpp_add_test(check_judged JUDGED RANDOM
   conformance/bug_cases.test.cpp
   conformance/check_verdicts.test.cpp
@@ -403,6 +405,7 @@ tfpp_add_test(runner_judged JUDGED
   support/terraform.test.cpp
   terraform/predicates.test.cpp
   terraform/real_providers.test.cpp
+  terraform/real_runs.test.cpp
   terraform/working_directory.test.cpp)
 
 # Start the slow tests first.
