@@ -17,6 +17,7 @@
 #include <tfpp/compat/macros.hpp>
 #include <tfpp/diagnostic/finding.hpp>
 #include <tfpp/diagnostic/json_report.hpp>
+#include <tfpp/diagnostic/printed_text.hpp>
 #include <tfpp/diagnostic/shown_line.hpp>
 
 #include <algorithm>
@@ -103,7 +104,7 @@ struct Diagnostic {
   /// If `built_at` is set, it is printed last, or as the main location if the text has no file
   /// name. In the snippet, tabs become two spaces, control characters and invalid UTF-8 become
   /// U+FFFD, and long lines are trimmed around the range. Only the range's first line is
-  /// underlined.
+  /// underlined. Elsewhere, control characters and invalid UTF-8 are escaped, as in `\u001b`.
   [[nodiscard]] std::string text() const;
 
   friend bool operator==(const Diagnostic&, const Diagnostic&) = default;
@@ -223,7 +224,7 @@ Stream& operator<<(Stream& stream, const SourcePosition& position) {
 /// Prints a range as `main.tf.json:12:7 (byte 120) to 12:9 (byte 122)`.
 template <detail::TextStream Stream>
 Stream& operator<<(Stream& stream, const SourceRange& range) {
-  if (!range.file.empty()) detail::write_text(detail::write_text(stream, range.file), ":");
+  if (!range.file.empty()) detail::write_text(stream, detail::printable_line(range.file) + ':');
   return detail::write_text(stream,
                             detail::text_of(range.start) + " to " + detail::text_of(range.end));
 }
@@ -245,22 +246,17 @@ inline bool has_location(const Diagnostic& diagnostic) noexcept {
          diagnostic.range.end.offset != 0;
 }
 
-/// Appends a prefix such as `main.tf.json:12:7: `.
-inline void append_location(std::string& out, const SourceRange& range) {
-  out += range.file.empty() ? std::string_view("<text>") : std::string_view(range.file);
-  out += ':';
-  out += std::to_string(range.start.line);
+/// Returns a prefix such as `main.tf.json:12:7: `.
+inline std::string location_prefix(const SourceRange& range) {
+  std::string out = range.file.empty() ? std::string("<text>") : range.file;
+  (out += ':') += std::to_string(range.start.line);
   if (range.start.column != 0) (out += ':') += std::to_string(range.start.column);
-  out += ": ";
+  return out += ": ";
 }
 
-/// Appends each line of `text`, indented.
+/// Appends each line of `text`, indented and escaped.
 inline void append_lines(std::string& out, std::string_view text) {
-  while (!text.empty()) {
-    const std::size_t end = std::min(text.find('\n'), text.size());
-    ((out += "  ") += text.substr(0, end)) += '\n';
-    text.remove_prefix(std::min(end + 1, text.size()));
-  }
+  out += printable_lines(text, "  ");
 }
 
 /// Appends the first line of the snippet, with carets below the range.
@@ -273,7 +269,7 @@ inline void append_snippet(std::string& out, const Diagnostic& diagnostic) {
   };
   const ShownLine shown(line, in_line(diagnostic.range.start), in_line(diagnostic.range.end));
   const std::string number = std::to_string(diagnostic.range.start.line);
-  (((out += "    ") += number) += " | ") += shown.text();
+  (((out += "    ") += number) += " | ") += text::printable(shown.text());
   (out += "\n    ").append(number.size(), ' ') += " | ";
   (out += shown.marks()) += '\n';
 }
@@ -346,31 +342,25 @@ inline void append_json(JsonReport& report, const Diagnostic& diagnostic) {
 }  // namespace detail
 
 inline std::string Diagnostic::text() const {
+  const std::optional<SourceRange>& built = TFPP_RENAMED(built_at, made_at);
+  const bool is_nameless = built && range.file.empty();
+  std::string headline;
+  if (is_nameless || detail::has_location(*this))
+    headline = detail::location_prefix(is_nameless ? *built : range);
+  ((headline += detail::word_of(severity)) += ": ") += summary;
+  if (!rule.empty()) ((headline += " [") += rule) += ']';
   std::string out;
-  const bool is_nameless = TFPP_RENAMED(built_at, made_at) && range.file.empty();
-  if (is_nameless) {
-    detail::append_location(out, *TFPP_RENAMED(built_at, made_at));
-  } else if (detail::has_location(*this)) {
-    detail::append_location(out, range);
-  }
-  ((out += detail::word_of(severity)) += ": ") += summary;
-  if (!rule.empty()) ((out += " [") += rule) += ']';
-  out += '\n';
-  if (!address.empty()) {
-    (out += "  in ") += address;
-    if (!path.empty()) (out += ", ") += path;
-    out += '\n';
-  }
+  const auto add = [&](const std::string& line) { (out += detail::printable_line(line)) += '\n'; };
+  add(headline);
+  if (!address.empty())
+    add(std::string("  in ").append(address).append(path.empty() ? "" : ", ").append(path));
   if (!snippet.empty()) detail::append_snippet(out, *this);
   detail::append_lines(out, detail);
-  if (related) {
-    detail::append_location(out += "  ", *related);
-    (out += related_note) += '\n';
-  }
-  if (TFPP_RENAMED(built_at, made_at) && !is_nameless) {
-    detail::append_location(out += "  ", *TFPP_RENAMED(built_at, made_at));
-    out += "built here\n";
-  }
+  const auto add_note = [&](const SourceRange& where, std::string_view note) {
+    add(std::string("  ").append(detail::location_prefix(where)).append(note));
+  };
+  if (related) add_note(*related, related_note);
+  if (built && !is_nameless) add_note(*built, "built here");
   return out;
 }
 
@@ -392,7 +382,7 @@ inline std::string Diagnostics::json() const {
   for (const Diagnostic& diagnostic : list_) detail::append_json(report, diagnostic);
   report.end_array();
   report.end_object();
-  return std::move(report).text();
+  return detail::printable_json(std::move(report).text());
 }
 
 }  // namespace v1
