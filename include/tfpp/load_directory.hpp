@@ -44,7 +44,8 @@ LoadedDirectory with_schemas(const LoadedDirectory& directory, const LoadOptions
 ///     network->at("aws_vpc.main");   // a block from any of the files
 ///
 /// Unreadable or invalid files produce diagnostics, not exceptions. A declaration that appears in
-/// two files is reported with both locations.
+/// two files is reported with both locations. Without an OpenTofu target, each `.tofu` file is
+/// skipped with the warning `ignored-file`.
 ///
 /// @param options Only `target` and `schemas` apply; the file names determine the rest.
 /// @see https://developer.hashicorp.com/terraform/language/files

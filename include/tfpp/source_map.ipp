@@ -69,35 +69,49 @@ TFPP_INLINE void SourceMapHeader::save(const Document& document, const std::stri
 
 /// Returns the source map of a file, or nothing if it has none that is current.
 inline JsonValue current_source_map(const std::string& path) {
+  const std::string map_path = joined({path, source_map_suffix});
+  // Reading a pipe or device may never end.
+  if (system::type_of(map_path) != system::FileType::regular ||
+      system::type_of(path) != system::FileType::regular)
+    return {};
   Diagnostics ignored;
-  const JsonValue map = load_json_object(joined({path, source_map_suffix}), ignored);
+  const JsonValue map = load_json_object(map_path, ignored);
   int error = 0;
   return map && string_in(map, "fingerprint") == fingerprint(read_file(path, error)) ? map
                                                                                      : JsonValue();
+}
+
+/// Adds what a source map knows to the diagnostics of its file, which are keyed by offset.
+inline void add_source_lines(const JsonValue& map,
+                             const std::multimap<std::size_t, Diagnostic*>& diagnostics) {
+  // The last range that contains an offset is the innermost.
+  for (const ValueReader range : map["ranges"]) {
+    const std::size_t end = count_in(range, "end");
+    for (auto at = diagnostics.lower_bound(count_in(range, "begin"));
+         at != diagnostics.end() && at->first < end; ++at) {
+      Diagnostic& diagnostic = *at->second;
+      const SourcePosition line{0, count_in(range, "line"), 0};
+      diagnostic.TFPP_RENAMED(built_at, made_at) =
+          SourceRange{string_in(range, "file"), line, line};
+      if (diagnostic.address.empty()) diagnostic.address = string_in(range, "address");
+    }
+  }
 }
 
 }  // namespace detail
 
 TFPP_INLINE Diagnostics with_source_lines(const Diagnostics& diagnostics,
                                           const PathText& directory) {
-  std::map<std::string, JsonValue> maps;
-  Diagnostics out;
-  for (Diagnostic diagnostic : diagnostics) {
-    const auto [map, is_new] = maps.try_emplace(diagnostic.range.file);
-    if (is_new)
-      map->second = detail::current_source_map(detail::joined({directory, "/", map->first}));
-    const std::size_t offset = diagnostic.range.start.offset;
-    // The last range that contains the offset is the innermost.
-    for (const ValueReader range : map->second["ranges"]) {
-      if (offset < detail::count_in(range, "begin") || offset >= detail::count_in(range, "end"))
-        continue;
-      const SourcePosition line{0, detail::count_in(range, "line"), 0};
-      diagnostic.TFPP_RENAMED(built_at, made_at) =
-          SourceRange{detail::string_in(range, "file"), line, line};
-      if (diagnostic.address.empty()) diagnostic.address = detail::string_in(range, "address");
-    }
-    out.add(std::move(diagnostic));
+  std::vector<Diagnostic> list(diagnostics.begin(), diagnostics.end());
+  std::map<std::string, std::multimap<std::size_t, Diagnostic*>> by_file;
+  for (Diagnostic& diagnostic : list)
+    by_file[diagnostic.range.file].emplace(diagnostic.range.start.offset, &diagnostic);
+  for (const auto& [file, in_file] : by_file) {
+    detail::add_source_lines(detail::current_source_map(detail::joined({directory, "/", file})),
+                             in_file);
   }
+  Diagnostics out;
+  for (Diagnostic& diagnostic : list) out.add(std::move(diagnostic));
   return out;
 }
 

@@ -90,7 +90,8 @@ BOOST_AUTO_TEST_CASE(reads_a_mixed_directory_as_each_product_does) {
                 {"other.tfvars", "?"},
                 {"tests/t.tftest.hcl", "run r {}"}});
   const LoadedDirectory loaded = load_directory(folder.path().string());
-  BOOST_TEST(loaded.diagnostics().text() == "");
+  BOOST_REQUIRE(loaded.diagnostics().size() == 1U);
+  BOOST_TEST(loaded.diagnostics()[0].violates(rules::ignored_file));
   BOOST_TEST(loaded.files().size() == 5U);
   BOOST_TEST(loaded->local("a").as<int>() == 1);
   BOOST_TEST(loaded->local("b").as<int>() == 3);

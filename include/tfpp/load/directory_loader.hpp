@@ -28,7 +28,7 @@ class DirectoryLoader {
     const bool has_separator = system::name_offset(directory) == directory.size();
     const std::string prefix = has_separator ? directory : directory + '/';
     std::error_code error;
-    for (const std::string& name : selection_.list(directory, error)) add_file(prefix + name);
+    for (const SelectedFile& file : selection_.list(directory, error)) add_file(prefix, file);
     if (error) {
       const Finding finding(
           rules::unreadable_folder,
@@ -36,8 +36,8 @@ class DirectoryLoader {
       diagnostics_.add(diagnostic_for_path(finding, directory));
     }
     // This directory is optional, so errors are ignored.
-    for (const std::string& name : selection_.list(prefix + "tests", error)) {
-      if (file_kind(name) == FileKind::test) add_file(joined({prefix, "tests/", name}));
+    for (const SelectedFile& file : selection_.list(prefix + "tests", error)) {
+      if (file_kind(file.name) == FileKind::test) add_file(prefix + "tests/", file);
     }
   }
 
@@ -49,7 +49,8 @@ class DirectoryLoader {
   void add_with_schemas(const LoadedDirectory& directory) {
     schemas_ = std::make_shared<ModuleSchemas>(*directory, options_.schemas, options_.target);
     for (const Diagnostic& diagnostic : directory.diagnostics()) {
-      if (diagnostic.violates(rules::unreadable_file, rules::unreadable_folder))
+      if (diagnostic.violates(rules::ignored_file, rules::unreadable_file,
+                              rules::unreadable_folder))
         diagnostics_.add(diagnostic);
     }
     for (const LoadedFile& file : directory.files()) {
@@ -82,8 +83,24 @@ class DirectoryLoader {
   }
 
  private:
-  void add_file(const std::string& path) {
-    add(path, load_file(path, {.target = options_.target}));
+  void add_file(const std::string& prefix, const SelectedFile& file) {
+    const std::string path = prefix + file.name;
+    if (file.is_ignored) {
+      Finding finding(rules::ignored_file,
+                      joined({"The file ", file.name,
+                              " was skipped, because only OpenTofu 1.8 and later read it. To read "
+                              "it, choose OpenTofu as the target (--target opentofu)."}));
+      finding.severity = Severity::warning;
+      diagnostics_.add(diagnostic_for_path(finding, path));
+    } else if (file.is_special) {
+      const Finding finding(rules::unreadable_file,
+                            joined({"The file ", path,
+                                    " cannot be read: it is a pipe, device or socket, and not a "
+                                    "regular file. Remove or rename it."}));
+      diagnostics_.add(diagnostic_for_path(finding, path));
+    } else {
+      add(path, load_file(path, {.target = options_.target}));
+    }
   }
 
   void add(const std::string& path, Loaded loaded) {

@@ -19,32 +19,49 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
+/// A directory entry whose name makes it a part of a module.
+struct SelectedFile {
+  std::string name{};
+  /// Whether it is a pipe, device or socket. Reading one may never end.
+  bool is_special = false;
+  /// Whether it is left out, because only OpenTofu reads it.
+  bool is_ignored = false;
+};
+
 /// Selects the files of a module's directory that Terraform or OpenTofu would read.
 class FileSelection {
  public:
   explicit FileSelection(std::optional<grammar::Target> target) noexcept : target_(target) {}
 
-  /// Returns the names of the selected files in `directory`, sorted.
-  [[nodiscard]] std::vector<std::string> list(const std::string& directory,
-                                              std::error_code& error) const {
-    std::vector<std::string> names;
+  /// Returns the selected files in `directory`, sorted by name.
+  [[nodiscard]] std::vector<SelectedFile> list(const std::string& directory,
+                                               std::error_code& error) const {
+    std::vector<SelectedFile> files;
     const bool is_listed = system::for_each_entry(directory, [&](std::string_view name) {
-      if (is_read(name) &&
-          system::type_of(joined({directory, "/", name})) != system::FileType::directory)
-        names.emplace_back(name);
+      if (!is_read(name)) return;
+      const system::FileType type = system::type_of(joined({directory, "/", name}));
+      if (type == system::FileType::directory) return;
+      files.push_back({std::string(name), type == system::FileType::other,
+                       FileName(name).suffixes->is_opentofu && !reads_tofu_files()});
     });
     error.assign(is_listed ? 0 : errno, std::generic_category());
-    std::sort(names.begin(), names.end());
-    std::vector<std::string> selected;
-    for (const std::string& name : names) {
-      if (!is_shadowed(name, names)) selected.push_back(name);
+    std::sort(files.begin(), files.end(), by_name);
+    if (!reads_tofu_files()) return files;
+    std::vector<SelectedFile> selected;
+    for (const SelectedFile& file : files) {
+      if (!is_shadowed(file.name, files)) selected.push_back(file);
     }
     return selected;
   }
 
  private:
-  [[nodiscard]] bool is_opentofu() const noexcept {
-    return target_ && target_->product == grammar::Product::opentofu;
+  static bool by_name(const SelectedFile& a, const SelectedFile& b) noexcept {
+    return a.name < b.name;
+  }
+
+  [[nodiscard]] bool reads_tofu_files() const noexcept {
+    return target_ && target_->product == grammar::Product::opentofu &&
+           target_->version >= grammar::Version{1, 8};
   }
 
   [[nodiscard]] bool is_read(std::string_view name) const noexcept {
@@ -52,9 +69,7 @@ class FileSelection {
     const FileName file(name);
     if (file.kind == FileKind::variables)
       return file.stem == "terraform" || file.stem.ends_with(".auto");
-    if (file.suffixes == nullptr || name.starts_with('.') ||
-        (file.suffixes->is_opentofu && !is_opentofu()))
-      return false;
+    if (file.suffixes == nullptr || name.starts_with('.')) return false;
     if (file.kind == FileKind::query)
       return !target_ || grammar::available(grammar::query_file.since, *target_);
     return file.kind == FileKind::configuration || file.kind == FileKind::test;
@@ -62,12 +77,12 @@ class FileSelection {
 
   /// OpenTofu reads `a.tofu` instead of `a.tf` if both exist, and likewise for JSON and for tests.
   [[nodiscard]] static bool is_shadowed(std::string_view name,
-                                        const std::vector<std::string>& names) {
+                                        const std::vector<SelectedFile>& files) {
     const FileName file(name);
     return std::ranges::any_of(file_suffixes, [&](const FileSuffixes& other) {
       return other.is_opentofu && &other != file.suffixes && other.kind == file.kind &&
-             std::binary_search(names.begin(), names.end(),
-                                joined({file.stem, other.of(file.syntax)}));
+             std::binary_search(files.begin(), files.end(),
+                                SelectedFile{joined({file.stem, other.of(file.syntax)})}, by_name);
     });
   }
 

@@ -7,7 +7,9 @@
 #include <tfpp/merge.hpp>
 
 #include <cstddef>
+#include <string>
 #include <string_view>
+#include <unordered_map>
 #include <utility>
 #include <vector>
 
@@ -44,8 +46,11 @@ class ModuleAssembler {
     const auto problems = apply_override(module_, file);
     if (problems.empty()) return;
     const FindingLocator locator(file);
+    const auto origins = origins_by_address(file);
     for (const OverrideProblem& problem : problems) {
-      TokenIndex token = locator.find_item(origin_of(file, problem.address), problem.item);
+      const auto origin = origins.find(problem.address);
+      TokenIndex token =
+          locator.find_item(origin == origins.end() ? no_token : origin->second, problem.item);
       // Terraform points at the first reference.
       if (grammar::role_of(grammar::resource_block, problem.item) == grammar::Role::dependencies)
         token = locator.first_element(token);
@@ -66,11 +71,11 @@ class ModuleAssembler {
     TokenIndex token = no_token;
   };
 
-  static TokenIndex origin_of(const Document& file, std::string_view address) {
-    for (const BlockTree::Entry& entry : file.tree().entries()) {
-      if (BlockView(file.tape().at(entry.block)).address() == address) return entry.origin;
-    }
-    return no_token;
+  static std::unordered_map<std::string, TokenIndex> origins_by_address(const Document& file) {
+    std::unordered_map<std::string, TokenIndex> out;
+    for (const BlockTree::Entry& entry : file.tree().entries())
+      out.try_emplace(BlockView(file.tape().at(entry.block)).address(), entry.origin);
+    return out;
   }
 
   /// Returns the name of an argument or nested block, or an empty string for null.
