@@ -143,7 +143,8 @@ BOOST_AUTO_TEST_CASE(check_writes_sarif) {
   const json::value& first = run.at("results").at(0);
   BOOST_TEST(first.at("level").as_string() == "error");
   const json::value& place = first.at("locations").at(0).at("physicalLocation");
-  BOOST_TEST(place.at("artifactLocation").at("uri").as_string() == folder.path("main.tf.json"));
+  BOOST_TEST(place.at("artifactLocation").at("uri").as_string() ==
+             "file://" + folder.path("main.tf.json"));
   BOOST_TEST(place.at("region").at("startColumn").to_number<int>() == 31);
 }
 

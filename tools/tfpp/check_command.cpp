@@ -1,7 +1,11 @@
 // SPDX-License-Identifier: BSL-1.0
+#include "annotations.hpp"
 #include "commands.hpp"
+#include "module_tree.hpp"
 #include "sarif.hpp"
 #include <tfpp/check.hpp>
+#include <tfpp/check/load_errors.hpp>
+#include <tfpp/tfpp.hpp>
 
 #include <algorithm>
 #include <filesystem>
@@ -18,26 +22,28 @@ namespace {
 
 namespace files = std::filesystem;
 
-/// A module to check.
-struct Request {
-  std::string directory;
-  /// The files to report on. Empty means all files of the module.
-  std::set<std::string> only{};
+/// The paths on the command line.
+struct Requests {
+  std::vector<TreeModule> modules{};
+  /// The named files by directory. A file is checked with its module, because it can refer to
+  /// declarations in other files.
+  std::map<std::string, std::set<std::string>> named_files{};
 };
 
-/// Groups the paths by module. A file is checked with its directory, because it can refer to
-/// declarations in other files.
-std::vector<Request> requests_of(const CheckArguments& arguments) {
-  std::vector<Request> out;
-  std::map<std::string, std::size_t> by_directory;
+Requests requests_of(const CheckArguments& arguments, const std::optional<tfpp::Target>& target) {
+  Requests out;
+  std::vector<std::string> trees;
   for (const std::string& path : arguments.paths) {
     if (path == "-") continue;
-    std::error_code error;
-    if (files::is_directory(path, error)) {
-      for (std::string& directory : module_directories(path, arguments.recursive))
-        out.push_back({std::move(directory)});
+    if (is_directory_path(path)) {
+      if (!arguments.recursive) {
+        out.modules.push_back({path});
+        continue;
+      }
+      for (std::string& directory : module_directories(path)) trees.push_back(std::move(directory));
       continue;
     }
+    std::error_code error;
     if (!files::exists(path, error)) throw CommandError("no such file or directory: " + path);
     if (!is_configuration_file(path)) {
       throw CommandError(path +
@@ -46,64 +52,160 @@ std::vector<Request> requests_of(const CheckArguments& arguments) {
     }
     const files::path parent = files::path(path).parent_path();
     const std::string directory = parent.empty() ? "." : parent.string();
-    const auto [place, is_new] = by_directory.try_emplace(directory, out.size());
-    if (is_new) out.push_back({directory});
-    out[place->second].only.insert(
-        (files::path(directory) / files::path(path).filename()).string());
+    out.named_files[directory].insert(path_in(directory, files::path(path).filename().string()));
   }
+  if (arguments.recursive) out.modules = module_tree(trees, target);
   return out;
 }
 
-tfpp::Diagnostics check_module(const Request& request, const tfpp::CheckOptions& options) {
-  tfpp::LoadOptions load_options;
-  load_options.target = options.target;
-  const tfpp::LoadedDirectory loaded = tfpp::load_directory(request.directory, load_options);
-  if (loaded && loaded.files().empty() && loaded.diagnostics().empty())
-    throw CommandError("no configuration files found in " + request.directory);
-  tfpp::Diagnostics found = tfpp::check(loaded, options);
-  if (request.only.empty()) return found;
-  tfpp::Diagnostics out;
-  for (const tfpp::Diagnostic& diagnostic : found)
-    if (request.only.contains(diagnostic.range.file)) out.add(diagnostic);
-  return out;
-}
+/// Checks modules and files, and collects each diagnostic once.
+class CheckRun {
+ public:
+  explicit CheckRun(const CheckArguments& arguments)
+      : uses_kept_schemas_(arguments.schemas.empty() && !arguments.without_schemas) {
+    options_.target = parse_target(arguments.target);
+    options_.lint = arguments.lint;
+    options_.disabled = arguments.disabled;
+    options_.errors = arguments.errors;
+    if (!arguments.schemas.empty()) schemas_ = read_schemas(arguments.schemas);
+  }
+
+  void check_text(const std::string& text) {
+    tfpp::LoadOptions options = load_options("-", text);
+    options.target = options_.target;
+    add(tfpp::check(tfpp::load(text, options), options_for(".")));
+  }
+
+  void check_module(const TreeModule& module) {
+    const tfpp::CheckOptions options = options_for(module.directory);
+    if (module.root.empty()) return add(as_root(module.directory, options));
+    if (!module.is_checked_by_root || (uses_kept_schemas_ && schemas_))
+      add(as_called(module, options));
+    if (!module.has_files_of_a_root) return;
+    tfpp::Diagnostics own;
+    for (const tfpp::Diagnostic& diagnostic : as_root(module.directory, options))
+      if (tfpp::file_kind(diagnostic.range.file) != tfpp::FileKind::configuration)
+        own.add(diagnostic);
+    add(own);
+  }
+
+  void check_files(const std::string& directory, std::set<std::string> paths) {
+    tfpp::CheckOptions options = options_for(directory);
+    const auto is_for_opentofu = [](const std::string& path) {
+      return tfpp::detail::FileName(path).suffixes->is_opentofu;
+    };
+    if (!options.target && std::ranges::any_of(paths, is_for_opentofu))
+      options.target = tfpp::Target{tfpp::Product::opentofu};
+    const tfpp::LoadedDirectory loaded =
+        tfpp::load_directory(directory, {.target = options.target});
+    // After a syntax error in another file, the named ones are not checked.
+    const bool is_unchecked = tfpp::detail::LoadErrors(loaded.diagnostics()).are_fatal();
+    tfpp::Diagnostics found;
+    for (const tfpp::Diagnostic& diagnostic : tfpp::check(loaded, options)) {
+      if (paths.contains(diagnostic.range.file) || diagnostic.violates(tfpp::rules::ignored_file) ||
+          (is_unchecked && diagnostic.severity == tfpp::Severity::error))
+        found.add(diagnostic);
+    }
+    for (const tfpp::LoadedFile& file : loaded.files()) paths.erase(file.path);
+    for (const tfpp::Diagnostic& diagnostic : loaded.diagnostics())
+      paths.erase(diagnostic.range.file);
+    for (const std::string& path : paths) found.add(outside_of_module(path, options));
+    add(found);
+  }
+
+  [[nodiscard]] const std::optional<tfpp::Target>& target() const noexcept {
+    return options_.target;
+  }
+  [[nodiscard]] const tfpp::Diagnostics& found() const noexcept { return found_; }
+  /// Returns the directories that hold no module.
+  [[nodiscard]] const std::vector<std::string>& empty_directories() const noexcept {
+    return empty_directories_;
+  }
+
+ private:
+  /// The result is valid until the next call.
+  tfpp::CheckOptions options_for(const std::string& directory) {
+    if (uses_kept_schemas_) schemas_ = kept_schemas(directory);
+    tfpp::CheckOptions options = options_;
+    options.schemas = schemas_ ? &*schemas_ : nullptr;
+    return options;
+  }
+
+  tfpp::Diagnostics as_root(const std::string& directory, const tfpp::CheckOptions& options) {
+    const tfpp::LoadedDirectory loaded =
+        tfpp::load_directory(directory, {.target = options.target});
+    if (lacks_module(loaded)) empty_directories_.push_back(directory);
+    return tfpp::check(loaded, options);
+  }
+
+  /// Checks a module through a call that stands in for its root's.
+  static tfpp::Diagnostics as_called(const TreeModule& module, tfpp::CheckOptions options) {
+    options.directory = module.root;
+    const std::string source = "./" + files::relative(module.directory, module.root).string();
+    tfpp::Document caller;
+    caller.add(tfpp::Module("called").source(source));
+    tfpp::Diagnostics out;
+    for (const tfpp::Diagnostic& diagnostic : tfpp::check(caller, options))
+      if (!diagnostic.range.file.empty()) out.add(diagnostic);
+    return out;
+  }
+
+  /// Loads a file that its module does not include, such as `prod.tfvars`.
+  static tfpp::Diagnostics outside_of_module(const std::string& path,
+                                             const tfpp::CheckOptions& options) {
+    tfpp::Diagnostics out = load_path(path, options.target).diagnostics();
+    if (const tfpp::FileKind kind = tfpp::file_kind(path);
+        kind != tfpp::FileKind::variables && kind != tfpp::FileKind::mock) {
+      tfpp::Finding finding(tfpp::rules::ignored_file,
+                            "The module does not include this file, so only its syntax was "
+                            "checked. It is hidden, a .tofu file replaces it, or the target does "
+                            "not read such files.");
+      finding.severity = tfpp::Severity::warning;
+      out.add(tfpp::detail::diagnostic_for_path(finding, path));
+    }
+    return tfpp::detail::enabled(std::move(out), options);
+  }
+
+  /// Leaves out what an earlier check found: several roots may call a module, by different paths.
+  void add(const tfpp::Diagnostics& diagnostics) {
+    std::set<std::string> keys;
+    for (const tfpp::Diagnostic& each : diagnostics) {
+      const auto [file, is_new] = identities_.try_emplace(each.range.file);
+      if (is_new) file->second = identity_of(each.range.file);
+      std::string key = tfpp::detail::joined(
+          {file->second, "\n", std::to_string(each.range.start.offset), "\n",
+           tfpp::detail::word_of(each.severity), each.rule, "\n", each.detail});
+      if (!reported_.contains(key)) found_.add(each);
+      keys.insert(std::move(key));
+    }
+    reported_.merge(keys);
+  }
+
+  bool uses_kept_schemas_;
+  tfpp::CheckOptions options_{};
+  std::optional<tfpp::Schemas> schemas_{};
+  tfpp::Diagnostics found_{};
+  std::vector<std::string> empty_directories_{};
+  std::map<std::string, std::string> identities_{};
+  std::set<std::string> reported_{};
+};
 
 std::string plural(std::size_t count, std::string_view what) {
   return std::to_string(count) + ' ' + std::string(what) + (count == 1 ? "" : "s");
 }
 
-/// Prints diagnostics as GitHub Actions workflow commands.
-void print_github(std::ostream& out, const tfpp::Diagnostics& diagnostics) {
-  const auto escaped = [](std::string_view text, bool is_property) {
-    std::string result;
-    for (const char c : text) {
-      if (c == '%') {
-        result += "%25";
-      } else if (c == '\r') {
-        result += "%0D";
-      } else if (c == '\n') {
-        result += "%0A";
-      } else if (is_property && c == ':') {
-        result += "%3A";
-      } else if (is_property && c == ',') {
-        result += "%2C";
-      } else {
-        result += c;
-      }
-    }
-    return result;
-  };
-  for (const tfpp::Diagnostic& diagnostic : diagnostics) {
-    out << (diagnostic.severity == tfpp::Severity::error ? "::error " : "::warning ");
-    if (!diagnostic.range.file.empty()) {
-      out << "file=" << escaped(diagnostic.range.file, true)
-          << ",line=" << diagnostic.range.start.line;
-      if (diagnostic.range.start.column != 0) out << ",col=" << diagnostic.range.start.column;
-      out << ',';
-    }
-    out << "title=" << escaped(diagnostic.summary + " [" + diagnostic.rule + "]", true) << "::"
-        << escaped(diagnostic.detail.empty() ? diagnostic.summary : diagnostic.detail, false)
-        << '\n';
+void print_report(const tfpp::Diagnostics& found, std::string_view format,
+                  const std::string& standard_input) {
+  if (format == "json") {
+    std::cout << found.json() << '\n';
+  } else if (format == "sarif") {
+    std::cout << sarif(with_code_point_columns(found, standard_input)) << '\n';
+  } else if (format == "github") {
+    std::cout << github_commands(with_code_point_columns(found, standard_input));
+  } else if (!found.empty()) {
+    print(std::cout, found);
+    std::cout << plural(found.error_count(), "error") << ", "
+              << plural(found.warning_count(), "warning") << '\n';
   }
 }
 
@@ -140,45 +242,32 @@ Exit check(const CheckArguments& arguments) {
     print_rules(std::cout);
     return Exit::clean;
   }
-  tfpp::CheckOptions options;
-  options.target = parse_target(arguments.target);
-  options.lint = arguments.lint;
-  options.disabled = arguments.disabled;
-  options.errors = arguments.errors;
-  const std::vector<Request> requests = requests_of(arguments);
-  std::optional<tfpp::Schemas> schemas;
-  if (!arguments.schemas.empty()) schemas = read_schemas(arguments.schemas);
-  const auto use_schemas_for = [&](const std::string& directory) {
-    if (arguments.schemas.empty() && !arguments.without_schemas) schemas = kept_schemas(directory);
-    options.schemas = schemas ? &*schemas : nullptr;
-  };
-  tfpp::Diagnostics found;
+  CheckRun checks(arguments);
+  const Requests requests = requests_of(arguments, checks.target());
+  std::string standard_input;
   if (std::ranges::find(arguments.paths, "-") != arguments.paths.end()) {
-    use_schemas_for(".");
-    found.add(tfpp::check(load_path("-", options.target), options));
+    standard_input = read_text("-");
+    checks.check_text(standard_input);
   }
   {
-    Progress progress("checking", requests.size());
-    for (const Request& request : requests) {
-      progress.next(request.directory);
-      use_schemas_for(request.directory);
-      found.add(check_module(request, options));
+    Progress progress("checking", requests.modules.size() + requests.named_files.size());
+    for (const TreeModule& module : requests.modules) {
+      progress.next(module.directory);
+      checks.check_module(module);
+    }
+    for (const auto& [directory, paths] : requests.named_files) {
+      progress.next(directory);
+      checks.check_files(directory, paths);
     }
   }
-  if (arguments.format == "json") {
-    std::cout << found.json() << '\n';
-  } else if (arguments.format == "sarif") {
-    std::cout << sarif(found) << '\n';
-  } else if (arguments.format == "github") {
-    print_github(std::cout, found);
-  } else {
-    print(std::cout, found);
-    if (!found.empty()) {
-      std::cout << plural(found.error_count(), "error") << ", "
-                << plural(found.warning_count(), "warning") << '\n';
-    }
-  }
-  return found.has_errors() ? Exit::found : Exit::clean;
+  // A report would call a directory valid that was not checked.
+  const bool is_complete = checks.empty_directories().empty();
+  if (is_complete || checks.found().has_errors() || arguments.format == "text")
+    print_report(checks.found(), arguments.format, standard_input);
+  for (const std::string& directory : checks.empty_directories())
+    print_failure(CommandError(no_module_text(directory)));
+  if (!is_complete) return Exit::failure;
+  return checks.found().has_errors() ? Exit::found : Exit::clean;
 }
 
 }  // namespace tfpp_command

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include "directories.hpp"
 #include "files.hpp"
 #include "generate/generate.hpp"
 #include "outcome.hpp"
@@ -72,6 +73,7 @@ struct DiffArguments {
   std::string after{};
   bool without_comments = false;
   std::vector<std::string> schemas{};
+  std::string target{};
 };
 /// Prints the differences between two files or directories.
 [[nodiscard]] Exit diff(const DiffArguments& arguments);
@@ -80,6 +82,7 @@ struct GraphArguments {
   std::string path = ".";
   std::string output{};
   bool svg = false;
+  std::string target{};
 };
 /// Prints a module's reference graph.
 [[nodiscard]] Exit graph(const GraphArguments& arguments);
@@ -105,6 +108,7 @@ struct SchemaDiffArguments {
   std::string after{};
   std::string used_by{};
   bool only_breaking = false;
+  std::string target{};
 };
 
 /// Prints the differences between two versions of schemas.
@@ -127,10 +131,6 @@ struct SchemaPackArguments {
 
 /// Loads the packed file that an earlier run left in `directory`, if there is one.
 [[nodiscard]] std::optional<tfpp::Schemas> kept_schemas(const std::string& directory);
-
-/// Loads a file, a directory or standard input.
-/// @throws CommandError after printing the diagnostics, if there are errors.
-[[nodiscard]] tfpp::Document document_of(const std::string& path);
 
 /// Parses `terraform:1.9`, `opentofu:1.8`, or a product name alone, which means its latest version.
 /// Returns `std::nullopt` for an empty string.

@@ -3,39 +3,134 @@
 #include <tfpp/diff.hpp>
 #include <tfpp/load_directory.hpp>
 
-#include <filesystem>
 #include <iostream>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
 #include <utility>
+#include <vector>
 
 namespace tfpp_command {
 
-tfpp::Document document_of(const std::string& path) {
-  std::error_code error;
-  if (path != "-" && std::filesystem::is_directory(path, error)) {
-    tfpp::LoadedDirectory loaded = tfpp::load_directory(path);
-    if (loaded) return *std::move(loaded);
-    print(std::cerr, loaded.diagnostics());
-    throw CommandError(path + " has errors");
+namespace {
+
+/// A file of a directory that is not a part of the module's merged configuration.
+struct SeparateFile {
+  /// Relative to the directory.
+  std::string name{};
+  std::string path{};
+  /// False for a file that is read only on request, such as `prod.tfvars`.
+  bool is_automatic = true;
+};
+
+/// One of the two things to compare.
+struct ComparedSide {
+  tfpp::Document configuration{};
+  /// By the name in native syntax, so that a converted file meets its original.
+  std::map<std::string, std::vector<SeparateFile>> separate{};
+  bool is_directory = false;
+  bool has_files = true;
+};
+
+ComparedSide side_at(const std::string& path, const std::optional<tfpp::Target>& target) {
+  if (!is_directory_path(path)) return {valid_file(path, target)};
+  tfpp::LoadedDirectory loaded = valid_module(path, target);
+  std::set<std::string> read;
+  for (const tfpp::LoadedFile& file : loaded.files()) read.insert(file.path);
+  std::set<std::string> all = read;
+  for (std::string& file : terraform_files(path, false)) all.insert(std::move(file));
+  if (const std::string tests = path_in(path, "tests"); is_directory_path(tests)) {
+    for (std::string& file : terraform_files(tests, false))
+      if (!tfpp::detail::FileName(file).is_configuration()) all.insert(std::move(file));
   }
-  tfpp::Loaded loaded = load_path(path);
-  if (loaded) return *std::move(loaded);
-  print(std::cerr, loaded.diagnostics());
-  throw CommandError(load_options(path, {}).name + " has errors");
+  ComparedSide out{*std::move(loaded), {}, true, !all.empty()};
+  for (const std::string& file : all) {
+    const std::string relative = file.substr(path_in(path, "").size());
+    const tfpp::detail::FileName name(relative);
+    if (name.is_configuration() && read.contains(file)) continue;
+    if (tfpp::detail::system::type_of(file) == tfpp::detail::system::FileType::other)
+      throw CommandError("cannot read " + file + ": it is not a regular file");
+    const bool is_automatic = read.contains(file) || !(tfpp::detail::holds_values(name.kind) ||
+                                                       name.kind == tfpp::FileKind::mock);
+    out.separate[tfpp::detail::joined({name.stem, name.suffixes->native})].push_back(
+        {relative, file, is_automatic});
+  }
+  return out;
 }
+
+/// Returns the lines that describe the changes, or nothing if there are none.
+std::string changes_between(const tfpp::Document& before, const tfpp::Document& after,
+                            const tfpp::DiffOptions& options) {
+  const tfpp::Difference difference = tfpp::diff(before, after, options);
+  if (difference.empty()) return {};
+  std::vector<tfpp::Change> changes(difference.begin(), difference.end());
+  for (tfpp::Change& change : changes) {
+    change.address = tfpp::detail::text::printable(change.address);
+    change.path = tfpp::detail::text::printable(change.path);
+  }
+  return tfpp::Difference(std::move(changes)).text();
+}
+
+std::string changes_between(const SeparateFile& before, const SeparateFile& after,
+                            const tfpp::DiffOptions& options) {
+  // A file that the module does not need may be invalid without harm.
+  if (before.name == after.name && read_text(before.path) == read_text(after.path)) return {};
+  const tfpp::Document old_file = valid_file(before.path, {});
+  const std::string changes = changes_between(old_file, valid_file(after.path, {}), options);
+  if (changes.empty()) return {};
+  return "~ file " + tfpp::detail::text::printable(after.name) + '\n' +
+         tfpp::detail::printable_lines(changes, "    ");
+}
+
+/// Describes a file that only one side has.
+std::string lone_file(char sign, const SeparateFile& file) {
+  if (file.is_automatic) return sign + (" file " + tfpp::detail::text::printable(file.name)) + '\n';
+  print_line(std::cerr, "note: only one side has " + file.path +
+                            ", which Terraform reads only on request; it was not compared");
+  return {};
+}
+
+std::string changes_in_separate_files(ComparedSide& before, ComparedSide& after,
+                                      const tfpp::DiffOptions& options) {
+  for (const auto& entry : after.separate) before.separate.try_emplace(entry.first);
+  std::string out;
+  for (const auto& [key, old_files] : before.separate) {
+    // A single file stands for a module's configuration only.
+    if (!(before.is_directory && after.is_directory) &&
+        tfpp::file_kind(key) != tfpp::FileKind::configuration)
+      continue;
+    const std::vector<SeparateFile>& new_files = after.separate[key];
+    if (old_files.size() == new_files.size()) {
+      for (std::size_t i = 0; i < old_files.size(); ++i)
+        out += changes_between(old_files[i], new_files[i], options);
+      continue;
+    }
+    for (const SeparateFile& file : old_files) out += lone_file('-', file);
+    for (const SeparateFile& file : new_files) out += lone_file('+', file);
+  }
+  return out;
+}
+
+}  // namespace
 
 Exit diff(const DiffArguments& arguments) {
   if (arguments.before == "-" && arguments.after == "-")
     throw CommandError("only one of the two paths can be - (standard input)");
-  const tfpp::Document before = document_of(arguments.before);
-  const tfpp::Document after = document_of(arguments.after);
+  const std::optional<tfpp::Target> target = parse_target(arguments.target);
+  ComparedSide before = side_at(arguments.before, target);
+  ComparedSide after = side_at(arguments.after, target);
+  if (!before.has_files && !after.has_files) {
+    print_failure(CommandError(no_module_text(arguments.before)));
+    throw CommandError(no_module_text(arguments.after));
+  }
   const tfpp::Schemas schemas = read_schemas(arguments.schemas);
-  const tfpp::Difference difference =
-      tfpp::diff(before, after,
-                 {.comments = !arguments.without_comments,
-                  .schemas = arguments.schemas.empty() ? nullptr : &schemas});
-  if (difference.empty()) return Exit::clean;
-  print_changes(std::cout, difference.text());
-  return Exit::found;
+  const tfpp::DiffOptions options{.comments = !arguments.without_comments,
+                                  .schemas = arguments.schemas.empty() ? nullptr : &schemas};
+  std::string changes = changes_between(before.configuration, after.configuration, options);
+  changes += changes_in_separate_files(before, after, options);
+  print_changes(std::cout, changes);
+  return changes.empty() ? Exit::clean : Exit::found;
 }
 
 }  // namespace tfpp_command

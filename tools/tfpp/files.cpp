@@ -2,42 +2,71 @@
 #include "files.hpp"
 
 #include "outcome.hpp"
+#include "terminal.hpp"
+#include <tfpp/base/read_file.hpp>
 #include <tfpp/save.hpp>
+#include <tfpp/text/utf8.hpp>
 
-#include <algorithm>
+#include <unistd.h>
+
 #include <cerrno>
-#include <filesystem>
-#include <fstream>
+#include <cstddef>
 #include <iostream>
-#include <iterator>
-#include <system_error>
+#include <set>
+#include <utility>
 
 namespace tfpp_command {
 
-namespace files = std::filesystem;
+namespace {
 
-std::string read_text(const std::string& path) {
-  if (path == "-") return {std::istreambuf_iterator<char>(std::cin), {}};
-  std::ifstream file(path, std::ios::binary);
-  if (!file) {
-    const std::error_code error(errno, std::generic_category());
-    throw CommandError("cannot read " + path + ": " + error.message());
+/// Reads the descriptor itself: /dev/stdin cannot be opened for a socket, and starts a file over.
+std::string read_standard_input(int& error) {
+  static bool is_read = false;
+  if (std::exchange(is_read, true))
+    throw CommandError("only one of the paths can be - (standard input)");
+  constexpr std::size_t limit = std::size_t{1} << 28U;
+  const tfpp::detail::system::File input(::dup(STDIN_FILENO));
+  std::string text;
+  char buffer[1U << 16];
+  while (const std::ptrdiff_t count = input.read(buffer, sizeof buffer)) {
+    if (count < 0 || text.size() + static_cast<std::size_t>(count) >= limit) {
+      error = count < 0 ? errno : EFBIG;
+      return {};
+    }
+    text.append(buffer, static_cast<std::size_t>(count));
   }
-  std::string text{std::istreambuf_iterator<char>(file), {}};
-  if (file.bad() || files::is_directory(path)) throw CommandError("cannot read " + path);
   return text;
 }
 
+}  // namespace
+
+std::string read_text(const std::string& path) {
+  int error = 0;
+  std::string text =
+      path == "-" ? read_standard_input(error) : tfpp::detail::read_file(path, error);
+  if (error == 0) return text;
+  throw CommandError("cannot read " + (path == "-" ? std::string("standard input") : path) + ": " +
+                     tfpp::detail::read_error_text(error));
+}
+
 void write_text(const std::string& path, std::string_view text) {
-  tfpp::detail::ReplacementFile file(path);
-  file.write(text.data(), text.size());
-  file.commit();
+  using Leftovers = tfpp::detail::ReplacementFile::Leftovers;
+  // Looking for the leftovers of a killed run lists the directory, so do it once for all files.
+  static std::set<std::string> cleaned;
+  std::string target = path;
+  const bool is_shared =
+      tfpp::detail::system::follow_links(target) && is_configuration_file(target);
+  const std::string directory = target.substr(0, tfpp::detail::system::name_offset(target));
+  if (is_shared && cleaned.insert(directory).second)
+    tfpp::detail::remove_leftovers(directory, is_configuration_file);
+  tfpp::detail::replace_file(path, text, is_shared ? Leftovers::ignored : Leftovers::removed);
 }
 
 tfpp::LoadOptions load_options(const std::string& path, std::string_view text) {
   tfpp::LoadOptions options{.name = path == "-" ? "<stdin>" : path};
   if (tfpp::detail::FileName(path).suffixes != nullptr || path.ends_with(".json")) return options;
   // A file in JSON syntax must start with a bracket, and one in native syntax cannot.
+  text.remove_prefix(tfpp::detail::text::byte_order_mark_length(text));
   text = tfpp::detail::without_outer_space(text);
   options.syntax =
       text.starts_with('{') || text.starts_with('[') ? tfpp::Syntax::json : tfpp::Syntax::native;
@@ -51,46 +80,31 @@ tfpp::Loaded load_path(const std::string& path, const std::optional<tfpp::Target
   return tfpp::load(std::move(text), options);
 }
 
-std::vector<std::string> configuration_files(const std::string& directory, bool recursive) {
-  std::vector<std::string> out;
-  for (files::recursive_directory_iterator at(directory), end; at != end; ++at) {
-    const std::string name = at->path().filename().string();
-    if (!recursive || name.starts_with('.')) at.disable_recursion_pending();
-    if (at->is_regular_file() && !name.starts_with('.') && is_configuration_file(name))
-      out.push_back(at->path().string());
-  }
-  std::ranges::sort(out);
+tfpp::Document valid_file(const std::string& path, const std::optional<tfpp::Target>& target) {
+  tfpp::Loaded loaded = load_path(path, target);
+  if (loaded) return *std::move(loaded);
+  print(std::cerr, loaded.diagnostics());
+  throw CommandError(load_options(path, {}).name + " has errors");
+}
+
+tfpp::LoadedDirectory valid_module(const std::string& directory,
+                                   const std::optional<tfpp::Target>& target) {
+  tfpp::LoadedDirectory loaded = tfpp::load_directory(directory, {.target = target});
+  print(std::cerr, loaded ? ignored_files(loaded.diagnostics()) : loaded.diagnostics());
+  if (!loaded) throw CommandError(directory + " has errors");
+  return loaded;
+}
+
+tfpp::Diagnostics ignored_files(const tfpp::Diagnostics& diagnostics) {
+  tfpp::Diagnostics out;
+  for (const tfpp::Diagnostic& diagnostic : diagnostics)
+    if (diagnostic.violates(tfpp::rules::ignored_file)) out.add(diagnostic);
   return out;
 }
 
 bool is_configuration_file(std::string_view name) noexcept {
   const tfpp::detail::FileName file(name);
   return file.suffixes != nullptr && file.kind != tfpp::FileKind::backend;
-}
-
-std::vector<std::string> module_directories(const std::string& directory, bool recursive) {
-  std::vector<std::string> out{directory};
-  if (!recursive) return out;
-  std::error_code error;
-  auto at = files::recursive_directory_iterator(
-      directory, files::directory_options::skip_permission_denied, error);
-  for (const files::recursive_directory_iterator end; !error && at != end; at.increment(error)) {
-    const files::path& path = at->path();
-    if (!at->is_directory(error)) {
-      const std::string name = path.filename().string();
-      if (tfpp::detail::FileName(name).is_configuration())
-        out.push_back(path.parent_path().string());
-    } else if (path.filename().string().starts_with('.')) {
-      at.disable_recursion_pending();
-    }
-  }
-  if (error) throw CommandError("cannot read " + directory + ": " + error.message());
-  // The initial entry is only a fallback for a tree without configuration files.
-  std::sort(out.begin() + 1, out.end());
-  out.erase(std::unique(out.begin() + 1, out.end()), out.end());
-  const bool has_files = std::find(out.begin() + 1, out.end(), directory) != out.end();
-  if (has_files || out.size() > 1) out.erase(out.begin());
-  return out;
 }
 
 }  // namespace tfpp_command

@@ -2,17 +2,17 @@
 #pragma once
 
 #include <tfpp/load.hpp>
+#include <tfpp/load_directory.hpp>
 
 #include <optional>
 #include <string>
 #include <string_view>
-#include <vector>
 
-/// Finds and reads input files.
+/// Reads and writes files.
 namespace tfpp_command {
 
 /// Reads a whole file, or standard input for `-`.
-/// @throws CommandError if the file cannot be read.
+/// @throws CommandError if the file cannot be read, or if standard input was read before.
 [[nodiscard]] std::string read_text(const std::string& path);
 
 /// Replaces a file atomically.
@@ -25,14 +25,18 @@ void write_text(const std::string& path, std::string_view text);
 [[nodiscard]] tfpp::Loaded load_path(const std::string& path,
                                      const std::optional<tfpp::Target>& target = {});
 
-/// Returns the sorted paths of the files that tfpp reads in `directory`. Skips hidden ones.
-[[nodiscard]] std::vector<std::string> configuration_files(const std::string& directory,
-                                                           bool recursive);
+/// Loads a file or standard input that must have no errors.
+/// @throws CommandError after printing the diagnostics, if there are errors.
+[[nodiscard]] tfpp::Document valid_file(const std::string& path,
+                                        const std::optional<tfpp::Target>& target);
 
-/// Returns `directory` or, if `recursive`, all directories in its tree that contain configuration
-/// files. Skips hidden directories.
-[[nodiscard]] std::vector<std::string> module_directories(const std::string& directory,
-                                                          bool recursive);
+/// Loads a module that must have no errors, and prints a warning for each file that it leaves out.
+/// @throws CommandError after printing the diagnostics, if there are errors.
+[[nodiscard]] tfpp::LoadedDirectory valid_module(const std::string& directory,
+                                                 const std::optional<tfpp::Target>& target);
+
+/// Returns the warnings about files that were left out.
+[[nodiscard]] tfpp::Diagnostics ignored_files(const tfpp::Diagnostics& diagnostics);
 
 /// Returns true if `name` has an extension that tfpp reads.
 [[nodiscard]] bool is_configuration_file(std::string_view name) noexcept;

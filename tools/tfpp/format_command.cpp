@@ -55,7 +55,8 @@ void print_diff(const std::string& name, const std::string& before, const std::s
   difference.compose();
   difference.composeUnifiedHunks();
   std::ostringstream text;
-  text << "--- " << name << "\n+++ " << name << " (formatted)\n";
+  const std::string shown = tfpp::detail::text::printable(name);
+  text << "--- " << shown << "\n+++ " << shown << " (formatted)\n";
   difference.printUnifiedFormat(text);
   print_changes(std::cout, text.str());
 }
@@ -100,15 +101,16 @@ Exit format(const FormatArguments& arguments) {
       const bool is_changed = before != after;
       has_changes = has_changes || is_changed;
       if (arguments.diff && is_changed) print_diff(path, before, after);
-      if (path == "-" && !arguments.check && !arguments.diff) {
+      const bool writes = !arguments.check && !arguments.diff;
+      if (path == "-" && writes) {
         std::cout << after;
       } else if (is_changed && !arguments.diff) {
-        std::cout << path << '\n';
+        if (writes) write_text(path, after);
+        print_line(std::cout, path);
       }
-      if (path != "-" && is_changed && !arguments.check && !arguments.diff) write_text(path, after);
     } catch (const std::exception& error) {
       // Continue with the remaining files.
-      std::cerr << "tfpp: " << error.what() << '\n';
+      print_failure(error);
       has_failure = true;
     }
   }

@@ -7,6 +7,7 @@
 #include <fstream>
 #include <iostream>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -93,7 +94,7 @@ class ReferenceGraph {
 
   static std::string quoted(std::string_view text) {
     std::string out = "\"";
-    for (const char c : text) {
+    for (const char c : tfpp::detail::text::printable(text)) {
       if (c == '"' || c == '\\') out += '\\';
       out += c;
     }
@@ -128,34 +129,42 @@ struct DrawnModule {
   tfpp::Document document{};
   /// Whether the document contains all of the module's declarations.
   bool is_whole = true;
+  bool has_errors = false;
 };
 
-DrawnModule module_at(const std::string& path) {
-  std::error_code error;
-  if (path != "-" && std::filesystem::is_directory(path, error)) {
-    tfpp::LoadedDirectory loaded = tfpp::load_directory(path);
-    if (!loaded) print(std::cerr, loaded.diagnostics());
-    const bool is_whole = loaded.operator bool();
-    return {*std::move(loaded), is_whole};
+DrawnModule module_at(const std::string& path, const std::optional<tfpp::Target>& target) {
+  if (is_directory_path(path)) {
+    tfpp::LoadedDirectory loaded = tfpp::load_directory(path, {.target = target});
+    const tfpp::Diagnostics ignored = ignored_files(loaded.diagnostics());
+    const bool has_errors = !loaded;
+    print(std::cerr, has_errors ? loaded.diagnostics() : ignored);
+    if (lacks_module(loaded)) throw CommandError(no_module_text(path));
+    return {*std::move(loaded), !has_errors && ignored.empty(), has_errors};
   }
-  tfpp::Loaded loaded = load_path(path);
-  if (!loaded) print(std::cerr, loaded.diagnostics());
-  const bool is_whole = loaded && (path == "-" || !has_siblings(path));
-  return {*std::move(loaded), is_whole};
+  tfpp::Loaded loaded = load_path(path, target);
+  const bool has_errors = !loaded;
+  if (has_errors) print(std::cerr, loaded.diagnostics());
+  return {*std::move(loaded), !has_errors && (path == "-" || !has_siblings(path)), has_errors};
 }
 
 /// Explains the gray nodes.
 void print_note(const std::vector<std::string>& missing) {
-  std::cerr << "note: these objects are drawn in gray because no declaration was found:";
-  for (const std::string& name : missing) std::cerr << ' ' << name;
-  std::cerr << "\n  They may be declared in files that were not read: files in native syntax, "
-               "files with errors, or files not named on the command line.\n";
+  std::string note = "note: these objects are drawn in gray because no declaration was found:";
+  for (const std::string& name : missing) (note += ' ') += name;
+  print_line(std::cerr, note);
+  std::cerr << "  They may be declared in files that have errors, were skipped, or were not named "
+               "on the command line.\n";
 }
 
-void write_text(const std::string& path, const std::string& text) {
-  std::ofstream file(path, std::ios::binary);
-  file << text << std::flush;
-  if (!file) throw CommandError("cannot write " + path);
+/// Writes to standard output if `path` is empty. A pipe or device cannot be replaced atomically.
+void write_graph(const std::string& path, const std::string& text) {
+  if (path.empty()) {
+    std::cout << text;
+  } else if (tfpp::detail::system::type_of(path) != tfpp::detail::system::FileType::other) {
+    write_text(path, text);
+  } else if (!(std::ofstream(path, std::ios::binary) << text << std::flush)) {
+    throw CommandError("cannot write " + path);
+  }
 }
 
 /// Renders the graph as SVG.
@@ -170,25 +179,21 @@ std::string render_svg(const std::string& dot) {
   call.arguments = {"-Tsvg", "graph.dot"};
   const tfpp::detail::ProgramOutcome outcome = tfpp::detail::run_program(call);
   if (outcome.end != tfpp::detail::ProgramEnd::exited || outcome.status != 0)
-    throw CommandError("dot failed: " + outcome.err);
+    throw tfpp::Error("dot failed: " + outcome.err);
   return outcome.out;
 }
 
 }  // namespace
 
 Exit graph(const GraphArguments& arguments) {
-  const DrawnModule module = module_at(arguments.path);
+  const DrawnModule module = module_at(arguments.path, parse_target(arguments.target));
   const ReferenceGraph graph(module.document, module.is_whole);
   if (const auto missing = graph.missing(); !module.is_whole && !missing.empty())
     print_note(missing);
   std::string text = graph.dot();
   if (arguments.svg) text = render_svg(text);
-  if (arguments.output.empty()) {
-    std::cout << text;
-    return Exit::clean;
-  }
-  write_text(arguments.output, text);
-  return Exit::clean;
+  write_graph(arguments.output, text);
+  return module.has_errors ? Exit::found : Exit::clean;
 }
 
 }  // namespace tfpp_command

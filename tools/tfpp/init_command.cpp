@@ -103,7 +103,8 @@ Exit init(const std::string& directory) {
   create_directories(folder, error);
   if (error) throw CommandError("cannot create " + directory + ": " + error.message());
   for (const auto& [name, text] : contents) write_text((folder / name).string(), text);
-  std::cout << "Created a project in " << directory << ". In that directory, run:\n\n"
+  std::cout << "Created a project in " << tfpp::detail::text::printable(directory)
+            << ". In that directory, run:\n\n"
             << "  cmake -S . -B build && cmake --build build\n"
             << "  build/generate    # writes main.tf.json\n"
             << "  build/tests\n";

@@ -7,6 +7,7 @@
 #include <iostream>
 #include <map>
 #include <new>
+#include <sstream>
 #include <string>
 
 namespace {
@@ -17,7 +18,7 @@ constexpr const char* epilogue =
     "Exit codes:\n"
     "  0  success, possibly with warnings\n"
     "  1  errors, differences or unformatted files were found\n"
-    "  2  invalid usage, or a file could not be read or written\n\n"
+    "  2  invalid usage, or the input could not be read, converted or written\n\n"
     "Terminal output is colored unless NO_COLOR is set. The path `-` means standard input.";
 
 /// All commands with their options.
@@ -84,6 +85,11 @@ struct CommandLine {
         ->allow_extra_args(false);
   }
 
+  static void add_reading_target(CLI::App& command, std::string& target) {
+    command.add_option("--target", target,
+                       "Product and version to read for; opentofu includes .tofu files");
+  }
+
   void add_schema() {
     CLI::App* schema = app.add_subcommand("schema", "Show, compare and pack provider schemas");
     schema->require_subcommand(1);
@@ -108,6 +114,7 @@ struct CommandLine {
                             "List only changes that affect this module or file");
     schema_diff->add_flag("--breaking", schema_diff_arguments.only_breaking,
                           "List only breaking changes");
+    add_reading_target(*schema_diff, schema_diff_arguments.target);
 
     schema_pack =
         schema->add_subcommand("pack", "Save schemas in a form that opens without parsing");
@@ -186,7 +193,8 @@ struct CommandLine {
         ->allow_extra_args(false);
     check->add_flag("--rules", check_arguments.lists_rules,
                     "List all rules with their levels and summaries");
-    check->add_flag("-r,--recursive", check_arguments.recursive, "Also check subdirectories");
+    check->add_flag("-r,--recursive", check_arguments.recursive,
+                    "Also check subdirectories, and each called module as part of its callers");
   }
 
   void add_fmt() {
@@ -238,6 +246,7 @@ struct CommandLine {
     diff->add_option("after", diff_arguments.after, "File or directory")->required();
     diff->add_flag("--no-comments", diff_arguments.without_comments, "Ignore comments");
     add_schemas_option(*diff, diff_arguments.schemas);
+    add_reading_target(*diff, diff_arguments.target);
   }
 
   void add_graph() {
@@ -246,6 +255,7 @@ struct CommandLine {
     graph->add_flag("--svg", graph_arguments.svg, "Render the graph as SVG (requires Graphviz)");
     graph->add_option("-o,--output", graph_arguments.output,
                       "Write to this file instead of standard output");
+    add_reading_target(*graph, graph_arguments.target);
   }
 };
 
@@ -276,7 +286,9 @@ int main(int argc, char** argv) {
     try {
       line.app.parse(argc, argv);
     } catch (const CLI::ParseError& error) {
-      const bool is_wrong = line.app.exit(error) != 0;
+      std::ostringstream message;
+      const bool is_wrong = line.app.exit(error, std::cout, message) != 0;
+      print_lines(std::cerr, message.str());
       return static_cast<int>(is_wrong ? Exit::failure : Exit::clean);
     }
     const Exit status = run(line);
@@ -284,7 +296,7 @@ int main(int argc, char** argv) {
     if (!std::cout) throw CommandError("cannot write the output");
     return static_cast<int>(status);
   } catch (const std::exception& error) {
-    std::cerr << "tfpp: " << error.what() << '\n';
+    print_failure(error);
   }
   return static_cast<int>(Exit::failure);
 }

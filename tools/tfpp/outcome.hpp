@@ -9,10 +9,10 @@ namespace tfpp_command {
 enum class Exit : int {
   clean = 0,    ///< Success.
   found = 1,    ///< Errors, differences or unformatted files were found.
-  failure = 2,  ///< Invalid usage, or a file could not be read or written.
+  failure = 2,  ///< Invalid usage, or the command could not do its work.
 };
 
-/// An error that prevents a command from running.
+/// An error that prevents a command from running. Its message is one line.
 struct CommandError : std::runtime_error {
   using std::runtime_error::runtime_error;
 };

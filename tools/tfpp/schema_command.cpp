@@ -4,6 +4,7 @@
 #include <tfpp/base/similar_names.hpp>
 #include <tfpp/schema_diff.hpp>
 #include <tfpp/terraform/working_directory.hpp>
+#include <tfpp/text/encoding.hpp>
 
 #include <algorithm>
 #include <cstddef>
@@ -93,10 +94,28 @@ void print_items(SchemaItem parent, std::size_t level, std::size_t depth) {
   const bool is_plain = !parent.is_block() && !parent.is_nested_attribute() &&
                         (parent.is_required() || parent.is_optional() || parent.is_computed());
   for (const SchemaItem item : parent.items()) {
-    std::cout << indentation << item.name() << std::string(width + 2 - item.name().size(), ' ')
-              << (is_plain ? item.type().brief_text() : describe(item)) << '\n';
+    print_line(std::cout,
+               tfpp::detail::joined({indentation, item.name(),
+                                     std::string(width + 2 - item.name().size(), ' '),
+                                     is_plain ? item.type().brief_text() : describe(item)}));
     print_items(item, level + 1, depth);
   }
+}
+
+tfpp::LoadedSchemas schemas_from_standard_input() {
+  const std::string bytes = read_text("-");
+  std::string storage;
+  return tfpp::parse_schemas(tfpp::detail::text::as_utf8(bytes, storage), "<stdin>");
+}
+
+/// Loads the module or file that `--used-by` names.
+tfpp::Document user_of_schemas(const SchemaDiffArguments& arguments) {
+  const std::string& path = arguments.used_by;
+  const std::optional<tfpp::Target> target = parse_target(arguments.target);
+  const bool is_module = is_directory_path(path);
+  tfpp::Document module = is_module ? *valid_module(path, target) : valid_file(path, target);
+  if (!module.empty()) return module;
+  throw CommandError("no configuration found in " + path + (is_module ? near_misses(path) : ""));
 }
 
 }  // namespace
@@ -105,7 +124,7 @@ tfpp::Schemas read_schemas(const std::vector<std::string>& paths) {
   tfpp::Schemas out;
   for (const std::string& path : paths) {
     const tfpp::LoadedSchemas loaded =
-        path == "-" ? tfpp::parse_schemas(read_text(path), "<stdin>") : tfpp::load_schemas(path);
+        path == "-" ? schemas_from_standard_input() : tfpp::load_schemas(path);
     print(std::cerr, loaded.diagnostics());
     if (!loaded) throw CommandError("cannot load the schemas from " + path);
     out.add(*loaded);
@@ -117,6 +136,8 @@ std::optional<tfpp::Schemas> kept_schemas(const std::string& directory) {
   const std::filesystem::path file = std::filesystem::path(directory) / tfpp::packed_schemas_suffix;
   std::error_code error;
   if (!std::filesystem::exists(file, error)) return std::nullopt;
+  if (std::filesystem::is_other(file, error))
+    throw CommandError("cannot read " + file.string() + ": it is not a regular file; remove it");
   return read_schemas({file.string()});
 }
 
@@ -126,10 +147,10 @@ Exit show_schema(const SchemaShowArguments& arguments) {
   const bool has_schemas = !schemas.providers().empty();
   const std::map<std::string, SchemaItem> all = by_address(schemas.add(tfpp::built_in_schema()));
   if (const SchemaItem item = find_schema(all, arguments.address)) {
-    std::cout << arguments.address << ": " << describe(item) << '\n';
+    print_line(std::cout, arguments.address + ": " + describe(item));
     for (const std::string_view text :
          {item.summary(), item.description(), item.deprecation_message()})
-      if (!text.empty()) std::cout << text << '\n';
+      print_lines(std::cout, text);
     print_items(item, 1, arguments.depth);
     return Exit::clean;
   }
@@ -138,7 +159,7 @@ Exit show_schema(const SchemaShowArguments& arguments) {
   for (const auto& [address, item] : all) {
     similar.consider(address);
     if (!tfpp::detail::matches_glob(arguments.address, address)) continue;
-    std::cout << address << '\n';
+    print_line(std::cout, address);
     has_match = true;
   }
   if (has_match) return Exit::clean;
@@ -151,13 +172,12 @@ Exit diff_schemas(const SchemaDiffArguments& arguments) {
   const tfpp::Schemas before = read_schemas({arguments.before});
   const tfpp::Schemas after = read_schemas({arguments.after});
   std::optional<tfpp::Document> module;
-  if (!arguments.used_by.empty()) module = document_of(arguments.used_by);
-  if (module && module->empty())
-    throw CommandError("no configuration in JSON syntax found in " + arguments.used_by);
+  if (!arguments.used_by.empty()) module = user_of_schemas(arguments);
   std::string text;
   for (const tfpp::SchemaChange& change :
        tfpp::diff(before, after, {.used_by = module ? &*module : nullptr}))
-    if (change.is_breaking || !arguments.only_breaking) (text += change.text()) += '\n';
+    if (change.is_breaking || !arguments.only_breaking)
+      (text += tfpp::detail::text::printable(change.text())) += '\n';
   print_changes(std::cout, text);
   return text.empty() ? Exit::clean : Exit::found;
 }
@@ -175,9 +195,11 @@ Exit pack_schemas(const SchemaPackArguments& arguments) {
     schemas.set_version(entry.substr(0, sign), entry.substr(sign + 1));
   }
   schemas.save_packed(arguments.output);
-  for (const tfpp::ProviderSchema& provider : schemas.providers())
-    std::cout << provider.source() << (provider.version().empty() ? "" : " ") << provider.version()
-              << '\n';
+  for (const tfpp::ProviderSchema& provider : schemas.providers()) {
+    print_line(std::cout,
+               tfpp::detail::joined(
+                   {provider.source(), provider.version().empty() ? "" : " ", provider.version()}));
+  }
   return Exit::clean;
 }
 

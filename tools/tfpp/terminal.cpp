@@ -1,11 +1,16 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "terminal.hpp"
 
+#include <tfpp/error.hpp>
+
 #include <unistd.h>
 
 #include <cstdlib>
+#include <filesystem>
 #include <iostream>
+#include <new>
 #include <sstream>
+#include <utility>
 
 namespace tfpp_command {
 
@@ -48,6 +53,28 @@ int descriptor_of(const std::ostream& stream) {
   return &stream == &std::cerr ? STDERR_FILENO : -1;
 }
 
+/// Rewrites the advice in a message of the library for users of the command.
+std::string with_flags(std::string message) {
+  constexpr std::pair<std::string_view, std::string_view> advice[] = {
+      {"set WriteOptions::target", "pass --target"},
+      {"set WriteOptions::override_file", "end the file's name with _override"},
+      {"To use the variable, set it in RunOptions::environment. To ignore it, list it there "
+       "without a value.",
+       "Unset the variable."}};
+  for (const auto& [option, flag] : advice) {
+    for (std::size_t at = 0; (at = message.find(option, at)) != std::string::npos;)
+      message.replace(at, option.size(), flag);
+  }
+  return message;
+}
+
+std::string failure_text(const std::exception& error) {
+  if (dynamic_cast<const std::bad_alloc*>(&error) != nullptr) return "out of memory";
+  if (const auto* failure = dynamic_cast<const std::filesystem::filesystem_error*>(&error))
+    return "cannot access " + failure->path1().string() + ": " + failure->code().message();
+  return with_flags(error.what());
+}
+
 }  // namespace
 
 bool supports_color(const std::ostream& stream) {
@@ -69,6 +96,7 @@ void print_changes(std::ostream& out, std::string_view text) {
   const bool use_color = supports_color(out);
   std::istringstream lines{std::string(text)};
   for (std::string line; std::getline(lines, line);) {
+    line = tfpp::detail::printable_line(line);
     const std::size_t first = line.find_first_not_of(' ');
     const char sign = first == std::string::npos ? ' ' : line[first];
     const std::string_view color = sign == '+' ? green : sign == '-' || sign == '!' ? red : yellow;
@@ -81,6 +109,21 @@ void print_changes(std::ostream& out, std::string_view text) {
   }
 }
 
+void print_line(std::ostream& out, std::string_view text) {
+  out << tfpp::detail::printable_line(text) << '\n';
+}
+
+void print_lines(std::ostream& out, std::string_view text) {
+  out << tfpp::detail::printable_lines(text);
+}
+
+void print_failure(const std::exception& error) {
+  const std::string text = "tfpp: " + failure_text(error);
+  // The library's errors may quote diagnostics or the output of a program.
+  const bool may_have_lines = dynamic_cast<const tfpp::Error*>(&error) != nullptr;
+  (may_have_lines ? print_lines : print_line)(std::cerr, text);
+}
+
 Progress::Progress(std::string_view activity, std::size_t count)
     : activity_(activity), count_(count), shown_(count > 1 && ::isatty(STDERR_FILENO) != 0) {}
 
@@ -91,8 +134,8 @@ Progress::~Progress() {
 void Progress::next(std::string_view what) {
   ++done_;
   if (shown_)
-    std::cerr << "\r\033[K" << activity_ << ' ' << done_ << '/' << count_ << ' ' << what
-              << std::flush;
+    std::cerr << "\r\033[K" << activity_ << ' ' << done_ << '/' << count_ << ' '
+              << tfpp::detail::text::printable(what) << std::flush;
 }
 
 }  // namespace tfpp_command

@@ -4,11 +4,12 @@
 #include <tfpp/diagnostic.hpp>
 
 #include <cstddef>
+#include <exception>
 #include <ostream>
 #include <string>
 #include <string_view>
 
-/// Human-readable output.
+/// Human-readable output. All of it escapes control characters and invalid UTF-8.
 namespace tfpp_command {
 
 /// Returns true if the stream is a terminal and NO_COLOR is not set.
@@ -18,6 +19,13 @@ namespace tfpp_command {
 void print(std::ostream& out, const tfpp::Diagnostics& diagnostics);
 /// Prints a unified diff or a `Difference`, highlighting additions and removals.
 void print_changes(std::ostream& out, std::string_view text);
+
+/// Prints `text` as one line.
+void print_line(std::ostream& out, std::string_view text);
+/// Prints `text` with its line breaks.
+void print_lines(std::ostream& out, std::string_view text);
+/// Prints why a command failed to standard error. The message names flags instead of C++ options.
+void print_failure(const std::exception& error);
 
 /// Shows a progress line if standard error is a terminal.
 class Progress {
