@@ -220,6 +220,7 @@ tfpp_add_test(load RANDOM
   convert.test.cpp
   diagnostic.test.cpp
   diagnostic/finding.test.cpp
+  diagnostic/printed_text.test.cpp
   hcl/body_parser.test.cpp
   hcl/comments.test.cpp
   hcl/spacing.test.cpp
@@ -230,6 +231,7 @@ tfpp_add_test(load RANDOM
   json/string.test.cpp
   load.test.cpp
   load/cases.test.cpp
+  load/file_selection.test.cpp
   load/hcl_loader.test.cpp
   load/round_trip.test.cpp
   load/round_trip_cases.test.cpp
@@ -413,6 +415,9 @@ set_tests_properties(check expr_judged files_judged load PROPERTIES COST 30)
 
 set(tool_tests
   built_in.test.cpp
+  command/input.test.cpp
+  command/modules.test.cpp
+  command/output.test.cpp
   command_line.test.cpp
   generate.test.cpp
   required_providers.test.cpp

@@ -9,8 +9,6 @@
 
 #include <unistd.h>
 
-#include <cerrno>
-#include <cstddef>
 #include <iostream>
 #include <set>
 #include <utility>
@@ -24,17 +22,10 @@ std::string read_standard_input(int& error) {
   static bool is_read = false;
   if (std::exchange(is_read, true))
     throw CommandError("only one of the paths can be - (standard input)");
-  constexpr std::size_t limit = std::size_t{1} << 28U;
-  const tfpp::detail::system::File input(::dup(STDIN_FILENO));
+  using namespace tfpp::detail;
   std::string text;
-  char buffer[1U << 16];
-  while (const std::ptrdiff_t count = input.read(buffer, sizeof buffer)) {
-    if (count < 0 || text.size() + static_cast<std::size_t>(count) >= limit) {
-      error = count < 0 ? errno : EFBIG;
-      return {};
-    }
-    text.append(buffer, static_cast<std::size_t>(count));
-  }
+  error = read_rest(tfpp::detail::system::File(::dup(STDIN_FILENO)), text, max_stream_size,
+                    Content::text);
   return text;
 }
 
@@ -42,8 +33,9 @@ std::string read_standard_input(int& error) {
 
 std::string read_text(const std::string& path) {
   int error = 0;
-  std::string text =
-      path == "-" ? read_standard_input(error) : tfpp::detail::read_file(path, error);
+  std::string text = path == "-"
+                         ? read_standard_input(error)
+                         : tfpp::detail::read_file(path, error, tfpp::detail::Content::text);
   if (error == 0) return text;
   throw CommandError("cannot read " + (path == "-" ? std::string("standard input") : path) + ": " +
                      tfpp::detail::read_error_text(error));
