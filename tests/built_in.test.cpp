@@ -23,6 +23,28 @@ BOOST_AUTO_TEST_CASE(a_backend_is_literal_but_its_remote_state_is_a_template) {
       R"({"data":{"terraform_remote_state":{"a":{"backend":"s3","config":{"key":"$${k}","assume_role":{"role_arn":"r"}}}}}})");
 }
 
+BOOST_AUTO_TEST_CASE(a_remote_state_fits_its_target_and_has_no_literal_credentials) {
+  const auto state = backend::Kubernetes().token("hunter2").exec(
+      backend::Kubernetes::Exec({.api_version = "v", .command = "c"}));
+  const std::string start = R"({"data":{"terraform_remote_state":{"a":{"backend":"kubernetes",)";
+  BOOST_TEST(written(built_in::remote_state("a", state)) ==
+             start + R"("config":{"exec":{"api_version":"v","command":"c"}}}}}})");
+  for (const Target older : {target(opentofu, "1.11"), target(terraform, "1.9")}) {
+    BOOST_TEST(written(built_in::remote_state("a", state, older)) ==
+               start + R"("config":{"exec":[{"api_version":"v","command":"c"}]}}}}})");
+  }
+}
+
+BOOST_AUTO_TEST_CASE(every_sensitive_backend_setting_counts_as_a_credential) {
+  const Schemas described = *load_schemas(TFPP_TEST_CASES "/../../tools/backends.json");
+  for (const SchemaItem item : described.providers().at(0).all(SchemaKind::state_store)) {
+    BOOST_TEST(grammar::find_backend(item.name()) != nullptr);
+    for (const SchemaItem setting : item.type().attributes())
+      BOOST_TEST(grammar::is_credential(item.name(), setting.name(), "x") == setting.is_sensitive(),
+                 item.name() << ' ' << setting.name());
+  }
+}
+
 BOOST_AUTO_TEST_CASE(terraform_reads_a_typed_remote_state, *tfpp_test::needs_terraform()) {
   const auto other = built_in::remote_state("other", backend::Local().path("other.tfstate"));
   const auto copy = built_in::Data("copy").input(other.outputs().attr("x"));
@@ -33,7 +55,10 @@ BOOST_AUTO_TEST_CASE(terraform_reads_a_typed_remote_state, *tfpp_test::needs_ter
   BOOST_TEST(outputs.at("x").as_string() == "y");
 }
 
-bool is_too_new(SchemaItem item) { return item.description().ends_with("Not in Terraform 1.11."); }
+bool is_too_new(SchemaItem item) {
+  return item.description().ends_with("Not in Terraform 1.11.") ||
+         item.description().ends_with("Only in OpenTofu.");
+}
 
 Value example_of(SchemaType type) {
   using Kind = SchemaType::Kind;

@@ -6,6 +6,7 @@
 
 #include <boost/test/unit_test.hpp>
 
+#include <cstddef>
 #include <string>
 #include <vector>
 
@@ -26,7 +27,7 @@ BOOST_AUTO_TEST_SUITE(projects)
 BOOST_AUTO_TEST_CASE(save_every_kind_of_file) {
   const Folder sources;
   sources.write(
-      {{"main.tf", "# by hand\n"}, {"a/b.txt", "b"}, {".hidden", ""}, {"terraform.tfstate", ""}});
+      {{"main.tf", "# by hand\n"}, {"a/b.txt", "b"}, {".git/HEAD", ""}, {"terraform.tfstate", ""}});
   const auto copied = LocalModule("modules/copied").copy(".", sources.path());
   Root app("prod/app");
   app.add(app.call("m", copied), Variable("env"))
@@ -44,6 +45,50 @@ BOOST_AUTO_TEST_CASE(save_every_kind_of_file) {
   auto files = files_in(out.path());
   BOOST_TEST(says(files["prod/app/main.tf.json"], {R"("source": "../../modules/copied")"}));
   BOOST_TEST(files["prod/app/outputs.tf"] == "output \"o\" {\n  value = 1\n}\n");
+}
+
+BOOST_AUTO_TEST_CASE(copy_skips_only_states_and_the_data_of_tools) {
+  const tfpp_test::Files wanted = {{"s3.tfstate.tf", ""},         {"site/.htaccess", ""},
+                                   {"site/.well-known/a", ""},    {"x.tfstate/a", ""},
+                                   {"policy.tfstate.json", "{}"}, {".terraform.lock.hcl", ""}};
+  const Folder sources;
+  sources.write(wanted);
+  sources.write({{".terraform/a", ""},
+                 {"terraform.tfstate", ""},
+                 {"terraform.tfstate.17.backup", ""},
+                 {"terraform.tfstate.d/a/terraform.tfstate", ""},
+                 {"prod.tfstate.old", R"({"lineage": "x"})"}});
+  const Project project = Project().add(LocalModule("m").copy(".", sources.path()));
+  const Folder out;
+  project.save(out.path());
+  BOOST_TEST((files_in(out.path() / "m") == wanted));
+  const Diagnostics found = check(project);
+  BOOST_TEST(found.warning_count() == 4U, found);
+  BOOST_TEST(says(found.text(), {"uncopied-state", "prod.tfstate.old"}));
+}
+
+BOOST_AUTO_TEST_CASE(line_ends_from_a_checkout_are_not_edits) {
+  const Folder out;
+  const auto save_with_crlf = [&](const Project& project) {
+    project.save(out.path());
+    tfpp_test::Files files = files_in(out.path());
+    for (auto& [path, text] : files)
+      for (std::size_t at = 0; (at = text.find('\n', at)) != std::string::npos; at += 2)
+        text.insert(at, "\r");
+    out.write(files);
+    return files;
+  };
+  const tfpp_test::Files before = save_with_crlf(one_resource("a"));
+  BOOST_TEST(one_resource("a").is_current(out.path()));
+  BOOST_TEST(!one_resource("a").save(out.path()).has_changes());
+  BOOST_TEST((files_in(out.path()) == before));
+  BOOST_TEST(one_resource("a", 2).save(out.path()).written.size() == 1U);
+  save_with_crlf(one_resource("a"));
+  BOOST_TEST(Project().file("a", "x\r\n").save(out.path()).removed.size() == 1U);
+  // The program's own change of line ends is saved.
+  BOOST_TEST(Project().file("a", "x\n").save(out.path()).written.size() == 1U);
+  out.write({{"a", "y\r\n"}});
+  BOOST_TEST(rejects([&] { return Project().save(out.path()); }, {"someone else"}));
 }
 
 BOOST_AUTO_TEST_CASE(a_dry_run_prints_the_difference_and_changes_nothing) {

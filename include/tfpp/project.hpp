@@ -15,6 +15,7 @@
 
 #include <tfpp/check.hpp>
 #include <tfpp/plan.hpp>
+#include <tfpp/project/apply_setup.hpp>
 #include <tfpp/project/folders.hpp>
 #include <tfpp/project/report.hpp>
 #include <tfpp/testing/verdict.hpp>
@@ -81,7 +82,7 @@ class Project {
   ///
   ///     has_resource(project.documents().at("app/main.tf.json"), "aws_subnet")
   ///
-  /// @throws Error like `save`, apart from errors about the folder.
+  /// @throws Error like `save`, apart from errors about the folder and about shared states.
   [[nodiscard]] std::map<std::string, Document, std::less<>> documents() const;
 
   /// Makes `folder` contain the project. Writes the files that differ, and removes those that an
@@ -94,9 +95,9 @@ class Project {
   /// not run at the same time.
   ///
   /// @throws Error before anything changes, if someone else wrote or changed a file that would be
-  ///   replaced or removed, if a module or root is missing, if roots form a cycle, if a backend
-  ///   cannot be read by another root, or if a document cannot be written. Also if a system call
-  ///   fails.
+  ///   replaced or removed, if a link leads out of the folder, if a module or root is missing, if
+  ///   roots form a cycle or have one state, if a backend cannot be read by another root, or if a
+  ///   document cannot be written. Also if a system call fails.
   SaveReport save(const PathText& folder, const ProjectOptions& options = {}) const;
 
   /// Passes if `save` would change nothing. Otherwise the message says how each file differs.
@@ -148,8 +149,9 @@ class Project {
 };
 
 /// Checks all roots and modules. Diagnostics have the file's path in the project and the C++ line.
-/// In addition to the usual rules, `undeclared-root-output` finds reads of outputs that do not
-/// exist.
+/// In addition to the usual rules, `shared-state` finds roots that have one state, and
+/// `undeclared-root-output` finds reads of outputs that do not exist. The warnings are
+/// `unknown-state-location`, `null-root-output`, `omitted-credentials` and `uncopied-state`.
 ///
 ///     if (const Diagnostics found = check(project); found.has_errors()) std::cerr << found;
 ///

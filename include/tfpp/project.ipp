@@ -3,10 +3,12 @@
 
 #include <tfpp/base/inline.hpp>
 #include <tfpp/project.hpp>
+#include <tfpp/project/apply_check.hpp>
 #include <tfpp/project/move_recorder.hpp>
 #include <tfpp/project/project_check.hpp>
 
 #include <map>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -15,8 +17,12 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-inline Assembly assembly_of(const Project& project) {
-  return {project.roots(), project.modules(), project.own_files()};
+inline Assembly assembly_of(const Project& project, const std::optional<Target>& target = {}) {
+  return {project.roots(), project.modules(), project.own_files(), target};
+}
+
+TFPP_INLINE void check_apply_setup(const Project& project, const ApplySetup& setup) {
+  if (project.roots().size() > 1) ApplyCheck(project.roots(), setup).run();
 }
 
 inline std::string listed(const std::vector<std::string>& paths) {
@@ -39,7 +45,11 @@ TFPP_INLINE SaveReport Project::save(const PathText& folder, const ProjectOption
   using namespace detail;
   if (folder.empty())
     throw Error("cannot save a project without a folder; write \".\" for the current one");
-  Assembly assembly = assembly_of(*this);
+  Assembly assembly = assembly_of(*this, options.write.target);
+  const SharedStates shared(locations_of(assembly.backends(), folder));
+  if (!shared.found().empty() && shared.found()[0].is_certain)
+    fail({"cannot save the project in ", folder, ": the ", shared.found()[0].text()});
+  FolderBoundary(folder).locate(std::string(manifest_file));
   Manifest manifest = Manifest::load(joined({folder, "/", manifest_file}));
   std::map<std::string, MoveSuggestions> moves =
       MoveRecorder(assembly, manifest, options).run(folder);
@@ -73,13 +83,13 @@ TFPP_INLINE testing::Verdict Project::is_current(const PathText& folder,
 }
 
 TFPP_INLINE Diagnostics check(const Project& project, const CheckOptions& options) {
-  return detail::check_project(detail::assembly_of(project), project.roots(), project.modules(),
-                               options);
+  return detail::check_project(detail::assembly_of(project, options.target), project.own_files(),
+                               project.roots(), project.modules(), options);
 }
 
 TFPP_INLINE std::map<std::string, Plan> plan_offline(const Project& project,
                                                      const OfflineOptions& options) {
-  const detail::Assembly assembly = detail::assembly_of(project);
+  const detail::Assembly assembly = detail::assembly_of(project, options.target);
   detail::Staging staging(assembly, {.target = options.target});
   std::map<std::string, Plan> plans;
   for (const std::string& root : assembly.order()) {

@@ -70,9 +70,13 @@ inline void check_file_name(const std::string& path, FileKind kind, const SaveOp
 /// The file is replaced atomically, by renaming a temporary file in the same directory. A file that
 /// already has the same contents is not touched, so build tools see no change.
 ///
+/// An existing file keeps its mode, owner and group, and a symbolic link is followed. Other hard
+/// links to the file keep the old contents. A file that this user may write but not own is
+/// overwritten in place, which is not atomic.
+///
 /// @throws Error if Terraform would not recognize the name for this kind of file or would treat it
-///   as an override file (see `SaveOptions`), if `to_json` or `to_hcl` would throw, or if a system
-///   call fails. The existing file is then unchanged.
+///   as an override file (see `SaveOptions`), if `to_json` or `to_hcl` would throw, if the user
+///   may not write the file, or if a system call fails. The existing file is then unchanged.
 /// @see https://developer.hashicorp.com/terraform/language/files
 template <detail::Included, class Hcl, bool HasHcl>
 bool Document::save(const PathText& path, const SaveOptions& options) const {

@@ -122,6 +122,61 @@ BOOST_AUTO_TEST_CASE(keeps_the_mode_and_obeys_the_mask_for_new_files) {
   BOOST_TEST(Identity(path).mode == 0604U);
 }
 
+BOOST_AUTO_TEST_CASE(the_temporary_file_of_a_private_file_is_private_from_the_start) {
+  const ScratchDirectory folder;
+  const auto path = folder.path() / "main.tf.json";
+  sample().save(path.string());
+  fs::permissions(path, fs::perms(0600));
+  using File = tfpp::detail::ReplacementFile;
+  const File existing(path.string());
+  const File added((folder.path() / "new").string(), File::Leftovers::removed, {077});
+  BOOST_TEST(files_in(folder.path()) == 3);
+  for (const auto& entry : fs::directory_iterator(folder.path()))
+    BOOST_TEST(Identity(entry.path()).mode == 0600U);
+}
+
+boost::test_tools::assertion_result is_root(boost::unit_test::test_unit_id /*test*/) {
+  boost::test_tools::assertion_result result(::geteuid() == 0);
+  result.message() << "run as root to test files of other users";
+  return result;
+}
+
+BOOST_AUTO_TEST_CASE(keeps_the_owner_and_the_group, *boost::unit_test::precondition(is_root)) {
+  const ScratchDirectory folder;
+  fs::permissions(folder.path(), fs::perms(0777));
+  const std::string path = (folder.path() / "main.tf.json").string();
+  sample().save(path);
+  BOOST_REQUIRE(::chown(path.c_str(), 1234, 1235) == 0);
+  fs::permissions(path, fs::perms(0666));
+  const auto check_saved = [&](int value) {
+    BOOST_TEST(sample(value).save(path));
+    const tfpp::detail::system::Access access = tfpp::detail::system::access_of(path);
+    BOOST_TEST((access.owner == 1234 && access.group == 1235 && access.mode == 0666));
+    BOOST_TEST(read_file(path) == to_json(sample(value)));
+    BOOST_TEST(files_in(folder.path()) == 1);
+  };
+  check_saved(1000);
+  const WithoutPrivileges nobody;
+  check_saved(2);
+}
+
+BOOST_AUTO_TEST_CASE(refuses_to_change_a_read_only_file) {
+  const ScratchDirectory folder;
+  fs::permissions(folder.path(), fs::perms(0777));
+  const std::string path = (folder.path() / "main.tf.json").string();
+  const WithoutPrivileges nobody;
+  sample().save(path);
+  fs::permissions(path, fs::perms(0444));
+  BOOST_TEST(!sample().save(path));
+  BOOST_TEST(rejects([&] { return sample(2).save(path); }, {"cannot write", path, "ermission"}));
+  BOOST_TEST(read_file(path) == to_json(sample()));
+}
+
+BOOST_AUTO_TEST_CASE(saves_a_name_of_the_greatest_length) {
+  const ScratchDirectory folder;
+  BOOST_TEST(sample().save((folder.path() / (std::string(247, 'x') + ".tf.json")).string()));
+}
+
 BOOST_AUTO_TEST_CASE(follows_symbolic_links) {
   const ScratchDirectory folder;
   fs::create_directory(folder.path() / "real");
@@ -190,6 +245,23 @@ BOOST_AUTO_TEST_CASE(removes_temporary_files_of_dead_processes) {
   ::close(file);
   BOOST_TEST(!sample(2).save(path));
   BOOST_TEST(!fs::exists(folder.path() / locked));
+}
+
+BOOST_AUTO_TEST_CASE(a_large_directory_is_not_listed_for_each_file) {
+  const ScratchDirectory folder;
+  const auto path = [&](const std::string& name) { return (folder.path() / name).string(); };
+  for (int i = 0; i < 400; ++i) std::ofstream(path(std::to_string(i))).flush();
+  const std::string dead = ".tf.json.999999999.0.tmp";
+  std::ofstream(path("b" + dead)).flush();
+  sample().save(path("a.tf.json"));
+  // What the listing showed is removed.
+  sample().save(path("b.tf.json"));
+  BOOST_TEST(!fs::exists(path("b" + dead)));
+  // What came later has to wait for the next listing.
+  std::ofstream(path("a" + dead)).flush();
+  int saves = 0;
+  for (; saves < 100 && fs::exists(path("a" + dead)); ++saves) sample().save(path("a.tf.json"));
+  BOOST_TEST((saves > 10 && saves < 100), saves);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -9,6 +9,8 @@
 
 #include <boost/test/unit_test.hpp>
 
+#include <cstdlib>
+#include <filesystem>
 #include <string>
 #include <vector>
 
@@ -125,6 +127,68 @@ BOOST_AUTO_TEST_CASE(applying_stops_at_the_first_failure) {
   BOOST_TEST(result.skipped == std::vector<std::string>{"second"});
   BOOST_TEST(
       tfpp_test::says(result.roots.at(0).second.diagnostics.text(), {tfpp_test::line_of(wrong)}));
+}
+
+BOOST_AUTO_TEST_CASE(neither_options_nor_inherited_variables_redirect_the_roots) {
+  const auto root = [](const char* name) {
+    return Root(name).backend("local", {}).add(Resource("terraform_data", name));
+  };
+  const Project project = Project().add(root("net"), root("app"));
+  const TemporaryDirectory out;
+  project.save(out.path());
+  const TerraformProgram program(tfpp_test::TerraformJudge::program());
+  const std::string shared = (out.path() / "shared").string();
+  ProjectApplyOptions options = isolated;
+  const auto apply = [&] { return project.apply_in_order(program, out.path(), options); };
+  options.init.backend_config = {{"path", shared}};
+  BOOST_TEST(tfpp_test::rejects(apply, {"roots net", "app", "same state"}));
+
+  options = isolated;
+  for (RunOptions* run : {&options.init.run, &options.apply.run})
+    std::erase_if(run->environment, [](const EnvironmentVariable& each) { return !each.value; });
+  const struct Inherited {
+    explicit Inherited(const std::string& path) {
+      ::setenv("TF_WORKSPACE", "staging", 1);
+      ::setenv("TF_DATA_DIR", path.c_str(), 1);
+      ::setenv("TF_CLI_ARGS_apply", ("-state=" + path).c_str(), 1);
+    }
+    ~Inherited() {
+      for (const char* name : {"TF_WORKSPACE", "TF_DATA_DIR", "TF_CLI_ARGS_apply"})
+        ::unsetenv(name);
+    }
+  } inherited(shared);
+  BOOST_TEST(tfpp_test::rejects(apply, {"inherited", "TF_WORKSPACE"}));
+  ::unsetenv("TF_WORKSPACE");
+  BOOST_TEST(apply());
+  BOOST_TEST(!std::filesystem::exists(shared));
+  BOOST_TEST(std::filesystem::exists(out.path() / "app/terraform.tfstate"));
+}
+
+// `validate` only compares the settings of a reader with the backend's schema.
+BOOST_AUTO_TEST_CASE(readers_of_backends_with_nested_blocks_are_valid) {
+  const Body assumed = Body()
+                           .set("bucket", "b-1234567890")
+                           .set("region", "r")
+                           .block("assume_role", {{"role_arn", "r"}, {"session_name", "s"}});
+  const Body cluster =
+      Body()
+          .set("secret_suffix", "s")
+          .block("exec", {{"api_version", "client.authentication.k8s.io/v1"}, {"command", "c"}});
+  const Root roots[] = {Root("cos").add(Terraform().backend("cos", assumed)),
+                        Root("oss").add(Terraform().backend("oss", assumed)),
+                        Root("kubernetes").add(Terraform().backend("kubernetes", cluster)),
+                        Root("cloud").add(Terraform().cloud(Cloud().organization("o").workspaces(
+                            {{"name", "net"}, {"project", "core"}})))};
+  Project project;
+  Root app("app");
+  for (const Root& root : roots) {
+    app.add(Output(root.path()).value(app.read(root)));
+    project.add(root);
+  }
+  const TemporaryDirectory out;
+  project.add(app).save(out.path(), {.write = {.target = tfpp_test::TerraformJudge::target()}});
+  const auto verdict = tfpp_test::TerraformJudge::validate(tfpp_test::files_in(out.path() / "app"));
+  BOOST_TEST(verdict.valid, verdict);
 }
 
 BOOST_AUTO_TEST_CASE(check_agrees_with_terraform_on_each_root, *tfpp_test::random_test()) {

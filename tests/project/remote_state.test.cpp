@@ -41,6 +41,70 @@ BOOST_AUTO_TEST_CASE(settings_are_copied_as_literals) {
              R"(remote {"organization":"o","workspaces":{"name":"w"}})");
 }
 
+BOOST_AUTO_TEST_CASE(nested_blocks_have_the_shape_of_their_backend) {
+  BOOST_TEST(read_of("backend \"oss\" {\nbucket = \"b\"\nassume_role { role_arn = \"r\" }\n}") ==
+             R"(oss {"bucket":"b","assume_role":[{"role_arn":"r"}]})");
+  BOOST_TEST(
+      read_of("backend \"kubernetes\" {\nsecret_suffix = \"s\"\nexec { command = \"./t\" }\n}") ==
+      R"(kubernetes {"secret_suffix":"s","exec":{"command":"../../base/t"}})");
+  BOOST_TEST(
+      read_of("cloud {\norganization = \"o\"\nworkspaces {\nname = \"w\"\nproject = \"p\"\n}\n}") ==
+      R"(remote {"organization":"o","workspaces":{"name":"w"}})");
+}
+
+BOOST_AUTO_TEST_CASE(paths_of_credentials_are_relative_to_the_reader) {
+  BOOST_TEST(read_of("backend \"gcs\" {\nbucket = \"b\"\nencryption_key = \"k.txt\"\n}") ==
+             R"(gcs {"bucket":"b","encryption_key":"../../base/k.txt"})");
+  BOOST_TEST(tfpp_test::says(
+      read_of("backend \"s3\" {\nbucket = \"b\"\nkey = \"k\"\n"
+              "assume_role_with_web_identity = { web_identity_token_file = \"t\" }\n}"),
+      {R"("web_identity_token_file":"../../base/t")"}));
+}
+
+BOOST_AUTO_TEST_CASE(credentials_are_not_copied) {
+  BOOST_TEST(read_of("backend \"s3\" {\nbucket = \"b\"\nkey = \"k\"\nsecret_key = var.s\n"
+                     "access_key = \"x\"\nhttp_proxy = \"http://u:x@p.test\"\n"
+                     "assume_role_with_web_identity = { web_identity_token = \"x\" }\n}") ==
+             R"(s3 {"bucket":"b","key":"k","http_proxy":"http://p.test"})");
+  BOOST_TEST(
+      read_of("backend \"gcs\" {\nbucket = \"b\"\ncredentials = \" {}\"\nencryption_key = \"" +
+              std::string(42, 'x') + "/=\"\n}") == R"(gcs {"bucket":"b"})");
+  BOOST_TEST(read_of("backend \"http\" {\naddress = \"https://u:x@s.test/a\"\n"
+                     "headers = { X-Api-Key = \"x\", Team = \"t\" }\n}") ==
+             R"(http {"address":"https://s.test/a","headers":{"Team":"t"}})");
+  for (const std::string text :
+       {"postgres://u:x@db/s", "postgres://db/s?password=x", "password = x"})
+    BOOST_TEST(read_of("backend \"pg\" { conn_str = \"" + text + "\" }") == "pg {}");
+  BOOST_TEST(read_of(R"(backend "pg" { conn_str = "postgres://u@db/s" })") ==
+             R"(pg {"conn_str":"postgres://u@db/s"})");
+
+  const Root base = Root("base").backend("consul", {{"path", "p"}, {"access_token", "hunter2"}});
+  Root app("app");
+  app.add(Output("o").value(app.read(base)));
+  const std::string found = check(Project().add(base, app)).text();
+  BOOST_TEST(tfpp_test::says(found, {"omitted-credentials", "access_token"}));
+  BOOST_TEST(found.find("hunter2") == std::string::npos);
+}
+
+BOOST_AUTO_TEST_CASE(reading_an_output_that_may_be_null_is_a_warning) {
+  const auto rules_for = [](const Value& value, bool is_guarded = false) {
+    const Root base = Root("base").add(Variable("v").default_(nullptr), Variable("on"),
+                                       Locals().set("a", local("b")).set("b", var("v")));
+    Root app("app");
+    const Expr read = app.read(base, Output("id").value(value));
+    app.add(Output("o").value(is_guarded ? fn::try_(read, nullptr) : read));
+    std::string rules;
+    for (const Diagnostic& each : check(Project().add(base, app))) rules += each.rule;
+    return rules;
+  };
+  BOOST_TEST(rules_for(nullptr) == "null-root-output");
+  BOOST_TEST(rules_for(nullptr, true) == "");
+  for (const char* text : {"var.on ? 1 : null", "local.a", "try(var.on.a, null)", "one(var.on)"})
+    BOOST_TEST(rules_for(expr(text)) == "null-root-output", text);
+  for (const char* text : {"var.on", "[null]", "var.v == null ? 1 : var.v", "coalesce(var.v, 1)"})
+    BOOST_TEST(rules_for(expr(text)) == "", text);
+}
+
 BOOST_AUTO_TEST_CASE(a_backend_that_cannot_be_mapped_is_an_error) {
   BOOST_TEST(rejects([] { return read_of(R"(backend "s3" { bucket = "b" })"); },
                      {"lacks the setting key"}));

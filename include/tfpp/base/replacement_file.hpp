@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/leftovers.hpp>
 #include <tfpp/base/system.hpp>
 #include <tfpp/error.hpp>
 
@@ -21,53 +22,44 @@ namespace detail {
   fail({"cannot ", what, " ", path, ": ", std::strerror(error), hint});
 }
 
-/// Removes a suffix such as `.12` from `name` and returns its number, or returns -1.
-inline long take_last_number(std::string_view& name) noexcept {
-  const std::size_t dot = name.find_last_not_of("0123456789");
-  if (dot == std::string_view::npos || name[dot] != '.') return -1;
-  const std::string_view digits = name.substr(dot + 1);
-  if (digits.empty() || digits.size() > 9) return -1;
-  long number = 0;
-  for (const char digit : digits) number = number * 10 + (digit - '0');
-  name = name.substr(0, dot);
-  return number;
-}
+/// How the mode of a saved file differs from its earlier mode, or from the default for a new file.
+struct ModeChange {
+  /// The permissions that the file must not have, such as 077 for a private file.
+  unsigned withheld = 0;
+  /// Whether everyone who may read the file may also execute it.
+  bool is_executable = false;
 
-/// Removes the files `NAME.PID.N.tmp` that killed processes left behind, if `is_own(NAME)`. Linear
-/// in the number of directory entries.
-/// @param directory Empty, or a path that ends with a separator.
-template <class IsOwn>
-void remove_leftovers(const std::string& directory, const IsOwn& is_own) {
-  constexpr std::string_view suffix = ".tmp";
-  system::for_each_entry(directory.empty() ? "." : directory, [&](std::string_view entry) {
-    if (!entry.ends_with(suffix)) return;
-    std::string_view name = entry.substr(0, entry.size() - suffix.size());
-    const long process = take_last_number(name) < 0 ? -1 : take_last_number(name);
-    if (process > 0 && is_own(name))
-      system::remove_if_abandoned(joined({directory, entry}), process);
-  });
-}
+  [[nodiscard]] unsigned applied_to(unsigned mode) const noexcept {
+    if (is_executable && (mode & 0100U) == 0) mode |= (mode & 0444U) >> 2U;
+    return mode & ~withheld;
+  }
+};
 
-/// A temporary file that atomically replaces its target on `commit` and is deleted otherwise.
+/// A temporary file that atomically replaces its target on `commit` and is deleted otherwise. It
+/// has the target's owner, group and mode before anything is written to it. If this process may not
+/// give it that owner, it stays private, and `commit` overwrites the target instead.
 class ReplacementFile {
  public:
-  /// Whether to look for the leftovers of earlier attempts, which lists the directory.
+  /// Whether to look for the leftovers of earlier attempts.
   enum class Leftovers : bool { ignored, removed };
 
-  explicit ReplacementFile(std::string path, Leftovers leftovers = Leftovers::removed)
-      : path_(std::move(path)) {
+  explicit ReplacementFile(std::string path, Leftovers leftovers = Leftovers::removed,
+                           ModeChange change = {})
+      : path_(std::move(path)), change_(change) {
     // Saving replaces the file that a link points to, and not the link.
     if (!system::follow_links(path_))
       fail({"cannot replace ", path_, ": too many levels of symbolic links"});
     if (system::type_of(path_) > system::FileType::regular)
       fail({"cannot replace ", path_, ": it is not a regular file"});
-    if (leftovers == Leftovers::removed) {
-      const std::size_t name = system::name_offset(path_);
-      remove_leftovers(path_.substr(0, name), [&](std::string_view other) {
-        return other == std::string_view(path_).substr(name);
-      });
-    }
-    create_temporary();
+    const std::string directory = path_.substr(0, system::name_offset(path_));
+    const std::string_view stem = temporary_stem(std::string_view(path_).substr(directory.size()));
+    if (leftovers == Leftovers::removed) remove_leftovers_of(directory, stem);
+    target_ = system::access_of(path_);
+    create_temporary(joined({directory, stem, ".", std::to_string(system::process_id()), "."}));
+    if (!target_.exists) return;
+    has_owner_ = system::set_owner(file_.descriptor(), target_);
+    if (has_owner_ && !system::set_mode(file_.descriptor(), change_.applied_to(target_.mode)))
+      mode_error_ = errno;
   }
   ReplacementFile(const ReplacementFile&) = delete;
   ReplacementFile& operator=(const ReplacementFile&) = delete;
@@ -80,11 +72,16 @@ class ReplacementFile {
     if (!file_.write(data, size)) fail_file("write", path_, errno);
   }
 
-  /// Replaces the target unless it already has the same contents. Returns whether it was replaced.
+  /// Replaces the target unless it already has the same contents and mode. Returns whether it was
+  /// replaced.
   bool commit() {
-    if (same_as_target()) return false;
-    if (!system::copy_permissions(path_, file_.descriptor()))
-      fail_file("set the mode of", temporary_, errno);
+    if (change_.applied_to(target_.mode) == target_.mode && same_as_target()) return false;
+    if (target_.exists && !system::is_writable(path_)) fail_file("write", path_, errno);
+    if (!has_owner_) {
+      overwrite_target();
+      return true;
+    }
+    if (mode_error_ != 0) fail_file("set the mode of", path_, mode_error_);
     if (!file_.reset()) fail_file("write", path_, errno);
     if (!system::replace(temporary_, path_))
       fail_file("replace", path_, errno, system::replace_hint);
@@ -94,17 +91,32 @@ class ReplacementFile {
 
  private:
   /// Creates the temporary file in the target's directory. Its mode is subject to the umask.
-  void create_temporary() {
-    const std::string stem = joined({path_, ".", std::to_string(system::process_id()), "."});
+  void create_temporary(const std::string& start) {
+    const unsigned mode = target_.exists ? 0600 : change_.applied_to(0666);
     // Creation is exclusive, so the name is unique even across threads.
     for (int attempt = 0; attempt < 1000; ++attempt) {
-      temporary_ = joined({stem, std::to_string(attempt), ".tmp"});
-      file_.reset(system::create_new(temporary_));
+      temporary_ = joined({start, std::to_string(attempt), ".tmp"});
+      file_.reset(system::create_new(temporary_, mode));
       if (file_) return;
       if (errno != EEXIST) break;
     }
     temporary_.clear();
     fail_file("create a temporary file for", path_, errno);
+  }
+
+  void overwrite_target() const {
+    // Other hard links may be anywhere, and only the owner can change the mode.
+    if (target_.has_other_names || change_.applied_to(target_.mode) != target_.mode)
+      fail({"cannot replace ", path_, " and keep its owner and group; run as its owner"});
+    if (!system::rewind(file_.descriptor())) fail_file("write", path_, errno);
+    system::File target(system::open_for_writing(path_));
+    if (!target) fail_file("write", path_, errno);
+    std::string chunk(1U << 16, '\0');
+    while (const std::ptrdiff_t count = file_.read(chunk.data(), chunk.size())) {
+      if (count < 0 || !target.write(chunk.data(), static_cast<std::size_t>(count)))
+        fail_file("write", path_, errno);
+    }
+    if (!target.reset()) fail_file("write", path_, errno);
   }
 
   [[nodiscard]] bool same_as_target() const {
@@ -124,15 +136,19 @@ class ReplacementFile {
   }
 
   std::string path_;
+  ModeChange change_;
+  system::Access target_{};
+  bool has_owner_ = true;
+  int mode_error_ = 0;
   std::string temporary_{};
   system::File file_{};
 };
 
 /// Replaces a file atomically, unless it already has this text. Returns whether it was replaced.
-inline bool replace_file(
-    const std::string& path, std::string_view text,
-    ReplacementFile::Leftovers leftovers = ReplacementFile::Leftovers::removed) {
-  ReplacementFile file(path, leftovers);
+inline bool replace_file(const std::string& path, std::string_view text,
+                         ReplacementFile::Leftovers leftovers = ReplacementFile::Leftovers::removed,
+                         ModeChange change = {}) {
+  ReplacementFile file(path, leftovers, change);
   file.write(text.data(), text.size());
   return file.commit();
 }

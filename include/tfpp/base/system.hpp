@@ -33,6 +33,15 @@ namespace detail::system {
 
 enum class FileType : std::uint8_t { missing, regular, directory, other };
 
+/// Who owns a file and who may use it. Windows has only the defaults.
+struct Access {
+  bool exists = false;
+  unsigned mode = 0;
+  unsigned owner = 0;
+  unsigned group = 0;
+  bool has_other_names = false;
+};
+
 #ifdef _WIN32
 
 // <windows.h> would define thousands of macros, such as `min`, in the user's code.
@@ -111,7 +120,7 @@ inline int open_for_reading(const std::string& path) {
   errno = EISDIR;
   return -1;
 }
-inline int create_new(const std::string& path) {
+inline int create_new(const std::string& path, unsigned /*mode*/) {
   return ::_wopen(wide(path).c_str(), _O_RDWR | _O_CREAT | _O_EXCL | _O_BINARY | _O_NOINHERIT,
                   _S_IREAD | _S_IWRITE);
 }
@@ -129,9 +138,14 @@ inline std::int64_t size_of(int file) { return ::_filelengthi64(file); }
 inline bool close(int file) { return ::_close(file) == 0; }
 
 // New files inherit their permissions from the directory.
-inline bool copy_permissions(const std::string& /*from*/, int /*to*/) { return true; }
-inline bool is_executable(const std::string& /*path*/) { return false; }
-inline bool make_executable(const std::string& /*path*/) { return true; }
+inline Access access_of(const std::string& /*path*/) { return {}; }
+inline bool set_owner(int /*file*/, const Access& /*access*/) { return true; }
+inline bool set_mode(int /*file*/, unsigned /*mode*/) { return true; }
+// Replacing a read-only file fails by itself.
+inline bool is_writable(const std::string& /*path*/) { return true; }
+inline int open_for_writing(const std::string& path) {
+  return ::_wopen(wide(path).c_str(), _O_WRONLY | _O_TRUNC | _O_BINARY | _O_NOINHERIT);
+}
 
 /// Windows refuses while another program has `to` open. Virus scanners and indexers do so briefly,
 /// so this keeps trying for a second.
@@ -221,8 +235,8 @@ inline int open_for_reading(const std::string& path) {
   return ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
 }
 /// Creates a file that must not exist, and locks it to show other hosts that it is in use.
-inline int create_new(const std::string& path) {
-  const int file = ::open(path.c_str(), O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0666);
+inline int create_new(const std::string& path, unsigned mode) {
+  const int file = ::open(path.c_str(), O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, mode);
   if (file >= 0) static_cast<void>(::flock(file, LOCK_EX | LOCK_NB));
   return file;
 }
@@ -239,21 +253,27 @@ inline std::int64_t size_of(int file) {
 }
 inline bool close(int file) { return ::close(file) == 0; }
 
-/// Succeeds without a change if `from` does not exist.
-inline bool copy_permissions(const std::string& from, int to) {
+inline Access access_of(const std::string& path) {
   struct stat status {};
-  return ::stat(from.c_str(), &status) != 0 || ::fchmod(to, status.st_mode & 07777) == 0;
+  if (::stat(path.c_str(), &status) != 0) return {};
+  return {true, status.st_mode & 07777U, status.st_uid, status.st_gid, status.st_nlink > 1};
 }
-inline bool is_executable(const std::string& path) {
+inline bool set_owner(int file, const Access& access) {
   struct stat status {};
-  return ::stat(path.c_str(), &status) == 0 && (status.st_mode & S_IXUSR) != 0;
+  // Some file systems refuse even a call that changes nothing.
+  return (::fstat(file, &status) == 0 && status.st_uid == access.owner &&
+          status.st_gid == access.group) ||
+         ::fchown(file, access.owner, access.group) == 0;
 }
-/// Lets everyone who may read the file execute it.
-inline bool make_executable(const std::string& path) {
-  struct stat status {};
-  if (::stat(path.c_str(), &status) != 0) return false;
-  const auto mode = static_cast<::mode_t>((status.st_mode & 07777) | (status.st_mode & 0444) >> 2);
-  return ::chmod(path.c_str(), mode) == 0;
+inline bool set_mode(int file, unsigned mode) {
+  return ::fchmod(file, static_cast<::mode_t>(mode)) == 0;
+}
+inline bool is_writable(const std::string& path) {
+  return ::faccessat(AT_FDCWD, path.c_str(), W_OK, AT_EACCESS) == 0;
+}
+/// Empties an existing file.
+inline int open_for_writing(const std::string& path) {
+  return ::open(path.c_str(), O_WRONLY | O_TRUNC | O_CLOEXEC | O_NOFOLLOW);
 }
 
 /// Renames a file, and atomically replaces `to` if it exists.

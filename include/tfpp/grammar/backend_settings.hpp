@@ -3,37 +3,136 @@
 
 // What the settings of Terraform's backends mean. tools/backends.json has their names and types.
 
+#include <tfpp/grammar/built_ins.hpp>
+
+#include <cstdint>
 #include <initializer_list>
 #include <string_view>
-#include <utility>
 
 namespace tfpp {
 inline namespace v1 {
 namespace grammar {
 
-/// Internal. The settings that say where a backend keeps a state, separated by spaces. A reader
-/// needs them in its configuration. Credentials and regions can come from the environment.
-inline constexpr std::pair<std::string_view, std::string_view> state_locations[] = {
-    {"azurerm", "storage_account_name container_name key"},
-    {"consul", "path"},
-    {"cos", "bucket"},
-    {"gcs", "bucket"},
-    {"http", "address"},
-    {"kubernetes", "secret_suffix"},
-    {"local", ""},
-    {"oci", "bucket namespace"},
-    {"oss", "bucket"},
-    {"pg", ""},
-    {"remote", "organization workspaces"},
-    {"s3", "bucket key"},
+/// Internal. A backend that `terraform_remote_state` can read. Names are separated by spaces.
+struct BackendRow {
+  std::string_view type{};
+  /// The settings that a reader needs in its configuration. Others can come from the environment.
+  std::string_view required{};
+  /// The settings that hold secrets, at any depth.
+  std::string_view credentials{};
 };
+inline constexpr BackendRow backend_rows[] = {
+    {"azurerm", "storage_account_name container_name key",
+     "access_key client_certificate client_certificate_password client_secret "
+     "customer_provided_key oidc_request_token oidc_token sas_token"},
+    {"consul", "path", "access_token http_auth"},
+    {"cos", "bucket", "secret_id secret_key security_token"},
+    {"gcs", "bucket", "access_token credentials encryption_key"},
+    {"http", "address", "client_private_key_pem password"},
+    {"kubernetes", "secret_suffix", "client_key password token"},
+    {"local"},
+    {"oci", "bucket namespace", "private_key private_key_password sse_customer_key"},
+    {"oss", "bucket", "access_key secret_key security_token"},
+    {"pg", "", "conn_str"},
+    {"remote", "organization workspaces", "token"},
+    {"s3", "bucket key", "access_key secret_key sse_customer_key token web_identity_token"},
+};
+
+/// Internal. Returns null for an unknown backend.
+constexpr const BackendRow* find_backend(std::string_view type) noexcept {
+  for (const BackendRow& row : backend_rows)
+    if (row.type == type) return &row;
+  return nullptr;
+}
+
+/// Internal. What it means if a setting that locates a state is not set.
+enum class Unset : std::uint8_t {
+  /// It must come from `-backend-config`, so it can differ between roots.
+  unknown,
+  /// It comes from the environment or from a tool's own files, so it is the same for all roots.
+  ambient,
+  /// It has a default.
+  fallback,
+};
+
+/// Internal. A setting that says where a backend keeps a state.
+struct LocationSetting {
+  std::string_view backend{};
+  /// A dot separates nested names, and a space separates alternatives.
+  std::string_view names{};
+  Unset unset = Unset::unknown;
+  std::string_view fallback{};
+  /// The environment variable that supplies the setting.
+  std::string_view variable{};
+};
+inline constexpr LocationSetting location_settings[] = {
+    {"azurerm", "storage_account_name"},
+    {"azurerm", "container_name"},
+    {"azurerm", "key"},
+    {"azurerm", "environment", Unset::fallback, "public", "ARM_ENVIRONMENT"},
+    {"consul", "path"},
+    {"consul", "address", Unset::fallback, "127.0.0.1:8500", "CONSUL_HTTP_ADDR"},
+    {"consul", "datacenter", Unset::ambient},
+    {"cos", "bucket"},
+    {"cos", "prefix", Unset::fallback},
+    {"cos", "key", Unset::fallback, "terraform.tfstate"},
+    {"gcs", "bucket"},
+    {"gcs", "prefix", Unset::fallback},
+    {"http", "address", Unset::unknown, "", "TF_HTTP_ADDRESS"},
+    {"kubernetes", "secret_suffix"},
+    {"kubernetes", "namespace", Unset::fallback, "default", "KUBE_NAMESPACE"},
+    {"kubernetes", "host config_context_cluster config_context config_path config_paths",
+     Unset::ambient},
+    {"local", "path", Unset::fallback, "terraform.tfstate"},
+    {"oci", "namespace"},
+    {"oci", "bucket"},
+    {"oci", "key", Unset::fallback, "terraform.tfstate"},
+    {"oci", "region", Unset::ambient},
+    {"oss", "bucket"},
+    {"oss", "prefix", Unset::fallback, "env:"},
+    {"oss", "key", Unset::fallback, "terraform.tfstate"},
+    {"pg", "conn_str", Unset::ambient, "", "PG_CONN_STR"},
+    {"pg", "schema_name", Unset::fallback, "terraform_remote_state", "PG_SCHEMA_NAME"},
+    {"pg", "table_name", Unset::fallback, "states", "PG_TABLE_NAME"},
+    {"remote", "hostname", Unset::fallback, "app.terraform.io", "TF_CLOUD_HOSTNAME"},
+    {"remote", "organization", Unset::ambient, "", "TF_CLOUD_ORGANIZATION"},
+    {"remote", "workspaces.name workspaces.prefix"},
+    {"s3", "bucket"},
+    {"s3", "key"},
+    {"s3", "endpoints.s3 endpoint", Unset::fallback, "", "AWS_ENDPOINT_URL_S3"},
+};
+
+/// Internal. Returns whether a setting takes either a secret or the path of a file that holds it.
+constexpr bool takes_secret_or_path(std::string_view backend, std::string_view setting) noexcept {
+  return backend == "gcs" && has_word("credentials encryption_key", setting);
+}
 
 /// Internal. Returns whether the value of a backend's setting is a local path.
 constexpr bool names_file(std::string_view backend, std::string_view setting) noexcept {
   if (backend == "local") return setting == "path" || setting == "workspace_dir";
   for (const std::string_view suffix : {"_file", "_files", "_path", "_paths", "_dir", "_bundle"})
-    if (setting.ends_with(suffix)) return true;
-  return backend == "gcs" && setting == "credentials";
+    if (setting.ends_with(suffix)) return setting != "load_config_file";
+  return takes_secret_or_path(backend, setting);
+}
+
+/// Internal. Returns whether the text `value` of a backend's setting is a secret.
+constexpr bool is_credential(std::string_view backend, std::string_view setting,
+                             std::string_view value) noexcept {
+  const BackendRow* const row = find_backend(backend);
+  if (row == nullptr || !has_word(row->credentials, setting)) return false;
+  if (!takes_secret_or_path(backend, setting)) return true;
+  // A key is JSON or Base64. Only the latter can have a slash, and then it is long.
+  constexpr auto none = std::string_view::npos;
+  if (value.find_first_of("{\n") != none) return true;
+  return value.find('.') == none && (value.find('/') == none || value.size() >= 43);
+}
+
+/// Internal. Returns whether `terraform_remote_state` takes a backend's nested block as a list of
+/// objects, and not as one object.
+constexpr bool is_block_list(std::string_view backend, std::string_view setting,
+                             Target target) noexcept {
+  if (!has_built_in_block(backend, setting) || backend == "remote") return false;
+  return backend != "kubernetes" || !available(Since{{1, 10}, never}, target);
 }
 
 }  // namespace grammar

@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -78,9 +79,13 @@ class Assembly {
  public:
   /// @throws Error if a folder is missing, if roots form a cycle, or if two files have one path.
   Assembly(const std::vector<Root>& roots, const std::vector<LocalModule>& modules,
-           const FolderContent& own)
-      : order_(RootOrder(roots).paths()) {
-    for (const Root& root : roots) roots_.emplace(root.path(), &root.content());
+           const FolderContent& own, const std::optional<Target>& target = {})
+      : order_(RootOrder(roots).paths()), target_(target) {
+    std::map<std::string, const FolderContent*> folders;
+    for (const Root& root : roots) claim_folder(folders, root.content());
+    for (const LocalModule& module : modules) claim_folder(folders, module.content());
+    // A single root is neither read nor compared with another.
+    if (roots.size() > 1) add_backends(roots);
     for (const LocalModule& module : modules) modules_.insert(module.path());
     add_folder(own);
     for (const LocalModule& module : modules) add_folder(module.content());
@@ -92,6 +97,14 @@ class Assembly {
   [[nodiscard]] const std::vector<std::string>& order() const noexcept { return order_; }
   [[nodiscard]] const std::map<std::string, Document, std::less<>>& documents() const noexcept {
     return documents_;
+  }
+
+  /// Returns the backend of each root, if there are several.
+  [[nodiscard]] const std::vector<RootBackend>& backends() const noexcept { return backends_; }
+  /// Returns the settings that readers did not get, for each backend that has any.
+  [[nodiscard]] const std::map<const RootBackend*, std::vector<std::string>>& omitted_credentials()
+      const noexcept {
+    return omitted_;
   }
 
   void add_document(const std::string& path, Document document) {
@@ -121,6 +134,21 @@ class Assembly {
   }
 
  private:
+  static void claim_folder(std::map<std::string, const FolderContent*>& folders,
+                           const FolderContent& folder) {
+    const auto [other, is_new] = folders.try_emplace(folded_path(folder.path), &folder);
+    if (is_new) return;
+    fail({"the folders ", other->second->path, " (", to_text(other->second->where), ") and ",
+          folder.path, " (", to_text(folder.where),
+          ") differ only in case, so some file systems make them one; rename one of them"});
+  }
+
+  void add_backends(const std::vector<Root>& roots) {
+    backends_.reserve(roots.size());
+    for (const Root& root : roots)
+      roots_.emplace(root.path(), &backends_.emplace_back(root.content(), target_));
+  }
+
   void add_folder(const FolderContent& folder) {
     for (const FolderLink& call : folder.calls) {
       if (modules_.contains(call.path)) continue;
@@ -137,17 +165,19 @@ class Assembly {
 
   /// Reserves a path and its directories. Some file systems ignore case, so this does too.
   void claim(const std::string& path) {
-    std::string key = path;
-    for (char& c : key) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-    if (key == manifest_file)
+    if (folded_path(path) == manifest_file)
       fail({"a project cannot have a file named ", path, "; tfpp writes it"});
     for (std::size_t end = 0; end != std::string::npos;) {
-      end = key.find('/', end + 1);
+      end = path.find('/', end + 1);
       const bool is_file = end == std::string::npos;
-      const auto [other, is_new] = claims_.try_emplace(key.substr(0, end), path, is_file);
-      if (is_new || (!is_file && !other->second.second)) continue;
+      const auto [other, is_new] =
+          claims_.try_emplace(folded_path(path.substr(0, end)), path, is_file);
+      if (is_new) continue;
+      const bool is_same_directory = !is_file && !other->second.second &&
+                                     other->second.first.compare(0, end, path, 0, end) == 0;
+      if (is_same_directory) continue;
       fail({"the project's files ", other->second.first, " and ", path,
-            " cannot both exist; rename one of them"});
+            " cannot both exist on every file system; rename one of them"});
     }
   }
 
@@ -156,7 +186,10 @@ class Assembly {
     std::set<std::string_view> done;
     for (const FolderLink& read : reader.reads) {
       if (!done.insert(read.path).second) continue;
-      document.add(RemoteState(reader, *roots_.at(read.path), read.where).block());
+      const RootBackend& backend = *roots_.at(read.path);
+      RemoteState state(reader, backend, read.where);
+      document.add(state.block());
+      if (!state.omitted().empty()) omitted_[&backend] = state.omitted();
     }
     if (!document.empty())
       add_document(path_in(reader.path, remote_state_file), std::move(document));
@@ -168,7 +201,8 @@ class Assembly {
     for (const Root& reader : roots) {
       for (const auto& [path, output] : reader.content().requests) {
         const auto [documents, is_new] = declared.try_emplace(path);
-        if (is_new) (documents->second = configuration_of(*roots_.at(path))).emplace_back();
+        if (is_new)
+          (documents->second = configuration_of(roots_.at(path)->root(), target_)).emplace_back();
         if (!is_declared(output, path, documents->second)) documents->second.back().add(output);
       }
     }
@@ -191,11 +225,14 @@ class Assembly {
   }
 
   std::vector<std::string> order_;
-  std::map<std::string_view, const FolderContent*> roots_{};
+  std::optional<Target> target_;
+  std::vector<RootBackend> backends_{};
+  std::map<std::string_view, const RootBackend*> roots_{};
+  std::map<const RootBackend*, std::vector<std::string>> omitted_{};
   std::set<std::string_view> modules_{};
   std::map<std::string, Document, std::less<>> documents_{};
   FileContents files_{};
-  /// For each path in lowercase, the file that needs it and whether it is that file itself.
+  /// For each folded path, the file that needs it and whether it is that file itself.
   std::map<std::string, std::pair<std::string, bool>> claims_{};
 };
 

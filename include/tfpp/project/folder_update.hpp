@@ -4,6 +4,7 @@
 #include <tfpp/base/fingerprint.hpp>
 #include <tfpp/diff.hpp>
 #include <tfpp/project/assembly.hpp>
+#include <tfpp/project/folder_boundary.hpp>
 #include <tfpp/project/manifest.hpp>
 #include <tfpp/project/report.hpp>
 
@@ -36,9 +37,19 @@ inline void make_parent_directories(const std::string& path) {
 /// Writes a file and its directories. The caller looks for leftovers, once for each directory.
 inline void write_project_file(const std::string& path, const FileContent& content) {
   make_parent_directories(path);
-  replace_file(path, content.text, ReplacementFile::Leftovers::ignored);
-  if (content.is_executable && !system::make_executable(path))
-    fail_file("set the mode of", path, errno);
+  replace_file(path, content.text, ReplacementFile::Leftovers::ignored, content.mode);
+}
+
+/// Returns `text` with every line ending in `line_end`, as version control may check it out.
+inline std::string with_line_ends(std::string_view text, std::string_view line_end) {
+  std::string out;
+  out.reserve(text.size());
+  for (std::size_t end = 0; (end = text.find('\n')) != std::string_view::npos;) {
+    out.append(text.substr(0, end != 0 && text[end - 1] == '\r' ? end - 1 : end)) += line_end;
+    text.remove_prefix(end + 1);
+  }
+  out += text;
+  return out;
 }
 
 /// Describes how a file changes: by meaning if Terraform reads it, and otherwise by line.
@@ -86,6 +97,10 @@ class FolderUpdate {
         files_(std::move(files)),
         manifest_(std::move(manifest)),
         with_diff_(with_diff) {
+    FolderBoundary boundary(folder);
+    boundary.claim(std::string(manifest_file));
+    for (const auto& [path, content] : files_) boundary.claim(path);
+    for (const auto& [path, fingerprints] : manifest_.files) boundary.locate(path);
     for (const auto& [path, content] : files_) compare(path, &content);
     for (const auto& [path, fingerprints] : manifest_.files)
       if (!files_.contains(path)) compare(path, nullptr);
@@ -95,6 +110,11 @@ class FolderUpdate {
   [[nodiscard]] SaveReport& report() noexcept { return report_; }
 
   void apply() {
+    for (const std::string& path : report_.written) {
+      const std::string file = prefix_ + path;
+      if (system::type_of(file) == system::FileType::regular && !system::is_writable(file))
+        fail_file("write", file, errno);
+    }
     if (manifest_.is_pending) remove_all_leftovers();
     Manifest finished{{}, manifest_.moves};
     for (const auto& [path, content] : files_) finished.files[path] = {fingerprint(content.text)};
@@ -123,22 +143,40 @@ class FolderUpdate {
  private:
   /// @param content The new content, or null for a file that the project no longer has.
   void compare(const std::string& path, const FileContent* content) {
-    const std::optional<std::string> existing = read_existing(prefix_ + path);
+    std::optional<std::string> existing = read_existing(prefix_ + path);
     if (!existing && content == nullptr) return;
-    if (content != nullptr && existing == content->text) {
-      const bool lacks_mode = content->is_executable && !system::is_executable(prefix_ + path);
-      return (lacks_mode ? report_.written : report_.unchanged).push_back(path);
+    const auto is_wanted = [&] { return content != nullptr && existing == content->text; };
+    const bool is_edited = existing && !is_wanted() && !restore_generated(path, *existing);
+    if (is_wanted()) {
+      const system::Access access = system::access_of(prefix_ + path);
+      const bool has_mode = content->mode.applied_to(access.mode) == access.mode;
+      (has_mode ? report_.unchanged : report_.written).push_back(path);
+      if (with_diff_ && !has_mode) report_.diff += joined({"change the mode of ", path, "\n"});
+      return;
     }
     (content == nullptr ? report_.removed : report_.written).push_back(path);
-    if (existing && !manifest_.accepts(path, fingerprint(*existing)))
-      report_.edited.push_back(path);
+    if (is_edited) report_.edited.push_back(path);
     if (!with_diff_) return;
     report_.diff += joined({content == nullptr ? "remove "
                             : existing         ? "change "
                                                : "create ",
                             path, "\n"});
-    if (existing && content != nullptr)
+    // The difference would show the contents of a private file.
+    if (existing && content != nullptr && content->mode.withheld == 0)
       append_lines(report_.diff, file_difference(path, *existing, content->text));
+  }
+
+  /// Returns whether a save wrote `text`, apart from its line ends, and if so restores those.
+  bool restore_generated(const std::string& path, std::string& text) const {
+    if (manifest_.accepts(path, fingerprint(text))) return true;
+    if (text.find('\0') != std::string::npos) return false;
+    for (const std::string_view line_end : {"\n", "\r\n"}) {
+      std::string generated = with_line_ends(text, line_end);
+      if (!manifest_.accepts(path, fingerprint(generated))) continue;
+      text = std::move(generated);
+      return true;
+    }
+    return false;
   }
 
   static std::optional<std::string> read_existing(const std::string& path) {
@@ -152,9 +190,8 @@ class FolderUpdate {
   void save(const Manifest& manifest) const {
     const std::string path = joined({prefix_, manifest_file});
     const std::string text = manifest.text();
-    if (read_existing(path) == text) {
-      return remove_leftovers(prefix_, [](std::string_view name) { return name == manifest_file; });
-    }
+    if (with_line_ends(read_existing(path).value_or(""), "\n") == text)
+      return remove_leftovers_of(prefix_, manifest_file);
     make_parent_directories(path);
     replace_file(path, text);
   }
@@ -170,13 +207,14 @@ class FolderUpdate {
   }
 
   void remove_all_leftovers() const {
-    std::set<std::string> directories;
-    for (const auto& [path, fingerprints] : manifest_.files)
-      directories.insert(path.substr(0, path.rfind('/') + 1));
-    for (const std::string& directory : directories) {
-      remove_leftovers(prefix_ + directory, [&](std::string_view name) {
-        return manifest_.files.contains(joined({directory, name}));
-      });
+    std::map<std::string, std::set<std::string_view>> directories;
+    for (const auto& [path, fingerprints] : manifest_.files) {
+      const std::size_t name = path.rfind('/') + 1;
+      directories[path.substr(0, name)].insert(temporary_stem(std::string_view(path).substr(name)));
+    }
+    for (const auto& directory : directories) {
+      remove_leftovers(prefix_ + directory.first,
+                       [&](std::string_view stem) { return directory.second.contains(stem); });
     }
   }
 

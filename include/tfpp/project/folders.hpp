@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/base/read_file.hpp>
 #include <tfpp/base/replacement_file.hpp>
 #include <tfpp/blocks/module.hpp>
 #include <tfpp/blocks/output.hpp>
 #include <tfpp/blocks/terraform.hpp>
 #include <tfpp/identifiers.hpp>
+#include <tfpp/project/copied_files.hpp>
 #include <tfpp/project/paths.hpp>
 #include <tfpp/save.hpp>
 #include <tfpp/test_file.hpp>
@@ -31,7 +31,7 @@ namespace detail {
 /// The bytes of a file in a project.
 struct FileContent {
   std::string text{};
-  bool is_executable = false;
+  ModeChange mode{};
 };
 
 /// A dependency on another folder of the project.
@@ -50,6 +50,8 @@ struct FolderContent {
   /// Only roots have these: the roots that it reads, and the outputs that it asks them for.
   std::vector<FolderLink> reads{};
   std::vector<std::pair<std::string, tfpp::Output>> requests{};
+  /// The states that `copy` left out, by their source paths.
+  std::vector<std::string> skipped_states{};
 };
 
 /// Returns the name of the `terraform_remote_state` block for the root at `path`.
@@ -106,28 +108,17 @@ class ProjectFolder {
     return self();
   }
 
-  /// Reads a file or a directory tree now, and adds a copy. Executable files remain executable. In
-  /// a tree, state files and names that start with a dot are skipped.
+  /// Reads a file or a directory tree now, and adds a copy. Executable files remain executable, and
+  /// private files private. In a tree, links are followed, and the data of tools, such as `.git`
+  /// and
+  /// `.terraform`, is skipped. So are states, which `check` reports as `uncopied-state`.
   ///
   ///     app.copy("policies", "src/policies");
   ///
   /// @param name The name of the copy, or `.` for the folder itself.
-  /// @throws Error if `source` cannot be read.
+  /// @throws Error if `source` cannot be read, or is or contains a pipe or device.
   Derived& copy(std::string_view name, const PathText& source) TFPP_LIFETIMEBOUND {
-    if (detail::system::type_of(source) != detail::system::FileType::directory) {
-      int error = 0;
-      detail::FileContent content{detail::read_file(source, error),
-                                  detail::system::is_executable(source)};
-      if (error != 0) detail::fail_file("copy", source, error);
-      content_.files.emplace(new_name(name), std::move(content));
-      return self();
-    }
-    const bool is_listed =
-        detail::system::for_each_entry(source, [&, folder = name](std::string_view entry) {
-          if (!entry.starts_with('.') && entry.find(".tfstate") == std::string_view::npos)
-            copy(detail::path_in(folder, entry), detail::joined({source, "/", entry}));
-        });
-    if (!is_listed) detail::fail_file("copy", source, errno);
+    copy_entry(name, source, 0);
     return self();
   }
 
@@ -150,6 +141,28 @@ class ProjectFolder {
 
  private:
   Derived& self() noexcept TFPP_LIFETIMEBOUND { return static_cast<Derived&>(*this); }
+
+  /// @param withheld The permissions that the directories above `source` deny.
+  void copy_entry(std::string_view name, const std::string& source, unsigned withheld) {
+    using namespace detail;
+    if (system::type_of(source) != system::FileType::directory) {
+      FileContent file{copied_text(source),
+                       {withheld | withheld_permissions(source, 04),
+                        (system::access_of(source).mode & 0100U) != 0}};
+      content_.files.emplace(new_name(name), std::move(file));
+      return;
+    }
+    if (name != ".") withheld |= withheld_permissions(source, 01);
+    for (const std::string& entry : sorted_entries(source)) {
+      const std::string from = joined({source, "/", entry});
+      if (is_tool_data(entry)) continue;
+      if (is_state(entry, from)) {
+        content_.skipped_states.push_back(from);
+      } else {
+        copy_entry(path_in(name, entry), from, withheld);
+      }
+    }
+  }
 
   [[nodiscard]] std::string new_name(std::string_view name) const {
     std::string checked = detail::checked_path(name);
@@ -242,7 +255,8 @@ class Root : public ProjectFolder<Root> {
   }
 
   /// Returns the outputs of another root, which must then be applied first. The project writes one
-  /// `terraform_remote_state` block for it, from the backend that `other` has in the project.
+  /// `terraform_remote_state` block for it, from the backend that `other` has in the project,
+  /// without its credentials.
   ///
   ///     app.read(network).attr("vpc_id")  // data.terraform_remote_state.network.outputs.vpc_id
   ///

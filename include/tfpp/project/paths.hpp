@@ -2,12 +2,15 @@
 #pragma once
 
 #include <tfpp/error.hpp>
+#include <tfpp/text/normalization.hpp>
 #include <tfpp/text/utf8.hpp>
 
 #include <algorithm>
 #include <cstddef>
+#include <cstdint>
 #include <string>
 #include <string_view>
+#include <vector>
 
 /// Paths within a project. They are relative, use `/`, and never leave the project's folder.
 namespace tfpp {
@@ -36,6 +39,33 @@ inline std::string checked_path(std::string_view path) {
           "prod/app, without . or .. and without \\ or :"});
   }
   return std::string(path);
+}
+
+/// Returns the same key for paths that some file systems treat as one: those that differ in how
+/// accents are encoded, or in the case of Latin, Greek or Cyrillic letters.
+inline std::string folded_path(std::string_view path) {
+  std::vector<text::Decomposed> codes;
+  for (std::size_t at = 0; at < path.size();) {
+    const text::CodePoint next = text::decode_utf8(path, at);
+    text::decompose(codes, next.length == 0 ? static_cast<unsigned char>(path[at]) : next.value);
+    at += std::max<std::size_t>(next.length, 1);
+  }
+  std::string key;
+  for (const text::Decomposed& each : codes) {
+    std::uint32_t code = each.code;
+    const auto is_in = [&](std::uint32_t low, std::uint32_t high) {
+      return code >= low && code <= high;
+    };
+    if (is_in('A', 'Z') || is_in(0xC0, 0xDE) || is_in(0x391, 0x3A9) || is_in(0x410, 0x42F))
+      code += 0x20;
+    if (is_in(0x400, 0x40F)) code += 0x50;
+    if (code < 0x80) {
+      key += static_cast<char>(code);
+    } else {
+      key += joined({"\\", std::to_string(code), "\\"});
+    }
+  }
+  return key;
 }
 
 /// @param folder A path, or `.` for the project's own folder.

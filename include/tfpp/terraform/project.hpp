@@ -6,8 +6,10 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <cstdlib>
 #include <filesystem>
 #include <functional>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -32,6 +34,59 @@ struct ProjectApplyOptions {
   /// Called before each root, with its path, its number from 1, and the number of roots.
   std::function<void(std::string_view root, std::size_t number, std::size_t count)> on_root{};
 };
+
+namespace detail {
+
+/// Returns the value that a command gets for an environment variable, or an empty string.
+inline std::string variable_in(const RunOptions& options, std::string_view name) {
+  const auto own = std::find_if(options.environment.rbegin(), options.environment.rend(),
+                                [&](const EnvironmentVariable& each) { return each.name == name; });
+  if (own != options.environment.rend()) return own->value.value_or("");
+  // NOLINTNEXTLINE(concurrency-mt-unsafe)
+  const char* const inherited = std::getenv(std::string(name).c_str());
+  return options.inherit_environment && inherited != nullptr ? inherited : "";
+}
+
+/// Returns `options` without the inherited variables that would redirect every root.
+inline ProjectApplyOptions without_redirection(ProjectApplyOptions options) {
+  const std::string workspace = variable_in(options.apply.run, "TF_WORKSPACE");
+  for (RunOptions* run : {&options.init.run, &options.apply.run}) {
+    for (const char* name :
+         {"TF_WORKSPACE", "TF_DATA_DIR", "TF_CLI_ARGS", "TF_CLI_ARGS_init", "TF_CLI_ARGS_apply"}) {
+      if (std::none_of(run->environment.begin(), run->environment.end(),
+                       [&](const EnvironmentVariable& each) { return each.name == name; }))
+        run->environment.push_back({name, std::nullopt});
+    }
+  }
+  if (workspace == "default") options.apply.run.environment.push_back({"TF_WORKSPACE", workspace});
+  // Applying to the default workspace instead could be just as wrong.
+  if (workspace != variable_in(options.apply.run, "TF_WORKSPACE")) {
+    throw Error(
+        "cannot apply the project: the inherited variable TF_WORKSPACE selects a workspace; unset "
+        "it, or set it in RunOptions::environment");
+  }
+  return options;
+}
+
+/// @param options Must outlive the result.
+inline ApplySetup apply_setup(const std::string& folder, const ProjectApplyOptions& options) {
+  ApplySetup setup{folder.empty() ? "." : folder};
+  for (const std::filesystem::path& file : options.init.backend_config_files)
+    setup.backend_config.emplace_back("", file.native());
+  setup.backend_config.insert(setup.backend_config.end(), options.init.backend_config.begin(),
+                              options.init.backend_config.end());
+  setup.arguments = options.init.run.arguments;
+  setup.arguments.insert(setup.arguments.end(), options.apply.run.arguments.begin(),
+                         options.apply.run.arguments.end());
+  setup.variable = [&options](std::string_view name) {
+    std::string value = variable_in(options.apply.run, name);
+    if (name.starts_with("TF_CLI_ARGS")) value += variable_in(options.init.run, name);
+    return value;
+  };
+  return setup;
+}
+
+}  // namespace detail
 
 /// The result of `Project::apply_in_order`.
 struct ProjectApplyResult {
@@ -78,7 +133,8 @@ WorkingDirectory Project::working_directory(const TerraformProgram& program, con
 }
 
 /// Runs `terraform init` and `terraform apply` in each root, in the order of `in_order`, without
-/// asking for approval. Stops at the first root that fails.
+/// asking for approval. Stops at the first root that fails. An inherited `TF_DATA_DIR` or
+/// `TF_CLI_ARGS` has no effect.
 ///
 ///     project.save("out");
 ///     std::cout << project.apply_in_order(terraform, "out");
@@ -86,12 +142,16 @@ WorkingDirectory Project::working_directory(const TerraformProgram& program, con
 /// @param folder where the project was saved
 /// @param program the Terraform or OpenTofu to run
 /// @param options the options of both commands. With `apply.destroy`, the order is reversed.
-/// @throws Error like `in_order`. TerraformError if Terraform cannot be run.
+/// @throws Error like `in_order`, and before anything runs if two roots may have one state, if a
+///   root would be applied to another state than its readers read, or if an inherited
+///   `TF_WORKSPACE` selects a workspace. TerraformError if Terraform cannot be run.
 template <detail::Included>
 ProjectApplyResult Project::apply_in_order(const TerraformProgram& program, const PathText& folder,
                                            const ProjectApplyOptions& options) const {
   std::vector<std::string> order = in_order();
   if (options.apply.destroy) std::reverse(order.begin(), order.end());
+  const ProjectApplyOptions own = detail::without_redirection(options);
+  detail::check_apply_setup(*this, detail::apply_setup(folder, own));
   ProjectApplyResult result;
   for (const std::string& root : order) {
     if (!result) {
@@ -100,9 +160,9 @@ ProjectApplyResult Project::apply_in_order(const TerraformProgram& program, cons
     }
     if (options.on_root) options.on_root(root, result.roots.size() + 1, order.size());
     const WorkingDirectory directory = working_directory(program, folder, root);
-    const InitResult init = directory.init(options.init);
+    const InitResult init = directory.init(own.init);
     result.roots.emplace_back(
-        root, init ? directory.apply(options.apply) : ApplyResult{.diagnostics = init.diagnostics});
+        root, init ? directory.apply(own.apply) : ApplyResult{.diagnostics = init.diagnostics});
   }
   return result;
 }

@@ -41,6 +41,7 @@ struct Azurerm
     static constexpr char storage_account_name[] = "storage_account_name";
     static constexpr char subscription_id[] = "subscription_id";
     static constexpr char tenant_id[] = "tenant_id";
+    static constexpr char timeout_seconds[] = "timeout_seconds";
     static constexpr char use_aks_workload_identity[] = "use_aks_workload_identity";
     static constexpr char use_azuread_auth[] = "use_azuread_auth";
     static constexpr char use_cli[] = "use_cli";
@@ -200,6 +201,12 @@ struct Azurerm
 
   /// The Microsoft Entra tenant to sign in to.
   Azurerm& tenant_id(tf::Argument<names::tenant_id, tf::String> value) TFPP_LIFETIMEBOUND {
+    return tf::store(*this, value);
+  }
+
+  /// How many seconds to wait for Azure. Only in OpenTofu.
+  Azurerm& timeout_seconds(
+      tf::Argument<names::timeout_seconds, tf::Number> value) TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
   }
 

@@ -24,6 +24,7 @@ struct Gcs
     static constexpr char kms_encryption_key[] = "kms_encryption_key";
     static constexpr char prefix[] = "prefix";
     static constexpr char storage_custom_endpoint[] = "storage_custom_endpoint";
+    static constexpr char universe_domain[] = "universe_domain";
   };
 
   /// An OAuth 2.0 token to sign in with.
@@ -76,6 +77,11 @@ struct Gcs
   /// Overrides the URL of Cloud Storage.
   Gcs& storage_custom_endpoint(
       tf::Argument<names::storage_custom_endpoint, tf::String> value) TFPP_LIFETIMEBOUND {
+    return tf::store(*this, value);
+  }
+
+  /// The domain to call in place of googleapis.com. Only in OpenTofu.
+  Gcs& universe_domain(tf::Argument<names::universe_domain, tf::String> value) TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
   }
 };

@@ -19,6 +19,7 @@ struct Http
     static constexpr char client_ca_certificate_pem[] = "client_ca_certificate_pem";
     static constexpr char client_certificate_pem[] = "client_certificate_pem";
     static constexpr char client_private_key_pem[] = "client_private_key_pem";
+    static constexpr char headers[] = "headers";
     static constexpr char lock_address[] = "lock_address";
     static constexpr char lock_method[] = "lock_method";
     static constexpr char password[] = "password";
@@ -53,6 +54,11 @@ struct Http
   /// Sensitive: Terraform hides the value in its output.
   Http& client_private_key_pem(
       tf::Argument<names::client_private_key_pem, tf::String> value) TFPP_LIFETIMEBOUND {
+    return tf::store(*this, value);
+  }
+
+  /// Extra headers for each request. Only in OpenTofu.
+  Http& headers(tf::Argument<names::headers, tf::Map<tf::String>> value) TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
   }
 

@@ -16,15 +16,22 @@ struct Pg
 
   struct names {
     static constexpr char conn_str[] = "conn_str";
+    static constexpr char index_name[] = "index_name";
     static constexpr char schema_name[] = "schema_name";
     static constexpr char skip_index_creation[] = "skip_index_creation";
     static constexpr char skip_schema_creation[] = "skip_schema_creation";
     static constexpr char skip_table_creation[] = "skip_table_creation";
+    static constexpr char table_name[] = "table_name";
   };
 
   /// How to reach the database, such as postgres://user@host/name.
   /// Sensitive: Terraform hides the value in its output.
   Pg& conn_str(tf::Argument<names::conn_str, tf::String> value) TFPP_LIFETIMEBOUND {
+    return tf::store(*this, value);
+  }
+
+  /// The name of the table's index. Only in OpenTofu.
+  Pg& index_name(tf::Argument<names::index_name, tf::String> value) TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
   }
 
@@ -48,6 +55,11 @@ struct Pg
   /// Assumes that the table already exists.
   Pg& skip_table_creation(
       tf::Argument<names::skip_table_creation, tf::Bool> value) TFPP_LIFETIMEBOUND {
+    return tf::store(*this, value);
+  }
+
+  /// The table that holds the states. Only in OpenTofu.
+  Pg& table_name(tf::Argument<names::table_name, tf::String> value) TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
   }
 };

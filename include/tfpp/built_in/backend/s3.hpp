@@ -203,6 +203,11 @@ struct S3
     static constexpr char acl[] = "acl";
     static constexpr char allowed_account_ids[] = "allowed_account_ids";
     static constexpr char assume_role[] = "assume_role";
+    static constexpr char assume_role_duration_seconds[] = "assume_role_duration_seconds";
+    static constexpr char assume_role_policy[] = "assume_role_policy";
+    static constexpr char assume_role_policy_arns[] = "assume_role_policy_arns";
+    static constexpr char assume_role_tags[] = "assume_role_tags";
+    static constexpr char assume_role_transitive_tag_keys[] = "assume_role_transitive_tag_keys";
     static constexpr char assume_role_with_web_identity[] = "assume_role_with_web_identity";
     static constexpr char bucket[] = "bucket";
     static constexpr char custom_ca_bundle[] = "custom_ca_bundle";
@@ -213,6 +218,7 @@ struct S3
     static constexpr char encrypt[] = "encrypt";
     static constexpr char endpoint[] = "endpoint";
     static constexpr char endpoints[] = "endpoints";
+    static constexpr char external_id[] = "external_id";
     static constexpr char forbidden_account_ids[] = "forbidden_account_ids";
     static constexpr char force_path_style[] = "force_path_style";
     static constexpr char http_proxy[] = "http_proxy";
@@ -221,12 +227,15 @@ struct S3
     static constexpr char insecure[] = "insecure";
     static constexpr char key[] = "key";
     static constexpr char kms_key_id[] = "kms_key_id";
+    static constexpr char lock_tags[] = "lock_tags";
     static constexpr char max_retries[] = "max_retries";
     static constexpr char no_proxy[] = "no_proxy";
     static constexpr char profile[] = "profile";
     static constexpr char region[] = "region";
     static constexpr char retry_mode[] = "retry_mode";
+    static constexpr char role_arn[] = "role_arn";
     static constexpr char secret_key[] = "secret_key";
+    static constexpr char session_name[] = "session_name";
     static constexpr char shared_config_files[] = "shared_config_files";
     static constexpr char shared_credentials_file[] = "shared_credentials_file";
     static constexpr char shared_credentials_files[] = "shared_credentials_files";
@@ -236,6 +245,7 @@ struct S3
     static constexpr char skip_requesting_account_id[] = "skip_requesting_account_id";
     static constexpr char skip_s3_checksum[] = "skip_s3_checksum";
     static constexpr char sse_customer_key[] = "sse_customer_key";
+    static constexpr char state_tags[] = "state_tags";
     static constexpr char sts_endpoint[] = "sts_endpoint";
     static constexpr char sts_region[] = "sts_region";
     static constexpr char token[] = "token";
@@ -266,6 +276,36 @@ struct S3
   /// An IAM role to assume for access to the state.
   S3& assume_role(
       tf::Argument<names::assume_role, tf::Object<AssumeRole>> value) TFPP_LIFETIMEBOUND {
+    return tf::store(*this, value);
+  }
+
+  /// How many seconds the assumed role's session lasts. Only in OpenTofu.
+  [[deprecated("Use assume_role.duration.")]] S3& assume_role_duration_seconds(
+      tf::Argument<names::assume_role_duration_seconds, tf::Number> value) TFPP_LIFETIMEBOUND {
+    return tf::store(*this, value);
+  }
+
+  /// A JSON policy that narrows what the assumed role may do. Only in OpenTofu.
+  [[deprecated("Use assume_role.policy.")]] S3& assume_role_policy(
+      tf::Argument<names::assume_role_policy, tf::String> value) TFPP_LIFETIMEBOUND {
+    return tf::store(*this, value);
+  }
+
+  /// The ARNs of managed policies that narrow what the assumed role may do. Only in OpenTofu.
+  [[deprecated("Use assume_role.policy_arns.")]] S3& assume_role_policy_arns(
+      tf::Argument<names::assume_role_policy_arns, tf::Set<tf::String>> value) TFPP_LIFETIMEBOUND {
+    return tf::store(*this, value);
+  }
+
+  /// The tags to put on the assumed role's session. Only in OpenTofu.
+  [[deprecated("Use assume_role.tags.")]] S3& assume_role_tags(
+      tf::Argument<names::assume_role_tags, tf::Map<tf::String>> value) TFPP_LIFETIMEBOUND {
+    return tf::store(*this, value);
+  }
+
+  /// The keys of the tags that chained sessions inherit. Only in OpenTofu.
+  [[deprecated("Use assume_role.transitive_tag_keys.")]] S3& assume_role_transitive_tag_keys(
+      tf::Argument<names::assume_role_transitive_tag_keys, tf::Set<tf::String>> value) TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
   }
 
@@ -326,6 +366,12 @@ struct S3
     return tf::store(*this, value);
   }
 
+  /// The external ID that the assumed role's trust policy expects. Only in OpenTofu.
+  [[deprecated("Use assume_role.external_id.")]] S3& external_id(
+      tf::Argument<names::external_id, tf::String> value) TFPP_LIFETIMEBOUND {
+    return tf::store(*this, value);
+  }
+
   /// The AWS accounts that must never be used.
   S3& forbidden_account_ids(
       tf::Argument<names::forbidden_account_ids, tf::Set<tf::String>> value) TFPP_LIFETIMEBOUND {
@@ -370,6 +416,11 @@ struct S3
     return tf::store(*this, value);
   }
 
+  /// The tags to put on the lock object. Only in OpenTofu.
+  S3& lock_tags(tf::Argument<names::lock_tags, tf::Map<tf::String>> value) TFPP_LIFETIMEBOUND {
+    return tf::store(*this, value);
+  }
+
   /// How many times to retry a failed request.
   S3& max_retries(tf::Argument<names::max_retries, tf::Number> value) TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
@@ -395,9 +446,21 @@ struct S3
     return tf::store(*this, value);
   }
 
+  /// The IAM role to assume for access to the state. Only in OpenTofu.
+  [[deprecated("Use assume_role.role_arn.")]] S3& role_arn(
+      tf::Argument<names::role_arn, tf::String> value) TFPP_LIFETIMEBOUND {
+    return tf::store(*this, value);
+  }
+
   /// The secret half of the access key.
   /// Sensitive: Terraform hides the value in its output.
   S3& secret_key(tf::Argument<names::secret_key, tf::String> value) TFPP_LIFETIMEBOUND {
+    return tf::store(*this, value);
+  }
+
+  /// A name for the assumed role's session. Only in OpenTofu.
+  [[deprecated("Use assume_role.session_name.")]] S3& session_name(
+      tf::Argument<names::session_name, tf::String> value) TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
   }
 
@@ -451,6 +514,11 @@ struct S3
   /// Your own key, in Base64, that the server encrypts the state with.
   /// Sensitive: Terraform hides the value in its output.
   S3& sse_customer_key(tf::Argument<names::sse_customer_key, tf::String> value) TFPP_LIFETIMEBOUND {
+    return tf::store(*this, value);
+  }
+
+  /// The tags to put on the state object. Only in OpenTofu.
+  S3& state_tags(tf::Argument<names::state_tags, tf::Map<tf::String>> value) TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
   }
 

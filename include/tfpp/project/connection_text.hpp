@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+// The URLs and connection strings in backend settings.
+
+#include <tfpp/error.hpp>
+
+#include <algorithm>
+#include <cstddef>
+#include <functional>
+#include <map>
+#include <string>
+#include <string_view>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+inline std::string in_lowercase(std::string_view text) {
+  std::string out(text);
+  for (char& c : out) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+  return out;
+}
+
+/// Returns whether the name of a header, variable or parameter suggests that it holds a secret.
+inline bool names_secret(std::string_view name) {
+  const std::string lower = in_lowercase(name);
+  for (const std::string_view word :
+       {"auth", "cookie", "credential", "key", "pass", "secret", "token"})
+    if (lower.find(word) != std::string::npos) return true;
+  return false;
+}
+
+/// The parts of `scheme://user@host/path?query`. The scheme is optional.
+struct UrlParts {
+  explicit UrlParts(std::string_view text) {
+    const auto take = [&](std::size_t size) {
+      const std::string_view part = text.substr(0, size);
+      text.remove_prefix(part.size());
+      return part;
+    };
+    if (const std::size_t end = text.find("://"); end < text.find('/')) scheme = take(end + 3);
+    host = take(text.find_first_of("/?"));
+    user = host.substr(0, host.rfind('@') + 1);
+    host.remove_prefix(user.size());
+    path = take(text.find('?'));
+    query = text;
+  }
+
+  /// Returns the same text for URLs that differ only in scheme, user, case of the host, default
+  /// port or a final slash.
+  [[nodiscard]] std::string place() const {
+    std::string name = in_lowercase(host);
+    if (name.ends_with(":80") || name.ends_with(":443")) name.resize(name.rfind(':'));
+    if (name == "localhost" || name.starts_with("localhost:")) name.replace(0, 9, "127.0.0.1");
+    return joined({name, path.substr(0, path.find_last_not_of('/') + 1), query});
+  }
+
+  /// Each part includes its separator.
+  std::string_view scheme{};
+  std::string_view user{};
+  std::string_view host{};
+  std::string_view path{};
+  std::string_view query{};
+};
+
+/// A PostgreSQL connection string: a URL, or pairs such as `host=db dbname=states`.
+class PostgresConnection {
+ public:
+  explicit PostgresConnection(std::string_view text) {
+    const UrlParts url(text);
+    if (url.scheme != "postgres://" && url.scheme != "postgresql://") {
+      read_pairs(text, " \t\n");
+      return;
+    }
+    const std::size_t colon = url.host.ends_with(']') ? url.host.size() : url.host.rfind(':');
+    values_["host"] = url.host.substr(0, colon);
+    if (colon < url.host.size()) values_["port"] = url.host.substr(colon + 1);
+    values_["user"] = url.user.substr(0, url.user.find_first_of(":@"));
+    if (!url.path.empty()) values_["dbname"] = url.path.substr(1);
+    // A password with a slash in it ends up in the path.
+    if (url.user.find(':') != std::string_view::npos ||
+        url.path.find('@') != std::string_view::npos)
+      may_hold_secret_ = true;
+    if (!url.query.empty()) read_pairs(url.query.substr(1), "&");
+  }
+
+  [[nodiscard]] bool may_hold_secret() const noexcept { return may_hold_secret_; }
+
+  /// Returns the same text for all spellings of one database.
+  [[nodiscard]] std::string place() const {
+    const std::string server = joined({get("host", "localhost"), ":", get("port", "5432")});
+    return joined({UrlParts(server).place(), "/", get("dbname", get("user", "")), get("", "")});
+  }
+
+ private:
+  [[nodiscard]] std::string_view get(std::string_view name, std::string_view fallback) const {
+    const auto found = values_.find(name);
+    return found == values_.end() || found->second.empty() ? fallback : found->second;
+  }
+
+  void read_pairs(std::string_view text, std::string_view separators) {
+    while (!text.empty()) {
+      const std::string_view pair = text.substr(0, text.find_first_of(separators));
+      text.remove_prefix(std::min(pair.size() + 1, text.size()));
+      const std::size_t equals = pair.find('=');
+      if (equals == std::string_view::npos) {
+        // What cannot be read is kept under the empty name.
+        values_[""] += pair;
+        may_hold_secret_ = may_hold_secret_ || !pair.empty();
+        continue;
+      }
+      std::string& value = values_[std::string(pair.substr(0, equals))] = pair.substr(equals + 1);
+      std::erase(value, '\'');
+      may_hold_secret_ = may_hold_secret_ || names_secret(pair.substr(0, equals));
+    }
+  }
+
+  std::map<std::string, std::string, std::less<>> values_{};
+  bool may_hold_secret_ = false;
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
