@@ -337,6 +337,7 @@ tfpp_add_test(project RANDOM
   project.test.cpp
   project/folder_update.test.cpp
   project/remote_state.test.cpp
+  project/shared_states.test.cpp
   refactor.test.cpp
   scope.test.cpp
   source_map.test.cpp
@@ -364,6 +365,7 @@ endif()
 tfpp_add_test(running
   base/read_file.test.cpp
   base/replacement_file.test.cpp
+  project/folder_boundary.test.cpp
   terraform/environment.test.cpp
   terraform/events.test.cpp
   terraform/json_output.test.cpp

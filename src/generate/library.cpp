@@ -25,7 +25,6 @@ std::string contents_of(const fs::path& path) {
 
 }  // namespace
 
-// `ReplacementFile` scans the directory for each file, which is too slow for thousands of them.
 void write_file(const fs::path& path, std::string_view text) {
   if (path.has_parent_path()) fs::create_directories(path.parent_path());
   const fs::path temporary = fs::path(path) += ".tmp";

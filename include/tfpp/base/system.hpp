@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-// The only header that calls the operating system. Paths are UTF-8 on every system.
+// The calls to the operating system. Paths are UTF-8 on every system.
 
 #include <fcntl.h>
 #include <sys/stat.h>
