@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <functional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -18,7 +19,8 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Compares the selected blocks with a list of expectations and builds the verdict.
+/// Compares the selected blocks with a list of expectations and builds the verdict. A candidate
+/// matches, differs, or is undecided; a verdict that depends on an undecided one cannot tell.
 class BlockSearch {
  public:
   BlockSearch(const testing::Subject& subject, const testing::Selector& selector,
@@ -43,63 +45,77 @@ class BlockSearch {
     }
   }
 
+  /// Notes that there may be more candidates. `reason` says what was left out.
+  void leave_out(std::string reason) { left_out_ = std::move(reason); }
+  /// Hides each expected or found value for which `is_secret` returns true.
+  void hide(std::function<bool(std::string_view)> is_secret) { is_secret_ = std::move(is_secret); }
+
   [[nodiscard]] testing::Verdict some() const {
-    if (!problem_.empty()) return {false, problem_};
-    if (candidates_.empty()) return {false, nothing_found_};
-    const Candidate* nearest = nullptr;
-    std::vector<Mismatch> differences;
+    if (!problem_.empty()) return testing::Verdict::cannot_tell(problem_);
+    Outcomes outcomes;
     for (const Candidate& candidate : candidates_) {
-      const MatchRecord record = compare(candidate);
-      if (record.matches()) {
-        record.commit();
-        return {true, joined({candidate.address, " matches"})};
-      }
-      if (nearest != nullptr && differences.size() <= record.mismatches().size()) continue;
-      nearest = &candidate;
-      differences = record.mismatches();
+      add(outcomes, candidate);
+      if (outcomes.matching.empty()) continue;
+      outcomes.matching.front().record.commit();
+      return {true, joined({text::printable(candidate.address), " matches"})};
     }
-    const bool is_only = candidates_.size() == 1;
-    std::string message = is_only ? joined({nearest->address, nearest->origin, " does not match:"})
-                                  : joined({"no ", description_, " matches; the closest of ",
-                                            std::to_string(candidates_.size()), " is ",
-                                            nearest->address, nearest->origin, ":"});
-    append(message, differences, "\n  ");
+    if (is_open(outcomes)) return undecided(joined({"a ", description_, " matches"}), outcomes);
+    if (candidates_.empty()) return {false, nothing_found_};
+    const Outcome& nearest =
+        *std::min_element(outcomes.differing.begin(), outcomes.differing.end(),
+                          [](const Outcome& a, const Outcome& b) {
+                            return a.record.mismatches().size() < b.record.mismatches().size();
+                          });
+    const std::string name = name_of(*nearest.candidate);
+    std::string message = candidates_.size() == 1
+                              ? joined({name, " does not match:"})
+                              : joined({"no ", description_, " matches; the closest of ",
+                                        std::to_string(candidates_.size()), " is ", name, ":"});
+    append(message, nearest.record.mismatches(), "\n  ");
     return {false, std::move(message)};
   }
 
   [[nodiscard]] testing::Verdict all() const {
-    if (!problem_.empty()) return {false, problem_};
-    if (candidates_.empty()) return {false, nothing_found_};
-    std::string wrong;
-    std::size_t count = 0;
-    for (const Candidate& candidate : candidates_) {
-      const MatchRecord record = compare(candidate);
-      if (record.matches()) {
-        record.commit();
-        continue;
-      }
-      if (++count > max_shown) continue;
-      wrong.append("\n  ").append(candidate.address).append(candidate.origin);
-      append(wrong, record.mismatches(), "\n    ");
-    }
+    if (!problem_.empty()) return testing::Verdict::cannot_tell(problem_);
+    Outcomes outcomes = compare_all();
+    for (const Outcome& outcome : outcomes.matching) outcome.record.commit();
     const std::string total = std::to_string(candidates_.size());
-    if (count == 0) return {true, joined({description_, ": all ", total, " match"})};
-    if (count > max_shown)
-      wrong += joined({"\n  and ", std::to_string(count - max_shown), " more"});
-    return {false, joined({description_, ": ", std::to_string(count), " of ", total,
-                           " do not match:", wrong})};
+    // A candidate that may not be selected proves nothing by differing.
+    const auto unsure =
+        std::stable_partition(outcomes.differing.begin(), outcomes.differing.end(),
+                              [](const Outcome& one) { return one.candidate->doubt.empty(); });
+    outcomes.undecided.insert(outcomes.undecided.end(), unsure, outcomes.differing.end());
+    outcomes.differing.erase(unsure, outcomes.differing.end());
+    if (!outcomes.differing.empty()) {
+      return {false, joined({description_, ": ", std::to_string(outcomes.differing.size()), " of ",
+                             total, " do not match:", details(outcomes.differing)})};
+    }
+    if (is_open(outcomes)) return undecided(joined({"every ", description_, " matches"}), outcomes);
+    if (candidates_.empty()) return {false, nothing_found_};
+    return {true, joined({description_, ": all ", total, " match"})};
   }
 
   [[nodiscard]] testing::Verdict none() const {
-    if (!problem_.empty()) return {false, problem_};
-    const std::vector<const Candidate*> found = matching();
-    if (found.empty()) return {true, joined({"there is no matching ", description_})};
-    return {false, joined({"expected no matching ", description_, ", found ", list(found)})};
+    if (!problem_.empty()) return testing::Verdict::cannot_tell(problem_);
+    const Outcomes outcomes = compare_all();
+    const std::vector<const Candidate*> found = matching(outcomes);
+    if (!found.empty())
+      return {false, joined({"expected no matching ", description_, ", found ", list(found)})};
+    if (is_open(outcomes)) return undecided(joined({"a ", description_, " matches"}), outcomes);
+    return {true, joined({"there is no matching ", description_})};
   }
 
   [[nodiscard]] testing::Verdict count(std::size_t expected) const {
-    if (!problem_.empty()) return {false, problem_};
-    const std::vector<const Candidate*> found = matching();
+    if (!problem_.empty()) return testing::Verdict::cannot_tell(problem_);
+    const Outcomes outcomes = compare_all();
+    const std::vector<const Candidate*> found = matching(outcomes);
+    const bool may_reach =
+        !left_out_.empty() || found.size() + outcomes.undecided.size() >= expected;
+    if (is_open(outcomes) && found.size() <= expected && may_reach) {
+      return undecided(joined({"the count of ", description_, " is ", std::to_string(expected),
+                               "; it is at least ", std::to_string(found.size())}),
+                       outcomes);
+    }
     std::string message = joined({description_, ": expected ", std::to_string(expected), ", found ",
                                   std::to_string(found.size())});
     if (!found.empty()) message.append(": ").append(list(found));
@@ -110,36 +126,90 @@ class BlockSearch {
  private:
   static constexpr std::size_t max_shown = 10;
 
-  [[nodiscard]] MatchRecord compare(const Candidate& candidate) const {
+  struct Outcome {
+    const Candidate* candidate = nullptr;
     MatchRecord record;
+  };
+  struct Outcomes {
+    std::vector<Outcome> matching{};
+    std::vector<Outcome> differing{};
+    std::vector<Outcome> undecided{};
+  };
+
+  void add(Outcomes& outcomes, const Candidate& candidate) const {
+    Outcome outcome{&candidate, MatchRecord()};
     for (const testing::Expectation& expectation : expected_)
-      expectation.match(candidate.place, record);
-    return record;
+      expectation.match(candidate.place, outcome.record);
+    if (outcome.record.differs()) {
+      outcomes.differing.push_back(std::move(outcome));
+    } else if (outcome.record.matches() && candidate.doubt.empty()) {
+      outcomes.matching.push_back(std::move(outcome));
+    } else {
+      outcomes.undecided.push_back(std::move(outcome));
+    }
   }
 
-  [[nodiscard]] std::vector<const Candidate*> matching() const {
+  [[nodiscard]] Outcomes compare_all() const {
+    Outcomes outcomes;
+    for (const Candidate& candidate : candidates_) add(outcomes, candidate);
+    return outcomes;
+  }
+
+  /// Returns the candidates that match, and captures from the first.
+  static std::vector<const Candidate*> matching(const Outcomes& outcomes) {
     std::vector<const Candidate*> out;
-    for (const Candidate& candidate : candidates_) {
-      const MatchRecord record = compare(candidate);
-      if (!record.matches()) continue;
-      if (out.empty()) record.commit();
-      out.push_back(&candidate);
-    }
+    out.reserve(outcomes.matching.size());
+    for (const Outcome& outcome : outcomes.matching) out.push_back(outcome.candidate);
+    if (!out.empty()) outcomes.matching.front().record.commit();
     return out;
   }
 
-  static void append(std::string& out, const std::vector<Mismatch>& mismatches,
-                     std::string_view separator) {
-    for (std::size_t i = 0; i < mismatches.size() && i < max_shown; ++i)
-      out.append(separator).append(mismatches[i].text());
+  [[nodiscard]] bool is_open(const Outcomes& outcomes) const noexcept {
+    return !outcomes.undecided.empty() || !left_out_.empty();
+  }
+
+  [[nodiscard]] testing::Verdict undecided(std::string_view question,
+                                           const Outcomes& outcomes) const {
+    return testing::Verdict::cannot_tell(
+        joined({"cannot tell whether ", question, ":", details(outcomes.undecided),
+                left_out_.empty() ? "" : "\n  ", left_out_}));
+  }
+
+  [[nodiscard]] std::string details(const std::vector<Outcome>& outcomes) const {
+    std::string out;
+    for (std::size_t i = 0; i < outcomes.size() && i < max_shown; ++i) {
+      const Candidate& candidate = *outcomes[i].candidate;
+      out.append("\n  ").append(name_of(candidate));
+      if (!candidate.doubt.empty()) out.append("\n    ").append(candidate.doubt);
+      append(out, outcomes[i].record.mismatches(), "\n    ");
+    }
+    if (outcomes.size() > max_shown)
+      out += joined({"\n  and ", std::to_string(outcomes.size() - max_shown), " more"});
+    return out;
+  }
+
+  void append(std::string& out, const std::vector<Mismatch>& mismatches,
+              std::string_view separator) const {
+    for (std::size_t i = 0; i < mismatches.size() && i < max_shown; ++i) {
+      Mismatch shown = mismatches[i];
+      for (std::string* part : {&shown.expected, &shown.found}) {
+        const bool is_own_word = *part == "nothing" || *part == "an unknown value";
+        if (is_secret_ && !is_own_word && is_secret_(*part)) *part = sensitive_text;
+      }
+      out.append(separator).append(shown.text());
+    }
     if (mismatches.size() > max_shown)
       out += joined({separator, "and ", std::to_string(mismatches.size() - max_shown), " more"});
+  }
+
+  static std::string name_of(const Candidate& candidate) {
+    return text::printable(candidate.address + candidate.origin);
   }
 
   static std::string list(const std::vector<const Candidate*>& blocks) {
     std::string out;
     for (std::size_t i = 0; i < blocks.size() && i < max_shown; ++i)
-      out.append(i == 0 ? "" : ", ").append(blocks[i]->address).append(blocks[i]->origin);
+      out.append(i == 0 ? "" : ", ").append(name_of(*blocks[i]));
     if (blocks.size() > max_shown)
       out += joined({" and ", std::to_string(blocks.size() - max_shown), " more"});
     return out;
@@ -178,6 +248,8 @@ class BlockSearch {
   std::string problem_;
   std::vector<Candidate> candidates_;
   std::string nothing_found_;
+  std::string left_out_{};
+  std::function<bool(std::string_view)> is_secret_{};
 };
 
 }  // namespace detail

@@ -12,7 +12,9 @@
 #include <vector>
 
 /// Predicates about blocks. Each takes any number of expectations, and a block matches if it meets
-/// all of them. Linear in the size of the document.
+/// all of them. A predicate whose result depends on the value of an expression, or on what a
+/// `dynamic` block generates, fails and says that it cannot tell. Linear in the size of the
+/// document.
 namespace tfpp {
 inline namespace v1 {
 

@@ -57,7 +57,9 @@ TFPP_INLINE Verdict checks_clean(const ModuleFiles& files, const CheckOptions& o
 
 TFPP_INLINE Verdict has_diagnostic(const Subject& subject, std::string_view rule,
                                    std::string_view address, const CheckOptions& options) {
-  return detail::has_found(detail::check_subject(subject, options), rule, address);
+  Verdict verdict = detail::has_found(detail::check_subject(subject, options), rule, address);
+  if (verdict || subject.problem().empty()) return verdict;
+  return Verdict::cannot_tell(verdict.message());
 }
 TFPP_INLINE Verdict has_diagnostic(const ModuleFiles& files, std::string_view rule,
                                    std::string_view address, const CheckOptions& options) {

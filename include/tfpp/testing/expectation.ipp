@@ -30,7 +30,7 @@ TFPP_INLINE void Expectation::match(const detail::Place& block, detail::MatchRec
   for (const detail::PathStep& step : steps_) {
     detail::Place below = at.at(step);
     if (std::string obstacle = below.exists() ? "" : at.obstacle(step); !obstacle.empty()) {
-      own.fail(matcher_.description(), std::move(obstacle));
+      own.doubt(matcher_.description(), std::move(obstacle));
       return record.take(std::move(own));
     }
     if (!below.exists() && at.exists() && !step.is_index) {

@@ -107,7 +107,7 @@ namespace testing {
 
 TFPP_INLINE Verdict matches_golden(const Subject& subject, const std::filesystem::path& path,
                                    const WriteOptions& options) {
-  if (!subject.problem().empty()) return {false, subject.problem()};
+  if (!subject.problem().empty()) return Verdict::cannot_tell(subject.problem());
   try {
     return detail::GoldenFile(path).compare(subject.document(), options);
   } catch (const Error& error) {

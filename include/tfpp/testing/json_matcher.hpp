@@ -77,7 +77,7 @@ class JsonRule final : public MatcherRule {
       if (value.is_string()) return match_text(value.as_string(), false, record);
       if (value.is_expr()) return match_expression(place, record);
     } catch (const Error& error) {
-      return record.fail(description(), joined({place.text(), " (", error.what(), ")"}));
+      return record.doubt(description(), joined({place.text(), " (", error.what(), ")"}));
     }
     record.fail(description(), place.text());
   }
@@ -96,7 +96,7 @@ class JsonRule final : public MatcherRule {
       return match_text(text, true, record);
     const bool is_encoded = root.kind() == SyntaxKind::call && root.text() == "jsonencode" &&
                             !root.empty() && !root.expands();
-    if (!is_encoded) return record.fail(description(), place.text());
+    if (!is_encoded) return record.reject(description(), place);
     const Value content(SyntaxValue{*root.begin(), tree});
     content_.match(Place(content.node(), grammar::Reading::expression), record);
   }
@@ -107,7 +107,12 @@ class JsonRule final : public MatcherRule {
     const Loaded loaded =
         is_template ? load(joined({R"({"locals":{"json":)", text, "}}"}))
                     : load(joined({R"({"json":)", text, "}"}), {.kind = FileKind::variables});
-    if (!loaded) return record.fail(description(), not_json(text, loaded.diagnostics()));
+    if (!loaded) {
+      // A template may yield JSON, and other parsers accept duplicate keys and deeper nesting.
+      if (is_template || !loaded.diagnostics()[0].violates(rules::json_syntax))
+        return record.doubt(description(), not_json(text, loaded.diagnostics()));
+      return record.fail(description(), not_json(text, loaded.diagnostics()));
+    }
     const std::vector<ArgumentView> values =
         is_template ? loaded->locals() : DocumentAccess::header(*loaded).view().arguments();
     if (values.size() != 1) return record.fail(description(), "several values");

@@ -5,6 +5,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -26,9 +27,12 @@ class ListRule final : public MatcherRule {
       : kind_(kind), expected_(std::move(elements)) {}
 
   void match(const Place& place, MatchRecord& record) const override {
-    if (!place.has_elements()) return record.fail(description(), place.text());
+    if (!place.has_elements()) return record.reject(description(), place);
     const std::vector<Place> found = place.elements();
+    if (kind_ == Kind::exact && !place.doubt().empty()) return record.reject(description(), place);
     if (kind_ == Kind::exact) return match_exactly(found, record);
+    if (kind_ == Kind::in_order && is_undecided_in_order(found, record))
+      return record.doubt(description(), place.text());
     std::size_t start = 0;
     for (const testing::Matcher& expected : expected_) {
       const std::size_t at = find(expected, found, start, place, record);
@@ -57,12 +61,28 @@ class ListRule final : public MatcherRule {
     }
   }
 
+  /// Returns whether the subsequence is there only if unknown elements turn out to match.
+  [[nodiscard]] bool is_undecided_in_order(const std::vector<Place>& found,
+                                           const MatchRecord& record) const {
+    const auto has_subsequence = [&](bool is_hopeful) {
+      std::size_t next = 0;
+      for (std::size_t i = 0; i < found.size() && next < expected_.size(); ++i) {
+        MatchRecord attempt = record.attempt();
+        expected_[next].match(found[i], attempt);
+        if (is_hopeful ? !attempt.differs() : attempt.matches()) ++next;
+      }
+      return next == expected_.size();
+    };
+    return has_subsequence(true) && !has_subsequence(false);
+  }
+
   /// Returns the index of the first matching element at or after `start`. If no element matches,
   /// records a mismatch and returns `found.size()`.
-  static std::size_t find(const testing::Matcher& expected, const std::vector<Place>& found,
-                          std::size_t start, const Place& whole, MatchRecord& record) {
+  std::size_t find(const testing::Matcher& expected, const std::vector<Place>& found,
+                   std::size_t start, const Place& whole, MatchRecord& record) const {
     std::size_t nearest = found.size();
     MatchRecord closest;
+    std::optional<MatchRecord> undecided;
     for (std::size_t i = start; i < found.size(); ++i) {
       MatchRecord attempt = record.attempt();
       attempt.in(i, [&] { expected.match(found[i], attempt); });
@@ -70,6 +90,7 @@ class ListRule final : public MatcherRule {
         record.take(std::move(attempt));
         return i;
       }
+      if (!undecided && !attempt.differs()) undecided = attempt;
       // Only a partial match is worth showing as the closest element.
       std::string own = record.path();
       own.append("[").append(std::to_string(i)) += ']';
@@ -79,6 +100,10 @@ class ListRule final : public MatcherRule {
       if (differs_as_a_whole || !is_nearer) continue;
       nearest = i;
       closest = std::move(attempt);
+    }
+    if (undecided && kind_ != Kind::in_order) {
+      record.take(std::move(*undecided));
+      return found.size();
     }
     record.fail(joined({start == 0 ? "an element " : "a later element ", expected.description()}),
                 whole.text());

@@ -2,7 +2,9 @@
 #pragma once
 
 #include <tfpp/testing/place.hpp>
+#include <tfpp/text/printable.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <functional>
 #include <string>
@@ -19,14 +21,18 @@ struct Mismatch {
   std::string path{};
   std::string expected{};
   std::string found{};
+  /// False if the values may turn out equal.
+  bool is_certain = true;
 
   /// `tags.Name: expected "web", found "app"`
   [[nodiscard]] std::string text() const {
-    return joined({path, path.empty() ? "" : ": ", "expected ", expected, ", found ", found});
+    return text::printable(
+        joined({path, path.empty() ? "" : ": ", "expected ", expected, ", found ", found}));
   }
 };
 
-/// Collects the mismatches and pending captures of one match.
+/// Collects the mismatches and pending captures of one match. There are three outcomes: `matches`,
+/// `differs`, and neither, which means that the result depends on something unknown.
 class MatchRecord {
  public:
   explicit MatchRecord(std::string path = {}) : path_(std::move(path)) {}
@@ -61,6 +67,31 @@ class MatchRecord {
   void fail(std::string expected, std::string found) {
     mismatches_.push_back({path_, std::move(expected), std::move(found)});
   }
+  /// Records a difference that may disappear when Terraform evaluates the configuration.
+  void doubt(std::string expected, std::string found) {
+    mismatches_.push_back({path_, std::move(expected), std::move(found), false});
+  }
+  /// Records that `place` is not as expected, which is certain only if it is known.
+  void reject(std::string expected, const Place& place) {
+    std::string found = place.text();
+    if (!place.doubt().empty()) found += joined({" (", place.doubt(), ")"});
+    mismatches_.push_back({path_, std::move(expected), std::move(found),
+                           !place.is_unknown() && place.doubt().empty()});
+  }
+  /// Calls `compare(record)` for the existing `place`. Mismatches in a sensitive value are merged
+  /// into one that shows nothing of it, and those in a doubtful place are not certain.
+  template <class Describe, class Compare>
+  void examine(const Place& place, const Describe& describe, const Compare& compare) {
+    if (!place.is_sensitive() && place.doubt().empty()) return compare(*this);
+    MatchRecord own = attempt();
+    compare(own);
+    if (place.is_sensitive() && !own.matches())
+      own.mismatches_ = {{path_, describe(), place.text(), own.differs()}};
+    if (!place.doubt().empty()) {
+      for (Mismatch& mismatch : own.mismatches_) mismatch.is_certain = false;
+    }
+    take(std::move(own));
+  }
   /// @param path relative to the current path
   void fail(std::string_view path, std::string expected, std::string found) {
     const bool omits_dot = path.empty() || path_.empty() || path.front() == '[';
@@ -76,6 +107,10 @@ class MatchRecord {
   void capture(std::function<void()> action) { captures_.push_back(std::move(action)); }
 
   [[nodiscard]] bool matches() const noexcept { return mismatches_.empty(); }
+  [[nodiscard]] bool differs() const noexcept {
+    return std::any_of(mismatches_.begin(), mismatches_.end(),
+                       [](const Mismatch& mismatch) { return mismatch.is_certain; });
+  }
   [[nodiscard]] const std::vector<Mismatch>& mismatches() const noexcept { return mismatches_; }
   [[nodiscard]] const std::string& path() const noexcept { return path_; }
   void commit() const {

@@ -37,6 +37,8 @@ class MatcherRule {
   [[nodiscard]] virtual std::string description() const = 0;
   /// Returns true if the rule expects the value to be absent.
   [[nodiscard]] virtual bool expects_nothing() const noexcept { return false; }
+  /// Returns true if the rule asks only whether there is a value.
+  [[nodiscard]] virtual bool ignores_value() const noexcept { return expects_nothing(); }
 };
 
 }  // namespace detail
@@ -91,9 +93,18 @@ class Matcher {
 
   /// Internal: adds the mismatches at `place` to `record`.
   void match(const detail::Place& place, detail::MatchRecord& record) const {
-    if (rule_ == nullptr) return record.fail(error_, place.text());
-    if (place.exists() == rule_->expects_nothing()) return record.fail(description(), place.text());
-    if (place.exists()) rule_->match(place, record);
+    if (rule_ == nullptr) return record.doubt(error_, place.text());
+    if (!place.exists()) {
+      const bool is_unset = place.doubt().empty() ||
+                            (place.doubt() == detail::default_doubt && rule_->ignores_value());
+      if (!is_unset) return record.reject(description(), place);
+      if (!rule_->expects_nothing()) record.fail(description(), place.text());
+      return;
+    }
+    if (rule_->expects_nothing()) return record.fail(description(), place.text());
+    record.examine(
+        place, [&] { return description(); },
+        [&](detail::MatchRecord& own) { rule_->match(place, own); });
   }
   /// Internal: marks this matcher as invalid if `part` is invalid.
   Matcher& inherit_error(const Matcher& part) {

@@ -33,8 +33,9 @@ class CaptureRule final : public MatcherRule {
   explicit CaptureRule(T& into) : into_(into) {}
 
   void match(const Place& place, MatchRecord& record) const override {
-    auto found = place.value() == nullptr ? std::optional<T>() : place.reader().try_as<T>();
-    if (!found) return record.fail(description(), place.text());
+    const bool has_value = place.value() != nullptr && !(place.is_in_plan() && place.is_unknown());
+    auto found = has_value ? place.reader().try_as<T>() : std::optional<T>();
+    if (!found) return record.reject(description(), place);
     record.capture([this, value = std::move(*found)] { into_ = value; });
   }
   [[nodiscard]] std::string description() const override {
@@ -120,6 +121,8 @@ template <std::convertible_to<Matcher>... More>
 
 /// Matches a string that contains a match for `pattern` (Perl syntax; `^` and `$` anchor to the
 /// whole string). An expression is searched in its template form, such as `web-${var.env}`.
+/// If that has no match, the result is undecided, unless the pattern asks about the source (with
+/// `\$` or `var\.`, for example) or its `^` rules out the start of the template.
 ///
 ///     with("tags.Name", regex("^web-"))
 [[nodiscard]] Matcher regex(const std::string& pattern);

@@ -18,7 +18,7 @@ class ObjectRule final : public MatcherRule {
   explicit ObjectRule(std::vector<testing::MemberMatcher> members) : members_(std::move(members)) {}
 
   void match(const Place& place, MatchRecord& record) const override {
-    if (!place.has_members()) return record.fail(description(), place.text());
+    if (!place.has_members()) return record.reject(description(), place);
     std::vector<std::string_view> names;
     for (const testing::MemberMatcher& member : members_) {
       names.push_back(member.name);

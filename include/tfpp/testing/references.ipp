@@ -19,7 +19,7 @@ namespace testing {
 
 TFPP_INLINE Verdict references(const Subject& subject, std::string_view from, std::string_view to) {
   using detail::joined;
-  if (!subject.problem().empty()) return {false, subject.problem()};
+  if (!subject.problem().empty()) return Verdict::cannot_tell(subject.problem());
   bool has_source = false;
   std::set<std::string> others;
   for (const BlockView& block : subject.document().blocks()) {

@@ -14,7 +14,7 @@ inline namespace v1 {
 namespace testing {
 
 TFPP_INLINE Verdict round_trips(const Subject& subject, const WriteOptions& options) {
-  if (!subject.problem().empty()) return {false, subject.problem()};
+  if (!subject.problem().empty()) return Verdict::cannot_tell(subject.problem());
   try {
     const Verification verified = verify(subject.document(), options);
     if (verified) return {true, "the document round-trips"};

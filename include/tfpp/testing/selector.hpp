@@ -22,6 +22,8 @@ struct Candidate {
   /// The C++ location, as in `" (network.hpp:12)"`. Empty for a loaded block.
   std::string origin{};
   Place place{};
+  /// Why it may not be among the selected objects, or an empty string.
+  std::string doubt{};
 };
 
 }  // namespace detail

@@ -24,7 +24,8 @@ namespace testing {
 ///     has_resource(std::filesystem::path("modules/net"), ...)     a directory, as a module
 ///
 /// Passing a string does not compile, because it could be either a path or JSON. A subject that
-/// fails to load fails every predicate except `has_diagnostic`, and the message shows the errors.
+/// fails to load, or has a file that was not read, fails every predicate except `has_diagnostic`,
+/// and the message shows why.
 class Subject {
  public:
   // NOLINTBEGIN(google-explicit-constructor): implicit conversion is this type's purpose.
@@ -49,7 +50,7 @@ class Subject {
   Subject& operator=(const Subject&) = delete;
   ~Subject() = default;
 
-  /// Returns the load errors as a message, or an empty string if there are none.
+  /// Returns why the subject is not completely loaded, or an empty string.
   [[nodiscard]] const std::string& problem() const noexcept { return problem_; }
   /// Returns the document, which may be incomplete after a load error.
   [[nodiscard]] const Document& document() const noexcept { return *document_; }
@@ -71,11 +72,20 @@ class Subject {
     directory_ = &directory;
     document_ = &*directory;
     note(directory.diagnostics(), name);
+    if (problem_.empty() && directory.files().empty())
+      problem_ = detail::joined({"cannot tell, because ", name, " has no Terraform files"});
   }
   void note(const Diagnostics& diagnostics, std::string_view name) {
-    if (!diagnostics.has_errors()) return;
-    problem_ = detail::joined({name, " does not load:\n", diagnostics.text()});
-    problem_.pop_back();
+    if (diagnostics.has_errors()) {
+      problem_ = detail::joined({name, " does not load:\n", diagnostics.text()});
+    } else {
+      for (const Diagnostic& diagnostic : diagnostics) {
+        if (!diagnostic.violates(rules::ignored_file)) continue;
+        if (problem_.empty()) problem_ = "cannot tell, because a file was not read:\n";
+        problem_ += diagnostic.text();
+      }
+    }
+    if (!problem_.empty()) problem_.pop_back();
   }
 
   std::optional<Loaded> own_text_{};

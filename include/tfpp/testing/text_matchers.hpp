@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/testing/matcher.hpp>
+#include <tfpp/testing/open_text.hpp>
 
 #include <boost/regex.hpp>
 
@@ -25,12 +26,16 @@ class RegexRule final : public MatcherRule {
 
   void match(const Place& place, MatchRecord& record) const override {
     std::string text;
-    if (!read(place, text)) return record.fail(description(), place.text());
+    if ((place.is_in_plan() && place.is_unknown()) || !read(place, text))
+      return record.reject(description(), place);
     try {
       if (boost::regex_search(text, regex_, boost::match_single_line)) return;
+      if (place.is_unknown() && may_match_result(place.reader()))
+        return record.reject(description(), place);
     } catch (const std::runtime_error& error) {
-      return record.fail(description(), joined({"a string that exceeds the regex engine's limits: ",
-                                                error.what()}));
+      return record.doubt(
+          description(),
+          joined({"a string that exceeds the regex engine's limits: ", error.what()}));
     }
     record.fail(description(), place.text());
   }
@@ -39,6 +44,20 @@ class RegexRule final : public MatcherRule {
   }
 
  private:
+  /// Returns whether the pattern is about the value of `expression`, and could match it.
+  [[nodiscard]] bool may_match_result(const ValueReader& expression) const {
+    static const boost::regex about_source(
+        R"(\\\$|\$\]|\b(var|local|module|data|each|count)\\?\.)");
+    if (boost::regex_search(pattern_, about_source)) return false;
+    const std::optional<OpenText> known = OpenText::of(expression);
+    const bool is_anchored = pattern_.starts_with('^') && pattern_.find('|') == std::string::npos &&
+                             pattern_.find("(?") == std::string::npos;
+    return !is_anchored || !known || known->prefix.empty() ||
+           boost::regex_search(
+               known->prefix, regex_,
+               boost::match_single_line | boost::match_partial | boost::match_continuous);
+  }
+
   /// Reads a string as is, and an expression as its JSON string. Returns false for other values.
   static bool read(const Place& place, std::string& text) {
     if (place.value() == nullptr) return false;
@@ -69,8 +88,7 @@ class NearRule final : public MatcherRule {
   void match(const Place& place, MatchRecord& record) const override {
     const auto found =
         place.value() == nullptr ? std::optional<double>() : place.reader().try_as<double>();
-    if (!found || !(std::abs(*found - number_) <= tolerance_))
-      record.fail(description(), place.text());
+    if (!found || !(std::abs(*found - number_) <= tolerance_)) record.reject(description(), place);
   }
   [[nodiscard]] std::string description() const override {
     return joined({"a number within ", text::NumberText(tolerance_).view(), " of ",
@@ -87,6 +105,7 @@ class AnythingRule final : public MatcherRule {
  public:
   void match(const Place& /*place*/, MatchRecord& /*record*/) const override {}
   [[nodiscard]] std::string description() const override { return "any value"; }
+  [[nodiscard]] bool ignores_value() const noexcept override { return true; }
 };
 
 }  // namespace detail

@@ -4,8 +4,12 @@
 #include <tfpp/compare/value_comparison.hpp>
 #include <tfpp/grammar/readings.hpp>
 #include <tfpp/testing/matcher.hpp>
+#include <tfpp/testing/open_text.hpp>
 
+#include <algorithm>
 #include <cstddef>
+#include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -95,45 +99,79 @@ class ValueRule final : public MatcherRule {
     ExpectationListener listener(record.allows_more, place.may_be_blocks());
     ValueComparison<ExpectationListener>(listener).values(expected, place.value(), place.reading(),
                                                           place.is_ordered());
-    if (listener.matches() || matches_as_blocks(tag, expected, place, record)) return;
+    if (listener.matches()) {
+      if (tag == Tag::list && !place.doubt().empty()) record.reject(text_of_value(expected), place);
+      return;
+    }
+    if (has_form && (tag == Tag::object || tag == Tag::list)) {
+      // The parts may match as nested blocks, or be unknown or sensitive.
+      MatchRecord parts = record.attempt();
+      (tag == Tag::object ? compare_members : compare_elements)(expected, place, parts);
+      if (parts.matches() && place.may_be_blocks()) return;
+      if (!parts.matches() && (!parts.differs() || place.is_in_plan()))
+        return record.take(std::move(parts));
+    }
+    if (may_become(expected, place)) return record.doubt(text_of_value(expected), place.text());
+    if (place.has_sensitive_part()) return record.fail(text_of_value(expected), place.text());
     listener.report(record);
   }
 
-  /// Returns true if the values match when objects and lists are read as nested blocks.
-  static bool matches_as_blocks(Tag tag, const char* expected, const Place& place,
-                                const MatchRecord& record) {
-    if (!place.may_be_blocks() || (tag != Tag::object && tag != Tag::list)) return false;
-    MatchRecord attempt = record.attempt();
-    if (tag == Tag::object) {
-      compare_members(expected, place, attempt);
-    } else {
-      compare_elements(expected, place, attempt);
-    }
-    return attempt.matches();
+  static void compare_part(const char* expected, const Place& part, MatchRecord& record) {
+    if (!part.exists()) return record.reject(text_of_value(expected), part);
+    record.examine(
+        part, [&] { return text_of_value(expected); },
+        [&](MatchRecord& own) { compare(expected, part, own); });
+  }
+
+  /// Returns the string that Terraform converts a literal to.
+  static std::optional<std::string> as_text(const ValueReader& value) {
+    if (value.is_string()) return value.as_string();
+    if (value.kind() == ValueKind::number || value.kind() == ValueKind::boolean)
+      return value.json();
+    return std::nullopt;
+  }
+
+  /// Returns whether evaluation or conversion could turn the value at `place` into `expected`. An
+  /// expected expression is about the source, which is known.
+  static bool may_become(const char* expected, const Place& place) {
+    const ValueReader wanted(expected, {});
+    const std::optional<std::string> text = as_text(wanted);
+    if (!place.is_unknown())
+      return place.may_be_converted() && text && text == as_text(place.reader());
+    if (wanted.is_expr()) return place.is_in_plan();
+    const std::optional<OpenText> known = OpenText::of(place.reader());
+    return !known || (text && known->may_be(*text));
   }
 
   /// Compares an object with a block, or with a list of one object that may be a block.
   static void compare_members(const char* expected, const Place& place, MatchRecord& record) {
     std::vector<std::string_view> names;
+    // Looking up each member of a large map would take quadratic time.
+    std::map<std::string_view, Place> known_members;
+    if (place.value() != nullptr) {
+      for (const Place::Member& member : place.members())
+        if (!member.is_evaluated) known_members.emplace(member.name, member.place);
+      if (known_members.contains(grammar::dynamic_block.name)) known_members.clear();
+    }
     for (const char* key = expected + sizeof(Node); key != after_value(expected);) {
       const char* value = after_value(key);
-      const Place member = place.member(names.emplace_back(text_of(key)));
-      record.in(names.back(), [&] {
-        if (!member.exists()) return record.fail(text_of_value(value), "nothing");
-        compare(value, member, record);
-      });
+      const std::string_view name = names.emplace_back(text_of(key));
+      const auto known = known_members.find(name);
+      const Place member = known == known_members.end() ? place.member(name) : known->second;
+      record.in(name, [&] { compare_part(value, member, record); });
       key = after_value(value);
     }
     if (!record.allows_more) report_extra_members(names, place, record);
   }
 
   static void compare_elements(const char* expected, const Place& place, MatchRecord& record) {
+    if (!place.doubt().empty()) return record.reject(text_of_value(expected), place);
     const std::vector<Place> found = place.elements();
     std::size_t index = 0;
     for (const char* p = expected + sizeof(Node); p != after_value(expected); p = after_value(p)) {
       record.in(index, [&] {
         if (index >= found.size()) return record.fail(text_of_value(p), "nothing");
-        compare(p, found[index], record);
+        compare_part(p, found[index], record);
       });
       ++index;
     }
@@ -148,7 +186,12 @@ class ValueRule final : public MatcherRule {
     std::sort(names.begin(), names.end());
     for (const Place::Member& member : place.members()) {
       if (std::binary_search(names.begin(), names.end(), member.name)) continue;
-      record.in(member.name, [&] { record.fail("nothing", member.place.text()); });
+      const bool may_vanish = member.is_evaluated ||
+                              (member.name == grammar::dynamic_block.name && !place.is_in_plan());
+      record.in(member.name, [&] {
+        if (may_vanish) return record.doubt("nothing", member.place.text());
+        record.fail("nothing", member.place.text());
+      });
     }
   }
 

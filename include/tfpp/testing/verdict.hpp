@@ -2,9 +2,13 @@
 #pragma once
 
 #include <tfpp/base/output.hpp>
+#include <tfpp/text/printable.hpp>
 
+#include <algorithm>
 #include <concepts>
+#include <cstddef>
 #include <string>
+#include <string_view>
 #include <utility>
 
 namespace tfpp {
@@ -20,6 +24,17 @@ concept AssertionResult = std::constructible_from<T, bool> &&
   result.failure_message();
 };
 
+/// Escapes the control characters of a message, except for its line breaks and tabs.
+inline std::string printable_message(std::string_view message) {
+  std::string out;
+  while (!message.empty()) {
+    const std::size_t end = std::min(message.find_first_of("\n\t"), message.size());
+    (out += text::printable(message.substr(0, end))) += message.substr(end, 1);
+    message.remove_prefix(std::min(end + 1, message.size()));
+  }
+  return out;
+}
+
 }  // namespace detail
 
 namespace testing {
@@ -31,15 +46,25 @@ namespace testing {
 ///     CHECK(has_resource(doc, "aws_vpc"));            Catch2
 ///     if (const auto found = has_resource(doc, "aws_vpc"); !found) std::cerr << found;
 ///
-/// Each framework prints the message on failure. To assert that a block is absent, use `none(...)`
-/// instead of `!`, which drops the message and is also true for a subject that fails to load.
+/// Each framework prints the message on failure. A predicate that cannot tell fails, and is
+/// `undecided`. So `!` means "did not pass": to assert that a block is absent, use `none(...)`.
 class [[nodiscard]] Verdict {
  public:
   /// Creates a verdict that has `passed` or not, with `message` as its explanation.
-  Verdict(bool passed, std::string message) : passed_(passed), message_(std::move(message)) {}
+  Verdict(bool passed, std::string message)  // NOLINT(performance-unnecessary-value-param)
+      : passed_(passed), message_(detail::printable_message(message)) {}
+  /// Internal: creates the verdict of a predicate that cannot tell.
+  static Verdict cannot_tell(std::string message) {
+    Verdict out(false, std::move(message));
+    out.undecided_ = true;
+    return out;
+  }
 
   /// Returns true if the predicate passed.
   [[nodiscard]] explicit operator bool() const noexcept { return passed_; }
+  /// Returns true if the predicate failed because it cannot tell: a value is unknown, something was
+  /// left out or did not load, or an expectation is invalid.
+  [[nodiscard]] bool undecided() const noexcept { return undecided_; }
   /// Returns the explanation. It can span several lines and has no trailing newline.
   [[nodiscard]] const std::string& message() const noexcept { return message_; }
 
@@ -60,6 +85,7 @@ class [[nodiscard]] Verdict {
  private:
   bool passed_;
   std::string message_;
+  bool undecided_ = false;
 };
 
 }  // namespace testing

@@ -1,0 +1,148 @@
+// SPDX-License-Identifier: BSL-1.0
+#include "support/written.hpp"
+#include <tfpp/temporary_directory.hpp>
+#include <tfpp/testing.hpp>
+#include <tfpp/tfpp.hpp>
+
+#include <boost/test/unit_test.hpp>
+
+#include <filesystem>
+#include <fstream>
+#include <string>
+
+namespace testing_undecided_tests {
+
+using namespace tfpp;
+using namespace tfpp::testing;
+using tfpp_test::says;
+
+std::string word_for(const Verdict& verdict) {
+  if (verdict.undecided()) return "?";
+  return verdict ? "yes" : "no";
+}
+
+/// Returns whether a resource with this native body matches: `yes`, `no` or `?`. All predicates
+/// must agree on that, in both syntaxes.
+std::string matches(const std::string& body, const Expectation& expected) {
+  const Loaded native = load("resource \"t\" \"x\" {\n" + body + "\n}\n", {.name = "main.tf"});
+  BOOST_TEST_REQUIRE(static_cast<bool>(native), native.diagnostics());
+  std::string word = word_for(has(native, resources(), expected));
+  for (const Loaded& loaded : {native, load(to_json(*native))}) {
+    BOOST_TEST(word_for(all(loaded, resources(), expected)) == word, body);
+    BOOST_TEST(word_for(count_is(loaded, resources(), 1, expected)) == word, body);
+    const Verdict opposite = none(loaded, resources(), expected);
+    BOOST_TEST(static_cast<bool>(opposite) == (word == "no"), body << ": " << opposite);
+    BOOST_TEST(opposite.undecided() == (word == "?"), body);
+  }
+  return word;
+}
+
+BOOST_AUTO_TEST_SUITE(undecided_predicates)
+
+BOOST_AUTO_TEST_CASE(an_expression_may_have_any_value) {
+  for (const Matcher& matcher :
+       {Matcher("x"), Matcher(true), Matcher(List{1}), regex("^0"), close_to(1, 1), contains("x"),
+        elements(1), superset({{"a", 1}}), json_text(1)})
+    BOOST_TEST(matches("v = var.v", with("v", matcher)) == "?", matcher.description());
+  BOOST_TEST(matches("v = var.v", with("v.a")) == "?");
+  BOOST_TEST(matches("v = var.v", without("v.a")) == "?");
+  BOOST_TEST(matches("v = var.v", with("v")) == "yes");
+}
+
+BOOST_AUTO_TEST_CASE(a_question_about_the_source_has_an_answer) {
+  BOOST_TEST(matches("v = var.v", with("v", var("v"))) == "yes");
+  BOOST_TEST(matches("v = var.v", with("v", var("w"))) == "no");
+  BOOST_TEST(matches("v = var.v", with("v", regex("var\\.w"))) == "no");
+  BOOST_TEST(matches("v = var.v", with("v", regex("^[^$]"))) == "no");
+  BOOST_TEST(matches("depends_on = [a.b]", with("depends_on", contains("a.c"))) == "no");
+}
+
+BOOST_AUTO_TEST_CASE(the_ends_of_a_template_are_known) {
+  const std::string body = R"(v = "web-${var.v}.net")";
+  BOOST_TEST(matches(body, with("v", "web-1.net")) == "?");
+  BOOST_TEST(matches(body, with("v", "db-1.net")) == "no");
+  BOOST_TEST(matches(body, with("v", "web-1.org")) == "no");
+  BOOST_TEST(matches(body, with("v", regex("^web"))) == "yes");
+  BOOST_TEST(matches(body, with("v", regex("^web-1"))) == "?");
+  BOOST_TEST(matches(body, with("v", regex("^db"))) == "no");
+  BOOST_TEST(matches(body, with("v", regex("^db|1"))) == "?");
+}
+
+BOOST_AUTO_TEST_CASE(a_known_difference_decides) {
+  const std::string body = "v = { a = var.v, b = [1, var.v, 3] }";
+  BOOST_TEST(matches(body, with("v", Object{{"a", 1}, {"b", List{1, 2, 3}}})) == "?");
+  BOOST_TEST(matches(body, with("v", Object{{"a", 1}, {"b", List{1, 2, 4}}})) == "no");
+  BOOST_TEST(matches(body, with("v", Object{{"a", 1}})) == "no");
+  BOOST_TEST(matches(body, with("v.b", contains(3))) == "yes");
+  BOOST_TEST(matches(body, with("v.b", contains(2))) == "?");
+  BOOST_TEST(matches(body, with("v.b", contains_in_order(2, 3))) == "?");
+  BOOST_TEST(matches(body, with("v.b", contains_in_order(2, 1))) == "no");
+  BOOST_TEST(matches(body, with("v.b", elements(1, 2))) == "no");
+  BOOST_TEST(matches("v = jsonencode({ a = var.v })", with("v", json_text({{"a", "*"}}))) == "?");
+  BOOST_TEST(matches("v = jsonencode({ a = 1 })", with("v", json_text({{"a", "*"}}))) == "no");
+}
+
+BOOST_AUTO_TEST_CASE(keys_and_types_may_change) {
+  BOOST_TEST(matches("v = { (var.k) = 1 }", with("v.a", 1)) == "?");
+  BOOST_TEST(matches("v = { (var.k) = 1 }", without("v.a")) == "?");
+  BOOST_TEST(matches("v = { (var.k) = 1 }", with("v", {{"a", 1}})) == "?");
+  BOOST_TEST(matches(R"(v = "22")", with("v", 22)) == "?");
+  BOOST_TEST(matches(R"(v = "23")", with("v", 22)) == "no");
+}
+
+BOOST_AUTO_TEST_CASE(a_dynamic_block_may_generate_a_match) {
+  const std::string dynamic = "dynamic \"rule\" {\n for_each = var.v\n content { port = 22 }\n}\n";
+  const std::string fixed = "rule { port = 80 }\n";
+  const Matcher ssh = contains(superset({{"port", 22}}));
+  for (const std::string& body : {dynamic, fixed + dynamic}) {
+    BOOST_TEST(matches(body, with("rule", ssh)) == "?");
+    BOOST_TEST(matches(body, with("rule.port", 22)) == "?");
+    BOOST_TEST(matches(body, without("rule[1]")) == "?");
+    BOOST_TEST(matches(body, with("rule", elements({{"port", 80}}))) == "?");
+    BOOST_TEST(matches("outer {\n" + body + "}", with("outer.rule", ssh)) == "?");
+    BOOST_TEST(matches(body, with("other")) == "no");
+  }
+  BOOST_TEST(matches(fixed + dynamic, with("rule", contains({{"port", 80}}))) == "yes");
+  BOOST_TEST(matches(fixed + fixed, with("rule.port", 80)) == "?");
+}
+
+BOOST_AUTO_TEST_CASE(name_what_is_unknown) {
+  const Loaded loaded = load(R"({"resource": {"t": {"a": {"v": "${var.v}"}, "b": {"v": 1}}}})");
+  BOOST_TEST(none(loaded, resources(), with("v", 2)).message() ==
+             "cannot tell whether a resource matches:\n"
+             "  t.a\n"
+             R"(    v: expected 2, found "${var.v}")");
+  BOOST_TEST(word_for(none(loaded, resources(), with("v", 1))) == "no");
+  BOOST_TEST(word_for(count_is(loaded, resources(), 1, with("v", 1))) == "?");
+  BOOST_TEST(word_for(count_is(loaded, resources(), 3, with("v", 1))) == "no");
+}
+
+BOOST_AUTO_TEST_CASE(a_file_that_was_not_read_fails_every_predicate) {
+  const TemporaryDirectory directory;
+  BOOST_TEST(none(directory.path(), resources()).undecided());
+  std::ofstream(directory.path() / "main.tf") << R"(output "o" { value = path.root })";
+  std::ofstream(directory.path() / "main.tofu") << R"(resource "t" "x" {})";
+  const std::filesystem::path& path = directory.path();
+  for (const Verdict& verdict :
+       {none(path, resources()), has_output(path, "o"), references(path, "*", "*"),
+        round_trips(path), checks_clean(path), matches_golden(path, path / "a.tf.json")}) {
+    BOOST_TEST(!verdict);
+    BOOST_TEST(says(verdict.message(), {"main.tofu"}));
+  }
+  BOOST_TEST(has_resource(load_directory(path, {.target = target(opentofu, "1.11")}), "t.x"));
+}
+
+BOOST_AUTO_TEST_CASE(messages_hide_secrets_and_control_characters) {
+  const Document doc = Document().add(Variable("v").sensitive(true).default_({{"key", "s3cr3t"}}));
+  for (const Expectation& expected : {with("default", 1), with("default.key", "x"), with("", 1),
+                                      with("", Object{}), with("default", Object{})}) {
+    const std::string message = has_variable(doc, "v", expected).message();
+    BOOST_TEST(says(message, {"found (sensitive)"}));
+    BOOST_TEST(message.find("s3cr3t") == std::string::npos);
+  }
+  BOOST_TEST(says(has_resource(doc, "\x1b[2J").message(), {"\\u001b[2J"}));
+}
+
+BOOST_AUTO_TEST_SUITE_END()
+
+}  // namespace testing_undecided_tests
