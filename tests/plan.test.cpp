@@ -91,6 +91,20 @@ BOOST_AUTO_TEST_CASE(other_input_gives_diagnostics) {
   BOOST_TEST(load_plan("no/such/plan.json").diagnostics[0].summary == "Failed to read file");
 }
 
+BOOST_AUTO_TEST_CASE(other_formats_are_refused) {
+  for (const char* text : {R"({"format_version": "2.0", "errored": false, "values": {}})",
+                           R"({"format_version": "10.1"})", R"({"format_version": 1})"}) {
+    BOOST_TEST(parse_plan(text).diagnostics[0].summary == "Unsupported format version");
+    BOOST_TEST(parse_state(text).diagnostics[0].summary == "Unsupported format version");
+  }
+  BOOST_TEST(parse_plan(R"({"format_version": "1.99", "errored": false})").ok);
+  BOOST_TEST(!parse_plan(R"({"format_version": "1.2", "resource_changes": {}})").ok);
+  const State raw = parse_outputs(R"({"version": 4, "lineage": "x", "resources": []})");
+  BOOST_TEST(!raw);
+  BOOST_TEST(raw.outputs.empty());
+  BOOST_TEST(parse_outputs("{}"));
+}
+
 BOOST_AUTO_TEST_CASE(collected_plans_and_states_are_written_back_equal,
                      *tfpp_test::needs_collected_configurations()) {
   int count = 0;

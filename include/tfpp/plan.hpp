@@ -25,8 +25,9 @@ namespace tfpp {
 inline namespace v1 {
 
 /// @name Reading plans and states
-/// These functions read the output of `terraform show -json`, in any version of its format, from a
-/// file or a string. Other input gives a result that converts to `false` and has diagnostics.
+/// These functions read the output of `terraform show -json`, in version 0.x or 1.x of its format,
+/// from a file or a string. Other input gives a result that converts to `false` and has
+/// diagnostics.
 ///
 ///     load_plan("plan.json").find("aws_instance.web")->after["ami"].as_string()
 ///     parse_state(text).outputs.at("ip").value.as_string()
@@ -50,7 +51,7 @@ inline namespace v1 {
 
 /// Options for `plan_offline`.
 struct OfflineOptions {
-  /// The providers' schemas. A resource without a schema is planned with unknown attributes.
+  /// The providers' schemas. Without its schema, only the arguments that a resource sets are known.
   const Schemas* schemas = nullptr;
   /// Values for input variables. They override those in the module's `.tfvars` files. A variable
   /// without any value is unknown.
@@ -69,7 +70,8 @@ struct OfflineOptions {
 /// normalize a value, and may list the objects in a set in another order.
 ///
 /// Blocks whose instances are unknown, and remote modules, are left out with a warning. Errors in
-/// the configuration make the plan fail. Imported resources have the action `other`.
+/// the configuration make the plan fail, and so do more than 100,000 instances of resources and
+/// modules, or more than 4,000,000 steps of evaluation. Imported resources have the action `other`.
 /// @throws Error if `variables` contains an expression.
 [[nodiscard]] Plan plan_offline(const LoadedDirectory& root, const OfflineOptions& options = {});
 /// Plans a document as a root module. Fails like the overload above, or if it cannot be written.

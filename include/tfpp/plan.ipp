@@ -11,6 +11,7 @@
 #include <cstddef>
 #include <deque>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -44,27 +45,27 @@ TFPP_INLINE State parse_state(std::string_view text) {
 }
 
 TFPP_INLINE State parse_outputs(std::string_view text) {
-  State state;
-  state.json = detail::parse_json_object(text, {}, state.diagnostics);
-  state.outputs = detail::outputs_from(state.json);
-  return state;
+  Diagnostics problems;
+  const JsonValue json = detail::parse_json_object(text, {}, problems);
+  return detail::checked_outputs(json, std::move(problems));
 }
 
 TFPP_INLINE Plan plan_offline(const LoadedDirectory& root, const OfflineOptions& options) {
   const JsonValue variables(options.variables);
   const Schemas* const schemas =
       options.schemas != nullptr ? options.schemas : detail::supplied_schemas(*root);
-  Diagnostics problems = check(root, {.target = options.target, .schemas = schemas});
-  if (problems.has_errors()) return {.diagnostics = std::move(problems)};
+  const Diagnostics problems = check(root, {.target = options.target, .schemas = schemas});
+  if (problems.has_errors()) return detail::failed_plan(*root, problems);
   const LoadedDirectory module =
       detail::with_schemas(root, {.target = options.target, .schemas = schemas});
-  return detail::OfflinePlanner(module, options.target, variables).run();
+  return detail::OfflinePlanner(module, options.target, variables).run(root.diagnostics());
 }
 
 TFPP_INLINE Plan plan_offline(const Document& document, const OfflineOptions& options) {
   // Only this check knows the C++ lines.
-  Diagnostics problems = check(document, {.target = options.target, .schemas = options.schemas});
-  if (problems.has_errors()) return {.diagnostics = std::move(problems)};
+  const Diagnostics problems =
+      check(document, {.target = options.target, .schemas = options.schemas});
+  if (problems.has_errors()) return detail::failed_plan(document, problems);
   OfflineOptions own = options;
   if (own.schemas == nullptr) own.schemas = detail::supplied_schemas(document);
   return plan_offline(detail::as_module(document, options.target), own);
@@ -85,24 +86,30 @@ TFPP_INLINE testing::Verdict judge_changes(const Plan& plan,
                                            const testing::ChangeSelector& selector,
                                            Quantifier quantifier, std::size_t count,
                                            std::vector<testing::Expectation> expected) {
-  std::deque<Value> values;
+  const AddressPattern pattern(selector.pattern);
+  std::deque<ChangedObject> objects;
   std::vector<Candidate> candidates;
   for (const ResourceChange& change : plan.changes) {
-    if (!is_selected(change, selector)) continue;
-    const bool is_gone = change.action == ChangeAction::destroy;
-    const ValueReader& known = is_gone ? change.before : change.after;
-    const ValueReader& mask = change.after_unknown;
-    values.emplace_back(WithUnknowns{known, is_gone ? ValueReader() : mask});
-    candidates.push_back(
-        {change.address, {}, Place(values.back().node(), grammar::Reading::expression)});
+    const bool is_certain = has_action(change, selector.action);
+    if (!is_certain && !may_have_action(change, selector.action)) continue;
+    if (!pattern.selects(change.address, change.type)) continue;
+    candidates.push_back({object_name(change.address, change.deposed),
+                          {},
+                          objects.emplace_back(change).place(),
+                          is_certain ? "" : "its action is not known"});
   }
   const std::string what =
       joined({"resource ", selector.pattern == "*" ? "" : joined({"\"", selector.pattern, "\" "}),
               "to ", word_of(selector.action)});
-  const std::string others = changes_text(plan);
-  const BlockSearch search(
+  const std::string others = candidates.empty() ? first_few(lines_of(plan, false)) : "";
+  BlockSearch search(
       what, failure_of(plan), std::move(expected), std::move(candidates),
       joined({"there is no ", what, "; the plan has ", others.empty() ? "no changes" : others}));
+  search.leave_out(left_out_text(plan, selector));
+  std::optional<PlanSecrets> secrets;
+  search.hide([&](std::string_view text) {
+    return (secrets ? *secrets : secrets.emplace(plan)).appear_in(text);
+  });
   if (quantifier == Quantifier::exactly) return search.count(count);
   if (quantifier == Quantifier::all) return search.all();
   return quantifier == Quantifier::some ? search.some() : search.none();
@@ -115,11 +122,15 @@ namespace testing {
 TFPP_INLINE Matcher unknown() { return Matcher(std::make_shared<const detail::UnknownRule>()); }
 
 TFPP_INLINE Verdict is_no_op(const Plan& plan) {
-  if (!plan) return {false, detail::failure_of(plan)};
-  const std::string changes = detail::changes_text(plan);
-  return {changes.empty(), changes.empty()
-                               ? "the plan has no changes"
-                               : detail::joined({"expected no changes, found ", changes})};
+  if (std::string failure = detail::failure_of(plan); !failure.empty())
+    return Verdict::cannot_tell(std::move(failure));
+  const std::string changes = detail::first_few(detail::lines_of(plan, false));
+  if (!changes.empty()) return {false, detail::joined({"expected no changes, found ", changes})};
+  if (plan.has_changes && !detail::has_moves(plan))
+    return {false, "expected no changes, but Terraform says that there is something to apply"};
+  const std::string left_out = detail::left_out_text(plan, creates());
+  if (left_out.empty()) return {true, "the plan has no changes"};
+  return Verdict::cannot_tell("cannot tell whether there are changes:\n  " + left_out);
 }
 
 }  // namespace testing

@@ -2,17 +2,35 @@
 #include "support/written.hpp"
 #include <tfpp/plan.hpp>
 #include <tfpp/project.hpp>
+#include <tfpp/schema.hpp>
+#include <tfpp/temporary_directory.hpp>
 #include <tfpp/tfpp.hpp>
 
 #include <boost/test/unit_test.hpp>
+
+#include <filesystem>
+#include <fstream>
+#include <string>
 
 namespace offline_planner_tests {
 
 using namespace tfpp;
 using namespace tfpp::testing;
+using tfpp_test::says;
 
 Plan plan_of(std::string_view native, const OfflineOptions& options = {}) {
   return plan_offline(*load(std::string(native), {.name = "main.tf"}), options);
+}
+
+/// Plans a root module with a child module in `./m`.
+Plan plan_with_child(const std::string& root, const std::string& child,
+                     const std::string& child_name = "main.tf") {
+  const TemporaryDirectory directory;
+  std::filesystem::create_directory(directory.path() / "m");
+  std::ofstream(directory.path() / "main.tf") << root;
+  std::ofstream(directory.path() / "m" / "empty.tf") << "\n";
+  std::ofstream(directory.path() / "m" / child_name) << child;
+  return plan_offline(load_directory(directory.path()));
 }
 
 BOOST_AUTO_TEST_SUITE(offline_plans)
@@ -66,6 +84,147 @@ BOOST_AUTO_TEST_CASE(follow_the_modules_and_values_of_a_project) {
   const Plan plan = plan_offline(Project().add(store, base, app)).at("app");
   BOOST_TEST(creates(plan, "module.store.terraform_data.this", with("input", "PROD")));
   BOOST_TEST(creates(plan, "terraform_data.r", with("input", unknown())));
+}
+
+BOOST_AUTO_TEST_CASE(know_the_arguments_without_a_schema) {
+  const Loaded native = load(R"(
+    variable "password" {
+      default   = "s3cr3t"
+      sensitive = true
+    }
+    resource "a_vm" "x" {
+      count      = 1
+      cidr       = "0.0.0.0/0"
+      port       = "22"
+      name       = format("%s", "n")
+      password   = var.password
+      token_wo   = "t0k3n"
+      tags       = { Name = "vm-${count.index}" }
+      disk { size = 8 }
+      dynamic "rule" {
+        for_each = [80, 443]
+        content { port = rule.value }
+      }
+      lifecycle { prevent_destroy = true }
+    })",
+                             {.name = "main.tf"});
+  for (const Plan& plan : {plan_offline(*native), plan_offline(*load(to_json(*native)))}) {
+    BOOST_TEST(creates(plan, "a_vm.x", with("cidr", "0.0.0.0/0"), with("tags", {{"Name", "vm-0"}}),
+                       with("disk[0].size", 8), with("disk.size", 8), with("rule[1].port", 443)));
+    BOOST_TEST(none(plan, creates(), with("cidr", "10.0.0.0/8")));
+    BOOST_TEST(none(plan, creates(), with("tags.Env")));
+    for (const Expectation& expected : {with("name", "n"), with("port", 22), with("arn", "x"),
+                                        without("arn"), with("disk[0].encrypted", false)})
+      BOOST_TEST(none(plan, creates(), expected).undecided());
+    BOOST_TEST(says(creates(plan, "a_vm", with("password", "x")).message(), {"found (sensitive)"}));
+    for (const char* name : {"count", "lifecycle", "dynamic", "token_wo"})
+      BOOST_TEST(!plan.changes.at(0).after[name], name);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(cannot_tell_about_defaults_that_the_schema_allows) {
+  const LoadedSchemas schemas = parse_schemas(R"({"format_version": "1.0", "provider_schemas": {
+    "registry.terraform.io/hashicorp/a": {"resource_schemas": {
+      "a_old": {"version": 0, "block": {"attributes": {
+        "id": {"type": "string", "optional": true, "computed": true},
+        "mode": {"type": "string", "optional": true}}}},
+      "a_new": {"version": 0, "block": {"attributes": {
+        "mode": {"type": "string", "optional": true},
+        "login": {"optional": true, "nested_type": {"nesting_mode": "single", "attributes": {
+          "key": {"type": "string", "optional": true, "sensitive": true}}}}}}}}}}})");
+  BOOST_TEST_REQUIRE(schemas.diagnostics().empty(), schemas);
+  const Plan plan = plan_of(R"(
+    resource "a_old" "x" {}
+    resource "a_new" "x" { login = { key = "s3cr3t" } })",
+                            {.schemas = &*schemas});
+  BOOST_TEST(says(none(plan, creates(), with("mode", "open")).message(),
+                  {"cannot tell", "a_old.x", "may have a default"}));
+  BOOST_TEST(none(plan, creates("a_new"), with("mode", "open")));
+  BOOST_TEST(none(plan, creates(), with("other", "open")));
+  BOOST_TEST(none(plan, creates(), with("mode")));
+  BOOST_TEST(all(plan, creates(), without("mode")));
+  BOOST_TEST(says(creates(plan, "a_new", with("login", 1)).message(), {R"({"key":(sensitive)})"}));
+}
+
+BOOST_AUTO_TEST_CASE(cannot_tell_about_what_is_left_out) {
+  const Plan plan = plan_of(R"(
+    variable "z" { default = "a,b" }
+    resource "terraform_data" "a" { for_each = toset(split(",", var.z)) }
+    module "m" { source = "acme/vpc/aws" }
+    resource "terraform_data" "b" {})");
+  BOOST_TEST(says(none(plan, creates("terraform_data.a")).message(),
+                  {"cannot tell", "leaves out terraform_data.a;"}));
+  for (const char* pattern : {"aws_vpc", "aws_*", "module.m.*", "module.m", "module.m[0].a.b",
+                              "*.b", R"(terraform_data.a["a"])"})
+    BOOST_TEST(count_is(plan, creates(pattern), 1).undecided(), pattern);
+  BOOST_TEST(all(plan, creates(), with("id")).undecided());
+  BOOST_TEST(count_is(plan, creates("terraform_data.b"), 1));
+  BOOST_TEST(none(plan, creates("module.other.*")));
+  BOOST_TEST(none(plan, destroys()));
+  BOOST_TEST(is_no_op(plan_of(R"(module "m" { source = "acme/vpc/aws" })")).undecided());
+}
+
+BOOST_AUTO_TEST_CASE(cannot_tell_if_a_file_was_not_read) {
+  const Plan plan = plan_with_child(R"(module "m" { source = "./m" })",
+                                    R"(resource "terraform_data" "a" {})", "main.tofu");
+  BOOST_TEST(!plan.is_complete);
+  BOOST_TEST(says(none(plan, creates()).message(), {"cannot tell", "main.tofu"}));
+  BOOST_TEST(is_no_op(plan).undecided());
+}
+
+BOOST_AUTO_TEST_CASE(import_single_instances_with_any_key) {
+  const Plan plan = plan_of(R"(
+    resource "terraform_data" "a" { for_each = toset(["x]y", "z"]) }
+    import {
+      to = terraform_data.a["x]y"]
+      id = "1"
+    }
+    resource "terraform_data" "b" { count = 2 }
+    import {
+      for_each = [0]
+      to       = terraform_data.b[each.value]
+      id       = "2"
+    })");
+  BOOST_TEST_REQUIRE(plan.ok, plan);
+  BOOST_TEST(plan.find(R"(terraform_data.a["x]y"])")->is_import);
+  BOOST_TEST(count_is(plan, creates("terraform_data.a"), 1));
+  BOOST_TEST(none(plan, replaces("terraform_data.a")).undecided());
+  BOOST_TEST(none(plan, creates("terraform_data.b")).undecided());
+}
+
+BOOST_AUTO_TEST_CASE(show_no_sensitive_value_in_addresses_or_errors) {
+  for (const std::string body :
+       {"for_each = toset([var.v])", "for_each = { (var.v) = 1 }", "input = { a = 1 }[var.v]",
+        "input = { for k in [1, 2] : var.v => k }"}) {
+    const Plan plan = plan_with_child(
+        "module \"m\" {\n source = \"./m\"\n v = sensitive(\"s3cr3t\")\n}\n",
+        "variable \"v\" {}\nresource \"terraform_data\" \"a\" {\n" + body + "\n}\n");
+    const Verdict verdict = is_no_op(plan);
+    BOOST_TEST(!verdict, body);
+    BOOST_TEST(verdict.message().find("s3cr3t") == std::string::npos, verdict);
+  }
+  const Plan wrong = plan_offline(
+      Document().add(Variable("v").sensitive(true).type(types::number).default_("s3cr3t")));
+  BOOST_TEST(!wrong.ok);
+  BOOST_TEST(wrong.diagnostics.text().find("s3cr3t") == std::string::npos, wrong);
+}
+
+BOOST_AUTO_TEST_CASE(refuse_too_many_instances) {
+  for (const Plan& plan : {plan_of(R"(resource "terraform_data" "a" { count = 100001 })"),
+                           plan_with_child("module \"m\" {\n source = \"./m\"\n count = 100\n}\n",
+                                           R"(resource "terraform_data" "a" { count = 99990 })")}) {
+    BOOST_TEST(!plan.ok);
+    BOOST_TEST(says(plan.diagnostics.text(), {"terraform_data.a", "more than 100,000 instances"}));
+  }
+}
+
+BOOST_AUTO_TEST_CASE(refuse_too_much_work_in_all_instances_together) {
+  const std::string start = "locals { text = \"" + std::string(1'000'000, 'x') +
+                            "\" }\nresource \"terraform_data\" \"a\" {\n input = local.text\n";
+  BOOST_TEST(plan_of(start + "count = 2\n}\n").ok);
+  const Plan plan = plan_of(start + "count = 1000\n}\n");
+  BOOST_TEST(!plan.ok);
+  BOOST_TEST(says(plan.diagnostics.text(), {"terraform_data.a", "more than 4,000,000 steps"}));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

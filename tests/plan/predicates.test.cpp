@@ -5,6 +5,9 @@
 
 #include <boost/test/unit_test.hpp>
 
+#include <sstream>
+#include <string>
+
 namespace plan_predicates_tests {
 
 using namespace tfpp;
@@ -58,6 +61,87 @@ BOOST_AUTO_TEST_CASE(a_failed_plan_fails_every_predicate) {
   BOOST_TEST(!is_no_op(failed));
   BOOST_TEST(!is_no_op(sample()));
   BOOST_TEST(is_no_op(parse_plan(R"({"format_version": "1.2", "planned_values": {}})")));
+}
+
+Plan plan_with(const std::string& address, const std::string& change) {
+  return parse_plan(R"({"resource_changes": [{"type": "t", "address": )" +
+                    JsonValue(address).json() + R"(, "change": )" + change + "}]}");
+}
+
+BOOST_AUTO_TEST_CASE(a_pattern_may_omit_any_key) {
+  const Plan plan =
+      plan_with(R"(module.a[0].module.b["x]."].t.n["k"])", R"({"actions":["delete"]})");
+  for (const char* pattern :
+       {"module.a.module.b.t.n", "module.a.*", "module.a[0].module.b.t.n", "module.a", "*.b.t.n",
+        R"(module.a.module.b["x]."])", R"(module.a.module.b.t.n[ "k" ])", "module.a[*].*.n", "t"})
+    BOOST_TEST(destroys(plan, pattern), pattern);
+  for (const char* pattern : {"module.a[1].*", "module.b", "t.n", "module.a.t.n", "module", "*.b"})
+    BOOST_TEST(none(plan, destroys(pattern)), pattern);
+}
+
+BOOST_AUTO_TEST_CASE(an_unknown_value_cannot_tell) {
+  const Plan plan = sample();
+  BOOST_TEST(none(plan, creates("a_vm.web[0]"), with("id", "x")).message() ==
+             "cannot tell whether a resource \"a_vm.web[0]\" to create matches:\n"
+             "  a_vm.web[0]\n"
+             "    id: expected \"x\", found an unknown value");
+  Value captured = nullptr;
+  for (const Expectation& expected :
+       {with("id", regex("known")), with("id", capture(captured)), without("id.a"),
+        with("tags", Object{{"A", "1"}, {"B", "2"}})}) {
+    BOOST_TEST(none(plan, creates(), expected).undecided());
+    BOOST_TEST(has(plan, creates(), expected).undecided());
+  }
+  BOOST_TEST(none(plan, creates(), with("id", "x"), with("size", "huge")));
+  const Plan nested = plan_with("t.n", R"({"actions":["create"],"after":{"rule":[{"port":22}]}})");
+  BOOST_TEST(
+      says(none(nested, creates(), with("rule.port", 22)).message(), {"cannot tell", "[0]"}));
+}
+
+BOOST_AUTO_TEST_CASE(an_unknown_action_cannot_tell) {
+  const Plan plan = plan_with("t.n", R"({"actions": ["invent"]})");
+  BOOST_TEST(none(plan, destroys()).undecided());
+  BOOST_TEST(destroys(plan, "t").undecided());
+  BOOST_TEST(none(plan, destroys("other")));
+}
+
+BOOST_AUTO_TEST_CASE(a_replacement_that_forgets_creates_but_does_not_destroy) {
+  for (const std::string actions : {R"(["create","forget"])", R"(["forget","create"])"}) {
+    const Plan plan = plan_with("t.n", R"({"actions": )" + actions + "}");
+    BOOST_TEST(replaces(plan, "t.n"));
+    BOOST_TEST(creates(plan, "t.n"));
+    BOOST_TEST(none(plan, destroys()));
+  }
+}
+
+BOOST_AUTO_TEST_CASE(moves_alone_are_no_change) {
+  BOOST_TEST(is_no_op(parse_plan(R"({"applyable": true, "resource_changes": [
+    {"address": "t.b", "previous_address": "t.a", "change": {"actions": ["no-op"]}}]})")));
+  BOOST_TEST(!is_no_op(parse_plan(R"({"applyable": true, "errored": false})")));
+  BOOST_TEST(!is_no_op(plan_with("t.n", R"({"actions":["no-op"],"importing":{"identity":{}}})")));
+}
+
+BOOST_AUTO_TEST_CASE(messages_hide_sensitive_keys_and_numbers) {
+  const Plan plan = plan_with("t.n", R"({"actions": ["create"],
+    "after": {"map": {"secret_key": 4711}, "list": [1, 4711]},
+    "after_sensitive": {"map": true, "list": [false, true]}})");
+  for (const Expectation& expected :
+       {with("map", Object{}), with("map.secret_ke"), with("list", List{1}), with("", Object{}),
+        with("list", contains(2)), with("map", {{"a", 1}}), with("list[1]", close_to(1, 1))}) {
+    const std::string message = creates(plan, "t", expected).message();
+    BOOST_TEST(says(message, {"does not match"}));
+    BOOST_TEST(message.find("4711") == std::string::npos, message);
+    BOOST_TEST(message.find("secret_key") == std::string::npos, message);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(messages_escape_control_characters) {
+  const Plan plan = plan_with("t.n\n\x1b[2J", R"({"actions": ["delete"]})");
+  std::ostringstream out;
+  out << plan;
+  for (const std::string& message : {out.str(), none(plan, destroys()).message(),
+                                     is_no_op(plan).message(), has(plan, creates()).message()})
+    BOOST_TEST(says(message, {R"(t.n\n\u001b[2J)"}));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

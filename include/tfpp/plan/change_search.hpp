@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/base/glob.hpp>
+#include <tfpp/plan/address_pattern.hpp>
+#include <tfpp/plan/changed_object.hpp>
 #include <tfpp/plan/predicates.hpp>
 #include <tfpp/testing/block_search.hpp>
 
+#include <algorithm>
 #include <cstddef>
-#include <deque>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -16,76 +17,71 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// An expression with this text stands for an unknown value. Plans contain no other expressions.
-inline constexpr std::string_view unknown_placeholder = "known_after_apply";
-
-/// Emits a value with the placeholder wherever `mask` is true.
-struct WithUnknowns {
-  ValueReader known;
-  ValueReader unknown;
-
-  friend void emit_value(ValueSink& sink, const WithUnknowns& both) {
-    const auto& [value, mask] = both;
-    if (mask.kind() == ValueKind::boolean && mask.as_bool())
-      return sink.expression({unknown_placeholder});
-    if (mask.is_list() && value.is_list()) {
-      sink.begin_list();
-      auto inner = mask.begin();
-      for (const ValueReader element : value)
-        emit_value(sink, WithUnknowns{element, inner == mask.end() ? ValueReader() : *inner++});
-      return sink.end_list();
-    }
-    if (!mask.is_object() || !value.is_object()) return sink.value(value);
-    sink.begin_object();
-    const auto add = [&](std::string_view name) {
-      sink.key(name);
-      emit_value(sink, WithUnknowns{both.known[name], both.unknown[name]});
-    };
-    for (const ObjectMember& member : value.members()) add(member.name);
-    for (const ObjectMember& member : mask.members())
-      if (!value[member.name] && is_true_in(mask, member.name)) add(member.name);
-    sink.end_object();
-  }
-};
-
 class UnknownRule final : public MatcherRule {
  public:
   void match(const Place& place, MatchRecord& record) const override {
-    const bool is_unknown = place.value() != nullptr &&
-                            read_node(place.value()).tag == Tag::expression &&
-                            text_of(place.value()) == unknown_placeholder;
-    if (!is_unknown) record.fail(description(), place.text());
+    if (!place.is_in_plan() || !place.is_unknown()) record.fail(description(), place.text());
   }
   [[nodiscard]] std::string description() const override { return "an unknown value"; }
 };
 
-inline bool is_selected(const ResourceChange& change, const testing::ChangeSelector& selector) {
-  const bool is_replaced =
-      selector.action == ChangeAction::destroy && change.action == ChangeAction::replace;
-  if (change.action != selector.action && !is_replaced) return false;
-  const std::string& pattern = selector.pattern;
-  return change.address == pattern || matches_glob(pattern, change.address) ||
-         matches_glob(pattern + "[*]", change.address) || matches_glob(pattern, change.type);
+/// Returns whether the selector for `action` includes `change`.
+inline bool has_action(const ResourceChange& change, ChangeAction action) {
+  if (change.action != ChangeAction::replace || action == ChangeAction::replace)
+    return change.action == action;
+  return change.forgets_old ? action == ChangeAction::create || action == ChangeAction::forget
+                            : action == ChangeAction::destroy;
 }
 
-/// Lists the first few changes, as in `a.b: create, output.c: update`.
-inline std::string changes_text(const Plan& plan) {
+/// Returns whether the action of `change` is unknown, and could be `action`.
+inline bool may_have_action(const ResourceChange& change, ChangeAction action) {
+  return change.action == ChangeAction::other &&
+         (!change.is_import || action != ChangeAction::create);
+}
+
+/// Joins the first few items with commas.
+inline std::string first_few(const std::vector<std::string>& items) {
   constexpr std::size_t most = 10;
   std::string out;
-  std::size_t count = 0;
-  const auto add = [&](std::string_view prefix, std::string_view name, ChangeAction action) {
-    if (action != ChangeAction::no_op && ++count <= most)
-      out += joined({out.empty() ? "" : ", ", prefix, name, ": ", word_of(action)});
-  };
-  for (const ResourceChange& change : plan.changes) add("", change.address, change.action);
-  for (const OutputChange& change : plan.outputs) add("output.", change.name, change.action);
-  return count > most ? joined({out, " and ", std::to_string(count - most), " more"}) : out;
+  for (std::size_t i = 0; i < items.size() && i < most; ++i)
+    out.append(i == 0 ? "" : ", ").append(text::printable(items[i]));
+  if (items.size() > most) out += joined({" and ", std::to_string(items.size() - most), " more"});
+  return out;
 }
 
+/// Says what the plan leaves out that `selector` might select. Returns an empty string if nothing.
+inline std::string left_out_text(const Plan& plan, const testing::ChangeSelector& selector) {
+  if (plan.is_complete) return {};
+  if (plan.left_out.empty())
+    return "the plan is incomplete, because of -target, -exclude or deferred changes";
+  // Only offline plans name what they leave out, and those start from an empty state.
+  if (selector.action != ChangeAction::create) return {};
+  const AddressPattern pattern(selector.pattern);
+  std::vector<std::string> relevant;
+  for (const std::string& address : plan.left_out)
+    if (pattern.may_select_in(address)) relevant.push_back(address);
+  if (relevant.empty()) return {};
+  return joined({"the plan leaves out ", first_few(relevant), "; its diagnostics say why"});
+}
+
+/// Returns why no predicate can judge the plan, or an empty string.
 inline std::string failure_of(const Plan& plan) {
+  std::vector<std::string> unread;
+  for (const Diagnostic& diagnostic : plan.diagnostics)
+    if (diagnostic.violates(rules::ignored_file)) unread.push_back(diagnostic.range.file);
+  if (plan && !unread.empty())
+    return joined({"cannot tell, because a file was not read: ", first_few(unread),
+                   "; choose the product as the target"});
   std::string message = plan ? "" : result_text("the plan failed", plan.diagnostics);
   if (message.ends_with('\n')) message.pop_back();
   return message;
+}
+
+/// Returns whether an object of the plan moves.
+inline bool has_moves(const Plan& plan) {
+  const auto moves = [](const ResourceChange& change) { return !change.previous_address.empty(); };
+  return std::any_of(plan.changes.begin(), plan.changes.end(), moves) ||
+         std::any_of(plan.drift.begin(), plan.drift.end(), moves);
 }
 
 }  // namespace detail

@@ -4,6 +4,7 @@
 #include <tfpp/check/module/folders.hpp>
 #include <tfpp/check/module/referenced_block.hpp>
 #include <tfpp/check/module/scope.hpp>
+#include <tfpp/syntax/instance_address.hpp>
 
 #include <cstddef>
 #include <cstdint>
@@ -87,11 +88,13 @@ class Expansion {
 
     ReferencedValue value_of(const SyntaxNode& reference) override {
       for (std::size_t i = iterators_.size(); i-- != 0;)
-        if (iterators_[i].first == reference.text()) return {iterators_[i].second, 0};
+        if (iterators_[i].first == reference.text()) return noted({iterators_[i].second, 0});
       const ReferenceSteps steps(reference);
-      if (!is_repetition(root_kind(steps[0]))) return expansion_.resolve(module_, steps);
-      return {is_instance_key(steps[0], steps[1]) ? instance_.index : instance_.value, 1};
+      if (!is_repetition(root_kind(steps[0]))) return noted(expansion_.resolve(module_, steps));
+      return noted({is_instance_key(steps[0], steps[1]) ? instance_.index : instance_.value, 1});
     }
+    /// Returns how many references have yielded a value with a sensitive part.
+    [[nodiscard]] std::size_t sensitive_reads() const noexcept { return sensitive_reads_; }
     bool may_have_function(std::string_view name) override {
       return base().may_have_function(name);
     }
@@ -108,11 +111,16 @@ class Expansion {
 
    private:
     ModuleScope& base() { return expansion_.base_of(module_.module); }
+    ReferencedValue noted(ReferencedValue found) {
+      if (has_mark(found.value.deep_marks(), EvaluatedMarks::sensitive)) ++sensitive_reads_;
+      return found;
+    }
 
     Expansion& expansion_;
     ModuleInstance& module_;
     Instance instance_;
     std::vector<std::pair<std::string_view, EvaluatedValue>> iterators_{};
+    std::size_t sensitive_reads_ = 0;
   };
 
   Expansion(const Expansion&) = delete;
@@ -145,6 +153,20 @@ class Expansion {
   virtual EvaluatedValue unset_variable(std::string_view name, const EvaluatedType& type) = 0;
   /// Returns whether a value may decide which instances exist.
   [[nodiscard]] virtual bool is_certain(std::string_view /*key*/) const { return true; }
+  /// Returns whether a block may be expanded with this `count` or `for_each`.
+  virtual bool is_valid_repetition(const EvaluatedValue& /*value*/, InstanceList::Kind /*kind*/) {
+    return true;
+  }
+  /// Returns whether a block may have `count` instances. Called once for each block and module.
+  virtual bool admits(std::size_t count) { return count <= most_instances; }
+
+  static constexpr std::size_t most_instances = 100'000;
+
+  /// Returns the diagnostics from loading a child module, or null.
+  const Diagnostics* load_diagnostics(const CheckedModule& child) {
+    const ModuleFolder* const folder = folders_.find(child.folder());
+    return folder == nullptr ? nullptr : &folder->directory().diagnostics();
+  }
 
   [[nodiscard]] ModuleInstance& root() noexcept { return modules_.front(); }
   /// Sets a root variable. `value` must outlive this object.
@@ -165,7 +187,7 @@ class Expansion {
     const InstanceList& list = instances(caller, call);
     const auto [known, is_new] = caller.children.try_emplace(call.node());
     if (known->second.size() == list.all.size() && !is_new) return &known->second;
-    if (modules_.size() + list.all.size() > most_instances) return nullptr;
+    if (modules_.size() - 1 + list.all.size() > most_instances) return nullptr;
     known->second.clear();
     for (const Instance& instance : list.all) {
       const std::string prefix =
@@ -216,8 +238,6 @@ class Expansion {
   }
 
  private:
-  static constexpr std::size_t most_instances = 100'000;
-
   /// Resolves `path`, `terraform`, functions and files in a module.
   struct Base {
     Base(const CheckedModule& module, const CheckedModule& root)
@@ -242,15 +262,16 @@ class Expansion {
     Scope scope(*this, module);
     if (const ValueReader count = block.get("count")) return counted(value_of(count, scope));
     if (const ValueReader each = block.get("for_each")) return keyed(value_of(each, scope));
-    if (block.block(grammar::resource_lifecycle_block.name).get("enabled"))
+    if (block.block(grammar::resource_lifecycle_block.name).get("enabled") || !admits(1))
       return unknown_instances();
     return {.all = {Instance()}};
   }
 
-  static InstanceList counted(const EvaluatedValue& value) {
+  InstanceList counted(const EvaluatedValue& value) {
+    if (!is_valid_repetition(value, InstanceList::Kind::by_count)) return unknown_instances();
     const EvaluatedValue number = convert(value, EvaluatedType::number()).value;
     const auto count = number.has_content() ? number.as_number().integer() : std::nullopt;
-    if (!count || *count < 0 || static_cast<std::size_t>(*count) > most_instances)
+    if (!count || *count < 0 || !admits(static_cast<std::size_t>(*count)))
       return unknown_instances();
     InstanceList list{InstanceList::Kind::by_count};
     for (std::size_t i = 0; i < static_cast<std::size_t>(*count); ++i)
@@ -258,10 +279,11 @@ class Expansion {
     return list;
   }
 
-  [[nodiscard]] InstanceList keyed(const EvaluatedValue& value) const {
+  InstanceList keyed(const EvaluatedValue& value) {
+    if (!is_valid_repetition(value, InstanceList::Kind::by_for_each)) return unknown_instances();
     const bool is_set = value.kind() == EvaluatedKind::set;
     if (!value.has_content() || value.type().is_primitive() ||
-        (value.type().is_sequence() && !is_set))
+        (value.type().is_sequence() && !is_set) || !admits(value.size()))
       return unknown_instances();
     InstanceList list{InstanceList::Kind::by_for_each};
     for (std::size_t i = 0; i < value.size(); ++i) {
@@ -269,9 +291,7 @@ class Expansion {
       const EvaluatedValue key = is_set ? element : EvaluatedValue::string(value.key(i));
       if (!key.has_content() || key.kind() != EvaluatedKind::string || !is_certain(key.as_string()))
         return unknown_instances();
-      std::string quoted;
-      text::append_quoted(quoted, key.as_string());
-      list.all.push_back({joined({"[", quoted, "]"}), key, element});
+      list.all.push_back({InstanceAddress::text_key(key.as_string()), key, element});
     }
     return list;
   }

@@ -13,7 +13,9 @@
 #include <vector>
 
 /// Predicates about plans. Their expectations apply to the values after the change or, for a
-/// resource that is only destroyed, before it. A plan that failed fails every predicate.
+/// resource that is only destroyed or forgotten, before it. A plan that failed fails every
+/// predicate. So does a result that depends on an unknown value, or on something that the plan
+/// leaves out: the message then starts with "cannot tell". Messages hide sensitive values.
 namespace tfpp {
 inline namespace v1 {
 namespace testing {
@@ -21,7 +23,8 @@ namespace testing {
 /// Selects changes by action and address. Created by `creates`, `destroys` and so on.
 struct ChangeSelector {
   ChangeAction action = ChangeAction::no_op;
-  /// An address, with or without its instance key, or a resource type. `*` matches any string.
+  /// A resource type, or the address of a resource or a module, with or without each of its
+  /// instance keys. `*` matches any string.
   std::string pattern = "*";
 };
 
@@ -46,7 +49,8 @@ namespace testing {
 [[nodiscard]] Matcher unknown();
 
 /// @name Selectors for each action
-/// `destroys` includes replacements, because they destroy the object too.
+/// `destroys` includes replacements, because they destroy the object too, and deposed objects. A
+/// replacement that forgets the old object counts for `replaces` and `creates` instead.
 ///
 ///     none(plan, destroys("aws_db_*"))
 ///
@@ -131,7 +135,9 @@ Verdict count_is(const Plan& plan, const ChangeSelector& selector, std::size_t c
   return detail::judge_changes(plan, selector, detail::Quantifier::exactly, count, {expected...});
 }
 
-/// Passes if the plan changes no resource and no output. Moves alone are not changes.
+/// Passes if the plan is complete and applying it does nothing: no change of a resource or an
+/// output, no import, no action, and no refresh-only update of the state. Moves alone are not
+/// changes.
 ///
 ///     BOOST_TEST(is_no_op(directory.plan()));
 Verdict is_no_op(const Plan& plan);

@@ -4,13 +4,15 @@
 #include <tfpp/plan/values.hpp>
 
 #include <algorithm>
+#include <initializer_list>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
-/// Reads plans and states in any version of their format. For compatibility with later versions, a
-/// member that is missing or has an unexpected type counts as empty.
+/// Reads plans and states in versions 0.x and 1.x of their format. For compatibility with later
+/// minor versions, a member that is missing or has an unexpected type counts as empty.
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
@@ -25,6 +27,8 @@ inline ChangeAction action_in(const ValueReader& change) {
       {R"(["delete"])", ChangeAction::destroy},
       {R"(["delete","create"])", ChangeAction::replace},
       {R"(["create","delete"])", ChangeAction::replace},
+      {R"(["create","forget"])", ChangeAction::replace},
+      {R"(["forget","create"])", ChangeAction::replace},
       {R"(["forget"])", ChangeAction::forget},
   };
   const std::string list = change["actions"] ? change["actions"].json() : "";
@@ -33,17 +37,36 @@ inline ChangeAction action_in(const ValueReader& change) {
   return ChangeAction::other;
 }
 
-/// Returns whether a mask such as `after_sensitive` marks any part.
-inline bool marks_any(const ValueReader& mask) {
-  bool any = mask.kind() == ValueKind::boolean && mask.as_bool();
-  for (const ValueReader element : mask) any = any || marks_any(element);
-  for (const ObjectMember& member : mask.members()) any = any || marks_any(member.value);
-  return any;
+/// OpenTofu lists ephemeral resources, although they are neither stored nor changed.
+inline bool is_ephemeral_entry(const ValueReader& resource) {
+  return string_in(resource, "mode") == "ephemeral";
+}
+
+inline Diagnostic unexpected_document(std::string detail, const std::string& name) {
+  return diagnostic_for_path(
+      {rules::wrong_json_type, "Unexpected JSON document", std::move(detail)}, name);
+}
+
+/// Returns an error if the major version of the format is unknown.
+inline Diagnostics check_format_version(const ValueReader& json, const std::string& name) {
+  Diagnostics problems;
+  const std::string version = string_in(json, "format_version");
+  const std::string major = version.substr(0, version.find('.'));
+  if (!json["format_version"] || major == "0" || major == "1") return problems;
+  constexpr std::size_t longest = 20;
+  problems.add(diagnostic_for_path(
+      {rules::wrong_json_type, "Unsupported format version",
+       joined({"format_version is ",
+               text::printable(json["format_version"].json().substr(0, longest)),
+               ", but tfpp reads only \"0.x\" and \"1.x\". Use a newer tfpp."})},
+      name));
+  return problems;
 }
 
 inline std::vector<ResourceChange> changes_from(const JsonValue& plan, std::string_view list) {
   std::vector<ResourceChange> changes;
   for (const ValueReader json : plan[list]) {
+    if (is_ephemeral_entry(json)) continue;
     const ValueReader change = json["change"];
     const auto part = [&](std::string_view name) { return plan.share(change[name], name); };
     changes.push_back({.address = string_in(json, "address"),
@@ -62,7 +85,11 @@ inline std::vector<ResourceChange> changes_from(const JsonValue& plan, std::stri
                        .after_sensitive = part("after_sensitive"),
                        .replace_paths = part("replace_paths"),
                        .import_id = string_in(change["importing"], "id"),
-                       .json = plan.share(json)});
+                       .json = plan.share(json),
+                       .deposed = string_in(json, "deposed"),
+                       .is_import = !change["importing"].is_null()});
+    changes.back().forgets_old = changes.back().action == ChangeAction::replace &&
+                                 change["actions"].json().find("forget") != std::string::npos;
   }
   return changes;
 }
@@ -106,22 +133,26 @@ inline OutputValues outputs_from(const JsonValue& outputs) {
 inline void add_module(State& state, const ValueReader& module) {
   const std::string module_address = string_in(module, "address");
   for (const ValueReader resource : module["resources"]) {
+    if (is_ephemeral_entry(resource)) continue;
     std::string address = string_in(resource, "address");
     // Before Terraform 0.13, the address lacked its module and its instance key.
     if (!module_address.empty() && !address.starts_with("module."))
       address = joined({module_address, ".", address});
     if (resource["index"] && !address.ends_with(']'))
       address += joined({"[", resource["index"].json(), "]"});
-    state.resources.push_back({std::move(address), module_address,
-                               string_in(resource, "mode") == "data", string_in(resource, "type"),
-                               string_in(resource, "name"),
-                               state.json.share(resource["values"], "values"),
-                               state.json.share(resource["sensitive_values"])});
+    state.resources.push_back(
+        {std::move(address), module_address, string_in(resource, "mode") == "data",
+         string_in(resource, "type"), string_in(resource, "name"),
+         state.json.share(resource["values"], "values"),
+         state.json.share(resource["sensitive_values"]), string_in(resource, "deposed_key")});
   }
   for (const ValueReader child : module["child_modules"]) add_module(state, child);
 }
 
-inline State state_from(const JsonValue& json) {
+/// @param name The file name for diagnostics.
+inline State state_from(const JsonValue& json, const std::string& name = {}) {
+  if (Diagnostics problems = check_format_version(json, name); !problems.empty())
+    return {.diagnostics = std::move(problems)};
   State state{.outputs = outputs_from(json.share(json["values"]["outputs"])),
               .checks = checks_from(json),
               .json = json};
@@ -129,27 +160,48 @@ inline State state_from(const JsonValue& json) {
   return state;
 }
 
-inline Plan plan_from(const JsonValue& json) {
+/// Returns whether a plan has no change for an object of its state, although it has others. This is
+/// the only trace of `-target` and `-exclude` in a plan that has no `complete`.
+inline bool skips_objects(const Plan& plan) {
+  std::set<std::string_view> planned;
+  for (const ResourceChange& change : plan.changes)
+    planned.insert({change.address, change.previous_address});
+  const std::vector<StateResource>& objects = plan.prior_state.resources;
+  return !planned.empty() &&
+         std::any_of(objects.begin(), objects.end(), [&](const StateResource& object) {
+           return !object.is_data && !planned.contains(object.address);
+         });
+}
+
+/// @param name The file name for diagnostics.
+inline Plan plan_from(const JsonValue& json, const std::string& name = {}) {
+  Diagnostics problems = check_format_version(json, name);
+  if (!json["resource_changes"].is_null() && !json["resource_changes"].is_list())
+    problems.add(unexpected_document("Expected a list in resource_changes.", name));
+  if (!problems.empty()) return {.diagnostics = std::move(problems)};
   Plan plan{.ok = !is_true_in(json, "errored"),
-            .is_complete = !json["complete"] || is_true_in(json, "complete"),
             .changes = changes_from(json, "resource_changes"),
             .drift = changes_from(json, "resource_drift"),
             .checks = checks_from(json),
             .prior_state = state_from(json.share(json["prior_state"])),
             .json = json};
   for (const ObjectMember& output : json["output_changes"].members()) {
-    const auto part = [&](std::string_view name) {
-      return json.share(output.value[name], output.name);
+    const auto part = [&](std::string_view member) {
+      return json.share(output.value[member], output.name);
     };
-    plan.outputs.push_back({std::string(output.name), action_in(output.value),
-                            marks_any(output.value["after_sensitive"]), part("before"),
-                            part("after"), part("after_unknown")});
-    plan.has_changes = plan.has_changes || plan.outputs.back().action != ChangeAction::no_op;
+    const bool is_sensitive =
+        marks_any(output.value["before_sensitive"]) || marks_any(output.value["after_sensitive"]);
+    plan.outputs.push_back({std::string(output.name), action_in(output.value), is_sensitive,
+                            part("before"), part("after"), part("after_unknown")});
   }
-  for (const ResourceChange& change : plan.changes) {
-    plan.has_changes = plan.has_changes || change.action != ChangeAction::no_op ||
-                       !change.previous_address.empty() || change.json["change"]["importing"];
-  }
+  for (const ValueReader invocation : json["action_invocations"])
+    plan.invocations.push_back(string_in(invocation, "address"));
+  plan.is_complete = json["deferred_changes"].empty() &&
+                     (json["complete"] ? is_true_in(json, "complete") : !skips_objects(plan));
+  // Without `applyable`, drift in a plan that has no changes is taken for a refresh-only plan.
+  plan.has_changes = json["applyable"] ? is_true_in(json, "applyable")
+                                       : plan.changes.empty() && !plan.drift.empty();
+  plan.has_changes = plan.has_changes || !lines_of(plan, true).empty();
   return plan;
 }
 
@@ -161,9 +213,10 @@ inline bool is_document_with(const JsonValue& json, std::initializer_list<std::s
   if (std::any_of(members.begin(), members.end(),
                   [&](std::string_view one) { return json[one].exists(); }))
     return true;
-  diagnostics.add(diagnostic_for_path({rules::wrong_json_type, "Unexpected JSON document",
-                                       joined({"Expected the output of ", what, "."})},
-                                      name));
+  Diagnostics other_version = check_format_version(json, name);
+  if (other_version.empty())
+    diagnostics.add(unexpected_document(joined({"Expected the output of ", what, "."}), name));
+  diagnostics.add(std::move(other_version));
   return false;
 }
 
@@ -172,7 +225,7 @@ inline Plan checked_plan(const JsonValue& json, const std::string& name, Diagnos
           json,
           {"planned_values", "resource_changes", "output_changes", "configuration", "errored"},
           "terraform show -json PLAN", name, diagnostics))
-    return plan_from(json);
+    return plan_from(json, name);
   return {.diagnostics = std::move(diagnostics)};
 }
 
@@ -183,8 +236,17 @@ inline State checked_state(const JsonValue& json, const std::string& name,
       json.size() <= 2 && !json["provider_schemas"] && !json["function_signatures"];
   if (is_document_with(json, {is_empty ? "format_version" : "values", "values"},
                        "terraform show -json", name, diagnostics))
-    return state_from(json);
+    return state_from(json, name);
   return {.diagnostics = std::move(diagnostics)};
+}
+
+inline State checked_outputs(const JsonValue& json, Diagnostics diagnostics) {
+  for (const ObjectMember& output : json.members()) {
+    if (output.value["value"] || output.value["sensitive"]) continue;
+    diagnostics.add(unexpected_document("Expected the output of terraform output -json.", {}));
+    return {.diagnostics = std::move(diagnostics)};
+  }
+  return {.outputs = outputs_from(json), .diagnostics = std::move(diagnostics), .json = json};
 }
 
 }  // namespace detail

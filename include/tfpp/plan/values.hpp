@@ -5,6 +5,7 @@
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/expr/operators.hpp>
 #include <tfpp/load/json_value.hpp>
+#include <tfpp/text/printable.hpp>
 
 #include <cstddef>
 #include <cstdint>
@@ -33,7 +34,7 @@ enum class ChangeAction : std::uint8_t {
   read,
   update,
   destroy,
-  /// Destroy and then create, or the reverse with `create_before_destroy`.
+  /// Destroy and then create, or the reverse with `create_before_destroy`; see also `forgets_old`.
   replace,
   forget,  ///< Remove from the state without destroying.
   other    ///< An action that this version of tfpp does not know; see the JSON.
@@ -45,6 +46,27 @@ constexpr std::string_view word_of(ChangeAction action) noexcept {
   constexpr std::string_view words[] = {"no-op",   "create",  "read",   "update",
                                         "destroy", "replace", "forget", "other"};
   return words[static_cast<std::size_t>(action)];
+}
+
+/// The member of a change in an offline plan that says that its type has no schema. It is a mask of
+/// the arguments that are certainly not blocks.
+inline constexpr std::string_view without_schema_member = "tfpp_without_schema";
+/// The member that lists the arguments that are not set, and for which the provider may have
+/// defaults.
+inline constexpr std::string_view defaults_member = "tfpp_may_have_defaults";
+
+/// Returns whether a mask such as `after_sensitive` marks any part.
+inline bool marks_any(const ValueReader& mask) {
+  bool any = mask.kind() == ValueKind::boolean && mask.as_bool();
+  for (const ValueReader element : mask) any = any || marks_any(element);
+  for (const ObjectMember& member : mask.members()) any = any || marks_any(member.value);
+  return any;
+}
+
+/// Names an object in a message: `a.b`, or `a.b (deposed object 1f2e3d4c)`.
+inline std::string object_name(std::string_view address, std::string_view deposed) {
+  return text::printable(deposed.empty() ? std::string(address)
+                                         : joined({address, " (deposed object ", deposed, ")"}));
 }
 
 /// Returns a summary line followed by the diagnostics.
@@ -91,15 +113,34 @@ struct ResourceChange {
   std::string import_id{};
   /// The corresponding element of `resource_changes`.
   JsonValue json{};
+  /// The key of a deposed object: an old object at this address that a failed replacement left
+  /// behind. Empty for the current object.
+  std::string deposed{};
+  /// Whether the object is imported, by ID or by identity, before `action` applies.
+  bool is_import = false;
+  /// Whether a replacement removes the old object from the state instead of destroying it.
+  bool forgets_old = false;
 };
+
+namespace detail {
+
+inline std::string line_of(const ResourceChange& change) {
+  std::string out = object_name(change.address, change.deposed);
+  if (!change.previous_address.empty())
+    out += joined({" (was ", text::printable(change.previous_address), ")"});
+  const bool has_action =
+      change.action != ChangeAction::no_op && change.action != ChangeAction::other;
+  if (change.is_import && !has_action) return out += ": import";
+  return out += joined({change.is_import ? ": import and " : ": ", word_of(change.action),
+                        change.forgets_old ? ", and forget the old object" : ""});
+}
+
+}  // namespace detail
 
 /// Prints, for example, `aws_instance.web: create`.
 template <detail::TextStream Stream>
 Stream& operator<<(Stream& stream, const ResourceChange& change) {
-  detail::write_text(stream, change.address);
-  if (!change.previous_address.empty())
-    detail::write_text(stream, detail::joined({" (was ", change.previous_address, ")"}));
-  return detail::write_text(stream, ": ") << change.action;
+  return detail::write_text(stream, detail::line_of(change));
 }
 
 /// The change of an output value in a plan.
@@ -116,7 +157,8 @@ struct OutputChange {
 /// Prints, for example, `output.ip: update`.
 template <detail::TextStream Stream>
 Stream& operator<<(Stream& stream, const OutputChange& change) {
-  return detail::write_text(stream, detail::joined({"output.", change.name, ": "}))
+  return detail::write_text(stream,
+                            detail::joined({"output.", detail::text::printable(change.name), ": "}))
          << change.action;
 }
 
@@ -141,8 +183,9 @@ struct OutputValue {
 /// Prints the value in native syntax, or `(sensitive)`.
 template <detail::TextStream Stream>
 Stream& operator<<(Stream& stream, const OutputValue& output) {
-  return detail::write_text(stream,
-                            output.sensitive ? "(sensitive)" : to_native(Value(output.value)));
+  return detail::write_text(stream, output.sensitive
+                                        ? "(sensitive)"
+                                        : detail::text::printable(to_native(Value(output.value))));
 }
 
 /// Output values by name.
@@ -161,12 +204,14 @@ struct StateResource {
   JsonValue values{};
   /// Has the shape of `values`, with `true` for each sensitive part.
   JsonValue sensitive_values{};
+  /// The key of a deposed object, or empty for the current object; see `ResourceChange::deposed`.
+  std::string deposed{};
 };
 
 /// Prints the address.
 template <detail::TextStream Stream>
 Stream& operator<<(Stream& stream, const StateResource& resource) {
-  return detail::write_text(stream, resource.address);
+  return detail::write_text(stream, detail::object_name(resource.address, resource.deposed));
 }
 
 /// A state, as `terraform show -json` prints it.
@@ -182,10 +227,10 @@ struct State {
   /// Returns true if the state was loaded.
   explicit operator bool() const noexcept { return !diagnostics.has_errors(); }
 
-  /// Returns the resource at `address`, or null: `state.find("aws_instance.web")`. Linear.
+  /// Returns the current object at `address`, or null: `state.find("aws_instance.web")`. Linear.
   [[nodiscard]] const StateResource* find(std::string_view address) const noexcept {
     for (const StateResource& resource : resources) {
-      if (resource.address == address) return &resource;
+      if (resource.address == address && resource.deposed.empty()) return &resource;
     }
     return nullptr;
   }
@@ -197,7 +242,7 @@ Stream& operator<<(Stream& stream, const State& state) {
   for (const StateResource& resource : state.resources)
     detail::write_text(stream << resource, "\n");
   for (const auto& [name, output] : state.outputs) {
-    detail::write_text(stream, detail::joined({"output.", name, ": "}));
+    detail::write_text(stream, detail::joined({"output.", detail::text::printable(name), ": "}));
     detail::write_text(stream << output, "\n");
   }
   return stream << state.diagnostics;
@@ -221,32 +266,63 @@ struct Plan {
   Diagnostics diagnostics{};
   /// Does not exist if planning failed.
   JsonValue json{};
+  /// The addresses of the actions that the plan invokes: `action.local_command.x`.
+  std::vector<std::string> invocations{};
+  /// If the plan is not complete, the resources and modules that it leaves out. Empty if they are
+  /// not known, so that anything may be missing.
+  std::vector<std::string> left_out{};
 
   /// Returns `ok`.
   explicit operator bool() const noexcept { return ok; }
 
-  /// Returns the change for `address`, or null: `plan.find("aws_instance.web")`. Linear.
+  /// Returns the change of the current object at `address`, or null: `plan.find("a.b")`. Linear.
   [[nodiscard]] const ResourceChange* find(std::string_view address) const noexcept {
     for (const ResourceChange& change : changes) {
-      if (change.address == address) return &change;
+      if (change.address == address && change.deposed.empty()) return &change;
     }
     return nullptr;
   }
 };
+
+namespace detail {
+
+/// Describes everything that applying the plan does, one line each.
+/// @param has_moves whether to include objects that only move
+inline std::vector<std::string> lines_of(const Plan& plan, bool has_moves) {
+  std::vector<std::string> lines;
+  const auto add = [&](const ResourceChange& change, std::string_view note) {
+    if (change.action != ChangeAction::no_op || change.is_import ||
+        (has_moves && !change.previous_address.empty()))
+      lines.push_back(line_of(change).append(note));
+  };
+  for (const ResourceChange& change : plan.changes) add(change, "");
+  // A refresh-only plan has no changes of its own, and applying it records the drift.
+  if (plan.has_changes && plan.changes.empty()) {
+    for (const ResourceChange& change : plan.drift) add(change, " (outside Terraform)");
+  }
+  for (const std::string& action : plan.invocations)
+    lines.push_back(text::printable(action) + ": invoke");
+  for (const OutputChange& change : plan.outputs) {
+    if (change.action != ChangeAction::no_op)
+      lines.push_back(
+          joined({"output.", text::printable(change.name), ": ", word_of(change.action)}));
+  }
+  return lines;
+}
+
+}  // namespace detail
 
 /// Prints one line per change, or `no changes`, followed by the diagnostics.
 template <detail::TextStream Stream>
 Stream& operator<<(Stream& stream, const Plan& plan) {
   if (!plan.ok)
     return detail::write_text(stream, detail::result_text("plan failed", plan.diagnostics));
-  if (!plan.has_changes) detail::write_text(stream, "no changes\n");
-  for (const ResourceChange& change : plan.changes) {
-    if (change.action != ChangeAction::no_op || !change.previous_address.empty())
-      detail::write_text(stream << change, "\n");
-  }
-  for (const OutputChange& change : plan.outputs) {
-    if (change.action != ChangeAction::no_op) detail::write_text(stream << change, "\n");
-  }
+  const std::vector<std::string> lines = detail::lines_of(plan, true);
+  if (lines.empty())
+    detail::write_text(stream, plan.has_changes ? "changes of an unknown kind\n" : "no changes\n");
+  for (const std::string& line : lines) detail::write_text(detail::write_text(stream, line), "\n");
+  if (!plan.is_complete && plan.diagnostics.empty())
+    detail::write_text(stream, "the plan is incomplete\n");
   return stream << plan.diagnostics;
 }
 
