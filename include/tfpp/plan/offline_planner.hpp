@@ -129,7 +129,7 @@ class OfflinePlanner final : private Expansion {
   EvaluatedValue value_of(const ValueReader& value, Scope& scope) override {
     // The source is parsed each time, and the caller may convert the whole result.
     constexpr std::size_t bytes_per_step = 8;
-    constexpr std::size_t weight_per_step = 4;
+    constexpr std::size_t weight_per_step = 2;
     if (!value ||
         !spend(static_cast<std::size_t>(after_value(value.node()) - value.node()) / bytes_per_step))
       return {};

@@ -76,7 +76,8 @@ class PlannedBody {
       : scope_(scope), types_(types), evaluate_(std::move(evaluate)), budget_(budget) {}
 
   PlannedObject object(const BlockView& body, SchemaItem schema) {
-    if (!budget_.spend()) return {};
+    constexpr std::size_t steps_per_block = 8;
+    if (!budget_.spend(steps_per_block)) return {};
     if (!schema) return {as_written(body), {}};
     const BlockView escape = body.block(grammar::schema_escape_block.name);
     std::vector<EvaluatedValue::Member> shown;
