@@ -334,6 +334,7 @@ tfpp_add_test(project RANDOM
   plan.test.cpp
   plan/offline_planner.test.cpp
   plan/predicates.test.cpp
+  plan/recorded.test.cpp
   project.test.cpp
   project/folder_update.test.cpp
   project/remote_state.test.cpp
@@ -349,6 +350,7 @@ tfpp_add_test(project RANDOM
   testing/references.test.cpp
   testing/round_trip.test.cpp
   testing/subject.test.cpp
+  testing/undecided.test.cpp
   testing/verdict.test.cpp)
 # project/folder_update.test.cpp makes each of these calls fail in turn.
 if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
