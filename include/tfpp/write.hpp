@@ -34,7 +34,9 @@ inline bool write_as_loaded(Output& out, const Document& document, const WriteOp
 inline void write_json(Output& out, const Document& document, const WriteOptions& options) {
   options.schemas.with(document, [&](const Document& written) {
     if (write_as_loaded(out, written, options, Syntax::json)) return;
-    JsonWriter(out, options).write_document(written.header(), written.tape(), written.tree());
+    JsonWriter writer(out, options);
+    if (DocumentAccess::source(document).syntax == Syntax::native) writer.keep_native_spelling();
+    writer.write_document(written.header(), written.tape(), written.tree());
   });
 }
 
@@ -44,6 +46,9 @@ inline void write_json(Output& out, const Document& document, const WriteOptions
 /// and the options. Takes linear time.
 ///
 ///     to_json(doc.add(Variable("env")), {.layout = Layout::compact})  // {"variable":{"env":{}}}
+///
+/// A document that was loaded from native syntax is written so that `to_hcl` can tell its nested
+/// blocks from its arguments again; see docs/native-syntax.md.
 ///
 /// @throws Error if a block lacks a required argument or nested block, if a variable's default does
 ///   not fit its type, if a value needs `WriteOptions::target` or is not valid for that target, or

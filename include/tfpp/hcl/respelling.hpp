@@ -62,20 +62,48 @@ class Respelling {
     inner.end = lexer.token().begin;
     if (lexer.token().end + 1 != value.size()) return;
 
-    const std::string_view expression = without_outer_space(inner.in(value));
+    std::string_view expression = without_outer_space(inner.in(value));
     bool is_tall = false;
     Token last;
     for (lexer.start(expression, Lexer::Start::expression); lexer.next().type != TokenType::end;
          last = lexer.token())
       is_tall = is_tall || lexer.token().type == TokenType::line_break;
+    if (ends_in_line_comment(expression, last.end)) {
+      // The line break is part of the comment.
+      const std::size_t begin = static_cast<std::size_t>(expression.data() - value.data());
+      expression = value.substr(begin, value.find('\n', begin + expression.size()) + 1 - begin);
+    }
     const bool needs_parentheses =
         is_tall && !(expression.starts_with('(') && expression.ends_with(')'));
     const std::string result =
         needs_parentheses ? joined({"(", expression, ")"}) : std::string(expression);
     // In these rare cases, `terraform fmt` breaks the file.
-    if (!is_self_contained(result) || last.type == TokenType::literal) return;
+    if (!stays_one_value(result, text_.substr(span.end)) || last.type == TokenType::literal) return;
     skip(span);
     out_ += result;
+  }
+
+  /// @param at the end of the last token
+  static bool ends_in_line_comment(std::string_view expression, std::size_t at) noexcept {
+    for (TextSpan comment; at != expression.size(); at = comment.end) {
+      comment = find_comment(expression, {at, expression.size()});
+      if (comment.begin != comment.end && !comment.in(expression).starts_with("/*")) return true;
+    }
+    return false;
+  }
+
+  /// Returns whether nothing in `value` ends its argument early, if `rest` follows it.
+  static bool stays_one_value(std::string_view value, std::string_view rest) {
+    Lexer lexer(value, Lexer::Start::expression);
+    for (int open = 0; lexer.next().type != TokenType::end;) {
+      const TokenType type = lexer.token().type;
+      open += nesting_change(type);
+      if (open != 0) continue;
+      if (type == TokenType::line_break || type == TokenType::open_heredoc) return false;
+      if (type == TokenType::line_comment)
+        return lexer.token().end == value.size() && without_outer_space(take_line(rest)).empty();
+    }
+    return true;
   }
 
   std::string_view text_;

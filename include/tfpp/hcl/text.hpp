@@ -41,6 +41,11 @@ constexpr bool has_line_break(std::string_view text) noexcept {
   return text.find('\n') != std::string_view::npos;
 }
 
+/// Returns whether an expression may have line breaks or comments, which printing it would lose.
+constexpr bool has_layout(std::string_view expression) noexcept {
+  return has_line_break(expression) || expression.find("/*") != std::string_view::npos;
+}
+
 constexpr std::string_view without_outer_space(std::string_view text) noexcept {
   constexpr std::string_view space = " \t\r\n";
   text = text.substr(0, text.find_last_not_of(space) + 1);
@@ -86,6 +91,18 @@ constexpr TextSpan find_comment(std::string_view text, TextSpan gap) noexcept {
     return {at, at + line.size() - (line.ends_with('\r') ? 1 : 0)};
   }
   return {gap.end, gap.end};
+}
+
+/// Returns whether an expression contains a comment.
+constexpr bool has_comment(std::string_view expression) {
+  Lexer lexer(expression, Lexer::Start::expression);
+  for (std::size_t done = 0;; done = lexer.token().end) {
+    const Token token = lexer.next();
+    if (token.type == TokenType::line_comment ||
+        find_comment(expression, {done, token.begin}).begin != token.begin)
+      return true;
+    if (token.type == TokenType::end) return false;
+  }
 }
 
 }  // namespace detail

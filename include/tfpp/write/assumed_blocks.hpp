@@ -4,6 +4,7 @@
 #include <tfpp/grammar/built_ins.hpp>
 #include <tfpp/grammar/readings.hpp>
 #include <tfpp/model/argument_encoder.hpp>
+#include <tfpp/write/block_likeness.hpp>
 
 #include <cstddef>
 #include <string_view>
@@ -14,16 +15,6 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Returns the type of a resource or backend.
-inline std::string_view type_label_of(const char* block) noexcept {
-  return read_node(block).aux == 0 ? std::string_view()
-                                   : text_of(after_value(type_of_block(block)));
-}
-
-inline bool is_built_in_resource(const char* block) noexcept {
-  return grammar::find_built_in_resource(*read_head(block).row, type_label_of(block)) != nullptr;
-}
-
 /// Returns whether Terraform itself defines the argument `item` of `block` as a nested block.
 inline bool is_built_in_block(const char* block, const char* item) noexcept {
   return grammar::has_built_in_block(type_label_of(block), text_of(item)) &&
@@ -33,52 +24,8 @@ inline bool is_built_in_block(const char* block, const char* item) noexcept {
 /// Returns whether only a provider's schema can say that the argument `item` of `block` is not a
 /// nested block.
 inline bool is_undecided(const char* block, const char* item) noexcept {
-  if ((read_node(item).flags & decided_argument) != 0 || block == nullptr) return false;
-  const BlockHead head = read_head(block);
-  if (head.where.line() != 0 || grammar::unlisted_block(*head.row) == nullptr) return false;
-  return !is_built_in_resource(block) && head.row->rest != grammar::Reading::backend_argument &&
-         grammar::find_argument(*head.row, text_of(item)) == nullptr;
-}
-
-/// What a value looks like, from least to most like blocks.
-enum class BlockLikeness : std::uint8_t { impossible, unlikely, likely };
-
-inline BlockLikeness likeness_of(const char* value) {
-  using enum BlockLikeness;
-  const Node node = read_node(value);
-  const char* end = after_value(value);
-  if (node.tag == Tag::list) {
-    for (const char* p = value + sizeof node; p != end; p = after_value(p))
-      if (likeness_of(p) == impossible) return impossible;
-    return node.size == 0 ? impossible : likely;
-  }
-  if (node.tag != Tag::object) return impossible;
-  // Nearly all maps in providers' schemas are maps of strings.
-  bool has_only_strings = true;
-  for (const char* key = value + sizeof node; key != end; key = after_value(after_value(key))) {
-    const std::string_view name = text_of(key);
-    const bool is_name =
-        text::is_identifier(name) &&
-        name.find_first_not_of("abcdefghijklmnopqrstuvwxyz_0123456789") == std::string_view::npos;
-    if (read_node(key).tag != Tag::text || !(is_name || name == comment_property))
-      return impossible;
-    const Tag tag = read_node(after_value(key)).tag;
-    has_only_strings = has_only_strings && is_name && (tag == Tag::text || tag == Tag::expression);
-  }
-  return has_only_strings ? unlikely : likely;
-}
-
-/// Returns whether an undecided argument is written as nested blocks.
-inline bool is_assumed_blocks(const char* item) {
-  const BlockLikeness likeness = likeness_of(value_of_argument(item));
-  if (likeness == BlockLikeness::impossible) return false;
-  const std::string_view name = text_of(item);
-
-  if (grammar::has_word("annotations data keepers labels parameters tags triggers variables vars",
-                        name) &&
-      read_node(value_of_argument(item)).tag == Tag::object)
-    return false;
-  return likeness == BlockLikeness::likely || grammar::has_word("features timeouts", name);
+  return (read_node(item).flags & decided_argument) == 0 && block != nullptr &&
+         read_head(block).where.line() == 0 && needs_schema(block, item);
 }
 
 /// Converts a JSON value that stands for blocks into block nodes. Their arguments are undecided in

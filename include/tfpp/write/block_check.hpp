@@ -23,12 +23,16 @@ namespace detail {
         joined(why)});
 }
 
+/// Ends the message of `fail_without_target`. The `tfpp` command puts its own option there.
+inline constexpr std::string_view target_remedy = "set WriteOptions::target";
+
 [[noreturn]] inline void fail_without_target(const char* block, std::string_view argument,
                                              std::string_view text) {
   fail_to_write(block, argument,
                 {"the meaning of `", text,
                  "` depends on product and version, because only some versions read a template "
-                 "here; use a plain string without ${ and %{, or set WriteOptions::target"});
+                 "here; use a plain string without ${ and %{, or ",
+                 target_remedy});
 }
 
 [[noreturn]] inline void fail_for_target(const char* block, std::string_view argument,

@@ -6,6 +6,7 @@
 #include <tfpp/grammar/readings.hpp>
 #include <tfpp/hcl/spacing.hpp>
 #include <tfpp/model/comment_lines.hpp>
+#include <tfpp/type.hpp>
 #include <tfpp/write/block_check.hpp>
 #include <tfpp/write/hcl_strings.hpp>
 #include <tfpp/write_options.hpp>
@@ -262,7 +263,7 @@ class HclValueWriter {
       const std::string_view written = out_.view().substr(start);
       if (p == first && written[0] == 'f' && written.starts_with("for") &&
           text::identifier_length(written) == 3)
-        parenthesize_from(start);
+        enclose_from(start, reading);
       if (tall) out_.append(',');
     }
     close(']', tall);
@@ -319,12 +320,29 @@ class HclValueWriter {
            (node.size != 3 || text_of(key, node) != "for");
   }
 
+  /// Returns `a` for the key `${"a"}`, which `node_to_mark` explains. Otherwise returns nothing.
+  static std::string_view marked_name(const char* key) noexcept {
+    const std::string_view source = text_of(key);
+    const bool is_marked = read_node(key).tag == Tag::expression && source.size() > 5 &&
+                           source.starts_with("${\"") && source.ends_with("\"}");
+    return is_marked ? source.substr(3, source.size() - 5) : std::string_view();
+  }
+
   void write_other_key(const char* key, grammar::Reading reading) {
     needs_spacing_ = true;
     const std::size_t start = out_.view().size();
+    if (const std::string_view name = marked_name(key); text::is_bare_key(name)) return put(name);
     write_value(key, reading, Room::one_line);
     if (reading != grammar::Reading::provider_references && out_.view()[start] != '"')
       parenthesize_from(start);
+  }
+
+  /// A reference such as an element of `ignore_changes` can be in quotes, but not in parentheses.
+  void enclose_from(std::size_t start, grammar::Reading reading) {
+    if (reading != grammar::Reading::traversal) return parenthesize_from(start);
+    const std::string reference(out_.view().substr(start));
+    out_.truncate(start);
+    text::append_quoted(out_, reference);
   }
 
   void parenthesize_from(std::size_t start) {
@@ -341,8 +359,7 @@ class HclValueWriter {
     const bool is_raw = (node.flags & verbatim) != 0;
     if (reading != Reading::expression) {
       if (block_ != nullptr && is_unquoted(*read_head(block_).row, reading))
-        return write_expression(
-            reading == Reading::type_expression ? modern_type(without_outer_space(text)) : text);
+        return reading == Reading::type_expression ? write_type(text) : write_expression(text);
       reading = resolve(reading, text, node);
     }
     if (node.tag == Tag::expression && (node.flags & is_template) == 0)
@@ -390,6 +407,16 @@ class HclValueWriter {
     parser_.read_expression(text);
     check_syntax(text);
     write_spaced(standalone_expression(text, tree_));
+  }
+
+  /// The printer of expressions quotes keys such as `null`, which a type does not allow.
+  void write_type(std::string_view text) {
+    text = modern_type(without_outer_space(text));
+    if (text.find('{') != std::string_view::npos && !has_layout(text)) {
+      if (const ParsedType parsed = parse_type(text); parsed.ok())
+        return write_spaced(parsed.type().text());
+    }
+    write_expression(text);
   }
 
   void write_template(std::string_view text, Node node, Room room) {

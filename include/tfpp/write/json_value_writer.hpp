@@ -8,6 +8,7 @@
 #include <tfpp/model/block_node.hpp>
 #include <tfpp/model/generated_order.hpp>
 #include <tfpp/write/block_check.hpp>
+#include <tfpp/write/block_likeness.hpp>
 #include <tfpp/write/plain_json_writer.hpp>
 #include <tfpp/write_options.hpp>
 
@@ -75,7 +76,13 @@ class JsonValueWriter {
     if (pretty_) out_.append('\n');
   }
 
+  /// Keeps a provider's nested blocks and arguments apart, as the native syntax of the document
+  /// did.
+  void keep_native_spelling() noexcept { is_from_native_ = true; }
+
  protected:
+  [[nodiscard]] bool is_from_native() const noexcept { return is_from_native_; }
+
   /// Tries the fast path for the body in [item, end). Writes nothing if it returns false.
   bool write_plain_body(const char* item, const char* end) {
     return write_plain(end - item,
@@ -97,6 +104,7 @@ class JsonValueWriter {
     next(first);
     key(item);
     argument_ = text_of(item);
+    if (is_from_native_) marked_ = node_to_mark(block_, item);
     const char* const value = value_of_argument(item);
     write_value(value, read_node(value), form_at(item));
     return after_value(value);
@@ -113,8 +121,8 @@ class JsonValueWriter {
   }
 
   void write_value(const char* value, Node node, TextForm form) {
-    const bool keeps_order = order_ != Order::sorted || node.tag < Tag::list;
-    if (keeps_order && write_plain(after_value(value, node) - value, [&](char* out) {
+    const bool is_plain = (order_ != Order::sorted && marked_ == nullptr) || node.tag < Tag::list;
+    if (is_plain && write_plain(after_value(value, node) - value, [&](char* out) {
           return plain().put_value(out, value, form, line_);
         }))
       return;
@@ -138,6 +146,7 @@ class JsonValueWriter {
   }
 
   void write_object(const char* object, TextForm form) {
+    if (object == marked_) return write_marked();
     const char* end = after_value(object);
     const char* first = object + sizeof(Node);
     if (order_ == Order::sorted && !may_order_blocks(first, end))
@@ -160,7 +169,9 @@ class JsonValueWriter {
   const char* write_object_member(const char* name, bool first, TextForm form) {
     const Node node = read_node(name);
     next(first);
-    if (node.tag == Tag::expression) {
+    if (name == marked_) {
+      write_marked();
+    } else if (node.tag == Tag::expression) {
       write_expression(text_of(name, node), node.flags, form);
     } else {
       write_text(text_of(name, node), node.flags, form);
@@ -245,6 +256,15 @@ class JsonValueWriter {
   [[nodiscard]] Output& out() noexcept { return out_; }
 
  private:
+  void write_marked() {
+    const char* const node = marked_;
+    marked_ = nullptr;
+    if (read_node(node).tag == Tag::object) return out_.append(R"("${{}}")");
+    out_.append(R"("${\")");
+    out_.append(text_of(node));
+    out_.append(R"(\"}")");
+  }
+
   [[nodiscard]] PlainJsonWriter plain() const noexcept { return {pretty_, forms_, ahead_}; }
 
   /// Calls `put` with room for the output of `bytes` of tape. Returns whether it wrote them.
@@ -281,6 +301,9 @@ class JsonValueWriter {
   Form form_;
   std::optional<Target> target_;
   bool checks_required_;
+  bool is_from_native_ = false;
+  /// The result of `node_to_mark` for the current argument, until it is written.
+  const char* marked_ = nullptr;
   TextForms forms_ = {};
   const char* block_ = nullptr;
   std::ptrdiff_t ahead_ = 0;

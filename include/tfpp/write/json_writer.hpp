@@ -91,7 +91,8 @@ class JsonWriter : public JsonValueWriter {
 
   /// Writes a block that is the only one with its type and labels.
   void write_one(const char* block) {
-    if ((read_node(block).flags & in_array) == 0 && !is_split(block) && !is_general())
+    if ((read_node(block).flags & in_array) == 0 && !is_split(block) && !is_general() &&
+        !(is_from_native() && needs_array(block)))
       return write_block(block);
     open('[');
     next(true);
@@ -114,6 +115,12 @@ class JsonWriter : public JsonValueWriter {
   }
 
  private:
+  /// Returns whether a reader without schemas could take the block's object for an argument.
+  static bool needs_array(const char* block) noexcept {
+    const grammar::BlockType* own = read_head(block).row;
+    return own == &grammar::provider_nested_block || own == &grammar::encryption_nested_block;
+  }
+
   void write_labeled(const char* block, const char* label_before, int labels) {
     if (labels == 0) return write_one(block);
     const char* label = after_value(label_before);
@@ -214,7 +221,8 @@ class JsonWriter : public JsonValueWriter {
   }
 
   void write_body(const char* item, const char* end) {
-    if (order() != Order::insertion || is_general() || !write_plain_body(item, end))
+    if (order() != Order::insertion || is_general() || is_from_native() ||
+        !write_plain_body(item, end))
       write_any_body(item, end);
   }
 
