@@ -31,14 +31,20 @@ struct CompareOptions {
 };
 
 namespace detail {
+/// Returns `conformed`, but with the original of each top-level block in which native syntax has an
+/// argument for a block or the reverse. Conforming would hide that mistake.
+Document with_misspelled_blocks(const Document& original, const Document& conformed);
+
 /// Calls `compare` with both documents, conformed to the schemas in the options.
 template <class Compare>
 auto with_conformed(const Document& a, const Document& b, const CompareOptions& options,
                     const Compare& compare) {
-  return options.schemas.with(a, [&](const Document& x) {
-    return options.schemas.with(b,
-                                [&](const Document& y) { return compare(x, y, options.comments); });
-  });
+  if (options.schemas.get() == nullptr) return compare(a, b, options.comments);
+  const auto conformed = [&](const Document& original) {
+    return options.schemas.with(
+        original, [&](const Document& result) { return with_misspelled_blocks(original, result); });
+  };
+  return compare(conformed(a), conformed(b), options.comments);
 }
 
 bool equal_documents(const Document& a, const Document& b, bool with_comments);
@@ -61,8 +67,9 @@ bool equal_values(const StoredValue& a, const StoredValue& b);
 /// - whether a provider's nested block is stored as a block or as the equivalent JSON value;
 /// - how items are distributed over several `locals` or `terraform` blocks.
 ///
-/// A null argument differs from an absent argument. A string that only some versions of Terraform
-/// or OpenTofu read as a template is compared character by character.
+/// An argument that was loaded from native syntax differs from a block, unless a schema allows
+/// both. A null argument differs from an absent argument. A string that only some versions of
+/// Terraform or OpenTofu read as a template is compared character by character.
 ///
 /// Takes O(n log n) time and does not parse values that are identical. Throws only
 /// `std::bad_alloc`.

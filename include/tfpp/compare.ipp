@@ -4,11 +4,32 @@
 #include <tfpp/base/inline.hpp>
 #include <tfpp/compare.hpp>
 #include <tfpp/compare/document_comparison.hpp>
+#include <tfpp/compare/misspelling.hpp>
+
+#include <cstddef>
+#include <cstdint>
 
 /// Defines the functions declared in <tfpp/compare.hpp>.
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
+
+TFPP_INLINE Document with_misspelled_blocks(const Document& original, const Document& conformed) {
+  Document out = conformed;
+  Tape& tape = DocumentAccess::tape(out);
+  std::uint32_t next = 0;
+  original.tree().for_each(
+      [](std::size_t /*comment*/) {},
+      [&](std::uint32_t entry) {
+        const char* block = original.tape().at(original.tree().entry(entry).block);
+        const std::uint32_t own = next++;
+        if (!is_misspelled(block, tape.at(out.tree().entry(own).block))) return;
+        const std::size_t at = tape.size();
+        tape.append(block, static_cast<std::size_t>(after_item(block) - block));
+        DocumentAccess::tree(out).move_block(own, at);
+      });
+  return out;
+}
 
 TFPP_INLINE bool equal_documents(const Document& a, const Document& b, bool with_comments) {
   NoListener silent;

@@ -9,6 +9,7 @@
 #include <tfpp/base/output.hpp>
 #include <tfpp/compare.hpp>
 #include <tfpp/compare/difference_recorder.hpp>
+#include <tfpp/text/printable.hpp>
 
 #include <concepts>
 #include <cstddef>
@@ -54,7 +55,8 @@ class Difference {
   /// Returns the number of changes.
   [[nodiscard]] std::size_t size() const noexcept { return changes_.size(); }
 
-  /// Returns a human-readable report, or `no changes`. Every line ends with a newline.
+  /// Returns a human-readable report, or `no changes`. Every line ends with a newline, and
+  /// control characters are escaped.
   ///
   ///     ~ aws_instance.web
   ///         ~ instance_type: "t3.micro" -> "m5.large"
@@ -71,7 +73,8 @@ class Difference {
         continue;
       }
       if (!any || address != change.address) {
-        out.append("~ ").append(change.address.empty() ? "file" : change.address).append("\n");
+        out += change.address.empty() ? "~ file" : "~ " + detail::text::printable(change.address);
+        out += '\n';
         address = change.address;
         any = true;
       }

@@ -17,7 +17,8 @@ namespace detail {
 ///
 /// Items are matched by name in any order, but blocks of one type are compared in order. In a body
 /// defined by a provider, an argument may really be a nested block. If one side has a block, the
-/// value on the other side is therefore read as a block too.
+/// value on the other side is therefore read as a block too, unless native syntax or a schema says
+/// that it is an argument.
 template <class Listener>
 class BodyComparison : public ValueComparison<Listener> {
  public:
@@ -123,7 +124,26 @@ class BodyComparison : public ValueComparison<Listener> {
       }
     }
     if (a.empty() || b.empty()) return one_sided(a.empty() ? b : a, b.empty());
+    if constexpr (Listener::listens) {
+      if (is_argument_for(a, b, row) || is_argument_for(b, a, row)) {
+        const std::size_t mark = this->listener().enter(name);
+        this->listener().changed_spelling(/*was_argument=*/a.is_value());
+        this->listener().leave(mark);
+        return false;
+      }
+    }
     return repeated(a, b, row);
+  }
+
+  /// Returns whether `argument` differs from `blocks` only in being an argument.
+  [[nodiscard]] bool is_argument_for(const Parts& argument, const Parts& blocks,
+                                     const grammar::BlockType& row) const {
+    if (!argument.is_value() || !argument.first->is_data || blocks.are_values()) return false;
+    BodyPart value = *argument.first;
+    value.is_data = false;
+    NoListener silent;
+    return BodyComparison<NoListener>(with_comments_, silent)
+        .named({&value, &value + 1}, {blocks.first, blocks.last}, row);
   }
 
   /// Reports the parts of a name that appears on only one side.

@@ -30,6 +30,8 @@ struct BodyPart {
   grammar::Reading reading{};
   /// The value node or block node.
   const char* at = nullptr;
+  /// Whether native syntax or a schema says that the value does not represent blocks.
+  bool is_data = false;
 
   [[nodiscard]] bool generates() const noexcept { return kind >= Kind::generator; }
 };
@@ -49,8 +51,10 @@ class BodyParts {
       if (node.tag == Tag::comment) {
         if (with_comments_) comments_.add_item(item);
       } else if (node.tag == Tag::argument) {
-        add_argument(text_of(item, node), value_of_argument(item),
-                     static_cast<grammar::Reading>(node.aux & 0xFFU), row);
+        add_argument({text_of(item, node), BodyPart::Kind::value,
+                      static_cast<grammar::Reading>(node.aux & 0xFFU), value_of_argument(item),
+                      (node.flags & never_blocks) != 0},
+                     row);
       } else if (read_head(item).row == &grammar::dynamic_block && node.aux == 1) {
         const char* generated = after_value(type_of_block(item));
         parts_.push_back({text_of(generated), BodyPart::Kind::generator, {}, item});
@@ -94,14 +98,14 @@ class BodyParts {
     if (name == comment_property) {
       if (with_comments_) comments_.add_value(value);
     } else {
-      add_argument(name, value, grammar::reading_of(row, name), row);
+      add_argument({name, BodyPart::Kind::value, grammar::reading_of(row, name), value}, row);
     }
   }
-  void add_argument(std::string_view name, const char* value, grammar::Reading reading,
-                    const grammar::BlockType& row) {
-    if (name == grammar::dynamic_block.name && row.content == grammar::Content::provider_schema)
-      return add_generators(value);
-    parts_.push_back({name, BodyPart::Kind::value, reading, value});
+  void add_argument(const BodyPart& part, const grammar::BlockType& row) {
+    if (part.name == grammar::dynamic_block.name && !part.is_data &&
+        row.content == grammar::Content::provider_schema)
+      return add_generators(part.at);
+    parts_.push_back(part);
   }
 
   /// Adds the blocks in a `dynamic` member, which is an object keyed by the generated block type.
@@ -191,7 +195,7 @@ class BodyElements {
     BodyElement element{.row = row_};
     switch (part.kind) {
       case BodyPart::Kind::value:
-        return add_labeled(part.at, element);
+        return !part.is_data && add_labeled(part.at, element);
       case BodyPart::Kind::generator_value:
         element.row = &grammar::dynamic_block;
         element.generates = true;

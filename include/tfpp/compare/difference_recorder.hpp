@@ -3,6 +3,7 @@
 
 #include <tfpp/compare/value_comparison.hpp>
 #include <tfpp/grammar/readings.hpp>
+#include <tfpp/text/printable.hpp>
 #include <tfpp/view/block_address.hpp>
 #include <tfpp/write/json_writer.hpp>
 
@@ -30,7 +31,8 @@ struct Change {
   /// The path within it, such as `tags.Name` or `ebs_block_device[1].volume_size`, or `//` for
   /// comments. Empty if the whole block or local value is affected.
   std::string path{};
-  /// The old value as compact JSON. Empty for an addition.
+  /// The old value as compact JSON. Empty for an addition. If nested blocks became an argument with
+  /// the same contents, or the reverse, the two values are the words `block` and `argument`.
   std::string before{};
   /// The new value as compact JSON. Empty for a removal.
   std::string after{};
@@ -41,6 +43,7 @@ struct Change {
 namespace detail {
 
 /// Formats a change as one line without a newline, using `subject` to name the changed item.
+/// Control characters are escaped.
 inline std::string change_line(const Change& change, std::string_view subject) {
   constexpr std::string_view signs[] = {"+ ", "- ", "~ "};
   std::string out(signs[static_cast<std::size_t>(change.kind)]);
@@ -53,7 +56,7 @@ inline std::string change_line(const Change& change, std::string_view subject) {
     if (change.kind == ChangeKind::changed) out += " -> ";
     out += change.after;
   }
-  return out;
+  return text::printable(out);
 }
 
 }  // namespace detail
@@ -203,6 +206,11 @@ class DifferenceRecorder {
     path_ = "kind";
     record(ChangeKind::changed, std::string(before), std::string(after));
     path_.clear();
+  }
+  /// Records that an argument became nested blocks with the same contents, or the reverse.
+  void changed_spelling(bool was_argument) {
+    record(ChangeKind::changed, was_argument ? "argument" : "block",
+           was_argument ? "block" : "argument");
   }
   void reordered(const PlainArray<std::string_view>& before,
                  const PlainArray<std::string_view>& after) {

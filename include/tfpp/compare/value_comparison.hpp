@@ -153,45 +153,31 @@ class ValueComparison {
   /// Returns whether two objects order `dynamic` differently relative to a member that it also
   /// generates. If the objects are bodies, their nested blocks are then in a different order.
   static bool orders_generated_blocks(const char* a, const char* b, Reading reading) {
-    if (reading != Reading::expression) return false;
-    const char* generators_a = generators_of(a);
-    const char* generators_b = generators_a == nullptr ? nullptr : generators_of(b);
-    if (generators_b == nullptr) return false;
-    StringArena strings;
-    const auto generated =
-        CanonicalForm<>::sorted_members(after_value(generators_a), Reading::literal_data, strings);
-    return hash_of_preceding(a, generators_a, generated) !=
-           hash_of_preceding(b, generators_b, generated);
+    if (reading != Reading::expression || !has_generators(a) || !has_generators(b)) return false;
+    const std::string x = order_of_parts(a);
+    const std::string y = order_of_parts(b);
+    return x.size() == y.size() && x != y;
   }
-  /// Returns a hash of the names that precede `end` and also appear in `generated`.
-  static std::size_t hash_of_preceding(const char* object, const char* end,
-                                       const PlainArray<KeyedMember>& generated) {
-    std::size_t sum = 0;
-    for (const char* key = object + sizeof(Node); key != end; key = after_value(after_value(key))) {
-      if (contains(generated, text_of(key))) sum += text::hash(text_of(key)) + std::size_t{1};
+  /// Returns a letter for each static or generated part of the types that `dynamic` generates.
+  static std::string order_of_parts(const char* object) {
+    BodyParts body(/*with_comments=*/false);
+    body.add_value(object, grammar::provider_nested_block);
+    body.sort();
+    std::string order;
+    const BodyPart* const end = body.parts().end();
+    for (const BodyPart* part = body.parts().begin(); part != end;) {
+      std::string own;
+      for (const std::string_view name = part->name; part != end && part->name == name; ++part)
+        own += part->generates() ? 'g' : 's';
+      if (own.find('g') != std::string::npos) order += own;
     }
-    return sum;
+    return order;
   }
-  static bool contains(const PlainArray<KeyedMember>& sorted, std::string_view name) {
-    std::size_t first = 0;
-    for (std::size_t size = sorted.size(); size != 0;) {
-      const std::size_t half = size / 2;
-      if (sorted[first + half].name < name) {
-        first += half + 1;
-        size -= half + 1;
-      } else {
-        size = half;
-      }
-    }
-    return first != sorted.size() && sorted[first].name == name;
-  }
-  static const char* generators_of(const char* object) noexcept {
+  static bool has_generators(const char* object) noexcept {
     const char* end = after_value(object);
-    for (const char* key = object + sizeof(Node); key != end; key = after_value(after_value(key))) {
-      if (text_of(key) != grammar::dynamic_block.name) continue;
-      return read_node(after_value(key)).tag == Tag::object ? key : nullptr;
-    }
-    return nullptr;
+    for (const char* key = object + sizeof(Node); key != end; key = after_value(after_value(key)))
+      if (text_of(key) == grammar::dynamic_block.name) return true;
+    return false;
   }
 
   bool objects(const char* a, const char* b, Reading reading) {
