@@ -150,6 +150,10 @@ std::size_t Document::erase_if(Condition&& condition) {
 /// replaced. A `for` variable or `dynamic` iterator with the same name is left alone. Other
 /// documents, such as the module's callers and tests, are not updated. Takes linear time.
 ///
+/// In a test or mock file, `from` may also be a resource, data source, module call or local value
+/// of the module under test. Any references to it are then renamed, except in runs of other
+/// modules.
+///
 /// @param options whether to record the change in a `moved` block
 /// @throws Error if `from` does not exist or is a default provider configuration, if `to` is taken
 ///   or invalid, or if the addresses differ in more than the last name.

@@ -59,6 +59,37 @@ BOOST_AUTO_TEST_CASE(for_each_changes_nothing_if_an_edit_throws) {
   BOOST_TEST(to_json(doc) == before);
 }
 
+/// Returns the expression that results from a merge, and checks that repeating it changes nothing.
+std::string merged_twice(const ValueView& before, const ValueView& added) {
+  Resource resource("a_b", "c");
+  const std::string once = resource.set("tags", before).merge("tags", added).get("tags").json();
+  BOOST_TEST(resource.merge("tags", added).get("tags").json() == once);
+  return std::string(resource.get("tags").as_expr().view().text);
+}
+
+BOOST_AUTO_TEST_CASE(keeps_the_nested_members_of_an_expression) {
+  BOOST_TEST(merged_twice(local("t"), {{"l", {{"b", 2}}}}) ==
+             "merge(local.t, { l = merge(try(local.t.l, {}), { b = 2 }) })");
+  BOOST_TEST(merged_twice(local("t"), {{"a.b", {{"c", {{"d", 1}}}}}}) ==
+             R"(merge(local.t, { "a.b" = merge(try(local.t["a.b"], {}), )"
+             R"({ c = merge(try(local.t["a.b"].c, {}), { d = 1 }) }) }))");
+  BOOST_TEST(merged_twice({{"l", {{"a", 1}}}}, var("t")) ==
+             "merge({ l = { a = 1 } }, var.t, { l = merge({ a = 1 }, try(var.t.l, {})) })");
+}
+
+BOOST_AUTO_TEST_CASE(extends_a_call_of_merge_instead_of_nesting_it) {
+  BOOST_TEST(merged_twice(var("t"), {{"a", "x"}}) == R"(merge(var.t, { a = "x" }))");
+  BOOST_TEST(merged_twice(var("t"), var("u")) == "merge(var.t, var.u)");
+  BOOST_TEST(merged_twice(var("t"), {{var("k"), tmpl("a{}", var("v"))}}) ==
+             R"(merge(var.t, { (var.k) = "a${var.v}" }))");
+  BOOST_TEST(merged_twice(expr(R"(merge(a.b, c.d, { x = 1, y = "s" }))"),
+                          {{"x", -2}, {"y", {{"n", nullptr}}}, {"z", Object()}}) ==
+             "merge(a.b, c.d, { x = -2, y = { n = null }, "
+             "z = merge(try(merge(a.b, c.d).z, {}), {}) })");
+  BOOST_TEST(merged_twice(expr("merge(var.l...)"), {{"a", 1}}) ==
+             "merge(merge(var.l...), { a = 1 })");
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace deep_merge_tests

@@ -5,7 +5,9 @@
 
 #include <boost/test/unit_test.hpp>
 
+#include <cstddef>
 #include <functional>
+#include <optional>
 #include <string>
 
 namespace hcl_rewriter_tests {
@@ -85,6 +87,69 @@ BOOST_AUTO_TEST_CASE(rewrite_takes_the_spelling_of_blocks_from_the_text) {
                      {.name = "a.tf"}) ==
              "resource a b {\n  m = [{}] // Note.\n  n { x = \"2\" }\n}\n");
   BOOST_CHECK_THROW(static_cast<void>(rewrite("a {", json, {.name = "a.tf"})), Error);
+}
+
+BOOST_AUTO_TEST_CASE(quotes_for_when_it_becomes_the_first_key_or_reference) {
+  BOOST_TEST(body("  x = {\n    a   = 1\n    for = 2\n  }\n", [](Resource& it) {
+               it.set_in("x.a", std::optional<int>());
+             }) == "  x = {\n    \"for\" = 2\n  }\n");
+  BOOST_TEST(body("  lifecycle {\n    ignore_changes = [\n      a,\n      for,\n    ]\n  }\n",
+                  [](Resource& it) {
+                    it.erase_blocks("lifecycle").lifecycle(Lifecycle().ignore_changes({"for"}));
+                  }) == "  lifecycle {\n    ignore_changes = [\"for\"]\n  }\n");
+}
+
+BOOST_AUTO_TEST_CASE(elements_that_share_lines_keep_their_comments) {
+  const std::string object = "  x = { a = 1, # about a\n  b = 2 }\n";
+  BOOST_TEST(body(object, [](Resource& it) { it.set_in("x.b", std::optional<int>()); }) ==
+             "  x = { a = 1, # about a\n  }\n");
+  BOOST_TEST(body(object, [](Resource& it) { it.set_in("x.a", std::optional<int>()); }) ==
+             "  x = {\n  b = 2 }\n");
+  BOOST_TEST(body(object, [](Resource& it) { it.set_in("x.c", 3); }) ==
+             "  x = { a = 1, # about a\n  b = 2, c = 3 }\n");
+  BOOST_TEST(body("  x = [1, 2, # both\n  3]\n", [](Resource& it) {
+               it.set("x", List{0, 1, 3});
+             }) == "  x = [0, 1, # both\n  3]\n");
+}
+
+BOOST_AUTO_TEST_CASE(renaming_replaces_only_the_name) {
+  const auto text = [](const std::string& value, const std::string& name) {
+    std::string out = "variable \"@\" {}\nlocals {\n  x = " + value + "\n}\n";
+    for (std::size_t at = 0; (at = out.find('@')) != std::string::npos;) out.replace(at, 1, name);
+    return out;
+  };
+  for (const char* value : {
+           "<<SH\necho ${var.@} var.a\nSH",
+           "<<-SH\n    %{for x in var.@~}\n    ${x}\n    %{endfor~}\n  SH",
+           "<<SH\r\n${ var.@ }\r\nSH\r",
+           "[<<SH\n${var.@}\nSH\n  ]",
+           "{\n    (var.@) = <<SH\n${var.@}\nSH\n  }",
+           "\"${var.@}\"",
+           "\"\\u00e9\\t${var.@}\"",
+           "(var.@ + (1 * 2))",
+       }) {
+    BOOST_TEST(edited(text(value, "a"), [](Document& doc) { doc.rename("var.a", "var.bc"); }) ==
+               text(value, "bc"));
+  }
+}
+
+BOOST_AUTO_TEST_CASE(renaming_in_a_test_file_changes_the_references_to_the_tested_module) {
+  const auto text = [](const std::string& name) {
+    return "override_resource {\n  target = t.@\n}\n"
+           "run \"own\" {\n  expect_failures = [t." +
+           name +
+           "]\n}\n"
+           "run \"other\" {\n  module { source = \"./setup\" }\n  expect_failures = [t.db]\n}\n";
+  };
+  const auto named = [&](const std::string& name) {
+    return text(name).replace(text(name).find('@'), 1, name);
+  };
+  Document tests = *load(named("db"), {.name = "a.tftest.hcl"});
+  BOOST_CHECK_THROW(tests.rename("t.db", "t.x", {.moved = true}), Error);
+  BOOST_CHECK_THROW(tests.rename("t.db", "u.x"), Error);
+  BOOST_CHECK_THROW(tests.rename("var.a", "var.b"), Error);
+  BOOST_CHECK_THROW(tests.rename("run.gone", "run.b"), Error);
+  BOOST_TEST(to_hcl(tests.rename("t.db", "t.x"), {.layout = Layout::as_loaded}) == named("x"));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -2,8 +2,11 @@
 #pragma once
 
 #include <tfpp/access.hpp>
+#include <tfpp/edit/merge_call.hpp>
 #include <tfpp/expr/functions.hpp>
 
+#include <optional>
+#include <string>
 #include <string_view>
 
 /// Defines `FluentBody::merge`.
@@ -13,34 +16,114 @@ namespace detail {
 
 /// Returns whether a value is an expression whose result might be an object.
 inline bool may_yield_object(const ValueReader& value) {
-  return value.is_expr() && !value.as_expr().view().is_template;
+  if (!value.is_expr() || value.as_expr().view().is_template) return false;
+  const ParsedSyntax parsed = parse_expression(value.as_expr().view().text);
+  if (!parsed.ok()) return true;
+  using enum SyntaxKind;
+  const SyntaxKind kind = parsed.tree().root().kind();
+  return kind == null || kind == reference || kind == postfix || kind == conditional ||
+         kind == call || kind == object || kind == for_object;
 }
 
-inline Value merge_call(const ValueReader& before, const ValueReader& added) {
-  return fn::merge(before.as_expr(), added.as_expr());
+inline Value deep_merge(const ValueReader& before, const ValueReader& added);
+
+/// Returns the expression for a member of `object`.
+inline Expr member_of(const Expr& object, const ObjectMember& member) {
+  if (member.key.is_expr()) return object[member.key.as_expr()];
+  const std::string name = member.key.as_string();
+  return text::is_identifier(name) ? object.attr(name) : object[name];
+}
+
+inline void set_member(Object& object, const ObjectMember& member, const ValueView& value) {
+  if (member.key.is_expr()) {
+    object.set(member.key.as_expr(), value);
+  } else {
+    object.set(member.key.as_string(), value);
+  }
+}
+
+/// Returns what to pass to Terraform's `merge` after `base` for a member. That function is shallow,
+/// so a nested object gets a call of its own.
+inline Value member_over(const Expr& base, const ObjectMember& member) {
+  if (!member.value.is_object()) return member.value.to_value();
+  const Expr own = member_of(base, member);
+  Object inner;
+  for (const ObjectMember& each : member.value.members())
+    set_member(inner, each, member_over(own, each));
+  return fn::merge(fn::try_(own, Object()), inner);
+}
+
+/// Merges the members of `added` into those of `before`.
+/// @param base the expression that the result overrides, or null
+inline Object merged_members(const ValueReader& before, const ValueReader& added,
+                             const Expr* base) {
+  Object merged = before.is_object() ? Object(before) : Object();
+  for (const ObjectMember& member : added.members()) {
+    const ValueReader own = before[member.name];
+    if (own && !member.key.is_expr()) {
+      set_member(merged, member, deep_merge(own, member.value));
+    } else {
+      set_member(merged, member,
+                 base == nullptr ? member.value.to_value() : member_over(*base, member));
+    }
+  }
+  return merged;
+}
+
+/// Merges an object into an expression. A call of `merge` that ends with an object is extended, so
+/// that merging the same members again changes nothing.
+inline Value merge_into_expression(const Expr& before, const ValueReader& added) {
+  const MergeCall call(before);
+  if (const std::optional<Value> last = call.last_object()) {
+    const Expr base = call.without_last();
+    const ValueReader members(last->node(), {});
+    const Value merged = merged_members(members, added, &base);
+    const Expr changed = ValueReader(merged.node(), {}).as_expr();
+    if (changed.view().text == members.as_expr().view().text) return before;
+    if (const std::optional<Expr> extended = call.with_last(changed)) return *extended;
+  }
+  return fn::merge(before, merged_members({}, added, &before));
+}
+
+/// Merges an expression into an object.
+/// @param added yields an object
+/// @param source the same without `try`, for reading its members
+inline Expr merge_expression(const ValueReader& before, const Expr& added, const Expr& source) {
+  Object nested;
+  bool has_nested = false;
+  for (const ObjectMember& member : before.members()) {
+    if (!member.value.is_object()) continue;
+    const Expr own = member_of(source, member);
+    set_member(nested, member, merge_expression(member.value, fn::try_(own, Object()), own));
+    has_nested = true;
+  }
+  return has_nested ? fn::merge(before.as_expr(), added, nested)
+                    : fn::merge(before.as_expr(), added);
+}
+
+/// Merges two expressions, unless `before` is already the result of that.
+inline Value merge_expressions(const Expr& before, const Expr& added) {
+  return MergeCall(before).ends_with(added) ? before : fn::merge(before, added);
 }
 
 /// Merges two objects, at least one of which is written out. For other values, `added` wins.
 inline Value deep_merge(const ValueReader& before, const ValueReader& added) {
-  if (before.is_object() ? may_yield_object(added) : added.is_object() && may_yield_object(before))
-    return merge_call(before, added);
-  if (!before.is_object() || !added.is_object()) return added.to_value();
-  Object merged(before);
-  for (const ObjectMember& member : added.members()) {
-    if (member.key.is_expr()) {
-      merged.set(member.key.as_expr(), member.value);
-    } else {
-      merged.set(member.key.as_string(), deep_merge(before[member.name], member.value));
-    }
-  }
-  return merged;
+  if (before.is_object() && added.is_object()) return merged_members(before, added, nullptr);
+  if (before.is_object() && may_yield_object(added))
+    return merge_expression(before, added.as_expr(), added.as_expr());
+  if (!may_yield_object(before)) return added.to_value();
+  if (added.is_object()) return merge_into_expression(before.as_expr(), added);
+  const bool is_merged = added.is_expr() && MergeCall(before.as_expr()).ends_with(added.as_expr());
+  return is_merged ? before.to_value() : added.to_value();
 }
 
 }  // namespace detail
 
 /// Merges `members` into the object argument `name`, or sets the argument if it is not set. Nested
 /// objects are merged too. Where both sides have another kind of value, `members` wins. An
-/// expression is kept, and becomes an argument of Terraform's `merge`.
+/// expression is kept, and becomes an argument of Terraform's `merge`. Where the other side has a
+/// nested object, the expression must have an object there too, or nothing. Repeating a call
+/// changes nothing.
 ///
 ///     r.set("tags", {{"Name", "web"}}).merge("tags", {{"Team", "a"}});
 ///     // "tags": {"Name": "web", "Team": "a"}
@@ -60,14 +143,18 @@ Derived& FluentBody<Derived>::merge(const Name& name, const ValueView& members) 
   const ValueReader before = BodyStore::get(name.view());
   for (const ValueReader& side : {before, added}) {
     if (side.is_null() || side.is_object() || detail::may_yield_object(side)) continue;
+    const bool is_text = side.is_expr() && side.as_expr().view().is_template;
+    if (side.is_expr() && !is_text)
+      detail::fail({describe(), ", ", name.view(), ": cannot merge ",
+                    detail::excerpt(side.as_expr().view().text, 0), "; expected an object"});
     detail::fail({describe(), ", ", name.view(), ": cannot merge ",
-                  side.is_expr() ? "a string" : detail::name_of(side.kind()),
-                  "; expected an object"});
+                  is_text ? "a string" : detail::name_of(side.kind()), "; expected an object"});
   }
   if (added.is_null()) return self();
   const bool are_expressions = before.is_expr() && added.is_expr();
-  BodyStore::set(name, are_expressions ? detail::merge_call(before, added)
-                                       : detail::deep_merge(before, added));
+  BodyStore::set(name, are_expressions
+                           ? detail::merge_expressions(before.as_expr(), added.as_expr())
+                           : detail::deep_merge(before, added));
   return self();
 }
 

@@ -48,7 +48,7 @@ class Renamer {
 
   void run() {
     DocumentEditor editor(document_);
-    entry_ = editor.entry_at(from_text_);
+    if (!is_declared_elsewhere()) entry_ = editor.entry_at(from_text_);
     check();
     const bool adds_move = options_.moved && from_.text() != to_.text();
     const std::string successor = adds_move ? earlier_successor() : std::string();
@@ -82,6 +82,31 @@ class Renamer {
     fail({"cannot rename ", from_text_, " to ", to_text_, ": ", joined(reason)});
   }
 
+  /// Returns whether this is a test or mock file, and the address belongs to the module under test.
+  [[nodiscard]] bool is_declared_elsewhere() const {
+    if (document_.kind() != FileKind::test && document_.kind() != FileKind::mock) return false;
+    if (BlockFinder(document_).find(from_) != BlockTree::none) return false;
+    if (from_.type == grammar::variable_block.name || from_.type == grammar::output_block.name)
+      reject(
+          {"the module under test declares it, and a test file also names it in other ways; "
+           "change the run blocks with edit<Run>"});
+    if (from_.type == grammar::run_block.name || !from_.reference()) return false;
+    if (options_.moved)
+      reject(
+          {"a test file cannot hold a moved block; set RenameOptions::moved only for the module"});
+    return true;
+  }
+
+  /// Returns whether `block` is a run whose references are to a module of its own choice.
+  static bool tests_other_module(const char* block) {
+    if (read_head(block).row != &grammar::run_block) return false;
+    const auto modules = BlockView(block).blocks(grammar::module_block.name);
+    if (modules.empty()) return false;
+    const char* module = modules[0].node();
+    const std::string_view source = argument_text_of(module, after_item(module), "source");
+    return source != "./" && source != ".";
+  }
+
   void check() const {
     const BlockFinder finder(document_);
     const bool same_kind = from_.type == to_.type && from_.labels.size() == to_.labels.size() &&
@@ -104,6 +129,7 @@ class Renamer {
       reject({"the default configuration is used implicitly; only aliases can be renamed"});
     const std::string_view name = last_name(to_);
     if (!text::is_identifier(name)) reject({"\"", name, "\" is not a valid identifier"});
+    if (entry_ == BlockTree::none) return;
     const char* block = finder.block(entry_);
     if (!from_.local && from_.identity.empty())
       check_labels(*read_head(block).row, from_.type, {new_labels_.data(), new_labels_.size()});
@@ -162,6 +188,7 @@ class Renamer {
   [[nodiscard]] bool may_mention(const char* block) const {
     const grammar::BlockType* row = read_head(block).row;
     if (options_.moved && row == &grammar::moved_block) return false;
+    if (entry_ == BlockTree::none && tests_other_module(block)) return false;
     const std::string_view bytes(block, static_cast<std::size_t>(after_item(block) - block));
     return bytes.find(last_name(from_)) != std::string_view::npos;
   }
@@ -204,7 +231,8 @@ class Renamer {
   BlockAddress to_;
   std::vector<std::string_view> new_labels_;
   const RenameOptions& options_;
-  std::uint32_t entry_ = 0;
+  /// The block to rename, or `none` if only references change.
+  std::uint32_t entry_ = BlockTree::none;
   std::optional<Address> reference_{};
 };
 

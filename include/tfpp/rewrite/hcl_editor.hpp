@@ -99,6 +99,16 @@ class HclEditor {
         {starts_line(span.begin) ? line_begin(span.begin) : span.begin, next_line(span.end)});
   }
 
+  /// Removes an element of a list or object, which may share its lines with others.
+  /// @param keeps_comment whether a comment after it, at the end of the line, stays
+  void remove_element(TextSpan span, bool keeps_comment) {
+    if (starts_line(span.begin) && ends_line(span.end)) return remove_lines(span);
+    const std::size_t end = ends_line(span.end) && !keeps_comment
+                                ? text_.find_last_not_of("\r\n", next_line(span.end) - 1) + 1
+                                : text_.find_first_not_of(" \t", span.end);
+    changes_.replace(span.begin, end, {});
+  }
+
   void write(Output& out) {
     apply_removals();
     if (changes_.empty()) return changes_.write(text_, out);

@@ -3,13 +3,17 @@
 
 #include <tfpp/compare/canonical_form.hpp>
 #include <tfpp/load/reload.hpp>
+#include <tfpp/rewrite/changed_names.hpp>
 #include <tfpp/rewrite/hcl_editor.hpp>
 #include <tfpp/rewrite/item_matching.hpp>
 #include <tfpp/write/hcl_writer.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <string>
+#include <string_view>
+#include <utility>
 #include <vector>
 
 namespace tfpp {
@@ -36,10 +40,10 @@ class HclValueRewriter {
   }
 
   /// @param block the changed block that contains the value, or null in a file of values
-  /// @param is_element whether the value is in a list
+  /// @param is_element whether a comma may follow the value, as in a list
   void rewrite_value(const char* block, const char* before, const char* after,
                      grammar::Reading reading, bool is_element = false) {
-    if (is_same(before, after, reading)) return;
+    if (is_same(before, after, reading) || replace_names(before, after)) return;
     const Tag tag = read_node(before).tag;
     if (tag >= Tag::list && tag == read_node(after).tag &&
         rewrite_elements(block, before, after, reading))
@@ -81,6 +85,16 @@ class HclValueRewriter {
   };
   using Elements = std::vector<Element>;
 
+  /// Both versions of a list or object.
+  struct ElementEdit {
+    const char* block;
+    grammar::Reading reading;
+    const Elements& old;
+    const Elements& now;
+    const Matches& matches;
+    TextSpan brackets;
+  };
+
   static Elements elements_in(const char* container) {
     Elements out;
     const bool has_keys = read_node(container).tag == Tag::object;
@@ -121,16 +135,54 @@ class HclValueRewriter {
     return matches;
   }
 
-  /// Returns whether each element has its lines to itself, with its comma at their end.
+  /// Replaces only the names that differ. Returns false if anything else differs.
+  /// @param realigns see `HclEditor::replace`
+  bool replace_names(const char* before, const char* after, bool realigns = false) {
+    if (read_node(before).tag != Tag::expression) return false;
+    const auto names = changed_names(editor_.text(), place(before).whole, after);
+    if (!names) return false;
+    for (const ChangedName& each : *names) editor_.replace(each.span, each.name, realigns);
+    return true;
+  }
+
+  /// Matches the members whose computed keys differ only in names.
+  void match_renamed_keys(const Elements& old, const Elements& now, Matches& matches) const {
+    if (!old[0].is_member() || old.size() != now.size()) return;
+    const std::vector<bool> stays = staying(old, matches);
+    for (std::uint32_t i = 0; i < old.size(); ++i) {
+      if (matches[i] == unmatched && !stays[i] && read_node(old[i].first).tag == Tag::expression &&
+          changed_names(editor_.text(), place(old[i].first).whole, now[i].first))
+        matches[i] = i;
+    }
+  }
+
+  static std::vector<bool> staying(const Elements& old, const Matches& matches) {
+    std::vector<bool> stays(old.size());
+    for (const std::uint32_t i : matches)
+      if (i != unmatched) stays[i] = true;
+    return stays;
+  }
+
+  /// Returns whether each comma is on the line of its element.
+  [[nodiscard]] bool has_attached_commas(const Elements& elements, TextSpan brackets) const {
+    for (std::size_t i = 0; i < elements.size(); ++i) {
+      const std::size_t next =
+          i + 1 == elements.size() ? brackets.end - 1 : span_of(elements[i + 1]).begin;
+      Lexer gap(TextSpan{span_of(elements[i]).end, next}.in(editor_.text()),
+                Lexer::Start::expression);
+      while (gap.next().type != TokenType::end)
+        if (gap.token().type == TokenType::comma) return false;
+    }
+    return true;
+  }
+
+  /// Returns whether each element has its lines to itself.
   [[nodiscard]] bool has_own_lines(const Elements& elements, TextSpan brackets) const {
     std::size_t end = brackets.begin + 1;
     for (std::size_t i = 0; i <= elements.size(); ++i) {
       const TextSpan span =
           i == elements.size() ? TextSpan{brackets.end - 1, 0} : span_of(elements[i]);
       if (!editor_.ends_line(end) || !editor_.starts_line(span.begin)) return false;
-      Lexer gap(TextSpan{end, span.begin}.in(editor_.text()), Lexer::Start::expression);
-      while (gap.next().type != TokenType::end)
-        if (gap.token().type == TokenType::comma) return false;
       end = span.end;
     }
     // A comma cannot be added to the last line of a heredoc.
@@ -145,29 +197,113 @@ class HclValueRewriter {
     const Elements now = elements_in(after);
     const HclPlace own = place(before);
     if (old.empty() || now.empty() || place(old[0].first).at == own.at) return false;
-    const Matches matches = match(old, now, reading);
+    Matches matches = match(old, now, reading);
+    match_renamed_keys(old, now, matches);
+    if (starts_loop(now[0], reading)) return false;
     const bool has_same_shape =
         old.size() == now.size() && std::ranges::count(matches, unmatched) == 0;
-    if (!has_same_shape && !has_own_lines(old, own.core)) return false;
+    if (!has_same_shape && !has_attached_commas(old, own.core)) return false;
+    const bool is_by_line = has_same_shape || has_own_lines(old, own.core);
+    // Elements that share lines are written anew, unless that would lose a comment.
+    if (!is_by_line && (!has_comment(own.core.in(editor_.text())) || has_heredoc(old)))
+      return false;
 
-    std::vector<bool> stays(old.size());
-    std::size_t end = own.core.begin + 1;
+    const ElementEdit edit{block, reading, old, now, matches, own.core};
+    if (is_by_line) {
+      update_lines(edit);
+    } else {
+      update_within_lines(edit);
+    }
+    const std::vector<bool> stays = staying(old, matches);
+    bool shares_line = false;
+    for (std::size_t i = 0; i < old.size(); ++i) {
+      shares_line = stays[i] || (shares_line && !editor_.starts_line(span_of(old[i]).begin));
+      if (!stays[i]) editor_.remove_element(span_of(old[i]), /*keeps_comment=*/shares_line);
+    }
+    const auto first = std::ranges::find(stays, true);
+    if (first != stays.end()) quote_loop_word(old[static_cast<std::size_t>(first - stays.begin())]);
+    return true;
+  }
+
+  [[nodiscard]] bool has_heredoc(const Elements& elements) const {
+    return std::ranges::any_of(elements, [this](const Element& element) {
+      return !is_self_contained(place(element.value).whole.in(editor_.text()));
+    });
+  }
+
+  /// Returns whether a list would be read as a `for` expression if it started with this element.
+  static bool starts_loop(const Element& element, grammar::Reading reading) {
+    const Node node = read_node(element.value);
+    const bool is_bare = node.tag == Tag::expression
+                             ? (node.flags & is_template) == 0
+                             : node.tag == Tag::text && element_reading(reading) != reading;
+    if (element.is_member() || !is_bare) return false;
+    const std::string_view source = text_of(element.value);
+    return source.substr(0, text::identifier_length(source)) == "for";
+  }
+
+  /// An object would be read as a `for` expression if its first key were that word.
+  void quote_loop_word(const Element& first) {
+    const TextSpan key = place(first.first).whole;
+    if (first.is_member() && key.in(editor_.text()) == "for")
+      editor_.replace(key, "\"for\"", /*realigns=*/true);
+  }
+
+  void rewrite_element(const ElementEdit& edit, std::size_t j, bool may_precede_comma) {
+    const Element& kept = edit.old[edit.matches[j]];
+    const Element& changed = edit.now[j];
+    if (kept.is_member() && !spells_same(kept.first, changed.first))
+      replace_names(kept.first, changed.first, /*realigns=*/true);
+    rewrite_value(edit.block, kept.value, changed.value, kept.reading(edit.reading),
+                  may_precede_comma);
+  }
+
+  /// Rewrites the kept elements, and gives each new element a line.
+  void update_lines(const ElementEdit& edit) {
+    std::size_t end = edit.brackets.begin + 1;
     bool lacks_comma = false;
-    for (std::size_t j = 0; j < now.size(); ++j) {
-      if (matches[j] == unmatched) {
+    for (std::size_t j = 0; j < edit.now.size(); ++j) {
+      if (edit.matches[j] == unmatched) {
         if (std::exchange(lacks_comma, false)) editor_.insert_comma(end);
-        insert_element(block, now[j], reading, end, span_of(old[0]));
+        insert_element(edit.block, edit.now[j], edit.reading, end, span_of(edit.old[0]));
         continue;
       }
-      const Element& kept = old[matches[j]];
-      stays[matches[j]] = true;
-      rewrite_value(block, kept.value, now[j].value, kept.reading(reading), !kept.is_member());
+      const Element& kept = edit.old[edit.matches[j]];
+      rewrite_element(edit, j, !kept.is_member());
       end = span_of(kept).end;
       lacks_comma = !kept.is_member() && editor_.text()[end - 1] != ',';
     }
-    for (std::size_t i = 0; i < old.size(); ++i)
-      if (!stays[i]) editor_.remove_lines(span_of(old[i]));
-    return true;
+  }
+
+  /// Rewrites the kept elements, and puts each new one before the next of them or before the
+  /// closing bracket.
+  void update_within_lines(const ElementEdit& edit) {
+    std::string added;
+    std::size_t end = 0;
+    for (std::size_t j = 0; j < edit.now.size(); ++j) {
+      if (edit.matches[j] == unmatched) {
+        writer_.enter(edit.block, 0);
+        write_element(edit.now[j], edit.reading, Room::one_line);
+        added.append(added.empty() ? "" : ", ").append(writer_.take());
+        continue;
+      }
+      const TextSpan kept = span_of(edit.old[edit.matches[j]]);
+      if (!added.empty())
+        editor_.replace({kept.begin, kept.begin}, std::exchange(added, {}) + ", ", true);
+      rewrite_element(edit, j, /*may_precede_comma=*/true);
+      end = std::max(end, kept.end);
+    }
+    if (added.empty()) return;
+    if (end != 0 && editor_.text()[end - 1] != ',') editor_.insert_comma(end);
+    editor_.replace({edit.brackets.end - 1, edit.brackets.end - 1}, added, true);
+  }
+
+  void write_element(const Element& element, grammar::Reading reading, Room room) {
+    if (element.is_member()) {
+      writer_.write_member(element.first, reading, room);
+    } else {
+      writer_.write_value(element.value, element.reading(reading), room);
+    }
   }
 
   /// Inserts an element below the line of `after`, in the style of `sample`.
@@ -176,11 +312,7 @@ class HclValueRewriter {
     const std::string_view margin = editor_.indentation(sample.begin);
     const bool has_comma = !element.is_member() || editor_.text()[sample.end - 1] == ',';
     writer_.enter(block, margin.size());
-    if (element.is_member()) {
-      writer_.write_member(element.first, reading, has_comma ? Room::lines : Room::rest_of_line);
-    } else {
-      writer_.write_value(element.value, element.reading(reading), Room::lines);
-    }
+    write_element(element, reading, has_comma ? Room::lines : Room::rest_of_line);
     editor_.insert_lines(editor_.next_line(after),
                          joined({writer_.take(), has_comma ? ",\n" : "\n"}), margin);
   }
