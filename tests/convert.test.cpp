@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
+#include "support/processor_time.hpp"
 #include <tfpp/convert.hpp>
+#include <tfpp/convert/cpp_names.hpp>
 #include <tfpp/schema.hpp>
 
 #include <boost/test/unit_test.hpp>
@@ -87,6 +89,36 @@ BOOST_AUTO_TEST_CASE(reports_each_assumption_once_and_none_with_a_schema) {
   BOOST_TEST(assumptions(json, Syntax::native, &stub()).empty());
   BOOST_TEST(assumptions(native(to_hcl(json)), Syntax::json).size() == 1U);
   BOOST_TEST(assumptions(native(to_hcl(json)), Syntax::json, &stub()).empty());
+}
+
+BOOST_AUTO_TEST_CASE(rejects_a_namespace_that_would_not_compile) {
+  for (const char* scope : {"my-infra", "1st", "class", "a::", "::a", "a:b", "a b", "a::std"})
+    BOOST_CHECK_THROW(static_cast<void>(to_cpp(Document(), {.scope = scope})), Error);
+  BOOST_TEST(has(to_cpp(Document(), {.scope = "acme::tf"}), "namespace acme::tf {"));
+}
+
+BOOST_AUTO_TEST_CASE(numbers_colliding_names_in_linear_time) {
+  tfpp_test::hold_to_linear_time(
+      [](int count) {
+        detail::cpp::NameScope scope;
+        for (int i = 1; i < count; ++i) scope.claim("a");
+        BOOST_TEST(scope.claim("a") == "a_" + std::to_string(count));
+      },
+      100);
+}
+
+BOOST_AUTO_TEST_CASE(the_code_for_deep_nesting_grows_linearly) {
+  const auto size = [](const std::string& open, const std::string& close, int depth) {
+    std::string text = "resource t a {\n";
+    text += close == "}\n" ? "" : "x = ";
+    for (int i = 0; i < depth; ++i) text += open;
+    text += close == "}\n" ? "" : "1";
+    for (int i = 0; i < depth; ++i) text += close;
+    return to_cpp(native(text + "\n}\n")).size();
+  };
+  BOOST_TEST(size("[0, ", "]", 200) < 5 * size("[0, ", "]", 50));
+  BOOST_TEST(size("{ a = ", "}", 200) < 5 * size("{ a = ", "}", 50));
+  BOOST_TEST(size("b {\n", "}\n", 200) < 5 * size("b {\n", "}\n", 50));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -46,7 +46,8 @@ struct CppOptions {
 ///     // ... Document main_tf() { Document doc; doc.add(Variable("env")); return doc; } ...
 ///
 /// @pre The document was loaded without errors.
-/// @throws Error if `options.classes` is set without `options.schemas`.
+/// @throws Error if `options.classes` is set without `options.schemas`, or if it or `options.scope`
+///   cannot be the name of a C++ namespace.
 [[nodiscard]] std::string to_cpp(const Document& document, const CppOptions& options = {});
 
 /// Converts a module to one program, with a function for each file.

@@ -30,6 +30,8 @@ TFPP_INLINE std::string detail::cpp_program(std::vector<LoadedFile> files,
                                             const CppOptions& options) {
   if (!options.classes.empty() && options.schemas == nullptr)
     throw Error("typed classes need the schemas from which they were generated");
+  if (!options.scope.empty()) cpp::check_namespace(options.scope);
+  if (!options.classes.empty()) cpp::check_namespace(options.classes);
   for (LoadedFile& file : files) {
     const Syntax syntax = DocumentAccess::source(file.document).syntax;
     const FileName name(file.path);

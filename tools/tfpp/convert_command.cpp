@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "commands.hpp"
 #include <tfpp/convert.hpp>
+#include <tfpp/text/printable.hpp>
 
 #include <filesystem>
 #include <iostream>
@@ -52,8 +53,8 @@ class ConversionInput {
 
  private:
   static void accept(const tfpp::Diagnostics& diagnostics, const std::string& path) {
-    if (!diagnostics.has_errors()) return;
     print(std::cerr, diagnostics);
+    if (!diagnostics.has_errors()) return;
     throw CommandError(load_options(path, {}).name + " has errors and was not converted");
   }
 
@@ -62,6 +63,22 @@ class ConversionInput {
   std::optional<tfpp::Schemas> schemas_{};
   std::vector<tfpp::LoadedFile> files_{};
 };
+
+/// Returns the file in `syntax`. An error names the file, and the option that the command has.
+std::string converted(const tfpp::LoadedFile& file, const tfpp::WriteOptions& options,
+                      tfpp::Syntax syntax) {
+  try {
+    return tfpp::detail::text_in_syntax(file.document, options, syntax);
+  } catch (const tfpp::Error& error) {
+    std::string message = error.what();
+    if (message.ends_with(tfpp::detail::target_remedy)) {
+      message.resize(message.size() - tfpp::detail::target_remedy.size());
+      message += "pass --target, such as --target terraform:1.11";
+    }
+    throw CommandError(
+        tfpp::detail::text::printable(load_options(file.path, {}).name + ": " + message));
+  }
+}
 
 Exit deliver(const std::string& text, const std::string& output) {
   if (output.empty()) {
@@ -78,12 +95,11 @@ Exit convert(const ConvertArguments& arguments, tfpp::Syntax syntax) {
   const ConversionInput input(arguments);
   const auto text_of = [&](const tfpp::LoadedFile& file) {
     print(std::cerr, tfpp::assumptions(file.document, syntax, input.schemas()));
-    return tfpp::detail::text_in_syntax(
-        file.document,
-        {.target = input.target(),
-         .schemas = input.schemas(),
-         .form = arguments.general ? tfpp::Form::general : tfpp::Form::concise},
-        syntax);
+    return converted(file,
+                     {.target = input.target(),
+                      .schemas = input.schemas(),
+                      .form = arguments.general ? tfpp::Form::general : tfpp::Form::concise},
+                     syntax);
   };
   if (!input.is_directory()) return deliver(text_of(input.all().front()), arguments.output);
 

@@ -60,7 +60,7 @@ class BlockTranslator : public ValueTranslator {
         own != nullptr
             ? called(own->name, labels_of(at))
             : called("Block", {literal(BlockView(at).type()), bracketed("{", labels_of(at), "}")});
-    return chained(head, calls(at));
+    return with_items(head, at);
   }
 
   /// Returns the call that adds an item to `parent`, which is null for a file.
@@ -94,6 +94,20 @@ class BlockTranslator : public ValueTranslator {
     for (std::size_t i = 0; i < read_node(block).aux; ++i)
       out.push_back(literal(BlockView(block).label(i)));
     return out;
+  }
+
+  /// Returns `head` followed by the calls that add the items of `block`.
+  [[nodiscard]] std::string with_items(const std::string& head, const char* block) const {
+    ++depth_;
+    const Pieces own = calls(block);
+    --depth_;
+    return depth_ > deepest_indented ? head + separated(own, "\n") : chained(head, own);
+  }
+
+  /// Returns the call that adds a nested block.
+  [[nodiscard]] std::string adding(std::string_view setter, const Pieces& arguments) const {
+    return depth_ > deepest_indented ? joined({setter, "(", separated(arguments, ", "), ")"})
+                                     : called(setter, arguments);
   }
 
   [[nodiscard]] Pieces calls(const char* block) const {
@@ -132,7 +146,7 @@ class BlockTranslator : public ValueTranslator {
     const grammar::BlockType& row = *read_head(at).row;
     const std::string setter = setter_of(parent, type);
     if (class_of(at) != nullptr)
-      return called(&row == &grammar::dynamic_block ? ".dynamic"
+      return adding(&row == &grammar::dynamic_block ? ".dynamic"
                     : setter.empty()                ? ".block"
                                                     : setter,
                     {block(at)});
@@ -145,10 +159,10 @@ class BlockTranslator : public ValueTranslator {
         has_role(1, grammar::Role::error_message))
       return called(setter, {value(value_of_argument(items[0]), row.rest),
                              value(value_of_argument(items[1]), row.rest)});
-    const std::string body = chained("Body()", calls(at));
-    if (&row == &grammar::dynamic_content_block) return called(setter, {body});
-    if (read_node(at).aux == 0) return called(".block", {literal(type), body});
-    return called(".block", {literal(type), bracketed("{", labels_of(at), "}"), body});
+    const std::string body = with_items("Body()", at);
+    if (&row == &grammar::dynamic_content_block) return adding(setter, {body});
+    if (read_node(at).aux == 0) return adding(".block", {literal(type), body});
+    return adding(".block", {literal(type), bracketed("{", labels_of(at), "}"), body});
   }
 
   [[nodiscard]] std::string argument(const char* parent, const char* at) const {
@@ -217,6 +231,9 @@ class BlockTranslator : public ValueTranslator {
     }
     return out;
   }
+
+  /// The number of bodies around the current item.
+  mutable std::size_t depth_ = 0;
 };
 
 }  // namespace detail::cpp

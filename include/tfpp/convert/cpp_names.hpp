@@ -4,10 +4,13 @@
 #include <tfpp/error.hpp>
 #include <tfpp/grammar.hpp>
 #include <tfpp/schema/schemas.hpp>
+#include <tfpp/text/identifier.hpp>
+#include <tfpp/text/printable.hpp>
 #include <tfpp/typed/placement.hpp>
 
 #include <cstddef>
 #include <functional>
+#include <map>
 #include <set>
 #include <string>
 #include <string_view>
@@ -101,15 +104,33 @@ class NameScope {
     const bool needs_underscore =
         is_also_reserved || is_reserved(name) || grammar::has_word(reserved_, name);
     std::string out = needs_underscore ? name + '_' : name;
-    for (int number = 2; !used_.insert(out).second; ++number)
-      out = name + '_' + std::to_string(number);
+    if (used_.insert(out).second) return out;
+    std::size_t& number = numbers_.try_emplace(name, 2).first->second;
+    do {
+      out = name + '_' + std::to_string(number++);
+    } while (!used_.insert(out).second);
     return out;
   }
 
  private:
   std::string_view reserved_;
   NameSet used_{};
+  /// The next number to try for each name that was claimed more than once.
+  std::map<std::string, std::size_t> numbers_{};
 };
+
+/// @throws Error unless `scope` can be the name of a namespace, such as `infra` or `acme::infra`.
+inline void check_namespace(std::string_view scope) {
+  for (std::string_view rest = scope;; rest.remove_prefix(rest.find("::") + 2)) {
+    const std::string_view name = rest.substr(0, rest.find("::"));
+    if (!text::is_identifier(name) || name.find('-') != std::string_view::npos || name == "std" ||
+        grammar::has_word(keywords, name))
+      fail({"\"", text::printable(scope),
+            "\" cannot be the name of a C++ namespace; use a name such as ",
+            NameScope().claim(snake_case(scope))});
+    if (name.size() == rest.size()) return;
+  }
+}
 
 /// Returns the namespace and folder of a provider's classes.
 inline std::string provider_package(const ProviderSchema& provider) {

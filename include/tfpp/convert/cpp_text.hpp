@@ -21,6 +21,9 @@ using Pieces = std::vector<std::string>;
 /// Longer pieces are broken into lines. The rest of a line is left for indentation.
 inline constexpr std::size_t widest_piece = 76;
 
+/// Deeper values and blocks are not indented level by level, which would take cubic time.
+inline constexpr std::size_t deepest_indented = 16;
+
 /// Indents all lines but the first.
 inline std::string indented(std::string_view code, std::size_t spaces = 4) {
   std::string out;

@@ -88,6 +88,11 @@ class ValueTranslator {
     if (node.tag == Tag::null) return "nullptr";
     if (node.tag == Tag::boolean) return (node.flags & is_true) != 0 ? "true" : "false";
     if (node.tag == Tag::number) return number_literal(text_of(at));
+    if (node.aux > deepest_indented) {
+      std::string out;
+      append_deep(out, at, is_braced, translate);
+      return out;
+    }
     Pieces parts;
     for (const char* p = at + sizeof node; p != after_value(at); p = after_value(p)) {
       if (node.tag == Tag::list) {
@@ -101,6 +106,27 @@ class ValueTranslator {
                      : is_braced && !parts.empty() ? "{"
                                                    : "Object{",
                      parts, "}");
+  }
+
+  /// Appends a deeply nested list or object, with one unindented line for each element.
+  template <class Translate>
+  static void append_deep(std::string& out, const char* at, bool is_braced,
+                          const Translate& translate) {
+    const bool is_list = read_node(at).tag == Tag::list;
+    if (is_list || !is_braced) out += is_list ? "List" : "Object";
+    std::string_view separator = "{";
+    for (const char* p = at + sizeof(Node); p != after_value(at); p = after_value(p)) {
+      out += std::exchange(separator, ",\n");
+      if (!is_list)
+        out += joined({"{", translate(std::exchange(p, after_value(p)), Part::key), ", "});
+      if (read_node(p).tag >= Tag::list && read_node(p).aux > deepest_indented) {
+        append_deep(out, p, /*is_braced=*/!is_list, translate);
+      } else {
+        out += translate(p, is_list ? Part::element : Part::member);
+      }
+      if (!is_list) out += '}';
+    }
+    out += '}';
   }
 
   [[nodiscard]] std::string key(const char* at, grammar::Reading reading) const {
