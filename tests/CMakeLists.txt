@@ -238,6 +238,7 @@ tfpp_add_test(load RANDOM
   load/syntax_page.test.cpp
   load_directory.test.cpp
   native/random.test.cpp
+  native/spelling.test.cpp
   places/hcl_items.test.cpp
   places/path_finder.test.cpp
   rewrite.test.cpp

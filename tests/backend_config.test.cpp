@@ -29,6 +29,14 @@ BOOST_AUTO_TEST_CASE(writes_settings_literally) {
   BOOST_TEST(static_cast<bool>(verify(config)), verify(config).text());
 }
 
+BOOST_AUTO_TEST_CASE(escapes_templates_for_opentofu) {
+  const WriteOptions tofu{.layout = Layout::compact, .target = target(opentofu, "1.8")};
+  const std::string text = to_json(BackendConfig({{"path", "x${y}"}}), tofu);
+  BOOST_TEST(text == R"({"path":"x$${y}"})");
+  BOOST_TEST(to_json(*load(text, {.kind = FileKind::backend, .target = tofu.target}), tofu) ==
+             text);
+}
+
 BOOST_AUTO_TEST_CASE(round_trips_through_a_file) {
   const BackendConfig config({{"path", "x%{y}.tfstate"}});
   const Loaded loaded = load(to_json(config), {.name = "prod.local.tfbackend.json"});

@@ -324,6 +324,12 @@ BOOST_AUTO_TEST_CASE(many_attributes_are_read_in_linear_time) {
   BOOST_TEST((wide == type(wide.text())));
 }
 
+BOOST_AUTO_TEST_CASE(an_attribute_named_for_does_not_come_first) {
+  BOOST_TEST(types::object({{"for", types::string}, {"a", types::number}}).text() ==
+             "object({ a = number, for = string })");
+  BOOST_CHECK_THROW(static_cast<void>(types::object({{"for", types::string}})), Error);
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace type_tests

@@ -17,8 +17,9 @@ inline namespace v1 {
 ///     config.save("prod.s3.tfbackend.json");  // {"bucket": "states", "key": "prod"}
 ///
 /// The settings are merged into the `backend` block and take precedence over its arguments.
-/// Terraform reads them literally, so `${` has no special meaning. The file name must end in
-/// `.json`. This is a `Document` of kind `FileKind::backend` and has no blocks.
+/// They are literal. OpenTofu 1.8 and later read them as templates, so `${` is escaped if that is
+/// the `WriteOptions::target`. The file name must end in `.json`.
+/// This is a `Document` of kind `FileKind::backend` and has no blocks.
 ///
 /// @see InitOptions::backend_config_files
 /// @see https://developer.hashicorp.com/terraform/language/backend#partial-configuration

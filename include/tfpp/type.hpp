@@ -307,7 +307,7 @@ struct NamedAttribute {
 /// its attribute's type, or if brackets would be nested more than 255 levels deep.
 template <class Tree = SyntaxTree>
 [[nodiscard]] Type object(std::initializer_list<NamedAttribute> attributes) {
-  std::string out = "object({";
+  std::string out;
   for (auto at = attributes.begin(); at != attributes.end(); ++at) {
     if (!detail::text::is_identifier(at->name)) {
       detail::fail(
@@ -317,12 +317,18 @@ template <class Tree = SyntaxTree>
       if (before->name == at->name)
         detail::fail({"the object type has two attributes named \"", at->name, "\""});
     }
-    out += at == attributes.begin() ? " " : ", ";
-    out += at->name;
-    out += " = ";
-    out += at->attribute.text();
+    const std::string member = detail::joined({at->name, " = ", at->attribute.text()});
+    // A leading `for` would start a for expression, and a name in a type cannot be quoted.
+    if (out.starts_with("for =")) {
+      out = detail::joined({member, ", ", out});
+    } else {
+      (out += out.empty() ? "" : ", ") += member;
+    }
   }
-  return type<Tree>(out + (attributes.size() == 0 ? "})" : " })"));
+  if (out.starts_with("for ="))
+    detail::fail(
+        {"Terraform cannot read an object type whose only attribute is \"for\"; rename it"});
+  return type<Tree>(detail::joined({"object({", out, "})"}));
 }
 
 }  // namespace types

@@ -32,6 +32,12 @@ inline bool write_as_loaded(Output& out, const Document& document, const WriteOp
 }
 
 inline void write_json(Output& out, const Document& document, const WriteOptions& options) {
+  if (document.kind() == FileKind::backend && !options.target) {
+    // Backend settings are literal unless the target says otherwise.
+    WriteOptions for_terraform = options;
+    for_terraform.target = Target();
+    return write_json(out, document, for_terraform);
+  }
   options.schemas.with(document, [&](const Document& written) {
     if (write_as_loaded(out, written, options, Syntax::json)) return;
     JsonWriter writer(out, options);

@@ -67,6 +67,15 @@ BOOST_AUTO_TEST_CASE(counts_the_skipped_lines_in_positions) {
   BOOST_TEST(parse_schemas(text).diagnostics()[0].range.start.line == 4U);
 }
 
+BOOST_AUTO_TEST_CASE(a_configuration_in_utf16_is_rejected_by_name) {
+  for (const char* name : {"main.tf", "a.tfvars", "main.tf.json"}) {
+    const Loaded loaded = load(utf16("a = 1\n", false), {.name = name});
+    BOOST_TEST(!loaded);
+    BOOST_TEST(loaded.diagnostics().size() <= 2U);
+    BOOST_TEST(loaded.diagnostics().text().find("UTF-16") != std::string::npos, name);
+  }
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace json_saved_output_tests

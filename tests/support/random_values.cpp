@@ -408,8 +408,8 @@ Value RandomValues::value_for(Reading reading, const tfpp::grammar::Argument* li
   }
   switch (reading) {
     case Reading::expression:
-      return listed != nullptr && listed->role == grammar::Role::for_each ? instances(depth)
-                                                                          : value(depth);
+      return listed != nullptr && listed->role == tfpp::grammar::Role::for_each ? instances(depth)
+                                                                                : value(depth);
     case Reading::literal_string:
       return one_in(6) ? Value(random_.flip()) : one_in(6) ? number() : Value(text());
     case Reading::literal_bool:

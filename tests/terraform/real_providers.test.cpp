@@ -123,8 +123,7 @@ BOOST_AUTO_TEST_CASE(an_ephemeral_resource_is_not_a_change, *needs_providers()) 
 
   const Plan plan = directory.plan({.run = without_settings()});
   BOOST_TEST_REQUIRE(plan.ok, plan.diagnostics.text());
-  const bool is_unchanged = static_cast<bool>(testing::is_no_op(plan));
-  BOOST_TEST(is_unchanged != TerraformJudge::differs_in("ephemeral resources in a plan"));
+  BOOST_TEST(testing::is_no_op(plan));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

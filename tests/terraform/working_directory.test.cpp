@@ -344,8 +344,7 @@ BOOST_AUTO_TEST_CASE(backend_settings_are_literal, *needs_terraform()) {
       directory->init({.backend_config_files = {"a.json"}, .run = directory.run()});
   const bool is_literal = init.ok && directory->apply({.run = directory.run()}).ok &&
                           std::filesystem::exists(directory->path() / "x${y}.tfstate");
-  BOOST_TEST(is_literal != TerraformJudge::differs_in("templates in backend files"),
-             init.diagnostics.text());
+  BOOST_TEST(is_literal, init.diagnostics.text());
 }
 
 BOOST_AUTO_TEST_CASE(numbers_keep_all_digits, *needs_terraform()) {

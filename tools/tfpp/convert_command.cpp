@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "commands.hpp"
+#include "directories.hpp"
 #include <tfpp/convert.hpp>
 #include <tfpp/text/printable.hpp>
 
@@ -38,7 +39,7 @@ class ConversionInput {
         tfpp::load_directory(arguments.path, {.target = target_, .schemas = schemas()});
     accept(loaded.diagnostics(), arguments.path);
     files_ = loaded.files();
-    if (files_.empty()) throw CommandError("no configuration files found in " + arguments.path);
+    if (files_.empty()) throw CommandError(no_module_text(arguments.path));
     for (tfpp::LoadedFile& file : files_)
       file.path = files::path(file.path).lexically_relative(directory).string();
   }

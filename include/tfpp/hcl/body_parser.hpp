@@ -11,6 +11,7 @@
 
 #include <tfpp/hcl/text.hpp>
 #include <tfpp/syntax/expression_reader.hpp>
+#include <tfpp/text/encoding.hpp>
 
 #include <cstddef>
 #include <string_view>
@@ -70,6 +71,9 @@ class BodyParser final : private HclArgument, public ExpressionReader {
     if (text.size() >= max_size)
       return add_problem(range(0, 0), "File too large",
                          "a file in native syntax must be smaller than 1 GiB");
+    if (text::encoding_of(text) != text::Encoding::utf8)
+      return add_problem(range(0, 0), "Invalid character encoding",
+                         "this file is in UTF-16; save it as UTF-8");
     start(text, Lexer::Start::expression);
     const LineBreaks counted(*this, true);
     body(TokenType::end, {});

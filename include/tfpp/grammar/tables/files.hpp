@@ -39,7 +39,7 @@ inline constexpr BlockType tfvars_file{
 inline constexpr BlockType tfbackend_file{
     .name = ""sv,
     .content = Content::free_form,
-    .rest = Reading::literal_data,
+    .rest = Reading::backend_argument,
 };
 
 inline constexpr NestedBlock query_file_blocks[] = {
