@@ -11,11 +11,12 @@ inline namespace v1 {
 
 TFPP_DEPRECATED("module") inline Expr module_call(std::string_view name) { return (module(name)); }
 
-// A template, so that a program's own `save` is preferred.
-template <class = void>
+// A template, so that a program's own `save` is preferred, and so that the call, not this header,
+// decides whether write_hcl.hpp has been included.
+template <class Hcl = detail::HclHeader, bool HasHcl = (requires { sizeof(Hcl); })>
 TFPP_DEPRECATED("Document::save")
 bool save(const Document& document, const PathText& path, const SaveOptions& options = {}) {
-  return document.save(path, options);
+  return document.save<detail::SaveHeader, Hcl, HasHcl>(path, options);
 }
 
 template <std::invocable<const char*, std::size_t> Write>

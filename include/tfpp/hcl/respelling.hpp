@@ -70,7 +70,7 @@ class Respelling {
       is_tall = is_tall || lexer.token().type == TokenType::line_break;
     if (ends_in_line_comment(expression, last.end)) {
       // The line break is part of the comment.
-      const std::size_t begin = static_cast<std::size_t>(expression.data() - value.data());
+      const auto begin = static_cast<std::size_t>(expression.data() - value.data());
       expression = value.substr(begin, value.find('\n', begin + expression.size()) + 1 - begin);
     }
     const bool needs_parentheses =

@@ -86,8 +86,8 @@ struct WithUnknowns {
 class ChangedObject {
  public:
   explicit ChangedObject(const ResourceChange& change)
-      : value_(is_gone(change) ? WithUnknowns{change.before, {}}
-                               : WithUnknowns{change.after, change.after_unknown}) {
+      : value_(is_gone(change) ? WithUnknowns{view(change.before), {}}
+                               : WithUnknowns{view(change.after), view(change.after_unknown)}) {
     const ValueReader value(value_.node(), {});
     for_each_marked(value, is_gone(change) ? change.before_sensitive : change.after_sensitive,
                     [&](const ValueReader& part) { marks_.sensitive.push_back(part.node()); });
@@ -105,6 +105,8 @@ class ChangedObject {
   [[nodiscard]] Place place() const { return {value_.node(), marks_}; }
 
  private:
+  static const ValueReader& view(const JsonValue& value) noexcept { return value; }
+
   static bool is_gone(const ResourceChange& change) noexcept {
     return change.action == ChangeAction::destroy || change.action == ChangeAction::forget;
   }

@@ -11,6 +11,7 @@
 #include <tfpp/load/json_value.hpp>
 #include <tfpp/save.hpp>
 #include <tfpp/terraform/text_output.hpp>
+#include <tfpp/write_hcl.hpp>
 
 #include <cstddef>
 #include <filesystem>

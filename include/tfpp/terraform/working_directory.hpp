@@ -353,8 +353,9 @@ class WorkingDirectory {
   template <class Result>
   Result with_diagnostics(Result result, std::string_view command, CommandOutput output,
                           detail::EventLog& log) const {
-    result.diagnostics = located(
-        detail::explained(program_.name_of(command), result.ok, std::move(output), std::move(log)));
+    const bool has_succeeded = result.ok;
+    result.diagnostics = located(detail::explained(program_.name_of(command), has_succeeded,
+                                                   std::move(output), std::move(log)));
     result.ok = result.ok && !result.diagnostics.has_errors();
     return result;
   }
