@@ -6,8 +6,7 @@
 #include <string_view>
 
 /// The known differences between tfpp and Terraform or OpenTofu, each with its reason. The tests
-/// and
-/// `./dev hunt` do not count these as failures.
+/// and `./dev hunt` do not count these as failures.
 namespace tfpp_test {
 
 /// The programs that the tests are run with. A list that names none is about Terraform 1.11.
@@ -49,15 +48,10 @@ inline constexpr KnownCase known_cases_of_terraform_1_15[] = {
     {"247", "Terraform counts escaped line breaks as lines; tfpp counts only real ones"},
     {"334", "in Terraform, another error hides the error in the condition"},
     {"457", "Terraform uses the provisioner's schema and reports the label instead of `dynamic`"},
-    {"506", "Terraform crashes on a module whose source is null; tfpp accepts it"},
+    {"506", "Terraform crashes on a module whose source is null; tfpp reports an error"},
     {"509", "whether a module was installed does not depend on the configuration"},
-    {"552", "tfpp uses the summary of Terraform 1.11 for a second backend"},
-    {"553", "`validate` rejects an unknown backend type; tfpp accepts it"},
-    {"555",
-     "tfpp uses the summary of Terraform 1.11, and points at the second block, not the backend"},
+    {"555", "Terraform points at the backend; tfpp points at the second block"},
     {"607", "Terraform's plan points at the array of moved blocks; tfpp points at the block"},
-    {"627", "tfpp reports an import without `id` with the summary and line of Terraform 1.11"},
-    {"642", "Terraform validates and plans an import block in a child module; tfpp rejects it"},
 };
 
 /// Differences in the diagnostics of `check` for OpenTofu 1.11.
@@ -66,50 +60,25 @@ inline constexpr KnownCase known_cases_of_opentofu_1_11[] = {
      "OpenTofu parses a provider reference as an expression and reports a syntax error; tfpp uses "
      "Terraform's summary"},
     {"247", "OpenTofu counts escaped line breaks as lines; tfpp counts only real ones"},
-    {"273", "tfpp uses Terraform's summary for an unknown namespace of functions"},
-    {"274", "tfpp uses Terraform's summary for a function of a provider that is not required"},
     {"334", "in OpenTofu, another error hides the error in the condition"},
-    {"341", "tfpp misses an ephemeral output in the root module"},
-    {"412", "OpenTofu points at `count`; tfpp points at `for_each`"},
-    {"417", "tfpp uses Terraform's summary for a set of numbers in for_each"},
     {"421",
      "OpenTofu parses a provider reference as an expression and reports a syntax error; tfpp uses "
      "Terraform's summary"},
     {"422", "OpenTofu says \"Expected string expression\"; tfpp uses Terraform's summary"},
-    {"423",
-     "OpenTofu rejects the instance key of the provider; tfpp reports its missing configuration"},
-    {"442", "OpenTofu says \"Expected string expression\"; tfpp uses Terraform's summary"},
     {"457", "OpenTofu uses the provisioner's schema and reports the label instead of `dynamic`"},
-    {"481",
-     "tfpp uses Terraform's summary and points at the argument; OpenTofu points at `lifecycle`"},
-    {"506", "tfpp misses a module whose source is null"},
+    {"481", "OpenTofu points at `lifecycle`; tfpp points at the argument"},
     {"509", "whether a module was installed does not depend on the configuration"},
-    {"513",
-     "OpenTofu accepts `lifecycle` in a module call, and both go on to report the missing module, "
-     "with different summaries and lines"},
+    {"513", "OpenTofu says that the module is not installed; tfpp says that it does not exist"},
     {"515",
      "OpenTofu parses a provider reference as an expression and reports a syntax error; tfpp uses "
      "Terraform's summary"},
-    {"518", "OpenTofu points at `count`; tfpp points at `for_each`"},
-    {"535", "tfpp does not compare required_version with the version of OpenTofu"},
-    {"555", "tfpp uses Terraform's summary, and points at the second block, not the backend"},
-    {"556", "tfpp uses Terraform's summary for a second cloud block"},
-    {"562", "tfpp does not compare required_version with the version of OpenTofu"},
-    {"600", "OpenTofu rejects the prefix `resource.` in a moved block; tfpp accepts it"},
+    {"555", "OpenTofu points at the backend; tfpp points at the second block"},
     {"607", "OpenTofu's plan points at the array of moved blocks; tfpp points at the block"},
-    {"618", "OpenTofu's plan points at the removed block; tfpp points at the resource"},
-    {"623", "OpenTofu says \"Expected string expression\"; tfpp uses Terraform's summary"},
     {"624",
      "OpenTofu accepts a data source as the target of an import and then misses its provider; tfpp "
      "rejects the address"},
-    {"626", "OpenTofu validates and plans an import with an empty id; tfpp rejects it"},
     {"628", "OpenTofu points at the array of import blocks; tfpp points at the second import"},
-    {"645", "tfpp misses a second `lifecycle` in a removed block"},
-    {"713", "tfpp misses a removed block in an override file"},
     {"726", "OpenTofu's plan points at the variable; tfpp points at the value in the .tfvars file"},
-    {"822", "tfpp misses `terraform.applying` in an output that is not ephemeral"},
-    {"988", "tfpp misses an ephemeral value in an output that is not ephemeral"},
-    {"989", "tfpp misses an ephemeral value in an argument of a resource"},
 };
 
 /// Something that goes differently with one program than tfpp or a test expects. The test that
@@ -129,10 +98,6 @@ inline constexpr KnownBehavior known_behaviors[] = {
     {opentofu_1_11, "ephemeral resources in a plan",
      "OpenTofu lists the opening of an ephemeral resource in `resource_changes`, and tfpp counts "
      "it as a change"},
-    {terraform_1_15, "short circuits",
-     "`&&` and `||` ignore an invalid operand if the other one decides; tfpp reports it"},
-    {opentofu_1_11, "short circuits",
-     "`&&` and `||` ignore an invalid operand if the other one decides; tfpp reports it"},
     {terraform_1_15, R"({"run": [{"r": {}}, {"r": {}}]})",
      "both reject the second run, in different columns"},
     {opentofu_1_11, R"({"run": {"r": {"override_resource": [{"target": "terraform_data.a"},)",
@@ -158,22 +123,6 @@ inline constexpr KnownBehavior known_behaviors[] = {
      "the test's assertion refers to `run.NAME`, which OpenTofu reads as a resource"},
     {opentofu_1_11, R"({"run": [{"r": {}}, {"r": {}}]})",
      "OpenTofu's `validate` accepts two runs of one name"},
-    {terraform_1_15, R"({"moved": {"from": "list.x", "to": "terraform_data.b"}})",
-     "Terraform reads `list` as a prefix; tfpp reads it as a resource type"},
-    {opentofu_1_11, R"({"moved": {"from": "resource.t.a", "to": "terraform_data.b"}})",
-     "OpenTofu reads `resource` as a resource type; tfpp reads it as a prefix"},
-    {opentofu_1_11, R"({"moved": {"from": "resource.t", "to": "terraform_data.b"}})",
-     "OpenTofu reads `resource` as a resource type; tfpp reads it as a prefix"},
-    {opentofu_1_11, R"({"import": {"to": "resource.terraform_data.b", "id": "x"})",
-     "OpenTofu reads `resource` as a resource type; tfpp reads it as a prefix"},
-    {opentofu_1_11, R"({"moved": {"from": "ephemeral.t.a", "to": "terraform_data.b"}})",
-     "OpenTofu rejects the move of an ephemeral resource; tfpp accepts it"},
-    {opentofu_1_11, R"({"moved": {"from": "var.x", "to": "terraform_data.b"}})",
-     "OpenTofu accepts a reserved word as a resource type; tfpp rejects it"},
-    {opentofu_1_11, R"({"moved": {"from": "template.x", "to": "terraform_data.b"}})",
-     "OpenTofu accepts a reserved word as a resource type; tfpp rejects it"},
-    {opentofu_1_11, R"({"removed": {"from": "ephemeral.t.a"}})",
-     "OpenTofu rejects the ephemeral resource; tfpp reports an instance key"},
     {opentofu_1_11,
      R"({"removed": {"from": "data.t.a", "provisioner": {"local-exec": {"command": "x", "when": "destroy"}}}})",
      "OpenTofu crashes"},
@@ -232,6 +181,9 @@ inline constexpr KnownVerdict known_verdicts[] = {
     {.rule = "removed-object-exists",
      .fails_every_plan = true,
      .why = "`terraform validate` does not check moved and removed blocks"},
+    {.rule = "unknown-backend",
+     .fails_every_plan = true,
+     .why = "`terraform validate` does not read the backend before 1.15"},
     {.rule = "plan-type-mismatch",
      .fails_every_plan = true,
      .why = "`terraform validate` does not know the values of variables"},
@@ -257,7 +209,8 @@ inline constexpr KnownVerdict known_verdicts[] = {
      .why = "Terraform knows the name of the selected workspace; tfpp allows any name"},
     {.subject = "decode(",
      .why = "tfpp checks the signatures of the decoding functions but does not run them"},
-    {.subject = "decode_tfvars(", .why = "tfpp does not run the functions of providers"},
+    {.subject = "decode_tfvars(",
+     .why = "tfpp checks the syntax of the text but does not evaluate it"},
     {.summary = "function", .subject = "regex", .why = "tfpp does not parse regular expressions"},
     {.summary = "function", .subject = "cidr", .why = "tfpp does not parse IP addresses"},
     {.summary = "function", .subject = "format(", .why = "tfpp does not parse format strings"},

@@ -10,6 +10,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -28,6 +29,7 @@ class MinimumVersionSearch {
     always_ = errors(std::nullopt);
     // Some strings can be written only when the target is known.
     if (!is_writable_) always_ = errors(grammar::latest);
+    for (const auto& entry : always_) always_details_.insert(entry.second);
   }
 
   /// @throws Error if no version supports the configuration.
@@ -59,7 +61,8 @@ class MinimumVersionSearch {
   Errors errors(std::optional<grammar::Version> version) {
     CheckOptions options;
     // The version that a configuration declares may differ from the version it needs.
-    options.disabled = {std::string(rules::required_version.id)};
+    options.disabled = {std::string(rules::required_version.id),
+                        std::string(rules::unknown_backend.id)};
     if (version) options.target = Target{product_, *version};
     Errors out;
     is_writable_ = true;
@@ -74,7 +77,8 @@ class MinimumVersionSearch {
 
   bool has_all(grammar::Version version) {
     for (const auto& [key, detail] : errors(version)) {
-      if (always_.contains(key)) continue;
+      // The summary of an error may depend on the target.
+      if (always_.contains(key) || always_details_.contains(detail)) continue;
       missing_ = detail;
       return false;
     }
@@ -84,6 +88,7 @@ class MinimumVersionSearch {
   Product product_;
   const Check& check_;
   Errors always_{};
+  std::set<std::string> always_details_{};
   bool is_writable_ = true;
   std::string missing_{};
 };

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 // Compares `check` with the recorded verdicts of three programs (tools/record_cases.py). Errors
 // that need no provider must have the same summary and line, and valid cases must have no errors.
-// `TFPP_SHOW_AGREEMENT=1` prints the agreement rate.
+// The verdict must agree in 99 % of the cases, and never be a false alarm. `TFPP_SHOW_AGREEMENT=1`
+// prints the figures.
 #include "known_differences.hpp"
 #include "support/checked.hpp"
 #include "support/scratch_directory.hpp"
@@ -117,6 +118,7 @@ void compare_with(std::string_view title, Target program, std::string_view file,
       json::parse(tfpp_test::read_file(cases_folder / file), {}, {.max_depth = 100});
   std::size_t judged = 0;
   std::size_t agreed = 0;
+  std::size_t same_verdicts = 0;
   std::size_t plan_errors = 0;
   std::size_t excused = 0;
   for (const auto& [key, verdict] : verdicts.as_object()) {
@@ -133,8 +135,11 @@ void compare_with(std::string_view title, Target program, std::string_view file,
       ++judged;
       // `check` may report an error that `terraform validate` misses, if `terraform plan` has it.
       const json::value* plan = verdict.as_object().if_contains("plan");
-      const bool is_plan_error =
-          terraform.empty() && plan != nullptr && agree(own, recorded(*plan));
+      const Findings planned = plan == nullptr ? Findings() : recorded(*plan);
+      const bool is_confirmed = !terraform.empty() || !planned.empty();
+      BOOST_TEST((own.empty() || is_confirmed), "a false alarm: " << own);
+      if (own.empty() ? terraform.empty() : is_confirmed) ++same_verdicts;
+      const bool is_plan_error = terraform.empty() && agree(own, planned);
       if (is_plan_error) ++plan_errors;
       const bool is_same =
           is_plan_error || (terraform.empty() ? own.empty() : agree(own, terraform));
@@ -147,8 +152,10 @@ void compare_with(std::string_view title, Target program, std::string_view file,
   }
   BOOST_TEST(judged + std::size(needs_provider) == 594U);
   BOOST_TEST(excused == known.size());
+  BOOST_TEST(100 * same_verdicts >= 99 * judged);
   if (std::getenv("TFPP_SHOW_AGREEMENT") != nullptr) {
-    std::cout << "check agrees with " << title << " on " << agreed << " of " << judged << " cases ("
+    std::cout << "check agrees with " << title << " on the verdict in " << same_verdicts << " of "
+              << judged << " cases, and also on summary and line in " << agreed << " ("
               << agreed - plan_errors << " with validate, " << plan_errors << " with plan only)\n";
   }
 }

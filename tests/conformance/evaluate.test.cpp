@@ -8,6 +8,8 @@
 #include "support/terraform.hpp"
 #include <tfpp/evaluate/type_words.hpp>
 #include <tfpp/expr/native.hpp>
+#include <tfpp/grammar.hpp>
+#include <tfpp/grammar/feature_versions.hpp>
 
 #include <boost/json/serialize.hpp>
 #include <boost/json/string.hpp>
@@ -55,6 +57,8 @@ std::string in_template(std::string_view native) { return "${" + std::string(nat
 class Module {
  public:
   Module(bool has_variables) {
+    scope_.allow_short_circuits(
+        grammar::available(grammar::short_circuit_since, TerraformJudge::target()));
     for (const auto& [name, native] : locals) {
       scope_.set("local." + std::string(name), evaluated(in_template(native)).value);
       text_.emplace_back("local." + std::string(name));
@@ -94,12 +98,6 @@ class Module {
   json::object variables_{};
 };
 
-/// Returns whether `text` has an operator that this program may short-circuit, unlike tfpp.
-bool may_short_circuit(const std::string& text) {
-  return TerraformJudge::differs_in("short circuits") &&
-         (text.find("&&") != std::string::npos || text.find("||") != std::string::npos);
-}
-
 BOOST_AUTO_TEST_SUITE(terraform_evaluate, *tfpp_test::needs_terraform())
 
 BOOST_AUTO_TEST_CASE(agrees_with_terraform_on_an_operand_that_does_not_matter) {
@@ -107,9 +105,7 @@ BOOST_AUTO_TEST_CASE(agrees_with_terraform_on_an_operand_that_does_not_matter) {
   std::vector<std::size_t> starts;
   const auto answers =
       TerraformJudge::outputs({{"main.tf.json", module.file({"${can(false && null)}"}, starts)}});
-  const bool agrees =
-      answers.at("q0").as_bool() == evaluated("${false && null}", module.scope()).ok();
-  BOOST_TEST(agrees != TerraformJudge::differs_in("short circuits"));
+  BOOST_TEST(answers.at("q0").as_bool() == evaluated("${false && null}", module.scope()).ok());
 }
 
 BOOST_AUTO_TEST_CASE(agrees_with_terraform_on_the_values_of_random_expressions,
@@ -148,7 +144,6 @@ BOOST_AUTO_TEST_CASE(agrees_with_terraform_on_the_values_of_random_expressions,
         ++missed;
         continue;
       }
-      if (expected[i] == "fails" && may_short_circuit(texts[i])) continue;
       const Evaluated ours = evaluated(in_template(texts[i]), module.scope());
       BOOST_TEST(answer == json::value(expected[i]),
                  "TFPP_TEST_SEED=" << test_seed() << ' ' << texts[i] << " is "
@@ -211,7 +206,7 @@ BOOST_AUTO_TEST_CASE(agrees_with_terraform_on_the_errors_in_random_expressions,
                               return texts[i].find(each.text) != std::string::npos;
                             });
       known += is_known ? 1 : 0;
-      const bool is_right = is_subset || is_known || may_short_circuit(texts[i]);
+      const bool is_right = is_subset || is_known;
       missed += is_right && ours_said != theirs_said ? 1 : 0;
       BOOST_TEST(is_right);
       if (!is_right) {

@@ -13,7 +13,7 @@ BOOST_AUTO_TEST_SUITE(grammar_address_words)
 BOOST_AUTO_TEST_CASE(words_kinds_and_blocks_map_to_each_other) {
   for (const AddressRoot& root : address_roots) {
     BOOST_TEST((root_kind(root.word) == root.kind));
-    BOOST_TEST((root_word(root.kind) == root.word));
+    BOOST_TEST((root_word(root.kind) == (root.word == "tofu" ? "terraform" : root.word)));
     if (root.block == nullptr) continue;
     BOOST_TEST((find_address_root(*root.block) == &root));
     BOOST_TEST((&declaring_block(root.kind) == root.block));

@@ -40,7 +40,7 @@ class ConfigurationCheck {
     cycles_.finish(cycles);
     add(cycles);
     out.sort();
-    out.add(CheckDiagnostics(std::move(documents_)).report(problems_));
+    out.add(CheckDiagnostics(documents_).report(problems_));
     return out;
   }
 

@@ -3,6 +3,7 @@
 
 #include <tfpp/access.hpp>
 #include <tfpp/base/stable_sort.hpp>
+#include <tfpp/check/module/document_index.hpp>
 #include <tfpp/check/module/report.hpp>
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/evaluate/value_evaluator.hpp>
@@ -58,8 +59,9 @@ inline CheckPhase phase_of(const Finding& finding) noexcept {
 /// Converts problems to diagnostics: filters, locates and sorts them.
 class CheckDiagnostics {
  public:
-  explicit CheckDiagnostics(std::vector<const Document*> documents)
-      : documents_(std::move(documents)), places_(documents_.size()) {}
+  explicit CheckDiagnostics(const std::vector<const Document*>& documents) {
+    for (const Document* document : documents) documents_.add(*document);
+  }
 
   /// Returns the diagnostics sorted by file and position. Within a block, those that Terraform
   /// would report come first. Linear in the size of the affected documents, plus the size of the
@@ -113,16 +115,12 @@ class CheckDiagnostics {
 
   [[nodiscard]] Found found_at(CheckProblem& problem) const {
     Found out{.problem = &problem};
-    for (const Document* document : documents_) {
-      const std::uint32_t entry = entry_around(*document, problem.part.node);
-      if (entry == BlockTree::none && !is_in_header(*document, problem.part.node)) continue;
-      out.file = DocumentAccess::source(*document).name;
-      if (entry == BlockTree::none) break;
-      out.entry = entry + 1;
-      out.block = document->tape().at(document->tree().entry(entry).block);
-      if (problem.part.node != out.block) out.phase = phase_of(problem);
-      break;
-    }
+    const DocumentIndex::Found around = documents_.find(problem.part.node);
+    if (around.document != nullptr) out.file = DocumentAccess::source(*around.document).name;
+    if (around.entry == BlockTree::none) return out;
+    out.entry = around.entry + 1;
+    out.block = around.block().node();
+    if (problem.part.node != out.block) out.phase = phase_of(problem);
     return out;
   }
 
@@ -206,7 +204,8 @@ class CheckDiagnostics {
     Diagnostic diagnostic = to_diagnostic(problem);
     locate(diagnostic, problem.part);
     // Keep the secret out of logs.
-    if (problem.violates(rules::sensitive_argument)) diagnostic.snippet.clear();
+    if (problem.hides_source || problem.violates(rules::sensitive_argument))
+      diagnostic.snippet.clear();
     if (problem.related.node != nullptr) {
       Diagnostic there;
       locate(there, problem.related);
@@ -230,22 +229,17 @@ class CheckDiagnostics {
   }
 
   void locate(Diagnostic& diagnostic, const DocumentPart& part) {
-    for (std::size_t i = 0; i < documents_.size(); ++i) {
-      const Document& document = *documents_[i];
-      const std::uint32_t entry = entry_around(document, part.node);
-      if (entry == BlockTree::none && !is_in_header(document, part.node)) continue;
-      if (entry != BlockTree::none) {
-        const char* block = document.tape().at(document.tree().entry(entry).block);
-        diagnostic.address = BlockView(block).address();
-        diagnostic.path = path_within(block, part.node);
-      }
-      if (!places_[i]) places_[i].emplace(document);
-      const DocumentPlaces& places = *places_[i];
-      if (places.native()) adapt_to_native(diagnostic);
-      if (const auto span = places.find(part))
-        places.source().locate(diagnostic, span->begin, span->end);
-      return;
+    const DocumentIndex::Found around = documents_.find(part.node);
+    if (around.document == nullptr) return;
+    if (const BlockView block = around.block()) {
+      diagnostic.address = block.address();
+      diagnostic.path = path_within(block.node(), part.node);
     }
+    const DocumentPlaces& places =
+        places_.try_emplace(around.document, *around.document).first->second;
+    if (places.native()) adapt_to_native(diagnostic);
+    if (const auto span = places.find(part))
+      places.source().locate(diagnostic, span->begin, span->end);
   }
 
   /// Returns the path of a node in its block, such as `tags.Name`, or "" if it is not a value.
@@ -262,8 +256,8 @@ class CheckDiagnostics {
     return found == paths_.end() ? std::string() : found->second;
   }
 
-  std::vector<const Document*> documents_;
-  std::vector<std::optional<DocumentPlaces>> places_;
+  DocumentIndex documents_{};
+  std::unordered_map<const Document*, DocumentPlaces> places_{};
   /// The rules that comments silence, by block.
   std::unordered_map<const char*, std::vector<std::string>> silenced_{};
   const char* block_ = nullptr;

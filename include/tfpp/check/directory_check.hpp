@@ -4,6 +4,7 @@
 #include <tfpp/check/configuration.hpp>
 #include <tfpp/check/load_errors.hpp>
 #include <tfpp/check/module/folders.hpp>
+#include <tfpp/check/presentation.hpp>
 #include <tfpp/load_directory.hpp>
 
 #include <utility>
@@ -21,7 +22,7 @@ inline Diagnostics check_directory(const LoadedDirectory& loaded, const CheckOpt
       with_schemas(loaded, {.target = options.target, .schemas = schemas});
   Diagnostics out = enabled(directory.diagnostics(), options);
   const LoadErrors errors(out);
-  if (errors.are_fatal()) return out;
+  if (errors.are_fatal()) return presented(out, *directory, options.target);
   std::vector<const Document*> documents;
   for (const LoadedFile& file : directory.files()) documents.push_back(&file.document);
   const CheckedModule module = checked_module(directory, options.target, !errors.may_lack_blocks());
@@ -30,7 +31,7 @@ inline Diagnostics check_directory(const LoadedDirectory& loaded, const CheckOpt
   out.add(enabled(
       LoadErrors(out).elsewhere(ConfigurationCheck(adapted, module).run(std::move(documents))),
       options));
-  return out;
+  return presented(out, *directory, options.target);
 }
 
 }  // namespace detail

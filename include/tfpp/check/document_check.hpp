@@ -5,6 +5,7 @@
 #include <tfpp/check/configuration.hpp>
 #include <tfpp/check/load_errors.hpp>
 #include <tfpp/check/module/folders.hpp>
+#include <tfpp/check/presentation.hpp>
 #include <tfpp/load.hpp>
 #include <tfpp/rewrite.hpp>
 #include <tfpp/write.hpp>
@@ -65,7 +66,7 @@ class DocumentCheck {
       found.add(
           enabled(errors.elsewhere(ConfigurationCheck(options, module).run({&*loaded})), options_));
     }
-    return with_lines(std::move(found), *loaded);
+    return with_lines(presented(found, *loaded, target_), *loaded);
   }
 
   /// Adds the C++ line for each block that this program built.

@@ -11,6 +11,7 @@
 #include <tfpp/check/rules/computed_keys.hpp>
 #include <tfpp/check/rules/conditions.hpp>
 #include <tfpp/check/rules/cycles.hpp>
+#include <tfpp/check/rules/deprecations.hpp>
 #include <tfpp/check/rules/encryption.hpp>
 #include <tfpp/check/rules/evaluation.hpp>
 #include <tfpp/check/rules/features.hpp>
@@ -28,6 +29,7 @@
 #include <tfpp/check/rules/references.hpp>
 #include <tfpp/check/rules/schema_names.hpp>
 #include <tfpp/check/rules/settings.hpp>
+#include <tfpp/check/rules/static_contexts.hpp>
 #include <tfpp/check/rules/test_files.hpp>
 #include <tfpp/check/rules/unevaluated.hpp>
 #include <tfpp/check/rules/unused.hpp>
@@ -56,14 +58,20 @@ class ModuleCheck {
         problems_(options.disabled),
         overrides_(module),
         scope_(module, overrides_, ModulePlace::of(module.folder(), root.folder())),
-        child_modules_(module, overrides_, folders, problems_),
-        marks_(module, is_root_, child_modules_, overrides_, scope_, problems_) {}
+        child_modules_(module, overrides_, folders, problems_, is_root_),
+        marks_(module, is_root_, child_modules_, overrides_, scope_, problems_) {
+    scope_.read_outputs_with(
+        [this](const BlockView& call) { return child_modules_.called(call.label(0)); });
+  }
+  ModuleCheck(const ModuleCheck&) = delete;
+  ModuleCheck& operator=(const ModuleCheck&) = delete;
+  ~ModuleCheck() = default;
 
   [[nodiscard]] const ChildModuleCheck& child_modules() const noexcept { return child_modules_; }
 
   [[nodiscard]] CheckProblems run() {
     if (options_.lint) likely_mistakes_.emplace(module_, problems_);
-    settings_.check();
+    settings_.check(is_root_);
     schema_names_.check();
     EncryptionCheck(module_, problems_).check();
     MoveCheck(module_, folders_, problems_).check();
@@ -82,7 +90,7 @@ class ModuleCheck {
     PlanCheck(module_, is_root_, overrides_, scope_, child_modules_, options_.disabled, problems_)
         .check();
     if (options_.lint) unused_.check();
-    UnevaluatedParts(module_, child_modules_).soften(problems_.list());
+    UnevaluatedParts(module_, is_root_, child_modules_).soften(problems_.list());
     return std::move(problems_);
   }
 
@@ -107,6 +115,7 @@ class ModuleCheck {
     module_sources_.check(block);
     module_constants_.check(block);
     features_.check(block);
+    deprecations_.check(block);
     if (likely_mistakes_) {
       lint_.check(block);
       likely_mistakes_->check(block);
@@ -129,13 +138,33 @@ class ModuleCheck {
       lint_.check(position);
       likely_mistakes_->check(position);
     }
-    const TextRole role = role_at(position);
+    const TextRole role =
+        is_backend_template(position) ? TextRole::template_text : role_at(position);
     if (role != TextRole::native && role != TextRole::template_text) return;
+    if (is_literal_for_target(position)) return;
     const std::string_view text = text_of(position.value.node());
     const ParsedSyntax parsed =
         role == TextRole::template_text ? parse_template(text) : parse_expression(text);
     // The loader has already reported syntax errors.
     if (parsed.ok()) check_expression({position, role, parsed.tree()});
+  }
+
+  /// Only OpenTofu evaluates the strings in a backend's settings.
+  [[nodiscard]] bool is_backend_template(const ValuePosition& position) const {
+    constexpr grammar::Reading reading = grammar::Reading::backend_argument;
+    return module_.is_for_opentofu() && position.value.place().reading == reading &&
+           module_.has(grammar::expression_since(reading)) &&
+           role_of(read_node(position.value.node()), grammar::Reading::expression,
+                   position.is_key) == TextRole::template_text;
+  }
+
+  /// Returns whether only other versions than the target evaluate a value.
+  [[nodiscard]] bool is_literal_for_target(const ValuePosition& position) const {
+    if (!module_.target()) return false;
+    const grammar::Reading reading = position.value.place().reading;
+    if (is_live(reading) && !module_.evaluates(reading)) return true;
+    return !module_.has(grammar::import_id_expression_since) &&
+           position.value.place().role() == grammar::Role::import_id;
   }
 
   void check_expression(const CheckedExpression& expression) {
@@ -151,6 +180,8 @@ class ModuleCheck {
     child_modules_.check(expression);
     cycles_.check(expression);
     features_.check(expression);
+    deprecations_.check(expression);
+    static_contexts_.check(expression);
     if (likely_mistakes_) {
       lint_.check(expression);
       likely_mistakes_->check(expression);
@@ -174,7 +205,6 @@ class ModuleCheck {
   AddressCheck addresses_{module_, problems_};
   ProviderCheck providers_{module_, problems_};
   ModuleSourceCheck module_sources_{module_, problems_};
-  ModuleConstantCheck module_constants_{module_, overrides_, problems_};
   SettingsCheck settings_{module_, problems_};
   FeatureCheck features_{module_, problems_};
   LintCheck lint_{problems_};
@@ -184,6 +214,9 @@ class ModuleCheck {
   UnusedCheck unused_{module_, problems_};
   ChildModuleCheck child_modules_;
   MarkCheck marks_;
+  ModuleConstantCheck module_constants_{module_, overrides_, child_modules_, problems_};
+  DeprecationCheck deprecations_{module_, is_root_, overrides_, child_modules_, problems_};
+  StaticContextCheck static_contexts_{module_, is_root_, scope_, problems_};
   CycleCheck cycles_{module_, overrides_, problems_};
 };
 

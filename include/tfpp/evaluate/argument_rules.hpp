@@ -18,11 +18,13 @@ inline namespace v1 {
 namespace detail {
 
 /// Checks the `count` of a resource, data source or module.
-inline std::optional<Finding> check_count(const EvaluatedValue& value) {
+/// @param may_be_ephemeral true for OpenTofu
+inline std::optional<Finding> check_count(const EvaluatedValue& value,
+                                          bool may_be_ephemeral = false) {
   const Rule& rule = rules::invalid_count_argument;
   const Converted number = convert(value, EvaluatedType::number());
   if (!number.ok()) return Finding{rules::value_type, number.problem->about("count")};
-  if (has_mark(number.value.marks(), EvaluatedMarks::ephemeral)) {
+  if (!may_be_ephemeral && has_mark(number.value.marks(), EvaluatedMarks::ephemeral)) {
     return Finding{rule,
                    "count must not depend on an ephemeral value, because Terraform stores "
                    "the number of instances."};
@@ -127,13 +129,15 @@ inline std::optional<Finding> check_default(const EvaluatedValue& value, const T
 }
 
 /// Checks the `id` of an `import` block.
-inline std::optional<Finding> check_import_id(const EvaluatedValue& value) {
+/// @param may_be_empty true for OpenTofu, which leaves an empty ID to the provider
+inline std::optional<Finding> check_import_id(const EvaluatedValue& value,
+                                              bool may_be_empty = false) {
   const Rule& rule = rules::invalid_import_id;
   const Converted id = convert(value, EvaluatedType::string());
   if (!id.ok()) return Finding{rules::value_type, id.problem->about("id")};
   const std::string expected = "; it must be the provider's ID of the object to import.";
   if (id.value.is_null()) return Finding{rule, joined({"id is null", expected})};
-  if (!id.value.is_known() || !id.value.as_string().empty()) return std::nullopt;
+  if (may_be_empty || !id.value.is_known() || !id.value.as_string().empty()) return std::nullopt;
   return Finding{rule, joined({"id is empty", expected})};
 }
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/evaluate/convert.hpp>
+#include <tfpp/evaluate/quoted_text.hpp>
 #include <tfpp/evaluate/scope.hpp>
 #include <tfpp/evaluate/syntax_place.hpp>
 
@@ -29,7 +30,7 @@ class BaseEvaluator {
   using Problems = std::vector<EvaluationProblem>;
 
   BaseEvaluator(std::string_view source, EvaluationScope& scope, EvaluationBudget& budget) noexcept
-      : scope_(scope), budget_(budget), places_(source) {}
+      : scope_(scope), budget_(budget), places_(source), has_secret_(scope.hides_values()) {}
   ~BaseEvaluator() = default;
 
   /// Evaluates a child node. The result is unknown once the budget is exhausted.
@@ -112,7 +113,16 @@ class BaseEvaluator {
   // ---- Values
 
   Converted converted(const Value& value, const EvaluatedType& type) {
-    return convert(value, type, budget_);
+    Converted result = convert(value, type, budget_);
+    if (result.ok() || !has_secret_) return result;
+    result.problem->message = discreet(result.problem->message);
+    result.problem->path = discreet(result.problem->path);
+    return result;
+  }
+
+  /// Returns a message that quotes parts of values, or one without them if they may be secret.
+  [[nodiscard]] std::string discreet(const std::string& message) const {
+    return has_secret_ ? without_quoted_texts(message) : message;
   }
 
   EvaluationScope& scope_;
@@ -121,6 +131,8 @@ class BaseEvaluator {
   Problems problems_{};
   /// Errors that deserve a warning if they are suppressed, as in an untaken branch.
   Problems latent_{};
+  /// Whether a sensitive or ephemeral value has been computed. Its parts lose the mark in loops.
+  bool has_secret_;
 
  private:
   std::vector<Variable> variables_{};

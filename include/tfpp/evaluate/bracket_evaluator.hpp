@@ -217,7 +217,7 @@ class BracketEvaluator : public StepEvaluator {
       return;
     }
     report(*loop.key, rules::duplicate_object_key,
-           joined({"The key ", quoted_text(name),
+           joined({"The key ", discreet(quoted_text(name)),
                    " appears more than once. Make the keys unique, or write ... after the value to "
                    "group the values by key."}));
   }

@@ -7,9 +7,13 @@
 #include <tfpp/evaluate/function_rules.hpp>
 #include <tfpp/evaluate/provider_functions.hpp>
 #include <tfpp/evaluate/template_evaluator.hpp>
+#include <tfpp/evaluate/tfvars_text.hpp>
+#include <tfpp/evaluate/type_constraint.hpp>
 #include <tfpp/evaluate/type_words.hpp>
 #include <tfpp/expr/native.hpp>
+#include <tfpp/grammar/built_ins.hpp>
 #include <tfpp/grammar/feature_versions.hpp>
+#include <tfpp/syntax/type_checker.hpp>
 #include <tfpp/text/identifier.hpp>
 
 #include <algorithm>
@@ -38,6 +42,7 @@ class CallEvaluator : public TemplateEvaluator {
     if (signature == nullptr) return call_other(node, name);
     if (name == "try") return call_try(node);
     if (name == "can") return call_can(node, *signature);
+    if (name == "templatestring" && !has_usable_template(node)) return {};
     return call_signature(node, *signature);
   }
 
@@ -64,7 +69,8 @@ class CallEvaluator : public TemplateEvaluator {
 
   /// @param core_name the name without `core::`
   Value call_other(const SyntaxNode& node, std::string_view core_name) {
-    if (scope_.may_have_function(core_name)) return call_unknown(node);
+    if (scope_.may_have_function(core_name))
+      return grammar::takes_type(core_name) ? call_convert(node) : call_unknown(node);
     if (grammar::is_removed_function(core_name)) {
       report(places_.inner(node), rules::function_error,
              "The functions list and map were removed in Terraform 0.15. Use tolist([...]) or "
@@ -83,9 +89,11 @@ class CallEvaluator : public TemplateEvaluator {
     const std::string form = "provider::NAME::FUNCTION";
     const std::string_view first = name.substr(0, name.find("::"));
     if (first != "provider") {
-      return fail_provider(node, quoted_text(first) +
-                                     " is not a function namespace. Call a provider function as " +
-                                     form + ".");
+      return fail_provider(node,
+                           quoted_text(first) +
+                               " is not a function namespace. Call a provider function as " + form +
+                               ".",
+                           "Unknown function namespace");
     }
     const std::string_view space = name.substr(0, separator + 2);
     const std::size_t start = first.size() + 2;
@@ -99,8 +107,10 @@ class CallEvaluator : public TemplateEvaluator {
     }
     if (scope_.may_have_provider(provider))
       return call_provider(node, provider, name.substr(start + provider.size() + 2));
-    return fail_provider(node, joined({"The module does not declare the provider ",
-                                       quoted_text(provider), ". Add it to required_providers."}));
+    return fail_provider(node,
+                         joined({"The module does not declare the provider ", quoted_text(provider),
+                                 ". Add it to required_providers."}),
+                         "Unknown function provider");
   }
 
   Value call_provider(const SyntaxNode& node, std::string_view provider,
@@ -121,8 +131,11 @@ class CallEvaluator : public TemplateEvaluator {
     return {};
   }
 
-  Value fail_provider(const SyntaxNode& node, std::string detail) {
+  Value fail_provider(const SyntaxNode& node, std::string detail,
+                      std::string_view opentofu_summary = {}) {
     report(name_place(node), rules::unknown_provider_function, std::move(detail));
+    if (!opentofu_summary.empty() && scope_.product() == grammar::Product::opentofu)
+      problems_.back().summary = opentofu_summary;
     return {};
   }
 
@@ -158,6 +171,52 @@ class CallEvaluator : public TemplateEvaluator {
     if (outcome.failed()) return Value::boolean(false);
     return outcome.value.is_wholly_known() ? Value::boolean(true)
                                            : Value::unknown(EvaluatedType::boolean());
+  }
+
+  Value call_convert(const SyntaxNode& node) {
+    static constexpr FunctionParameter parameters[] = {{"value", "any", true}, {"type", "any"}};
+    const FunctionSignature signature{
+        .name = "convert", .result = "any", .count = 2, .own_parameters = parameters};
+    if (node.expands()) return {};
+    const std::optional<std::vector<Argument>> arguments = expanded_arguments(node);
+    if (!arguments || !has_right_count(node, signature, arguments->size())) return {};
+    bool failed = false;
+    const Value given = value(arguments->front().node, failed);
+    const std::optional<TypeConstraint> wanted = constraint_at(arguments->back().node);
+    if (failed || !wanted || !budget_.spend(given.weight())) return {};
+    Converted result = wanted->convert(given);
+    if (!result.ok())
+      fail_argument(arguments->front(), parameters[0], discreet(result.problem->text()));
+    return std::move(result.value);
+  }
+
+  /// Reads an argument that is a type constraint, or reports why it is not one.
+  std::optional<TypeConstraint> constraint_at(const SyntaxNode& node) {
+    const std::string_view source = places_.text(node);
+    if (!budget_.spend(source.size())) return std::nullopt;
+    const ParsedSyntax parsed = parse_expression(source);
+    if (!parsed.ok()) return std::nullopt;
+    std::vector<SyntaxProblem> errors;
+    TypeChecker<SyntaxTree>(parsed.tree(), source, errors).check();
+    if (errors.empty() && !node.has(enclosed) && !is_legacy_type(node))
+      return TypeConstraint(parsed.tree().root(), source);
+    report(node, rules::invalid_type,
+           "Expected a type such as number or list(string), without quotes or parentheses.");
+    problems_.back().summary = "Invalid type specification";
+    return std::nullopt;
+  }
+
+  /// Terraform takes the template of `templatestring` only from a reference. OpenTofu takes any
+  /// string.
+  bool has_usable_template(const SyntaxNode& call) {
+    if (call.empty() || call.expands() || scope_.product() != grammar::Product::terraform)
+      return true;
+    const SyntaxNode first = *call.begin();
+    if (first.kind() == SyntaxKind::reference && !first.has(enclosed)) return true;
+    report(places_.start(first), rules::invalid_function_argument,
+           "The template must be a plain reference, such as local.template. Move it to a local "
+           "value, or use the string as an ordinary template.");
+    return false;
   }
 
   // ---- arguments
@@ -263,6 +322,13 @@ class CallEvaluator : public TemplateEvaluator {
                        {CallProblem::no_argument,
                         "expected an object whose attributes are named like variables"});
     }
+    if (signature.name == "terraform.io/builtin/terraform::decode_tfvars" &&
+        values.front().has_content() && budget_.spend(values.front().as_string().size())) {
+      const std::string_view problem = TfvarsText::problem_of(values.front().as_string());
+      if (!problem.empty())
+        return fail_call(node, signature, arguments,
+                         {CallProblem::no_argument, std::string(problem)});
+    }
     const EvaluatedMarks marks = certain_marks(signature.name, values);
     if (has_dynamic && !FunctionRules::takes_unknown_type(signature.name))
       return Value().with_marks(marks);
@@ -311,11 +377,12 @@ class CallEvaluator : public TemplateEvaluator {
   Value fail_call(const SyntaxNode& node, const FunctionSignature& signature,
                   const std::vector<Argument>& arguments, const CallProblem& why) {
     if (why.argument != CallProblem::no_argument) {
-      fail_argument(arguments[why.argument], parameter(signature, why.argument), why.message);
+      fail_argument(arguments[why.argument], parameter(signature, why.argument),
+                    discreet(why.message));
       return {};
     }
     report(places_.inner(node), rules::function_error,
-           joined({"The arguments are invalid: ", why.message, "."}));
+           joined({"The arguments are invalid: ", discreet(why.message), "."}));
     return {};
   }
 };

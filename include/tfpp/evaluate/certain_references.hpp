@@ -28,7 +28,8 @@ inline void push_evaluated(std::vector<SyntaxNode>& nodes, const SyntaxNode& nod
     if (child.kind() == name) continue;
     if (child.kind() == splat) return;
     nodes.push_back(child);
-    if (is_first_only || is_loop) return;
+    if (is_first_only || is_loop || (node.kind() == call && grammar::takes_type(node.text())))
+      return;
   }
 }
 

@@ -31,7 +31,7 @@ class ConditionalEvaluator : public OperatorEvaluator {
       report({places_.whole(if_so).begin, places_.whole(if_not).end},
              rules::inconsistent_conditional,
              joined({"The two results have no type in common: ",
-                     conditional_mismatch(yes.value.type(), no.value.type()),
+                     discreet(conditional_mismatch(yes.value.type(), no.value.type())),
                      ". Convert one of them."}));
       return {};
     }

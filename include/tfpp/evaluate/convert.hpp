@@ -53,7 +53,7 @@ class Converter {
     if (value.type() == type.without_optional()) return {value, {}};
     if (!rules_.converts(value.type(), type)) {
       return {EvaluatedValue::unknown(),
-              ConversionProblem{mismatch(rules_, value.type(), type), {}}};
+              ConversionProblem{mismatch(rules_, value.type(), type, is_secret()), {}}};
     }
     std::optional<EvaluatedValue> result = apply(value, type);
     // An unknown part may determine the type of the other parts.
@@ -126,7 +126,8 @@ class Converter {
   /// Like `apply`, but without its precondition. The common type of several elements ignores nulls,
   /// so it may not fit their siblings.
   std::optional<Value> to_element(const Value& value, const EvaluatedType& type) {
-    if (!rules_.converts(value.type(), type)) return fail(mismatch(rules_, value.type(), type));
+    if (!rules_.converts(value.type(), type))
+      return fail(mismatch(rules_, value.type(), type, is_secret()));
     return apply(value, type);
   }
 
@@ -147,7 +148,7 @@ class Converter {
     std::string lower;
     for (const char c : text.substr(0, 8))
       lower += c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-    if (lower == "true" || lower == "false")
+    if ((lower == "true" || lower == "false") && !is_secret())
       return fail(joined({"expected a bool; write ", quoted_text(lower), " in lower case"}));
     return fail("expected a bool, but this string is neither \"true\" nor \"false\"");
   }
@@ -297,7 +298,12 @@ class Converter {
   static std::string index_step(std::size_t index) {
     return joined({"[", std::to_string(index), "]"});
   }
-  static std::string key_step(std::string_view key) { return joined({"[", quoted_text(key), "]"}); }
+  [[nodiscard]] std::string key_step(std::string_view key) const {
+    return joined({"[", is_secret() ? std::string(hidden_text) : quoted_text(key), "]"});
+  }
+  [[nodiscard]] bool is_secret() const noexcept {
+    return value_.deep_marks() != EvaluatedMarks::none;
+  }
 
   const EvaluatedValue& value_;
   EvaluationBudget& budget_;

@@ -33,7 +33,7 @@ class WithoutCalls : public TemplateEvaluator {
 template <class Calls>
 class Evaluator final : public Calls {
   using Value = EvaluatedValue;
-  using Calls::budget_, Calls::latent_, Calls::problems_;
+  using Calls::budget_, Calls::has_secret_, Calls::latent_, Calls::problems_;
 
  public:
   static constexpr std::size_t max_depth = 400;
@@ -57,6 +57,7 @@ class Evaluator final : public Calls {
     ++depth_;
     Value result = evaluated(node);
     --depth_;
+    if (result.has_content() && result.deep_marks() != EvaluatedMarks::none) has_secret_ = true;
     return result;
   }
   using Calls::value;

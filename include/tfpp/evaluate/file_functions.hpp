@@ -48,6 +48,7 @@ class TemplateScope final : public EvaluationScope {
   ReferencedFile file_at(std::string_view path) override { return module_.file_at(path); }
   bool may_short_circuit() override { return module_.may_short_circuit(); }
   bool may_render_templates() override { return false; }
+  bool hides_values() override { return module_.hides_values(); }
 
   /// Returns the first referenced variable that was not provided.
   [[nodiscard]] const std::optional<std::string>& missing() const noexcept { return missing_; }

@@ -36,21 +36,18 @@ class OperatorEvaluator : public BaseEvaluator {
     SyntaxNode::Iterator child = node.begin();
     const SyntaxNode left = *child;
     const SyntaxNode right = *++child;
-    bool left_failed = false;
-
-    Value a = value(left, left_failed);
+    Outcome first = attempt(left);
     Outcome second = attempt(right);
     const bool is_logical = operand_type(node.op()).is(EvaluatedKind::boolean);
-    if (is_logical && !left_failed && scope_.may_short_circuit() &&
-        (second.failed() || second.value.is_null())) {
-      const Converted first = converted(a, type);
-      const bool decides = first.ok() && !first.value.is_null() &&
-                           (!first.value.is_known() ||
-                            first.value.as_bool() == (node.op() == SyntaxOperator::logical_or));
-      if (decides) return first.value;
+    if (is_logical && scope_.may_short_circuit()) {
+      if (std::optional<Value> result = short_circuit(node.op(), first, second))
+        return std::move(*result);
     }
+    const bool left_failed = first.failed();
     const bool right_failed = second.failed();
+    report(std::move(first.problems));
     report(std::move(second.problems));
+    Value& a = first.value;
     Value& b = second.value;
     const bool is_equality =
         node.op() == SyntaxOperator::equal || node.op() == SyntaxOperator::not_equal;
@@ -75,6 +72,27 @@ class OperatorEvaluator : public BaseEvaluator {
   static EvaluatedType operand_type(SyntaxOperator op) {
     const bool is_logical = op == SyntaxOperator::logical_or || op == SyntaxOperator::logical_and;
     return is_logical ? EvaluatedType::boolean() : EvaluatedType::number();
+  }
+
+  /// Returns the result of `&&` or `||` if it makes an invalid or null operand irrelevant. Either
+  /// operand can decide, null counts as false, and both must convert to a bool.
+  std::optional<Value> short_circuit(SyntaxOperator op, const Outcome& left, const Outcome& right) {
+    const auto is_usable = [](const Outcome& one) { return !one.failed() && !one.value.is_null(); };
+    if (is_usable(left) && is_usable(right)) return std::nullopt;
+    const Converted a = converted(left.value, EvaluatedType::boolean());
+    const Converted b = converted(right.value, EvaluatedType::boolean());
+    if ((!a.ok() && !left.failed()) || (!b.ok() && !right.failed())) return std::nullopt;
+    const bool decisive = op == SyntaxOperator::logical_or;
+    const auto decides = [&](const Outcome& one, const Value& truth) {
+      if (one.failed() || !truth.is_known()) return false;
+      return (!truth.is_null() && truth.as_bool()) == decisive;
+    };
+    if (decides(left, a.value) || decides(right, b.value))
+      return Value::boolean(decisive).with_marks(a.value.marks() | b.value.marks());
+    const bool is_left_open = !left.failed() && !a.value.is_known();
+    const bool is_right_open = !left.failed() && !right.failed() && !b.value.is_known();
+    if (is_left_open || is_right_open) return Value::unknown(EvaluatedType::boolean());
+    return std::nullopt;
   }
 
   /// Converts an operand, or reports why that fails.

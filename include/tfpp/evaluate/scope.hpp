@@ -5,6 +5,7 @@
 #include <tfpp/diagnostic/finding.hpp>
 #include <tfpp/evaluate/provider_functions.hpp>
 #include <tfpp/evaluate/value.hpp>
+#include <tfpp/grammar/types.hpp>
 #include <tfpp/syntax/tree.hpp>
 
 #include <cstddef>
@@ -99,6 +100,13 @@ class EvaluationScope {
     static_cast<void>(type);
     return false;
   }
+
+  /// Returns the program that evaluates the expression. If it is unknown, an expression is valid
+  /// if either program accepts it.
+  virtual std::optional<grammar::Product> product() { return std::nullopt; }
+
+  /// Returns true if this scope provides secrets that have no mark. Messages then quote no values.
+  virtual bool hides_values() { return false; }
 };
 
 /// The result of evaluating an expression.

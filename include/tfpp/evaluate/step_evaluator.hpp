@@ -184,8 +184,9 @@ class StepEvaluator : public ConditionalEvaluator {
   }
   /// @param marks the marks of the value and the index; if there are any, the detail is hidden
   Value fail_missing(const SyntaxNode& step, EvaluatedMarks marks, std::string detail) {
-    return fail_index(
-        step, marks == EvaluatedMarks::none ? std::move(detail) : "There is no such element.");
+    return fail_index(step, marks == EvaluatedMarks::none && !has_secret_
+                                ? std::move(detail)
+                                : "There is no such element.");
   }
 
   Value element(const SyntaxNode& step, const Value& from, const Value& key) {

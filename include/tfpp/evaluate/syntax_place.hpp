@@ -23,6 +23,11 @@ class SyntaxPlaces {
   /// @param source the text that the tree was parsed from
   explicit SyntaxPlaces(std::string_view source) noexcept : source_(source) {}
 
+  /// Returns the text of a node, without the parentheses around it.
+  [[nodiscard]] std::string_view text(const SyntaxNode& node) const noexcept {
+    return source_.substr(node.begin_offset(), node.end_offset() - node.begin_offset());
+  }
+
   /// Returns the node's range with its enclosing parentheses and quotes.
   [[nodiscard]] SyntaxPlace whole(const SyntaxNode& node) const {
     return node.has(enclosed) ? around(inner(node)) : inner(node);

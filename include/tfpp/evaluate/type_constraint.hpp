@@ -99,6 +99,10 @@ class TypeConstraint {
     defaults_ = DefaultsReader(type.text()).read(parsed.tree().root());
   }
 
+  /// @param type a valid constraint that was parsed from `source`
+  TypeConstraint(const SyntaxNode& type, std::string_view source)
+      : type_(type_of_words(type)), defaults_(DefaultsReader(source).read(type)) {}
+
   /// Returns the type, with its optional attributes marked.
   [[nodiscard]] const EvaluatedType& type() const noexcept { return type_; }
 

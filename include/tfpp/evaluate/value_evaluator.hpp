@@ -136,9 +136,11 @@ class ValueEvaluator {
         is_known = false;
       } else if (const auto [place, is_new] = keys.emplace(name.value.as_string(), member.key);
                  !is_new) {
-        fail_key(member, rules::duplicate_object_attribute,
-                 joined({"The object already has the key ", quoted_text(place->first),
-                         ". Remove one of the two."}));
+        fail_key(
+            member, rules::duplicate_object_attribute,
+            joined({"The object already has the key ",
+                    scope_.hides_values() ? std::string(hidden_text) : quoted_text(place->first),
+                    ". Remove one of the two."}));
         problems_.back().earlier = place->second;
       } else {
         members.push_back({place->first, std::move(value)});

@@ -63,9 +63,13 @@ inline constexpr AddressRoot address_roots[] = {
     {.word = "count", .kind = AddressKind::count, .attributes = "index", .instance_key = "index"},
     {.word = "path", .kind = AddressKind::path, .attributes = "module root cwd"},
     {.word = "terraform", .kind = AddressKind::terraform, .attributes = "workspace applying"},
+    {.word = "tofu", .kind = AddressKind::terraform, .attributes = "workspace applying"},
     {.word = "self", .kind = AddressKind::self_, .names = 0},
 };
 
+/// OpenTofu's second name for `terraform`; see `grammar::tofu_object_since`. Terraform reads the
+/// word as an ordinary resource type.
+inline constexpr std::string_view tofu_root = "tofu";
 /// The root that names the triggering resource inside an action; see `grammar::caller_since`.
 inline constexpr std::string_view caller_root = "caller";
 
@@ -149,7 +153,7 @@ constexpr bool is_reserved_test_root(std::string_view word) noexcept {
 /// Returns whether a target address must write a resource of type `word` as `resource.word.name`.
 constexpr bool is_reserved_in_targets(std::string_view word) noexcept {
   const AddressRoot* root = find_address_root(word);
-  return root != nullptr ? root->names < 2 : is_reserved_root(word);
+  return root != nullptr ? root->names < 2 && word != tofu_root : is_reserved_root(word);
 }
 
 }  // namespace detail

@@ -57,6 +57,17 @@ inline constexpr Since data_store_since{{1, 16}, never};
 /// `&&` and `||` ignore the errors of an operand that cannot change the result.
 inline constexpr Since short_circuit_since{{1, 12}, {1, 10}};
 
+/// Expressions may refer to the object `tofu`, which has the attributes of `terraform`.
+inline constexpr Since tofu_object_since{never, {1, 8}};
+/// The backends `artifactory`, `etcd`, `etcdv3`, `manta` and `swift` no longer exist.
+inline constexpr Since removed_backends_since{{1, 3}};
+/// Validation, and not only initialization, rejects an unknown backend type.
+inline constexpr Since validated_backend_since{{1, 15}, never};
+/// `required_version` no longer limits the version of OpenTofu in every file.
+inline constexpr Since required_version_ignored_since{never, {1, 12}};
+/// An `import` block in a child module is not an error. It has no effect before
+/// `nested_imports_since`.
+inline constexpr Since tolerated_nested_imports_since{{1, 15}, never};
 /// Child modules may contain `import` blocks.
 inline constexpr Since nested_imports_since{{1, 16}, never};
 

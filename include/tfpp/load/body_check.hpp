@@ -56,7 +56,7 @@ class BodyCheck {
         // Terraform always names count before for_each.
         const bool is_swapped = property.listed->role == grammar::Role::count;
         report_combination(rules::excluded_argument, is_swapped ? property.listed->name : name,
-                           is_swapped ? name : property.listed->name, property.token);
+                           is_swapped ? name : property.listed->name, token_of_conflict(item));
       }
     }
   }
@@ -75,7 +75,9 @@ class BodyCheck {
           report_combination(rules::excluded_block, name, type, body_.token);
       }
     }
-    if (!is_single(*nested) || !has_earlier_block(parent, type)) return;
+    const bool is_limited =
+        is_single(*nested) || (body_.row == &grammar::removed_lifecycle_block && is_for_opentofu());
+    if (!is_limited || !has_earlier_block(parent, type)) return;
     reporter_.add({rules::repeated_block, repeated_block_summary(*parent.row, type),
                    joined({"Only one ", type, " block is allowed here."})},
                   body_.token);
@@ -88,6 +90,12 @@ class BodyCheck {
         *body_.row, tape_.at(body_.items), tape_.at(tape_.size()),
         [&](const grammar::Argument& argument) {
           if (!state_.context().has(argument.since)) return;
+          if (argument.role == grammar::Role::import_id && has_import_identity()) {
+            reporter_.add({rules::missing_argument, "Invalid import block",
+                           "An import block must set either \"id\" or \"identity\"."},
+                          body_.token);
+            return;
+          }
           reporter_.add({rules::missing_argument, joined({"The argument \"", argument.name,
                                                           "\" is required, but it is not set."})},
                         state_.token());
@@ -100,6 +108,25 @@ class BodyCheck {
   }
 
  private:
+  [[nodiscard]] bool is_for_opentofu() const noexcept {
+    return state_.context().target_or_default().product == grammar::Product::opentofu;
+  }
+
+  [[nodiscard]] bool has_import_identity() const noexcept {
+    return state_.context().target &&
+           state_.context().has(grammar::find_argument(grammar::import_block, "identity")->since);
+  }
+
+  /// Terraform points at the later of two conflicting arguments, and OpenTofu at the earlier.
+  [[nodiscard]] TokenIndex token_of_conflict(const char* earlier) const {
+    const grammar::Role role = state_.property().listed->role;
+    const bool is_repeating = role == grammar::Role::count || role == grammar::Role::for_each;
+    const SeenNames::Seen* seen =
+        body_.names.find(static_cast<std::size_t>(earlier - tape_.data()));
+    return is_repeating && is_for_opentofu() && seen != nullptr ? seen->token
+                                                                : state_.property().token;
+  }
+
   [[nodiscard]] bool has_earlier_block(const OpenBody& parent, std::string_view type) const {
     const char* end = tape_.at(body_.at);
     for (const char* item = tape_.at(parent.items); item != end; item = after_item(item)) {

@@ -1,11 +1,17 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/check_folder.hpp"
 #include "support/checked.hpp"
+#include "support/scratch_directory.hpp"
 #include <tfpp/check/module/data_files.hpp>
 
 #include <boost/test/unit_test.hpp>
 
+#include <filesystem>
 #include <string>
+
+#ifndef _WIN32
+#include <sys/stat.h>
+#endif
 
 namespace check_module_data_files_tests {
 
@@ -38,6 +44,17 @@ BOOST_AUTO_TEST_CASE(paths_that_depend_on_the_machine_are_unknown) {
   for (const char* path : {"~/nope", "/nope/nope", ".terraform/nope", "a.txt/nope"})
     BOOST_TEST(of("file(\"" + std::string(path) + "\")") == none, path);
 }
+
+#ifndef _WIN32
+BOOST_AUTO_TEST_CASE(pipes_and_devices_are_not_read) {
+  const ScratchDirectory folder;
+  BOOST_REQUIRE(mkfifo((folder.path() / "pipe").c_str(), 0600) == 0);
+  std::filesystem::create_symlink("/dev/zero", folder.path() / "zero");
+  tfpp::detail::ModuleDataFiles files(folder.path().string());
+  for (const char* name : {"pipe", "zero"})
+    BOOST_TEST((files.find(name).kind == tfpp::ReferencedFile::Kind::unknown), name);
+}
+#endif
 
 BOOST_AUTO_TEST_CASE(paths_of_modules_are_relative_to_the_root_module) {
   const std::string call = R"({"module":{"c":{"source":"./c"}}})";

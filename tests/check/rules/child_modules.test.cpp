@@ -97,7 +97,9 @@ BOOST_AUTO_TEST_CASE(child_modules_can_import_since_terraform_1_16) {
       "main.tf.json:1:12 import-in-child-module: Invalid import configuration\n";
   BOOST_TEST(tfpp_test::checked(files) == "");
   BOOST_TEST(tfpp_test::checked(files, tfpp_test::for_terraform(16)) == "");
-  BOOST_TEST(tfpp_test::checked(files, tfpp_test::for_terraform(15)) == rejected);
+  BOOST_TEST(tfpp_test::checked(files, tfpp_test::for_terraform(15)) ==
+             "main.tf.json:1:12 newer-feature: Import block is ignored\n");
+  BOOST_TEST(tfpp_test::checked(files, tfpp_test::for_terraform(14)) == rejected);
   BOOST_TEST(tfpp_test::checked(files, tfpp_test::for_opentofu(12)) == rejected);
 }
 

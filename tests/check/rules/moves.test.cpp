@@ -92,7 +92,7 @@ BOOST_AUTO_TEST_CASE(a_removed_object_must_not_be_declared) {
   BOOST_TEST(checked({{"main.tf.json", text}}, for_terraform(11)) ==
              "main.tf.json:1:36 removed-object-exists: Removed resource still exists\n");
   BOOST_TEST(checked({{"main.tf.json", text}}, for_opentofu(10)) ==
-             "main.tf.json:1:36 removed-object-exists: Removed resource block still exists\n");
+             "main.tf.json:1:51 removed-object-exists: Removed resource block still exists\n");
   BOOST_TEST(checked({{"main.tf.json", R"({"module":{"m":{"source":"a/b/c"}},
     "removed":{"from":"module.m"}})"}},
                      for_terraform(11)) ==

@@ -14,6 +14,7 @@
 
 #include <tfpp/access.hpp>
 #include <tfpp/base/similar_names.hpp>
+#include <tfpp/check/module/document_index.hpp>
 #include <tfpp/check/module/report.hpp>
 #include <tfpp/load.hpp>
 #include <tfpp/schema/module_schemas.hpp>
@@ -26,6 +27,7 @@
 #include <string>
 #include <string_view>
 #include <unordered_map>
+#include <unordered_set>
 #include <utility>
 #include <vector>
 
@@ -67,8 +69,10 @@ class CheckedModule {
         folder_(std::move(folder)),
         is_whole_(is_whole),
         schemas_(std::make_unique<ModuleSchemas>(merged, supplied_schemas(merged), target)) {
-    for (const CheckedFile& file : files_)
+    for (const CheckedFile& file : files_) {
+      documents_.add(*file.document);
       if (file.document->kind() == FileKind::query) schemas_->add_blocks(*file.document);
+    }
     for (const BlockView& provider : merged.blocks(grammar::provider_block.name))
       providers_.emplace(joined({provider.label(0), " ", alias_of(provider.node())}), provider);
     for (const BlockView& check : merged.blocks(grammar::check_block.name)) {
@@ -79,6 +83,10 @@ class CheckedModule {
 
   [[nodiscard]] const Document& merged() const noexcept { return merged_; }
   [[nodiscard]] const std::vector<CheckedFile>& files() const noexcept { return files_; }
+  /// Returns the file and the top-level block that contain `node`. Logarithmic.
+  [[nodiscard]] DocumentIndex::Found around(const char* node) const {
+    return documents_.find(node);
+  }
   /// Returns the schemas with which the module was loaded, and that of the built-in provider.
   [[nodiscard]] const ModuleSchemas& schemas() const noexcept { return *schemas_; }
   /// Returns the product and version to check against, if any.
@@ -89,6 +97,14 @@ class CheckedModule {
   }
   [[nodiscard]] bool is_for_opentofu() const noexcept {
     return target_ && target_->product == Product::opentofu;
+  }
+  /// Returns whether the target is a version of Terraform. False without a target.
+  [[nodiscard]] bool is_for_terraform() const noexcept {
+    return target_ && target_->product == Product::terraform;
+  }
+  /// Returns whether the target evaluates the expressions in a value with this reading.
+  [[nodiscard]] bool evaluates(grammar::Reading reading) const noexcept {
+    return is_live(reading) && has(grammar::expression_since(reading));
   }
   /// Returns the module's directory, or "" for documents in memory.
   [[nodiscard]] const std::string& folder() const noexcept { return folder_; }
@@ -143,6 +159,32 @@ class CheckedModule {
     return known->second;
   }
 
+  /// Returns whether a word that became a keyword in some version is a resource type. Without a
+  /// target, it is if the module declares such a resource. Constant time on average.
+  [[nodiscard]] bool reads_as_resource_type(std::string_view type, grammar::Since keyword) const {
+    if (target_) return !has(keyword);
+    if (!resource_types_) {
+      resource_types_.emplace();
+      for (const BlockView& block : merged_.blocks(grammar::resource_block.name))
+        resource_types_->insert(block.label(0));
+    }
+    return resource_types_->contains(type);
+  }
+
+  /// Like `suggestion`, for candidates that this module declares. Each call reads all of them, so
+  /// only the first `most_suggestions` calls give a hint.
+  template <class ForEach>
+  [[nodiscard]] std::string suggest(std::string_view name, const ForEach& for_each) const {
+    return ++suggestions_ > most_suggestions ? std::string() : suggestion(name, for_each);
+  }
+  /// Suggests the name of a block of this type.
+  [[nodiscard]] std::string suggest_label(const grammar::BlockType& row,
+                                          std::string_view name) const {
+    return suggest(name, [&](const auto& consider) {
+      for (const BlockView& block : merged_.blocks(row.name)) consider(block.label(0));
+    });
+  }
+
   /// Returns ` Did you mean "env"?` for the candidate closest to `name`, or "" if no candidate is
   /// close. `for_each(consider)` supplies the candidates.
   template <class ForEach>
@@ -156,6 +198,8 @@ class CheckedModule {
   }
 
  private:
+  static constexpr std::size_t most_suggestions = 100;
+
   const Document& merged_;
   BlockFinder finder_;
   std::vector<CheckedFile> files_;
@@ -163,10 +207,23 @@ class CheckedModule {
   std::string folder_;
   bool is_whole_;
   std::unique_ptr<ModuleSchemas> schemas_;
+  DocumentIndex documents_{};
   std::unordered_map<std::string, ScopedData> scoped_{};
   std::unordered_map<std::string, BlockView> providers_{};
   mutable std::unordered_map<const char*, Repetition> repetitions_{};
+  mutable std::optional<std::unordered_set<std::string_view>> resource_types_{};
+  mutable std::size_t suggestions_ = 0;
 };
+
+/// Returns whether a literal `true` or `false` argument is true.
+inline bool is_flag_set(const BlockView& block, std::string_view flag) {
+  return block.get(flag).try_as<bool>().value_or(false);
+}
+
+/// Returns whether the value of a variable must stay out of messages.
+inline bool is_secret_variable(const BlockView& variable) {
+  return is_flag_set(variable, "sensitive") || is_flag_set(variable, "ephemeral");
+}
 
 /// A parsed expression or template and its position. Valid only during the call that receives it.
 struct CheckedExpression {

@@ -24,6 +24,8 @@ class Overrides {
         last_[key(block, "")] = block.node();
         blocks_[block.address()].push_back(block);
         add(block, block);
+        for (const ArgumentView& argument : block.arguments())
+          values_.insert_or_assign(key(block, argument.name), argument.value);
       }
     }
   }
@@ -68,8 +70,13 @@ class Overrides {
   }
   /// Returns the effective value of an argument, from whichever file sets it last.
   [[nodiscard]] ValueReader get(const BlockView& block, std::string_view argument) const {
-    const char* last = find(block, argument);
-    return last == nullptr ? block.get(argument) : BlockView(last).get(argument);
+    if (find(block, argument) == nullptr) return block.get(argument);
+    const auto found = values_.find(key(block, argument));
+    return found == values_.end() ? ValueReader() : found->second;
+  }
+  /// Like the above, for an argument that `block` sets. Constant time on average.
+  [[nodiscard]] ValueReader get(const BlockView& block, const ArgumentView& argument) const {
+    return replace(block, argument.name) ? get(block, argument.name) : argument.value;
   }
   /// Returns whether nested blocks of this type are merged rather than replaced.
   static bool is_merged(const grammar::BlockType& row) noexcept {
@@ -105,6 +112,8 @@ class Overrides {
 
   std::unordered_map<std::string, const char*> last_{};
   std::unordered_map<std::string, std::vector<BlockView>> blocks_{};
+  /// The last value of each argument of a top-level block.
+  std::unordered_map<std::string, ValueReader> values_{};
 };
 
 }  // namespace detail

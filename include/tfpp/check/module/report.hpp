@@ -24,6 +24,8 @@ struct CheckProblem : Finding {
   /// An optional second location, and its caption.
   DocumentPart related{};
   std::string related_note{};
+  /// Whether the source line contains a secret, and so is not shown.
+  bool hides_source = false;
 };
 
 inline bool is_one_of(const std::vector<std::string>& list, std::string_view text) noexcept {
@@ -44,6 +46,12 @@ class CheckProblems {
     finding.severity = severity;
     add({std::move(finding), part});
   }
+  /// Adds an error at a value.
+  /// @param is_secret whether the source line must not be shown
+  void add_at_value(Finding finding, const DocumentPart& part, bool is_secret) {
+    add({std::move(finding), part, {}, {}, is_secret});
+  }
+
   /// Returns whether further problems are dropped. The limit is higher than the number reported,
   /// because rules do not run in source order and the earliest problems must be kept.
   [[nodiscard]] bool is_full() const noexcept { return list_.size() >= most; }

@@ -6,6 +6,7 @@
 #include <tfpp/check/module/overrides.hpp>
 #include <tfpp/check/module/reference_steps.hpp>
 #include <tfpp/check/module/schema_types.hpp>
+#include <tfpp/check/module/used_providers.hpp>
 #include <tfpp/check/module/value_references.hpp>
 #include <tfpp/evaluate/type_constraint.hpp>
 #include <tfpp/evaluate/value_evaluator.hpp>
@@ -116,6 +117,9 @@ class ModuleScope : public EvaluationScope {
       case AddressKind::path:
         return {path(name), 1};
       case AddressKind::terraform:
+        if (steps[0] == tofu_root &&
+            module_.reads_as_resource_type(tofu_root, grammar::tofu_object_since))
+          return {};
         return {name == applying_attribute ? applying()
                                            : EvaluatedValue::unknown(EvaluatedType::string()),
                 1};
@@ -129,6 +133,10 @@ class ModuleScope : public EvaluationScope {
     return !name.starts_with("provider::") && grammar::function_since(name) != grammar::Since();
   }
   bool may_short_circuit() override { return module_.has(grammar::short_circuit_since); }
+
+  std::optional<Product> product() override {
+    return module_.target() ? std::optional(module_.target()->product) : std::nullopt;
+  }
 
   bool may_have_provider(std::string_view local_name) override {
     if (!module_.is_whole() || !module_.has(grammar::scoped_functions_since)) return true;
@@ -149,6 +157,9 @@ class ModuleScope : public EvaluationScope {
   }
 
   [[nodiscard]] SchemaTypes& types() noexcept { return types_; }
+
+  /// Gives the outputs of the modules that `child_of` finds the types that they declare.
+  void read_outputs_with(ChildLookup child_of) { child_of_ = std::move(child_of); }
 
   /// Announces that the following values belong to this top-level block.
   virtual void enter(const BlockView& /*block*/) {}
@@ -224,12 +235,28 @@ class ModuleScope : public EvaluationScope {
   /// A module with `count` is a list, whatever its outputs are.
   [[nodiscard]] ReferencedValue module(std::string_view name, const ReferenceSteps& steps) const {
     const BlockView call = module_.find(grammar::module_block.name, {name});
+    if (std::optional<ReferencedValue> output = typed_output(call, steps))
+      return std::move(*output);
     const bool is_indexed = steps.is_key(2) || (steps.size() == 2 && steps.rest() &&
                                                 steps.rest()->kind() == SyntaxKind::index);
     const bool has_step = is_indexed || steps.is_name(2);
     if (!call || !module_.repetition_of(call).has_count || !has_step) return {};
     const EvaluatedType element = is_indexed ? EvaluatedType() : EvaluatedType::object({});
     return {EvaluatedValue::unknown(EvaluatedType::list(element)), 1};
+  }
+
+  [[nodiscard]] std::optional<ReferencedValue> typed_output(const BlockView& call,
+                                                            const ReferenceSteps& steps) const {
+    const CheckedModule* child = call && child_of_ ? child_of_(call) : nullptr;
+    if (child == nullptr) return std::nullopt;
+    const auto [has_count, has_for_each] = module_.repetition_of(call);
+    const std::size_t name = has_count || has_for_each ? 3 : 2;
+    const auto key = has_count ? ReferenceSteps::Kind::number_key : ReferenceSteps::Kind::text_key;
+    if (!steps.is_name(name) || (name == 3 && steps.kind(2) != key)) return std::nullopt;
+    const BlockView output = child->find(grammar::output_block.name, {steps[name]});
+    if (!output || !output.get("type")) return std::nullopt;
+    const EvaluatedType type = constraint_of(output.get("type")).type().without_optional();
+    return ReferencedValue{EvaluatedValue::unknown(type), name};
   }
 
   /// Returns the value of an ephemeral resource. An undeclared resource is left unmarked to avoid
@@ -273,6 +300,7 @@ class ModuleScope : public EvaluationScope {
   ModuleDataFiles files_;
   EvaluationBudget budget_;
   SchemaTypes types_{};
+  ChildLookup child_of_{};
   std::vector<std::pair<std::string_view, EvaluatedValue>> iterators_{};
   std::unordered_map<std::string, Local> locals_{};
   std::unordered_map<std::string, EvaluatedValue> variables_{};

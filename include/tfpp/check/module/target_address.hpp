@@ -101,14 +101,16 @@ class TargetReader {
   bool read_resource_instance() {
     address_.kind = AddressKind::resource;
     const std::string_view word = steps_[at_];
-    if (is_resource_mode(root_kind(word))) {
+    // OpenTofu has neither the prefix `resource.` nor reserved words.
+    const bool is_type = module_.is_for_opentofu() && root_kind(word) == AddressKind::resource;
+    const bool is_list = word == grammar::list_block.name && module_.has(grammar::list_block.since);
+    if (is_resource_mode(root_kind(word)) && !is_type) {
       address_.kind = root_kind(word);
       ++at_;
-    } else if (word == grammar::list_block.name && steps_.size() - at_ > 2 &&
-               module_.has(grammar::list_block.since)) {
+    } else if (is_list && (module_.target() || steps_.size() - at_ > 2)) {
       address_.kind = AddressKind::unknown;
       ++at_;
-    } else if (is_reserved_in_targets(word)) {
+    } else if (is_reserved_in_targets(word) && !module_.is_for_opentofu()) {
       return fail_address(
           joined({"Expected the address of a resource or module, but \"", word,
                   "\" is a reserved word. If it is a resource type, write resource.", word, "."}),
@@ -134,6 +136,11 @@ class TargetReader {
     if (root_kind(steps_[at_]) == AddressKind::data) {
       address_.kind = AddressKind::data;
       ++at_;
+    } else if (root_kind(steps_[at_]) == AddressKind::ephemeral && module_.is_for_opentofu() &&
+               module_.has(grammar::ephemeral_block.since)) {
+      return fail({rules::removed_data, "Ephemeral resource address is not allowed",
+                   "Ephemeral resources are never stored, so they do not need a removed block."},
+                  at_);
     }
     if (!read_type_and_name()) return false;
     if (at_ != steps_.size()) {

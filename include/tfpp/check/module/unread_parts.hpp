@@ -142,14 +142,16 @@ class UnreadParts {
   }
 
   Position position_of(const SourceRange& range) {
-    for (const CheckedFile& file : module_.files()) {
-      const Document& document = *file.document;
-      if (document.kind() == FileKind::configuration &&
-          DocumentAccess::source(document).name == range.file)
-        return position_in(document, range.start.offset);
+    if (named_.empty()) {
+      for (const CheckedFile& file : module_.files()) {
+        if (file.document->kind() == FileKind::configuration)
+          named_.emplace(DocumentAccess::source(*file.document).name, file.document);
+      }
     }
-    return {};
+    const auto found = named_.find(range.file);
+    return found == named_.end() ? Position() : position_in(*found->second, range.start.offset);
   }
+
   Position position_in(const Document& document, std::size_t offset) {
     const DocumentPlaces& places = places_.try_emplace(&document, document).first->second;
     const std::uint32_t index = places.entry_at(offset);
@@ -179,6 +181,7 @@ class UnreadParts {
   Overrides overrides_;
   ProviderUsage providers_;
   std::unordered_map<const Document*, DocumentPlaces> places_{};
+  std::unordered_map<std::string_view, const Document*> named_{};
 };
 
 }  // namespace detail

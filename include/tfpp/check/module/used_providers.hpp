@@ -64,6 +64,7 @@ class UsedProviders {
 
   [[nodiscard]] const ProviderKeys& keys() const noexcept { return keys_; }
   [[nodiscard]] bool has(const std::string& key) const { return used_.contains(key); }
+  [[nodiscard]] const std::unordered_set<std::string>& all() const noexcept { return used_; }
 
  private:
   /// @param type the resource type, whose prefix names the default provider
@@ -97,29 +98,32 @@ class ProviderUsage {
  private:
   bool find_use(const BlockView& provider) {
     if (!module_.is_whole()) return true;
-    if (!used_) used_.emplace(module_);
+    if (!used_) {
+      used_.emplace(module_);
+      for (const BlockView& call : module_.merged().blocks(grammar::module_block.name))
+        add_call(call);
+    }
     const std::string_view alias = alias_of(provider.node());
     const std::string key = used_->keys().key({provider.label(0), alias});
-    if (used_->has(key)) return true;
-    for (const BlockView& call : module_.merged().blocks(grammar::module_block.name))
-      if (may_be_used_by(call, key, alias.empty())) return true;
-    return false;
+    return has_unknown_child_ || used_->has(key) || passed_.contains(key) ||
+           (alias.empty() && inherited_.contains(key));
   }
 
-  /// Returns whether a child module may use a configuration that it is passed or inherits.
-  bool may_be_used_by(const BlockView& call, const std::string& key, bool is_default) {
+  /// Records the configurations that a child module is passed or inherits, and uses.
+  void add_call(const BlockView& call) {
     const CheckedModule* child = child_of_ ? child_of_(call) : nullptr;
     const bool is_known = child != nullptr && child->is_whole() &&
                           child->merged().blocks(grammar::module_block.name).begin() ==
                               child->merged().blocks(grammar::module_block.name).end();
-    if (!is_known) return true;
-    const UsedProviders& used = children_.try_emplace(child, *child).first->second;
-    if (is_default && used.has(key)) return true;
+    has_unknown_child_ = has_unknown_child_ || !is_known;
+    if (has_unknown_child_) return;
+    const auto [at, is_new] = children_.try_emplace(child, *child);
+    const UsedProviders& used = at->second;
+    if (is_new) inherited_.insert(used.all().begin(), used.all().end());
     for (const ObjectMember& member : call.get("providers").members()) {
-      if (used_->keys().key(provider_name(text_in(member.value))) != key) continue;
-      if (used.has(used.keys().key(provider_name(member.name)))) return true;
+      if (used.has(used.keys().key(provider_name(member.name))))
+        passed_.insert(used_->keys().key(provider_name(text_in(member.value))));
     }
-    return false;
   }
 
   const CheckedModule& module_;
@@ -127,6 +131,9 @@ class ProviderUsage {
   std::optional<UsedProviders> used_{};
   /// The configurations that each child module uses.
   std::unordered_map<const CheckedModule*, UsedProviders> children_{};
+  std::unordered_set<std::string> passed_{};
+  std::unordered_set<std::string> inherited_{};
+  bool has_unknown_child_ = false;
   /// Caches `is_used` for each provider block.
   std::unordered_map<const char*, bool> known_{};
 };

@@ -5,8 +5,12 @@
 
 #include <tfpp/access.hpp>
 #include <tfpp/expr/references.hpp>
+#include <tfpp/grammar/built_ins.hpp>
+#include <tfpp/grammar/type_keywords.hpp>
 
+#include <optional>
 #include <string_view>
+#include <unordered_set>
 #include <vector>
 
 namespace tfpp {
@@ -44,6 +48,35 @@ void for_each_reference_in(const ValueReader& value, const Found& found, bool is
                        });
   });
 }
+
+/// Recognizes the type keywords in the second argument of `convert`, which look like references.
+class TypeArguments {
+ public:
+  explicit TypeArguments(const SyntaxTree& tree) noexcept : tree_(tree) {}
+
+  /// @param reference a node of the tree
+  bool contain(const SyntaxNode& reference) {
+    if (!reference.empty() || !grammar::is_complete_type(grammar::type_keyword(reference.text())))
+      return false;
+    if (!words_) collect();
+    return words_->contains(reference.index());
+  }
+
+ private:
+  void collect() {
+    words_.emplace();
+    visit(tree_.root(), [&](const SyntaxNode& node) {
+      if (node.kind() != SyntaxKind::call || !grammar::takes_type(node.text()) || node.empty())
+        return;
+      SyntaxNode::Iterator type = node.begin();
+      if (++type == node.end() || words_->contains((*type).index())) return;
+      visit(*type, [&](const SyntaxNode& part) { words_->insert(part.index()); });
+    });
+  }
+
+  const SyntaxTree& tree_;
+  std::optional<std::unordered_set<SyntaxIndex>> words_{};
+};
 
 /// Returns whether a value contains a reference. Linear.
 inline bool refers_to_anything(const ValueReader& value) {

@@ -130,7 +130,7 @@ class ActionTriggerCheck {
     return true;
   }
   void report_undeclared(const CheckedExpression& expression, const std::string& name) {
-    const std::string suggestion = CheckedModule::suggestion(name, [&](const auto& consider) {
+    const std::string suggestion = module_.suggest(name, [&](const auto& consider) {
       for (const BlockView& action : module_.merged().blocks(grammar::action_block.name))
         consider(joined({action.label(0), ".", action.label(1)}));
     });

@@ -61,6 +61,13 @@ class AddressCheck {
     const std::optional<TargetAddress> source = read_instance(from);
     const std::optional<TargetAddress> target = read_instance(to);
     if (!source || !target) return;
+    if (module_.is_for_opentofu() &&
+        (source->kind == AddressKind::ephemeral || target->kind == AddressKind::ephemeral)) {
+      return problems_.add({rules::moved_kinds, "Invalid \"moved\" address",
+                            "Ephemeral resources are never stored, so they cannot be moved. Remove "
+                            "the block."},
+                           {block.node()});
+    }
     const bool is_module = source->kind == AddressKind::module;
     if (is_module == (target->kind == AddressKind::module)) return;
     problems_.add(
@@ -196,11 +203,7 @@ class AddressCheck {
           "the provider configuration in \"providers\" of the module call.");
     }
     if (!module_.is_whole() || module_.find(grammar::module_block.name, {address.call})) return;
-    const std::string suggestion =
-        CheckedModule::suggestion(address.call, [&](const auto& consider) {
-          for (const BlockView& call : module_.merged().blocks(grammar::module_block.name))
-            consider(call.label(0));
-        });
+    const std::string suggestion = module_.suggest_label(grammar::module_block, address.call);
     report_import(block, {rules::import_target, joined({"The module call \"", address.call,
                                                         "\" is not declared.", suggestion})});
   }

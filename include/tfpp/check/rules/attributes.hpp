@@ -180,9 +180,8 @@ class AttributeCheck {
     if (attribute.is_write_only() || !is_ephemeral_outside_write_only(attribute.type(), value))
       return false;
     const std::optional<SchemaKind> kind = schema_kind_of(block_.row());
-    return !module_.is_for_opentofu() &&
-           (kind == SchemaKind::resource || kind == SchemaKind::data_source ||
-            kind == SchemaKind::action);
+    return kind == SchemaKind::resource || kind == SchemaKind::data_source ||
+           kind == SchemaKind::action;
   }
 
   static bool is_ephemeral_outside_write_only(SchemaType type, const EvaluatedValue& value) {

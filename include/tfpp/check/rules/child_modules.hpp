@@ -6,6 +6,7 @@
 #include <tfpp/check/module/module.hpp>
 #include <tfpp/check/module/overrides.hpp>
 #include <tfpp/check/module/reference_steps.hpp>
+#include <tfpp/check/module/static_scope.hpp>
 #include <tfpp/check/rules/passed_providers.hpp>
 #include <tfpp/evaluate/certain_references.hpp>
 #include <tfpp/grammar/address_words.hpp>
@@ -15,6 +16,8 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <unordered_map>
@@ -30,13 +33,15 @@ namespace detail {
 class ChildModuleCheck {
  public:
   /// @param folders the cache that loads the child modules
+  /// @param is_root whether computed sources may use the values of the module's variables
   ChildModuleCheck(const CheckedModule& module, const Overrides& overrides, ModuleFolders& folders,
-                   CheckProblems& problems)
+                   CheckProblems& problems, bool is_root = false)
       : module_(module),
         folders_(folders),
         problems_(problems),
         overrides_(overrides),
-        providers_(module) {
+        providers_(module),
+        is_root_(is_root) {
     if (module.folder().empty()) return;
     for (const CheckedFile& file : module.files()) {
       if (file.document->kind() != FileKind::configuration || file.is_override) continue;
@@ -75,15 +80,7 @@ class ChildModuleCheck {
     for (const CheckedFile& file : module_.files()) {
       if (file.document->kind() != FileKind::configuration) continue;
       for (const BlockView& block : file.document->blocks()) {
-        if (&block.row() == &grammar::import_block && !module_.has(grammar::nested_imports_since)) {
-          problems_.add(
-              {rules::import_in_child_module,
-               joined(
-                   {grammar::unavailable_text("an import block in a child module",
-                                              grammar::nested_imports_since, *module_.target()),
-                    " Move the block to the root module, and use the resource's full address."})},
-              {block.node()});
-        }
+        if (&block.row() == &grammar::import_block) check_nested_import(block);
         for (const BlockView& backend : block.blocks(grammar::backend_block.name)) {
           if (&backend.row() != &grammar::backend_block) continue;
           problems_.add({rules::backend_in_child_module,
@@ -100,6 +97,8 @@ class ChildModuleCheck {
     const auto found = call_indexes_.find(std::string(call));
     return found == call_indexes_.end() ? nullptr : calls_[found->second].child;
   }
+
+  [[nodiscard]] bool has_calls() const noexcept { return !calls_.empty(); }
 
   /// Calls `found(call, module)` for each call whose module loaded without errors.
   template <class Found>
@@ -125,22 +124,48 @@ class ChildModuleCheck {
     const CheckedModule* child;
   };
 
+  void check_nested_import(const BlockView& block) {
+    if (module_.has(grammar::nested_imports_since)) return;
+    const std::string detail =
+        joined({grammar::unavailable_text("an import block in a child module",
+                                          grammar::nested_imports_since, *module_.target()),
+                " Move the block to the root module, and use the resource's full address."});
+    if (!module_.has(grammar::tolerated_nested_imports_since))
+      return problems_.add({rules::import_in_child_module, detail}, {block.node()});
+    problems_.add({rules::newer_feature, "Import block is ignored", detail}, {block.node()},
+                  Severity::warning);
+  }
+
+  /// Returns whether the target computes a source instead of reading it as it is written.
+  [[nodiscard]] bool is_computed(const ValueReader& source) const {
+    return source && may_refer_to_anything(source.node()) &&
+           module_.evaluates(grammar::Reading::module_address);
+  }
+
+  std::optional<std::string> source_text(const ValueReader& source) {
+    if (is_computed(source)) {
+      if (!constants_) constants_ = std::make_unique<StaticScope>(module_, overrides_, is_root_);
+      return constants_->text_of_value(source);
+    }
+    if (!source || read_node(source.node()).tag != Tag::text) return std::nullopt;
+    return std::string(text_of(source.node()));
+  }
+
   void find_child(const BlockView& block) {
     const ValueReader source = overrides_.get(block, "source");
-    const auto text = source.try_as<std::string>();
+    const std::optional<std::string> text = source_text(source);
     if (!text || !ModuleFolders::is_local(*text)) return;
-    // If the target reads sources literally, a template is not a usable path.
-    const grammar::Reading reading =
-        grammar::reading_for(grammar::Reading::module_address, module_.target().value_or(Target()));
-    if (reading != grammar::Reading::expression && text_of(source.node()) != *text) return;
     std::string path = ModuleFolders::path_of(module_.folder(), *text);
     const ModuleFolder* folder = folders_.find(path);
     if (folder == nullptr) {
-      problems_.add({rules::unreadable_module,
-                     joined({"The directory ", path, " for the module \"", block.label(0),
-                             "\" does not exist. A local source is relative to the directory of "
-                             "the calling module."})},
-                    {source.node()});
+      problems_.add(
+          {rules::unreadable_module,
+           joined({"The directory ", path, " for the module \"", block.label(0),
+                   "\" does not exist. A local source is relative to the directory of "
+                   "the calling module."})},
+          {source.node()},
+          // A variable may get another value on the command line.
+          is_computed(source) && refers_to_anything(source) ? Severity::warning : Severity::error);
     }
     call_indexes_.emplace(block.label(0), calls_.size());
     calls_.push_back(
@@ -172,8 +197,8 @@ class ChildModuleCheck {
     body.for_each_item([&](const char* item) {
       if (read_node(item).tag != Tag::argument) return;
       const std::string_view name = text_of(item);
-      const bool is_listed = grammar::find_argument(grammar::module_block, name) != nullptr;
-      if (is_listed && !is_escape) return;
+      const grammar::Argument* listed = grammar::find_argument(grammar::module_block, name);
+      if (listed != nullptr && module_.has(listed->since) && !is_escape) return;
       // Null under a reserved block name is an absent block, not a variable value.
       if (!is_escape && is_reserved_block(grammar::module_block, name)) return;
       if (!given.insert(name).second) {
@@ -190,10 +215,7 @@ class ChildModuleCheck {
   }
 
   void report_unknown(const Call& call, const char* item, std::string_view name) {
-    const std::string suggestion = CheckedModule::suggestion(name, [&](const auto& consider) {
-      for (const BlockView& variable : call.child->merged().blocks(grammar::variable_block.name))
-        consider(variable.label(0));
-    });
+    const std::string suggestion = call.child->suggest_label(grammar::variable_block, name);
     problems_.add({rules::unknown_module_argument,
                    joined({"The module \"", call.block.label(0), "\" has no variable \"", name,
                            "\".", suggestion})},
@@ -218,8 +240,9 @@ class ChildModuleCheck {
   enum class Repetition : std::uint8_t { none, by_count, by_for_each };
 
   [[nodiscard]] Repetition repetition_of(const BlockView& call) const {
-    if (overrides_.get(call, "count")) return Repetition::by_count;
-    return overrides_.get(call, "for_each") ? Repetition::by_for_each : Repetition::none;
+    const auto [has_count, has_for_each] = module_.repetition_of(module_.merged_block(call));
+    if (has_count) return Repetition::by_count;
+    return has_for_each ? Repetition::by_for_each : Repetition::none;
   }
 
   void check_output(const CheckedExpression& expression, const SyntaxNode& reference,
@@ -243,10 +266,7 @@ class ChildModuleCheck {
     const bool may_exist =
         !call.child->is_whole() || call.child->find(grammar::output_block.name, {name});
     if (may_exist) return;
-    const std::string suggestion = CheckedModule::suggestion(name, [&](const auto& consider) {
-      for (const BlockView& output : call.child->merged().blocks(grammar::output_block.name))
-        consider(output.label(0));
-    });
+    const std::string suggestion = call.child->suggest_label(grammar::output_block, name);
     report_output(expression, *step,
                   joined({"The module \"", call.block.label(0), "\" has no output \"", name, "\".",
                           suggestion}));
@@ -262,6 +282,9 @@ class ChildModuleCheck {
   CheckProblems& problems_;
   const Overrides& overrides_;
   ModuleProviders providers_;
+  bool is_root_;
+  /// Created for the first computed source.
+  std::unique_ptr<StaticScope> constants_{};
   std::vector<Call> calls_{};
   /// Indexes into `calls_`, by call name.
   std::unordered_map<std::string, std::size_t> call_indexes_{};

@@ -120,7 +120,7 @@ class EncryptionCheck {
   void check_declared(const std::set<std::string>& declared, const std::string& name,
                       std::string_view what, std::string_view type, const DocumentPart& part) {
     if (!module_.is_whole() || declared.contains(name)) return;
-    const std::string suggestion = CheckedModule::suggestion(name, [&](const auto& consider) {
+    const std::string suggestion = module_.suggest(name, [&](const auto& consider) {
       for (const std::string& other : declared) consider(other);
     });
     problems_.add(

@@ -9,6 +9,7 @@
 #include <tfpp/evaluate/argument_rules.hpp>
 #include <tfpp/grammar/provisioner_types.hpp>
 #include <tfpp/grammar/readings.hpp>
+#include <tfpp/syntax/type_checker.hpp>
 
 #include <cstddef>
 #include <optional>
@@ -98,7 +99,7 @@ class EvaluationCheck {
     } else {
       invalid_defaults_.erase(variable.address());
     }
-    report(value, problem);
+    if (problem) problems_.add_at_value(*problem, {value.node()}, is_secret(variable));
   }
   /// Checks the default again after overrides have been applied.
   void check_merged_default(const BlockView& override_block) {
@@ -112,12 +113,19 @@ class EvaluationCheck {
         invalid_defaults_.contains(variable.address()) && !result.value.is_null();
     const auto problem = is_reported ? std::nullopt : default_problem(variable, result.value);
     if (!problem) return;
-    problems_.add(*problem, {override_block.node()});
+    problems_.add_at_value(*problem, {override_block.node()}, is_secret(variable));
   }
-  static std::optional<Finding> default_problem(const BlockView& variable,
-                                                const EvaluatedValue& value) {
+  [[nodiscard]] bool is_secret(const BlockView& variable) const {
+    return is_secret_variable(module_.merged_block(variable));
+  }
+
+  [[nodiscard]] std::optional<Finding> default_problem(const BlockView& variable,
+                                                       const EvaluatedValue& value) const {
     const bool nullable = variable.get("nullable").try_as<bool>().value_or(true);
-    return detail::check_default(value, constraint_of(variable.get("type")), nullable);
+    const EvaluatedMarks marks =
+        is_secret(variable) ? EvaluatedMarks::sensitive : EvaluatedMarks::none;
+    return detail::check_default(value.with_marks(marks), constraint_of(variable.get("type")),
+                                 nullable);
   }
 
   /// @param top the top-level block that contains `body`, or `body` itself
@@ -127,7 +135,7 @@ class EvaluationCheck {
     const bool is_open = body.row().content == grammar::Content::provider_schema;
     body.for_each_argument([&](std::string_view name, const ValueReader& value) {
       if (is_open && !may_refer_to_anything(value.node()) && !Name(name).is_listed()) return;
-      if (!is_live(value.place().reading)) return;
+      if (!module_.evaluates(value.place().reading)) return;
       const bool is_listed = grammar::find_argument(body.row(), name) != nullptr;
       if (is_listed && !is_evaluated(body, name)) return;
       const bool is_top_level_item = body.node() == top.node() || Overrides::is_merged(body.row());
@@ -165,8 +173,32 @@ class EvaluationCheck {
     if (!result.ok()) return;
     report(argument.value, role_problem(body.row(), role, result.value));
     report(argument.value, check_type(body.row(), argument.name, result.value));
+    if (&body.row() == &grammar::output_block)
+      check_output_type(body, argument.value, result.value);
     if (role == grammar::Role::error_message && is_message_evaluated(top, body))
       report(argument.value, check_error_message(result.value));
+  }
+
+  void check_output_type(const BlockView& output, const ValueReader& source,
+                         const EvaluatedValue& value) {
+    const BlockView merged = module_.merged_block(output);
+    const ValueReader declared = merged.get("type");
+    if (!declared) return;
+    const ValueReader own = output.get("type");
+    if (const ParsedSyntax parsed = parse_expression(text_in(own));
+        parsed.ok() && is_legacy_type(parsed.tree().root())) {
+      return problems_.add({rules::invalid_type, "Invalid type specification",
+                            "The type of an output needs an element type, as in list(any)."},
+                           {own.node()});
+    }
+    const bool is_hidden = is_flag_set(merged, "sensitive");
+    const Converted converted = constraint_of(declared).convert(
+        value.with_marks(is_hidden ? EvaluatedMarks::sensitive : EvaluatedMarks::none));
+    if (converted.ok()) return;
+    problems_.add_at_value(
+        {rules::output_type, joined({"The value does not fit the type of ", output.address(), ": ",
+                                     converted.problem->text(), "."})},
+        {source.node()}, is_hidden);
   }
 
   /// Checks an argument of a connection or a built-in provisioner against its type.
@@ -189,11 +221,12 @@ class EvaluationCheck {
   }
 
   /// Checks a value against the rule for its argument's role, if there is such a rule.
-  static std::optional<Finding> role_problem(const grammar::BlockType& row, grammar::Role role,
-                                             const EvaluatedValue& value) {
+  [[nodiscard]] std::optional<Finding> role_problem(const grammar::BlockType& row,
+                                                    grammar::Role role,
+                                                    const EvaluatedValue& value) const {
     switch (role) {
       case grammar::Role::count:
-        return check_count(value);
+        return check_count(value, module_.is_for_opentofu());
       case grammar::Role::for_each:
         return check_for_each(value);
       case grammar::Role::dynamic_for_each:

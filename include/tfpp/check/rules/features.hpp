@@ -112,8 +112,9 @@ class FeatureCheck {
     const Address address = read_address(node).address;
     if (address.kind == AddressKind::terraform && address.name == applying_attribute &&
         !module_.has(grammar::applying_since)) {
-      report(expression.part(node), "Invalid \"terraform\" attribute", "terraform.applying",
-             grammar::applying_since);
+      if (node.text() == tofu_root && !module_.has(grammar::tofu_object_since)) return;
+      report(expression.part(node), joined({"Invalid \"", node.text(), "\" attribute"}),
+             joined({node.text(), ".applying"}), grammar::applying_since);
     }
   }
 

@@ -19,8 +19,10 @@ namespace detail {
 /// A module's scope in which the value of one variable is known.
 class ScopeWithVariable : public EvaluationScope {
  public:
-  ScopeWithVariable(ModuleScope& module, std::string_view name, const EvaluatedValue& value)
-      : module_(module), name_(name), value_(value) {}
+  /// @param is_secret whether the variable is sensitive or ephemeral
+  ScopeWithVariable(ModuleScope& module, std::string_view name, const EvaluatedValue& value,
+                    bool is_secret = false)
+      : module_(module), name_(name), value_(value), is_secret_(is_secret) {}
 
   ReferencedValue value_of(const SyntaxNode& reference) override {
     const ReferenceSteps steps(reference);
@@ -34,11 +36,14 @@ class ScopeWithVariable : public EvaluationScope {
     return module_.may_have_provider(local_name);
   }
   ReferencedFile file_at(std::string_view path) override { return module_.file_at(path); }
+  std::optional<Product> product() override { return module_.product(); }
+  bool hides_values() override { return is_secret_; }
 
  private:
   ModuleScope& module_;
   std::string_view name_;
   const EvaluatedValue& value_;
+  bool is_secret_;
 };
 
 /// Checks input values against the type, nullability and validations of a module's variables.
@@ -52,8 +57,11 @@ class GivenValues {
         if (&block.row() != &grammar::variable_block) continue;
         Variable& variable = variables_[std::string(block.label(0))];
         if (!file.is_override || !variable.block) variable.block = block;
+        variable.is_secret = is_secret_variable(module.merged_block(block));
         // Validations in an override file replace the earlier validations.
-        if (has_validations(block)) variable.validated = block;
+        if (!has_validations(block)) continue;
+        variable.validated = block;
+        validated_.emplace(block.label(0), &variable);
       }
     }
   }
@@ -75,13 +83,15 @@ class GivenValues {
     const auto found = variables_.find(name);
     if (found == variables_.end()) return;
     const Variable& variable = found->second;
-    const Converted converted =
-        constraint_of(overrides_.get(variable.block, "type")).convert(value);
+    const TypeConstraint constraint = constraint_of(overrides_.get(variable.block, "type"));
+    const Converted converted = constraint.convert(value);
     if (!converted.ok()) {
-      return problems.add({rules::invalid_variable_value,
-                           joined({"The value does not fit the type of ", variable.block.address(),
-                                   ": ", converted.problem->text(), "."})},
-                          part);
+      const Converted shown = constraint.convert(marked(variable, value));
+      return problems.add_at_value(
+          {rules::invalid_variable_value,
+           joined({"The value does not fit the type of ", variable.block.address(),
+                   shown.ok() ? "" : ": " + shown.problem->text(), "."})},
+          part, variable.is_secret);
     }
     const bool is_nullable =
         overrides_.get(variable.block, "nullable").try_as<bool>().value_or(true);
@@ -100,8 +110,9 @@ class GivenValues {
   /// Validates the default of each variable for which `is_given(name)` is false.
   template <class IsGiven>
   void check_defaults(const IsGiven& is_given, const DocumentPart& part, CheckProblems& problems) {
-    for (const auto& [name, variable] : variables_) {
-      if (!variable.validated || is_given(name)) continue;
+    for (const auto& [name, found] : validated_) {
+      if (is_given(name)) continue;
+      const Variable& variable = *found;
       const ValueReader value = overrides_.get(variable.block, "default");
       if (!value) continue;
       const EvaluatedArgument result = scope_.evaluate(value);
@@ -117,7 +128,12 @@ class GivenValues {
     BlockView block{};
     /// The block that contains the variable's validations, if any.
     BlockView validated{};
+    bool is_secret = false;
   };
+
+  static EvaluatedValue marked(const Variable& variable, const EvaluatedValue& value) {
+    return value.with_marks(variable.is_secret ? EvaluatedMarks::sensitive : EvaluatedMarks::none);
+  }
 
   static bool has_validations(const BlockView& block) {
     for (const BlockView& nested : block.blocks()) {
@@ -135,13 +151,14 @@ class GivenValues {
       const ValueReader condition = validation.get("condition");
       // `ConditionCheck` already reports a condition without references.
       if (!condition || !refers_to_anything(condition)) continue;
-      ScopeWithVariable scope(scope_, name, value);
+      // With a mark, the evaluator would leave more results unknown.
+      ScopeWithVariable scope(scope_, name, value, variable.is_secret);
       const EvaluatedArgument result = evaluate_value(condition, scope, scope_.budget());
       if (const bool is_false = report_condition(condition, result, problems); !is_false) continue;
-      problems.add({rules::failed_validation,
-                    joined({"The value fails a validation of ", variable.block.address(),
-                            message_of(validation, scope, value)})},
-                   part);
+      problems.add_at_value({rules::failed_validation,
+                             joined({"The value fails a validation of ", variable.block.address(),
+                                     message_of(validation, variable, value)})},
+                            part, variable.is_secret);
     }
   }
 
@@ -163,10 +180,13 @@ class GivenValues {
     return holds.ok() && holds.value.has_content() && !holds.value.as_bool();
   }
 
-  std::string message_of(const BlockView& validation, ScopeWithVariable& scope,
+  /// Returns the end of a sentence, with the `error_message` unless it might disclose a secret.
+  std::string message_of(const BlockView& validation, const Variable& variable,
                          const EvaluatedValue& value) {
     const ValueReader text = validation.get("error_message");
     if (!text || value.deep_marks() != EvaluatedMarks::none) return ".";
+    if (variable.is_secret && refers_to_anything(text)) return ".";
+    ScopeWithVariable scope(scope_, variable.block.label(0), value);
     const EvaluatedArgument message = evaluate_value(text, scope, scope_.budget());
     const bool is_shown = message.ok() && message.value.has_content() &&
                           message.value.kind() == EvaluatedKind::string &&
@@ -177,6 +197,7 @@ class GivenValues {
   Overrides overrides_;
   ModuleScope scope_;
   std::map<std::string, Variable, std::less<>> variables_{};
+  std::map<std::string_view, const Variable*> validated_{};
 };
 
 }  // namespace detail

@@ -40,6 +40,7 @@ class EachScope : public EvaluationScope {
   }
   bool may_have_function(std::string_view name) override { return module_.may_have_function(name); }
   bool may_short_circuit() override { return module_.may_short_circuit(); }
+  std::optional<Product> product() override { return module_.product(); }
   bool may_have_provider(std::string_view local_name) override {
     return module_.may_have_provider(local_name);
   }
@@ -157,7 +158,7 @@ class ImportCheck {
     const EvaluatedArgument result = evaluate_value(id, scope, scope_.budget());
     for (const ValueProblem& problem : result.problems) problems_.add(to_check_problem(problem));
     if (!result.ok()) return false;
-    const auto problem = check_import_id(result.value);
+    const auto problem = check_import_id(result.value, module_.is_for_opentofu());
     if (problem) problems_.add(*problem, {id.node()});
     return !problem;
   }

@@ -50,13 +50,12 @@ class MarkCheck {
     if (&row == &grammar::module_block) check_call(block);
   }
 
-  /// OpenTofu has different rules for ephemeral values.
-  [[nodiscard]] bool is_terraform() const noexcept {
-    return !module_.target() || module_.target()->product == Product::terraform;
+  /// Returns the summary of `rules::ephemeral_value` for an "Output" or a "Variable".
+  [[nodiscard]] std::string ephemeral_summary(std::string_view receiver) const {
+    return module_.is_for_opentofu() ? joined({receiver, " does not allow ephemeral value"})
+                                     : std::string(rules::ephemeral_value.summary);
   }
-  [[nodiscard]] bool is_ephemeral(EvaluatedMarks marks) const noexcept {
-    return is_terraform() && has_mark(marks, EvaluatedMarks::ephemeral);
-  }
+
   /// Returns the marks that a value is certain to have. A value with errors has no marks, because
   /// Terraform reports only the errors.
   EvaluatedMarks marks_of(const ValueReader& value) {
@@ -70,7 +69,6 @@ class MarkCheck {
   void check_output(const BlockView& block) {
     const bool is_declared_ephemeral = is_set(block, "ephemeral");
     if (is_root_ && is_declared_ephemeral) {
-      if (!is_terraform()) return;
       return problems_.add({rules::ephemeral_root_output,
                             joined({block.address(),
                                     " is ephemeral, but outputs of the root module are stored in "
@@ -87,8 +85,13 @@ class MarkCheck {
                                     "wrap values that are safe to show in nonsensitive()."})},
                            {block.node()});
     }
-    if (!is_declared_ephemeral && is_ephemeral(marks)) {
-      return problems_.add({rules::ephemeral_value,
+    // OpenTofu does not look at the parts of the value.
+    const bool is_ephemeral =
+        has_mark(marks, EvaluatedMarks::ephemeral) &&
+        (!module_.is_for_opentofu() ||
+         has_mark(scope_.evaluate(value).value.marks(), EvaluatedMarks::ephemeral));
+    if (!is_declared_ephemeral && is_ephemeral) {
+      return problems_.add({rules::ephemeral_value, ephemeral_summary("Output"),
                             joined({block.address(), " is not ephemeral, but its value is. ",
                                     is_root_ ? "Wrap the value in ephemeralasnull(), or remove it."
                                              : "Set ephemeral to true."})},
@@ -132,15 +135,15 @@ class MarkCheck {
   /// Checks the values passed to a child module's variables.
   void check_call(const BlockView& call) {
     const CheckedModule* child = child_modules_.called(call.label(0));
-    if (child == nullptr || !is_terraform()) return;
+    if (child == nullptr) return;
     for (const ArgumentView& argument : call.arguments()) {
       if (grammar::find_argument(call.row(), argument.name) != nullptr) continue;
       const BlockView variable = child->find(grammar::variable_block.name, {argument.name});
       if (!variable || variable.get("ephemeral").try_as<bool>().value_or(false)) continue;
-      const ValueReader value = overrides_.get(call, argument.name);
-      if (!is_ephemeral(marks_of(value))) continue;
+      const ValueReader value = overrides_.get(call, argument);
+      if (!has_mark(marks_of(value), EvaluatedMarks::ephemeral)) continue;
       problems_.add(
-          {rules::ephemeral_value,
+          {rules::ephemeral_value, ephemeral_summary("Variable"),
            joined(
                {"The variable \"", argument.name, "\" of the module \"", call.label(0),
                 "\" does not accept ephemeral values. Set ephemeral to true in its declaration."})},

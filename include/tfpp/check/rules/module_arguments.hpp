@@ -40,7 +40,7 @@ class ModuleArgumentCheck {
     };
     for (const ArgumentView& argument : call.arguments()) {
       if (grammar::find_argument(call.row(), argument.name) == nullptr)
-        check(argument.name, overrides_.get(call, argument.name));
+        check(argument.name, overrides_.get(call, argument));
     }
     for (const BlockView& escape : call.blocks(grammar::argument_escape_block.name)) {
       for (const ArgumentView& argument : escape.arguments()) check(argument.name, argument.value);

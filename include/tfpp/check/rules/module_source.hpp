@@ -146,13 +146,20 @@ class ModuleSourceCheck {
   ModuleSourceCheck(const CheckedModule& module, CheckProblems& problems)
       : module_(module), problems_(problems) {}
 
-  /// Checks a top-level block.
+  /// Checks a top-level block, or the `module` block of a run.
   void check(const BlockView& block) {
-    if (&block.row() != &grammar::module_block) return;
+    if (&block.row() != &grammar::module_block && &block.row() != &grammar::run_module_block)
+      return;
     const ValueReader source = block.get("source");
     if (!source) return;
+    // The loader reports this if the target reads sources literally.
+    if (may_be_template(block) && (source.is_null() || source.is_list() || source.is_object())) {
+      return problems_.add({rules::unsuitable_value_type,
+                            "The source of a module must be a string, such as \"./network\"."},
+                           {source.node()});
+    }
     const std::optional<std::string_view> given = text_given_by(source);
-    if (!given || may_be_evaluated(*given)) return;
+    if (!given || (text::has_template_markers(*given) && may_be_template(block))) return;
     const std::string_view text = *given;
     const bool is_local = is_local_source(text);
     if (!is_local && RemoteSource(text).leaves_package()) {
@@ -182,19 +189,15 @@ class ModuleSourceCheck {
     return std::nullopt;
   }
 
-  [[nodiscard]] bool may_be_template() const noexcept {
-    const Target target = module_.target().value_or(Target());
-    return grammar::reading_for(grammar::Reading::module_address, target) ==
-           grammar::Reading::expression;
-  }
-  [[nodiscard]] bool may_be_evaluated(std::string_view text) const noexcept {
-    return text::has_template_markers(text) && may_be_template();
+  [[nodiscard]] bool may_be_template(const BlockView& block) const noexcept {
+    return &block.row() == &grammar::module_block &&
+           module_.evaluates(grammar::Reading::module_address);
   }
 
   /// Returns whether the call sets a version. If the target reads versions literally, null counts.
   [[nodiscard]] bool has_version(const BlockView& block) const {
     const ValueReader version = block.get("version");
-    return version && (!version.is_null() || !may_be_template());
+    return version && (!version.is_null() || !may_be_template(block));
   }
 
   void check_registry(const ValueReader& source, std::string_view text) {

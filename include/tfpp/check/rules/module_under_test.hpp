@@ -34,10 +34,7 @@ class ModuleUnderTest {
     return !module_.is_whole() || module_.find(grammar::output_block.name, {name}).exists();
   }
   [[nodiscard]] std::string suggest_output(std::string_view name) const {
-    return CheckedModule::suggestion(name, [&](const auto& consider) {
-      for (const BlockView& output : module_.merged().blocks(grammar::output_block.name))
-        consider(output.label(0));
-    });
+    return module_.suggest_label(grammar::output_block, name);
   }
 
   /// The status of the object that an entry of `expect_failures` names.

@@ -4,6 +4,7 @@
 #include <tfpp/check/module/folders.hpp>
 #include <tfpp/check/module/module.hpp>
 #include <tfpp/check/module/reference_steps.hpp>
+#include <tfpp/check/rules/nested_moves.hpp>
 
 #include <algorithm>
 #include <cstddef>
@@ -28,14 +29,20 @@ class MoveCheck {
     const std::size_t before = problems_.list().size();
     std::vector<Move> moves;
     for (const CheckedFile& file : module_.files()) {
-      // In override files, `moved` is rejected and `removed` is ignored.
-      if (file.document->kind() != FileKind::configuration || file.is_override) continue;
+      if (file.document->kind() != FileKind::configuration) continue;
+      // The loader rejects `moved` in an override file.
+      if (file.is_override) {
+        check_override(*file.document);
+        continue;
+      }
       for (const BlockView& block : file.document->blocks(grammar::moved_block.name))
         take(moves, block);
       for (const BlockView& block : file.document->blocks(grammar::removed_block.name))
         check_removed(block);
     }
     check_pairs(moves);
+    NestedMoveCheck nested(folders_, problems_);
+    for (const Move& move : moves) nested.check(module_, move.block);
     // Terraform looks for cycles only if there are no other errors.
     if (problems_.list().size() == before) check_cycles(moves);
   }
@@ -68,7 +75,8 @@ class MoveCheck {
     if (!parsed.ok() || parsed.tree().root().kind() != SyntaxKind::reference) return place;
     const ReferenceSteps steps(parsed.tree().root());
     if (!steps.is_whole()) return place;
-    const std::size_t first = steps.starts_with(AddressKind::resource) ? 1 : 0;
+    const std::size_t first =
+        steps.starts_with(AddressKind::resource) && !module_.is_for_opentofu() ? 1 : 0;
     for (std::size_t i = first; i < steps.size(); ++i) {
       if (steps.is_name(i)) {
         place.text += place.text.empty() ? "" : ".";
@@ -150,6 +158,16 @@ class MoveCheck {
 
   // removed
 
+  /// Terraform ignores `removed` in an override file.
+  void check_override(const Document& file) {
+    if (!module_.is_for_opentofu()) return;
+    for (const BlockView& block : file.blocks(grammar::removed_block.name)) {
+      problems_.add({rules::override, "Cannot override 'Removed' blocks",
+                     "A removed block cannot be in an override file. Move it to another file."},
+                    {block.node()});
+    }
+  }
+
   void check_removed(const BlockView& block) {
     const Place from = read(block.get("from"));
     if (!from.is_valid || !from.block || from.has_key) return;
@@ -159,19 +177,24 @@ class MoveCheck {
         {rules::removed_object_exists,
          joined({"Removed ", what, module_.is_for_opentofu() ? " block" : "", " still exists"}),
          joined({from.text,
-                 " is still declared here, but a removed block refers to it. Delete either the "
+                 module_.is_for_opentofu() ? " is still declared" : " is still declared here",
+                 ", but a removed block refers to it. Delete either the "
                  "declaration or the removed block."})},
-        {declaration_of(*from.module, from.block).node()});
+        {module_.is_for_opentofu() ? block.node()
+                                   : declaration_of(*from.module, from.block).node()});
   }
 
   /// Returns the original declaration of a block of the merged module.
-  static BlockView declaration_of(const CheckedModule& module, const BlockView& merged) {
-    for (const CheckedFile& file : module.files()) {
-      if (file.is_override) continue;
-      for (const BlockView& block : file.document->blocks(merged.type()))
-        if (block.address() == merged.address()) return block;
+  BlockView declaration_of(const CheckedModule& module, const BlockView& merged) {
+    const auto [at, is_new] = declarations_.try_emplace(&module);
+    std::unordered_map<std::string, BlockView>& blocks = at->second;
+    for (std::size_t i = 0; is_new && i < module.files().size(); ++i) {
+      if (module.files()[i].is_override) continue;
+      for (const BlockView& block : module.files()[i].document->blocks())
+        blocks.emplace(block.address(), block);
     }
-    return merged;
+    const auto found = blocks.find(merged.address());
+    return found == blocks.end() ? merged : found->second;
   }
 
   // Conflicts between moves.
@@ -229,6 +252,8 @@ class MoveCheck {
   const CheckedModule& module_;
   ModuleFolders& folders_;
   CheckProblems& problems_;
+  std::unordered_map<const CheckedModule*, std::unordered_map<std::string, BlockView>>
+      declarations_{};
 };
 
 }  // namespace detail

@@ -108,20 +108,15 @@ class PlanCheck {
 
   /// Returns whether every plan evaluates `node`.
   bool is_planned(const char* node) {
-    for (const CheckedFile& file : module_.files()) {
-      const std::uint32_t entry = entry_around(*file.document, node);
-      if (entry == BlockTree::none) continue;
-      const BlockView block(file.document->tape().at(file.document->tree().entry(entry).block));
-      const grammar::BlockType& row = block.row();
-      if (&row == &grammar::locals_block || &row == &grammar::output_block ||
-          &row == &grammar::check_block)
-        return true;
-      const bool is_repeatable = &row == &grammar::resource_block || &row == &grammar::data_block ||
-                                 &row == &grammar::ephemeral_block ||
-                                 &row == &grammar::module_block;
-      return is_repeatable && is_planned_in(block, node);
-    }
-    return false;
+    const BlockView block = module_.around(node).block();
+    if (!block) return false;
+    const grammar::BlockType& row = block.row();
+    if (&row == &grammar::locals_block || &row == &grammar::output_block ||
+        &row == &grammar::check_block)
+      return true;
+    const bool is_repeatable = &row == &grammar::resource_block || &row == &grammar::data_block ||
+                               &row == &grammar::ephemeral_block || &row == &grammar::module_block;
+    return is_repeatable && is_planned_in(block, node);
   }
   bool is_planned_in(const BlockView& block, const char* node) {
     for (const std::string_view name : {"count", "for_each"})

@@ -334,6 +334,8 @@ class ProviderBodyCheck {
       report_.value_error(to_check_problem(problem));
     if (!result.ok()) return;
     const Converted label = convert(result.value, EvaluatedType::string(), scope_.budget());
+    // A marked label must not appear in a message.
+    if (label.value.marks() != EvaluatedMarks::none && label.value.has_content()) return;
     if (label.value.has_content()) return add_key(body, schema, dynamic, label.value.as_string());
     if (is_unknown_label(dynamic, source)) {
       return report_.name_error({rules::dynamic_labels, "Invalid dynamic block label",

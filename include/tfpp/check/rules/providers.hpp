@@ -57,6 +57,10 @@ class ProviderCheck {
       if (provider) check_configuration(block, provider);
       if (is_resource && !provider) check_implied(block);
     }
+    if (&row == &grammar::module_block) {
+      for (const ObjectMember& member : block.get("providers").members())
+        check_instance_key(member.value, row.name);
+    }
     if (&row != &grammar::check_block) return;
     for (const BlockView& data : block.blocks(grammar::scoped_data_block.name)) {
       if (&data.row() != &grammar::scoped_data_block) continue;
@@ -120,10 +124,12 @@ class ProviderCheck {
   void check_configuration(const BlockView& block, const ValueReader& provider) {
     const ValueReader own = block.get("provider");
     if (!own || !module_.is_whole() || text_in(own) != text_in(provider)) return;
+    const bool is_import = &block.row() == &grammar::import_block;
+    if (!is_import && !check_instance_key(own, grammar::resource_block.name)) return;
     const ProviderName name = provider_name(text_in(own));
     if (name.alias.empty() || configured_.contains(keys_.key(name))) return;
     const std::string wanted = joined({name.name, ".", name.alias});
-    const std::string nearby = CheckedModule::suggestion(wanted, [&](const auto& consider) {
+    const std::string nearby = module_.suggest(wanted, [&](const auto& consider) {
       for (const BlockView& other : module_.merged().blocks(grammar::provider_block.name)) {
         if (const auto alias = other.get("alias").template try_as<std::string>())
           consider(joined({other.label(0), ".", *alias}));
@@ -134,6 +140,25 @@ class ProviderCheck {
          joined({"The provider \"", name.name, "\" has no configuration with the alias \"",
                  name.alias, "\".", nearby})},
         {own.node()});
+  }
+
+  /// Checks that a reference has a key exactly if the provider has `for_each`, and returns whether
+  /// it does.
+  bool check_instance_key(const ValueReader& reference, std::string_view user) {
+    if (module_.is_for_terraform() || !module_.is_whole()) return true;
+    const std::string_view text = text_in(reference);
+    const ProviderName name = provider_name(text);
+    const BlockView provider = module_.find_provider(name.name, name.alias);
+    const bool has_key = text.find('[') != std::string_view::npos;
+    if (has_key == (provider && module_.repetition_of(provider).has_for_each)) return true;
+    const std::string address = joined({name.name, name.alias.empty() ? "" : ".", name.alias});
+    problems_.add(
+        {rules::provider_instance_key, joined({"Invalid ", user, " provider configuration"}),
+         has_key ? joined({"No provider block sets for_each for ", address, ". Remove the key."})
+                 : joined({"The provider ", address, " has for_each. Select an instance, as in ",
+                           address, "[each.key]."})},
+        {reference.node()});
+    return false;
   }
 
   /// Warns if the provider that a resource type implies is required under another local name.

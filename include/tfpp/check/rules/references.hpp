@@ -3,6 +3,7 @@
 
 #include <tfpp/check/module/module.hpp>
 #include <tfpp/check/module/reference_steps.hpp>
+#include <tfpp/check/module/value_references.hpp>
 #include <tfpp/check/rules/encryption.hpp>
 #include <tfpp/expr/references.hpp>
 #include <tfpp/grammar/address_words.hpp>
@@ -59,13 +60,14 @@ class ReferenceCheck {
                                 module_.has(grammar::provider_requirement_expressions_since);
     if (!is_live(expression.reading()) && !is_depends_on && !is_requirement) return;
     const bool is_destroying = is_run_on_destroy(expression);
+    TypeArguments types(expression.tree);
     for_each_reference(expression.tree, expression.position.local_names,
                        [&](const SyntaxNode& node, const std::vector<std::string_view>&) {
                          const Steps steps(node);
                          if (EncryptionCheck::is_key_provider(expression, steps[0])) return;
                          if (is_destroying && !may_be_read_on_destroy(steps))
                            return report_destroy(expression, steps);
-                         check_reference(expression, steps);
+                         if (!types.contain(node)) check_reference(expression, steps);
                        });
   }
 
@@ -82,13 +84,12 @@ class ReferenceCheck {
   /// Checks a single reference.
   void check_reference(const CheckedExpression& expression, const ReferenceSteps& steps) {
     const std::string_view root = steps[0];
-    if (root == caller_root && module_.has(grammar::caller_since) && !is_resource_type(root))
+    if (root == caller_root && !module_.reads_as_resource_type(root, grammar::caller_since))
       return check_caller(expression, steps);
+    if (root == tofu_root && module_.reads_as_resource_type(root, grammar::tofu_object_since))
+      return check_resource(expression, steps, AddressKind::resource, 0);
     if (const AddressRoot* known = find_address_root(root)) {
-      if (known->kind == AddressKind::action && !module_.has(grammar::action_block.since)) {
-        check_resource(expression, steps, AddressKind::resource, 0);
-        return;
-      }
+      if (known->kind == AddressKind::action) return check_action(expression, steps);
       if (known->names == 2) return check_resource(expression, steps, known->kind, 1);
       if (known->names == 0) return check_self(expression, steps);
       check_object(expression, steps, *known);
@@ -156,13 +157,15 @@ class ReferenceCheck {
             "caller is available only in the config block of an action, where it refers to the "
             "resource that triggered the action."});
   }
-  /// Returns whether the module declares resources of type `word`. Without a target, these take
-  /// precedence over a keyword of the same name.
-  [[nodiscard]] bool is_resource_type(std::string_view word) const {
-    if (module_.target()) return false;
-    for (const BlockView& block : module_.merged().blocks(grammar::resource_block.name))
-      if (block.label(0) == word) return true;
-    return false;
+  void check_action(const CheckedExpression& expression, const Steps& steps) {
+    if (module_.reads_as_resource_type(steps[0], grammar::action_block.since))
+      return check_resource(expression, steps, AddressKind::resource, 0);
+    // `MetaArgumentCheck` reports an action in depends_on.
+    if (!is_live(expression.reading()))
+      return check_resource(expression, steps, AddressKind::action, 1);
+    report(expression, steps, 2,
+           {rules::invalid_reference,
+            "An action has no value. Refer to it only in the actions of an action_trigger block."});
   }
 
   /// Checks a reference that consists of a root and one name, such as `var.env` or `each.key`.
@@ -213,23 +216,15 @@ class ReferenceCheck {
       last_variable_ = variable.label(0);
       return;
     }
-    report(
-        expression, steps, 1,
-        {rules::undeclared_variable, joined({"There is no variable \"", name, "\" in the module.",
-                                             suggest_label(grammar::variable_block, name)})});
-  }
-
-  /// Returns a "did you mean" hint based on the first labels of blocks of this type.
-  [[nodiscard]] std::string suggest_label(const grammar::BlockType& row,
-                                          std::string_view name) const {
-    return CheckedModule::suggestion(name, [&](const auto& consider) {
-      for (const BlockView& block : module_.merged().blocks(row.name)) consider(block.label(0));
-    });
+    report(expression, steps, 1,
+           {rules::undeclared_variable,
+            joined({"There is no variable \"", name, "\" in the module.",
+                    module_.suggest_label(grammar::variable_block, name)})});
   }
 
   void check_local(const CheckedExpression& expression, const Steps& steps, std::string_view name) {
     if (!module_.is_whole() || module_.has_local(name)) return;
-    const std::string nearby = CheckedModule::suggestion(name, [&](const auto& consider) {
+    const std::string nearby = module_.suggest(name, [&](const auto& consider) {
       for (const ArgumentView& local : module_.merged().locals()) consider(local.name);
     });
     report(expression, steps, 1,
@@ -243,7 +238,7 @@ class ReferenceCheck {
       return report(expression, steps, 1,
                     {rules::undeclared_module,
                      joined({"There is no module call \"", name, "\" in the module.",
-                             suggest_label(grammar::module_block, name)})});
+                             module_.suggest_label(grammar::module_block, name)})});
     }
     if (steps.is_impossible_key(2)) return report_key(expression, steps, 2);
     if (!steps.is_key(2) || !steps.is_key(3)) return;
@@ -298,8 +293,8 @@ class ReferenceCheck {
            {is_path ? rules::invalid_path : rules::invalid_terraform,
             joined({"Invalid \"", root.word, "\" attribute"}),
             joined({"There is no ", root.word, ".", name, ". Use ",
-                    is_path ? "path.module, path.root or path.cwd."
-                            : "terraform.workspace or terraform.applying."})});
+                    is_path ? std::string("path.module, path.root or path.cwd.")
+                            : joined({root.word, ".workspace or ", root.word, ".applying."})})});
   }
 
   // Resources.
@@ -356,7 +351,7 @@ class ReferenceCheck {
       nearby = joined({" Did you mean the data source data.", type, ".", name, "?"});
     } else {
       const std::string wanted = joined({type, ".", name});
-      nearby = CheckedModule::suggestion(wanted, [&](const auto& consider) {
+      nearby = module_.suggest(wanted, [&](const auto& consider) {
         for (const BlockView& block : module_.merged().blocks(row.name))
           consider(joined({block.label(0), ".", block.label(1)}));
       });

@@ -4,8 +4,11 @@
 #include <tfpp/check/module/module.hpp>
 #include <tfpp/check/module/required_version.hpp>
 #include <tfpp/compare/canonical_version.hpp>
+#include <tfpp/grammar/backend_settings.hpp>
 #include <tfpp/grammar/feature_versions.hpp>
+#include <tfpp/grammar/version_text.hpp>
 
+#include <algorithm>
 #include <string>
 #include <string_view>
 
@@ -20,7 +23,8 @@ class SettingsCheck {
       : module_(module), problems_(problems) {}
 
   /// Takes time linear in the size of the `terraform` blocks.
-  void check() {
+  /// @param is_root whether Terraform uses the module's backend
+  void check(bool is_root) {
     for (const CheckedFile& file : module_.files()) {
       if (file.document->kind() == FileKind::configuration && file.is_override)
         is_overridden_ = is_overridden_ || has_required_version(*file.document);
@@ -29,6 +33,7 @@ class SettingsCheck {
       if (file.document->kind() != FileKind::configuration) continue;
       for (const BlockView& block : file.document->blocks(grammar::terraform_block.name)) {
         check_experiments(block);
+        if (is_root) check_backend(block);
         // A `required_version` in an override file replaces all others.
         if (file.is_override || !is_overridden_) check_required_version(block);
       }
@@ -40,6 +45,38 @@ class SettingsCheck {
     for (const BlockView& block : document.blocks(grammar::terraform_block.name))
       if (block.get("required_version")) return true;
     return false;
+  }
+
+  [[nodiscard]] bool is_backend(std::string_view type) const {
+    if (grammar::has_word("artifactory atlas azure etcd etcdv3 manta swift", type))
+      return !module_.target() || !module_.has(grammar::removed_backends_since);
+    return type == "inmem" || std::ranges::any_of(grammar::state_locations, [&](const auto& one) {
+             return one.first == type;
+           });
+  }
+
+  /// Returns whether no override file replaces the backend.
+  [[nodiscard]] bool is_effective(const BlockView& backend) const {
+    bool found = false;
+    for (const BlockView& block : module_.merged().blocks(grammar::terraform_block.name)) {
+      const BlockView merged = block.block(grammar::backend_block.name);
+      found = found || (merged && merged.label(0) == backend.label(0));
+    }
+    return found;
+  }
+
+  void check_backend(const BlockView& block) {
+    const BlockView backend = block.block(grammar::backend_block.name);
+    if (!backend || is_backend(backend.label(0)) || !is_effective(backend)) return;
+    const std::string nearby = module_.suggest(backend.label(0), [](const auto& consider) {
+      for (const auto& one : grammar::state_locations) consider(one.first);
+    });
+    problems_.add({rules::unknown_backend,
+                   module_.has(grammar::validated_backend_since) ? "Unsupported backend type"
+                                                                 : "Invalid backend type",
+                   joined({"There is no backend \"", backend.label(0),
+                           "\". Expected a type such as local, s3, gcs or azurerm.", nearby})},
+                  {backend.node(), DocumentPart::first_label});
   }
 
   void check_experiments(const BlockView& block) {
@@ -66,13 +103,15 @@ class SettingsCheck {
            "the release that follows it. Remove the prerelease suffix."},
           part);
     }
-    // OpenTofu's version requirement may be declared elsewhere.
-    const bool is_known = target.product == Product::terraform && target.version < grammar::latest;
+    const bool is_known = target.version < grammar::latest &&
+                          !grammar::available(grammar::required_version_ignored_since, target);
     if (!is_known || verdict != VersionVerdict::rejected) return;
     problems_.add(
         {rules::required_version,
-         joined({"This constraint excludes the target version, Terraform ",
-                 std::to_string(target.version.major), ".", std::to_string(target.version.minor),
+         joined({"Unsupported ", grammar::product_name(target.product), " Core version"}),
+         joined({"This constraint excludes the target version, ",
+                 grammar::product_name(target.product), " ", std::to_string(target.version.major),
+                 ".", std::to_string(target.version.minor),
                  ". Change the constraint or choose another target."})},
         part);
   }

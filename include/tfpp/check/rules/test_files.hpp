@@ -3,6 +3,8 @@
 
 #include <tfpp/check/module/module.hpp>
 #include <tfpp/check/module/reference_steps.hpp>
+#include <tfpp/check/module/value_references.hpp>
+#include <tfpp/check/rules/module_source.hpp>
 #include <tfpp/check/rules/module_under_test.hpp>
 #include <tfpp/expr/references.hpp>
 #include <tfpp/grammar/address_words.hpp>
@@ -99,7 +101,10 @@ class TestFileCheck {
       module = modules_.tested_by(block);
       modules_.check_source(block);
       check_providers(names, block);
+      if (const BlockView call = block.block(grammar::run_module_block.name))
+        ModuleSourceCheck(module_, problems_).check(call);
     }
+    check_mock_values(block);
     check_targets(block, module);
     walk_block(block.node(), [&](const ValuePosition& position) {
       if (problems_.is_full()) return;
@@ -122,6 +127,24 @@ class TestFileCheck {
       if (&nested.row() == &grammar::plan_options_block) targets.check_options(nested);
     }
   }
+  /// The versions that read the values of overrides as literals require an object at once.
+  void check_mock_values(const BlockView& block) {
+    if (module_.evaluates(grammar::Reading::mock_data)) return;
+    for (const BlockView& nested : block.blocks()) check_mock_values(nested);
+    if (!is_override(block) && !module_.is_for_opentofu()) return;
+    for (const ArgumentView& argument : block.arguments()) {
+      const ValueReader& value = argument.value;
+      const bool is_computed = !value.is_list() && may_refer_to_anything(value.node());
+      if (value.place().reading != grammar::Reading::mock_data || value.is_object() || is_computed)
+        continue;
+      problems_.add({rules::mock_values,
+                     module_.is_for_opentofu() ? std::string("Object expected")
+                                               : joined({"Invalid ", argument.name, " attribute"}),
+                     joined({argument.name, " must be an object that maps names to values."})},
+                    {value.node()});
+    }
+  }
+
   static bool is_override(const BlockView& block) noexcept {
     return &block.row() == &grammar::override_resource_block ||
            &block.row() == &grammar::override_data_block ||
@@ -158,8 +181,10 @@ class TestFileCheck {
                               })
                               .exists();
     const bool is_expected = expression.argument_role() == grammar::Role::expected_failures;
+    TypeArguments types(expression.tree);
     for_each_reference(expression.tree, expression.position.local_names,
                        [&](const SyntaxNode& node, const std::vector<std::string_view>&) {
+                         if (types.contain(node)) return;
                          const ReferenceSteps steps(node);
                          if (is_assert) check_asserted(names, expression, steps, module);
                          if (is_value) check_value(names, expression, steps);

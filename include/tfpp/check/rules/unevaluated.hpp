@@ -23,8 +23,10 @@ namespace detail {
 /// in the message of a variable validation, which Terraform tolerates in JSON.
 class UnevaluatedParts {
  public:
-  UnevaluatedParts(const CheckedModule& module, const ChildModuleCheck& child_modules)
-      : module_(module), providers_(module, [&child_modules](const BlockView& call) {
+  UnevaluatedParts(const CheckedModule& module, bool is_root, const ChildModuleCheck& child_modules)
+      : module_(module),
+        is_root_(is_root),
+        providers_(module, [&child_modules](const BlockView& call) {
           return child_modules.called(call.label(0));
         }) {}
 
@@ -42,35 +44,47 @@ class UnevaluatedParts {
   }
 
  private:
+  /// The connection of a resource, and the provisioners whose connections are merged with it.
+  struct Connections {
+    BlockView outer{};
+    std::vector<BlockView> provisioners{};
+  };
+
   /// Returns whether Terraform reports the finding without evaluating the block.
   static bool is_found_without_evaluation(const Finding& finding) noexcept {
     return finding.violates(rules::destroy_reference, rules::removed_connection,
-                            rules::removed_provisioner);
+                            rules::removed_provisioner, rules::static_context);
   }
 
   std::string_view why_unevaluated(const CheckProblem& problem) {
     const DocumentPart& part = problem.part;
     const char* node = part.node;
-    for (const CheckedFile& file : module_.files()) {
-      const std::uint32_t entry = entry_around(*file.document, node);
-      if (entry == BlockTree::none) continue;
-      const BlockView block(file.document->tape().at(file.document->tree().entry(entry).block));
-      if (block.node() == node && part.offset != DocumentPart::closing) return {};
-      if (&block.row() == &grammar::provider_block && !providers_.is_used(block))
-        return " No resource uses this configuration, so Terraform does not evaluate it.";
-      if (&block.row() == &grammar::resource_block && is_in_unused_connection(block, node))
-        return " No provisioner uses this value, so Terraform does not evaluate it.";
-      if (&block.row() == &grammar::terraform_block && is_in_unused_provider_meta(block, node))
-        return " No resource uses this provider, so Terraform does not evaluate it.";
-      if (&block.row() == &grammar::removed_block && is_in_part_of_removed(block, node))
-        return " Terraform does not evaluate it until the resource is removed.";
-      if (&block.row() == &grammar::variable_block &&
-          DocumentAccess::source(*file.document).syntax == Syntax::json &&
-          problem.rule->stage == RuleStage::evaluation && is_in_validation_message(block, node))
-        return literal_message_note;
-      return {};
-    }
+    const DocumentIndex::Found found = module_.around(node);
+    const BlockView block = found.block();
+    if (!block) return {};
+    if (&block.row() == &grammar::import_block && is_ignored_import(problem))
+      return " This version of Terraform ignores the import blocks of a child module.";
+    if (block.node() == node && part.offset != DocumentPart::closing) return {};
+    if (&block.row() == &grammar::provider_block && !providers_.is_used(block))
+      return " No resource uses this configuration, so Terraform does not evaluate it.";
+    if (&block.row() == &grammar::resource_block && is_in_unused_connection(block, node))
+      return " No provisioner uses this value, so Terraform does not evaluate it.";
+    if (&block.row() == &grammar::terraform_block && is_in_unused_provider_meta(block, node))
+      return " No resource uses this provider, so Terraform does not evaluate it.";
+    if (&block.row() == &grammar::removed_block && is_in_part_of_removed(block, node))
+      return " Terraform does not evaluate it until the resource is removed.";
+    if (&block.row() == &grammar::variable_block &&
+        DocumentAccess::source(*found.document).syntax == Syntax::json &&
+        problem.rule->stage == RuleStage::evaluation && is_in_validation_message(block, node))
+      return literal_message_note;
     return {};
+  }
+
+  [[nodiscard]] bool is_ignored_import(const Finding& finding) const noexcept {
+    return !is_root_ && module_.has(grammar::tolerated_nested_imports_since) &&
+           !module_.has(grammar::nested_imports_since) &&
+           !finding.violates(rules::import_address, rules::invalid_address,
+                             rules::invalid_address_operator);
   }
 
   bool is_in_unused_provider_meta(const BlockView& settings, const char* node) {
@@ -106,13 +120,18 @@ class UnevaluatedParts {
   }
 
   /// Returns whether `node` is in a connection argument that no provisioner reads.
-  [[nodiscard]] bool is_in_unused_connection(const BlockView& block, const char* node) const {
+  bool is_in_unused_connection(const BlockView& block, const char* node) {
     const BlockView resource = module_.merged_block(block);
-    const BlockView outer = block.block(grammar::connection_block.name);
-    if (is_around(outer, node))
-      return !is_inherited_by_provisioner(resource, argument_around(outer, node));
-    if (!resource.block(grammar::connection_block.name)) return false;
-    for (const BlockView& provisioner : block.blocks(grammar::provisioner_block.name)) {
+    const auto [at, is_new] = connections_.try_emplace(block.node());
+    Connections& found = at->second;
+    if (is_new) {
+      found.outer = block.block(grammar::connection_block.name);
+      if (resource.block(grammar::connection_block.name))
+        found.provisioners = block.blocks(grammar::provisioner_block.name);
+    }
+    if (is_around(found.outer, node))
+      return !is_inherited_by_provisioner(resource, argument_around(found.outer, node));
+    for (const BlockView& provisioner : found.provisioners) {
       const BlockView own = provisioner.block(grammar::connection_block.name);
       if (is_around(own, node)) return is_unknown_argument(argument_around(own, node));
     }
@@ -135,7 +154,9 @@ class UnevaluatedParts {
   }
 
   const CheckedModule& module_;
+  bool is_root_;
   ProviderUsage providers_;
+  std::unordered_map<const char*, Connections> connections_{};
   /// The providers of the module's resources; collected on first use.
   std::optional<std::set<std::string_view>> local_names_{};
 };

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/check/module/root_values.hpp>
+#include <tfpp/check/rules/deprecations.hpp>
 #include <tfpp/check/rules/given_values.hpp>
 
 #include <optional>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 namespace tfpp {
 inline namespace v1 {
@@ -15,7 +18,7 @@ namespace detail {
 class VariableValueCheck {
  public:
   VariableValueCheck(const CheckedModule& module, CheckProblems& problems)
-      : module_(module), problems_(problems) {}
+      : module_(module), problems_(problems), effective_(module) {}
 
   void check() {
     for (const CheckedFile& file : module_.files()) {
@@ -56,29 +59,29 @@ class VariableValueCheck {
 
   void check(const Document& document) {
     const BlockView values = DocumentAccess::header(document).view();
+    const std::vector<ArgumentView> arguments = values.arguments();
+    auto next = arguments.begin();
     values.for_each_item([&](const char* item) {
       if (read_node(item).tag != Tag::argument) return;
-      const std::string_view name = text_of(item);
+      const ArgumentView& value = *next++;
+      const std::string_view name = value.name;
       if (name == grammar::variable_block.name && has_declaration(value_of_argument(item))) return;
-      if (module_.find(grammar::variable_block.name, {name})) return check_value(values, name);
+      if (const BlockView variable = module_.find(grammar::variable_block.name, {name})) {
+        if (!effective_.replace(document, value)) check_value(name, value.value);
+        warn_if_deprecated(variable, value.value, problems_);
+        return;
+      }
       problems_.add(
           {rules::undeclared_variable_value,
            joined({"The root module has no variable \"", name, "\", so the value has no effect.",
-                   CheckedModule::suggestion(name,
-                                             [&](const auto& consider) {
-                                               for (const BlockView& variable :
-                                                    module_.merged().blocks(
-                                                        grammar::variable_block.name))
-                                                 consider(variable.label(0));
-                                             })})},
+                   module_.suggest_label(grammar::variable_block, name)})},
           {item}, Severity::warning);
     });
   }
 
-  void check_value(const BlockView& values, std::string_view name) {
+  void check_value(std::string_view name, const ValueReader& value) {
     if (!variables_) variables_.emplace(module_);
     if (variables_->accepts_anything(name)) return;
-    const ValueReader value = values.get(name);
     EvaluationScope nothing;
     const EvaluatedArgument result = evaluate_value(value, nothing);
     if (!result.ok()) return;
@@ -87,6 +90,7 @@ class VariableValueCheck {
 
   const CheckedModule& module_;
   CheckProblems& problems_;
+  RootValues effective_;
   std::optional<GivenValues> variables_{};
 };
 
