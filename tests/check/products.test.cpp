@@ -224,6 +224,29 @@ BOOST_AUTO_TEST_CASE(opentofu_evaluates_some_values_before_any_resource) {
              "Invalid module source");
 }
 
+BOOST_AUTO_TEST_CASE(an_argument_that_a_child_needs_early_is_static_too) {
+  const std::string child =
+      "variable \"d\" {}\nvariable \"e\" {}\nlocals { l = var.d }\n"
+      "module \"n\" { source = \"./${local.l}\" }";
+  BOOST_TEST(of_call(resource + call("d = terraform_data.a.id\ne = 1"), child, tofu) ==
+             "Dynamic value in static context");
+  BOOST_TEST(of_call(resource + call("e = terraform_data.a.id\nd = \"n\""), child, tofu) == "");
+}
+
+BOOST_AUTO_TEST_CASE(a_source_that_only_local_values_decide_must_be_valid) {
+  const auto with = [](const std::string& source) {
+    return of_file("locals { s = \"" + source + "\" }\nmodule \"m\" { source = local.s }", newer);
+  };
+  BOOST_TEST(with("gone") == "Invalid module source address");
+  BOOST_TEST(with("./gone") == "Unreadable module directory");
+  BOOST_TEST(with("a/b/c") == "");
+}
+
+BOOST_AUTO_TEST_CASE(the_for_each_of_an_unused_provider_is_evaluated) {
+  BOOST_TEST(of_file("provider \"terraform\" {\n alias = \"by\"\n for_each = [\"a\"]\n}", tofu) ==
+             "Invalid for_each argument");
+}
+
 BOOST_AUTO_TEST_CASE(a_newer_meta_argument_is_a_variable_for_other_targets) {
   const std::string root = call("ignore_nested_deprecations = true");
   BOOST_TEST(of_call(root, output("1"), newer) == "");

@@ -216,7 +216,7 @@ class ModuleCheck {
   MarkCheck marks_;
   ModuleConstantCheck module_constants_{module_, overrides_, child_modules_, problems_};
   DeprecationCheck deprecations_{module_, is_root_, overrides_, child_modules_, problems_};
-  StaticContextCheck static_contexts_{module_, is_root_, scope_, problems_};
+  StaticContextCheck static_contexts_{module_, is_root_, child_modules_, scope_, problems_};
   CycleCheck cycles_{module_, overrides_, problems_};
 };
 

@@ -251,8 +251,9 @@ class ModuleScope : public EvaluationScope {
     if (child == nullptr) return std::nullopt;
     const auto [has_count, has_for_each] = module_.repetition_of(call);
     const std::size_t name = has_count || has_for_each ? 3 : 2;
-    const auto key = has_count ? ReferenceSteps::Kind::number_key : ReferenceSteps::Kind::text_key;
-    if (!steps.is_name(name) || (name == 3 && steps.kind(2) != key)) return std::nullopt;
+    if (!steps.is_name(name)) return std::nullopt;
+    if (name == 3 && has_count != (steps.kind(2) == ReferenceSteps::Kind::number_key))
+      return std::nullopt;
     const BlockView output = child->find(grammar::output_block.name, {steps[name]});
     if (!output || !output.get("type")) return std::nullopt;
     const EvaluatedType type = constraint_of(output.get("type")).type().without_optional();

@@ -30,6 +30,7 @@ class StaticScope : public ModuleScope {
     if (!declared || is_secret_variable(declared) ||
         (module_.is_for_terraform() && !is_flag_set(declared, "const")))
       return {EvaluatedValue(), 1};
+    has_read_variable_ = true;
     const ValueReader given = values_.get(steps[1]);
     EvaluationScope nothing;
     const EvaluatedArgument result =
@@ -46,10 +47,14 @@ class StaticScope : public ModuleScope {
     return is_known ? std::optional(result.value.as_string()) : std::nullopt;
   }
 
+  /// Returns whether any result so far may depend on a variable, which the command line can change.
+  [[nodiscard]] bool has_read_variable() const noexcept { return has_read_variable_; }
+
  private:
   const CheckedModule& module_;
   RootValues values_;
   bool is_root_;
+  bool has_read_variable_ = false;
 };
 
 }  // namespace detail

@@ -7,6 +7,7 @@
 #include <tfpp/check/module/overrides.hpp>
 #include <tfpp/check/module/reference_steps.hpp>
 #include <tfpp/check/module/static_scope.hpp>
+#include <tfpp/check/rules/module_source.hpp>
 #include <tfpp/check/rules/passed_providers.hpp>
 #include <tfpp/evaluate/certain_references.hpp>
 #include <tfpp/grammar/address_words.hpp>
@@ -154,18 +155,21 @@ class ChildModuleCheck {
   void find_child(const BlockView& block) {
     const ValueReader source = overrides_.get(block, "source");
     const std::optional<std::string> text = source_text(source);
-    if (!text || !ModuleFolders::is_local(*text)) return;
+    if (!text) return;
+    const bool may_differ = is_computed(source) && constants_->has_read_variable();
+    const Severity severity = may_differ ? Severity::warning : Severity::error;
+    // `ModuleSourceCheck` covers the sources that are written out.
+    if (const auto problem = is_computed(source) ? unrecognized_source(*text) : std::nullopt)
+      problems_.add(*problem, {source.node()}, severity);
+    if (!ModuleFolders::is_local(*text)) return;
     std::string path = ModuleFolders::path_of(module_.folder(), *text);
     const ModuleFolder* folder = folders_.find(path);
     if (folder == nullptr) {
-      problems_.add(
-          {rules::unreadable_module,
-           joined({"The directory ", path, " for the module \"", block.label(0),
-                   "\" does not exist. A local source is relative to the directory of "
-                   "the calling module."})},
-          {source.node()},
-          // A variable may get another value on the command line.
-          is_computed(source) && refers_to_anything(source) ? Severity::warning : Severity::error);
+      problems_.add({rules::unreadable_module,
+                     joined({"The directory ", path, " for the module \"", block.label(0),
+                             "\" does not exist. A local source is relative to the directory of "
+                             "the calling module."})},
+                    {source.node()}, severity);
     }
     call_indexes_.emplace(block.label(0), calls_.size());
     calls_.push_back(

@@ -138,6 +138,17 @@ class RemoteSource {
   std::string_view subdirectory_{};
 };
 
+/// Returns an error if `text` has none of the forms of a module source.
+inline std::optional<Finding> unrecognized_source(std::string_view text) {
+  if (is_local_source(text) || RegistrySource::matches(text) || RemoteSource(text).is_recognized())
+    return std::nullopt;
+  return Finding(rules::module_source,
+                 joined({"\"", text,
+                         "\" is not a module source. Expected a local path that starts with ./ "
+                         "or ../, a registry address (NAMESPACE/NAME/SYSTEM), or the URL of a "
+                         "repository or archive."}));
+}
+
 /// Checks that the source of each module call has a form that Terraform can install.
 ///
 /// @see https://developer.hashicorp.com/terraform/language/modules/sources
@@ -169,13 +180,8 @@ class ModuleSourceCheck {
                     {source.node()});
     } else if (has_version(block)) {
       check_registry(source, text);
-    } else if (!is_local && !RegistrySource::matches(text) && !RemoteSource(text).is_recognized()) {
-      problems_.add({rules::module_source,
-                     joined({"\"", text,
-                             "\" is not a module source. Expected a local path that starts with ./ "
-                             "or ../, a registry address (NAMESPACE/NAME/SYSTEM), or the URL of a "
-                             "repository or archive."})},
-                    {source.node()});
+    } else if (const std::optional<Finding> problem = unrecognized_source(text)) {
+      problems_.add(*problem, {source.node()});
     }
   }
 

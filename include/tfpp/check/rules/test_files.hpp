@@ -134,7 +134,7 @@ class TestFileCheck {
     if (!is_override(block) && !module_.is_for_opentofu()) return;
     for (const ArgumentView& argument : block.arguments()) {
       const ValueReader& value = argument.value;
-      const bool is_computed = !value.is_list() && may_refer_to_anything(value.node());
+      const bool is_computed = read_node(value.node()).tag == Tag::expression;
       if (value.place().reading != grammar::Reading::mock_data || value.is_object() || is_computed)
         continue;
       problems_.add({rules::mock_values,

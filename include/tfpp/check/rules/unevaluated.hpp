@@ -65,7 +65,9 @@ class UnevaluatedParts {
     if (&block.row() == &grammar::import_block && is_ignored_import(problem))
       return " This version of Terraform ignores the import blocks of a child module.";
     if (block.node() == node && part.offset != DocumentPart::closing) return {};
-    if (&block.row() == &grammar::provider_block && !providers_.is_used(block))
+    // OpenTofu evaluates the `for_each` of every provider.
+    if (&block.row() == &grammar::provider_block && !providers_.is_used(block) &&
+        !problem.violates(rules::invalid_for_each_argument, rules::invalid_for_each_set))
       return " No resource uses this configuration, so Terraform does not evaluate it.";
     if (&block.row() == &grammar::resource_block && is_in_unused_connection(block, node))
       return " No provisioner uses this value, so Terraform does not evaluate it.";
