@@ -51,7 +51,8 @@ BOOST_AUTO_TEST_CASE(refuses_to_guess) {
   BOOST_TEST(found.moves.empty());
   BOOST_TEST(says(found.text(),
                   {"terraform_data.a is not moved", "terraform_data.b or terraform_data.c"}));
-  BOOST_TEST(suggest_moves(document(thing("a", 1)), document(thing("b", 2))).text() == "");
+  BOOST_TEST(suggest_moves(document(thing("a", 1)), document(thing("b", 2))).text() ==
+             "terraform_data.a would be destroyed: its address is no longer declared\n");
 }
 
 BOOST_AUTO_TEST_CASE(respects_existing_blocks) {
@@ -60,7 +61,10 @@ BOOST_AUTO_TEST_CASE(respects_existing_blocks) {
       suggest_moves(before, document(thing("b", 1), Moved("terraform_data.a", "terraform_data.b")))
           .text() == "");
   BOOST_TEST(suggest_moves(before, document(thing("b", 1), Removed("terraform_data.a"))).text() ==
-             "");
+             "terraform_data.a would be destroyed: a removed block names it\n");
+  BOOST_TEST(
+      suggest_moves(before, document(thing("b", 1), Removed("terraform_data.a").destroy(false)))
+          .text() == "");
 }
 
 BOOST_AUTO_TEST_CASE(the_guard_passes_once_the_moves_are_added) {

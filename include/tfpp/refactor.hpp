@@ -30,12 +30,14 @@ inline namespace v1 {
 ///
 /// Each version is a document, a loaded file or a directory. The local modules of a directory are
 /// followed, and `count` and `for_each` are expanded as far as defaults and `.tfvars` files allow.
+/// A document that is compared with a directory uses that directory's variable files and modules.
 ///
 /// An object has moved if its address is gone and exactly one new object has its content, with
 /// references compared by what they refer to. If several have, then the places that use the object
 /// decide, then its instance key, and then its name. What is still undecided is refused. An object
 /// that was both moved and changed is not recognized. Existing `moved`, `removed` and `import`
-/// blocks are respected.
+/// blocks are respected, also in modules. The result lists every object that is left without a
+/// move, and everything that could not be compared.
 /// @throws Error if a document cannot be written.
 [[nodiscard]] MoveSuggestions suggest_moves(const testing::Subject& before,
                                             const testing::Subject& after,
@@ -46,6 +48,10 @@ namespace testing {
 /// Passes if every selected resource instance of `before` still exists in `after`, at the same
 /// address or by way of `moved` blocks. Resources in local modules are selected by their type and
 /// name. Fails if `before` has no such resource, so that a misspelled selector cannot pass.
+///
+/// It also fails if an address has passed to another object, if Terraform would reject the `moved`
+/// blocks, and if it cannot tell: the instances of a selected resource are unknown, or a module or
+/// a `.tofu` file was not read. The message names each of these.
 ///
 ///     BOOST_TEST(keeps_addresses(std::filesystem::path("deployed"), doc, resources("aws_db_*")));
 ///     // aws_db_instance.main would be destroyed; it seems to have moved to aws_db_instance.primary

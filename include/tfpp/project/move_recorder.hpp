@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/project/folder_preview.hpp>
 #include <tfpp/project/staging.hpp>
 #include <tfpp/refactor.hpp>
-#include <tfpp/refactor/inventory.hpp>
+#include <tfpp/refactor/earlier_moves.hpp>
 
 #include <algorithm>
+#include <cstddef>
 #include <map>
 #include <optional>
 #include <set>
@@ -27,61 +29,105 @@ class MoveRecorder {
   std::map<std::string, MoveSuggestions> run(const std::string& folder) {
     std::map<std::string, MoveSuggestions> found;
     if (!options_.moves && manifest_.moves.empty()) return found;
-    const Staging staging(assembly_, options_.write);
+    FolderPreview preview(folder, assembly_, manifest_, options_.write);
+    std::map<std::string, std::vector<RecordedMove>> recorded;
+    for (const RecordedMove& move : manifest_.moves) recorded[move.root].push_back(move);
     std::vector<RecordedMove> all;
     for (const std::string& root : assembly_.order()) {
-      const LoadedDirectory after = staging.load_folder(root);
-      std::vector<RecordedMove> moves = recorded_in(root);
-      MoveSuggestions news = suggestions(joined({folder, "/", root}), after);
-      for (const SuggestedMove& move : news.moves) {
-        // An interrupted save has recorded some of them already.
-        if (std::find(moves.begin(), moves.end(), move) == moves.end())
-          moves.push_back({move, root, options_.moves.value_or(MoveHistory()).version});
+      std::vector<RecordedMove> moves = std::move(recorded[root]);
+      recorded.erase(root);
+      if (options_.moves || !moves.empty()) {
+        MoveSuggestions news =
+            update(root, joined({folder, "/", root}), preview.load_root(root), moves);
+        if (!news.text().empty()) found.emplace(root, std::move(news));
       }
-      if (after) repair(moves, after);
       add_file(root, moves);
       all.insert(all.end(), moves.begin(), moves.end());
-      if (!news.text().empty()) found.emplace(root, std::move(news));
+    }
+    // The state of a root outlives its files, and the root may come back.
+    for (auto& [root, moves] : recorded) {
+      drop_expired(moves);
+      all.insert(all.end(), moves.begin(), moves.end());
+      if (moves.empty() || !manifest_.files.contains(path_in(root, moved_file))) continue;
+      found[root].unknown.push_back(
+          {path_in(root, moved_file),
+           "the root is no longer in the project; its recorded moves apply only at this path"});
     }
     manifest_.moves = std::move(all);
     return found;
   }
 
  private:
-  [[nodiscard]] std::vector<RecordedMove> recorded_in(const std::string& root) const {
-    std::vector<RecordedMove> moves;
-    for (const RecordedMove& move : manifest_.moves)
-      if (move.root == root && (!options_.moves || move.version >= options_.moves->drop_before))
-        moves.push_back(move);
-    return moves;
+  void drop_expired(std::vector<RecordedMove>& moves) const {
+    const unsigned oldest = options_.moves.value_or(MoveHistory()).drop_before;
+    std::erase_if(moves, [&](const RecordedMove& move) { return move.version < oldest; });
   }
 
-  [[nodiscard]] MoveSuggestions suggestions(const std::string& saved,
-                                            const LoadedDirectory& after) const {
-    if (!options_.moves || system::type_of(saved) != system::FileType::directory) return {};
-    const std::optional<Target>& target = options_.write.target;
-    return suggest_moves(load_directory(saved, {.target = target}), after, target);
-  }
-
-  void repair(std::vector<RecordedMove>& moves, const LoadedDirectory& root) const {
-    if (moves.empty()) return;
-    const Inventory inventory(root, options_.write.target);
-    std::set<std::string, std::less<>> instances = inventory.modules();
-    std::set<std::string, std::less<>> blocks;
-    for (const InventoryItem& item : inventory.items()) {
-      instances.insert(item.address);
-      for (const std::size_t end : address_steps(item.address))
-        blocks.insert(item.address.substr(0, end));
+  static std::vector<MoveStatement> statements_of(const std::vector<RecordedMove>& moves) {
+    std::vector<MoveStatement> statements;
+    statements.reserve(moves.size());
+    for (const RecordedMove& move : moves) {
+      const auto from = InstanceAddress::parse(move.from);
+      const auto to = InstanceAddress::parse(move.to);
+      if (!from || !to || from->is_module() != to->is_module()) {
+        fail({"cannot read the manifest ", manifest_file, ": the move from \"",
+              text::printable(move.from), "\" to \"", text::printable(move.to),
+              "\" is not valid. Restore the file, or delete this entry."});
+      }
+      statements.push_back(MoveStatement::written(*from, *to));
     }
-    repair_moves(moves, [&](const RecordedMove& move) {
-      // With a key in `to`, a `from` without a key names the single instance and not the block.
-      const bool names_block = !move.to.ends_with(']');
-      const bool is_written_by_hand =
-          std::any_of(inventory.statements().begin(), inventory.statements().end(),
-                      [&](const auto& statement) { return statement.first == move.from; });
-      return is_written_by_hand || instances.contains(move.from) ||
-             (names_block && blocks.contains(move.from));
-    });
+    return statements;
+  }
+
+  /// Compares a root with its version in the directory `saved`, and updates its `moves`.
+  MoveSuggestions update(const std::string& root, const std::string& saved,
+                         const LoadedDirectory& next, std::vector<RecordedMove>& moves) const {
+    const std::vector<MoveStatement> known = statements_of(moves);
+    drop_expired(moves);
+    if (!next) return {.diagnostics = next.diagnostics()};
+    const std::optional<Target>& target = options_.write.target;
+    std::optional<LoadedDirectory> previous;
+    if (system::type_of(saved) == system::FileType::directory)
+      previous = load_directory(saved, {.target = target});
+    const Inventory after(next, target);
+    std::optional<Inventory> old;
+    if (previous && *previous && !(*previous)->empty()) old.emplace(*previous, target);
+    const Inventory& before = old ? *old : after;
+    // Terraform implies a move only from the latest address, and only if no block names it.
+    const MoveFinder finder(before, after,
+                            {options_.moves.has_value(), MoveGraph::Implied::ignored});
+    MoveSuggestions news =
+        options_.moves && old ? finder.suggestions() : MoveSuggestions{.moves = finder.moves()};
+    if (options_.moves && previous && !*previous) news.diagnostics = previous->diagnostics();
+
+    std::vector<MoveStatement> written = before.declarations().moves;
+    const std::set<MoveStatement> generated(known.begin(), known.end());
+    std::erase_if(written, [&](const MoveStatement& move) { return generated.contains(move); });
+    const std::vector<MoveStatement> earlier = statements_of(moves);
+    const EarlierMoves carried(earlier, std::move(written), before, after, finder);
+    news.refused.insert(news.refused.end(), carried.refused().begin(), carried.refused().end());
+    moves = records_of(root, moves, carried, news.moves);
+    return news;
+  }
+
+  [[nodiscard]] std::vector<RecordedMove> records_of(const std::string& root,
+                                                     const std::vector<RecordedMove>& earlier,
+                                                     const EarlierMoves& carried,
+                                                     const std::vector<SuggestedMove>& news) const {
+    unsigned version = 1;
+    for (const RecordedMove& move : earlier) version = std::max(version, move.version);
+    if (options_.moves) version = options_.moves->version;
+    std::vector<RecordedMove> records;
+    records.reserve(carried.moves().size() + news.size());
+    for (const auto& [statement, origin] : carried.moves()) {
+      RecordedMove& record = records.emplace_back(
+          origin < earlier.size() ? earlier[origin]
+                                  : RecordedMove{{{}, {}, "an earlier address"}, root, version});
+      record.from = MoveStatement::text_of_end(statement.from);
+      record.to = MoveStatement::text_of_end(statement.to);
+    }
+    for (const SuggestedMove& move : news) records.push_back({move, root, version});
+    return records;
   }
 
   void add_file(const std::string& root, const std::vector<RecordedMove>& moves) {

@@ -48,7 +48,8 @@ struct SaveReport {
   std::vector<std::string> removed{};
   /// The files among `written` and `removed` that someone else wrote or changed.
   std::vector<std::string> edited{};
-  /// The new moves and the refused ones, for each root that has any.
+  /// For each root that has any: the new moves, the refused ones, and the objects that would be
+  /// destroyed. A recorded move that Terraform no longer accepts is listed as refused.
   std::map<std::string, MoveSuggestions> moves{};
   /// For a dry run, how each file would change.
   std::string diff{};

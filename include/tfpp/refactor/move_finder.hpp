@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/refactor/object_matching.hpp>
+#include <tfpp/refactor/move_router.hpp>
+#include <tfpp/refactor/outcome.hpp>
 #include <tfpp/refactor/suggestions.hpp>
 
 #include <algorithm>
 #include <cstddef>
-#include <map>
 #include <optional>
-#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -18,128 +17,131 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Turns pairs of objects into as few moves as possible: one for a whole module or resource if all
-/// of its instances went the same way.
+/// Finds the moves between two versions, and reports what they leave unsolved.
 class MoveFinder {
  public:
-  MoveFinder(const Inventory& before, const Inventory& after)
-      : matching_(before, after),
-        ties_(matching_.pair_by_content()),
-        old_(contents_of(before)),
-        new_(contents_of(after)) {}
+  struct Options {
+    /// If false, objects are paired only by their addresses.
+    bool by_content = true;
+    /// With `ignored`, the moves that Terraform implies are written out too.
+    MoveGraph::Implied implied = MoveGraph::Implied::applied;
+  };
 
-  [[nodiscard]] MoveSuggestions run() {
-    MoveSuggestions out;
-    const auto& items = matching_.before().items;
-    std::vector<bool> is_moved(items.size());
-    for (std::size_t item = 0; item < items.size(); ++item) {
-      const std::size_t partner = matching_.before().partners[item];
-      if (is_moved[item] || !items[item].has_state || partner == ObjectMatching::none ||
-          matching_.evidence(item) == Evidence::address)
-        continue;
-      const std::string& target = matching_.after().items[partner].address;
-      std::optional<SuggestedMove> move = widest_move(items[item].address, target);
-      if (!move) {
-        out.refused.push_back({items[item].address, {target}, "its instance keys are unknown"});
-        continue;
-      }
-      is_moved[item] = true;
-      if (move->from != items[item].address || new_.find(move->from) == new_.end())
-        for (const std::size_t inner : old_.at(move->from)) is_moved[inner] = true;
-      move->reason = reason_for(matching_.evidence(item));
-      out.moves.push_back(*std::move(move));
+  /// `before` and `after` must outlive this object.
+  MoveFinder(const Inventory& before, const Inventory& after, const Options& options)
+      : before_(before), after_(after), written_(after.declarations(), after.declarations().moves) {
+    task_.state = before.state();
+    task_.targets.resize(task_.state.size());
+    task_.implied = options.implied;
+    evidence_.resize(task_.state.size());
+    outcome_.emplace(before, after, written_);
+    // A wide move takes changed objects along, which can reveal the partners of their users.
+    constexpr int most_rounds = 4;
+    for (int round = 0; round < most_rounds && add_targets(options.by_content); ++round) {
+      added_ = MoveRouter(after.declarations(), written_, task_).run().added;
+      if (added_.empty()) break;
+      outcome_.emplace(before, after, MoveGraph(after.declarations(), statements()));
     }
-    for (const ObjectMatching::Group& tie : ties_) refuse(tie, is_moved, out.refused);
+  }
+
+  /// Returns the existing statements of the new version, followed by the new ones.
+  [[nodiscard]] std::vector<MoveStatement> statements() const {
+    std::vector<MoveStatement> all = written_.statements();
+    all.reserve(all.size() + added_.size());
+    for (const auto& added : added_) all.push_back(added.first);
+    return all;
+  }
+  [[nodiscard]] const MoveOutcome& outcome() const { return outcome_.value(); }
+
+  [[nodiscard]] std::vector<SuggestedMove> moves() const {
+    constexpr std::string_view reasons[] = {
+        "same object", "same content", "same content, and used in the same places",
+        "same content and instance key", "same content and name"};
+    std::vector<SuggestedMove> out;
+    out.reserve(added_.size());
+    for (const auto& [move, item] : added_) {
+      out.push_back({MoveStatement::text_of_end(move.from), MoveStatement::text_of_end(move.to),
+                     std::string(reasons[static_cast<std::size_t>(evidence_[item])])});
+    }
+    return out;
+  }
+
+  [[nodiscard]] MoveSuggestions suggestions() const {
+    MoveSuggestions out{.moves = moves()};
+    for (std::size_t item = 0; item < before_.items().size(); ++item)
+      if (before_.items()[item].is_object()) report(item, out);
+    for (const ObjectMatching::Group& tie : outcome().ties()) refuse(tie, out.refused);
     std::sort(out.refused.begin(), out.refused.end(),
               [](const auto& a, const auto& b) { return a.from < b.from; });
+    for (const auto& more : {outcome().skipped_files(), MoveOutcome::rejected_in(written_)})
+      out.unknown.insert(out.unknown.end(), more.begin(), more.end());
     return out;
   }
 
  private:
-  using Evidence = ObjectMatching::Evidence;
-  /// The items inside each address that a `moved` block can name.
-  using Contents = std::map<std::string, std::vector<std::size_t>, std::less<>>;
-
-  static Contents contents_of(const Inventory& inventory) {
-    Contents contents;
-    for (const std::string& module : inventory.modules()) contents.try_emplace(module);
-    for (std::size_t item = 0; item < inventory.items().size(); ++item) {
-      const std::string& address = inventory.items()[item].address;
-      for (const std::size_t end : address_steps(address))
-        contents[address.substr(0, end)].push_back(item);
+  /// Notes where the objects belong. Returns whether any that is noted now may need a move.
+  bool add_targets(bool by_content) {
+    const ObjectMatching::Side& side = outcome().matching().before();
+    bool needs_moves = false;
+    for (std::size_t item = 0; item < side.items.size(); ++item) {
+      if (task_.targets[item] || !side.items[item].has_state || side.is_open(item)) continue;
+      const InstanceAddress& destination = outcome().destinations()[item];
+      if (!outcome().needs_move(item)) {
+        task_.targets[item] = destination;
+        needs_moves |= task_.implied == MoveGraph::Implied::ignored && added_.empty() &&
+                       destination != side.items[item].place;
+      } else if (by_content) {
+        task_.targets[item] = after_.items()[side.partners[item]].place;
+        evidence_[item] = outcome().matching().evidence(item);
+        needs_moves = true;
+      }
     }
-    return contents;
+    return needs_moves;
   }
 
-  std::optional<SuggestedMove> widest_move(const std::string& from, const std::string& to) {
-    const std::vector<std::size_t> targets = address_steps(to);
-    for (const std::size_t end : address_steps(from)) {
-      const std::string_view rest = std::string_view(from).substr(end);
-      if (!to.ends_with(rest) ||
-          std::find(targets.begin(), targets.end(), to.size() - rest.size()) == targets.end())
-        continue;
-      SuggestedMove move{from.substr(0, end), to.substr(0, to.size() - rest.size())};
-      if (has_unknown_key(move.from) || has_unknown_key(move.to)) break;
-      if (rest.empty() || moves_whole(move.from, move.to)) return move;
+  void report(std::size_t item, MoveSuggestions& out) const {
+    const InventoryItem& old_item = before_.items()[item];
+    const MoveOutcome::Fate fate = outcome().fate_of(item);
+    if (fate.kind == MoveOutcome::Kind::kept || fate.kind == MoveOutcome::Kind::forgotten) return;
+    if (fate.kind == MoveOutcome::Kind::unknown) {
+      if (!outcome().is_untouched(item)) out.unknown.push_back({old_item.address, fate.reason});
+      return;
     }
-    return std::nullopt;
-  }
-
-  static bool has_unknown_key(std::string_view address) {
-    const std::vector<std::size_t> ends = address_steps(address);
-    return std::any_of(ends.begin(), ends.end(),
-                       [&](std::size_t end) { return address.substr(0, end).ends_with("[*]"); });
-  }
-
-  /// Returns whether `from` is gone, `to` is new, and no pair contradicts the move.
-  bool moves_whole(const std::string& from, const std::string& to) {
-    if (new_.contains(from) || old_.contains(to)) return false;
-    const auto [verdict, is_new] = verdicts_.try_emplace({from, to}, false);
-    if (is_new) {
-      verdict->second = agree(matching_.before(), old_.at(from), from, matching_.after(), to) &&
-                        agree(matching_.after(), new_.at(to), to, matching_.before(), from);
+    out.lost.push_back({old_item.address, fate.reason});
+    if (fate.heir == ObjectMatching::none) return;
+    const InventoryItem& heir = after_.items()[fate.heir];
+    RefusedMove& move = out.refused.emplace_back(RefusedMove{old_item.address, {heir.address}});
+    if (fate.kind == MoveOutcome::Kind::replaced) {
+      move.reason = "Terraform rejects a move from an address that is still declared";
+      move.remedy = "apply the move first, and use the address again in a later version";
+    } else if (has_key(old_item.place, unknown_key) || has_key(heir.place, unknown_key)) {
+      move.reason = "its instance keys are unknown";
+    } else {
+      move.reason = "the move conflicts with other moves or objects";
+      move.remedy = "make this change in a version of its own, or use terraform state mv";
     }
-    return verdict->second;
   }
 
-  static bool agree(const ObjectMatching::Side& side, const std::vector<std::size_t>& items,
-                    std::string_view prefix, const ObjectMatching::Side& other,
-                    std::string_view other_prefix) {
-    return std::all_of(items.begin(), items.end(), [&](std::size_t item) {
-      const std::string_view rest =
-          std::string_view(side.items[item].address).substr(prefix.size());
-      return !side.items[item].has_state || side.is_open(item) ||
-             (!side.is_excluded[item] &&
-              other.items[side.partners[item]].address == joined({other_prefix, rest}));
-    });
-  }
-
-  static std::string reason_for(Evidence evidence) {
-    constexpr std::string_view reasons[] = {
-        "", "same content", "same content, and used in the same places",
-        "same content and instance key", "same content and name"};
-    return std::string(reasons[static_cast<std::size_t>(evidence)]);
-  }
-
-  void refuse(const ObjectMatching::Group& tie, const std::vector<bool>& is_moved,
-              std::vector<RefusedMove>& out) const {
+  void refuse(const ObjectMatching::Group& tie, std::vector<RefusedMove>& out) const {
     constexpr std::size_t most_candidates = 10;
     std::vector<std::string> candidates;
     for (std::size_t i = 0; i < tie.after.size() && i < most_candidates; ++i)
-      candidates.push_back(matching_.after().items[tie.after[i]].address);
+      candidates.push_back(after_.items()[tie.after[i]].address);
     for (const std::size_t item : tie.before) {
-      if (is_moved[item] || !matching_.before().items[item].has_state) continue;
-      out.push_back({matching_.before().items[item].address, candidates,
+      if (!before_.items()[item].is_object()) continue;
+      out.push_back({before_.items()[item].address, candidates,
                      tie.after.size() > 1 ? "several new objects have its content"
                                           : "several old objects have that content"});
     }
   }
 
-  ObjectMatching matching_;
-  std::vector<ObjectMatching::Group> ties_;
-  Contents old_;
-  Contents new_;
-  std::map<std::pair<std::string, std::string>, bool> verdicts_{};
+  const Inventory& before_;
+  const Inventory& after_;
+  MoveGraph written_;
+  MoveTask task_{};
+  std::vector<ObjectMatching::Evidence> evidence_{};
+  std::vector<std::pair<MoveStatement, std::size_t>> added_{};
+  std::optional<MoveOutcome> outcome_{};
 };
 
 }  // namespace detail

@@ -59,9 +59,9 @@ class ObjectMatching {
     void for_each_part(std::string_view content, const OnText& on_text,
                        const OnItem& on_item) const {
       for (std::size_t begin = 0;
-           (begin = content.find(Inventory::mark_begin)) != std::string_view::npos;) {
+           (begin = content.find(ValueSymbol::object_begin)) != std::string_view::npos;) {
         const std::size_t end =
-            std::min(content.find(Inventory::mark_end, begin), content.size() - 1);
+            std::min(content.find(ValueSymbol::object_end, begin), content.size() - 1);
         const std::size_t item = find(content.substr(begin + 1, end - begin - 1));
         on_text(content.substr(0, item == none ? end + 1 : begin));
         if (item != none) on_item(item);
@@ -74,7 +74,7 @@ class ObjectMatching {
     std::unordered_map<std::string_view, std::size_t> indexes{};
     /// The index of the same object on the other side.
     std::vector<std::size_t> partners;
-    /// Whether a `removed` or `import` block says that the object has no partner.
+    /// Whether the object must not get a partner, for example because a `removed` block names it.
     std::vector<bool> is_excluded;
     /// The items that refer to each item, and the number of each reference within its item.
     std::vector<std::vector<std::pair<std::size_t, std::size_t>>> users;
@@ -88,18 +88,32 @@ class ObjectMatching {
     std::vector<std::size_t> after{};
   };
 
+  /// Another object that has taken part in a change of content at one address.
+  struct Exchange {
+    /// The new object that has the old content, and the old object that had the new content.
+    std::size_t heir = none;
+    std::size_t intruder = none;
+  };
+
   /// Pairs the objects by address only.
-  ObjectMatching(const Inventory& before, const Inventory& after)
+  /// @param destinations The address of each old item after the moves.
+  ObjectMatching(const Inventory& before, const Inventory& after,
+                 const std::vector<InstanceAddress>& destinations)
       : before_(before), after_(after), evidence_(before_.items.size()) {
-    const MoveChains chains(after.statements());
+    const DeclaredAddresses& declared = after.declarations();
     for (std::size_t i = 0; i < before_.items.size(); ++i) {
-      const std::optional<std::string> address = chains.destination(before_.items[i].address);
-      before_.is_excluded[i] = !address;
-      const std::size_t partner = address ? find_instance(*address) : none;
-      if (partner != none && after_.is_open(partner)) pair(i, partner, Evidence::address);
+      const InstanceAddress& address = destinations[i];
+      const std::size_t partner = after_.find(address.text());
+      if (partner != none && after_.is_open(partner)) {
+        pair(i, partner, Evidence::address);
+      } else {
+        before_.is_excluded[i] = declared.removed.has_around(address) ||
+                                 declared.forgotten.has_around(address) ||
+                                 (!has_key(address, absent_key) && declared.may_hold(address));
+      }
     }
-    for (const auto& [from, to] : after.statements())
-      if (from.empty() && after_.find(to) != none) after_.is_excluded[after_.find(to)] = true;
+    for (std::size_t i = 0; i < after_.items.size(); ++i)
+      after_.is_excluded[i] = declared.imported.has_around(after_.items[i].place);
   }
 
   /// Pairs the remaining objects as far as the evidence allows. Returns the groups that stay open.
@@ -124,27 +138,41 @@ class ObjectMatching {
     return groups;
   }
 
+  /// Returns the old items whose content differs from that of their partners.
+  std::map<std::size_t, Exchange> changes() {
+    std::map<std::size_t, Exchange> changed;
+    for (Side* side : {&before_, &after_}) side->digests.assign(side->items.size(), {});
+    for (std::size_t item = 0; item < before_.items.size(); ++item) {
+      const std::size_t partner = before_.partners[item];
+      if (partner != none && before_.items[item].has_state &&
+          digest(before_, item) != digest(after_, partner))
+        changed.try_emplace(item);
+    }
+    if (changed.empty()) return changed;
+    const auto unsettled = [&](Side& side) {
+      std::unordered_map<std::string, std::size_t> by_digest;
+      for (std::size_t item = 0; item < side.items.size(); ++item) {
+        if (side.is_open(item) || changed.contains(&side == &before_ ? item : side.partners[item]))
+          by_digest.emplace(digest(side, item), item);
+      }
+      return by_digest;
+    };
+    const auto old_items = unsettled(before_);
+    const auto new_items = unsettled(after_);
+    for (auto& [item, exchange] : changed) {
+      if (const auto heir = new_items.find(digest(before_, item)); heir != new_items.end())
+        exchange.heir = heir->second;
+      const auto intruder = old_items.find(digest(after_, before_.partners[item]));
+      if (intruder != old_items.end()) exchange.intruder = intruder->second;
+    }
+    return changed;
+  }
+
   [[nodiscard]] const Side& before() const noexcept { return before_; }
   [[nodiscard]] const Side& after() const noexcept { return after_; }
   [[nodiscard]] Evidence evidence(std::size_t before) const noexcept { return evidence_[before]; }
 
  private:
-  /// Terraform moves a resource to `[0]` and back by itself when `count` is added or removed.
-  [[nodiscard]] std::size_t find_instance(const std::string& address) const {
-    const std::string_view stem = std::string_view(address).substr(
-        0, address.ends_with(']') ? address.rfind('[') : address.size());
-    const bool is_first = stem.size() == address.size() || address.ends_with("[0]");
-    for (const std::string& candidate :
-         {address, joined({stem, "[*]"}), joined({stem, is_first ? "[0]" : "[*]"}),
-          is_first ? std::string(stem) : address}) {
-      const std::size_t found = after_.find(candidate);
-      if (found != none &&
-          (candidate == address || !after_.items[found].kind.starts_with("module ")))
-        return found;
-    }
-    return none;
-  }
-
   void pair(std::size_t before, std::size_t after, Evidence evidence) {
     before_.partners[before] = after;
     after_.partners[after] = before;
@@ -183,17 +211,13 @@ class ObjectMatching {
     }
     std::sort(users.begin(), users.end());
     for (const std::string& user : users) text += ' ' + user;
-    if (evidence >= Evidence::key) text += keys_in(side.items[item].address);
+    if (evidence >= Evidence::key) text += keys_in(side.items[item].place);
     return evidence == Evidence::name ? text + side.items[item].name : text;
   }
 
-  static std::string keys_in(std::string_view address) {
+  static std::string keys_in(const InstanceAddress& address) {
     std::string keys;
-    std::size_t begin = 0;
-    for (const std::size_t end : address_steps(address)) {
-      if (address[begin] == '[') keys += address.substr(begin, end - begin);
-      begin = end;
-    }
+    for (const InstanceAddress::Step& step : address.steps) keys += step.key;
     return keys;
   }
 

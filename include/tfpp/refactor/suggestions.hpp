@@ -4,6 +4,7 @@
 #include <tfpp/base/output.hpp>
 #include <tfpp/blocks/changes.hpp>
 #include <tfpp/diagnostic.hpp>
+#include <tfpp/text/printable.hpp>
 
 #include <source_location>
 #include <string>
@@ -24,11 +25,21 @@ struct SuggestedMove {
   friend bool operator==(const SuggestedMove&, const SuggestedMove&) = default;
 };
 
-/// An object that seems to have moved, but for which the evidence does not decide where.
+/// An object that seems to have moved, but that gets no `moved` block: the evidence does not decide
+/// where it went, or Terraform would reject the block.
 struct RefusedMove {
   std::string from{};
   /// Up to ten new addresses that it may have.
   std::vector<std::string> candidates{};
+  std::string reason{};
+  /// What to do, if writing the block is no solution.
+  std::string remedy{};
+};
+
+/// An object, a module or a file that needs attention before the new version is applied.
+struct MoveWarning {
+  /// Its address in the earlier version, or the name of the file. `[*]` stands for unknown keys.
+  std::string address{};
   std::string reason{};
 };
 
@@ -42,6 +53,10 @@ struct MoveSuggestions {
   std::vector<RefusedMove> refused{};
   /// The errors of a version that does not load. Nothing is suggested then.
   Diagnostics diagnostics{};
+  /// The objects that Terraform would destroy in spite of `moves`, including the refused ones.
+  std::vector<MoveWarning> lost{};
+  /// What could not be compared, so that objects may be destroyed that `lost` does not list.
+  std::vector<MoveWarning> unknown{};
 
   /// Returns the moves as blocks for the root module, each with its reason as a comment.
   ///
@@ -55,18 +70,27 @@ struct MoveSuggestions {
     return out;
   }
 
-  /// Returns one line for each move and each refusal: `aws_vpc.a -> aws_vpc.main (same content)`.
+  /// Returns one line for each entry, such as `aws_vpc.a -> aws_vpc.main (same content)`.
   [[nodiscard]] std::string text() const {
     std::string out = diagnostics.text();
+    const auto add = [&](const std::string& line) {
+      (out += detail::text::printable(line)) += '\n';
+    };
     for (const SuggestedMove& move : moves)
-      out += detail::joined({move.from, " -> ", move.to, " (", move.reason, ")\n"});
+      add(detail::joined({move.from, " -> ", move.to, " (", move.reason, ")"}));
     for (const RefusedMove& move : refused) {
-      out += detail::joined(
-          {move.from, " is not moved, because ", move.reason, "; write a moved block to"});
+      std::string to;
       for (const std::string& candidate : move.candidates)
-        out += detail::joined({&candidate == move.candidates.data() ? " " : " or ", candidate});
-      out += '\n';
+        to += detail::joined({to.empty() ? " to " : " or ", candidate});
+      add(move.remedy.empty() ? detail::joined({move.from, " is not moved, because ", move.reason,
+                                                "; write a moved block", to})
+                              : detail::joined({move.from, " is not moved", to, ", because ",
+                                                move.reason, "; ", move.remedy}));
     }
+    for (const MoveWarning& object : lost)
+      add(detail::joined({object.address, " would be destroyed: ", object.reason}));
+    for (const MoveWarning& part : unknown)
+      add(detail::joined({part.address, " cannot be compared: ", part.reason}));
     return out;
   }
 

@@ -1,0 +1,231 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/refactor/move_finder.hpp>
+
+#include <algorithm>
+#include <cstddef>
+#include <optional>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Carries the moves of earlier versions over to a new version.
+///
+/// Undoing them, newest first, yields the addresses that older states have. Each such state is then
+/// routed to the new version. A move that Terraform still accepts stays as it is. Any other is
+/// replaced with narrower moves or with another target, or else is reported.
+class EarlierMoves {
+ public:
+  struct Move {
+    MoveStatement statement{};
+    /// The earlier move that it is or replaces, or their number if it belongs to the new version.
+    std::size_t origin = 0;
+  };
+
+  /// The arguments must outlive this object.
+  /// @param earlier Oldest first.
+  /// @param written The other statements of `before`.
+  EarlierMoves(const std::vector<MoveStatement>& earlier, std::vector<MoveStatement> written,
+               const Inventory& before, const Inventory& after, const MoveFinder& finder)
+      : earlier_(earlier),
+        declared_(after.declarations()),
+        written_(before.declarations(), std::move(written)),
+        statements_(finder.statements()) {
+    const std::vector<InstanceAddress>& destinations = finder.outcome().destinations();
+    for (std::size_t item = 0; item < destinations.size(); ++item) {
+      Trace& trace = traces_.emplace_back(Trace{{before.items()[item].place}, {}, earlier.size()});
+      if (before.items()[item].is_object() && !finder.outcome().needs_move(item) &&
+          !finder.outcome().matching().before().is_open(item))
+        trace.target = destinations[item];
+    }
+    if (is_undisturbed(before, destinations)) {
+      for (std::size_t i = 0; i < earlier.size(); ++i) moves_.push_back({earlier[i], i});
+      return;
+    }
+    route_latest();
+    for (const std::vector<std::size_t>& layer : layers()) route(layer);
+    // Within one origin, what was added later leads to what was added before.
+    std::reverse(moves_.begin(), moves_.end());
+    std::stable_sort(moves_.begin(), moves_.end(),
+                     [](const Move& a, const Move& b) { return a.origin < b.origin; });
+  }
+
+  /// Returns the moves to write before the new ones, oldest first.
+  [[nodiscard]] const std::vector<Move>& moves() const noexcept { return moves_; }
+  /// Returns the old addresses that can no longer be moved.
+  [[nodiscard]] const std::vector<RefusedMove>& refused() const noexcept { return refused_; }
+
+ private:
+  /// One object of `before`, on the way back through the versions.
+  struct Trace {
+    /// Its address. It is not known when a handwritten move was added, so there can be several.
+    std::vector<InstanceAddress> addresses{};
+    std::optional<InstanceAddress> target{};
+    /// The move that was last undone.
+    std::size_t origin = 0;
+  };
+
+  /// Returns whether the earlier moves mean the same in the new version as in the previous one.
+  [[nodiscard]] bool is_undisturbed(const Inventory& before,
+                                    const std::vector<InstanceAddress>& destinations) const {
+    if (statements_ != written_.statements()) return false;
+    std::vector<MoveStatement> all = statements_;
+    all.insert(all.end(), earlier_.begin(), earlier_.end());
+    const MoveGraph graph(declared_, std::move(all));
+    for (std::size_t i = statements_.size(); i < graph.statements().size(); ++i) {
+      if (graph.is_in_cycle(i) ||
+          graph.fault_of(graph.statements()[i], i) != MoveGraph::Fault::none)
+        return false;
+    }
+    return graph.apply(before.state()) == destinations;
+  }
+
+  /// Groups the earlier moves, newest first, so that none depends on another of its group.
+  [[nodiscard]] std::vector<std::vector<std::size_t>> layers() const {
+    std::vector<std::vector<std::size_t>> groups;
+    AddressTree newer;
+    for (std::size_t i = earlier_.size(); i-- != 0;) {
+      std::size_t group = 0;
+      const auto follow = [&](std::size_t other) { group = std::max(group, other + 1); };
+      for (const InstanceAddress* end : {&earlier_[i].from, &earlier_[i].to}) {
+        newer.for_each_around(*end, follow);
+        newer.for_each_within(*end, follow);
+      }
+      newer.add(earlier_[i].from, group);
+      newer.add(earlier_[i].to, group);
+      if (group == groups.size()) groups.emplace_back();
+      groups[group].push_back(i);
+    }
+    return groups;
+  }
+
+  /// Reserves the addresses of the latest state. An object that the new moves take out of a module
+  /// leaves that module's own moves behind, so their origins are routed too.
+  void route_latest() {
+    std::vector<InstanceAddress> state;
+    state.reserve(traces_.size());
+    for (const Trace& trace : traces_) state.push_back(trace.addresses[0]);
+    for (const InstanceAddress& address : state) reserve(address);
+    std::vector<bool> is_moved(traces_.size());
+    const MoveGraph graph(declared_, statements_);
+    static_cast<void>(
+        graph.apply(std::move(state), MoveGraph::Implied::ignored,
+                    [&](std::size_t object, std::size_t, const InstanceAddress& next) {
+                      is_moved[object] = true;
+                      reserve(next);
+                    }));
+    for (Trace& trace : traces_) add_written_origins(trace);
+    route_variants(is_moved);
+  }
+
+  void route(const std::vector<std::size_t>& layer) {
+    AddressTree tos;
+    for (const std::size_t move : layer) tos.add(earlier_[move].to, move);
+    std::vector<bool> is_moved(traces_.size());
+    for (std::size_t object = 0; object < traces_.size(); ++object) {
+      Trace& trace = traces_[object];
+      std::vector<InstanceAddress> older;
+      for (const InstanceAddress& address : trace.addresses) {
+        tos.for_each_around(address, [&](std::size_t move) {
+          older.push_back(earlier_[move].undone(address));
+          trace.origin = move;
+        });
+      }
+      if (older.empty()) continue;
+      is_moved[object] = true;
+      trace.addresses = std::move(older);
+      add_written_origins(trace);
+    }
+    route_state(std::vector<bool>(traces_.size(), true), 0, layer);
+    route_variants(is_moved);
+  }
+
+  void add_written_origins(Trace& trace) const {
+    if (written_.statements().empty()) return;
+    constexpr std::size_t most_addresses = 16;
+    for (const InstanceAddress& address : std::vector(trace.addresses)) {
+      for (InstanceAddress& origin : written_.origins_of(address)) {
+        if (trace.addresses.size() < most_addresses &&
+            std::find(trace.addresses.begin(), trace.addresses.end(), origin) ==
+                trace.addresses.end())
+          trace.addresses.push_back(std::move(origin));
+      }
+    }
+  }
+
+  void route_variants(const std::vector<bool>& is_included) {
+    std::size_t variant = 1;
+    while (route_state(is_included, variant, {})) ++variant;
+  }
+
+  /// Routes the state in which each included object has the address with the index `variant`.
+  /// Returns false if none has that many.
+  bool route_state(const std::vector<bool>& is_included, std::size_t variant,
+                   const std::vector<std::size_t>& layer) {
+    MoveTask task{.reserved = &reserved_, .implied = MoveGraph::Implied::ignored};
+    std::vector<const Trace*> traces;
+    for (std::size_t object = 0; object < traces_.size(); ++object) {
+      const Trace& trace = traces_[object];
+      if (!is_included[object] || variant >= trace.addresses.size()) continue;
+      traces.push_back(&trace);
+      task.state.push_back(trace.addresses[variant]);
+      task.targets.push_back(trace.target);
+    }
+    if (traces.empty() && layer.empty()) return false;
+    for (const std::size_t move : layer) task.preferred.push_back(earlier_[move]);
+    const MoveGraph existing(declared_, statements_);
+    std::vector<InstanceAddress> visited;
+    const MoveRouter::Result result = MoveRouter(declared_, existing, task).run(&visited);
+    for (const InstanceAddress& address : visited) reserve(address);
+    for (const std::size_t kept : result.kept) add(earlier_[layer[kept]], layer[kept]);
+    for (auto move = result.added.rbegin(); move != result.added.rend(); ++move)
+      add(move->first, traces[move->second]->origin);
+    for (std::size_t i = 0; i < traces.size(); ++i) {
+      const std::optional<InstanceAddress>& target = task.targets[i];
+      if (target && result.destinations[i] != *target) refuse(task.state[i], *target);
+    }
+    return true;
+  }
+
+  void reserve(const InstanceAddress& address) {
+    if (!has_key(address, absent_key) && !reserved_.has_around(address)) reserved_.add(address);
+  }
+
+  void add(const MoveStatement& move, std::size_t origin) {
+    statements_.push_back(move);
+    moves_.push_back({move, origin});
+  }
+
+  void refuse(const InstanceAddress& from, const InstanceAddress& to) {
+    if (!reported_.insert(from).second) return;
+    refused_.push_back(
+        {from.text(),
+         {to.text()},
+         declared_.may_declare(from) ? "this earlier address is declared again"
+                                     : "this earlier address conflicts with later moves",
+         "a state that still has the object there would lose it, so apply the previous version to "
+         "every state first"});
+  }
+
+  const std::vector<MoveStatement>& earlier_;
+  const DeclaredAddresses& declared_;
+  MoveGraph written_;
+  /// The statements of the new version, and the moves that have been carried over so far.
+  std::vector<MoveStatement> statements_;
+  std::vector<Trace> traces_{};
+  /// The addresses that objects have in the newer states, or pass through from there.
+  AddressTree reserved_{};
+  std::vector<Move> moves_{};
+  std::vector<RefusedMove> refused_{};
+  std::set<InstanceAddress> reported_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

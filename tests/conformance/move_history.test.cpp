@@ -1,0 +1,174 @@
+// SPDX-License-Identifier: BSL-1.0
+// Saves several versions of random configurations in a row, and lets Terraform apply each to the
+// states of earlier ones. The IDs in the states show which objects were destroyed.
+#include "support/random_refactoring.hpp"
+#include "support/terraform.hpp"
+#include "support/without_settings.hpp"
+#include <tfpp/load/json_value.hpp>
+#include <tfpp/project.hpp>
+#include <tfpp/syntax/instance_address.hpp>
+#include <tfpp/terraform.hpp>
+
+#include <boost/test/unit_test.hpp>
+
+#include <cstddef>
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+namespace conformance_move_history_tests {
+
+using namespace tfpp;
+using tfpp_test::RandomRefactoring;
+using tfpp_test::without_settings;
+
+/// One saved version, and the state after it was applied.
+struct Version {
+  MoveSuggestions report{};
+  std::string state{};
+  /// The address of each ID.
+  std::map<std::string, std::string> objects{};
+};
+
+/// Returns the prefix of the refactoring that an address belongs to.
+std::string owner_of(const std::string& address) {
+  const std::size_t begin = address.find('.') + 1;
+  return address.substr(begin, address.find('_', begin) - begin);
+}
+
+/// A root that holds many independent refactorings.
+class Batch {
+ public:
+  Batch(tfpp_test::Random& random, int size) : has_own_values_(random.flip()) {
+    parts_.reserve(static_cast<std::size_t>(size));
+    for (int i = 0; i < size; ++i) parts_.emplace_back(random, "r" + std::to_string(i) + "_");
+    if (has_own_values_) out_.write({{"root/terraform.tfvars", values}});
+    save_and_apply();
+  }
+
+  /// The report must list exactly the objects that Terraform destroys.
+  void advance() {
+    for (RandomRefactoring& part : parts_) part.change();
+    save_and_apply();
+    const Version& next = versions_.back();
+    std::set<std::string> destroyed;
+    for (const auto& [id, address] : versions_[versions_.size() - 2].objects)
+      if (!next.objects.contains(id)) destroyed.insert(address);
+    std::set<std::string> listed;
+    for (const MoveWarning& object : next.report.lost) listed.insert(object.address);
+    for (const std::string& address : destroyed)
+      BOOST_TEST(listed.contains(address), address << " was destroyed\n" << next.report);
+    for (const std::string& address : listed)
+      BOOST_TEST(destroyed.contains(address), address << " was kept\n" << next.report);
+    BOOST_TEST(next.report.unknown.empty(), next.report);
+    BOOST_TEST(destroyed.size() < next.objects.size() / 3, next.report);
+    BOOST_TEST_MESSAGE(next.objects.size() << " objects, " << next.report.moves.size() << " moves, "
+                                           << destroyed.size() << " destroyed");
+  }
+
+  /// An older state may lose only the objects that a later report has named.
+  void catch_up_from(std::size_t first) {
+    out_.write({{"root/terraform.tfstate", versions_[first].state}});
+    const Version result = apply({});
+    std::set<std::string> refused;
+    // Deleted objects are not recorded. In an older state, they can be in the way of a later move.
+    std::set<std::string> with_deletions;
+    for (std::size_t i = first + 1; i < versions_.size(); ++i) {
+      for (const RefusedMove& move : versions_[i].report.refused) refused.insert(move.from);
+      for (const MoveWarning& object : versions_[i].report.lost)
+        if (i + 1 < versions_.size()) with_deletions.insert(owner_of(object.address));
+    }
+    for (const auto& [id, address] : versions_[first].objects) {
+      if (result.objects.contains(id) || !versions_.back().objects.contains(id)) continue;
+      BOOST_TEST((refused.contains(address) || with_deletions.contains(owner_of(address))),
+                 address << " of version " << first << " was destroyed\n"
+                         << moves_of(owner_of(address)));
+      BOOST_TEST_MESSAGE("an older state loses "
+                         << address << (refused.contains(address) ? "" : " after a deletion"));
+    }
+  }
+
+ private:
+  static constexpr const char* values = "tag = \"prod-\"\none = 1\n";
+
+  void save_and_apply() {
+    tfpp_test::Files files{{"main.tf", R"(
+variable "tag" {}
+variable "one" { default = 0 }
+terraform {
+  required_providers {
+    terraform = { source = "terraform.io/builtin/terraform" }
+  }
+}
+provider "terraform" {}
+provider "terraform" { alias = "west" }
+)"}};
+    if (!has_own_values_) files["terraform.tfvars"] = values;
+    for (const RandomRefactoring& part : parts_) part.write(files);
+    Root root("root");
+    for (const auto& [path, text] : files) root.file(path, text);
+    const Project project = Project().add(root);
+    const ProjectOptions options{.moves = MoveHistory{}};
+    SaveReport report = project.save(out_.path(), options);
+    BOOST_TEST(project.is_current(out_.path(), options));
+    BOOST_TEST_REQUIRE(directory_.init({.run = without_settings()}));
+    versions_.push_back(apply(report.moves["root"]));
+  }
+
+  [[nodiscard]] Version apply(const MoveSuggestions& report) const {
+    BOOST_TEST_REQUIRE(directory_.apply({.run = without_settings()}));
+    const auto file = out_.path() / "root/terraform.tfstate";
+    Version version{report, tfpp_test::read_file(file)};
+    Diagnostics problems;
+    const JsonValue state = detail::load_json_object(PathText(file), problems);
+    for (const ValueReader resource : state["resources"]) {
+      const std::string block = (resource["module"] ? resource["module"].as_string() + '.' : "") +
+                                "terraform_data." + resource["name"].as_string();
+      for (const ValueReader instance : resource["instances"]) {
+        const ValueReader key = instance["index_key"];
+        std::string address = block;
+        if (key)
+          address += key.is_string() ? detail::InstanceAddress::text_key(key.as_string())
+                                     : '[' + key.json() + ']';
+        version.objects[instance["attributes"]["id"].as_string()] = address;
+      }
+    }
+    return version;
+  }
+
+  [[nodiscard]] std::string moves_of(const std::string& owner) const {
+    std::string text = tfpp_test::read_file(out_.path() / "root" / (owner + "_main.tf"));
+    for (const Version& version : versions_) {
+      text += "A version:\n";
+      for (const SuggestedMove& move : version.report.moves)
+        if (owner_of(move.from) == owner) text += move.from + " -> " + move.to + '\n';
+    }
+    return text;
+  }
+
+  bool has_own_values_;
+  std::vector<RandomRefactoring> parts_{};
+  std::vector<Version> versions_{};
+  tfpp_test::ScratchDirectory out_{};
+  WorkingDirectory directory_{TerraformProgram(tfpp_test::TerraformJudge::program()),
+                              out_.path() / "root"};
+};
+
+BOOST_AUTO_TEST_SUITE(conformance_move_history, *tfpp_test::needs_terraform())
+
+// A round makes 45 refactorings.
+BOOST_AUTO_TEST_CASE(nothing_is_destroyed_without_notice, *tfpp_test::random_test()) {
+  tfpp_test::Random random(322);
+  for (std::size_t round = 0; round < tfpp_test::test_rounds(); ++round) {
+    BOOST_TEST_INFO_SCOPE("round " << round);
+    Batch batch(random, 15);
+    for (int i = 0; i < 3; ++i) batch.advance();
+    batch.catch_up_from(0);
+    batch.catch_up_from(1);
+  }
+}
+
+BOOST_AUTO_TEST_SUITE_END()
+
+}  // namespace conformance_move_history_tests
