@@ -62,7 +62,7 @@ class Batch {
     for (const std::string& address : listed)
       BOOST_TEST(destroyed.contains(address), address << " was kept\n" << next.report);
     BOOST_TEST(next.report.unknown.empty(), next.report);
-    BOOST_TEST(destroyed.size() < next.objects.size() / 3, next.report);
+    BOOST_TEST(destroyed.size() < next.objects.size() / 2, next.report);
     BOOST_TEST_MESSAGE(next.objects.size() << " objects, " << next.report.moves.size() << " moves, "
                                            << destroyed.size() << " destroyed");
   }
@@ -143,6 +143,8 @@ provider "terraform" { alias = "west" }
       text += "A version:\n";
       for (const SuggestedMove& move : version.report.moves)
         if (owner_of(move.from) == owner) text += move.from + " -> " + move.to + '\n';
+      for (const RefusedMove& move : version.report.refused)
+        if (owner_of(move.from) == owner) text += move.from + ": " + move.reason + '\n';
     }
     return text;
   }

@@ -206,6 +206,17 @@ BOOST_AUTO_TEST_CASE(unknown_instances_fail_the_guard) {
   }
 }
 
+BOOST_AUTO_TEST_CASE(instances_stay_unknown_behind_a_typed_variable) {
+  for (const std::string argument : {"n = length(var.v)", "s = [var.v == 1 ? \"a\" : \"b\"]"}) {
+    const Files files{{"main.tf", "variable \"v\" {}\n" + call("m", "./m", argument)},
+                      {"m/main.tf",
+                       "variable \"n\" {\n type = number\n default = 1\n}\n"
+                       "variable \"s\" {\n type = set(string)\n default = []\n}\n" +
+                           thing("a", "1", "count = var.n") + thing("b", "2", "for_each = var.s")}};
+    BOOST_TEST(says(Versions(files, files).complaint(), {"[*] is kept"}));
+  }
+}
+
 BOOST_AUTO_TEST_CASE(the_instances_of_other_resources_are_known) {
   const std::string base = thing("y", "8", "for_each = { a = 1 }") + thing("z", "9", "count = 2");
   for (const std::string repetition :
@@ -278,6 +289,29 @@ BOOST_AUTO_TEST_CASE(a_recorded_move_that_cannot_stay_is_reported) {
   BOOST_TEST(says(history.save({{"main.tf", thing("c", "1") + thing("b", "2")}}),
                   {"b is not moved to c", "declared again"}));
   BOOST_TEST(history.recorded() == "a > c; ");
+}
+
+BOOST_AUTO_TEST_CASE(
+    an_object_that_an_older_state_has_in_the_way_is_reported_with_the_blocked_one) {
+  const History history;
+  const std::string by_hand = moved("terraform_data.a", "terraform_data.b");
+  const auto counted = [](const std::string& name, const std::string& trigger) {
+    return thing(name, trigger, "count = 1");
+  };
+  const std::string keyed = "for_each = { k = 1 }";
+  history.save({{"main.tf", counted("a", "1") + counted("x", "2")}});
+  history.save({{"main.tf", by_hand + counted("c", "1") + counted("x", "2")}});
+  history.save({{"main.tf", by_hand + counted("c", "1") + thing("x", "2", keyed)}});
+  BOOST_TEST(says(history.save({{"main.tf", by_hand + counted("x", "1") + thing("y", "2", keyed)}}),
+                  {"c[0] is not moved", "x[0] is not moved", "a[0] is not moved"}));
+}
+
+BOOST_AUTO_TEST_CASE(the_files_of_an_earlier_save_do_not_count_as_the_users) {
+  const History history;
+  history.save({{"old.tf", thing("a", "1")}});
+  const Project next = Project().add(Root("app").file("new.tf", thing("b", "1")));
+  BOOST_TEST(says(next.save(history.out.path() / "app/../", {.moves = MoveHistory{}}).text(),
+                  {"terraform_data.a -> terraform_data.b"}));
 }
 
 BOOST_AUTO_TEST_CASE(implied_moves_are_recorded_for_older_states) {

@@ -6,7 +6,6 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <iterator>
 #include <list>
 #include <set>
 #include <string>
@@ -27,17 +26,17 @@ class RandomRefactoring {
     for (int i = random_.between(2, 3); i > 0; --i) add_block(*random_.pick(modules()));
   }
 
-  /// Makes one to three changes. Most keep every object, and some delete or replace one.
+  /// Makes two to four changes. Most keep every object, and some delete or replace one.
   void change() {
-    for (int i = random_.between(1, 3); i > 0; --i) {
-      const std::vector<Node*> all = modules();
-      Node& parent = *random_.pick(all);
-      if (parent.children.empty()) {
-        add_block(parent);
-      } else {
-        change(parent, std::next(parent.children.begin(),
-                                 random_.between(0, static_cast<int>(parent.children.size()) - 1)));
+    for (int i = random_.between(2, 4); i > 0; --i) {
+      std::vector<std::pair<Node*, Child>> all;
+      for (Node* parent : modules()) {
+        for (auto node = parent->children.begin(); node != parent->children.end(); ++node)
+          if (!node->is_module || !node->children.empty()) all.emplace_back(parent, node);
       }
+      if (all.empty()) return add_block(root_);
+      const auto [parent, node] = random_.pick(all);
+      change(*parent, node);
     }
   }
 
@@ -84,7 +83,7 @@ class RandomRefactoring {
     if (choice < 16) return split(parent, *node);
     if (choice < 17) return add_block(parent);
     if (choice < 18) return add_block(add_module(parent));
-    if (choice < 19) {
+    if (choice < 19 || random_.flip()) {
       ++user_;
     } else if (node->values.size() > 1) {
       node->values.erase(node->values.begin());
@@ -96,7 +95,7 @@ class RandomRefactoring {
   std::string fresh_name() { return prefix_ + "n" + std::to_string(++last_); }
 
   std::string name_in(Node& parent) {
-    if (parent.freed.empty() || random_.flip()) return fresh_name();
+    if (parent.freed.empty() || random_.between(0, 2) == 0) return fresh_name();
     std::string name = parent.freed.back();
     parent.freed.pop_back();
     return name;
@@ -163,8 +162,8 @@ class RandomRefactoring {
   Node& add_module(Node& parent) {
     Node& node = parent.children.emplace_back(
         Node{.is_module = true, .id = ++last_, .name = name_in(parent), .values = {""}});
-    if (random_.between(0, 7) == 0) node.values.emplace_back("+");
-    node.is_west = random_.between(0, 7) == 0;
+    if (random_.between(0, 11) == 0) node.values.emplace_back("+");
+    node.is_west = random_.between(0, 11) == 0;
     if (node.values.size() > 1 || random_.between(0, 2) == 0) choose_form(node);
     return node;
   }

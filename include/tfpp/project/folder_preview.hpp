@@ -8,6 +8,7 @@
 #include <tfpp/temporary_directory.hpp>
 
 #include <cerrno>
+#include <cstddef>
 #include <filesystem>
 #include <fstream>
 #include <ios>
@@ -46,6 +47,9 @@ class FolderPreview {
   }
 
  private:
+  /// Links can give a folder any number of paths. A module beyond this is reported as not read.
+  static constexpr std::size_t most_folders = 100'000;
+
   /// The copy has the whole absolute path, so that `../` in a module source stays inside it.
   [[nodiscard]] std::filesystem::path copy_of(const std::filesystem::path& real) const {
     return directory_.path() / real.relative_path();
@@ -57,7 +61,8 @@ class FolderPreview {
     for (const BlockView& call : loaded->blocks(grammar::module_block.name)) {
       const std::string_view source = text_in(call.get("source"));
       const auto child = (real / filesystem_path(source) / "").lexically_normal();
-      if (ModuleFolders::is_local(source) && !done_.contains(child)) load_folder(child);
+      if (ModuleFolders::is_local(source) && !done_.contains(child) && done_.size() < most_folders)
+        load_folder(child);
     }
     return loaded;
   }

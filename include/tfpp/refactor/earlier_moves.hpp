@@ -69,6 +69,8 @@ class EarlierMoves {
     std::optional<InstanceAddress> target{};
     /// The move that was last undone.
     std::size_t origin = 0;
+    /// The addresses that it had later, newest first.
+    std::vector<InstanceAddress> later{};
   };
 
   /// Returns whether the earlier moves mean the same in the new version as in the previous one.
@@ -139,6 +141,7 @@ class EarlierMoves {
       }
       if (older.empty()) continue;
       is_moved[object] = true;
+      trace.later.insert(trace.later.end(), trace.addresses.begin(), trace.addresses.end());
       trace.addresses = std::move(older);
       add_written_origins(trace);
     }
@@ -165,32 +168,51 @@ class EarlierMoves {
   }
 
   /// Routes the state in which each included object has the address with the index `variant`.
-  /// Returns false if none has that many.
+  /// The others can only be in the way. Returns false if none has that many addresses.
   bool route_state(const std::vector<bool>& is_included, std::size_t variant,
                    const std::vector<std::size_t>& layer) {
     MoveTask task{.reserved = &reserved_, .implied = MoveGraph::Implied::ignored};
-    std::vector<const Trace*> traces;
+    bool has_any = false;
     for (std::size_t object = 0; object < traces_.size(); ++object) {
       const Trace& trace = traces_[object];
-      if (!is_included[object] || variant >= trace.addresses.size()) continue;
-      traces.push_back(&trace);
-      task.state.push_back(trace.addresses[variant]);
-      task.targets.push_back(trace.target);
+      const bool takes_part = is_included[object] && variant < trace.addresses.size();
+      has_any = has_any || takes_part;
+      task.state.push_back(trace.addresses[takes_part ? variant : 0]);
+      task.targets.push_back(takes_part ? trace.target : std::nullopt);
     }
-    if (traces.empty() && layer.empty()) return false;
+    if (!has_any && layer.empty()) return false;
     for (const std::size_t move : layer) task.preferred.push_back(earlier_[move]);
-    const MoveGraph existing(declared_, statements_);
     std::vector<InstanceAddress> visited;
-    const MoveRouter::Result result = MoveRouter(declared_, existing, task).run(&visited);
+    const MoveRouter::Result result = routed(task, visited);
     for (const InstanceAddress& address : visited) reserve(address);
     for (const std::size_t kept : result.kept) add(earlier_[layer[kept]], layer[kept]);
     for (auto move = result.added.rbegin(); move != result.added.rend(); ++move)
-      add(move->first, traces[move->second]->origin);
-    for (std::size_t i = 0; i < traces.size(); ++i) {
+      add(move->first, traces_[move->second].origin);
+    for (std::size_t i = 0; i < traces_.size(); ++i) {
       const std::optional<InstanceAddress>& target = task.targets[i];
-      if (target && result.destinations[i] != *target) refuse(task.state[i], *target);
+      if (!target || result.destinations[i] == *target) continue;
+      refuse(task.state[i], *target);
+      // What stops it on the way also stops it in the states that have it further along.
+      const std::vector<InstanceAddress>& later = traces_[i].later;
+      for (auto at = std::find(later.begin(), later.end(), result.destinations[i]);
+           at != later.end(); ++at)
+        if (*at != *target) refuse(*at, *target);
     }
     return true;
+  }
+
+  /// An object that cannot arrive keeps its moves, because other states may lack the obstacle.
+  [[nodiscard]] MoveRouter::Result routed(MoveTask task,
+                                          std::vector<InstanceAddress>& visited) const {
+    const MoveGraph existing(declared_, statements_);
+    MoveRouter::Result result = MoveRouter(declared_, existing, task).run(&visited);
+    bool has_failed = false;
+    for (std::size_t i = 0; i < task.targets.size(); ++i) {
+      if (!task.targets[i] || task.targets[i] == result.destinations[i]) continue;
+      task.targets[i].reset();
+      has_failed = true;
+    }
+    return has_failed ? MoveRouter(declared_, existing, task).run(&visited) : result;
   }
 
   void reserve(const InstanceAddress& address) {

@@ -50,6 +50,8 @@ class Inventory final : private BlockContents {
   Inventory(const LoadedDirectory& directory, const std::optional<Target>& target,
             const LoadedDirectory* values = nullptr, bool over_defaults = false)
       : BlockContents(directory, target, values, over_defaults) {
+    if (!directory.files().empty())
+      root_target_ = DocumentAccess::source(directory.files().front().document).target;
     add_module(root(), {}, {});
     for (const BlockView& block : root().module.merged().outputs()) {
       items_.push_back({{{{block.address()}}},
@@ -170,7 +172,9 @@ class Inventory final : private BlockContents {
   }
 
   void note_skipped_files(const ModuleInstance& module, const InstanceAddress& place) {
-    if (module.module.folder().empty() || module.module.is_for_opentofu()) return;
+    const std::optional<Target>& target =
+        place.steps.empty() ? root_target_ : module.module.target();
+    if (module.module.folder().empty() || (target && target->product == Product::opentofu)) return;
     system::for_each_entry(module.module.folder(), [&](std::string_view name) {
       const FileName file(name);
       if (!file.is_configuration() || !file.suffixes->is_opentofu || name.starts_with('.')) return;
@@ -181,6 +185,8 @@ class Inventory final : private BlockContents {
 
   std::vector<InventoryItem> items_{};
   DeclaredAddresses declarations_{};
+  /// What the root's files were loaded for. Modules are loaded for the target of the comparison.
+  std::optional<Target> root_target_{};
   std::set<InstanceAddress> seen_{};
   std::set<std::string> skipped_{};
 };

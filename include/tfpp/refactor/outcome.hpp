@@ -115,7 +115,8 @@ class MoveOutcome {
     std::vector<MoveWarning> out;
     out.reserve(files.size());
     for (const std::string& file : files)
-      out.push_back({file, "only OpenTofu reads this file; use an OpenTofu target"});
+      out.push_back(
+          {file, "only OpenTofu reads this file; load the directory with an OpenTofu target"});
     return out;
   }
 
