@@ -90,9 +90,11 @@ endfunction()
 # The programs are few, because each one compiles the library's inline functions again.
 tfpp_add_test(syntax RANDOM
   base/glob.test.cpp
+  base/printable.test.cpp
   base/similar_names.test.cpp
   base/stable_sort.test.cpp
   base/string_arena.test.cpp
+  base/utf8.test.cpp
   expr/literal.test.cpp
   file_kind.test.cpp
   grammar.test.cpp
@@ -120,9 +122,7 @@ tfpp_add_test(syntax RANDOM
   text/key_text.test.cpp
   text/normalization.test.cpp
   text/number.test.cpp
-  text/printable.test.cpp
   text/short_text.test.cpp
-  text/utf8.test.cpp
   text/version_constraint.test.cpp
   version.test.cpp)
 tfpp_add_test(expr RANDOM
@@ -254,6 +254,7 @@ tfpp_add_test(check RANDOM
   check.test.cpp
   check/cases.test.cpp
   check/corpus.test.cpp
+  check/growth.test.cpp
   check/module/data_files.test.cpp
   check/module/overrides.test.cpp
   check/module/reference_steps.test.cpp
@@ -262,6 +263,7 @@ tfpp_add_test(check RANDOM
   check/module/target_address.test.cpp
   check/module/unread_parts.test.cpp
   check/module/value_references.test.cpp
+  check/products.test.cpp
   check/rules/action_triggers.test.cpp
   check/rules/addresses.test.cpp
   check/rules/attribute_paths.test.cpp
@@ -294,6 +296,7 @@ tfpp_add_test(check RANDOM
   check/rules/unevaluated.test.cpp
   check/rules/unused.test.cpp
   check/rules/variable_values.test.cpp
+  check/secrets.test.cpp
   evaluate.test.cpp
   evaluate/argument_rules.test.cpp
   evaluate/bracket_evaluator.test.cpp
@@ -341,6 +344,7 @@ tfpp_add_test(project RANDOM
   project/remote_state.test.cpp
   project/shared_states.test.cpp
   refactor.test.cpp
+  refactor/move_finder.test.cpp
   scope.test.cpp
   source_map.test.cpp
   structs.test.cpp
@@ -398,6 +402,7 @@ tfpp_add_test(files_judged JUDGED RANDOM
   conformance/editing.test.cpp
   conformance/json_scanner.test.cpp
   conformance/load_corpus.test.cpp
+  conformance/move_history.test.cpp
   conformance/moves.test.cpp
   conformance/native_syntax.test.cpp
   conformance/offline_plans.test.cpp

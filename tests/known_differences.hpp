@@ -89,15 +89,6 @@ struct KnownBehavior {
   std::string_view why{};
 };
 inline constexpr KnownBehavior known_behaviors[] = {
-    {opentofu_1_11, "status of test runs",
-     "tfpp reads a status only from events with `progress`, which OpenTofu does not print, so "
-     "files and runs stay pending"},
-    {opentofu_1_11, "templates in backend files",
-     "OpenTofu evaluates the strings of a -backend-config file as templates; tfpp writes `${` "
-     "unescaped"},
-    {opentofu_1_11, "ephemeral resources in a plan",
-     "OpenTofu lists the opening of an ephemeral resource in `resource_changes`, and tfpp counts "
-     "it as a change"},
     {terraform_1_15, R"({"run": [{"r": {}}, {"r": {}}]})",
      "both reject the second run, in different columns"},
     {opentofu_1_11, R"({"run": {"r": {"override_resource": [{"target": "terraform_data.a"},)",

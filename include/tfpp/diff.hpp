@@ -7,9 +7,9 @@
 /// @see <tfpp/compare.hpp> for what counts as a difference
 
 #include <tfpp/base/output.hpp>
+#include <tfpp/base/printable.hpp>
 #include <tfpp/compare.hpp>
 #include <tfpp/compare/difference_recorder.hpp>
-#include <tfpp/text/printable.hpp>
 
 #include <concepts>
 #include <cstddef>

@@ -5,6 +5,8 @@
 #error "tfpp reports errors with exceptions; compile without -fno-exceptions"
 #endif
 
+#include <tfpp/base/printable.hpp>
+
 #include <initializer_list>
 #include <source_location>
 #include <stdexcept>
@@ -39,9 +41,10 @@ namespace detail {
   return out;
 }
 
-/// Throws an `Error` whose message is the concatenation of `parts`.
+/// Throws an `Error` whose message is the concatenation of `parts`, on one line. The parts may
+/// quote the input, so control characters are escaped.
 [[noreturn, gnu::cold]] inline void fail(std::initializer_list<std::string_view> parts) {
-  throw Error(joined(parts));
+  throw Error(text::printable(joined(parts)));
 }
 
 /// Formats a location as `file.cpp:12`. Directories are omitted so that messages are the same on

@@ -67,6 +67,15 @@ BOOST_AUTO_TEST_CASE(unknown_arguments_take_linear_time) {
       800, true);
 }
 
+BOOST_AUTO_TEST_CASE(an_expression_past_the_depth_limit_does_not_pass) {
+  const std::string deep = std::string(300, '(') + "var.nope" + std::string(30, ')');
+  const tfpp::Diagnostics found =
+      tfpp::check(tfpp::load(R"({"locals":{"a":"${)" + deep + R"(}"}})"));
+  BOOST_TEST_REQUIRE(found.size() == 1U);
+  BOOST_TEST(found.has_errors());
+  BOOST_TEST(found[0].rule == "too-deep");
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace check_growth_tests

@@ -81,7 +81,7 @@ BOOST_AUTO_TEST_CASE(another_state_is_used_only_on_request) {
   for (const auto& [name, value] : {std::pair<std::string, std::string>{"TF_WORKSPACE", "staging"},
                                     {"TF_DATA_DIR", "/shared/data"},
                                     {"TF_DATA_DIR", "a/../../data"}}) {
-    BOOST_TEST_INFO_SCOPE(name + '=' + value);
+    BOOST_TEST_INFO_SCOPE(name << '=' << value);
     const ScopedVariable variable(name, value);
     const Recorder recorder;
     const WorkingDirectory directory = recorder.directory();

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "annotations.hpp"
 
+#include <tfpp/base/printable.hpp>
 #include <tfpp/base/read_file.hpp>
-#include <tfpp/text/printable.hpp>
-#include <tfpp/text/utf8.hpp>
+#include <tfpp/base/utf8.hpp>
 
 #include <algorithm>
 #include <cstddef>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "commands.hpp"
 #include "directories.hpp"
+#include <tfpp/base/printable.hpp>
 #include <tfpp/convert.hpp>
-#include <tfpp/text/printable.hpp>
 
 #include <filesystem>
 #include <iostream>

@@ -4,8 +4,8 @@
 #include "outcome.hpp"
 #include "terminal.hpp"
 #include <tfpp/base/read_file.hpp>
+#include <tfpp/base/utf8.hpp>
 #include <tfpp/save.hpp>
-#include <tfpp/text/utf8.hpp>
 
 #include <unistd.h>
 

@@ -142,11 +142,13 @@ inline void check_names(const CheckOptions& options) {
 
 /// Applies `options.disabled` and `options.errors` to the diagnostics.
 inline Diagnostics enabled(Diagnostics found, const CheckOptions& options) {
-  if (options.disabled.empty() && options.errors.empty()) return found;
+  if (found.empty()) return found;
   Diagnostics out;
   for (Diagnostic diagnostic : found) {
     if (is_one_of(options.disabled, diagnostic.rule)) continue;
-    if (is_one_of(options.errors, diagnostic.rule)) diagnostic.severity = Severity::error;
+    // What is too deep to parse still loads, but it cannot pass a check.
+    if (is_one_of(options.errors, diagnostic.rule) || diagnostic.violates(rules::too_deep))
+      diagnostic.severity = Severity::error;
     out.add(std::move(diagnostic));
   }
   return out;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/printable.hpp>
 #include <tfpp/compare/value_comparison.hpp>
 #include <tfpp/grammar/readings.hpp>
-#include <tfpp/text/printable.hpp>
 #include <tfpp/view/block_address.hpp>
 #include <tfpp/write/json_writer.hpp>
 

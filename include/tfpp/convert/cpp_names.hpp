@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/printable.hpp>
 #include <tfpp/error.hpp>
 #include <tfpp/grammar.hpp>
 #include <tfpp/schema/schemas.hpp>
 #include <tfpp/text/identifier.hpp>
-#include <tfpp/text/printable.hpp>
 #include <tfpp/typed/placement.hpp>
 
 #include <cstddef>

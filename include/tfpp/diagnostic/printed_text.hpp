@@ -3,8 +3,8 @@
 
 // Prepares text that may quote the input for a terminal or a CI log.
 
-#include <tfpp/text/printable.hpp>
-#include <tfpp/text/utf8.hpp>
+#include <tfpp/base/printable.hpp>
+#include <tfpp/base/utf8.hpp>
 
 #include <algorithm>
 #include <cstddef>

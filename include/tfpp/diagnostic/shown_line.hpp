@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/utf8.hpp>
 #include <tfpp/text/grapheme_cluster.hpp>
-#include <tfpp/text/utf8.hpp>
 
 #include <algorithm>
 #include <cstddef>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/utf8.hpp>
 #include <tfpp/error.hpp>
 #include <tfpp/evaluate/budget.hpp>
 #include <tfpp/evaluate/functions.hpp>
@@ -8,7 +9,6 @@
 #include <tfpp/evaluate/scope.hpp>
 #include <tfpp/expr/native.hpp>
 #include <tfpp/text/identifier.hpp>
-#include <tfpp/text/utf8.hpp>
 
 #include <algorithm>
 #include <cstddef>

@@ -2,11 +2,11 @@
 #pragma once
 
 #include <tfpp/base/similar_names.hpp>
+#include <tfpp/base/utf8.hpp>
 #include <tfpp/error.hpp>
 #include <tfpp/json/lexer.hpp>
 #include <tfpp/json/number.hpp>
 #include <tfpp/json/string.hpp>
-#include <tfpp/text/utf8.hpp>
 
 #include <algorithm>
 #include <cstddef>

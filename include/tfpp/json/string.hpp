@@ -4,8 +4,8 @@
 // Reads JSON strings by the rules of Go's JSON package, which Terraform uses. Validation,
 // decoding, repair and offset mapping all build on `read_json_character`.
 
+#include <tfpp/base/utf8.hpp>
 #include <tfpp/text/code_point.hpp>
-#include <tfpp/text/utf8.hpp>
 
 #include <cstddef>
 #include <cstdint>

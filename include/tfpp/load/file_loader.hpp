@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/utf8.hpp>
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/json/handler.hpp>
 #include <tfpp/json/repair.hpp>
@@ -8,7 +9,6 @@
 #include <tfpp/load/finding_locator.hpp>
 #include <tfpp/load/hcl_loader.hpp>
 #include <tfpp/load/reload.hpp>
-#include <tfpp/text/utf8.hpp>
 
 #include <cstddef>
 #include <string>

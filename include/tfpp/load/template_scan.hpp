@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/utf8.hpp>
 #include <tfpp/text/escape.hpp>
 #include <tfpp/text/identifier.hpp>
-#include <tfpp/text/utf8.hpp>
 
 #include <cstddef>
 #include <cstdint>

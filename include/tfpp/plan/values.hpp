@@ -2,10 +2,10 @@
 #pragma once
 
 #include <tfpp/base/output.hpp>
+#include <tfpp/base/printable.hpp>
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/expr/operators.hpp>
 #include <tfpp/load/json_value.hpp>
-#include <tfpp/text/printable.hpp>
 
 #include <cstddef>
 #include <cstdint>

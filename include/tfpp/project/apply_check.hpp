@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/printable.hpp>
 #include <tfpp/project/apply_setup.hpp>
 #include <tfpp/project/shared_states.hpp>
-#include <tfpp/text/printable.hpp>
 
 #include <cstddef>
 #include <filesystem>

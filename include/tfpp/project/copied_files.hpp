@@ -3,11 +3,11 @@
 
 // What `ProjectFolder::copy` takes from a directory tree.
 
+#include <tfpp/base/printable.hpp>
 #include <tfpp/base/read_file.hpp>
 #include <tfpp/base/replacement_file.hpp>
 #include <tfpp/file_kind.hpp>
 #include <tfpp/grammar.hpp>
-#include <tfpp/text/printable.hpp>
 
 #include <algorithm>
 #include <cerrno>

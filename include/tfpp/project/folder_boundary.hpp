@@ -2,8 +2,8 @@
 #pragma once
 
 #include <tfpp/base/filesystem_path.hpp>
+#include <tfpp/base/printable.hpp>
 #include <tfpp/project/real_path.hpp>
-#include <tfpp/text/printable.hpp>
 
 #include <algorithm>
 #include <cstddef>

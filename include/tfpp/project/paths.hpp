@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/utf8.hpp>
 #include <tfpp/error.hpp>
 #include <tfpp/text/normalization.hpp>
-#include <tfpp/text/utf8.hpp>
 
 #include <algorithm>
 #include <cstddef>

@@ -2,9 +2,9 @@
 #pragma once
 
 #include <tfpp/base/output.hpp>
+#include <tfpp/base/printable.hpp>
 #include <tfpp/blocks/changes.hpp>
 #include <tfpp/diagnostic.hpp>
-#include <tfpp/text/printable.hpp>
 
 #include <source_location>
 #include <string>

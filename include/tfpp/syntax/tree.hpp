@@ -4,8 +4,8 @@
 // The syntax tree of an expression, and the builder that the parser uses to fill it.
 
 #include <tfpp/base/plain_array.hpp>
+#include <tfpp/base/utf8.hpp>
 #include <tfpp/syntax/precedence.hpp>
-#include <tfpp/text/utf8.hpp>
 
 #include <cstddef>
 #include <cstdint>

@@ -4,9 +4,9 @@
 // Writes `InitOptions::backend_config` as a file, because any user can read a command line. The
 // file has native syntax: in JSON, OpenTofu reads strings as templates and Terraform does not.
 
+#include <tfpp/base/printable.hpp>
 #include <tfpp/error.hpp>
 #include <tfpp/text/identifier.hpp>
-#include <tfpp/text/printable.hpp>
 
 #include <algorithm>
 #include <iterator>

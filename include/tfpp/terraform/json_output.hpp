@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/utf8.hpp>
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/terraform/error.hpp>
 #include <tfpp/terraform/results.hpp>
-#include <tfpp/text/utf8.hpp>
 
 #include <boost/json/array.hpp>
 #include <boost/json/object.hpp>

@@ -2,12 +2,12 @@
 #pragma once
 
 #include <tfpp/base/output.hpp>
+#include <tfpp/base/printable.hpp>
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/error.hpp>
 #include <tfpp/grammar/types.hpp>
 #include <tfpp/grammar/version_text.hpp>
 #include <tfpp/plan/values.hpp>
-#include <tfpp/text/printable.hpp>
 
 #include <boost/json/value.hpp>
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/printable.hpp>
+#include <tfpp/base/utf8.hpp>
 #include <tfpp/diagnostic.hpp>
-#include <tfpp/text/printable.hpp>
-#include <tfpp/text/utf8.hpp>
 
 #include <algorithm>
 #include <charconv>

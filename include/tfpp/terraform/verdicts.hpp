@@ -3,13 +3,13 @@
 
 // Draws conclusions from what a command printed.
 
+#include <tfpp/base/printable.hpp>
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/file_kind.hpp>
 #include <tfpp/terraform/events.hpp>
 #include <tfpp/terraform/options.hpp>
 #include <tfpp/terraform/program.hpp>
 #include <tfpp/terraform/text_output.hpp>
-#include <tfpp/text/printable.hpp>
 
 #include <string>
 #include <utility>

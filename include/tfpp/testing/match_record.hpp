@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/base/printable.hpp>
 #include <tfpp/testing/place.hpp>
-#include <tfpp/text/printable.hpp>
 
 #include <algorithm>
 #include <cstddef>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include <tfpp/base/output.hpp>
-#include <tfpp/text/printable.hpp>
+#include <tfpp/base/printable.hpp>
 
 #include <algorithm>
 #include <concepts>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-// UTF-8 encoding. Decoding is in text/utf8.hpp.
+// UTF-8 encoding. Decoding is in base/utf8.hpp.
 
 #include <cstdint>
 

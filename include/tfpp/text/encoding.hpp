@@ -4,8 +4,8 @@
 // Recognizes the encodings in which Windows tools save text. It is for files that Terraform writes
 // but never reads, such as plans and schemas; a configuration must be UTF-8.
 
+#include <tfpp/base/utf8.hpp>
 #include <tfpp/text/code_point.hpp>
-#include <tfpp/text/utf8.hpp>
 
 #include <cstddef>
 #include <cstdint>

@@ -14,11 +14,11 @@
 // See https://developer.hashicorp.com/terraform/language/expressions/strings#escape-sequences
 
 #include <tfpp/base/inline.hpp>
+#include <tfpp/base/utf8.hpp>
 #include <tfpp/error.hpp>
 #include <tfpp/text/bytes16.hpp>
 #include <tfpp/text/grapheme.hpp>
 #include <tfpp/text/short_text.hpp>
-#include <tfpp/text/utf8.hpp>
 
 #include <bit>
 #include <cstddef>

@@ -3,7 +3,7 @@
 
 // Detects the characters that would hide a closing quote from Terraform's JSON scanner.
 
-#include <tfpp/text/utf8.hpp>
+#include <tfpp/base/utf8.hpp>
 
 #include <cstddef>
 #include <cstdint>

@@ -5,10 +5,10 @@
 // See https://developer.hashicorp.com/terraform/language/syntax/configuration#identifiers
 
 #include <tfpp/base/inline.hpp>
+#include <tfpp/base/utf8.hpp>
 #include <tfpp/text/bytes16.hpp>
 #include <tfpp/text/short_text.hpp>
 #include <tfpp/text/tables/identifier_ranges.hpp>
-#include <tfpp/text/utf8.hpp>
 
 #include <bit>
 #include <cstddef>

@@ -5,9 +5,9 @@
 // See https://www.unicode.org/reports/tr15/
 
 #include <tfpp/base/stable_sort.hpp>
+#include <tfpp/base/utf8.hpp>
 #include <tfpp/text/code_point.hpp>
 #include <tfpp/text/tables/normalization_table.hpp>
-#include <tfpp/text/utf8.hpp>
 
 #include <algorithm>
 #include <cstddef>

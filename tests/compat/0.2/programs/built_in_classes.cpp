@@ -14,7 +14,8 @@ void share_state(Document& owner, Document& reader) {
 }
 
 int run() {
-  Document owner, reader;
+  Document owner;
+  Document reader;
   share_state(owner, reader);
   owner.save("owner.tf.json");
   reader.save("reader.tf.json");

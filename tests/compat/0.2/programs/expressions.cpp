@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
+// The guides take the variables of a loop by value, so that must keep compiling.
+// NOLINTBEGIN(performance-unnecessary-value-param)
 #include <tfpp/tfpp.hpp>
 
 namespace expressions_program {
@@ -24,3 +26,4 @@ int run() {
 }
 
 }  // namespace expressions_program
+// NOLINTEND(performance-unnecessary-value-param)

@@ -35,7 +35,8 @@ int run() {
   std::cout << evaluate(parsed.tree(), text, nothing).problems.size() << '\n';
   std::cout << var("a") + 1 << '\n';
 
-  Document doc, other;
+  Document doc;
+  Document other;
   doc.add(Resource("aws_instance", "web").set("ami", "ami-1"), Variable("env"));
   other.add(Resource("aws_instance", "db"), Variable("env"));
   for (const MergeConflict& conflict : merge(doc, other)) std::cout << conflict.identical << '\n';

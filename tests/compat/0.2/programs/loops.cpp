@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
+// The guides take the variables of a loop by value, so that must keep compiling.
+// NOLINTBEGIN(performance-unnecessary-value-param)
 #include <tfpp/tfpp.hpp>
 #include <string>
 
@@ -89,3 +91,4 @@ int run() {
 }
 
 }  // namespace loops_program
+// NOLINTEND(performance-unnecessary-value-param)

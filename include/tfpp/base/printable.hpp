@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/text/utf8.hpp>
+#include <tfpp/base/utf8.hpp>
 
 #include <cstddef>
 #include <cstdint>
