@@ -65,6 +65,9 @@ BOOST_AUTO_TEST_CASE(copy_skips_only_states_and_the_data_of_tools) {
   const Diagnostics found = check(project);
   BOOST_TEST(found.warning_count() == 4U, found);
   BOOST_TEST(says(found.text(), {"uncopied-state", "prod.tfstate.old"}));
+  const SaveReport report = project.save(out.path());
+  BOOST_TEST(report.skipped.size() == 4U);
+  BOOST_TEST(says(report.text(), {"skip   ", "prod.tfstate.old (a state is not copied)"}));
 }
 
 BOOST_AUTO_TEST_CASE(line_ends_from_a_checkout_are_not_edits) {

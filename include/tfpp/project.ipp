@@ -9,6 +9,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -23,6 +24,17 @@ inline Assembly assembly_of(const Project& project, const std::optional<Target>&
 
 TFPP_INLINE void check_apply_setup(const Project& project, const ApplySetup& setup) {
   if (project.roots().size() > 1) ApplyCheck(project.roots(), setup).run();
+}
+
+inline std::vector<std::string> skipped_states_of(const Project& project) {
+  std::set<std::string> paths;
+  const auto add = [&](const FolderContent& folder) {
+    paths.insert(folder.skipped_states.begin(), folder.skipped_states.end());
+  };
+  add(project.own_files());
+  for (const Root& root : project.roots()) add(root.content());
+  for (const LocalModule& module : project.modules()) add(module.content());
+  return {paths.begin(), paths.end()};
 }
 
 inline std::string listed(const std::vector<std::string>& paths) {
@@ -57,6 +69,7 @@ TFPP_INLINE SaveReport Project::save(const PathText& folder, const ProjectOption
                       std::move(manifest), options.dry_run);
   SaveReport& report = update.report();
   report.moves = std::move(moves);
+  report.skipped = skipped_states_of(*this);
   if (options.dry_run) return std::move(report);
   if (!report.edited.empty() && !options.overwrite_edits) {
     fail({"cannot save the project in ", folder, ": someone else wrote or changed ",

@@ -53,6 +53,8 @@ struct SaveReport {
   std::map<std::string, MoveSuggestions> moves{};
   /// For a dry run, how each file would change.
   std::string diff{};
+  /// The states that `copy` left out, by the paths of their sources.
+  std::vector<std::string> skipped{};
 
   /// Returns whether any file is written or removed.
   [[nodiscard]] bool has_changes() const noexcept { return !written.empty() || !removed.empty(); }
@@ -60,10 +62,14 @@ struct SaveReport {
   /// Returns a line for each change, and a summary: `1 written, 4 unchanged, 0 removed`.
   [[nodiscard]] std::string text() const {
     std::string out;
-    for (const std::string& path : written) out += detail::joined({"write  ", path, "\n"});
-    for (const std::string& path : removed) out += detail::joined({"remove ", path, "\n"});
+    const auto add = [&](std::string_view before, std::string_view path, std::string_view after) {
+      out += detail::joined({before, detail::text::printable(path), after});
+    };
+    for (const std::string& path : written) add("write  ", path, "\n");
+    for (const std::string& path : removed) add("remove ", path, "\n");
+    for (const std::string& path : skipped) add("skip   ", path, " (a state is not copied)\n");
     for (const auto& [root, found] : moves)
-      out += detail::joined({"moves in ", root, ":\n", found.text()});
+      add("moves in ", root, detail::joined({":\n", found.text()}));
     return out + detail::joined({std::to_string(written.size()), " written, ",
                                  std::to_string(unchanged.size()), " unchanged, ",
                                  std::to_string(removed.size()), " removed\n"});
