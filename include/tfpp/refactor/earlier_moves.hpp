@@ -89,11 +89,17 @@ class EarlierMoves {
   }
 
   /// Groups the earlier moves, newest first, so that none depends on another of its group.
+  /// An object at an address that is used again can block others, so its move ends a group. That
+  /// keeps the older moves out of the state in which it is first seen there.
   [[nodiscard]] std::vector<std::vector<std::size_t>> layers() const {
     std::vector<std::vector<std::size_t>> groups;
     AddressTree newer;
+    AddressTree targets;
+    for (const MoveStatement& move : statements_) targets.add(move.to);
+    std::size_t first_open = 0;
+    std::size_t breaks_left = 32;
     for (std::size_t i = earlier_.size(); i-- != 0;) {
-      std::size_t group = 0;
+      std::size_t group = first_open;
       const auto follow = [&](std::size_t other) { group = std::max(group, other + 1); };
       for (const InstanceAddress* end : {&earlier_[i].from, &earlier_[i].to}) {
         newer.for_each_around(*end, follow);
@@ -103,6 +109,13 @@ class EarlierMoves {
       newer.add(earlier_[i].to, group);
       if (group == groups.size()) groups.emplace_back();
       groups[group].push_back(i);
+      const InstanceAddress& from = earlier_[i].from;
+      if (breaks_left != 0 &&
+          (declared_.may_declare(from) || targets.has_around(from) || targets.has_within(from))) {
+        first_open = groups.size();
+        --breaks_left;
+      }
+      targets.add(earlier_[i].to);
     }
     return groups;
   }
@@ -152,12 +165,23 @@ class EarlierMoves {
   void add_written_origins(Trace& trace) const {
     if (written_.statements().empty()) return;
     constexpr std::size_t most_addresses = 16;
-    for (const InstanceAddress& address : std::vector(trace.addresses)) {
-      for (InstanceAddress& origin : written_.origins_of(address)) {
-        if (trace.addresses.size() < most_addresses &&
-            std::find(trace.addresses.begin(), trace.addresses.end(), origin) ==
-                trace.addresses.end())
-          trace.addresses.push_back(std::move(origin));
+    const auto add_address = [&](const InstanceAddress& address) {
+      if (trace.addresses.size() < most_addresses &&
+          std::find(trace.addresses.begin(), trace.addresses.end(), address) ==
+              trace.addresses.end())
+        trace.addresses.push_back(address);
+    };
+    for (InstanceAddress address : std::vector(trace.addresses)) {
+      for (const InstanceAddress& origin : written_.origins_of(address)) add_address(origin);
+      // The object's module had the same moves while it was called by another name.
+      InstanceAddress latest = trace.later.empty() ? trace.addresses.front() : trace.later.front();
+      const InstanceAddress module = prefix_of(latest, latest.steps.size() - 1);
+      if (module.steps.empty() || address.steps.size() == 1) continue;
+      latest.steps.back() = address.steps.back();
+      for (const InstanceAddress& origin : written_.origins_of(latest)) {
+        if (origin.steps.size() != latest.steps.size() || !covers(module, origin)) continue;
+        address.steps.back() = origin.steps.back();
+        add_address(address);
       }
     }
   }
@@ -192,11 +216,12 @@ class EarlierMoves {
       const std::optional<InstanceAddress>& target = task.targets[i];
       if (!target || result.destinations[i] == *target) continue;
       refuse(task.state[i], *target);
-      // What stops it on the way also stops it in the states that have it further along.
-      const std::vector<InstanceAddress>& later = traces_[i].later;
-      for (auto at = std::find(later.begin(), later.end(), result.destinations[i]);
-           at != later.end(); ++at)
-        if (*at != *target) refuse(*at, *target);
+      if (declared_.may_declare(task.state[i])) continue;
+      // What stops it on the way may also stop it in the states that have it elsewhere.
+      for (const auto* others : {&traces_[i].later, &traces_[i].addresses}) {
+        for (const InstanceAddress& other : *others)
+          if (other != *target) refuse(other, *target);
+      }
     }
     return true;
   }
@@ -230,8 +255,8 @@ class EarlierMoves {
         {from.text(),
          {to.text()},
          declared_.may_declare(from) ? "this earlier address is declared again"
-                                     : "this earlier address conflicts with later moves",
-         "a state that still has the object there would lose it, so apply the previous version to "
+                                     : "this earlier address or the way from it is used again",
+         "a state that still has the object there may lose it, so apply the previous version to "
          "every state first"});
   }
 
