@@ -3,7 +3,6 @@
 
 #include <tfpp/load/json_value.hpp>
 #include <tfpp/project/paths.hpp>
-#include <tfpp/refactor/addresses.hpp>
 #include <tfpp/refactor/suggestions.hpp>
 
 #include <algorithm>
@@ -84,27 +83,6 @@ struct Manifest {
     return JsonValue(json).json(Layout::pretty) + '\n';
   }
 };
-
-/// Removes the moves of one root that Terraform would reject: those whose `from` is declared again,
-/// and all but the latest with the same `to`. Moves that led to a removed one skip it.
-/// @param is_declared Tells whether the root declares an address.
-template <class IsDeclared>
-void repair_moves(std::vector<RecordedMove>& moves, const IsDeclared& is_declared) {
-  for (std::size_t i = 0; i < moves.size();) {
-    const RecordedMove move = moves[i];
-    const bool is_superseded = std::any_of(
-        moves.begin() + static_cast<std::ptrdiff_t>(i) + 1, moves.end(),
-        [&](const RecordedMove& later) { return later.from == move.from || later.to == move.to; });
-    if (!is_superseded && !is_declared(move)) {
-      ++i;
-      continue;
-    }
-    moves.erase(moves.begin() + static_cast<std::ptrdiff_t>(i));
-    for (std::size_t earlier = 0; earlier < i && !is_superseded; ++earlier)
-      if (moves[earlier].to == move.from) moves[earlier].to = move.to;
-  }
-  std::erase_if(moves, [](const RecordedMove& move) { return move.from == move.to; });
-}
 
 }  // namespace detail
 }  // namespace v1

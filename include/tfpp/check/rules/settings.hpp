@@ -50,9 +50,7 @@ class SettingsCheck {
   [[nodiscard]] bool is_backend(std::string_view type) const {
     if (grammar::has_word("artifactory atlas azure etcd etcdv3 manta swift", type))
       return !module_.target() || !module_.has(grammar::removed_backends_since);
-    return type == "inmem" || std::ranges::any_of(grammar::state_locations, [&](const auto& one) {
-             return one.first == type;
-           });
+    return type == "inmem" || grammar::find_backend(type) != nullptr;
   }
 
   /// Returns whether no override file replaces the backend.
@@ -69,7 +67,7 @@ class SettingsCheck {
     const BlockView backend = block.block(grammar::backend_block.name);
     if (!backend || is_backend(backend.label(0)) || !is_effective(backend)) return;
     const std::string nearby = module_.suggest(backend.label(0), [](const auto& consider) {
-      for (const auto& one : grammar::state_locations) consider(one.first);
+      for (const grammar::BackendRow& row : grammar::backend_rows) consider(row.type);
     });
     problems_.add({rules::unknown_backend,
                    module_.has(grammar::validated_backend_since) ? "Unsupported backend type"
