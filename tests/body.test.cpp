@@ -93,8 +93,9 @@ BOOST_AUTO_TEST_CASE(rejects_duplicate_arguments_in_braces) {
 
 BOOST_AUTO_TEST_CASE(argument_names_must_be_identifiers) {
   for (const char* name : {"", "1a", "a b", "a.b", "//", "${x}", "-a", "a\xff"}) {
-    BOOST_TEST(rejects([&] { return Body().set(name, 1); }, {name, "identifier"}), name);
-    BOOST_TEST(rejects([&] { return Body().block(name, {}); }, {name, "identifier"}), name);
+    const std::string shown = tfpp::detail::text::printable(name);
+    BOOST_TEST(rejects([&] { return Body().set(name, 1); }, {shown, "identifier"}), name);
+    BOOST_TEST(rejects([&] { return Body().block(name, {}); }, {shown, "identifier"}), name);
   }
   BOOST_TEST(body_text(Body().set(std::string("für-alle"), 1)) == R"({"für-alle":1})");
 }

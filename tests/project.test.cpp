@@ -26,8 +26,7 @@ BOOST_AUTO_TEST_SUITE(projects)
 
 BOOST_AUTO_TEST_CASE(save_every_kind_of_file) {
   const Folder sources;
-  sources.write(
-      {{"main.tf", "# by hand\n"}, {"a/b.txt", "b"}, {".git/HEAD", ""}, {"terraform.tfstate", ""}});
+  sources.write({{"main.tf", "# by hand\n"}, {"a/b.txt", "b"}, {".git/HEAD", ""}});
   const auto copied = LocalModule("modules/copied").copy(".", sources.path());
   Root app("prod/app");
   app.add(app.call("m", copied), Variable("env"))

@@ -121,8 +121,8 @@ std::string list(const Options& options) {
   std::string out;
   for (const Selection& each : select(Inputs(options).schemas(), root_of(options), options))
     for (const Entry& entry : each.entries)
-      out += joined(
-          {entry.address, "\t", entry.package.scope, "::", entry.name, "\t", entry.header, "\n"});
+      out += joined({tfpp::detail::text::printable(entry.address), "\t", entry.package.scope,
+                     "::", entry.name, "\t", entry.header, "\n"});
   return out;
 }
 

@@ -62,7 +62,8 @@ BOOST_AUTO_TEST_CASE(rejects_invalid_function_names) {
   for (const std::string_view name :
        {"", "::", "a::", "::a", "a:::b", "a:b", "a b", "1", "a::1", "f(", "a.b", "\xFF"}) {
     BOOST_CHECK_EXCEPTION(static_cast<void>(call(name, 1)), Error, [&](const Error& error) {
-      return std::string_view(error.what()).find(name) != std::string_view::npos;
+      return std::string_view(error.what()).find(tfpp::detail::text::printable(name)) !=
+             std::string_view::npos;
     });
   }
 }

@@ -32,10 +32,11 @@ BOOST_AUTO_TEST_CASE(accesses_attributes) {
 
 BOOST_AUTO_TEST_CASE(attribute_names_must_be_identifiers) {
   for (const std::string_view name : {"", "0", "a b", "a.b", "*", "-a", "\"a\"", "a\xFF"}) {
-    BOOST_CHECK_EXCEPTION(
-        static_cast<void>(expr("var.x").attr(name)), Error, [&](const Error& error) {
-          return says(error, '"' + std::string(name) + '"') && says(error, "to look up a map key");
-        });
+    BOOST_CHECK_EXCEPTION(static_cast<void>(expr("var.x").attr(name)), Error,
+                          [&](const Error& error) {
+                            return says(error, '"' + tfpp::detail::text::printable(name) + '"') &&
+                                   says(error, "to look up a map key");
+                          });
   }
 }
 

@@ -42,7 +42,8 @@ BOOST_AUTO_TEST_CASE(iterators_have_a_key_and_a_value) {
 BOOST_AUTO_TEST_CASE(rejects_names_that_are_not_identifiers) {
   for (const std::string_view name : {"", "a b", "a.b", "0", "${x}", "a[0]", "-a", "a\"", "\xFF"}) {
     const auto names_it = [&](const Error& error) {
-      return std::string_view(error.what()).find(name) != std::string_view::npos;
+      return std::string_view(error.what()).find(tfpp::detail::text::printable(name)) !=
+             std::string_view::npos;
     };
     BOOST_CHECK_EXCEPTION(static_cast<void>(var(name)), Error, names_it);
     BOOST_CHECK_EXCEPTION(static_cast<void>(local(name)), Error, names_it);

@@ -28,6 +28,10 @@ struct Failure {
 
 bool is_expected(const RandomDocument& random, const tfpp::Loaded& loaded) {
   for (const tfpp::Diagnostic& diagnostic : loaded.diagnostics()) {
+    // Terraform allows several lifecycle blocks here, so the builder does too.
+    if (random.load.target && random.load.target->product == tfpp::opentofu &&
+        diagnostic.rule == "repeated-block" && diagnostic.address.starts_with("removed"))
+      continue;
     if (!random.has_unknown_blocks || diagnostic.rule != "unknown-property") return false;
   }
   return true;

@@ -135,7 +135,7 @@ BOOST_AUTO_TEST_CASE(keeps_every_digit) {
 BOOST_AUTO_TEST_CASE(rejects_and_quotes_an_invalid_number) {
   for (const std::string_view text : bad) {
     BOOST_CHECK_EXCEPTION(number(text), Error, [&](const Error& error) {
-      return std::string_view(error.what()).find('"' + std::string(text) + '"') !=
+      return std::string_view(error.what()).find('"' + tfpp::detail::text::printable(text) + '"') !=
              std::string_view::npos;
     });
   }

@@ -16,7 +16,7 @@ tidy_tree() {
   rm -rf "${root:?}/include" && mkdir -p "$root/tools" "$root/docs"
   header error.hpp string
   header text/utf8.hpp tfpp/error.hpp string_view
-  header tape/tape.hpp tfpp/base/utf8.hpp
+  header tape/tape.hpp tfpp/text/utf8.hpp
   header value.hpp tfpp/tape/tape.hpp vector
   header load.hpp tfpp/value.hpp tfpp/load.ipp
   header load.ipp tfpp/load.hpp boost/json/value.hpp sstream
@@ -55,9 +55,9 @@ expect fail 'tfpp/value.hpp does not exist'
 : >"$root/docs/headers.md"
 expect fail 'no row assigns a header'
 header text/utf8.hpp tfpp/text/other.hpp
-header text/other.hpp tfpp/base/utf8.hpp
+header text/other.hpp tfpp/text/utf8.hpp
 expect fail 'form a cycle: tfpp/text/'
-header compat/old.hpp tfpp/base/utf8.hpp tfpp/value.hpp
+header compat/old.hpp tfpp/text/utf8.hpp tfpp/value.hpp
 header text/utf8.hpp tfpp/compat/old.hpp
 expect pass '7 headers in order'
 header compat/old.hpp regex

@@ -32,7 +32,7 @@ Exit generate(const GenerateArguments& arguments) {
   tfpp_generate::Options options = arguments.options;
   if (!options.module.empty()) warn_of_tofu_files(options.module);
   if (arguments.lists) {
-    print_lines(std::cout, tfpp_generate::list(options));
+    std::cout << tfpp_generate::list(options);
     return Exit::clean;
   }
   std::optional<Progress> progress;

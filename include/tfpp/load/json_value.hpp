@@ -74,10 +74,12 @@ inline JsonValue parse_json_object(std::string_view text, const std::string& nam
     problem =
         diagnostic_for_path({rules::json_syntax, "Not a JSON object", std::move(reason)}, name);
   } else if (!loaded) {
-    // Terraform's first message for malformed JSON is about the whole file.
+    // The first messages for malformed JSON are about the brackets around the mistake.
     const Diagnostics& found = loaded.diagnostics();
-    const bool is_general = found.size() > 1 && found[0].summary == "Root value must be object";
-    const Diagnostic& first = found[is_general ? 1 : 0];
+    const auto cause = std::find_if(found.begin(), found.end(), [](const Diagnostic& one) {
+      return one.range.start.line > 1 && !one.summary.starts_with("Unclosed");
+    });
+    const Diagnostic& first = cause == found.end() ? found[0] : *cause;
     problem = diagnostic_for_path({rules::json_syntax, first.summary, first.detail}, name);
     problem.range.start.line = problem.range.end.line =
         std::max<std::size_t>(first.range.start.line, 2) - 1 + saved.skipped_lines();
