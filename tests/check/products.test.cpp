@@ -165,12 +165,12 @@ BOOST_AUTO_TEST_CASE(a_constant_is_neither_secret_nor_computed_late) {
              "Const variable cannot be sensitive");
   const std::string head = resource + "variable \"c\" { const = true }\nvariable \"x\" {}\n";
   const std::string child = "variable \"v\" { const = true }";
+  const auto with_value = [&](const std::string& value) { return head + call("v = " + value); };
   for (const std::string late :
        {"var.x", "[terraform_data.a.id]", "{ a = upper(var.x) }", "var.x == \"a\" ? 1 : 2"})
-    BOOST_TEST(of_call(head + call("v = " + late), child, newer) ==
-               "Const variables must be known");
+    BOOST_TEST(of_call(with_value(late), child, newer) == "Const variables must be known");
   for (const std::string early : {"upper(var.c)", "path.module", "length([var.x])"})
-    BOOST_TEST(of_call(head + call("v = " + early), child, newer) == "", early);
+    BOOST_TEST(of_call(with_value(early), child, newer) == "", early);
 }
 
 BOOST_AUTO_TEST_CASE(deprecations_are_checked_and_their_uses_are_warnings) {

@@ -210,8 +210,8 @@ class EarlierMoves {
     const MoveRouter::Result result = routed(task, visited);
     for (const InstanceAddress& address : visited) reserve(address);
     for (const std::size_t kept : result.kept) add(earlier_[layer[kept]], layer[kept]);
-    for (auto move = result.added.rbegin(); move != result.added.rend(); ++move)
-      add(move->first, traces_[move->second].origin);
+    for (std::size_t i = result.added.size(); i-- != 0;)
+      add(result.added[i].first, traces_[result.added[i].second].origin);
     for (std::size_t i = 0; i < traces_.size(); ++i) {
       const std::optional<InstanceAddress>& target = task.targets[i];
       if (!target || result.destinations[i] == *target) continue;

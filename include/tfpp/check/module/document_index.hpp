@@ -30,8 +30,8 @@ class DocumentIndex {
 
   /// @param document must outlive this object
   void add(const Document& document) {
-    if (document.tape().size() != 0) starts_.emplace(document.tape().data(), &document);
-    if (document.header().size() != 0) starts_.emplace(document.header().data(), &document);
+    if (!document.tape().empty()) starts_.emplace(document.tape().data(), &document);
+    if (!document.header().empty()) starts_.emplace(document.header().data(), &document);
   }
 
   [[nodiscard]] Found find(const char* node) const {
