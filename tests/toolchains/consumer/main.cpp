@@ -18,6 +18,6 @@ int main() {
 
   const auto loaded = load_file("main.tf.json");
   const auto verified = verify(doc);
-  std::cerr << loaded.diagnostics() << verified;
+  std::cerr << loaded.diagnostics() << verified.text();
   return loaded && verified && to_json(*loaded) == to_json(doc) ? 0 : 1;
 }
