@@ -54,7 +54,7 @@ def write(path, text):
 @functools.cache
 def target_flag():
     """Returns the tool's --target for the product and version that TERRAFORM prints."""
-    product, version = re.match(r"(\w+) v(\d+\.\d+)", run(TERRAFORM, "version").stdout).groups()
+    product, version = re.match(r"(\w+) v(\d+\.\d+)", run(TERRAFORM, "version").stdout.decode()).groups()
     return f"--target={product.lower()}:{version}"
 
 
