@@ -254,7 +254,7 @@ bool ReplayJudge::available() {
 
 std::string ReplayJudge::skip_message() {
   return "set TFPP_TERRAFORM_OFFLINE and TFPP_SCHEMAS to a program that replays provider schemas "
-         "and to its schemas (docs/architecture/tests.md)";
+         "and to its schemas (docs/test-data.md)";
 }
 
 Verdict ReplayJudge::validate(const Files& files) const {

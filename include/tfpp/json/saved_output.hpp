@@ -44,7 +44,7 @@ class SavedOutput {
       return "This is a saved plan, not JSON. Convert it with terraform show -json.";
     if (!has_object_) {
       if (text_[text_.find_first_not_of(blank)] == '[') return {};
-      return "Expected a JSON object at the start of a line, but there is none. Run the command "
+      return "Expected a line that starts a JSON object, but did not find one. Run the command "
              "with -json, and remove any text before the object.";
     }
     const std::size_t rest = text_.find_first_not_of(blank, end_of_object());
