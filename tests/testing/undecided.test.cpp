@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
+#include "support/scratch_directory.hpp"
 #include "support/written.hpp"
 #include <tfpp/temporary_directory.hpp>
 #include <tfpp/testing.hpp>
@@ -130,6 +131,78 @@ BOOST_AUTO_TEST_CASE(a_file_that_was_not_read_fails_every_predicate) {
     BOOST_TEST(says(verdict.message(), {"main.tofu"}));
   }
   BOOST_TEST(has_resource(load_directory(path, {.target = target(opentofu, "1.11")}), "t.x"));
+}
+
+std::string call(const std::string& name, const std::string& source) {
+  return "module \"" + name + "\" { source = \"" + source + "\" }\n";
+}
+
+BOOST_AUTO_TEST_CASE(a_directory_includes_the_resources_of_its_local_modules) {
+  const tfpp_test::ScratchDirectory directory;
+  directory.write(
+      {{"main.tf", call("a", "./a") + call("b", "./b/") + R"(resource "t" "x" { acl = "own" })"},
+       {"a/main.tf", call("inner", "../b") + R"(variable "v" {})"},
+       {"b/main.tf.json", R"({"resource":{"t":{"y":{"acl":"public","n":"${var.n}"}}},
+                              "data":{"d":{"z":{}}}})"},
+       {"uncalled/main.tf", R"(resource "u" "x" {})"}});
+  const std::filesystem::path& path = directory.path();
+  BOOST_TEST(none(load_directory(path), resources("t.y")).message() ==
+             "expected no matching resource \"t.y\", found module.a.module.inner.t.y"
+             " (in 2 module calls)");
+  BOOST_TEST(word_for(all(path, resources(), with("acl", "own"))) == "no");
+  BOOST_TEST(word_for(none(path, data_sources())) == "no");
+  BOOST_TEST(word_for(none(path, resources(), with("n", 1))) == "?");
+  BOOST_TEST(word_for(none(path, resources("module.b.t.y"))) == "?");
+  BOOST_TEST(count_is(path, resources("t"), 3));
+  std::string acl;
+  BOOST_TEST(has_resource(path, "t.y", with("acl", capture(acl))));
+  BOOST_TEST(acl == "public");
+  BOOST_TEST(none(path, resources("u")));
+  BOOST_TEST(none(path, variables()));
+  BOOST_TEST(count_is(path, modules(), 2));
+  BOOST_TEST(count_is(*load_directory(path), resources(), 1));
+  BOOST_TEST(count_is(path / "main.tf", resources(), 1));
+}
+
+BOOST_AUTO_TEST_CASE(a_module_that_is_left_out_is_named) {
+  const tfpp_test::ScratchDirectory directory;
+  directory.write({{"broken/main.tf", "resource {"},
+                   {"tofu/main.tf", ""},
+                   {"tofu/more.tofu", R"(resource "u" "x" {})"},
+                   {"empty/notes.txt", ""},
+                   {"loop/main.tf", call("again", "./")}});
+  const std::filesystem::path& path = directory.path();
+  for (const auto& [source, reason] :
+       tfpp_test::Files{{"git::https://user:s3cr3t@example.com/m", "not a local directory"},
+                        {"./missing", "there is no directory"},
+                        {"./broken", "main.tf does not load"},
+                        {"./tofu", "more.tofu was not read"},
+                        {"./empty", "no Terraform files"},
+                        {"./loop", "it calls itself"}}) {
+    directory.write({{"main.tf", call("m", source) + R"(resource "t" "x" {})"}});
+    for (const Verdict& verdict : {none(path, resources("u")), all(path, resources()),
+                                   count_is(path, resources(), 1), has_resource(path, "u")}) {
+      BOOST_TEST(verdict.undecided(), source);
+      BOOST_TEST(says(verdict.message(), {"module.m", "was left out", reason}));
+      BOOST_TEST(verdict.message().find("s3cr3t") == std::string::npos);
+    }
+    BOOST_TEST(has_resource(path, "t"));
+    BOOST_TEST(word_for(none(path, resources())) == "no");
+    BOOST_TEST(none(path, outputs()));
+    BOOST_TEST(none(*load_directory(path), resources("u")));
+  }
+  directory.write({{"main.tf", call("m", "./tofu")}});
+  BOOST_TEST(has_resource(load_directory(path, {.target = target(opentofu, "1.11")}), "u.x"));
+}
+
+BOOST_AUTO_TEST_CASE(a_module_is_searched_once_however_often_it_is_called) {
+  const tfpp_test::ScratchDirectory directory;
+  for (int i = 0; i < 30; ++i) {
+    const std::string next = "../" + std::to_string(i + 1);
+    directory.write({{std::to_string(i) + "/main.tf", call("a", next) + call("b", next)}});
+  }
+  directory.write({{"30/main.tf", R"(resource "t" "x" {})"}});
+  BOOST_TEST(count_is(directory.path() / "0", resources(), 1U << 30U));
 }
 
 BOOST_AUTO_TEST_CASE(messages_hide_secrets_and_control_characters) {

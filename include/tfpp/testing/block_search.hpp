@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <cstdint>
 #include <functional>
 #include <string>
 #include <string_view>
@@ -26,6 +27,7 @@ class BlockSearch {
   BlockSearch(const testing::Subject& subject, const testing::Selector& selector,
               std::vector<testing::Expectation> expected)
       : BlockSearch(selector.description(), subject.problem(), std::move(expected)) {
+    if (problem_.empty()) problem_ = selector.problem();
     if (problem_.empty()) candidates_ = selector.find(subject.document());
     if (problem_.empty() && candidates_.empty()) nothing_found_ = suggest(subject, selector);
   }
@@ -45,6 +47,10 @@ class BlockSearch {
     }
   }
 
+  /// Adds the blocks of called modules.
+  void include(std::vector<Candidate> more) {
+    for (Candidate& candidate : more) candidates_.push_back(std::move(candidate));
+  }
   /// Notes that there may be more candidates. `reason` says what was left out.
   void leave_out(std::string reason) { left_out_ = std::move(reason); }
   /// Hides each expected or found value for which `is_secret` returns true.
@@ -109,18 +115,18 @@ class BlockSearch {
     if (!problem_.empty()) return testing::Verdict::cannot_tell(problem_);
     const Outcomes outcomes = compare_all();
     const std::vector<const Candidate*> found = matching(outcomes);
-    const bool may_reach =
-        !left_out_.empty() || found.size() + outcomes.undecided.size() >= expected;
-    if (is_open(outcomes) && found.size() <= expected && may_reach) {
+    const std::uint64_t total = total_of(outcomes.matching);
+    const bool may_reach = !left_out_.empty() || total + total_of(outcomes.undecided) >= expected;
+    if (is_open(outcomes) && total <= expected && may_reach) {
       return undecided(joined({"the count of ", description_, " is ", std::to_string(expected),
-                               "; it is at least ", std::to_string(found.size())}),
+                               "; it is at least ", std::to_string(total)}),
                        outcomes);
     }
-    std::string message = joined({description_, ": expected ", std::to_string(expected), ", found ",
-                                  std::to_string(found.size())});
+    std::string message = joined(
+        {description_, ": expected ", std::to_string(expected), ", found ", std::to_string(total)});
     if (!found.empty()) message.append(": ").append(list(found));
     if (candidates_.empty() && expected != 0) message.append("; ").append(nothing_found_);
-    return {found.size() == expected, std::move(message)};
+    return {total == expected, std::move(message)};
   }
 
  private:
@@ -162,6 +168,13 @@ class BlockSearch {
     for (const Outcome& outcome : outcomes.matching) out.push_back(outcome.candidate);
     if (!out.empty()) outcomes.matching.front().record.commit();
     return out;
+  }
+
+  /// Counts each block once for each call of its module.
+  static std::uint64_t total_of(const std::vector<Outcome>& outcomes) noexcept {
+    std::uint64_t total = 0;
+    for (const Outcome& outcome : outcomes) total += outcome.candidate->calls;
+    return total;
   }
 
   [[nodiscard]] bool is_open(const Outcomes& outcomes) const noexcept {

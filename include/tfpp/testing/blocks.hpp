@@ -15,6 +15,9 @@
 /// all of them. A predicate whose result depends on the value of an expression, or on what a
 /// `dynamic` block generates, fails and says that it cannot tell. Linear in the size of the
 /// document.
+///
+/// In a directory, resources, data sources, ephemeral resources and actions are also selected in
+/// the local modules that it calls. A result that depends on any other module cannot tell.
 namespace tfpp {
 inline namespace v1 {
 

@@ -6,6 +6,7 @@
 #include <tfpp/testing/place.hpp>
 
 #include <cstddef>
+#include <cstdint>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -24,6 +25,8 @@ struct Candidate {
   Place place{};
   /// Why it may not be among the selected objects, or an empty string.
   std::string doubt{};
+  /// How many module calls lead to it.
+  std::uint64_t calls = 1;
 };
 
 }  // namespace detail
@@ -36,7 +39,8 @@ namespace testing {
 ///     none(doc, resources("aws_*.web*"), with("user_data"))
 ///
 /// A name is an address with or without its prefix (`data.aws_ami.x`, `aws_ami.x`), or just its
-/// first label (`aws_ami`). In each part, `*` matches any string and `?` matches one byte.
+/// first label (`aws_ami`). In each part, `*` matches any string and `?` matches one byte. A name
+/// has no module path: in a directory, it selects resources in every called module.
 class Selector {
  public:
   /// Selects the blocks that match `name`. Prefer functions such as `resources` and `blocks`.
@@ -74,6 +78,16 @@ class Selector {
     const bool is_module = block_type == grammar::module_block.name;
     return block_type == type_ &&
            matches(is_module ? std::vector{name} : std::vector{kind, name}, parts_);
+  }
+  /// Internal: returns whether it selects in called modules too.
+  [[nodiscard]] bool enters_modules() const noexcept {
+    return type_ == "resource" || type_ == "data" || type_ == "ephemeral" || type_ == "action";
+  }
+  /// Internal: returns why it can never select anything, or an empty string.
+  [[nodiscard]] std::string problem() const {
+    if (!enters_modules() || parts_.size() < 3 || parts_.front() != "module") return {};
+    return detail::joined({"cannot tell, because the name \"", name_,
+                           "\" has a module path; omit it, and test the directory of that module"});
   }
   /// Internal: returns the name without its address prefix.
   [[nodiscard]] std::string wanted() const {

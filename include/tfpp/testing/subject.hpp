@@ -55,6 +55,9 @@ class Subject {
   /// Returns the document, which may be incomplete after a load error.
   [[nodiscard]] const Document& document() const noexcept { return *document_; }
 
+  /// Internal: returns the directory, or null if the subject is a document or a file.
+  [[nodiscard]] const LoadedDirectory* directory() const noexcept { return directory_; }
+
   /// Calls `visitor` with the underlying `Document`, `Loaded` or `LoadedDirectory`.
   template <class Visitor>
   auto visit(const Visitor& visitor) const {
