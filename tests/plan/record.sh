@@ -64,6 +64,85 @@ END
   record deposed -var n=1
 }
 
+# Only OpenTofu, whose plans do not say whether they are complete.
+record_targeting() {
+  start <<'END'
+resource "terraform_data" "a" {}
+resource "terraform_data" "b" {}
+output "b" { value = terraform_data.b.id }
+END
+  run apply -auto-approve -target=terraform_data.a
+  record skips_output -exclude=terraform_data.b
+  record skips_everything -target=terraform_data.other
+
+  start <<'END'
+resource "terraform_data" "a" {}
+resource "terraform_data" "b" {
+  lifecycle {
+    postcondition {
+      condition     = self.id != ""
+      error_message = "No ID."
+    }
+  }
+}
+END
+  record skips_condition -target=terraform_data.a
+
+  start <<'END'
+resource "terraform_data" "a" { count = length(path.module) + 1 }
+END
+  record skips_index '-target=terraform_data.a[1]'
+
+  start </dev/null
+  mkdir m
+  cat >m/main.tf <<'END'
+resource "terraform_data" "a" { count = 2 }
+resource "terraform_data" "b" { for_each = { k = 1 } }
+END
+  cat >main.tf <<'END'
+module "m" {
+  source   = "./m"
+  for_each = { "x.y]" = 1 }
+}
+END
+  run init
+  record skips_count -target='module.m["x.y]"].terraform_data.a[0]' -target='module.m["x.y]"].terraform_data.b'
+  record skips_for_each -exclude='module.m["x.y]"].terraform_data.b'
+
+  cat >>main.tf <<'END'
+module "off" {
+  source = "./m"
+  lifecycle { enabled = false }
+}
+resource "terraform_data" "off" {
+  lifecycle {
+    enabled = false
+    postcondition {
+      condition     = self.id != ""
+      error_message = "No ID."
+    }
+  }
+}
+resource "terraform_data" "empty" {
+  for_each = toset([])
+  lifecycle {
+    postcondition {
+      condition     = self.id != ""
+      error_message = "No ID."
+    }
+  }
+}
+output "nothing" { value = null }
+output "one" { value = 1 }
+END
+  run init
+  record whole_empty_destroy -destroy
+  apply
+  record whole
+  record whole_refresh -refresh-only
+  record whole_destroy -destroy
+}
+
 record_with_providers() {
   start <<'END'
 variable "password" {
@@ -106,4 +185,5 @@ for program in terraform "$judges/bin/terraform" "$judges/bin/tofu"; do
   record_built_in
   record_with_providers
   [[ $name != terraform-1.15 ]] || record_action
+  [[ $name != opentofu-* ]] || record_targeting
 done

@@ -120,6 +120,29 @@ BOOST_AUTO_TEST_CASE(a_targeted_plan_cannot_tell) {
   });
 }
 
+BOOST_AUTO_TEST_CASE(targeting_is_noticed_by_what_the_plan_lacks) {
+  for (const char* name : {"skips_output", "skips_everything", "skips_condition", "skips_index",
+                           "skips_count", "skips_for_each"}) {
+    const Plan plan = recorded("opentofu-1.11", name);
+    BOOST_TEST_REQUIRE(plan.ok, name);
+    BOOST_TEST(!plan.is_complete, name);
+    BOOST_TEST(!is_no_op(plan), name);
+    BOOST_TEST(none(plan, creates("other")).undecided(), name);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(blocks_without_instances_are_not_taken_for_targeting) {
+  for (const char* name : {"whole", "whole_refresh", "whole_destroy", "whole_empty_destroy"}) {
+    const Plan plan = recorded("opentofu-1.11", name);
+    BOOST_TEST(plan.is_complete, name);
+    BOOST_TEST(none(plan, creates()), name);
+  }
+  BOOST_TEST(is_no_op(recorded("opentofu-1.11", "whole")));
+  for (const char* name : {"import", "forget", "deposed", "ephemeral", "refresh_only", "sensitive",
+                           "sensitive_destroy"})
+    for_each_program(name, [](const Plan& plan) { BOOST_TEST(plan.is_complete); });
+}
+
 BOOST_AUTO_TEST_CASE(messages_hide_sensitive_values) {
   for (const bool is_destroyed : {false, true}) {
     for_each_program(is_destroyed ? "sensitive_destroy" : "sensitive", [&](const Plan& plan) {

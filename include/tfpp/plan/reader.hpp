@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/plan/targeting.hpp>
 #include <tfpp/plan/values.hpp>
 
 #include <algorithm>
 #include <initializer_list>
-#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -160,19 +160,6 @@ inline State state_from(const JsonValue& json, const std::string& name = {}) {
   return state;
 }
 
-/// Returns whether a plan has no change for an object of its state, although it has others. This is
-/// the only trace of `-target` and `-exclude` in a plan that has no `complete`.
-inline bool skips_objects(const Plan& plan) {
-  std::set<std::string_view> planned;
-  for (const ResourceChange& change : plan.changes)
-    planned.insert({change.address, change.previous_address});
-  const std::vector<StateResource>& objects = plan.prior_state.resources;
-  return !planned.empty() &&
-         std::any_of(objects.begin(), objects.end(), [&](const StateResource& object) {
-           return !object.is_data && !planned.contains(object.address);
-         });
-}
-
 /// @param name The file name for diagnostics.
 inline Plan plan_from(const JsonValue& json, const std::string& name = {}) {
   Diagnostics problems = check_format_version(json, name);
@@ -197,7 +184,7 @@ inline Plan plan_from(const JsonValue& json, const std::string& name = {}) {
   for (const ValueReader invocation : json["action_invocations"])
     plan.invocations.push_back(string_in(invocation, "address"));
   plan.is_complete = json["deferred_changes"].empty() &&
-                     (json["complete"] ? is_true_in(json, "complete") : !skips_objects(plan));
+                     (json["complete"] ? is_true_in(json, "complete") : !shows_targeting(plan));
   // Without `applyable`, drift in a plan that has no changes is taken for a refresh-only plan.
   plan.has_changes = json["applyable"] ? is_true_in(json, "applyable")
                                        : plan.changes.empty() && !plan.drift.empty();
