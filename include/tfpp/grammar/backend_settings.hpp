@@ -38,6 +38,12 @@ inline constexpr BackendRow backend_rows[] = {
     {"s3", "bucket key", "access_key secret_key sse_customer_key token web_identity_token"},
 };
 
+/// Internal. The backends that exist only before `removed_backends_since`.
+inline constexpr std::string_view removed_backends =
+    "artifactory atlas azure etcd etcdv3 manta swift";
+/// Internal. The backend that keeps the state in memory, where no other root can read it.
+inline constexpr std::string_view memory_backend = "inmem";
+
 /// Internal. Returns null for an unknown backend.
 constexpr const BackendRow* find_backend(std::string_view type) noexcept {
   for (const BackendRow& row : backend_rows)

@@ -59,6 +59,8 @@ inline constexpr Since short_circuit_since{{1, 12}, {1, 10}};
 
 /// Expressions may refer to the object `tofu`, which has the attributes of `terraform`.
 inline constexpr Since tofu_object_since{never, {1, 8}};
+/// A module includes its `.tofu` files.
+inline constexpr Since tofu_files_since{never, {1, 8}};
 /// The backends `artifactory`, `etcd`, `etcdv3`, `manta` and `swift` no longer exist.
 inline constexpr Since removed_backends_since{{1, 3}};
 /// Validation, and not only initialization, rejects an unknown backend type.

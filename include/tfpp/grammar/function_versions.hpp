@@ -13,6 +13,10 @@ namespace grammar {
 
 using namespace std::string_view_literals;
 
+/// Internal. Some of the functions whose result is unknown as soon as one argument is.
+inline constexpr std::string_view strict_functions =
+    "format join lower replace split tostring trimspace upper";
+
 /// A built-in function and the versions that introduced it.
 struct FunctionVersion {
   std::string_view name;

@@ -5,6 +5,7 @@
 #include <tfpp/error.hpp>
 #include <tfpp/file_kind.hpp>
 #include <tfpp/grammar.hpp>
+#include <tfpp/grammar/feature_versions.hpp>
 
 #include <algorithm>
 #include <cerrno>
@@ -60,8 +61,7 @@ class FileSelection {
   }
 
   [[nodiscard]] bool reads_tofu_files() const noexcept {
-    return target_ && target_->product == grammar::Product::opentofu &&
-           target_->version >= grammar::Version{1, 8};
+    return target_ && grammar::available(grammar::tofu_files_since, *target_);
   }
 
   [[nodiscard]] bool is_read(std::string_view name) const noexcept {

@@ -8,6 +8,7 @@
 #include <tfpp/check/module/value_references.hpp>
 #include <tfpp/check/rules/child_modules.hpp>
 #include <tfpp/expr/references.hpp>
+#include <tfpp/grammar/function_versions.hpp>
 
 #include <cstddef>
 #include <optional>
@@ -142,8 +143,7 @@ class ModuleConstantCheck {
   /// Returns whether a node is unknown as soon as one of its operands is.
   static bool is_strict(const SyntaxNode& node) noexcept {
     if (node.kind() == SyntaxKind::call)
-      return grammar::has_word("format join lower replace split tostring trimspace upper",
-                               node.text());
+      return grammar::has_word(grammar::strict_functions, node.text());
     return node.kind() == SyntaxKind::template_text || node.kind() == SyntaxKind::unary ||
            (node.op() >= SyntaxOperator::add && node.op() <= SyntaxOperator::remainder);
   }

@@ -48,9 +48,9 @@ class SettingsCheck {
   }
 
   [[nodiscard]] bool is_backend(std::string_view type) const {
-    if (grammar::has_word("artifactory atlas azure etcd etcdv3 manta swift", type))
+    if (grammar::has_word(grammar::removed_backends, type))
       return !module_.target() || !module_.has(grammar::removed_backends_since);
-    return type == "inmem" || grammar::find_backend(type) != nullptr;
+    return type == grammar::memory_backend || grammar::find_backend(type) != nullptr;
   }
 
   /// Returns whether no override file replaces the backend.
