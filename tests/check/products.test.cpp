@@ -153,11 +153,79 @@ BOOST_AUTO_TEST_CASE(a_source_that_is_computed_from_constants_is_followed) {
   const std::string child = output("1");
   BOOST_TEST(of_call(with("default = \"m\""), child, tofu) == "Unsupported attribute");
   BOOST_TEST(of_call(with("default = \"m\""), child, newer) == "Unknown module source");
-  BOOST_TEST(of_call(with("const = true"), child, newer) == "");
+  BOOST_TEST(of_call(with("const = true"), child, newer) == "(Module call is not checked)");
   const std::string elsewhere = with("const = true\ndefault = \"x\"");
   BOOST_TEST(of_call(elsewhere, child, newer) == "(Unreadable module directory)");
   BOOST_TEST(said({{"main.tf", elsewhere}, {"terraform.tfvars", "d = \"m\""}, {"m/main.tf", child}},
                   newer) == "Unsupported attribute");
+}
+
+BOOST_AUTO_TEST_CASE(a_source_that_callers_set_is_followed_for_each_of_them) {
+  const std::string middle =
+      "variable \"d\" {\n const = true\n nullable = false\n default = \"a\"\n}\n"
+      "module \"n\" { source = \"./${var.d}\" }\n" +
+      output("module.n.o");
+  const auto with = [&](const std::string& root) {
+    return said({{"main.tf", root},
+                 {"m/main.tf", middle},
+                 {"m/a/main.tf", output("1")},
+                 {"m/b/main.tf", resource},
+                 {"m/c/main.tf", output("var.none")}},
+                newer);
+  };
+  const std::string second = "module \"second\" { source = \"./m\" }\n";
+  BOOST_TEST(with(call()) == "");
+  BOOST_TEST(with(call("d = null")) == "");
+  BOOST_TEST(with(call("d = \"b\"")) == "Unsupported attribute");
+  BOOST_TEST(with(second + call("d = lower(\"B\")")) == "Unsupported attribute");
+  BOOST_TEST(with(second + call("d = \"c\"")) == "Reference to undeclared input variable");
+  BOOST_TEST(with(call("d = \"gone\"")) == "Unreadable module directory");
+  BOOST_TEST(with("variable \"v\" { const = true }\n" + second + call("d = var.v")) ==
+             "(Module call is not checked)");
+  BOOST_TEST(with("variable \"v\" {\n const = true\n default = \"gone\"\n}\n" +
+                  call("d = var.v")) == "(Unreadable module directory)");
+}
+
+BOOST_AUTO_TEST_CASE(a_module_may_call_itself_until_its_caller_ends_the_recursion) {
+  const auto with = [](const std::string& next) {
+    const std::string child =
+        "variable \"s\" {}\nmodule \"n\" {\n source = var.s\n s = " + next + "\n}";
+    return said({{"main.tf", call("s = \"../m\"")},
+                 {"m/main.tf", child},
+                 {"end/main.tf", "variable \"s\" {}"}},
+                tofu);
+  };
+  BOOST_TEST(with("\"../end\"") == "");
+  BOOST_TEST(with("var.s") == "(Module call is not checked)");
+}
+
+BOOST_AUTO_TEST_CASE(an_unknown_remote_source_is_not_reported) {
+  BOOST_TEST(
+      of_file("variable \"v\" {}\nmodule \"m\" { source = \"git::https://example.com/${var.v}\" }",
+              tofu) == "");
+}
+
+BOOST_AUTO_TEST_CASE(a_move_is_followed_through_a_computed_source) {
+  const std::string root = "locals { s = \"./m\" }\nmodule \"m\" { source = local.s }\n" + resource;
+  const std::string moved = "moved {\n from = module.m.terraform_data.a\n to = terraform_data.a\n}";
+  BOOST_TEST(of_call(root + moved, resource, tofu) == "Moved object still exists");
+}
+
+BOOST_AUTO_TEST_CASE(an_output_keeps_its_type_behind_a_computed_key) {
+  const auto with = [](const std::string& repetition, const std::string& value) {
+    return of_call("variable \"k\" { type = string }\nvariable \"e\" {}\nlocals { k = \"z\" }\n" +
+                       call(repetition) + output(value),
+                   "output \"p\" {\n type = object({ a = string })\n value = { a = \"x\" }\n}",
+                   newer);
+  };
+  for (const std::string repetition : {"count = 2", "for_each = { a = 1 }", "for_each = var.e"}) {
+    BOOST_TEST(with(repetition, "module.m[var.k].p.a") == "", repetition);
+    BOOST_TEST(with(repetition, "try(module.m[var.k].p.b, 1)") == "", repetition);
+    BOOST_TEST(with(repetition, "module.m[var.k].p.b") == "Unsupported attribute", repetition);
+  }
+  BOOST_TEST(with("count = 2", "module.m[*].p.a") == "");
+  BOOST_TEST(with("count = 2", "module.m[*].p.b") == "Unsupported attribute");
+  BOOST_TEST(with("for_each = { a = 1 }", "module.m[local.k].p.a") == "Invalid index");
 }
 
 BOOST_AUTO_TEST_CASE(a_constant_is_neither_secret_nor_computed_late) {
@@ -229,8 +297,11 @@ BOOST_AUTO_TEST_CASE(an_argument_that_a_child_needs_early_is_static_too) {
       "variable \"d\" {}\nvariable \"e\" {}\nlocals { l = var.d }\n"
       "module \"n\" { source = \"./${local.l}\" }";
   BOOST_TEST(of_call(resource + call("d = terraform_data.a.id\ne = 1"), child, tofu) ==
-             "Dynamic value in static context");
-  BOOST_TEST(of_call(resource + call("e = terraform_data.a.id\nd = \"n\""), child, tofu) == "");
+             "(Module call is not checked); Dynamic value in static context");
+  BOOST_TEST(said({{"main.tf", resource + call("e = terraform_data.a.id\nd = \"n\"")},
+                   {"m/main.tf", child},
+                   {"m/n/main.tf", output("1")}},
+                  tofu) == "");
 }
 
 BOOST_AUTO_TEST_CASE(a_source_that_only_local_values_decide_must_be_valid) {

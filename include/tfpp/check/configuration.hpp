@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/check/diagnostics.hpp>
+#include <tfpp/check/module/computed_sources.hpp>
 #include <tfpp/check/module/folders.hpp>
 #include <tfpp/check/module_check.hpp>
 
@@ -24,6 +25,7 @@ class ConfigurationCheck {
   /// @param documents the files of the root module
   [[nodiscard]] Diagnostics run(std::vector<const Document*> documents) {
     documents_ = std::move(documents);
+    ComputedSourceWalk(folders_).run(root_);
     check(root_);
     Diagnostics out;
     // Checking a module can append to `folders_`.

@@ -58,7 +58,7 @@ class ModuleCheck {
         problems_(options.disabled),
         overrides_(module),
         scope_(module, overrides_, ModulePlace::of(module.folder(), root.folder())),
-        child_modules_(module, overrides_, folders, problems_, is_root_),
+        child_modules_(module, overrides_, folders, problems_),
         marks_(module, is_root_, child_modules_, overrides_, scope_, problems_) {
     scope_.read_outputs_with(
         [this](const BlockView& call) { return child_modules_.called(call.label(0)); });
@@ -89,6 +89,7 @@ class ModuleCheck {
     }
     PlanCheck(module_, is_root_, overrides_, scope_, child_modules_, options_.disabled, problems_)
         .check();
+    child_modules_.report_unchecked();
     if (options_.lint) unused_.check();
     UnevaluatedParts(module_, is_root_, child_modules_).soften(problems_.list());
     return std::move(problems_);

@@ -11,7 +11,9 @@
 #include <cstddef>
 #include <deque>
 #include <filesystem>
+#include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <system_error>
@@ -79,6 +81,31 @@ class ModuleFolder {
   std::vector<BlockView> required_{};
 };
 
+/// Returns whether the target computes a source instead of reading it as it is written.
+inline bool is_computed_source(const CheckedModule& module, const ValueReader& source) {
+  return source && may_refer_to_anything(source.node()) &&
+         module.evaluates(grammar::Reading::module_address);
+}
+
+/// The values of a computed source. Each caller of its module may give it another.
+struct ComputedSource {
+  std::set<std::string> texts{};
+  /// Whether it is unknown for some caller.
+  bool has_unknown = false;
+  /// Whether it may depend on a variable of the root module, which the command line can change.
+  bool may_differ = false;
+  /// Whether it may depend on a variable of a called module.
+  bool depends_on_caller = false;
+
+  void add(const std::optional<std::string>& text, bool has_read_root_variable) {
+    if (text) texts.insert(*text);
+    has_unknown = has_unknown || !text;
+    may_differ = may_differ || has_read_root_variable;
+  }
+  /// Returns whether all callers give it the same, known value.
+  [[nodiscard]] bool is_unique() const noexcept { return texts.size() == 1 && !has_unknown; }
+};
+
 /// Loads and caches the directories of local modules.
 class ModuleFolders {
  public:
@@ -116,12 +143,33 @@ class ModuleFolders {
     return at->second;
   }
 
-  /// Returns the local module that `call` in `parent` refers to, or null.
+  /// Returns the local module that `call` in `parent` refers to, or null. A computed source is
+  /// followed only if `ComputedSourceWalk` has found a single value for it.
   const CheckedModule* child_of(const CheckedModule& parent, const BlockView& call) {
-    const std::string source = call.get("source").try_as<std::string>().value_or("");
+    if (const ComputedSource* computed = computed_source(parent, call))
+      return computed->is_unique() ? module_at(parent, *computed->texts.begin()) : nullptr;
+    return module_at(parent, call.get("source").try_as<std::string>().value_or(""));
+  }
+  /// Returns the local module that `source` names in `parent`, or null.
+  const CheckedModule* module_at(const CheckedModule& parent, std::string_view source) {
     if (parent.folder().empty() || !is_local(source)) return nullptr;
     const ModuleFolder* child = find(path_of(parent.folder(), source));
     return child == nullptr ? nullptr : child->module();
+  }
+
+  /// The evaluated sources, by calling module and name of the call.
+  using ComputedSources = std::map<std::pair<const CheckedModule*, std::string>, ComputedSource>;
+  [[nodiscard]] const ComputedSources& computed_sources() const noexcept { return computed_; }
+  /// Returns the values of the source of `call`, or null if it has not been evaluated.
+  [[nodiscard]] const ComputedSource* computed_source(const CheckedModule& parent,
+                                                      const BlockView& call) const {
+    if (computed_.empty()) return nullptr;
+    const auto found = computed_.find({&parent, std::string(call.label(0))});
+    return found == computed_.end() ? nullptr : &found->second;
+  }
+  /// Returns the entry for the source of `call`, which it creates if needed.
+  ComputedSource& note_source(const CheckedModule& parent, const BlockView& call) {
+    return computed_[{&parent, std::string(call.label(0))}];
   }
 
   /// Returns the number of directories loaded so far. They are indexed in load order.
@@ -143,6 +191,7 @@ class ModuleFolders {
   /// Keyed both by the path as given and by its identity.
   std::unordered_map<std::string, const ModuleFolder*> paths_{};
   std::unordered_map<std::string, const ModuleFolder*> known_{};
+  ComputedSources computed_{};
 };
 
 /// Turns the root module's load errors into warnings in the parts that Terraform never reads.

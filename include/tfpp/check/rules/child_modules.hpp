@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/check/module/computed_sources.hpp>
 #include <tfpp/check/module/dependency_graph.hpp>
 #include <tfpp/check/module/folders.hpp>
 #include <tfpp/check/module/module.hpp>
@@ -34,15 +35,13 @@ namespace detail {
 class ChildModuleCheck {
  public:
   /// @param folders the cache that loads the child modules
-  /// @param is_root whether computed sources may use the values of the module's variables
   ChildModuleCheck(const CheckedModule& module, const Overrides& overrides, ModuleFolders& folders,
-                   CheckProblems& problems, bool is_root = false)
+                   CheckProblems& problems)
       : module_(module),
         folders_(folders),
         problems_(problems),
         overrides_(overrides),
-        providers_(module),
-        is_root_(is_root) {
+        providers_(module) {
     if (module.folder().empty()) return;
     for (const CheckedFile& file : module.files()) {
       if (file.document->kind() != FileKind::configuration || file.is_override) continue;
@@ -54,12 +53,36 @@ class ChildModuleCheck {
 
   /// Checks the arguments and providers of every call.
   void check() {
+    const char* reported = nullptr;
     for (const Call& call : calls_) {
       if (problems_.is_full()) return;
-      if (call.child == nullptr) continue;
+      if (call.child == nullptr || call.block.node() == reported) continue;
+      const std::size_t before = problems_.list().size();
       check_arguments(call);
       PassedProviderCheck(module_, providers_, *call.folder, overrides_, problems_)
           .check(call.block);
+      if (problems_.list().size() != before) reported = call.block.node();
+    }
+  }
+
+  /// Reports the calls whose source is unknown, unless it already has an error.
+  /// @pre All rules about sources have run.
+  void report_unchecked() {
+    if (unchecked_.empty()) return;
+    std::unordered_set<const char*> wrong;
+    for (const CheckProblem& problem : problems_.list()) {
+      if (problem.severity == Severity::error)
+        wrong.insert({problem.part.node, problem.related.node});
+    }
+    for (const BlockView& call : unchecked_) {
+      const ValueReader source = overrides_.get(call, "source");
+      if (wrong.contains(source.node())) continue;
+      problems_.add({rules::unchecked_module_call,
+                     joined({"tfpp cannot compute the source of the module \"", call.label(0),
+                             "\", so it has checked neither that module nor its arguments and "
+                             "outputs. Give the variables that the source depends on a default, "
+                             "or a value in terraform.tfvars."})},
+                    {source.node()}, Severity::warning);
     }
   }
 
@@ -72,7 +95,11 @@ class ChildModuleCheck {
       const ReferenceSteps steps(node);
       if (!steps.starts_with(AddressKind::module) || !steps.is_name(1)) return;
       const auto found = call_indexes_.find(std::string(steps[1]));
-      if (found != call_indexes_.end()) check_output(expression, node, calls_[found->second]);
+      if (found == call_indexes_.end()) return;
+      const char* block = calls_[found->second].block.node();
+      const std::size_t before = problems_.list().size();
+      for (std::size_t i = found->second; i < calls_.size() && calls_[i].block.node() == block; ++i)
+        if (problems_.list().size() == before) check_output(expression, node, calls_[i]);
     });
   }
 
@@ -96,7 +123,8 @@ class ChildModuleCheck {
   /// Returns the module that the named call loads, or null if it is unknown.
   [[nodiscard]] const CheckedModule* called(std::string_view call) const {
     const auto found = call_indexes_.find(std::string(call));
-    return found == call_indexes_.end() ? nullptr : calls_[found->second].child;
+    if (found == call_indexes_.end() || !calls_[found->second].is_unique) return nullptr;
+    return calls_[found->second].child;
   }
 
   [[nodiscard]] bool has_calls() const noexcept { return !calls_.empty(); }
@@ -105,17 +133,19 @@ class ChildModuleCheck {
   template <class Found>
   void for_each_readable_call(const Found& found) const {
     for (const Call& call : calls_) {
-      if (call.child != nullptr) found(call.block, *call.child);
+      if (call.child != nullptr && call.is_unique) found(call.block, *call.child);
     }
   }
 
-  /// Calls `found(path, call)` for each call with a local source.
+  /// Calls `found(path, call)` for each call with a local source that all callers share.
   template <class Found>
   void for_each_local_call(const Found& found) const {
-    for (const Call& call : calls_) found(call.path, call.block);
+    for (const Call& call : calls_)
+      if (!call.depends_on_caller) found(call.path, call.block);
   }
 
  private:
+  /// A call has one entry for each value of its source.
   struct Call {
     BlockView block;
     std::string path;
@@ -123,6 +153,8 @@ class ChildModuleCheck {
     const ModuleFolder* folder;
     /// Null if the directory does not exist or the module has errors.
     const CheckedModule* child;
+    bool is_unique;
+    bool depends_on_caller;
   };
 
   void check_nested_import(const BlockView& block) {
@@ -137,32 +169,39 @@ class ChildModuleCheck {
                   Severity::warning);
   }
 
-  /// Returns whether the target computes a source instead of reading it as it is written.
-  [[nodiscard]] bool is_computed(const ValueReader& source) const {
-    return source && may_refer_to_anything(source.node()) &&
-           module_.evaluates(grammar::Reading::module_address);
-  }
-
-  std::optional<std::string> source_text(const ValueReader& source) {
-    if (is_computed(source)) {
-      if (!constants_) constants_ = std::make_unique<StaticScope>(module_, overrides_, is_root_);
-      return constants_->text_of_value(source);
-    }
-    if (!source || read_node(source.node()).tag != Tag::text) return std::nullopt;
-    return std::string(text_of(source.node()));
+  ComputedSource values_of(const BlockView& block, const ValueReader& source) {
+    if (const ComputedSource* known = folders_.computed_source(module_, block)) return *known;
+    if (!constants_) constants_ = std::make_unique<StaticScope>(module_, overrides_, false);
+    ComputedSource values;
+    values.add(constants_->text_of_value(source), false);
+    return values;
   }
 
   void find_child(const BlockView& block) {
     const ValueReader source = overrides_.get(block, "source");
-    const std::optional<std::string> text = source_text(source);
-    if (!text) return;
-    const bool may_differ = is_computed(source) && constants_->has_read_variable();
-    const Severity severity = may_differ ? Severity::warning : Severity::error;
+    if (!is_computed_source(module_, source)) {
+      if (source && read_node(source.node()).tag == Tag::text)
+        add_call(block, source, text_of(source.node()), nullptr);
+      return;
+    }
+    const ComputedSource values = values_of(block, source);
+    for (const std::string& text : values.texts) add_call(block, source, text, &values);
+    if (!values.has_unknown) return;
+    const std::string start = literal_start_of(source);
+    if (start.empty() || start.starts_with('.')) unchecked_.push_back(block);
+  }
+
+  /// @param computed null for a source that is written out
+  void add_call(const BlockView& block, const ValueReader& source, std::string_view text,
+                const ComputedSource* computed) {
+    const bool is_computed = computed != nullptr;
+    const Severity severity =
+        is_computed && computed->may_differ ? Severity::warning : Severity::error;
     // `ModuleSourceCheck` covers the sources that are written out.
-    if (const auto problem = is_computed(source) ? unrecognized_source(*text) : std::nullopt)
+    if (const auto problem = is_computed ? unrecognized_source(text) : std::nullopt)
       problems_.add(*problem, {source.node()}, severity);
-    if (!ModuleFolders::is_local(*text)) return;
-    std::string path = ModuleFolders::path_of(module_.folder(), *text);
+    if (!ModuleFolders::is_local(text)) return;
+    std::string path = ModuleFolders::path_of(module_.folder(), text);
     const ModuleFolder* folder = folders_.find(path);
     if (folder == nullptr) {
       problems_.add({rules::unreadable_module,
@@ -173,7 +212,8 @@ class ChildModuleCheck {
     }
     call_indexes_.emplace(block.label(0), calls_.size());
     calls_.push_back(
-        {block, std::move(path), folder, folder == nullptr ? nullptr : folder->module()});
+        {block, std::move(path), folder, folder == nullptr ? nullptr : folder->module(),
+         !is_computed || computed->is_unique(), is_computed && computed->depends_on_caller});
   }
 
   // Arguments.
@@ -286,12 +326,13 @@ class ChildModuleCheck {
   CheckProblems& problems_;
   const Overrides& overrides_;
   ModuleProviders providers_;
-  bool is_root_;
-  /// Created for the first computed source.
+  /// Created for the first computed source that `folders_` does not know.
   std::unique_ptr<StaticScope> constants_{};
   std::vector<Call> calls_{};
-  /// Indexes into `calls_`, by call name.
+  /// The index of the first entry in `calls_`, by call name.
   std::unordered_map<std::string, std::size_t> call_indexes_{};
+  /// The calls whose source is unknown.
+  std::vector<BlockView> unchecked_{};
 };
 
 /// Finds modules that call themselves, directly or indirectly.

@@ -42,6 +42,9 @@ class PlannedScope : public ModuleScope {
     if (!found.block || steps.is_impossible_key(found.steps))
       return ModuleScope::value_of(reference);
 
+    if (std::optional<EvaluatedValue> all = typed_instances(found.block, steps))
+      return {std::move(*all), 1};
+
     const auto [known, is_new] = values_.try_emplace(found.block.node());
     // In a cycle, the inner reference finds the initial unknown value.
     EvaluatedValue& value = known->second;
@@ -111,6 +114,34 @@ class PlannedScope : public ModuleScope {
     members.reserve(all.keys.size());
     for (const std::string& key : all.keys) members.push_back({key, one});
     return EvaluatedValue::object(std::move(members));
+  }
+
+  /// For `module.m[KEY].o` with a computed key, and for `module.m[*].o`, returns the instances of
+  /// the call with the type that the output `o` declares.
+  std::optional<EvaluatedValue> typed_instances(const BlockView& call,
+                                                const ReferenceSteps& steps) {
+    if (&call.row() != &grammar::module_block || steps.size() != 2 || !steps.rest())
+      return std::nullopt;
+    SyntaxNode::Iterator step = steps.node().begin();
+    const bool is_splat = (*++step).kind() != SyntaxKind::index;
+    const CheckedModule* child = children_.called(call.label(0));
+    if (child == nullptr || ++step == steps.node().end() || (*step).kind() != SyntaxKind::attribute)
+      return std::nullopt;
+    const BlockView output = child->find(grammar::output_block.name, {(*step).text()});
+    if (!output || !output.get("type")) return std::nullopt;
+    const Instances& all = instances(call);
+    const bool is_counted = all.kind == Instances::Kind::by_count;
+    if (all.kind == Instances::Kind::single || (is_splat && !is_counted) ||
+        (all.is_known && !all.has_any()))
+      return std::nullopt;
+    (is_splat ? has_approximated_ : has_assumed_instance_) = true;
+    const EvaluatedType one =
+        EvaluatedType::object({{std::string(output.label(0)),
+                                constraint_of(output.get("type")).type().without_optional()}});
+    const EvaluatedType type = is_counted ? EvaluatedType::list(one) : EvaluatedType::map(one);
+    // Known instances keep the error for a key that does not exist.
+    const EvaluatedValue each = value_of_all(call);
+    return each.is_known() ? convert(each, type).value : EvaluatedValue::unknown(type);
   }
 
   [[nodiscard]] EvaluatedValue outputs_of(const BlockView& call) const {
