@@ -23,6 +23,14 @@ BOOST_AUTO_TEST_CASE(formats_locations_without_directories) {
   BOOST_TEST(tfpp::detail::to_text(std::source_location()) == "<loaded JSON>");
 }
 
+BOOST_AUTO_TEST_CASE(escapes_control_characters_but_keeps_its_layout) {
+  const auto what = [](const std::string& text) { return std::string(tfpp::Error(text).what()); };
+  BOOST_TEST(what("a\x1b[2J\r\xff\n\tb") == "a\\u001b[2J\\r\\xff\n\tb");
+  BOOST_TEST(what(std::string("a\0b", 3)) == "a\\u0000b");
+  BOOST_TEST(what("a\n  ::error::b") == "a\n  \\u003a:error::b");
+  BOOST_TEST(what(what("\x1b\n::b")) == what("\x1b\n::b"));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace error_tests

@@ -26,7 +26,10 @@ inline namespace v1 {
 ///     // count; use only one of them
 class Error : public std::runtime_error {
  public:
-  explicit Error(const std::string& message) : std::runtime_error(message) {}
+  /// Creates an error whose `what()` is safe to print: control characters other than line breaks
+  /// and tabs are escaped, as in `\u001b`, and so is invalid UTF-8.
+  [[gnu::cold, gnu::noinline]] explicit Error(const std::string& message)
+      : std::runtime_error(detail::printable_error(message)) {}
 };
 
 namespace detail {
@@ -42,7 +45,7 @@ namespace detail {
 }
 
 /// Throws an `Error` whose message is the concatenation of `parts`, on one line. The parts may
-/// quote the input, so control characters are escaped.
+/// quote the input, so line breaks and tabs are escaped too.
 [[noreturn, gnu::cold]] inline void fail(std::initializer_list<std::string_view> parts) {
   throw Error(text::printable(joined(parts)));
 }

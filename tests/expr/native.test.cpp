@@ -101,7 +101,7 @@ BOOST_AUTO_TEST_CASE(an_error_gives_the_source_position_and_reason) {
   BOOST_TEST(
       rejection("a +").starts_with("expression `a +`, line 1, column 4: Missing expression: "));
   BOOST_TEST(rejection("a\nb").starts_with(
-      "expression `a\nb`, line 2, column 1: Extra characters after expression: "));
+      "expression `a\\nb`, line 2, column 1: Extra characters after expression: "));
   BOOST_TEST(rejection("é + (b").starts_with("expression `é + (b`, line 1, column 7: "));
   try {
     static_cast<void>(template_expr("a ${b c}"));

@@ -8,33 +8,12 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <cstdint>
 #include <string>
 #include <string_view>
 
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
-
-/// Returns whether `code` is white space, other than a control character.
-constexpr bool is_unicode_space(std::uint32_t code) noexcept {
-  return code == ' ' || code == 0xA0 || code == 0x1680 || (code >= 0x2000 && code <= 0x200A) ||
-         code == 0x202F || code == 0x205F || code == 0x3000;
-}
-
-/// Like `text::printable`, for a whole line. It also escapes the first colon of a leading `::`,
-/// because GitHub Actions runs such a line as a command, even if it is indented.
-inline std::string printable_line(std::string_view line) {
-  std::string out = text::printable(line);
-  std::size_t at = 0;
-  while (at < out.size()) {
-    const text::CodePoint code = text::decode_utf8(out, at);
-    if (!is_unicode_space(code.value)) break;
-    at += code.length;
-  }
-  if (out.compare(at, 2, "::") != 0) return out;
-  return out.substr(0, at).append("\\u003a").append(out, at + 1);
-}
 
 /// Returns each line of `lines` as a `printable_line`, after `indentation` and with a newline. A
 /// tab that indents a line becomes two spaces.

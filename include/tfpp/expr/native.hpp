@@ -77,12 +77,12 @@ inline std::string excerpt(std::string_view text, std::size_t at) {
 [[noreturn]] inline void fail_syntax(std::string_view what, std::string_view text,
                                      const std::vector<SyntaxProblem>& problems) {
   std::string message;
-  message.append(what).append(" ").append(excerpt(text, problems.front().offset));
+  message.append(what).append(" ").append(text::printable(excerpt(text, problems.front().offset)));
   for (const SyntaxProblem& problem : problems) {
     message.append(problems.size() == 1 ? ", " : "\n  ");
     message.append("line ").append(std::to_string(problem.line));
     message.append(", column ").append(std::to_string(problem.column)).append(": ");
-    message.append(problem.summary).append(": ").append(problem.detail);
+    message.append(problem.summary).append(": ").append(text::printable(problem.detail));
   }
   throw Error(message);
 }

@@ -228,9 +228,8 @@ Expr replace_references(const Expr& e, Replacement&& replacement) {
     for (const std::string& variable : reference.variables) {
       for (const std::string& root : roots) {
         if (root != variable) continue;
-        throw Error(
-            detail::joined({"cannot substitute `", to_native(value), "` for ", from.text(),
-                            ": the `for` variable ", variable, " would capture a name in it"}));
+        detail::fail({"cannot substitute `", to_native(value), "` for ", from.text(),
+                      ": the `for` variable ", variable, " would capture a name in it"});
       }
     }
     return &text;
