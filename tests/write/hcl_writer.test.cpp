@@ -165,6 +165,31 @@ BOOST_AUTO_TEST_CASE(saving_without_the_writer_names_its_header_and_creates_no_f
   BOOST_TEST(std::filesystem::is_empty(folder.path()));
 }
 
+BOOST_AUTO_TEST_CASE(quotes_a_provider_named_for_only_as_the_first_key) {
+  const auto passing = [](const std::string& providers) {
+    const Document doc =
+        *load(R"({"module":{"m":{"source":"./m","providers":)" + providers + "}}}");
+    const std::string text = to_hcl(doc);
+    const Loaded again = load(text, {.name = "main.tf"});
+    BOOST_REQUIRE(again);
+    BOOST_TEST(again->at("module.m").get("providers").json() == providers);
+    return text;
+  };
+  BOOST_TEST(passing(R"({"for":"for","for.a":"for.b"})")
+                 .ends_with("{\n    \"for\" = for\n    for.a = for.b\n  }\n}\n"));
+  BOOST_TEST(passing(R"({"for.a":"x","for":"x"})")
+                 .ends_with("{\n    \"for.a\" = x\n    for     = x\n  }\n}\n"));
+  BOOST_TEST(passing(R"({"for-x.a":"x"})").ends_with("{\n    for-x.a = x\n  }\n}\n"));
+}
+
+BOOST_AUTO_TEST_CASE(rejects_configuration_aliases_of_a_provider_named_for) {
+  const Document doc =
+      *load(R"({"terraform":{"required_providers":{"for":{"configuration_aliases":["for.a"]}}}})");
+  BOOST_CHECK_EXCEPTION(static_cast<void>(to_hcl(doc)), Error, [](const Error& error) {
+    return std::string_view(error.what()).ends_with("another local name, or write JSON");
+  });
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace hcl_writer_tests

@@ -37,6 +37,11 @@ constexpr int nesting_change(TokenType type) noexcept {
              : 0;
 }
 
+/// Returns whether `source` would start a for expression after an opening bracket or brace.
+constexpr bool starts_with_for(std::string_view source) noexcept {
+  return source.starts_with("for") && text::identifier_length(source) == 3;
+}
+
 constexpr bool has_line_break(std::string_view text) noexcept {
   return text.find('\n') != std::string_view::npos;
 }

@@ -85,6 +85,16 @@ inline const char* node_to_mark(const char* block, const char* item) {
   return read_node(value).size == 0 ? value : value + sizeof(Node);
 }
 
+/// Returns `a` for the key `${"a"}`, which `node_to_mark` explains. Otherwise returns nothing.
+inline std::string_view marked_name(const char* key) noexcept {
+  const std::string_view source = text_of(key);
+  if (read_node(key).tag != Tag::expression || source.size() <= 5 || !source.starts_with("${\"") ||
+      !source.ends_with("\"}"))
+    return {};
+  const std::string_view name = source.substr(3, source.size() - 5);
+  return text::is_identifier(name) || name == comment_property ? name : std::string_view();
+}
+
 }  // namespace detail
 }  // namespace v1
 }  // namespace tfpp

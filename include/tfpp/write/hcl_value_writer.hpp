@@ -8,6 +8,7 @@
 #include <tfpp/model/comment_lines.hpp>
 #include <tfpp/type.hpp>
 #include <tfpp/write/block_check.hpp>
+#include <tfpp/write/block_likeness.hpp>
 #include <tfpp/write/hcl_strings.hpp>
 #include <tfpp/write_options.hpp>
 
@@ -75,14 +76,16 @@ class HclValueWriter {
   }
 
   /// Writes `key = value`, with the key padded to `width`.
-  void write_member(const char* key, grammar::Reading reading, Room room, std::size_t width = 0) {
+  /// @param may_be_first false if another member is certain to precede it
+  void write_member(const char* key, grammar::Reading reading, Room room, std::size_t width = 0,
+                    bool may_be_first = true) {
     const std::size_t start = out_.view().size();
     const Node node = read_node(key);
     const std::string_view name = text_of(key, node);
     if (is_bare(key)) {
       put(name);
     } else {
-      write_other_key(key, reading);
+      write_other_key(key, reading, may_be_first);
     }
     put_equals(width, out_.view().size() - start);
     write_value(after_value(key, node), member_reading(reading, name), room);
@@ -260,10 +263,7 @@ class HclValueWriter {
       const std::size_t start = out_.view().size();
       write_value(p, reading, tall ? Room::lines : Room::one_line);
       // `[for` would start a for expression.
-      const std::string_view written = out_.view().substr(start);
-      if (p == first && written[0] == 'f' && written.starts_with("for") &&
-          text::identifier_length(written) == 3)
-        enclose_from(start, reading);
+      if (p == first && starts_with_for(out_.view().substr(start))) enclose_from(start, reading);
       if (tall) out_.append(',');
     }
     close(']', tall);
@@ -279,7 +279,7 @@ class HclValueWriter {
       pass_element(tall);
       if (!tall) {
         out_.append(i == first ? " " : ", ");
-        write_member(keys_[i], reading, Room::one_line);
+        write_member(keys_[i], reading, Room::one_line, 0, i == first);
         continue;
       }
       if (i >= aligned) {
@@ -294,7 +294,7 @@ class HclValueWriter {
       }
       new_line();
       write_member(keys_[i], reading, has_comment_within(1) ? Room::lines : Room::rest_of_line,
-                   width);
+                   width, i == first);
     }
     keys_.truncate(first);
     if (!tall && first != last) out_.append(' ');
@@ -320,26 +320,31 @@ class HclValueWriter {
            (node.size != 3 || text_of(key, node) != "for");
   }
 
-  /// Returns `a` for the key `${"a"}`, which `node_to_mark` explains. Otherwise returns nothing.
-  static std::string_view marked_name(const char* key) noexcept {
-    const std::string_view source = text_of(key);
-    const bool is_marked = read_node(key).tag == Tag::expression && source.size() > 5 &&
-                           source.starts_with("${\"") && source.ends_with("\"}");
-    return is_marked ? source.substr(3, source.size() - 5) : std::string_view();
-  }
-
-  void write_other_key(const char* key, grammar::Reading reading) {
+  void write_other_key(const char* key, grammar::Reading reading, bool may_be_first) {
     needs_spacing_ = true;
     const std::size_t start = out_.view().size();
     if (const std::string_view name = marked_name(key); text::is_bare_key(name)) return put(name);
     write_value(key, reading, Room::one_line);
-    if (reading != grammar::Reading::provider_references && out_.view()[start] != '"')
-      parenthesize_from(start);
+    if (reading != grammar::Reading::provider_references) {
+      if (out_.view()[start] != '"') parenthesize_from(start);
+    } else if (may_be_first && starts_with_for(out_.view().substr(start))) {
+      // `{ for` would start a for expression, and a provider cannot be in parentheses.
+      quote_from(start);
+    }
   }
 
   /// A reference such as an element of `ignore_changes` can be in quotes, but not in parentheses.
   void enclose_from(std::size_t start, grammar::Reading reading) {
     if (reading != grammar::Reading::traversal) return parenthesize_from(start);
+    // Terraform accepts neither around an element of `configuration_aliases`.
+    if (block_ != nullptr && read_head(block_).row->rest == grammar::Reading::provider_requirement)
+      fail_to_write(block_, argument_,
+                    {"configuration_aliases cannot be written in native syntax for a provider "
+                     "named `for`; give the provider another local name, or write JSON"});
+    quote_from(start);
+  }
+
+  void quote_from(std::size_t start) {
     const std::string reference(out_.view().substr(start));
     out_.truncate(start);
     text::append_quoted(out_, reference);
