@@ -90,6 +90,37 @@ BOOST_AUTO_TEST_CASE(extends_a_call_of_merge_instead_of_nesting_it) {
              "merge(merge(var.l...), { a = 1 })");
 }
 
+BOOST_AUTO_TEST_CASE(alternating_calls_keep_one_flat_call) {
+  Resource resource("a_b", "c");
+  resource.set("tags", var("t"));
+  for (int i = 0; i < 5; ++i) resource.merge("tags", {{"a", 1}}).merge("tags", var("u"));
+  BOOST_TEST(resource.get("tags").as_expr().view().text == "merge(var.t, { a = 1 }, var.u)");
+}
+
+BOOST_AUTO_TEST_CASE(alternating_calls_with_nested_objects_grow_linearly) {
+  const auto size_after = [](int rounds) {
+    Resource resource("a_b", "c");
+    resource.set("tags", var("t"));
+    for (int i = 0; i < rounds; ++i) {
+      const std::string name = "n" + std::to_string(i);
+      resource.merge("tags", var(name));
+      if (i % 2 == 0) resource.merge("tags", {{"flat", i}});
+      resource.merge("tags", {{"l", {{"m", {{name, i}}}}}});
+    }
+    return resource.get("tags").json().size();
+  };
+  BOOST_TEST(size_after(12) < 3 * size_after(6));
+}
+
+BOOST_AUTO_TEST_CASE(names_a_long_expression_instead_of_repeating_it) {
+  const std::string base = "var." + std::string(200, 'a');
+  const std::string named = merged_twice(expr(base), {{"l", {{"b", 2}}}});
+  BOOST_TEST(named == "[for _base in [" + base +
+                          "] : merge(_base, { l = merge(try(_base.l, {}), { b = 2 }) })][0]");
+  BOOST_TEST(merged_twice(expr(named), {{"c", 3}}).ends_with("{ b = 2 }), c = 3 })][0]"));
+  BOOST_TEST(merged_twice(expr(base), {{"l", {{"b", expr("_base.x")}}}}).starts_with("merge("));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace deep_merge_tests

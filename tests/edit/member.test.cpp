@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #include <tfpp/edit.hpp>
+#include <tfpp/load.hpp>
 #include <tfpp/tfpp.hpp>
 
 #include <boost/test/unit_test.hpp>
@@ -125,6 +126,25 @@ BOOST_AUTO_TEST_CASE(values_are_read_as_objects_lists_maps_and_containers) {
   BOOST_TEST((web.get("l").as<std::vector<int>>() == std::vector<int>{3, 1, 3}));
   BOOST_TEST(!web.get("l").try_as<Object>());
   BOOST_TEST(!web.get("o").try_as<List<>>());
+}
+
+BOOST_AUTO_TEST_CASE(finds_and_keeps_the_key_that_tells_an_object_from_blocks) {
+  const auto loaded = [](const std::string& body) {
+    return load(R"({"resource":{"test_thing":{"x":)" + body + "}}}")
+        ->at("test_thing.x")
+        .copy<Resource>();
+  };
+  const std::string marked = R"({"b":{"${\"c\"}":{"d":1},"e":2}})";
+  const std::optional<int> none;
+  BOOST_TEST(items(loaded(marked).set_in("b.c", 3)) == R"({"b":{"${\"c\"}":3,"e":2}})");
+  BOOST_TEST(items(loaded(marked).set_in("b.c.f", 3)) ==
+             R"({"b":{"${\"c\"}":{"d":1,"f":3},"e":2}})");
+  BOOST_TEST(items(loaded(marked).merge("b", {{"c", {{"f", 3}}}})) ==
+             R"({"b":{"${\"c\"}":{"d":1,"f":3},"e":2}})");
+  BOOST_TEST(items(loaded(marked).set_in("b.c", none)) == R"({"b":{"${\"e\"}":2}})");
+  BOOST_TEST(items(loaded(marked).set_in("b.c", none).set_in("b.e", none)) == R"({"b":"${{}}"})");
+  BOOST_TEST(items(loaded(R"({"b":["${{}}"]})").set_in("b[0].c", 1)) ==
+             R"({"b":[{"${\"c\"}":1}]})");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

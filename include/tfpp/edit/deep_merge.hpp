@@ -2,9 +2,11 @@
 #pragma once
 
 #include <tfpp/access.hpp>
+#include <tfpp/edit/marked_keys.hpp>
 #include <tfpp/edit/merge_call.hpp>
 #include <tfpp/expr/functions.hpp>
 
+#include <cstddef>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -34,14 +36,6 @@ inline Expr member_of(const Expr& object, const ObjectMember& member) {
   return text::is_identifier(name) ? object.attr(name) : object[name];
 }
 
-inline void set_member(Object& object, const ObjectMember& member, const ValueView& value) {
-  if (member.key.is_expr()) {
-    object.set(member.key.as_expr(), value);
-  } else {
-    object.set(member.key.as_string(), value);
-  }
-}
-
 /// Returns what to pass to Terraform's `merge` after `base` for a member. That function is shallow,
 /// so a nested object gets a call of its own.
 inline Value member_over(const Expr& base, const ObjectMember& member) {
@@ -59,9 +53,9 @@ inline Object merged_members(const ValueReader& before, const ValueReader& added
                              const Expr* base) {
   Object merged = before.is_object() ? Object(before) : Object();
   for (const ObjectMember& member : added.members()) {
-    const ValueReader own = before[member.name];
-    if (own && !member.key.is_expr()) {
-      set_member(merged, member, deep_merge(own, member.value));
+    const std::optional<std::string_view> name = constant_name(member);
+    if (const ObjectMember own = name ? find_member(before, *name) : ObjectMember(); own.key) {
+      set_member(merged, own, deep_merge(own.value, member.value));
     } else {
       set_member(merged, member,
                  base == nullptr ? member.value.to_value() : member_over(*base, member));
@@ -70,19 +64,43 @@ inline Object merged_members(const ValueReader& before, const ValueReader& added
   return merged;
 }
 
+/// Returns whether merging `added` should give `base` a name. Each nested object repeats the base,
+/// so without a name the text would double with every merge.
+inline bool needs_name(const Expr& base, const ValueReader& added) {
+  constexpr std::size_t longest_repeated = 200;
+  if (base.view().text.size() <= longest_repeated) return false;
+  for (const ObjectMember& member : added.members())
+    if (member.value.is_object()) return true;
+  return false;
+}
+
 /// Merges an object into an expression. A call of `merge` that ends with an object is extended, so
 /// that merging the same members again changes nothing.
 inline Value merge_into_expression(const Expr& before, const ValueReader& added) {
   const MergeCall call(before);
+  const bool can_name =
+      added.as_expr().view().text.find(MergeCall::base_name) == std::string_view::npos;
+  if (const std::optional<Expr> body = can_name ? call.named_body() : std::nullopt) {
+    const Value merged = merge_into_expression(*body, added);
+    return call.with_named_body(ValueReader(merged.node(), {}).as_expr());
+  }
+  const auto named = [&] {
+    const Expr name = expr(MergeCall::base_name);
+    return MergeCall::naming(before, fn::merge(name, merged_members({}, added, &name)));
+  };
   if (const std::optional<Value> last = call.last_object()) {
     const Expr base = call.without_last();
     const ValueReader members(last->node(), {});
     const Value merged = merged_members(members, added, &base);
     const Expr changed = ValueReader(merged.node(), {}).as_expr();
     if (changed.view().text == members.as_expr().view().text) return before;
+    const bool repeats_base =
+        changed.view().text.size() > members.as_expr().view().text.size() + base.view().text.size();
+    if (can_name && repeats_base && needs_name(base, added)) return named();
     if (const std::optional<Expr> extended = call.with_last(changed)) return *extended;
   }
-  return fn::merge(before, merged_members({}, added, &before));
+  if (can_name && needs_name(before, added)) return named();
+  return call.followed_by(fn::merge(merged_members({}, added, &before)));
 }
 
 /// Merges an expression into an object.
@@ -103,7 +121,8 @@ inline Expr merge_expression(const ValueReader& before, const Expr& added, const
 
 /// Merges two expressions, unless `before` is already the result of that.
 inline Value merge_expressions(const Expr& before, const Expr& added) {
-  return MergeCall(before).ends_with(added) ? before : fn::merge(before, added);
+  const MergeCall call(before);
+  return call.ends_with(added) ? before : call.followed_by(fn::merge(added));
 }
 
 /// Merges two objects, at least one of which is written out. For other values, `added` wins.
@@ -123,7 +142,7 @@ inline Value deep_merge(const ValueReader& before, const ValueReader& added) {
 /// objects are merged too. Where both sides have another kind of value, `members` wins. An
 /// expression is kept, and becomes an argument of Terraform's `merge`. Where the other side has a
 /// nested object, the expression must have an object there too, or nothing. Repeating a call
-/// changes nothing.
+/// changes nothing, and the expression grows at most linearly with the number of calls.
 ///
 ///     r.set("tags", {{"Name", "web"}}).merge("tags", {{"Team", "a"}});
 ///     // "tags": {"Name": "web", "Team": "a"}

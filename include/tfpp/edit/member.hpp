@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/body.hpp>
+#include <tfpp/edit/marked_keys.hpp>
 #include <tfpp/view/block_view.hpp>
 #include <tfpp/view/path.hpp>
 
@@ -27,21 +28,24 @@ class MemberSetter {
   /// @throws Error if the remaining steps cannot be followed.
   [[nodiscard]] Value apply(const ValueReader& before, std::size_t depth) const {
     const PathStep& step = steps_[depth];
-    return step.is_index ? Value(with_element(before, depth)) : Value(with_member(before, depth));
+    return step.is_index ? Value(with_element(before, depth)) : with_member(before, depth);
   }
 
  private:
-  [[nodiscard]] Object with_member(const ValueReader& before, std::size_t depth) const {
-    if (!before.is_null() && !before.is_object()) fail_kind("an object", before);
+  [[nodiscard]] Value with_member(const ValueReader& before, std::size_t depth) const {
+    const bool was_marked_empty = is_marked_empty(before);
+    if (!before.is_null() && !before.is_object() && !was_marked_empty)
+      fail_kind("an object", before);
     Object object = before.is_object() ? Object(before) : Object();
     const std::string& name = steps_[depth].name;
-    const ValueReader member = before[name];
+    const ObjectMember member = find_member(before, name);
     if (is_last(depth)) {
-      object.set(name, value_);
-    } else if (member || !value_.is_absent()) {
-      object.set(name, apply(member, depth + 1));
+      set_named(object, name, value_);
+    } else if (member.value || !value_.is_absent()) {
+      set_named(object, name, apply(member.value, depth + 1));
     }
-    return object;
+    const bool loses_mark = member.key.is_expr() && is_last(depth) && value_.is_absent();
+    return was_marked_empty || loses_mark ? with_mark(object) : Value(object);
   }
 
   [[nodiscard]] List<> with_element(const ValueReader& before, std::size_t depth) const {

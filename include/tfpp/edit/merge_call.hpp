@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/expr/functions.hpp>
 #include <tfpp/expr/native.hpp>
 #include <tfpp/hcl/text.hpp>
 #include <tfpp/value.hpp>
+#include <tfpp/view/value_reader.hpp>
 
 #include <cstddef>
 #include <optional>
@@ -20,7 +22,11 @@ namespace detail {
 /// The arguments of an expression that calls `merge`. Any other expression has none.
 class MergeCall {
  public:
-  explicit MergeCall(const Expr& call) : text_(call.view().text), parsed_(parse_expression(text_)) {
+  /// The variable in `[for _base in [BASE] : BODY][0]`, which lets BODY read BASE several times.
+  static constexpr std::string_view base_name = "_base";
+
+  explicit MergeCall(const Expr& call)
+      : call_(call), text_(call_.view().text), parsed_(parse_expression(text_)) {
     const SyntaxNode root = parsed_.tree().root();
     if (!parsed_.ok() || root.kind() != SyntaxKind::call || root.text() != "merge" ||
         root.expands())
@@ -53,11 +59,56 @@ class MergeCall {
   [[nodiscard]] std::optional<Expr> with_last(const Expr& argument) const {
     const TextSpan span{arguments_.back().begin_offset(), arguments_.back().end_offset()};
     if (has_layout(span.in(text_))) return std::nullopt;
+    return replaced(span, argument);
+  }
+
+  /// Returns a call that merges one more argument. An earlier copy of it has no effect any more,
+  /// and is dropped.
+  /// @param single a call of `merge` with that argument alone
+  [[nodiscard]] Expr followed_by(const Expr& single) const {
+    const MergeCall added(single);
+    const std::string_view rest = added.text_.substr(std::string_view("merge(").size());
     text::ShortText out;
-    out += TextSpan{0, span.begin}.in(text_);
-    out += argument.view().text;
-    out += TextSpan{span.end, text_.size()}.in(text_);
+    if (arguments_.empty() || added.arguments_.empty() || has_layout(text_)) {
+      const Expr nested = fn::merge(call_);
+      out += nested.view().text.substr(0, nested.view().text.size() - 1);
+      out += std::string_view(", ");
+    } else {
+      const Expr repeated = added.printed(added.arguments_[0]);
+      out += std::string_view("merge(");
+      for (const SyntaxNode& argument : arguments_) {
+        const Expr own = printed(argument);
+        if (own.view().text == repeated.view().text) continue;
+        out += own.view().text;
+        out += std::string_view(", ");
+      }
+    }
+    out += rest;
     return Expr::from_native(std::move(out), Precedence::primary);
+  }
+
+  /// Returns `body`, in which `base_name` stands for `base`.
+  [[nodiscard]] static Expr naming(const Expr& base, const Expr& body) {
+    const Value list = List{base};
+    text::ShortText out;
+    out += joined({"[for ", base_name, " in ", ValueReader(list.node(), {}).as_expr().view().text,
+                   " : ", body.view().text, "][0]"});
+    return Expr::from_native(std::move(out), Precedence::primary);
+  }
+
+  /// Returns the body, if this is a result of `naming`.
+  [[nodiscard]] std::optional<Expr> named_body() const {
+    const std::optional<TextSpan> span = body_span();
+    if (!span) return std::nullopt;
+    text::ShortText out;
+    out += span->in(text_);
+    return Expr::from_native(std::move(out), Precedence::primary);
+  }
+
+  /// Returns a result of `naming` with another body.
+  [[nodiscard]] Expr with_named_body(const Expr& body) const {
+    const std::optional<TextSpan> span = body_span();
+    return span ? replaced(*span, body) : call_;
   }
 
   /// Returns whether `added` is the last argument, or is followed only by the object that restores
@@ -81,6 +132,28 @@ class MergeCall {
   }
 
  private:
+  [[nodiscard]] Expr replaced(TextSpan span, const Expr& part) const {
+    text::ShortText out;
+    out += TextSpan{0, span.begin}.in(text_);
+    out += part.view().text;
+    out += TextSpan{span.end, text_.size()}.in(text_);
+    return Expr::from_native(std::move(out), Precedence::primary);
+  }
+
+  [[nodiscard]] std::optional<TextSpan> body_span() const {
+    constexpr std::string_view end = "][0]";
+    if (!parsed_.ok() || !text_.starts_with(joined({"[for ", base_name, " in ["})) ||
+        !text_.ends_with(end) || parsed_.tree().root().kind() != SyntaxKind::postfix)
+      return std::nullopt;
+    const SyntaxNode loop = *parsed_.tree().root().begin();
+    if (loop.kind() != SyntaxKind::for_tuple) return std::nullopt;
+    SyntaxNode::Iterator child = loop.begin();
+    const SyntaxNode body = *++ ++child;
+    const TextSpan span{body.begin_offset(), body.end_offset()};
+    const bool is_last = body.kind() == SyntaxKind::call && span.end + end.size() == text_.size();
+    return is_last ? std::optional(span) : std::nullopt;
+  }
+
   [[nodiscard]] bool has_last_object() const noexcept {
     return arguments_.size() > 1 && arguments_.back().kind() == SyntaxKind::object;
   }
@@ -107,7 +180,8 @@ class MergeCall {
     return object;
   }
 
-  std::string text_;
+  Expr call_;
+  std::string_view text_;
   ParsedSyntax parsed_;
   std::vector<SyntaxNode> arguments_{};
 };
