@@ -3,6 +3,7 @@
 
 #include <tfpp/base/inline.hpp>
 #include <tfpp/compare/document_comparison.hpp>
+#include <tfpp/compare/secret_changes.hpp>
 #include <tfpp/diff.hpp>
 
 /// Defines the function declared in <tfpp/diff.hpp>.
@@ -14,7 +15,7 @@ TFPP_INLINE Difference difference_between(const Document& before, const Document
                                           bool with_comments) {
   DifferenceRecorder recorder;
   DocumentComparison<DifferenceRecorder>(with_comments, recorder).documents(before, after);
-  return Difference(recorder.take());
+  return Difference(without_secrets(recorder.take(), before, after));
 }
 
 }  // namespace detail

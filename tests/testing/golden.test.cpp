@@ -143,6 +143,26 @@ BOOST_AUTO_TEST_CASE(shows_the_first_line_that_differs_if_nothing_else_does) {
   BOOST_TEST(!matches_golden(doc, directory.path()));
 }
 
+BOOST_AUTO_TEST_CASE(hides_the_default_of_a_sensitive_variable) {
+  const Document secret =
+      Document().add(Variable("pw").default_({{"hunter1", "hunter2"}}).sensitive(true));
+  const auto message_for = [&](const std::string& name, const std::string& golden) {
+    directory.write({{name, golden}});
+    const std::string message = matches_golden(secret, directory.path() / name).message();
+    BOOST_TEST(message.find("hunter") == std::string::npos, message);
+    return message;
+  };
+  BOOST_TEST(message_for("a.tf.json", R"({"variable":{"pw":{"default":{"hunter3":1}}}})")
+                 .find("~ var.pw\n    ~ default: (sensitive value) -> (sensitive value)\n"
+                       "    + sensitive: true\n") != std::string::npos);
+  BOOST_TEST(message_for("b.tf.json", R"({"variable":{"pw":{"sensitive":true}}})")
+                 .find("+ default: (sensitive value)\n") != std::string::npos);
+  BOOST_TEST(message_for("c.tf.json", to_json(secret, {.layout = Layout::compact}))
+                 .find("line 1 is the first that differs; it is not shown") != std::string::npos);
+  BOOST_TEST(message_for("d.tf", "variable \"pw\" {\n default = \"hunter2\n sensitive = true\n}\n")
+                 .find("line 2 is the first that differs; it is not shown") != std::string::npos);
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace testing_golden_tests

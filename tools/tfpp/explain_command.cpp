@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "commands.hpp"
+#include <tfpp/places/secret_excerpts.hpp>
 #include <tfpp/source_map.hpp>
 #include <tfpp/terraform/events.hpp>
 #include <tfpp/text/encoding.hpp>
@@ -55,7 +56,8 @@ Exit explain(const std::string& directory) {
   if (output.find_first_not_of(" \t\r\n") == std::string_view::npos)
     throw CommandError("standard input is empty; run: terraform validate -json | tfpp explain");
   const Reported reported = reported_in(output);
-  const tfpp::Diagnostics found = tfpp::with_source_lines(reported.diagnostics, directory);
+  const tfpp::Diagnostics found = tfpp::with_source_lines(
+      tfpp::detail::without_secret_excerpts(reported.diagnostics, directory), directory);
   print(std::cout, found);
   if (reported.broken_line != 0) {
     throw CommandError("line " + std::to_string(reported.broken_line) +

@@ -5,6 +5,7 @@
 #include <tfpp/base/inline.hpp>
 #include <tfpp/base/read_file.hpp>
 #include <tfpp/diff.hpp>
+#include <tfpp/hcl/secret_defaults.hpp>
 #include <tfpp/save.hpp>
 #include <tfpp/testing/golden.hpp>
 
@@ -80,19 +81,31 @@ class GoldenFile {
     const std::size_t number =
         1 + static_cast<std::size_t>(std::count(expected_.begin(), at, '\n'));
     const auto offset = static_cast<std::size_t>(at - expected_.begin());
+    if (is_secret_line(expected_, offset) || is_secret_line(text, offset))
+      return joined(
+          {"line ", std::to_string(number),
+           " is the first that differs; it is not shown, because it may hold a sensitive value"});
     return joined({"line ", std::to_string(number), " is the first that differs:\n  expected ",
                    line_at(expected_, offset), "\n  found    ", line_at(text, offset)});
+  }
+
+  static TextSpan line_around(const std::string& text, std::size_t offset) noexcept {
+    const std::size_t before = offset == 0 ? std::string::npos : text.rfind('\n', offset - 1);
+    return {before == std::string::npos ? 0 : before + 1,
+            std::min(text.find('\n', offset), text.size())};
+  }
+
+  [[nodiscard]] bool is_secret_line(const std::string& text, std::size_t offset) const {
+    const TextSpan line = line_around(text, offset);
+    return SecretDefaults(text, file_syntax(path_) == Syntax::native).overlap(line.begin, line.end);
   }
 
   /// Returns the line that contains `offset`, in quotes.
   static std::string line_at(const std::string& text, std::size_t offset) {
     if (offset == text.size() && (text.empty() || text.back() == '\n'))
       return "the end of the text";
-    const std::size_t before = offset == 0 ? std::string::npos : text.rfind('\n', offset - 1);
-    const std::size_t begin = before == std::string::npos ? 0 : before + 1;
-    const std::size_t end = std::min(text.find('\n', offset), text.size());
     std::string out;
-    text::append_quoted(out, std::string_view(text).substr(begin, end - begin));
+    text::append_quoted(out, line_around(text, offset).in(text));
     return out;
   }
 
