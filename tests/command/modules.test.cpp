@@ -35,6 +35,28 @@ BOOST_AUTO_TEST_CASE(a_called_module_is_not_checked_as_a_root) {
   BOOST_TEST(box.run("tfpp check -r a/m").status == 1);
 }
 
+BOOST_AUTO_TEST_CASE(a_module_behind_a_computed_source_is_not_checked_as_a_root) {
+  const Sandbox box(Files{
+      {"z/main.tf", "locals { s = \"../a\" }\nmodule \"m\" {\n source = local.s\n d = \"m\"\n}"},
+      {"a/main.tf",
+       "variable \"d\" {\n const = true\n default = \"other\"\n}\n" + call("./${var.d}")},
+      {"a/m/main.tf", ephemeral_output},
+      {"a/other/main.tf", ephemeral_output + std::string(undeclared)}});
+  const std::string found = box.run("tfpp check -r .").out;
+  BOOST_TEST(has(found, "[undeclared-variable]"));
+  BOOST_TEST(has(found, "\n1 error, 0 warnings\n"), found);
+}
+
+BOOST_AUTO_TEST_CASE(the_modules_that_an_unknown_source_may_name_are_checked_as_called) {
+  const Sandbox box(Files{{"main.tf", "variable \"d\" { const = true }\n" + call("./m/${var.d}")},
+                          {"m/a/main.tf", ephemeral_output + std::string(undeclared)},
+                          {"more/main.tf", ephemeral_output}});
+  const std::string found = box.run("tfpp check -r .").out;
+  BOOST_TEST(has(found, "[unchecked-module-call]"));
+  BOOST_TEST(has(found, "more/main.tf"));
+  BOOST_TEST(has(found, "\n2 errors, 1 warning\n"), found);
+}
+
 BOOST_AUTO_TEST_CASE(an_error_in_a_shared_module_is_reported_once) {
   const Sandbox box(
       Files{{"main.tf", call("./m")}, {"b/main.tf", call("../m")}, {"m/main.tf", undeclared}});

@@ -141,6 +141,11 @@ class CheckRun {
   /// Checks a module through a call that stands in for its root's.
   static tfpp::Diagnostics as_called(const TreeModule& module, tfpp::CheckOptions options) {
     options.directory = module.root;
+    // Only the real call has the arguments from which sources are computed.
+    if (module.is_checked_by_root) {
+      options.disabled.emplace_back(tfpp::rules::unchecked_module_call.id);
+      options.disabled.emplace_back(tfpp::rules::unreadable_module.id);
+    }
     const std::string source = "./" + files::relative(module.directory, module.root).string();
     tfpp::Document caller;
     caller.add(tfpp::Module("called").source(source));

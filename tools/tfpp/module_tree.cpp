@@ -2,10 +2,12 @@
 #include "module_tree.hpp"
 
 #include "directories.hpp"
+#include <tfpp/check/module/computed_sources.hpp>
 #include <tfpp/check/module/folders.hpp>
 #include <tfpp/load_directory.hpp>
 
 #include <cstddef>
+#include <filesystem>
 #include <map>
 #include <utility>
 
@@ -22,8 +24,16 @@ class CallGraph {
             const std::optional<tfpp::Target>& target) {
     for (const std::string& directory : directories) index_of(directory);
     given_ = nodes_.size();
-    // Loading a module can append to `nodes_`.
-    for (std::size_t i = 0; i < nodes_.size(); ++i) load(i, target);
+    load_from(0, target);
+    const std::size_t loaded = nodes_.size();
+    const std::vector<bool> is_candidate = callers_of_computed_sources();
+    for (std::size_t i = 0; i < given_; ++i)
+      if (is_candidate[i] && !nodes_[i].is_called) follow_computed_sources(i, target);
+    load_from(loaded, target);
+    for (const Node& node : nodes_) {
+      for (const std::size_t called : node.computed_calls) nodes_[called].is_called = true;
+      for (const std::size_t called : node.possible_calls) nodes_[called].is_called = true;
+    }
   }
 
   [[nodiscard]] std::vector<TreeModule> modules() && {
@@ -41,6 +51,11 @@ class CallGraph {
   struct Node {
     TreeModule module;
     std::vector<std::size_t> calls{};
+    /// The modules that computed sources, here or below, name if this module is the root.
+    std::vector<std::size_t> computed_calls{};
+    /// The modules whose path begins as an unknown source does.
+    std::vector<std::size_t> possible_calls{};
+    bool has_computed_source = false;
     bool loads = true;
     bool is_called = false;
     bool is_reached = false;
@@ -52,6 +67,11 @@ class CallGraph {
     return at->second;
   }
 
+  void load_from(std::size_t first, const std::optional<tfpp::Target>& target) {
+    // Loading a module can append to `nodes_`.
+    for (std::size_t i = first; i < nodes_.size(); ++i) load(i, target);
+  }
+
   void load(std::size_t index, const std::optional<tfpp::Target>& target) {
     const tfpp::LoadedDirectory loaded =
         tfpp::load_directory(nodes_[index].module.directory, {.target = target});
@@ -61,6 +81,9 @@ class CallGraph {
         nodes_[index].module.has_files_of_a_root = true;
     }
     for (const tfpp::BlockView& call : loaded->blocks("module")) {
+      if (const tfpp::ValueReader value = call.get("source");
+          value && tfpp::detail::may_refer_to_anything(value.node()))
+        nodes_[index].has_computed_source = true;
       const std::string source = call.get("source").try_as<std::string>().value_or("");
       if (!ModuleFolders::is_local(source)) continue;
       const std::string path = ModuleFolders::path_of(loaded.path(), source);
@@ -71,18 +94,78 @@ class CallGraph {
     }
   }
 
+  /// Returns for each module whether it, or a module below it, may have a computed source.
+  [[nodiscard]] std::vector<bool> callers_of_computed_sources() const {
+    std::vector<std::vector<std::size_t>> callers(nodes_.size());
+    std::vector<std::size_t> pending;
+    for (std::size_t i = 0; i < nodes_.size(); ++i) {
+      for (const std::size_t called : nodes_[i].calls) callers[called].push_back(i);
+      if (nodes_[i].has_computed_source) pending.push_back(i);
+    }
+    std::vector<bool> found(nodes_.size());
+    while (!pending.empty()) {
+      const std::size_t index = pending.back();
+      pending.pop_back();
+      if (!found[index])
+        pending.insert(pending.end(), callers[index].begin(), callers[index].end());
+      found[index] = true;
+    }
+    return found;
+  }
+
+  void follow_computed_sources(std::size_t root, const std::optional<tfpp::Target>& target) {
+    const tfpp::LoadedDirectory loaded =
+        tfpp::load_directory(nodes_[root].module.directory, {.target = target});
+    const tfpp::detail::CheckedModule module = tfpp::detail::checked_module(loaded, target);
+    ModuleFolders folders(module);
+    tfpp::detail::ComputedSourceWalk(folders).run(module);
+    for (const auto& [call, source] : folders.computed_sources()) {
+      const auto& [caller, name] = call;
+      for (const std::string& text : source.texts) {
+        const std::string path = ModuleFolders::path_of(caller->folder(), text);
+        if (!ModuleFolders::is_local(text) || !is_directory_path(path)) continue;
+        const std::size_t called = index_of(path);
+        if (called != root) nodes_[root].computed_calls.push_back(called);
+      }
+      if (!source.has_unknown) continue;
+      add_possible_calls(
+          root, caller->folder(),
+          tfpp::detail::literal_start_of(caller->find("module", {name}).get("source")));
+    }
+  }
+
+  void add_possible_calls(std::size_t root, const std::string& from, const std::string& start) {
+    if (!ModuleFolders::is_local(start)) return;
+    const std::size_t name = start.rfind('/') + 1;
+    const std::filesystem::path parent = tfpp::detail::filesystem_path(
+        identity_of(ModuleFolders::path_of(from, start.substr(0, name))));
+    const std::string prefix =
+        tfpp::PathText(parent / tfpp::detail::filesystem_path(start.substr(name)));
+    for (auto at = indexes_.lower_bound(prefix);
+         at != indexes_.end() && at->first.starts_with(prefix); ++at)
+      if (at->second != root) nodes_[root].possible_calls.push_back(at->second);
+  }
+
   void make_root(std::size_t root) {
     nodes_[root].is_reached = nodes_[root].module.is_checked_by_root = true;
     for (std::vector<std::size_t> pending{root}; !pending.empty();) {
       const Node& caller = nodes_[pending.back()];
       pending.pop_back();
-      for (const std::size_t index : caller.calls) {
-        Node& called = nodes_[index];
-        if (std::exchange(called.is_reached, true)) continue;
-        called.module.root = nodes_[root].module.directory;
-        called.module.is_checked_by_root = caller.module.is_checked_by_root && caller.loads;
-        pending.push_back(index);
-      }
+      const auto reach = [&](const std::vector<std::size_t>& calls, bool is_followed) {
+        const bool is_checked = is_followed && caller.module.is_checked_by_root && caller.loads;
+        for (const std::size_t index : calls) {
+          Node& called = nodes_[index];
+          if (called.is_reached && (called.module.is_checked_by_root || !is_checked)) continue;
+          called.is_reached = true;
+          called.module.root = nodes_[root].module.directory;
+          called.module.is_checked_by_root = is_checked;
+          pending.push_back(index);
+        }
+      };
+      reach(caller.calls, true);
+      // The root's values may differ from the defaults of a module that it calls.
+      reach(caller.computed_calls, &caller == &nodes_[root]);
+      reach(caller.possible_calls, false);
     }
   }
 
