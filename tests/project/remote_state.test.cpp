@@ -105,6 +105,45 @@ BOOST_AUTO_TEST_CASE(reading_an_output_that_may_be_null_is_a_warning) {
     BOOST_TEST(rules_for(expr(text)) == "", text);
 }
 
+BOOST_AUTO_TEST_CASE(null_is_followed_through_modules_and_terraform_data) {
+  Root base("base");
+  base.file("m/main.tf", R"(
+variable "v" { default = null }
+variable "w" { default = 1 }
+variable "s" {
+  default  = 1
+  nullable = false
+}
+output "v" { value = var.v }
+output "w" { value = var.w }
+output "s" { value = var.s }
+)");
+  base.file("more.tf", R"(
+module "m" { source = "./m" }
+module "g" {
+  source = "./m"
+  count  = 1
+  v      = 1
+  w      = null
+  s      = null
+}
+resource "terraform_data" "a" {}
+resource "terraform_data" "b" { input = 1 }
+)");
+  const auto rules_for = [&](const char* text) {
+    Root app("app");
+    app.add(Output("o").value(app.read(base, Output("id").value(expr(text)))));
+    std::string rules;
+    for (const Diagnostic& each : check(Project().add(base, app))) rules += each.rule;
+    return rules;
+  };
+  for (const char* text : {"module.m.v", "module.g[0].w", "terraform_data.a.output"})
+    BOOST_TEST(rules_for(text) == "null-root-output", text);
+  for (const char* text : {"module.m.w", "module.g[0].v", "module.g[0].s", "module.g[*].w",
+                           "terraform_data.a.id", "terraform_data.b.output"})
+    BOOST_TEST(rules_for(text) == "", text);
+}
+
 BOOST_AUTO_TEST_CASE(a_backend_that_cannot_be_mapped_is_an_error) {
   BOOST_TEST(rejects([] { return read_of(R"(backend "s3" { bucket = "b" })"); },
                      {"lacks the setting key"}));
