@@ -223,6 +223,7 @@ tfpp_add_test(load RANDOM
   diagnostic/printed_text.test.cpp
   hcl/body_parser.test.cpp
   hcl/comments.test.cpp
+  hcl/secret_defaults.test.cpp
   hcl/spacing.test.cpp
   json/repair.test.cpp
   json/saved_output.test.cpp

@@ -136,6 +136,7 @@ BOOST_AUTO_TEST_CASE(finds_and_keeps_the_key_that_tells_an_object_from_blocks) {
   };
   const std::string marked = R"({"b":{"${\"c\"}":{"d":1},"e":2}})";
   const std::optional<int> none;
+  BOOST_TEST(loaded(marked).get("b")["c"]["d"].json() == "1");
   BOOST_TEST(items(loaded(marked).set_in("b.c", 3)) == R"({"b":{"${\"c\"}":3,"e":2}})");
   BOOST_TEST(items(loaded(marked).set_in("b.c.f", 3)) ==
              R"({"b":{"${\"c\"}":{"d":1,"f":3},"e":2}})");

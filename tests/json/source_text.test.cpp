@@ -115,6 +115,18 @@ BOOST_AUTO_TEST_CASE(crops_the_snippet_of_a_long_line) {
              diagnostic.snippet);
 }
 
+BOOST_AUTO_TEST_CASE(leaves_out_a_snippet_with_a_sensitive_default) {
+  const std::string_view source =
+      "{\"variable\": {\"a\": {\"type\": 1, \"default\": \"x\",\n\"sensitive\": true}}}";
+  const SourceText text("main.tf.json", source);
+  tfpp::Diagnostic diagnostic;
+  text.locate(diagnostic, source.find("sensitive"), source.size());
+  BOOST_TEST(diagnostic.snippet == "\"sensitive\": true}}}");
+  text.locate(diagnostic, source.find('1'), source.size());
+  BOOST_TEST(diagnostic.snippet.empty());
+  BOOST_TEST(diagnostic.range.start.column == 29U);
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace json_source_text_tests

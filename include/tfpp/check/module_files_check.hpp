@@ -38,7 +38,7 @@ class ModuleFilesCheck {
               [](const ModuleFile& a, const ModuleFile& b) { return a.name < b.name; });
     for (std::size_t i = 1; i < files_.size(); ++i) {
       if (files_[i].name == files_[i - 1].name)
-        throw Error(joined({"check: two files of the module are named ", files_[i].name}));
+        fail({"check: two files of the module are named ", files_[i].name});
     }
   }
 

@@ -3,6 +3,7 @@
 
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/file_kind.hpp>
+#include <tfpp/hcl/secret_defaults.hpp>
 #include <tfpp/json/lexer.hpp>
 
 #include <algorithm>
@@ -23,7 +24,10 @@ class SourceText {
  public:
   /// @param name The file name, or empty if the text did not come from a file.
   SourceText(std::string name, std::string_view text, Syntax syntax = Syntax::json)
-      : name_(std::move(name)), text_(text), syntax_(syntax) {
+      : name_(std::move(name)),
+        text_(text),
+        syntax_(syntax),
+        secrets_(text, syntax == Syntax::native) {
     Cursor cursor;
     marks_.push_back(cursor);
     while (cursor.position.offset < text_.size()) {
@@ -61,7 +65,8 @@ class SourceText {
     return found;
   }
 
-  /// Sets the range and the snippet of a diagnostic. A long line is cropped around the range.
+  /// Sets the range and the snippet of a diagnostic. A long line is cropped around the range. There
+  /// is no snippet if it would show the default of a sensitive or ephemeral variable.
   void locate(Diagnostic& diagnostic, std::size_t begin, std::size_t end) const {
     constexpr std::size_t near_bytes = 600;
     begin = std::min(begin, text_.size());
@@ -73,7 +78,8 @@ class SourceText {
     std::size_t last = std::min(whole.size(), in_line + near_bytes);
     while (first > 0 && first < in_line && is_continuation_byte(whole[first])) ++first;
     while (last < whole.size() && last > in_line && is_continuation_byte(whole[last])) --last;
-    diagnostic.snippet = whole.substr(first, last - first);
+    const bool is_secret = secrets_.overlap(line_start + first, line_start + last);
+    diagnostic.snippet = whole.substr(first, is_secret ? 0 : last - first);
     diagnostic.snippet_offset = line_start + first;
   }
 
@@ -118,6 +124,7 @@ class SourceText {
   std::string name_;
   std::string_view text_;
   Syntax syntax_;
+  SecretDefaults secrets_;
   std::vector<Cursor> marks_{};
 };
 

@@ -245,8 +245,9 @@ class HclValueRewriter {
   /// An object would be read as a `for` expression if its first key were that word.
   void quote_loop_word(const Element& first) {
     const TextSpan key = place(first.first).whole;
-    if (first.is_member() && key.in(editor_.text()) == "for")
-      editor_.replace(key, "\"for\"", /*realigns=*/true);
+    if (const std::string_view name = key.in(editor_.text());
+        first.is_member() && starts_with_for(name))
+      editor_.replace(key, joined({"\"", name, "\""}), /*realigns=*/true);
   }
 
   void rewrite_element(const ElementEdit& edit, std::size_t j, bool may_precede_comma) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/places/secret_excerpts.hpp>
 #include <tfpp/plan/reader.hpp>
 #include <tfpp/save.hpp>
 #include <tfpp/schema.hpp>
@@ -395,7 +396,8 @@ class WorkingDirectory {
 
   /// Adds block addresses and C++ locations to diagnostics, and makes them safe to print.
   [[nodiscard]] Diagnostics located(const Diagnostics& diagnostics) const {
-    return detail::safe_to_print(detail::with_locations(diagnostics, documents_, path_));
+    const Diagnostics hidden = detail::without_secret_excerpts(diagnostics, PathText(path_));
+    return detail::safe_to_print(detail::with_locations(hidden, documents_, path_));
   }
 
   TerraformProgram program_;

@@ -359,7 +359,7 @@ inline ValueReader BlockView::at(std::string_view name) const {
   for (const ArgumentView& argument : arguments()) similar.consider(argument.name);
   if (!similar.best().empty())
     message += detail::joined({"; did you mean \"", similar.best(), "\"?"});
-  throw Error(message);
+  detail::fail({message});
 }
 
 inline detail::BodyStore BlockView::store() const {

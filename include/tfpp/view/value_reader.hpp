@@ -8,6 +8,7 @@
 #include <tfpp/type.hpp>
 #include <tfpp/value.hpp>
 #include <tfpp/view/text_role.hpp>
+#include <tfpp/write/block_likeness.hpp>
 #include <tfpp/write/json_value_writer.hpp>
 
 #include <charconv>
@@ -474,7 +475,9 @@ inline ValueReader ValueReader::operator[](std::string_view name) const noexcept
     const char* end = detail::after_value(node_);
     for (const char* key = node_ + sizeof(detail::Node); key != end;) {
       const char* value = detail::after_value(key);
-      if (detail::read_node(key).tag == detail::Tag::text && detail::text_of(key) == name)
+      if (detail::read_node(key).tag == detail::Tag::text
+              ? detail::text_of(key) == name
+              : !name.empty() && detail::marked_name(key) == name)
         return {value, place_};
       key = detail::after_value(value);
     }
