@@ -14,7 +14,7 @@ project(tfpp
   LANGUAGES CXX)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS include/tfpp/version.hpp)
 
-option(TFPP_CORE_ONLY "Provide only tfpp::core (authoring and writing), which needs no Boost" OFF)
+option(TFPP_CORE_ONLY "Provide only tfpp::core and tfpp::compiled_core, which need no Boost" OFF)
 option(TFPP_INSTALL "Generate install rules for tfpp" ${PROJECT_IS_TOP_LEVEL})
 
 file(GLOB_RECURSE tfpp_headers CONFIGURE_DEPENDS include/tfpp/*.hpp include/tfpp/*.ipp
@@ -26,6 +26,10 @@ target_sources(tfpp_core INTERFACE FILE_SET HEADERS BASE_DIRS include FILES ${tf
 target_compile_features(tfpp_core INTERFACE cxx_std_20)
 set_target_properties(tfpp_core PROPERTIES EXPORT_NAME core VERIFY_INTERFACE_HEADER_SETS OFF)
 add_library(tfpp::core ALIAS tfpp_core)
+
+include(cmake/tfppCompiled.cmake)
+tfpp_add_compiled_core(${CMAKE_CURRENT_SOURCE_DIR}/src)
+add_library(tfpp::compiled_core ALIAS tfpp_compiled_core)
 
 if(NOT TFPP_CORE_ONLY)
   find_package(Boost 1.81 QUIET CONFIG COMPONENTS json)
@@ -41,8 +45,8 @@ if(NOT TFPP_CORE_ONLY)
   target_link_libraries(tfpp INTERFACE tfpp::core Boost::json)
   add_library(tfpp::tfpp ALIAS tfpp)
 
-  include(cmake/tfppCompiled.cmake)
   tfpp_add_compiled(${CMAKE_CURRENT_SOURCE_DIR}/src)
+  add_library(tfpp::compiled ALIAS tfpp_compiled)
 
   # Targets that link this compile one extra source file. Only that file includes Boost.Process.
   find_package(Threads REQUIRED)

@@ -32,6 +32,12 @@ endfunction()
 # Runs one implementation of the workload; `benchmarks` starts it many times.
 tfpp_add_benchmark(workload_run workload_run.cpp)
 target_link_libraries(workload_run PRIVATE implementations)
+# The same with the compiled core, for `benchmarks --runner`. Its own object replaces the archive's.
+tfpp_add_benchmark(workload_run_compiled workload_run.cpp implementations/tfpp.cpp)
+set_target_properties(workload_run_compiled PROPERTIES EXCLUDE_FROM_ALL ON)
+target_include_directories(workload_run_compiled PRIVATE .)
+target_link_libraries(workload_run_compiled
+  PRIVATE tfpp::compiled_core implementations $<TARGET_NAME_IF_EXISTS:yyjson>)
 
 # Measures every performance goal and prints a report.
 configure_file(paths.hpp.in paths.hpp @ONLY)

@@ -16,7 +16,7 @@
 
 namespace bench {
 
-/// Compiles sources without optimization, as in a user's edit-and-compile cycle.
+/// Compiles sources, by default without optimization, as in a user's edit-and-compile cycle.
 class Compiler {
  public:
   /// @param program A compiler and its options, instead of the compiler of `settings` in C++20
@@ -32,11 +32,13 @@ class Compiler {
     return path;
   }
 
-  Process run(const std::string& path) const {
+  Process run(const std::string& path, const std::string& output = {}) const {
     std::vector<std::string> command = program_;
-    command.insert(command.end(), {"-O0", "-I" + settings_.work_directory});
+    command.insert(command.end(), {"-I" + settings_.work_directory});
     for (const auto& directory : settings_.include_directories) command.push_back("-I" + directory);
-    command.insert(command.end(), {"-c", path, "-o", settings_.work_directory + "/compiled.o"});
+    command.insert(
+        command.end(),
+        {"-c", path, "-o", output.empty() ? settings_.work_directory + "/compiled.o" : output});
     return run_process(command);
   }
 
@@ -90,52 +92,6 @@ inline std::string checked_expressions(std::size_t count) {
   return out + "}\n";
 }
 
-/// The two ways to use Boost.Test: linked and header-only.
-inline constexpr std::string_view linked_boost_test =
-    "#define BOOST_TEST_DYN_LINK\n#define BOOST_TEST_MODULE network\n"
-    "#include <boost/test/unit_test.hpp>\n";
-inline constexpr std::string_view included_boost_test =
-    "#define BOOST_TEST_MODULE network\n#include <boost/test/included/unit_test.hpp>\n";
-
-/// A test that needs nothing but the framework.
-inline constexpr std::string_view empty_test =
-    "BOOST_AUTO_TEST_CASE(nothing) { BOOST_TEST(1 == 1); }\n";
-
-/// Tests of a document as users write them.
-inline constexpr std::string_view test_of_a_document = R"(#include <tfpp/testing.hpp>
-#include <tfpp/tfpp.hpp>
-using namespace tfpp;
-using namespace tfpp::testing;
-Document network();
-BOOST_AUTO_TEST_CASE(network_is_as_designed) {
-  const Document doc = network();
-  BOOST_TEST(checks_clean(doc));
-  BOOST_TEST(round_trips(doc));
-  BOOST_TEST(references(doc, "aws_subnet.a", "aws_vpc.main"));
-  BOOST_TEST(has_resource(doc, "aws_instance", with("tags.Name", regex("^web")),
-                          without("user_data")));
-}
-)";
-
-/// Measures the compile time of a unit test file, including its framework.
-inline void measure_tests(const Compiler& compiler, Report& report) {
-  constexpr std::string_view separate = "#define TFPP_SEPARATE_COMPILATION\n";
-  const auto measure = [&](const char* name, std::string_view first, std::string_view framework,
-                           std::string_view test, double goal = 0) {
-    Row row{name, "s", goal == 0 ? Bar::none : Bar::at_most, goal, {}};
-    const std::string text = std::string(first) + std::string(framework) + std::string(test);
-    compiler.measure(compiler.source("tests.cpp", text), row);
-    report.add(row);
-  };
-  measure("compile time of unit tests, Boost.Test linked: without tfpp", "", linked_boost_test,
-          empty_test);
-  measure("with tfpp::compiled", separate, linked_boost_test, test_of_a_document);
-  measure("with tfpp::tfpp", "", linked_boost_test, test_of_a_document, 8);
-  measure("compile time of unit tests, Boost.Test included: without tfpp", "", included_boost_test,
-          empty_test);
-  measure("the same with tfpp::compiled", separate, included_boost_test, test_of_a_document);
-}
-
 /// Measures the compile time of the quickstart with each supported compiler that is installed.
 inline void measure_compilers(const Settings& settings, Report& report) {
   const std::vector<std::vector<std::string>> programs{
@@ -160,32 +116,12 @@ inline void measure_compilers(const Settings& settings, Report& report) {
 
 inline void measure_compile(const Settings& settings, Report& report) {
   const Compiler compiler(settings);
-  Row include{"#include <tfpp/tfpp.hpp>, less <string>, <vector>, <functional>",
-              "s",
-              Bar::at_most,
-              0.30,
-              {}};
-  compiler.compare(compiler.source("standard_headers.cpp",
-                                   "#include <functional>\n#include <string>\n#include <vector>\n"),
-                   compiler.source("tfpp_header.cpp", "#include <tfpp/tfpp.hpp>\n"), include);
-  report.add(include);
-
   constexpr std::size_t many = 51;
   Row checked{"one more \"...\"_tf of 60 characters", "ms", Bar::at_most, 15, {}};
   compiler.compare(compiler.source("one_checked.cpp", checked_expressions(1)),
                    compiler.source("many_checked.cpp", checked_expressions(many)), checked);
   if (checked.measured) checked.measured = *checked.measured * 1000 / (many - 1);
   report.add(checked);
-
-  Row quickstart{"compile time of the quickstart", "s", Bar::none, 0, {}};
-  if (!std::filesystem::exists(settings.quickstart)) {
-    quickstart.note = "no source " + settings.quickstart;
-  } else {
-    compiler.measure(settings.quickstart, quickstart);
-  }
-  report.add(quickstart);
-
-  measure_tests(compiler, report);
 }
 
 }  // namespace bench

@@ -8,9 +8,9 @@
 #include "warm_memory.hpp"
 #include "workload_runner.hpp"
 #include "workload_tfpp.hpp"
-#include <tfpp/base/read_file.hpp>
 #include <tfpp/check.hpp>
 #include <tfpp/edit.hpp>
+#include <tfpp/impl/base/read_file.hpp>
 #include <tfpp/merge.hpp>
 #include <tfpp/schema.hpp>
 

@@ -7,6 +7,7 @@
 #include "measure_expressions.hpp"
 #include "measure_load.hpp"
 #include "measure_native.hpp"
+#include "measure_ratios.hpp"
 #include "measure_schemas.hpp"
 #include "measure_size.hpp"
 #include "measure_time.hpp"
@@ -35,7 +36,7 @@ constexpr std::string_view usage =
     "  --json               the report as JSON\n"
     "  --gate               fail if a goal is missed\n"
     "  --only GROUP         build, text, load, memory, growth, instructions, expressions,\n"
-    "                       native, check, schemas, compile, compilers or typed;\n"
+    "                       native, check, schemas, compile, ratios, compilers or typed;\n"
     "                       may be given several times\n"
     "  --runs COUNT         runs of each measurement (7; quick: 3)\n"
     "  --memory-limit GIB   memory limit per run (12)\n"
@@ -61,6 +62,8 @@ constexpr Group groups[] = {
     {"expressions", bench::measure_expressions},
     {"compile", [](const auto& settings, const auto&,
                    auto& report) { bench::measure_compile(settings, report); }},
+    {"ratios", [](const auto& settings, const auto&,
+                  auto& report) { bench::measure_ratios(settings, report); }},
     {"compilers", [](const auto& settings, const auto&,
                      auto& report) { bench::measure_compilers(settings, report); }},
     {"typed", [](const auto& settings, const auto&,
@@ -93,6 +96,7 @@ bench::Settings defaults() {
   settings.compiler = bench::paths::compiler;
   settings.generator = TFPP_GENERATOR;
   settings.quickstart = bench::paths::quickstart;
+  settings.compile_programs = bench::paths::compile_programs;
   return settings;
 }
 

@@ -13,6 +13,8 @@ struct Settings {
   std::string compiler;
   std::vector<std::string> include_directories;
   std::string quickstart;
+  /// The folder of the programs that are timed beside their Boost.JSON twins.
+  std::string compile_programs = {};
   /// The program that generates typed classes.
   std::string generator = {};
   /// The schemas of the AWS provider. Optional.

@@ -43,25 +43,30 @@ if(TFPP_BUILD_TESTS AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   target_compile_options(tfpp_developer_warnings INTERFACE --param=ggc-min-heapsize=1048576)
 endif()
 
-# This target was created before the settings above.
-if(TARGET tfpp_compiled)
-  set_target_properties(tfpp_compiled PROPERTIES
+# These targets were created before the settings above.
+foreach(target IN ITEMS tfpp_compiled_core tfpp_compiled)
+  if(NOT TARGET ${target})
+    continue()
+  endif()
+  set_target_properties(${target} PROPERTIES
     EXPORT_COMPILE_COMMANDS ON CXX_COMPILER_LAUNCHER "${CMAKE_CXX_COMPILER_LAUNCHER}")
-  target_link_libraries(tfpp_compiled PRIVATE tfpp_developer_warnings)
+  target_link_libraries(${target} PRIVATE tfpp_developer_warnings)
   # The sources share most of their headers, so one translation unit compiles in half the time. That
   # object would be too large for the Windows format.
   if(CMAKE_BUILD_TYPE STREQUAL "Debug" AND NOT DEFINED CMAKE_UNITY_BUILD AND NOT WIN32)
-    get_target_property(sources tfpp_compiled SOURCES)
+    get_target_property(sources ${target} SOURCES)
+    list(FILTER sources INCLUDE REGEX "\\.cpp$")
     set_property(SOURCE ${sources} PROPERTY COMPILE_OPTIONS)
-    set_target_properties(tfpp_compiled PROPERTIES UNITY_BUILD ON)
+    set_target_properties(${target} PROPERTIES UNITY_BUILD ON)
   endif()
-endif()
+endforeach()
 
 # Shared by tfpp's programs that run Terraform; `tfpp::terraform` would compile it for each of them.
 if(TARGET tfpp_terraform)
   add_library(tfpp_run_program STATIC EXCLUDE_FROM_ALL ${tfpp_terraform_source})
   target_link_libraries(tfpp_run_program
-    PUBLIC tfpp::tfpp Threads::Threads PRIVATE tfpp_developer_warnings)
+    PUBLIC tfpp::compiled Threads::Threads PRIVATE tfpp_developer_warnings)
+  tfpp_optimize_less(-O0 ${tfpp_terraform_source})
 endif()
 
 # These need the whole library. The package tests cover the core-only build.

@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: BSL-1.0
 # Installs the headers, the CMake package and the pkg-config files as the component tfpp_headers.
-# They need no build and are architecture-independent, so they go under include/ and share/. tools/
-# installs the command line as the component tfpp_command.
+# They need no build and are architecture-independent, so they go under include/ and share/. The
+# static libraries, if they were built, are the component tfpp_libraries. tools/ installs the command
+# line as the component tfpp_command.
 include(CMakePackageConfigHelpers)
 include(GNUInstallDirs)
 
@@ -9,28 +10,53 @@ set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME tfpp_headers)
 
 set(package_dir ${CMAKE_INSTALL_DATADIR}/cmake/tfpp)
 set(data_dir ${CMAKE_INSTALL_DATADIR}/tfpp)
+# Newer headers, installed without a build, must not find older archives.
+set(library_dir ${CMAKE_INSTALL_LIBDIR}/tfpp/${PROJECT_VERSION})
 
 install(FILES LICENSE DESTINATION ${CMAKE_INSTALL_DOCDIR} RENAME copyright)
 
 # Two export files, so that `find_package(tfpp COMPONENTS core)` need not look at Boost.
 install(TARGETS tfpp_core EXPORT tfpp-core-targets FILE_SET HEADERS)
 install(EXPORT tfpp-core-targets NAMESPACE tfpp:: DESTINATION ${package_dir})
+install(DIRECTORY src DESTINATION ${data_dir})
 if(TARGET tfpp)
   install(TARGETS tfpp tfpp_terraform EXPORT tfpp-targets)
-  install(DIRECTORY src DESTINATION ${data_dir})
   target_sources(tfpp_terraform INTERFACE $<INSTALL_INTERFACE:${data_dir}/${tfpp_terraform_source}>)
-  install(FILES cmake/tfppCompiled.cmake DESTINATION ${package_dir})
   install(EXPORT tfpp-targets NAMESPACE tfpp:: DESTINATION ${package_dir})
 endif()
 
 configure_package_config_file(cmake/tfppConfig.cmake.in tfppConfig.cmake
-  INSTALL_DESTINATION ${package_dir} PATH_VARS data_dir CMAKE_INSTALL_BINDIR NO_SET_AND_CHECK_MACRO)
+  INSTALL_DESTINATION ${package_dir} PATH_VARS data_dir library_dir CMAKE_INSTALL_BINDIR
+  NO_SET_AND_CHECK_MACRO)
 configure_file(cmake/tfppConfigVersion.cmake.in tfppConfigVersion.cmake @ONLY)
 install(FILES
+  cmake/tfppAbi.cpp
+  cmake/tfppCompiled.cmake
   cmake/tfppGenerate.cmake
+  cmake/tfppPrebuilt.cmake
   ${CMAKE_CURRENT_BINARY_DIR}/tfppConfig.cmake
   ${CMAKE_CURRENT_BINARY_DIR}/tfppConfigVersion.cmake
   DESTINATION ${package_dir})
+
+# abi.txt lets find_package decide whether a project can link these archives.
+if(PROJECT_IS_TOP_LEVEL)
+  include(cmake/tfppPrebuilt.cmake)
+  tfpp_abi_of(tfpp_compiled_core abi)
+  if(NOT layout=unknown IN_LIST abi)
+    list(JOIN abi "\n" abi)
+    file(WRITE ${CMAKE_CURRENT_BINARY_DIR}/abi.txt "${abi}\n")
+    foreach(target IN ITEMS tfpp_compiled_core tfpp_compiled)
+      if(TARGET ${target})
+        install(FILES $<TARGET_FILE:${target}> DESTINATION ${library_dir} COMPONENT tfpp_libraries OPTIONAL)
+      endif()
+    endforeach()
+    install(CODE "if(EXISTS \"$<TARGET_FILE:tfpp_compiled_core>\")
+  set(folder \"${library_dir}\")
+  cmake_path(ABSOLUTE_PATH folder BASE_DIRECTORY \"\${CMAKE_INSTALL_PREFIX}\")
+  file(INSTALL \"${CMAKE_CURRENT_BINARY_DIR}/abi.txt\" DESTINATION \"\${folder}\")
+endif()" COMPONENT tfpp_libraries)
+  endif()
+endif()
 
 # ${pcfiledir} makes the files relocatable for `cmake --install --prefix`. An absolute include
 # directory stays absolute.

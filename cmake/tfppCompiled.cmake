@@ -1,21 +1,55 @@
 # SPDX-License-Identifier: BSL-1.0
-# tfpp_add_compiled(FOLDER): defines tfpp::compiled, a static library of the code that is expensive
-# to compile, from the sources in FOLDER. The consuming project builds it with its own compiler and
-# flags, and only if a target links it.
-function(tfpp_add_compiled folder)
-  file(GLOB sources CONFIGURE_DEPENDS ${folder}/*.cpp)
-  add_library(tfpp_compiled STATIC EXCLUDE_FROM_ALL ${sources})
+# Defines the static libraries from tfpp's sources. The consuming project builds them with its own
+# compiler and flags, and only if a target links them.
+
+# The functions run with these policies, whichever version the calling project asks for.
+cmake_policy(VERSION 3.24)
+
+# tfpp_add_static_library(NAME SOURCE...): the settings that both libraries share.
+function(tfpp_add_static_library name)
+  add_library(${name} STATIC EXCLUDE_FROM_ALL ${ARGN})
   # It may become part of a shared library.
-  set_target_properties(tfpp_compiled PROPERTIES POSITION_INDEPENDENT_CODE ON)
-  target_compile_definitions(tfpp_compiled PUBLIC TFPP_SEPARATE_COMPILATION)
-  target_link_libraries(tfpp_compiled PUBLIC tfpp::tfpp)
+  set_target_properties(${name} PROPERTIES POSITION_INDEPENDENT_CODE ON)
+  target_compile_definitions(${name} PUBLIC TFPP_SEPARATE_COMPILATION)
+  # Without this, g++ does not inline one function of the library into another.
+  target_compile_options(${name} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-fno-semantic-interposition>)
   # Unoptimized objects have more sections than the default Windows format allows.
   if(MINGW)
-    target_compile_options(tfpp_compiled PRIVATE -Wa,-mbig-obj)
+    target_compile_options(${name} PRIVATE -Wa,-mbig-obj)
   endif()
+endfunction()
+
+# tfpp_optimize_less(LEVEL SOURCE...): in a Release build, compiles these at LEVEL, unless the project
+# has replaced the flags of that configuration.
+function(tfpp_optimize_less level)
+  if(CMAKE_CXX_FLAGS_RELEASE MATCHES "-O3")
+    set_property(SOURCE ${ARGN} APPEND PROPERTY COMPILE_OPTIONS $<$<CONFIG:Release>:${level}>)
+  endif()
+endfunction()
+
+# tfpp_add_compiled_core(FOLDER): defines tfpp_compiled_core from FOLDER/core.
+function(tfpp_add_compiled_core folder)
+  file(GLOB sources CONFIGURE_DEPENDS ${folder}/core/*.cpp)
+  tfpp_add_static_library(tfpp_compiled_core ${sources})
+  target_link_libraries(tfpp_compiled_core PUBLIC tfpp::core)
+  list(FILTER sources EXCLUDE REGEX "/(build|native)\\.cpp$")
+  tfpp_optimize_less(-O1 ${sources})
+  tfpp_optimize_less(-O2 ${folder}/core/native.cpp)
+endfunction()
+
+# tfpp_add_compiled(FOLDER): defines tfpp_compiled from FOLDER. It also holds the objects of the core,
+# so a program needs only one of the two archives.
+function(tfpp_add_compiled folder)
+  file(GLOB sources CONFIGURE_DEPENDS ${folder}/*.cpp ${folder}/files/*.cpp)
+  tfpp_add_static_library(tfpp_compiled $<TARGET_OBJECTS:tfpp_compiled_core> ${sources})
+  add_dependencies(tfpp_compiled tfpp_compiled_core)
+  target_compile_definitions(tfpp_compiled PRIVATE TFPP_SUBFOLDERS_ARE_COMPILED)
+  target_link_libraries(tfpp_compiled PUBLIC tfpp::tfpp)
+  list(FILTER sources EXCLUDE REGEX "/load\\.cpp$")
+  tfpp_optimize_less(-O1 ${sources})
+  tfpp_optimize_less(-O2 ${folder}/load.cpp)
   # With its default inlining limits, g++ leaves parts of Boost.JSON's parser out of line, which
   # makes loading 10 % slower.
-  set_source_files_properties(${folder}/load.cpp ${folder}/schema.cpp PROPERTIES COMPILE_OPTIONS
-    "$<$<CXX_COMPILER_ID:GNU>:-fno-semantic-interposition;--param=inline-unit-growth=400;--param=max-inline-insns-single=400>")
-  add_library(tfpp::compiled ALIAS tfpp_compiled)
+  set_property(SOURCE ${folder}/load.cpp APPEND PROPERTY COMPILE_OPTIONS
+    "$<$<CXX_COMPILER_ID:GNU>:--param=inline-unit-growth=400;--param=max-inline-insns-single=400>")
 endfunction()

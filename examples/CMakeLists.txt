@@ -9,7 +9,7 @@ function(tfpp_add_example name)
   cmake_parse_arguments(PARSE_ARGV 1 example "" "" "ARGUMENTS")
   add_executable(${name} ${name}.cpp)
   # Link only the core: writing configurations does not need Boost.
-  target_link_libraries(${name} PRIVATE tfpp::core tfpp_developer_warnings)
+  target_link_libraries(${name} PRIVATE tfpp::compiled_core tfpp_developer_warnings)
 
   set(check ${CMAKE_CURRENT_SOURCE_DIR}/check.sh)
   set(program $<TARGET_FILE:${name}> ${example_ARGUMENTS})

@@ -1,9 +1,17 @@
 // SPDX-License-Identifier: BSL-1.0
-// Compiles the checks once per program; see load.cpp.
-#ifndef TFPP_SEPARATE_COMPILATION
-#error "Compile this file and the rest of the program with -DTFPP_SEPARATE_COMPILATION"
-#endif
-
-#include <tfpp/check.ipp>
-#include <tfpp/check/module_interface.ipp>
-#include <tfpp/evaluate.ipp>
+// Checks documents.
+#include <tfpp/impl/base/separate.hpp>
+// The definitions:
+#include <tfpp/impl/check/check.ipp>
+#include <tfpp/impl/check/minimum_version.ipp>
+#include <tfpp/impl/check/module/computed_sources.ipp>
+#include <tfpp/impl/check/module/folders.ipp>
+#include <tfpp/impl/check/module/module.ipp>
+#include <tfpp/impl/check/module/overrides.ipp>
+#include <tfpp/impl/check/module/schema_types.ipp>
+#include <tfpp/impl/check/module/scope.ipp>
+#include <tfpp/impl/check/module/unread_parts.ipp>
+#include <tfpp/impl/check/module/used_providers.ipp>
+#include <tfpp/impl/check/module_files.ipp>
+#include <tfpp/impl/check/module_interface.ipp>
+#include <tfpp/impl/check/options.ipp>

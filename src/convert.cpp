@@ -1,7 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-// Compiles the conversion to C++ once per program; see load.cpp.
-#ifndef TFPP_SEPARATE_COMPILATION
-#error "Compile this file and the rest of the program with -DTFPP_SEPARATE_COMPILATION"
-#endif
-
-#include <tfpp/convert.ipp>
+// Converts documents to C++.
+#include <tfpp/impl/base/separate.hpp>
+// The definitions:
+#include <tfpp/impl/files/convert/convert.ipp>

@@ -1,9 +1,20 @@
 // SPDX-License-Identifier: BSL-1.0
-// Compiles the loader once per program. The CMake target `tfpp::compiled` builds this file. Without
-// CMake, compile the files in this directory and pass -DTFPP_SEPARATE_COMPILATION for every file
-// that includes tfpp.
-#ifndef TFPP_SEPARATE_COMPILATION
-#error "Compile this file and the rest of the program with -DTFPP_SEPARATE_COMPILATION"
-#endif
+// Loads and verifies files.
+#include <tfpp/impl/base/separate.hpp>
+// The definitions:
+#include <tfpp/impl/files/load/json_value.ipp>
+#include <tfpp/impl/files/load/load.ipp>
+#include <tfpp/impl/files/load/verify.ipp>
 
-#include <tfpp/load.ipp>
+// A build that compiles only the files of this folder gets the others from here.
+#ifndef TFPP_SUBFOLDERS_ARE_COMPILED
+// NOLINTBEGIN(bugprone-suspicious-include)
+#include "core/access.cpp"
+#include "core/author.cpp"
+#include "core/build.cpp"
+#include "core/edit.cpp"
+#include "core/evaluate.cpp"
+#include "core/native.cpp"
+#include "files/places.cpp"
+// NOLINTEND(bugprone-suspicious-include)
+#endif

@@ -1,10 +1,14 @@
 // SPDX-License-Identifier: BSL-1.0
-// Compiles projects, plans, refactoring and source maps once per program; see load.cpp.
-#ifndef TFPP_SEPARATE_COMPILATION
-#error "Compile this file and the rest of the program with -DTFPP_SEPARATE_COMPILATION"
-#endif
-
-#include <tfpp/plan.ipp>
-#include <tfpp/project.ipp>
-#include <tfpp/refactor.ipp>
-#include <tfpp/source_map.ipp>
+// Projects, plans, refactoring and source maps.
+#include <tfpp/impl/base/separate.hpp>
+// The definitions:
+#include <tfpp/impl/files/places/source_map.ipp>
+#include <tfpp/impl/project/folders.ipp>
+#include <tfpp/impl/project/plan/plan.ipp>
+#include <tfpp/impl/project/plan/predicates.ipp>
+#include <tfpp/impl/project/plan/reader.ipp>
+#include <tfpp/impl/project/plan/values.ipp>
+#include <tfpp/impl/project/project.ipp>
+#include <tfpp/impl/project/refactor/refactor.ipp>
+#include <tfpp/impl/project/refactor/suggestions.ipp>
+#include <tfpp/impl/project/report.ipp>

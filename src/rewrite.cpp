@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
-// Compiles `load_directory` and the layout-preserving writer once per program; see load.cpp.
-#ifndef TFPP_SEPARATE_COMPILATION
-#error "Compile this file and the rest of the program with -DTFPP_SEPARATE_COMPILATION"
-#endif
-
-#include <tfpp/load_directory.ipp>
-#include <tfpp/rewrite.ipp>
+// Loads directories, and writes documents in the layout that they were loaded in.
+#include <tfpp/impl/base/separate.hpp>
+// The definitions:
+#include <tfpp/impl/files/load/load_directory.ipp>
+#include <tfpp/impl/files/rewrite/rewrite.ipp>

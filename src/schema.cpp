@@ -1,8 +1,14 @@
 // SPDX-License-Identifier: BSL-1.0
-// Compiles the schema reader once per program; see load.cpp.
-#ifndef TFPP_SEPARATE_COMPILATION
-#error "Compile this file and the rest of the program with -DTFPP_SEPARATE_COMPILATION"
-#endif
-
-#include <tfpp/schema.ipp>
-#include <tfpp/schema_diff.ipp>
+// Reads and compares provider schemas.
+#include <tfpp/impl/base/separate.hpp>
+// The definitions:
+#include <tfpp/impl/files/schema/built_in.ipp>
+#include <tfpp/impl/files/schema/change.ipp>
+#include <tfpp/impl/files/schema/item.ipp>
+#include <tfpp/impl/files/schema/kind.ipp>
+#include <tfpp/impl/files/schema/module_schemas.ipp>
+#include <tfpp/impl/files/schema/provider_source.ipp>
+#include <tfpp/impl/files/schema/schema.ipp>
+#include <tfpp/impl/files/schema/schema_diff.ipp>
+#include <tfpp/impl/files/schema/schemas.ipp>
+#include <tfpp/impl/files/schema/version.ipp>

@@ -1,16 +1,18 @@
 // SPDX-License-Identifier: BSL-1.0
-// Compiles the test predicates once per program; see load.cpp.
-#ifndef TFPP_SEPARATE_COMPILATION
-#error "Compile this file and the rest of the program with -DTFPP_SEPARATE_COMPILATION"
-#endif
-
-#include <tfpp/compare.ipp>
-#include <tfpp/diff.ipp>
-#include <tfpp/testing/blocks.ipp>
-#include <tfpp/testing/diagnostics.ipp>
-#include <tfpp/testing/expectation.ipp>
-#include <tfpp/testing/golden.ipp>
-#include <tfpp/testing/matchers.ipp>
-#include <tfpp/testing/references.ipp>
-#include <tfpp/testing/round_trip.ipp>
-#include <tfpp/verify.ipp>
+// The test predicates.
+#include <tfpp/impl/base/separate.hpp>
+// The definitions:
+#include <tfpp/impl/base/temporary_directory.ipp>
+#include <tfpp/impl/check/testing/block_search.ipp>
+#include <tfpp/impl/check/testing/blocks.ipp>
+#include <tfpp/impl/check/testing/diagnostics.ipp>
+#include <tfpp/impl/check/testing/expectation.ipp>
+#include <tfpp/impl/check/testing/golden.ipp>
+#include <tfpp/impl/check/testing/matcher.ipp>
+#include <tfpp/impl/check/testing/matchers.ipp>
+#include <tfpp/impl/check/testing/place.ipp>
+#include <tfpp/impl/check/testing/references.ipp>
+#include <tfpp/impl/check/testing/round_trip.ipp>
+#include <tfpp/impl/check/testing/selector.ipp>
+#include <tfpp/impl/check/testing/subject.ipp>
+#include <tfpp/impl/check/testing/verdict.ipp>

@@ -91,6 +91,7 @@ endfunction()
 tfpp_add_test(syntax RANDOM
   base/glob.test.cpp
   base/printable.test.cpp
+  base/shared.test.cpp
   base/similar_names.test.cpp
   base/stable_sort.test.cpp
   base/string_arena.test.cpp

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/sanitized.hpp"
 #include <tfpp/diff.hpp>
+#include <tfpp/impl/base/output.hpp>
 #include <tfpp/load.hpp>
 #include <tfpp/test_file.hpp>
 #include <tfpp/tfpp.hpp>

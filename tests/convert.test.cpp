@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/processor_time.hpp"
 #include <tfpp/convert.hpp>
-#include <tfpp/convert/cpp_names.hpp>
+#include <tfpp/impl/files/convert/cpp_names.hpp>
 #include <tfpp/schema.hpp>
 
 #include <boost/test/unit_test.hpp>

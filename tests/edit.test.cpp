@@ -5,6 +5,7 @@
 #include "support/written.hpp"
 #include <tfpp/compare.hpp>
 #include <tfpp/edit.hpp>
+#include <tfpp/impl/meaning/edit/document_editor.hpp>
 #include <tfpp/load.hpp>
 #include <tfpp/merge.hpp>
 #include <tfpp/rewrite.hpp>

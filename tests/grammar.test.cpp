@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #include <tfpp/grammar.hpp>
-#include <tfpp/text/identifier.hpp>
+#include <tfpp/impl/base/text/identifier.hpp>
 
 #include <boost/test/unit_test.hpp>
 

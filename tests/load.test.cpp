@@ -3,8 +3,8 @@
 #include "support/written.hpp"
 #include <tfpp/access.hpp>
 #include <tfpp/compare.hpp>
+#include <tfpp/impl/files/load/problem.hpp>
 #include <tfpp/load.hpp>
-#include <tfpp/load/problem.hpp>
 #include <tfpp/tfpp.hpp>
 
 #include <boost/test/unit_test.hpp>

@@ -4,9 +4,11 @@
 
 Usage: tools/check_layers.py [ROOT]
 
-- Every folder is a layer. tools/layers.txt lists them, lowest first.
+- tools/layers.txt lists the parts and their layers, lowest first. The layer L of the part P is the
+  folders tfpp/L and tfpp/impl/P/L, or tfpp/impl/P if L is named like P.
 - A header includes only its own layer and lower ones, directly or through a public header.
 - Includes form no cycle. The one exception is a header that ends with its own NAME.ipp.
+- Each .ipp is compiled by exactly one file in src/, and, unless it runs Terraform, by tfpp/src.hpp.
 - Headers that docs/headers.md assigns to tfpp::core reach neither Boost nor a standard header that
   is expensive to compile.
 - compat/ and the headers that forward a path of release 0.1 are in no layer. Any header may include
@@ -19,6 +21,7 @@ from pathlib import Path, PurePosixPath
 
 INCLUDE = re.compile(r'\s*#\s*include\s*[<"]([^>"]+)[>"]')
 EXPENSIVE = {"filesystem", "iomanip", "iostream", "regex", "sstream"}
+ALL_DEFINITIONS = "tfpp/src.hpp"
 FORWARDS = "// Forwards a path of release 0.1."
 
 
@@ -33,10 +36,14 @@ def read_includes(root):
     return headers
 
 
+def is_own_definition(header, included):
+    return PurePosixPath(included).name == PurePosixPath(header).stem + ".ipp"
+
+
 def without_definitions(headers):
     """Drops the include from each NAME.hpp to its NAME.ipp."""
     return {
-        header: {name: line for name, line in includes.items() if name != header[:-4] + ".ipp"}
+        header: {name: line for name, line in includes.items() if not is_own_definition(header, name)}
         for header, includes in headers.items()
     }
 
@@ -46,9 +53,9 @@ def forwarding_headers(root, headers):
 
 
 def without_compat(headers, forwarding):
-    """Drops compat/ and the forwarding headers."""
+    """Drops compat/, the forwarding headers and the list of all definitions."""
     return {header: includes for header, includes in headers.items()
-            if not header.startswith("tfpp/compat/") and header not in forwarding}
+            if not header.startswith("tfpp/compat/") and header not in {*forwarding, ALL_DEFINITIONS}}
 
 
 def forwarding_problems(headers, forwarding):
@@ -61,11 +68,19 @@ def is_at_root(header):
     return str(PurePosixPath(header).parent) == "tfpp"
 
 
+def read_layers(text):
+    """Maps each layer's folders to its index and name."""
+    rows = [(part, layer) for part, names in re.findall(r"(\w+):(.*)", text) for layer in names.split()]
+    return {folder: (index, f"tfpp/{layer}") for index, (part, layer) in enumerate(rows)
+            for folder in (f"tfpp/{layer}", f"tfpp/impl/{layer}" if layer.split("/")[0] == part
+                           else f"tfpp/impl/{part}/{layer}")}
+
+
 def layer_of(header, layers):
-    """Returns the index of the header's layer, or None. NAME.[hi]pp belongs to the layer NAME."""
+    """Returns the index and name of the header's layer, or None. NAME.hpp belongs to the layer NAME."""
     path = PurePosixPath(header)
     folders = [header[:-4]] if is_at_root(header) else map(str, path.parents)
-    return next((layers.index(folder) for folder in folders if folder in layers), None)
+    return next((layers[folder] for folder in folders if folder in layers), None)
 
 
 def reachable(headers, starts, follow):
@@ -89,10 +104,10 @@ def layer_problems(headers, layers):
             continue
         for included, line in includes.items():
             reached = reachable(headers, [included], lambda name: layer_of(name, layers) is None)
-            highest = max((layer_of(name, layers) or 0 for name in reached), default=0)
+            highest = max((layer_of(name, layers) or own for name in reached), default=own)
             if highest > own:
                 yield (f"include/{header}:{line}: <{included}> needs the higher layer "
-                       f"{layers[highest]}")
+                       f"{highest[1]}")
 
 
 def cycle_problems(headers):
@@ -115,9 +130,20 @@ def core_problems(headers, page):
                 yield f"include/{header}:{line}: tfpp::core must not include <{included}>"
 
 
+def definition_problems(root, headers):
+    sources = {path.relative_to(root).as_posix(): INCLUDE.findall(path.read_text(encoding="utf-8"))
+               for path in sorted(root.glob("src/**/*.cpp"))}
+    for name in (header for header in headers if header.endswith(".ipp")):
+        owners = [source for source, includes in sources.items() if name in includes]
+        if len(owners) != 1:
+            yield f"include/{name}: exactly one file in src/ must include it, but {len(owners)} do"
+        elif not owners[0].startswith("src/terraform/") and name not in headers.get(ALL_DEFINITIONS, {}):
+            yield f"include/{name}: <{ALL_DEFINITIONS}> must include it"
+
+
 def main():
     root = Path(sys.argv[1]) if len(sys.argv) > 1 else Path(__file__).resolve().parent.parent
-    layers = ["tfpp/" + name for name in (root / "tools/layers.txt").read_text().split()]
+    layers = read_layers((root / "tools/layers.txt").read_text())
     headers = read_includes(root)
     forwarding = forwarding_headers(root, headers)
     declarations = without_definitions(without_compat(headers, forwarding))
@@ -125,6 +151,7 @@ def main():
         *forwarding_problems(headers, forwarding),
         *layer_problems(declarations, layers),
         *cycle_problems(declarations),
+        *definition_problems(root, headers),
         *core_problems(headers, (root / "docs/headers.md").read_text(encoding="utf-8")),
     ]
     print("\n".join(problems) or f"layers: {len(headers)} headers in order")

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: BSL-1.0
-"""Checks that the C++ names in the prose of README.md and docs/ exist in the sources.
+"""Checks that the C++ names in the prose of the top pages and docs/ exist in the sources.
 
 Usage: tools/check_names.py [ROOT]
 
@@ -29,7 +29,7 @@ class Sources:
         files = [path for folder in FOLDERS for path in (root / folder).rglob("*") if path.is_file()]
         files += root.glob("CMakeLists.txt")
         self.paths = ["/" + path.relative_to(root).as_posix() for path in files]
-        self.folders = {"tfpp", *FOLDERS, *(path.name for path in root.glob("include/tfpp/*"))}
+        self.folders = {"tfpp", *FOLDERS, *(path.name for path in root.glob("include/tfpp/**"))}
         self.words = [set(WORD.findall(COMMENT.sub("", path.read_text(encoding="utf-8", errors="replace"))))
                       for path in files if path.suffix not in (".md", ".json", ".tf")]
 
@@ -52,7 +52,8 @@ class Sources:
 def main():
     root = Path(sys.argv[1]) if len(sys.argv) > 1 else Path(__file__).resolve().parents[1]
     sources, problems = Sources(root), []
-    pages = [*root.glob("README.md"), *sorted(root.glob("docs/**/*.md"))]
+    pages = [*root.glob("README.md"), *root.glob("ARCHITECTURE.md"), *root.glob("CONTRIBUTING.md"),
+             *sorted(root.glob("docs/**/*.md"))]
     for page in pages:
         text = page.read_text(encoding="utf-8")
         for match in CODE_OR_SPAN.finditer(text):

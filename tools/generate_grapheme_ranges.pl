@@ -1,8 +1,8 @@
 #!/usr/bin/env perl
 # SPDX-License-Identifier: BSL-1.0
-# Writes include/tfpp/text/tables/grapheme_ranges.hpp from two files of Unicode's database:
+# Writes include/tfpp/impl/base/text/tables/grapheme_ranges.hpp from two files of Unicode's database:
 #   tools/generate_grapheme_ranges.pl GraphemeBreakProperty.txt emoji-data.txt \
-#     > include/tfpp/text/tables/grapheme_ranges.hpp
+#     > include/tfpp/impl/base/text/tables/grapheme_ranges.hpp
 # Terraform's JSON scanner follows Unicode 15.0. The files are in the directories auxiliary and
 # emoji of https://www.unicode.org/Public/15.0.0/ucd/.
 #

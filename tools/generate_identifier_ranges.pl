@@ -1,7 +1,7 @@
 #!/usr/bin/env perl
 # SPDX-License-Identifier: BSL-1.0
-# Writes include/tfpp/text/tables/identifier_ranges.hpp from Perl's Unicode database:
-#   tools/generate_identifier_ranges.pl > include/tfpp/text/tables/identifier_ranges.hpp
+# Writes include/tfpp/impl/base/text/tables/identifier_ranges.hpp from Perl's Unicode database:
+#   tools/generate_identifier_ranges.pl > include/tfpp/impl/base/text/tables/identifier_ranges.hpp
 #
 # Terraform's identifiers follow UAX #31 as of Unicode 9.0: ID_Start (or "_"), then ID_Continue (or
 # "-"). Later releases accept more letters, but every release accepts those of 9.0. Properties come

@@ -1,7 +1,7 @@
 #!/usr/bin/env perl
 # SPDX-License-Identifier: BSL-1.0
-# Writes include/tfpp/text/tables/normalization_table.hpp from Perl's Unicode database:
-#   tools/generate_normalization_table.pl > include/tfpp/text/tables/normalization_table.hpp
+# Writes include/tfpp/impl/base/text/tables/normalization_table.hpp from Perl's Unicode database:
+#   tools/generate_normalization_table.pl > include/tfpp/impl/base/text/tables/normalization_table.hpp
 use strict;
 use warnings;
 use Unicode::Normalize qw(isComp_Ex getCombinClass);

@@ -1,18 +1,14 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/base/glob.hpp>
 #include <tfpp/document.hpp>
-#include <tfpp/view/block_finder.hpp>
+#include <tfpp/grammar/built_ins.hpp>
 #include <tfpp/view/block_view.hpp>
 #include <tfpp/view/references.hpp>
 #include <tfpp/view/walk.hpp>
 
-#include <cstddef>
-#include <cstdint>
 #include <string>
 #include <string_view>
-#include <utility>
 #include <vector>
 
 /// Reads documents: finds blocks, iterates over values and lists references.
@@ -45,35 +41,39 @@ namespace detail {
 
 struct AccessHeader {};  // See base/included.hpp.
 
-/// Returns the blocks for which `matches(block)` is true.
-template <class Matches>
-std::vector<BlockView> blocks_where(const Document& document, const Matches& matches) {
-  std::vector<BlockView> out;
-  for (const BlockTree::Entry& entry : document.tree().entries()) {
-    const char* block = document.tape().at(entry.block);
-    if (matches(block)) out.emplace_back(block);
-  }
-  return out;
-}
-
 /// Returns the blocks of a grammar row whose labels match the patterns. `second` must be `*` if the
 /// row has only one label.
-inline std::vector<BlockView> blocks_of(const Document& document, const grammar::BlockType& row,
-                                        std::string_view first, std::string_view second = "*") {
-  return blocks_where(document, [&](const char* block) {
-    if (read_head(block).row != &row) return false;
-    const char* label = after_value(type_of_block(block));
-    return matches_glob(first, text_of(label)) &&
-           (second == "*" || matches_glob(second, text_of(after_value(label))));
-  });
-}
+std::vector<BlockView> blocks_of(const Document& document, const grammar::BlockType& row,
+                                 std::string_view first, std::string_view second = "*");
+
+std::vector<BlockView> all_blocks_of(const Document& document);
+
+std::vector<BlockView> blocks_of_type(const Document& document, std::string_view type);
+
+std::vector<BlockView> provider_blocks_of(const Document& document, std::string_view name);
+
+std::vector<ArgumentView> local_values_of(const Document& document);
+
+ValueReader local_value_of(const Document& document, std::string_view name);
+
+BlockView find_by_address(const Document& document, std::string_view address);
+
+BlockView block_at_address(const Document& document, std::string_view address);
+
+std::vector<BlockReference> all_references_of(const Document& document);
+
+std::vector<BlockReference> references_to_address(const Document& document,
+                                                  std::string_view address);
+
+BlockView find_by_labels(const Document& document, std::string_view block_type,
+                         std::string_view type, std::string_view name);
 
 }  // namespace detail
 
 /// Returns all top-level blocks.
 template <detail::Included>
 std::vector<BlockView> Document::blocks() const {
-  return detail::blocks_where(*this, [](const char*) { return true; });
+  return detail::all_blocks_of(*this);
 }
 
 /// Returns the top-level blocks of one type.
@@ -81,8 +81,7 @@ std::vector<BlockView> Document::blocks() const {
 ///     for (const BlockView moved : doc.blocks("moved")) std::cout << moved.get("to");
 template <detail::Included>
 std::vector<BlockView> Document::blocks(std::string_view type) const {
-  return detail::blocks_where(*this,
-                              [&](const char* block) { return detail::is_block_of(block, type); });
+  return detail::blocks_of_type(*this, type);
 }
 
 /// Returns the managed resources whose type and name match the patterns. `*` matches any sequence
@@ -131,21 +130,13 @@ std::vector<BlockView> Document::modules(std::string_view name) const {
 ///     doc.providers("aws");  // provider.aws, provider.aws.west
 template <detail::Included>
 std::vector<BlockView> Document::providers(std::string_view name) const {
-  return detail::blocks_where(*this, [&](const char* block) {
-    const grammar::BlockType& row = *detail::read_head(block).row;
-    return row.name == grammar::provider_block.name &&
-           detail::matches_glob(name,
-                                detail::text_of(detail::after_value(detail::type_of_block(block))));
-  });
+  return detail::provider_blocks_of(*this, name);
 }
 
 /// Returns the local values of all `locals` blocks.
 template <detail::Included>
 std::vector<ArgumentView> Document::locals() const {
-  std::vector<ArgumentView> out;
-  for (const BlockView& block : blocks(grammar::locals_block.name))
-    for (const ArgumentView& local : block.arguments()) out.push_back(local);
-  return out;
+  return detail::local_values_of(*this);
 }
 
 /// Returns a local value, or an absent reader. Takes time linear in the size of its block.
@@ -153,8 +144,7 @@ std::vector<ArgumentView> Document::locals() const {
 ///     doc.local("size").as_int();  // 3
 template <detail::Included>
 ValueReader Document::local(std::string_view name) const {
-  const detail::BlockFinder finder(*this);
-  return finder.view(finder.find_local(name)).get(name);
+  return detail::local_value_of(*this, name);
 }
 
 /// Returns the block at `address`, or an absent view. Takes constant time on average for blocks
@@ -165,8 +155,7 @@ ValueReader Document::local(std::string_view name) const {
 /// @throws Error if `address` is malformed or names an instance.
 template <detail::Included>
 BlockView Document::find(std::string_view address) const {
-  const detail::BlockFinder finder(*this);
-  return finder.view(finder.find(detail::BlockAddress::parse(address)));
+  return detail::find_by_address(*this, address);
 }
 
 /// Returns the managed resource with exactly this `type` and `name`, or an absent view.
@@ -174,15 +163,13 @@ BlockView Document::find(std::string_view address) const {
 ///     doc.find_resource("aws_instance", "web");  // same as doc.find("aws_instance.web")
 template <detail::Included>
 BlockView Document::find_resource(std::string_view type, std::string_view name) const {
-  const detail::BlockFinder finder(*this);
-  return finder.view(finder.find("resource", {type, name}));
+  return detail::find_by_labels(*this, "resource", type, name);
 }
 
 /// Returns the data source with exactly this `type` and `name`, or an absent view.
 template <detail::Included>
 BlockView Document::find_data_source(std::string_view type, std::string_view name) const {
-  const detail::BlockFinder finder(*this);
-  return finder.view(finder.find("data", {type, name}));
+  return detail::find_by_labels(*this, "data", type, name);
 }
 
 /// Returns the block at `address`, which must exist.
@@ -192,9 +179,7 @@ BlockView Document::find_data_source(std::string_view type, std::string_view nam
 /// @throws Error if there is no such block. The message suggests a similar address.
 template <detail::Included>
 BlockView Document::at(std::string_view address) const {
-  const BlockView block = find(address);
-  if (!block) detail::BlockFinder(*this).fail_missing(address);
-  return block;
+  return detail::block_at_address(*this, address);
 }
 
 /// Returns the file-level comments that precede the first block.
@@ -239,9 +224,7 @@ void Document::for_each_expression(Visitor&& visitor) const {
 ///       std::cout << edge.from << " -> " << edge.to;  // aws_instance.web -> var.env
 template <detail::Included>
 std::vector<BlockReference> Document::references() const {
-  std::vector<BlockReference> out;
-  for (const BlockView& block : blocks()) detail::append_references(out, block);
-  return out;
+  return detail::all_references_of(*this);
 }
 
 /// Returns the references to `address`, which need not be declared in this document.
@@ -249,11 +232,12 @@ std::vector<BlockReference> Document::references() const {
 ///     if (doc.references_to("var.env").empty()) doc.erase("var.env");
 template <detail::Included>
 std::vector<BlockReference> Document::references_to(std::string_view address) const {
-  std::vector<BlockReference> out;
-  for (BlockReference& reference : references())
-    if (reference.to == address) out.push_back(std::move(reference));
-  return out;
+  return detail::references_to_address(*this, address);
 }
 
 }  // namespace v1
 }  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/document/view/access.ipp>
+#endif

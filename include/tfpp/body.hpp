@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/base/included.hpp>
 #include <tfpp/compat/macros.hpp>
+#include <tfpp/expr/call.hpp>
 #include <tfpp/expr/reference.hpp>
 #include <tfpp/file_kind.hpp>
 #include <tfpp/fwd.hpp>
-#include <tfpp/model/body_store.hpp>
+#include <tfpp/grammar/type_keywords.hpp>
+#include <tfpp/impl/base/included.hpp>
+#include <tfpp/impl/document/model/body_store.hpp>
 
 #include <concepts>
 #include <initializer_list>
@@ -275,11 +277,7 @@ class Body : public FluentBody<Body> {
   ///     Body{{"size", 100}, {"type", "gp3"}}  // {"size": 100, "type": "gp3"}
   ///
   /// @throws Error if an argument is repeated or invalid.
-  Body(std::initializer_list<MemberView> arguments) {
-    for (const MemberView& argument : arguments) {
-      set_once(argument);
-    }
-  }
+  Body(std::initializer_list<MemberView> arguments);
   /// Gives a clear compile error for braces that do not contain `{name, value}` pairs.
   template <class T = detail::NotAMember>
   Body(std::initializer_list<detail::NotAMemberOf<Body>> /*parts*/) {
@@ -297,56 +295,12 @@ concept AnyBlock = std::derived_from<B, BodyStore> && !std::derived_from<B, Body
 template <class R>
 concept BlockRange = !std::derived_from<R, BodyStore> && Range<R> && AnyBlock<ElementOf<R>>;
 
-/// The slow path of `top_level_row`, for a block whose own row is not listed for this kind of file.
-[[gnu::noinline]] inline const grammar::BlockType& other_top_level_row(FileKind kind,
-                                                                       const BodyStore& block) {
-  if (!block.is_block()) throw Error("cannot add a moved-from block");
-  const FileRow& file = file_row(kind);
-  const auto reject = [&](std::initializer_list<std::string_view> why) {
-    fail({describe_with_place(block.tape().data()), ": ", joined(why)});
-  };
-  // Block types that the grammar does not know are allowed in any file that has blocks.
-  if (&block.row() == &grammar::provider_nested_block && !file.row->blocks.empty())
-    return block.row();
-  if (!grammar::is_top_level(block.row()))
-    reject(
-        {"this block must be nested in another block; it is not allowed at the top level of a "
-         "file"});
-  const std::string_view type = text_of(type_of_block(block.tape().data()));
-  const grammar::NestedBlock* place = grammar::find_nested_block(*file.row, type);
-  if (place != nullptr) return *place->type;
-  for (const FileRow& other : file_rows) {
-    if (grammar::find_nested_block(*other.row, type) == nullptr) continue;
-    reject({file.name, " (*", file.ending, ") cannot contain this block; it belongs in ",
-            other.name, " (*", other.ending, ")"});
-  }
-  reject({file.name, " (*", file.ending, ") cannot contain blocks"});
-  return block.row();
-}
-
 /// Returns the grammar row for `block` at the top level of a file of this `kind`.
 /// @throws Error if the block is not allowed there.
-inline const grammar::BlockType& top_level_row(FileKind kind, const BodyStore& block) {
-  if (kind == FileKind::configuration && &block.row() == &grammar::resource_block) [[likely]]
-    return block.row();
-  for (const grammar::NestedBlock& place : file_row(kind).row->blocks) {
-    if (place.type == &block.row()) return block.row();
-  }
-  return other_top_level_row(kind, block);
-}
+const grammar::BlockType& top_level_row(FileKind kind, const BodyStore& block);
 
 /// Appends a copy of `block` with its final size, and validates it again if `row` is not its own.
-inline void append_top_level(Tape& tape, const BodyStore& block, const grammar::BlockType& row) {
-  const std::size_t at = tape.size();
-  tape.append(block.tape().data(), block.tape().size());
-  write_node_size(tape.at(at), node_size(block.tape().size() - sizeof(Node)));
-  if (&row == &block.row()) return;
-  try {
-    adopt_row(tape.at(at), row);
-  } catch (const Error& error) {
-    fail({describe_with_place(block.tape().data()), ": ", error.what()});
-  }
-}
+void append_top_level(Tape& tape, const BodyStore& block, const grammar::BlockType& row);
 
 }  // namespace detail
 
@@ -446,19 +400,10 @@ class OpenIterator {
   ~OpenIterator() { innermost = outer_; }
 
   /// Returns whether an enclosing iterator is called `name`.
-  static bool is_open(std::string_view name) noexcept {
-    for (const OpenIterator* open = innermost; open != nullptr; open = open->outer_) {
-      if (open->name_ == name) return true;
-    }
-    return false;
-  }
+  static bool is_open(std::string_view name) noexcept;
   /// Returns whether an iterator called `name` would shadow an enclosing iterator or a built-in
   /// reference root such as `var`.
-  static bool shadows(std::string_view name) noexcept {
-    constexpr std::string_view roots =
-        "var local module data ephemeral path terraform each count self resource";
-    return is_open(name) || grammar::has_word(roots, name);
-  }
+  static bool shadows(std::string_view name) noexcept;
 
  private:
   static inline constinit thread_local const OpenIterator* innermost = nullptr;
@@ -506,10 +451,7 @@ class Dynamic : public FluentBody<Dynamic> {
   /// Sets the argument `name` to `value` like `FluentBody::set`, but setting "iterator" fails in
   /// the same way as `iterator`.
   Dynamic& set(const Name& name, const ValueView& value,
-               std::source_location where = std::source_location::current()) TFPP_LIFETIMEBOUND {
-    if (name.view() == "iterator") check_iterator(value);
-    return FluentBody::set(name, value, where);
-  }
+               std::source_location where = std::source_location::current()) TFPP_LIFETIMEBOUND;
 
   /// Sets the labels of the generated blocks, for block types that have labels.
   ///
@@ -566,32 +508,8 @@ class Dynamic : public FluentBody<Dynamic> {
 
  private:
   /// Returns the iterator's name. Sets the `iterator` argument if the default would shadow a name.
-  std::string choose_iterator() {
-    const char* named = find_value("iterator");
-    std::string name(named != nullptr ? detail::text_of(named) : label(0));
-    const bool shadows = named != nullptr ? detail::OpenIterator::is_open(name)
-                                          : detail::OpenIterator::shadows(name);
-    if (!shadows) return name;
-    if (named != nullptr) {
-      detail::fail({describe(), " (", detail::to_text(where()), "): the iterator \"", name,
-                    "\" would shadow an enclosing iterator; choose another name"});
-    }
-    const std::string stem = name;
-    for (int number = 2; detail::OpenIterator::shadows(name); ++number)
-      name = stem + std::to_string(number);
-    iterator(name);
-    return name;
-  }
-  void check_iterator(const ValueView& name) const {
-    const char* before = find_value("iterator");
-    const std::string_view used = before != nullptr ? detail::text_of(before) : label(0);
-    const std::string_view* now = name.as_text();
-    if (!has_marked_block("content", detail::names_iterator) || (now != nullptr && *now == used))
-      return;
-    detail::fail({describe(), " (", detail::to_text(where()),
-                  "): the content already uses the iterator \"", used,
-                  "\"; call iterator() before content()"});
-  }
+  std::string choose_iterator();
+  void check_iterator(const ValueView& name) const;
 };
 
 template <class Derived>
@@ -602,3 +520,7 @@ Derived& FluentBody<Derived>::dynamic(const Dynamic& blocks) {
 
 }  // namespace v1
 }  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/document/model/body.ipp>
+#endif

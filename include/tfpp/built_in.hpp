@@ -19,32 +19,8 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Returns whether the setting `name` is or contains a literal secret.
-inline bool holds_credential(std::string_view backend, std::string_view name, const char* value) {
-  const Tag tag = read_node(value).tag;
-  if (tag == Tag::text) return grammar::is_credential(backend, name, text_of(value));
-  if (name != "assume_role_with_web_identity" || tag != Tag::object) return false;
-  for (const char* key = value + sizeof(Node); key != after_value(value);
-       key = after_value(after_value(key)))
-    if (holds_credential(backend, text_of(key), after_value(key))) return true;
-  return false;
-}
-
 /// Returns the `config` of a `terraform_remote_state` block for a backend's `settings`.
-inline Object remote_state_config(std::string_view backend, const Object& settings, Target target) {
-  Object config;
-  for (const char* key = settings.node() + sizeof(Node); key != after_value(settings.node());
-       key = after_value(after_value(key))) {
-    const std::string_view name = text_of(key);
-    const Stored value{after_value(key)};
-    // In an object, a comment would count as a setting.
-    if (name == "//" || holds_credential(backend, name, after_value(key))) continue;
-    const bool needs_list = read_node(after_value(key)).tag == Tag::object &&
-                            grammar::is_block_list(backend, name, target);
-    config.set(name, needs_list ? Value(List<>().add(Value(value))) : Value(value));
-  }
-  return config;
-}
+Object remote_state_config(std::string_view backend, const BodyStore& settings, Target target);
 
 }  // namespace detail
 
@@ -65,8 +41,8 @@ template <tfpp::detail::GeneratedFrom<Body> Backend>
 [[nodiscard]] data::RemoteState remote_state(
     std::string_view name, const Backend& backend, grammar::Target target,
     std::source_location where = std::source_location::current()) {
-  const Object settings = tfpp::detail::remote_state_config(
-      Backend::tfpp_type, Object(backend.untyped().as_object()), target);
+  const Object settings =
+      tfpp::detail::remote_state_config(Backend::tfpp_type, backend.untyped(), target);
   return data::RemoteState(name, {.backend = Backend::tfpp_type}, where)
       .set("config", settings, where);
 }
@@ -80,3 +56,7 @@ template <tfpp::detail::GeneratedFrom<Body> Backend>
 }  // namespace built_in
 }  // namespace v1
 }  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/document/built_in/built_in.ipp>
+#endif

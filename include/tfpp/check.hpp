@@ -73,5 +73,5 @@ inline namespace v1 {
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/check.ipp>
+#include <tfpp/impl/check/check.ipp>
 #endif

@@ -114,5 +114,5 @@ struct Equality {
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/compare.ipp>
+#include <tfpp/impl/meaning/compare/compare.ipp>
 #endif

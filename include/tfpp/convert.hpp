@@ -63,5 +63,5 @@ std::string cpp_program(std::vector<LoadedFile> files, const CppOptions& options
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/convert.ipp>
+#include <tfpp/impl/files/convert/convert.ipp>
 #endif

@@ -6,10 +6,12 @@
 ///
 /// @see <tfpp/compare.hpp> for what counts as a difference
 
-#include <tfpp/base/output.hpp>
-#include <tfpp/base/printable.hpp>
 #include <tfpp/compare.hpp>
-#include <tfpp/compare/difference_recorder.hpp>
+#include <tfpp/compare/change.hpp>
+#include <tfpp/expr/compare.hpp>
+#include <tfpp/grammar/built_ins.hpp>
+#include <tfpp/syntax/address.hpp>
+#include <tfpp/type.hpp>
 
 #include <concepts>
 #include <cstddef>
@@ -62,26 +64,7 @@ class Difference {
   ///         ~ instance_type: "t3.micro" -> "m5.large"
   ///         + tags.Owner: "ops"
   ///     - output.ip
-  [[nodiscard]] std::string text() const {
-    if (empty()) return "no changes\n";
-    std::string out;
-    std::string_view address;
-    bool any = false;
-    for (const Change& change : changes_) {
-      if (change.path.empty()) {
-        append_line(out, "", change, change.address);
-        continue;
-      }
-      if (!any || address != change.address) {
-        out += change.address.empty() ? "~ file" : "~ " + detail::text::printable(change.address);
-        out += '\n';
-        address = change.address;
-        any = true;
-      }
-      append_line(out, "    ", change, change.path);
-    }
-    return out;
-  }
+  [[nodiscard]] std::string text() const;
 
   friend bool operator==(const Difference& a, const Difference& b) {
     return a.changes_ == b.changes_;
@@ -129,5 +112,5 @@ template <std::derived_from<Document> T>
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/diff.ipp>
+#include <tfpp/impl/meaning/compare/diff.ipp>
 #endif

@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/base/included.hpp>
-#include <tfpp/base/opaque.hpp>
 #include <tfpp/base/path_text.hpp>
-#include <tfpp/base/prefetch.hpp>
 #include <tfpp/body.hpp>
 #include <tfpp/file_kind.hpp>
-#include <tfpp/model/declarations.hpp>
+#include <tfpp/impl/base/included.hpp>
+#include <tfpp/impl/base/opaque.hpp>
+#include <tfpp/impl/document/model/declarations.hpp>
 #include <tfpp/write_options.hpp>
 
 #include <concepts>
@@ -60,7 +59,12 @@ struct DocumentAccess;
 class Document : public detail::Printable {
  public:
   /// Creates an empty configuration file.
-  Document() = default;
+  Document() noexcept;
+  Document(const Document& other);
+  Document(Document&& other) noexcept;
+  Document& operator=(const Document& other);
+  Document& operator=(Document&& other) noexcept;
+  ~Document();
 
   /// Adds copies of `blocks`. Later changes to the originals do not affect the document; use `edit`
   /// to change a block that has been added. Takes time linear in the size of the blocks.
@@ -95,20 +99,14 @@ class Document : public detail::Printable {
   ///     doc.comment("Do not edit.")  // {"//": "Do not edit."}
   ///
   /// @throws Error if `text` is not valid UTF-8.
-  Document& comment(std::string_view text) TFPP_LIFETIMEBOUND {
-    header_.comment(text);
-    return *this;
-  }
+  Document& comment(std::string_view text) TFPP_LIFETIMEBOUND;
 
   /// Adds a comment that holds data instead of text, as some generators write for other tools.
   ///
   ///     doc.comment_value({{"stack", "web"}})  // "//": {"stack": "web"}
   ///
   /// @throws Error for any value that `Literal` rejects.
-  Document& comment_value(const LiteralView& value) TFPP_LIFETIMEBOUND {
-    header_.comment_value(value);
-    return *this;
-  }
+  Document& comment_value(const LiteralView& value) TFPP_LIFETIMEBOUND;
 
   /// Returns the kind of file, such as `FileKind::configuration` or `FileKind::test`.
   [[nodiscard]] FileKind kind() const noexcept { return kind_; }
@@ -217,39 +215,10 @@ class Document : public detail::Printable {
  private:
   friend struct detail::DocumentAccess;
 
-  void add_block(const detail::BodyStore& block) {
-    using namespace detail;
-    const grammar::BlockType& row = top_level_row(kind_, block);
-    const std::size_t at = tape_.size();
-    try {
-      append_top_level(tape_, block, row);
-      declarations_.enter(
-          tree_, tape_.data(), tape_.at(at), BlockTree::none,
-          [&](const Collision& collision) { fail_collision(collision, block.where()); });
-      // This comes last, so that the lookup of the name does not wait behind it.
-      prefetch<16>(tape_.at(tape_.size()));
-    } catch (...) {
-      tape_.truncate(at);
-      throw;
-    }
-  }
+  void add_block(const detail::BodyStore& block);
 
   [[noreturn]] void fail_collision(const detail::Collision& collision,
-                                   const std::source_location& where) const {
-    using detail::to_text;
-    if (collision.earlier == tree_.entries().size()) {
-      detail::fail({collision.what, " is declared twice in the block created at ", to_text(where),
-                    "; it must be unique within ", detail::scope_of(collision, kind_)});
-    }
-    const auto& before = tree_.entry(collision.earlier);
-    const std::string there = to_text(detail::read_head(tape_.at(before.block)).where);
-    if (!collision.conflicts_with.empty()) {
-      detail::fail({collision.what, ", at ", to_text(where), ", cannot be combined with ",
-                    collision.conflicts_with, ", at ", there, "; use only one of them"});
-    }
-    detail::fail({collision.what, " is declared twice, at ", there, " and at ", to_text(where),
-                  "; it must be unique within ", detail::scope_of(collision, kind_)});
-  }
+                                   const std::source_location& where) const;
 
   detail::Tape tape_{};
   detail::BlockTree tree_{};
@@ -290,3 +259,7 @@ struct DocumentAccess {
 }  // namespace detail
 }  // namespace v1
 }  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/document/model/document.ipp>
+#endif

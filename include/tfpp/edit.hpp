@@ -2,23 +2,20 @@
 #pragma once
 
 #include <tfpp/access.hpp>
+#include <tfpp/blocks/changes.hpp>
 #include <tfpp/blocks/locals.hpp>
-#include <tfpp/edit/block_pattern.hpp>
 #include <tfpp/edit/deep_merge.hpp>
-#include <tfpp/edit/document_editor.hpp>
 #include <tfpp/edit/member.hpp>
 #include <tfpp/edit/nested.hpp>
-#include <tfpp/edit/rename.hpp>
-#include <tfpp/edit/rewriter.hpp>
+#include <tfpp/edit/rename_options.hpp>
+#include <tfpp/impl/base/function_ref.hpp>
+#include <tfpp/impl/meaning/edit/block_pattern.hpp>
 
 #include <concepts>
 #include <cstddef>
 #include <cstdint>
-#include <string>
 #include <string_view>
 #include <type_traits>
-#include <utility>
-#include <vector>
 
 /// The edit layer: modifies built or loaded documents in place.
 ///
@@ -37,7 +34,38 @@ namespace tfpp {
 inline namespace v1 {
 
 namespace detail {
+
 struct EditHeader {};  // See base/included.hpp.
+
+/// A block of a document that `edit` is about to replace.
+class EditedBlock {
+ public:
+  EditedBlock(Document& document, std::string_view address);
+
+  [[nodiscard]] BlockView view() const;
+
+  void replace(const BodyStore& block) const;
+
+ private:
+  Document& document_;
+  std::uint32_t entry_;
+};
+
+using BlockCondition = FunctionRef<bool(const BlockView&)>;
+
+std::size_t edit_each(Document& document, BlockCondition is_wanted, std::string_view pattern,
+                      FunctionRef<void(Document&, std::string_view)> edit);
+
+void erase_at(Document& document, std::string_view address);
+
+std::size_t erase_where(Document& document, BlockCondition condition);
+
+void rename_in(Document& document, std::string_view from, std::string_view to,
+               const RenameOptions& options);
+
+/// Replaces the block that has the address of `block`, and returns whether there was one.
+bool replace_namesake(Document& document, const BodyStore& block);
+
 }  // namespace detail
 
 /// Calls `edit(B&)` to modify the block at `address`. `B` is a block class such as `Resource`, a
@@ -57,22 +85,10 @@ Document& Document::edit(std::string_view address, F&& edit) {
                 "edit expects a function that takes the block: [](Resource& r) {...}");
   static_assert(!detail::takes_copy<std::remove_reference_t<F>, B>(),
                 "take the block by reference: [](Resource& r) {...}");
-  detail::DocumentEditor editor(*this);
-  const std::uint32_t entry = editor.entry_at(address);
-  const char* before = editor.block(entry);
-  auto edited = BlockView(before).copy<B>();
+  const detail::EditedBlock before(*this, address);
+  auto edited = before.view().copy<B>();
   edit(edited);
-  const detail::BodyStore& block = edited;
-  if (!block.is_block()) {
-    detail::fail({detail::describe_with_place(before),
-                  " was moved from during edit(); copy the block instead"});
-  }
-  if (!detail::same_labels(before, block.tape().data())) {
-    detail::fail({detail::describe_with_place(before),
-                  " changed its type or labels during edit(); use rename() to rename a block, or "
-                  "erase() and add() to replace it"});
-  }
-  editor.replace(entry, block);
+  before.replace(edited);
   return *this;
 }
 
@@ -88,15 +104,11 @@ Document& Document::edit(std::string_view address, F&& edit) {
 /// @throws Error as `edit` does. The document is then unchanged.
 template <class B, class F, detail::Included>
 std::size_t Document::for_each(std::string_view pattern, F&& edit) {
-  std::vector<std::string> addresses;
-  for (const BlockView& block : blocks()) {
-    if (detail::is_of_class<B>(block) && detail::labels_match(block, pattern))
-      addresses.push_back(block.address());
-  }
-  Document edited = *this;
-  for (const std::string& address : addresses) edited.edit<B>(address, edit);
-  *this = std::move(edited);
-  return addresses.size();
+  const auto is_wanted = [](const BlockView& block) { return detail::is_of_class<B>(block); };
+  const auto edit_one = [&edit](Document& document, std::string_view address) {
+    document.edit<B>(address, edit);
+  };
+  return detail::edit_each(*this, is_wanted, pattern, edit_one);
 }
 
 /// Removes the block at `address`, but not the references to it (see `references_to`). Takes time
@@ -108,20 +120,7 @@ std::size_t Document::for_each(std::string_view pattern, F&& edit) {
 /// @throws Error if there is no such block.
 template <detail::Included>
 Document& Document::erase(std::string_view address) {
-  using namespace detail;
-  DocumentEditor editor(*this);
-  const std::uint32_t entry = editor.entry_at(address);
-  if (const auto local = BlockAddress::parse(address).local) {
-    BodyStore locals = BlockView(editor.block(entry)).store();
-    locals.erase(*local);
-    if (locals.tape().size() != locals.items()) {
-      editor.replace(entry, locals);
-      return *this;
-    }
-  }
-  editor.rebuild([&](const char*, std::uint32_t id, Tape&) {
-    return id == entry ? DocumentEditor::Fate::dropped : DocumentEditor::Fate::kept;
-  });
+  detail::erase_at(*this, address);
   return *this;
 }
 
@@ -131,12 +130,10 @@ Document& Document::erase(std::string_view address) {
 ///     doc.erase_if([](const BlockView& block) { return block.type() == "output"; });
 template <class Condition, detail::Included>
 std::size_t Document::erase_if(Condition&& condition) {
-  using namespace detail;
-  const std::size_t before = size();
-  DocumentEditor(*this).rebuild([&](const char* block, std::uint32_t, Tape&) {
-    return condition(BlockView(block)) ? DocumentEditor::Fate::dropped : DocumentEditor::Fate::kept;
-  });
-  return before - size();
+  const auto is_erased = [&condition](const BlockView& block) {
+    return static_cast<bool>(condition(BlockView(block)));
+  };
+  return detail::erase_where(*this, is_erased);
 }
 
 /// Renames a block, local value or provider alias and updates all references in this document.
@@ -160,7 +157,7 @@ std::size_t Document::erase_if(Condition&& condition) {
 template <detail::Included>
 Document& Document::rename(std::string_view from, std::string_view to,
                            const RenameOptions& options) {
-  detail::Renamer(*this, from, to, options).run();
+  detail::rename_in(*this, from, to, options);
   return *this;
 }
 template <detail::Included>
@@ -176,17 +173,7 @@ Document& Document::rename(std::string_view from, std::string_view to) {
 /// @throws Error under the same conditions as `add`, except for a duplicate address.
 template <detail::AnyBlock B, detail::Included>
 Document& Document::add_or_replace(const B& block) {
-  using grammar::Uniqueness;
-  const Uniqueness uniqueness = detail::top_level_row(kind(), block).uniqueness;
-  if (uniqueness == Uniqueness::labels || uniqueness == Uniqueness::labels_and_identity) {
-    const auto address = detail::BlockAddress::parse(block.view().address());
-    const std::uint32_t entry = detail::BlockFinder(*this).find(address);
-    if (entry != detail::BlockTree::none) {
-      detail::DocumentEditor(*this).replace(entry, block);
-      return *this;
-    }
-  }
-  return add(block);
+  return detail::replace_namesake(*this, block) ? *this : add(block);
 }
 
 /// Moves the block or local value at `address` to the end of another document. Takes time linear in
@@ -196,19 +183,11 @@ Document& Document::add_or_replace(const B& block) {
 ///
 /// @throws Error if there is no such block or if `to` rejects it. Both documents are then
 ///   unchanged.
-inline void move_block(Document& from, std::string_view address, Document& to) {
-  const BlockView block = from.at(address);
-  if (&from == &to) return;
-  if (const auto local = detail::BlockAddress::parse(address).local) {
-    const std::string_view name = *local;
-    Locals single(block.where());
-    single.set(name, detail::Stored{block.get(name).node()});
-    to.add(single);
-  } else {
-    to.add(block.copy<Block>());
-  }
-  from.erase(address);
-}
+void move_block(Document& from, std::string_view address, Document& to);
 
 }  // namespace v1
 }  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/meaning/edit/edit.ipp>
+#endif

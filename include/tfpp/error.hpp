@@ -5,13 +5,14 @@
 #error "tfpp reports errors with exceptions; compile without -fno-exceptions"
 #endif
 
-#include <tfpp/base/printable.hpp>
+#include <tfpp/impl/base/printable.hpp>
 
 #include <initializer_list>
 #include <source_location>
 #include <stdexcept>
 #include <string>
 #include <string_view>
+#include <vector>
 
 /// The exception that reports misuse of the API.
 namespace tfpp {
@@ -28,38 +29,33 @@ class Error : public std::runtime_error {
  public:
   /// Creates an error whose `what()` is safe to print: control characters other than line breaks
   /// and tabs are escaped, as in `\u001b`, and so is invalid UTF-8.
-  [[gnu::cold, gnu::noinline]] explicit Error(const std::string& message)
-      : std::runtime_error(detail::printable_error(message)) {}
+  [[gnu::cold]] explicit Error(const std::string& message);
 };
 
 namespace detail {
 
 /// Concatenates `parts`. This compiles much faster than a chain of `+`.
-[[gnu::noinline]] inline std::string joined(std::initializer_list<std::string_view> parts) {
-  std::size_t size = 0;
-  for (const std::string_view part : parts) size += part.size();
-  std::string out(size, '\0');
-  char* to = out.data();
-  for (const std::string_view part : parts) to += part.copy(to, part.size());
-  return out;
-}
+std::string joined(std::initializer_list<std::string_view> parts);
 
 /// Throws an `Error` whose message is the concatenation of `parts`, on one line. The parts may
 /// quote the input, so line breaks and tabs are escaped too.
-[[noreturn, gnu::cold]] inline void fail(std::initializer_list<std::string_view> parts) {
-  throw Error(text::printable(joined(parts)));
-}
+[[noreturn, gnu::cold]] void fail(std::initializer_list<std::string_view> parts);
 
 /// Formats a location as `file.cpp:12`. Directories are omitted so that messages are the same on
 /// every machine. Loaded blocks have no C++ location and get a placeholder.
-[[gnu::cold]] inline std::string to_text(const std::source_location& where) {
-  if (where.line() == 0) return "<loaded JSON>";
-  std::string_view file = where.file_name();
-  if (const auto slash = file.find_last_of("/\\"); slash != std::string_view::npos)
-    file.remove_prefix(slash + 1);
-  return joined({file, ":", std::to_string(where.line())});
-}
+[[gnu::cold]] std::string to_text(const std::source_location& where);
+
+/// Does nothing, but every separately compiled file refers to it. If the definitions are missing,
+/// or were compiled for another standard library ABI, the linker's errors include this name.
+void link_tfpp_compiled_or_include_tfpp_src_hpp(const std::vector<std::string>* same_abi) noexcept;
+#ifdef TFPP_SEPARATE_COMPILATION
+[[gnu::used]] static constexpr auto needs_definitions = &link_tfpp_compiled_or_include_tfpp_src_hpp;
+#endif
 
 }  // namespace detail
 }  // namespace v1
 }  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/base/error.ipp>
+#endif

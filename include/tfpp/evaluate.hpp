@@ -3,6 +3,7 @@
 
 #include <tfpp/evaluate/budget.hpp>
 #include <tfpp/evaluate/scope.hpp>
+#include <tfpp/grammar/type_keywords.hpp>
 #include <tfpp/syntax/tree.hpp>
 
 #include <string_view>
@@ -37,7 +38,7 @@ Evaluated evaluate(const SyntaxTree& tree, std::string_view source, EvaluationSc
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/evaluate.ipp>
+#include <tfpp/impl/meaning/evaluate/evaluate.ipp>
 #endif
 
 // Names of release 0.1.

@@ -2,51 +2,13 @@
 #pragma once
 
 #include <tfpp/access.hpp>
-#include <tfpp/evaluate/type_constraint.hpp>
+#include <tfpp/evaluate/budget.hpp>
+#include <tfpp/evaluate/scope.hpp>
 #include <tfpp/variable_values.hpp>
-
-#include <map>
-#include <string>
-#include <vector>
 
 /// Generates a sample file of variable values from a document's `variable` blocks.
 namespace tfpp {
 inline namespace v1 {
-
-namespace detail {
-
-/// Returns a placeholder of the type: `""`, `0`, `false`, `[]` or `{}`. Objects get their required
-/// attributes.
-inline Literal empty_value(const EvaluatedType& type) {
-  switch (type.kind()) {
-    case EvaluatedKind::boolean:
-      return false;
-    case EvaluatedKind::number:
-      return 0;
-    case EvaluatedKind::string:
-      return "";
-    case EvaluatedKind::list:
-    case EvaluatedKind::set:
-      return std::vector<Literal>();
-    case EvaluatedKind::map:
-      return std::map<std::string, Literal>();
-    case EvaluatedKind::tuple: {
-      std::vector<Literal> out;
-      for (const EvaluatedType& element : type.elements()) out.push_back(empty_value(element));
-      return out;
-    }
-    case EvaluatedKind::object: {
-      std::map<std::string, Literal> out;
-      for (const EvaluatedType::Attribute& attribute : type.attributes())
-        if (!attribute.is_optional) out.emplace(attribute.name, empty_value(attribute.type));
-      return out;
-    }
-    default:
-      return nullptr;
-  }
-}
-
-}  // namespace detail
 
 /// Returns a value for each variable of a document: its default, or an empty placeholder of its
 /// type. The variables' descriptions become the file's comment.
@@ -58,22 +20,11 @@ inline Literal empty_value(const EvaluatedType& type) {
 /// Takes linear time.
 /// @throws Error if a variable has an invalid type constraint.
 /// @see https://developer.hashicorp.com/terraform/language/values/variables
-[[nodiscard]] inline VariableValues example_values(const Document& document) {
-  VariableValues out;
-  for (const BlockView& variable : document.variables()) {
-    const std::string name(variable.label(0));
-    const ValueReader type = variable.get("type");
-    if (const ValueReader value = variable.get("default")) {
-      out.set(name, Literal(value.as<Value>()));
-    } else {
-      out.set(name, detail::empty_value(type ? detail::TypeConstraint(type.as_type()).type()
-                                             : EvaluatedType()));
-    }
-    if (const ValueReader description = variable.get("description"))
-      out.comment(detail::joined({name, ": ", description.as_string()}));
-  }
-  return out;
-}
+[[nodiscard]] VariableValues example_values(const Document& document);
 
 }  // namespace v1
 }  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/meaning/evaluate/example_values.ipp>
+#endif

@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/base/similar_names.hpp>
 #include <tfpp/grammar/tables/files.hpp>
 #include <tfpp/grammar/types.hpp>
-#include <tfpp/text/short_text.hpp>
+#include <tfpp/impl/base/similar_names.hpp>
+#include <tfpp/impl/base/text/short_text.hpp>
 
-#include <cstddef>
 #include <string_view>
 #include <type_traits>
 

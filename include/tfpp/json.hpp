@@ -14,7 +14,7 @@
 #include <tfpp/error.hpp>
 #include <tfpp/expr/value_sink.hpp>
 #include <tfpp/expr/value_view.hpp>
-#include <tfpp/text/nearest_double.hpp>
+#include <tfpp/impl/base/text/nearest_double.hpp>
 #include <tfpp/value.hpp>
 
 #include <boost/json/array.hpp>

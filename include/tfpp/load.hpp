@@ -3,7 +3,6 @@
 
 // Loads a file in JSON or native syntax into a `Document`.
 
-#include <tfpp/base/output.hpp>
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/document.hpp>
 #include <tfpp/file_kind.hpp>
@@ -91,6 +90,9 @@ Loaded load_source(Source source, FileKind kind, bool is_override);
 /// Like `load`, but applies the built-in provider's schema even if `options.schemas` is null.
 Loaded load_with_schemas(std::string text, const LoadOptions& options);
 
+/// Like `load`, for a text in JSON. A header-only caller does not compile the native loader.
+Loaded load_json(std::string text, const LoadOptions& options);
+
 }  // namespace detail
 
 /// Reads a text in JSON or native syntax into a document, in linear time.
@@ -118,7 +120,7 @@ Loaded load_with_schemas(std::string text, const LoadOptions& options);
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/load.ipp>
+#include <tfpp/impl/files/load/load.ipp>
 #endif
 
 #ifdef TFPP_API_0_1

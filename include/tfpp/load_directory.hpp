@@ -55,5 +55,5 @@ LoadedDirectory with_schemas(const LoadedDirectory& directory, const LoadOptions
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/load_directory.ipp>
+#include <tfpp/impl/files/load/load_directory.ipp>
 #endif

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/base/output.hpp>
 #include <tfpp/document.hpp>
 #include <tfpp/error.hpp>
 #include <tfpp/expr/operators.hpp>
@@ -15,7 +14,6 @@
 #include <concepts>
 #include <ostream>
 #include <string>
-#include <string_view>
 
 /// Stream output with `<<`, for logging and for test frameworks that print their operands.
 ///
@@ -65,38 +63,14 @@ struct Printing<T> {
   }
 };
 
-/// Prints a body as a JSON object, and a block as its body wrapped in its labels.
+std::string body_text(const BodyStore& body);
+
 template <std::derived_from<BodyStore> T>
 struct Printing<T> {
   template <class Stream>
   static void print(Stream& stream, const BodyStore& body) {
-    StringOutput out(256);
-    BodyPrinter(out).print(body);
-    stream << out.take();
+    stream << body_text(body);
   }
-
- private:
-  class BodyPrinter : public JsonWriter {
-   public:
-    explicit BodyPrinter(Output& out) : JsonWriter(out, {}) {
-      // This output is for humans, so version-dependent arguments do not need a target.
-      read_undecided_as(TextForm::live);
-    }
-    void print(const BodyStore& body) {
-      // Nest it in a temporary body, because a block's size is set only when it is added.
-      BodyStore outer(grammar::provider_nested_block);
-      if (!body.is_block()) {
-        outer.add_block("body", {}, body, {});
-        return write_block(outer.tape().data());
-      }
-      const char* type = type_of_block(body.tape().data());
-      std::string_view labels[max_labels];
-      const std::size_t count = read_node(body.tape().data()).aux;
-      for (std::size_t i = 0; i < count; ++i) labels[i] = body.label(static_cast<int>(i));
-      outer.add_block(Name(text_of(type)), {labels, count}, body, body.where());
-      write_labeled(outer.tape().data());
-    }
-  };
 };
 
 }  // namespace detail
@@ -126,3 +100,7 @@ Stream& operator<<(Stream& stream, const T& reference) {
 
 }  // namespace v1
 }  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/document/write/ostream.ipp>
+#endif

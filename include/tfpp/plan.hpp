@@ -10,15 +10,16 @@
 /// In: the output of `terraform show -json`, or a configuration. Out: a `Plan` or a `State`, and
 /// verdicts about it. This layer never runs Terraform; `WorkingDirectory::plan` does.
 ///
-/// @see docs/architecture/plan.md
+/// @see docs/architecture/project.md
 /// @see https://developer.hashicorp.com/terraform/internals/json-format
 
+#include <tfpp/compare/change.hpp>
+#include <tfpp/expr/compare.hpp>
 #include <tfpp/load_directory.hpp>
 #include <tfpp/plan/predicates.hpp>
 #include <tfpp/plan/values.hpp>
 
 #include <optional>
-#include <string>
 #include <string_view>
 
 namespace tfpp {
@@ -87,5 +88,5 @@ LoadedDirectory as_module(const Document& document, const std::optional<Target>&
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/plan.ipp>
+#include <tfpp/impl/project/plan/plan.ipp>
 #endif

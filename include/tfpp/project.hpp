@@ -15,7 +15,6 @@
 
 #include <tfpp/check.hpp>
 #include <tfpp/plan.hpp>
-#include <tfpp/project/apply_setup.hpp>
 #include <tfpp/project/folders.hpp>
 #include <tfpp/project/report.hpp>
 #include <tfpp/testing/verdict.hpp>
@@ -38,6 +37,14 @@ struct ProjectApplyResult;
 /// A set of roots and local modules. Like a document, it is a value that stores copies.
 class Project {
  public:
+  /// Creates a project without folders.
+  Project();
+  Project(const Project& other);
+  Project(Project&& other) noexcept;
+  Project& operator=(const Project& other);
+  Project& operator=(Project&& other) noexcept;
+  ~Project();
+
   /// Adds copies of roots and local modules. Later changes to the originals do not affect it.
   ///
   ///     project.add(network_module, network, app);
@@ -57,16 +64,10 @@ class Project {
   ///     project.file("README.md", "Generated.\n");
   ///
   /// @throws Error if the path is absolute, contains `..` or is taken.
-  Project& file(std::string_view path, std::string_view text) TFPP_LIFETIMEBOUND {
-    own_.file(path, text);
-    return *this;
-  }
+  Project& file(std::string_view path, std::string_view text) TFPP_LIFETIMEBOUND;
   /// Copies the file or directory `source` to `path`, where it belongs to no root; see
   /// `ProjectFolder::copy`.
-  Project& copy(std::string_view path, const PathText& source) TFPP_LIFETIMEBOUND {
-    own_.copy(path, source);
-    return *this;
-  }
+  Project& copy(std::string_view path, const PathText& source) TFPP_LIFETIMEBOUND;
 
   /// Returns the roots in the order in which they were added.
   [[nodiscard]] const std::vector<Root>& roots() const noexcept { return roots_; }
@@ -126,26 +127,14 @@ class Project {
   [[nodiscard]] const detail::FolderContent& own_files() const noexcept { return own_.content(); }
 
  private:
-  void add_folder(const Root& root) {
-    claim(root.content());
-    roots_.push_back(root);
-  }
-  void add_folder(const LocalModule& module) {
-    claim(module.content());
-    modules_.push_back(module);
-  }
-  void claim(const detail::FolderContent& folder) {
-    const auto [other, is_new] = folders_.try_emplace(folder.path, folder.where);
-    if (is_new) return;
-    detail::fail({"the project has two folders named ", folder.path, ", created at ",
-                  detail::to_text(other->second), " and at ", detail::to_text(folder.where),
-                  "; rename one of them"});
-  }
+  void add_folder(const Root& root);
+  void add_folder(const LocalModule& module);
+  void claim(const detail::FolderContent& folder);
 
-  std::vector<Root> roots_{};
-  std::vector<LocalModule> modules_{};
-  LocalModule own_{"."};
-  std::map<std::string, std::source_location> folders_{};
+  std::vector<Root> roots_;
+  std::vector<LocalModule> modules_;
+  LocalModule own_;
+  std::map<std::string, std::source_location> folders_;
 };
 
 /// Checks all roots and modules. Diagnostics have the file's path in the project and the C++ line.
@@ -172,5 +161,5 @@ class Project {
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/project.ipp>
+#include <tfpp/impl/project/project.ipp>
 #endif

@@ -9,9 +9,11 @@
 ///
 /// In: two root modules. Out: `moved` blocks, or a verdict. It reads no state.
 ///
-/// @see docs/architecture/refactor.md
+/// @see docs/architecture/project.md
 /// @see https://developer.hashicorp.com/terraform/language/modules/develop/refactoring
 
+#include <tfpp/compare/change.hpp>
+#include <tfpp/expr/compare.hpp>
 #include <tfpp/load_directory.hpp>
 #include <tfpp/refactor/suggestions.hpp>
 #include <tfpp/testing/selector.hpp>
@@ -65,5 +67,5 @@ Verdict keeps_addresses(const Subject& before, const Subject& after,
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/refactor.ipp>
+#include <tfpp/impl/project/refactor/refactor.ipp>
 #endif

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/diagnostic.hpp>
 #include <tfpp/load.hpp>
+#include <tfpp/save.hpp>
+#include <tfpp/write_hcl.hpp>
 
 #include <string>
 #include <string_view>
@@ -65,5 +68,5 @@ struct RewriteHeader {
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/rewrite.ipp>
+#include <tfpp/impl/files/rewrite/rewrite.ipp>
 #endif

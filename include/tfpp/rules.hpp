@@ -46,7 +46,7 @@ struct Rule {
   RuleStage stage = RuleStage::check;
 
   /// Returns the path of the rule's documentation, relative to the root of tfpp's repository.
-  [[nodiscard]] std::string page() const { return detail::joined({"docs/rules/", id, ".md"}); }
+  [[nodiscard]] std::string page() const;
 
   friend constexpr bool operator==(const Rule& a, const Rule& b) noexcept { return a.id == b.id; }
 };
@@ -55,14 +55,14 @@ struct Rule {
 namespace rules {
 #define TFPP_RULE(name, id, stage, level, summary) \
   inline constexpr Rule name{id, summary, RuleLevel::level, RuleStage::stage};
-#include <tfpp/rules.def>
+#include <tfpp/impl/language/diagnostic/rules.def>
 #undef TFPP_RULE
 }  // namespace rules
 
 /// All built-in rules, sorted by stage and then by id.
 inline constexpr Rule all_rules[] = {
 #define TFPP_RULE(name, id, stage, level, summary) rules::name,
-#include <tfpp/rules.def>
+#include <tfpp/impl/language/diagnostic/rules.def>
 #undef TFPP_RULE
 };
 
@@ -81,4 +81,8 @@ inline constexpr Rule all_rules[] = {
 
 #ifdef TFPP_API_0_1
 #include <tfpp/compat/rules.hpp>
+#endif
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/language/diagnostic/rules.ipp>
 #endif

@@ -14,6 +14,7 @@
 #include <tfpp/base/path_text.hpp>
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/document.hpp>
+#include <tfpp/grammar/built_ins.hpp>
 #include <tfpp/schema/built_in.hpp>
 #include <tfpp/schema/schemas.hpp>
 
@@ -117,5 +118,5 @@ struct SchemaHeader {
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/schema.ipp>
+#include <tfpp/impl/files/schema/schema.ipp>
 #endif

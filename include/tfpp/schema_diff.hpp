@@ -5,7 +5,6 @@
 #include <tfpp/schema.hpp>
 #include <tfpp/schema/change.hpp>
 
-#include <algorithm>
 #include <cstddef>
 #include <string>
 #include <utility>
@@ -44,17 +43,10 @@ class SchemaDifference {
   }
 
   /// Returns whether any change can make a valid configuration invalid.
-  [[nodiscard]] bool has_breaking_changes() const noexcept {
-    return std::any_of(begin(), end(),
-                       [](const SchemaChange& change) { return change.is_breaking; });
-  }
+  [[nodiscard]] bool has_breaking_changes() const noexcept;
 
   /// Returns one line for each change, or `no changes`.
-  [[nodiscard]] std::string text() const {
-    std::string out;
-    for (const SchemaChange& change : changes_) (out += change.text()) += '\n';
-    return empty() ? "no changes" : out;
-  }
+  [[nodiscard]] std::string text() const;
 
   /// Prints `text()`.
   template <detail::TextStream Stream>
@@ -79,5 +71,5 @@ class SchemaDifference {
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/schema_diff.ipp>
+#include <tfpp/impl/files/schema/schema_diff.ipp>
 #endif

@@ -48,5 +48,5 @@ struct SourceMapHeader {  // See base/included.hpp.
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/source_map.ipp>
+#include <tfpp/impl/files/places/source_map.ipp>
 #endif

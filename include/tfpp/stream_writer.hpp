@@ -1,18 +1,14 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/base/exchange.hpp>
 #include <tfpp/body.hpp>
 #include <tfpp/document.hpp>
-#include <tfpp/write/json_writer.hpp>
+#include <tfpp/grammar/built_ins.hpp>
+#include <tfpp/impl/base/text_stream.hpp>
 
 #include <concepts>
 #include <cstddef>
-#include <cstdint>
-#include <string>
-#include <string_view>
 #include <utility>
-#include <vector>
 
 /// Writes very large configurations without building a `Document` first.
 namespace tfpp {
@@ -20,50 +16,21 @@ inline namespace v1 {
 
 namespace detail {
 
-/// A set of names that stores only a 64-bit hash of each. With ten million names, the chance of any
-/// false duplicate is a few in a million.
-class NameHashes {
+class BlockStream;
+
+/// Owns a `BlockStream`, whose definition only the library needs.
+class BlockStreamHandle {
  public:
-  /// Inserts a name and returns whether it was new. Takes amortized constant time.
-  bool insert(std::string_view name) {
-    if (count_ >= slots_.size() / 4 * 3) grow();
-    const std::uint64_t hash = hash_of(name);
-    if (!put(hash)) return false;
-    ++count_;
-    return true;
-  }
-  void clear() {
-    if (count_ != 0) *this = NameHashes();
-  }
+  BlockStreamHandle(ChunkWriter write, const WriteOptions& options);
+  BlockStreamHandle(const BlockStreamHandle&) = delete;
+  BlockStreamHandle& operator=(const BlockStreamHandle&) = delete;
+  ~BlockStreamHandle();
+
+  void add(const BodyStore& block);
+  void finish();
 
  private:
-  /// Never returns 0, which marks an empty slot.
-  static std::uint64_t hash_of(std::string_view name) noexcept {
-    std::uint64_t hash = 0xCBF29CE484222325U;
-    for (const char c : name) hash = (hash ^ static_cast<unsigned char>(c)) * 0x100000001B3U;
-    hash ^= hash >> 32U;
-    hash *= 0x9E3779B97F4A7C15U;
-    hash ^= hash >> 29U;
-    return hash == 0 ? 1 : hash;
-  }
-  bool put(std::uint64_t hash) noexcept {
-    std::size_t at = hash & (slots_.size() - 1);
-    for (; slots_[at] != 0; at = (at + 1) & (slots_.size() - 1)) {
-      if (slots_[at] == hash) return false;
-    }
-    slots_[at] = hash;
-    return true;
-  }
-  void grow() {
-    PlainArray<std::uint64_t> old(slots_.empty() ? 16 : slots_.size() * 2, 0);
-    swap_values(old, slots_);
-    for (const std::uint64_t hash : old) {
-      if (hash != 0) put(hash);
-    }
-  }
-
-  PlainArray<std::uint64_t> slots_{};
-  std::size_t count_ = 0;
+  BlockStream* stream_;
 };
 
 }  // namespace detail
@@ -88,11 +55,8 @@ class StreamWriter {
   /// @param write Receives the text in chunks, as `write(const char* data, std::size_t size)`.
   /// @throws Error for `Form::general`.
   explicit StreamWriter(Write write, const WriteOptions& options = {})
-      : write_(std::move(write)), out_(write_), writer_(out_, options), schemas_(options.schemas) {
-    if (options.form == Form::general)
-      throw Error("a StreamWriter cannot write Form::general; use write_chunks");
-    writer_.open('{');
-  }
+      : write_(std::move(write)), stream_(write_, options) {}
+
   StreamWriter(const StreamWriter&) = delete;
   StreamWriter& operator=(const StreamWriter&) = delete;
   ~StreamWriter() = default;
@@ -102,174 +66,22 @@ class StreamWriter {
   ///   already written, or if `to_json` would reject the block.
   template <detail::AnyBlock B>
   StreamWriter& add(const B& added) {
-    using namespace detail;
-    const BodyStore& block = added;
-    start(block.describe());
-    const grammar::BlockType& row = top_level_row(FileKind::configuration, block);
-    current_.truncate(0);
-    append_top_level(current_, block, row);
-    if (schemas_.get() != nullptr) conform_current(block);
-    const Node node = read_node(current_.data());
-    const bool by_label = row.ordered && node.aux != 0;
-    const bool repeats = by_label || row.uniqueness != grammar::Uniqueness::labels;
-    const bool follows = enter(block, by_label ? 1U : 1U + node.aux, repeats);
-    if (by_label) {
-      if (!follows) writer_.open('[');
-      writer_.next(!follows);
-      writer_.write_labeled(current_.data());
-    } else if (follows) {
-      add_to_array();
-    } else if (repeats) {
-      // The next block determines whether this one is written alone or in an array.
-      waiting_.swap(current_);
-      is_waiting_ = true;
-    } else {
-      writer_.write_one(current_.data());
-    }
-    failed_at_.clear();
+    stream_.add(added);
     return *this;
   }
 
   /// Closes all open brackets and flushes the buffer. The destructor does not do this for you.
   /// @throws Error if an earlier call failed, or if the last block cannot be written.
-  void finish() {
-    start("the end");
-    leave(0);
-    writer_.close('}', any_);
-    writer_.finish();
-    out_.flush();
-    failed_at_.clear();
-  }
+  void finish() { stream_.finish(); }
 
  private:
-  /// Marks the stream as failed at `step`. The caller clears the mark when the step succeeds.
-  void start(std::string step) {
-    if (!failed_at_.empty()) {
-      detail::fail({"the stream already failed at ", failed_at_, "; its output is incomplete"});
-    }
-    failed_at_ = std::move(step);
-  }
-
-  /// A type or label on the path to the current block.
-  struct Level {
-    std::string key;
-    /// Whether this is the innermost level of a block type that may repeat.
-    bool holds_blocks = false;
-    bool any = false;
-  };
-
-  /// Writes a block that has the same type and labels as the previous one.
-  /// Conforms a block to its schema. Only the `terraform` blocks written so far select providers.
-  template <class B>
-  void conform_current(const B& block) {
-    if (&block.row() == &grammar::terraform_block) {
-      settings_.add(block);
-      return;
-    }
-    schemas_.with(Document(settings_).add(block), [this](const Document& conformed) {
-      const std::size_t at = conformed.tree().entries()[settings_.size()].block;
-      current_.truncate(0);
-      current_.append(conformed.tape().at(at), conformed.tape().size() - at);
-    });
-  }
-
-  void add_to_array() {
-    if (is_waiting_) {
-      writer_.open('[');
-      writer_.next(true);
-      writer_.write_element(waiting_.data());
-      is_waiting_ = false;
-    }
-    writer_.next(false);
-    writer_.write_element(current_.data());
-  }
-
-  /// Closes and opens levels to reach the position of `block`. Returns whether the previous block
-  /// had the same type and labels.
-  bool enter(const detail::BodyStore& block, std::size_t length, bool repeats) {
-    using namespace detail;
-    const char* key = type_of_block(current_.data());
-    std::size_t common = 0;
-    while (common < length && common < levels_.size() && levels_[common].key == text_of(key)) {
-      key = after_value(key);
-      ++common;
-    }
-    const bool under_block = common != 0 && levels_[common - 1].holds_blocks;
-    if ((common == length) != under_block && common != 0 && (under_block || repeats)) {
-      detail::fail({block.describe(), " (", detail::to_text(block.where()),
-                    "): all blocks of one type in a file must have the same number of labels, "
-                    "because JSON nests them by label"});
-    }
-    if (common == length && repeats) return true;
-    // Block names only have to be unique within one group.
-    if (common + 1 != length || common != levels_.size()) names_.clear();
-    leave(common);
-    for (std::size_t i = common; i < length; ++i, key = after_value(key)) {
-      const bool last = i + 1 == length;
-      if (last && !repeats && !names_.insert(text_of(key))) {
-        detail::fail({block.describe(), " (", detail::to_text(block.where()),
-                      "): a block with this name was already written; it must be unique within a "
-                      "module"});
-      }
-      if (!last || repeats) {
-        levels_.push_back({std::string(text_of(key)), last, false});
-        remember_group(block);
-      }
-      bool& any = i == 0 ? any_ : levels_[i - 1].any;
-      writer_.next(!any);
-      any = true;
-      writer_.key(key);
-      if (!last) writer_.open('{');
-    }
-    return false;
-  }
-
-  /// Records the current group, and throws if it was opened before. Memory stays small because
-  /// there are only as many groups as block and resource types.
-  void remember_group(const detail::BodyStore& block) {
-    std::string path;
-    for (const Level& level : levels_) path.append(level.key).push_back('\0');
-    for (const Group& group : groups_) {
-      if (group.path != path) continue;
-      detail::fail({block.describe(), " (", detail::to_text(block.where()), "): the group \"",
-                    levels_.back().key,
-                    "\" is already closed; add all blocks of a group consecutively"});
-    }
-    groups_.push_back({std::move(path)});
-  }
-
-  void leave(std::size_t depth) {
-    for (; levels_.size() > depth; levels_.pop_back()) {
-      if (!levels_.back().holds_blocks) {
-        writer_.close('}', true);
-      } else if (is_waiting_) {
-        writer_.write_one(waiting_.data());
-        is_waiting_ = false;
-      } else {
-        writer_.close(']', true);
-      }
-    }
-  }
-
-  /// A nested type, so that its vector is compiled only in programs that use the writer.
-  struct Group {
-    std::string path;
-  };
-
   Write write_;
-  detail::ChunkOutput<Write> out_;
-  detail::JsonWriter writer_;
-  SchemasOption schemas_;
-  Document settings_{};
-  detail::Tape current_{};
-  detail::Tape waiting_{};
-  std::vector<Level> levels_{};
-  std::vector<Group> groups_{};
-  detail::NameHashes names_{};
-  std::string failed_at_{};
-  bool is_waiting_ = false;
-  bool any_ = false;
+  detail::BlockStreamHandle stream_;
 };
 
 }  // namespace v1
 }  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/document/write/stream_writer.ipp>
+#endif

@@ -20,7 +20,7 @@
 
 #include <tfpp/access.hpp>
 #include <tfpp/blocks/variable.hpp>
-#include <tfpp/structs/struct_reader.hpp>
+#include <tfpp/impl/meaning/structs/struct_reader.hpp>
 #include <tfpp/variable_values.hpp>
 
 #include <source_location>

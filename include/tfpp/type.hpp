@@ -5,9 +5,9 @@
 
 #include <tfpp/expr/known_type.hpp>
 #include <tfpp/expr/native.hpp>
-#include <tfpp/expr/native_printer.hpp>
 #include <tfpp/expr/operators.hpp>
-#include <tfpp/syntax/type_printer.hpp>
+#include <tfpp/expr/value_view.hpp>
+#include <tfpp/grammar/type_keywords.hpp>
 
 #include <concepts>
 #include <cstddef>
@@ -25,10 +25,13 @@ class Type;
 
 namespace detail {
 
-template <class Tree>
-Type to_type(const Tree& tree);
-template <class Tree = SyntaxTree>
+Type to_type(const SyntaxTree& tree);
+/// Returns the type `text` with all object attributes sorted by name.
 text::ShortText sorted_type(std::string_view text);
+
+/// Returns whether two types are the same but for the order of their attributes.
+bool same_type(std::string_view a, std::string_view b);
+
 Type nested_type(std::string_view head, std::string_view inner, std::string_view tail);
 
 }  // namespace detail
@@ -43,15 +46,7 @@ class Type : public detail::Printable {
  public:
   /// Converts a compile-time type, such as `types::string`.
   /// @throws Error if `known` is not valid as a constraint, such as `types::any_object`.
-  Type(const KnownType& known)  // NOLINT(google-explicit-constructor)
-      : text_(known.text()) {
-    KnownType inner = known;
-    while (inner.text().ends_with(')')) inner = inner.element();
-    if (inner.word() > types::Word::any)
-      detail::fail(
-          {"`", known.text(),
-           "` is valid only for Ref, not as a type constraint; use types::object or types::tuple"});
-  }
+  Type(const KnownType& known);  // NOLINT(google-explicit-constructor)
 
   /// Rejects a string at compile time. Use `type("...")` to parse a string.
   template <detail::TextLike T>
@@ -69,20 +64,13 @@ class Type : public detail::Printable {
   ///     type("object({a=bool, b=any})") == type("object({b=any, a=bool})")   // true
   template <std::same_as<Type> T>
   friend bool operator==(const T& a, const Type& b) {
-    if (a.text() == b.text()) return true;
-    return a.text().size() == b.text().size() && a.has_attributes() &&
-           detail::sorted_type<>(a.text()).view() == detail::sorted_type<>(b.text()).view();
+    return detail::same_type(a.text(), b.text());
   }
   /// Returns a hash that is consistent with `==`. `std::hash<Type>` calls this function.
-  template <class Tree = SyntaxTree>
-  [[nodiscard]] std::size_t hash() const {
-    const std::hash<std::string_view> hash;
-    return has_attributes() ? hash(detail::sorted_type<Tree>(text()).view()) : hash(text());
-  }
+  [[nodiscard]] std::size_t hash() const;
 
  private:
-  template <class Tree>
-  friend Type detail::to_type(const Tree& tree);
+  friend Type detail::to_type(const SyntaxTree& tree);
   friend Type detail::nested_type(std::string_view head, std::string_view inner,
                                   std::string_view tail);
   Type() = default;
@@ -116,8 +104,6 @@ class ParsedType {
   std::vector<SyntaxProblem> problems_;
 };
 
-// The functions that parse types are templates, so that they are compiled only where they are used.
-
 /// Parses a type constraint as Terraform does. Errors in the source are returned, not thrown.
 /// Brackets may be nested up to 255 levels deep.
 ///
@@ -127,15 +113,7 @@ class ParsedType {
 /// The literal parts of an optional attribute's default are checked against the attribute's type.
 /// Parts that need evaluation, such as `1 + "a"`, are left for Terraform to check.
 /// @throws Error if `native` is 1 GiB or longer.
-template <class Tree = SyntaxTree>
-[[nodiscard]] ParsedType parse_type(std::string_view native) {
-  const ParsedSyntax parsed = parse_expression(native);
-  std::vector<SyntaxProblem> problems = parsed.problems();
-  const Tree& tree = parsed.tree();
-  if (problems.empty()) detail::TypeChecker<Tree>(tree, native, problems).check();
-  if (!problems.empty()) return {types::any, std::move(problems)};
-  return {detail::to_type(tree), {}};
-}
+[[nodiscard]] ParsedType parse_type(std::string_view native);
 
 /// Creates a type constraint from Terraform's syntax. The result is in canonical form: on one line
 /// and without comments.
@@ -143,72 +121,15 @@ template <class Tree = SyntaxTree>
 ///     type("map(object({n=number}))")   // map(object({ n = number }))
 ///
 /// @throws Error with the line, column and reason of each error in `native`.
-template <class Tree = SyntaxTree>
-[[nodiscard]] Type type(std::string_view native) {
-  const ParsedType parsed = parse_type<Tree>(native);
-  if (!parsed.ok()) detail::fail_syntax("type", native, parsed.problems());
-  return parsed.type();
-}
+[[nodiscard]] Type type(std::string_view native);
 
 namespace detail {
 
 /// Converts a tree that `TypeChecker` has accepted.
-template <class Tree>
-Type to_type(const Tree& tree) {
-  Type out;
-  TypePrinter(out.text_, tree, AttributeOrder::as_written).print();
-  return out;
-}
-
-/// Returns the type `text` with all object attributes sorted by name.
-template <class Tree>
-text::ShortText sorted_type(std::string_view text) {
-  text::ShortText out;
-  const ParsedSyntax parsed = parse_expression(text);
-  const Tree& tree = parsed.tree();
-  TypePrinter(out, tree, AttributeOrder::by_name).print();
-  return out;
-}
-
-/// Returns the maximum nesting depth of brackets and quotes in `native`.
-inline std::size_t nesting(std::string_view native) {
-  Lexer lexer(native, Lexer::Start::expression);
-  std::size_t open = 0;
-  std::size_t deepest = 0;
-  while (true) {
-    switch (lexer.next().type) {
-      case TokenType::end:
-        return deepest;
-      case TokenType::open_parenthesis:
-      case TokenType::open_bracket:
-      case TokenType::open_brace:
-      case TokenType::open_quote:
-      case TokenType::interpolation:
-        if (++open > deepest) deepest = open;
-        break;
-      case TokenType::close_parenthesis:
-      case TokenType::close_bracket:
-      case TokenType::close_brace:
-      case TokenType::close_quote:
-      case TokenType::sequence_end:
-        --open;
-        break;
-      default:
-        break;
-    }
-  }
-}
+Type to_type(const SyntaxTree& tree);
 
 /// Concatenates three canonical fragments into a type. Throws if it is nested too deeply.
-inline Type nested_type(std::string_view head, std::string_view inner, std::string_view tail) {
-  Type out;
-  out.text_ += head;
-  out.text_ += inner;
-  out.text_ += tail;
-  if (nesting(out.text()) >= Parser::max_depth)
-    throw Error("brackets in a type cannot be nested more than 255 levels deep");
-  return out;
-}
+Type nested_type(std::string_view head, std::string_view inner, std::string_view tail);
 
 }  // namespace detail
 
@@ -242,14 +163,7 @@ namespace types {
 ///     types::tuple({types::string, types::number})   // tuple([string, number])
 ///
 /// @throws Error if brackets would be nested more than 255 levels deep.
-[[nodiscard]] inline Type tuple(std::initializer_list<Type> elements) {
-  std::string out = "tuple([";
-  for (const Type& element : elements) {
-    if (!out.ends_with('[')) out += ", ";
-    out += element.text();
-  }
-  return detail::nested_type(out, "])", "");
-}
+[[nodiscard]] Type tuple(std::initializer_list<Type> elements);
 
 /// The type of an object attribute: a plain type, or the result of `types::optional`.
 ///
@@ -282,21 +196,14 @@ struct NamedAttribute {
 ///
 ///     types::object({{"port", types::optional(types::number)}})
 ///     // object({ port = optional(number) })
-[[nodiscard]] inline Attribute optional(const Type& type) {
-  return Attribute(detail::joined({"optional(", type.text(), ")"}));
-}
+[[nodiscard]] Attribute optional(const Type& type);
 
 /// Marks an attribute as optional, with `default_value` as its default. `object` checks the default
 /// against `type`. An expression as the default does not compile.
 ///
 ///     types::object({{"port", types::optional(types::number, 8080)}})
 ///     // object({ port = optional(number, 8080) })
-[[nodiscard]] inline Attribute optional(const Type& type, const LiteralView& default_value) {
-  detail::text::ShortText value;
-  detail::NativePrinter printer(value, Precedence::conditional);
-  printer.print(default_value);
-  return Attribute(detail::joined({"optional(", type.text(), ", ", value.view(), ")"}));
-}
+[[nodiscard]] Attribute optional(const Type& type, const LiteralView& default_value);
 
 /// Returns an object type with the given attributes.
 ///
@@ -305,31 +212,7 @@ struct NamedAttribute {
 ///
 /// @throws Error if a name is repeated or is not an identifier, if a default does not convert to
 /// its attribute's type, or if brackets would be nested more than 255 levels deep.
-template <class Tree = SyntaxTree>
-[[nodiscard]] Type object(std::initializer_list<NamedAttribute> attributes) {
-  std::string out;
-  for (auto at = attributes.begin(); at != attributes.end(); ++at) {
-    if (!detail::text::is_identifier(at->name)) {
-      detail::fail(
-          {"\"", at->name, "\" cannot be an attribute of an object type: it is not an identifier"});
-    }
-    for (auto before = attributes.begin(); before != at; ++before) {
-      if (before->name == at->name)
-        detail::fail({"the object type has two attributes named \"", at->name, "\""});
-    }
-    const std::string member = detail::joined({at->name, " = ", at->attribute.text()});
-    // A leading `for` would start a for expression, and a name in a type cannot be quoted.
-    if (out.starts_with("for =")) {
-      out = detail::joined({member, ", ", out});
-    } else {
-      (out += out.empty() ? "" : ", ") += member;
-    }
-  }
-  if (out.starts_with("for ="))
-    detail::fail(
-        {"Terraform cannot read an object type whose only attribute is \"for\"; rename it"});
-  return type<Tree>(detail::joined({"object({", out, "})"}));
-}
+[[nodiscard]] Type object(std::initializer_list<NamedAttribute> attributes);
 
 }  // namespace types
 }  // namespace v1
@@ -346,3 +229,7 @@ struct std::hash<tfpp::Type> {
     return type.hash();
   }
 };
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/document/expr/type.ipp>
+#endif

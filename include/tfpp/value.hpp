@@ -1,15 +1,16 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/expr/native.hpp>
 #include <tfpp/expr/operators.hpp>
+#include <tfpp/expr/value_view.hpp>
 #include <tfpp/fwd.hpp>
-#include <tfpp/tape/tape_encoder.hpp>
+#include <tfpp/impl/document/tape/tape.hpp>
 
 #include <concepts>
 #include <cstddef>
 #include <cstdint>
 #include <initializer_list>
-#include <string>
 #include <string_view>
 
 /// Owning value types: `Value`, `Literal`, `Object` and `List`.
@@ -23,11 +24,7 @@ enum class ValueKind : std::uint8_t { null, boolean, number, text, expression, l
 
 namespace detail {
 
-inline std::string_view name_of(ValueKind kind) noexcept {
-  constexpr std::string_view names[] = {"null",          "a bool", "a number", "a string",
-                                        "an expression", "a list", "an object"};
-  return names[static_cast<std::size_t>(kind)];
-}
+std::string_view name_of(ValueKind kind) noexcept;
 
 /// Implements `==` for values, bodies and documents. Defined in <tfpp/compare.hpp>.
 template <class T>
@@ -45,15 +42,7 @@ struct RequiredEquality {
 };
 
 /// Returns whether the value at `at` contains an expression, including in object keys.
-inline bool holds_expression(const char* at) noexcept {
-  const Node node = read_node(at);
-  if (node.tag == Tag::expression) return true;
-  if (node.tag != Tag::list && node.tag != Tag::object) return false;
-  for (const char* p = at + sizeof node; p != after_value(at); p = after_value(p)) {
-    if (holds_expression(p)) return true;
-  }
-  return false;
-}
+bool holds_expression(const char* at) noexcept;
 
 /// A single value on its own tape. The common base of `Value`, `Literal`, `Object` and `List`.
 class StoredValue : public Printable {
@@ -74,24 +63,13 @@ class StoredValue : public Printable {
   /// (without quotes for a template). Returns an empty string for other kinds.
   ///
   ///     Value(var("n") + 1).text()  // var.n + 1
-  [[nodiscard]] std::string_view text() const noexcept {
-    const ValueKind k = kind();
-    return k == ValueKind::text || k == ValueKind::number || k == ValueKind::expression
-               ? text_of(node())
-               : "";
-  }
+  [[nodiscard]] std::string_view text() const noexcept;
 
   /// Returns the number of list elements or object members, or 0 for other kinds. Takes linear
   /// time.
   ///
   ///     List{"a", "b"}.size()  // 2
-  [[nodiscard]] std::size_t size() const noexcept {
-    if (kind() != ValueKind::list && kind() != ValueKind::object) return 0;
-    std::size_t nodes = 0;
-    for (const char* p = node() + sizeof(Node); p != after_value(node()); p = after_value(p))
-      ++nodes;
-    return kind() == ValueKind::object ? nodes / 2 : nodes;
-  }
+  [[nodiscard]] std::size_t size() const noexcept;
 
   /// Returns whether two values are equivalent when Terraform reads them as expressions. Requires
   /// <tfpp/compare.hpp>; see `equal` there.
@@ -107,22 +85,16 @@ class StoredValue : public Printable {
     emit_stored(sink, value.node());
   }
   /// Internal. Emits the value at `node`.
-  static void emit_stored(ValueSink& sink, const char* node) {
-    check_not_moved_from(node);
-    if (!sink.stored_node(node)) emit_node(sink, node);
-  }
+  static void emit_stored(ValueSink& sink, const char* node);
 
   /// Internal. Returns the tape node. A moved-from value reads as null and cannot be written.
-  [[nodiscard]] const char* node() const noexcept {
-    return tape_.empty() ? moved_from_node : tape_.data();
-  }
+  [[nodiscard]] const char* node() const noexcept;
 
  protected:
   StoredValue() = default;
 
-  void require(ValueKind expected) const {
-    if (kind() != expected) fail({"expected ", name_of(expected), ", but found ", name_of(kind())});
-  }
+  /// Stores `value`, and throws unless it is of the `expected` kind.
+  void store(const ValueView& value, ValueKind expected);
 
   Tape tape_{};  // NOLINT(misc-non-private-member-variables-in-classes)
 };
@@ -142,9 +114,9 @@ class Value : public detail::StoredValue {
   template <class T>
   requires(!std::derived_from<T, Value>)
       Value(const T& value) {  // NOLINT(google-explicit-constructor)
-    encode(value, detail::EncodeMode::any);
+    encode(value);
   }
-  Value(std::initializer_list<MemberView> members) { encode(members, detail::EncodeMode::any); }
+  Value(std::initializer_list<MemberView> members) { encode(members); }
   /// Gives a clear compile error for braces that do not contain `{key, value}` pairs.
   template <class T = detail::NotAMember>
   Value(std::initializer_list<detail::NotAMember> /*parts*/) {
@@ -153,10 +125,9 @@ class Value : public detail::StoredValue {
 
  private:
   friend Value raw(const ValueView& value);
-  Value(const ValueView& value, detail::EncodeMode mode) { encode(value, mode); }
-  void encode(const ValueView& value, detail::EncodeMode mode) {
-    detail::append_value(tape_, mode, value);
-  }
+  struct Raw {};
+  Value(const ValueView& value, Raw /*mode*/);
+  void encode(const ValueView& value);
 };
 
 /// Returns a value that is written exactly as given: `${` and `%{` in its strings and keys are not
@@ -167,9 +138,7 @@ class Value : public detail::StoredValue {
 /// Use it for templates produced elsewhere. Otherwise prefer `expr` and `tmpl`, which check syntax.
 ///
 /// @throws Error for invalid UTF-8, duplicate keys, NaN or infinity.
-[[nodiscard]] inline Value raw(const ValueView& value) {
-  return Value(value, detail::EncodeMode::raw);
-}
+[[nodiscard]] inline Value raw(const ValueView& value) { return Value(value, Value::Raw()); }
 
 /// Owns a value that contains no expressions. Constructing it from an `Expr` does not compile.
 ///
@@ -192,9 +161,7 @@ class Literal : public detail::StoredValue {
   }
 
  private:
-  void encode(const LiteralView& value) {
-    detail::append_value(tape_, detail::EncodeMode::literal, value);
-  }
+  void encode(const LiteralView& value);
 };
 
 namespace detail {
@@ -218,11 +185,8 @@ class Object : public detail::StoredValue {
  public:
   static constexpr KnownType known_type = types::any_object;
 
-  Object() : Object(std::initializer_list<MemberView>{}) {}
-  Object(std::initializer_list<MemberView> members) {
-    tape_.start_value();
-    detail::append_object(tape_, detail::EncodeMode::any, members);
-  }
+  Object();
+  Object(std::initializer_list<MemberView> members);
   /// Gives a clear compile error for braces that do not contain `{key, value}` pairs.
   template <class T = detail::NotAMember>
   Object(std::initializer_list<detail::NotAMemberOf<Object>> /*parts*/) {
@@ -236,8 +200,7 @@ class Object : public detail::StoredValue {
   /// @throws Error if `members` is not an object.
   template <class T>
   requires(detail::has_members_of_object<T>()) explicit Object(const T& members) {
-    detail::append_value(tape_, detail::EncodeMode::any, ValueView(members));
-    require(ValueKind::object);
+    store(ValueView(members), ValueKind::object);
   }
 
   /// Sets the member `key` to `value`. An existing member keeps its position, and an empty
@@ -246,27 +209,7 @@ class Object : public detail::StoredValue {
   ///     Object{{"a", 1}, {"b", 2}}.set("a", 3)  // {"a": 3, "b": 2}
   ///
   /// @throws Error for any input that `Value` rejects.
-  Object& set(const BasicKey<true>& key, const ValueView& value) TFPP_LIFETIMEBOUND {
-    using namespace detail;
-    if (tape_.empty()) *this = Object();  // it was moved from
-    Tape single;
-    PieceEncoder pieces(single, EncodeMode::any);
-    key.emit(pieces);
-    const std::uint16_t depth = append_value(single, EncodeMode::any, value, 1);
-    const char* added = single.data();
-    const std::size_t added_size = value.is_absent() ? 0 : single.size();
-    const char* end = tape_.at(tape_.size());
-    const char* p = tape_.at(sizeof(Node));
-    while (p != end && !same_text(p, added)) p = after_value(after_value(p));
-    const std::size_t removed =
-        p == end ? 0 : static_cast<std::size_t>(after_value(after_value(p)) - p);
-    tape_.replace(static_cast<std::size_t>(p - tape_.data()), removed, added, added_size);
-    Node node = read_node(tape_.data());
-    node.size = node_size(tape_.size() - sizeof node);
-    if (node.aux < depth + 1) node.aux = static_cast<std::uint16_t>(depth + 1);
-    write_node(tape_.at(0), node);
-    return *this;
-  }
+  Object& set(const BasicKey<true>& key, const ValueView& value) TFPP_LIFETIMEBOUND;
 };
 
 /// A list of values of any types (a tuple, in Terraform's type system). Nested braces create
@@ -291,35 +234,18 @@ class StoredList : public StoredValue {
   ///     List{1, 2}.add("x")  // [1, 2, "x"]
   ///
   /// @throws Error for any input that `Value` rejects. The list is then unchanged.
-  StoredList& add(const ValueView& element) TFPP_LIFETIMEBOUND {
-    if (tape_.empty()) begin();  // it was moved from
-    const std::size_t before = tape_.size();
-    try {
-      const std::uint16_t depth = append_value(tape_, EncodeMode::any, element, 1);
-      const std::uint16_t before_depth = depth_of(tape_.data());
-      const auto after_depth = static_cast<std::uint16_t>(depth + 1);
-      finish_compound(tape_, 0, before_depth < after_depth ? after_depth : before_depth);
-    } catch (...) {
-      tape_.truncate(before);
-      throw;
-    }
-    return *this;
-  }
+  StoredList& add(const ValueView& element) TFPP_LIFETIMEBOUND;
 
  protected:
   StoredList() { begin(); }
-  StoredList(std::initializer_list<ValueView> elements) {
-    tape_.start_value();
-    append_list(tape_, EncodeMode::any, elements);
-  }
+  StoredList(std::initializer_list<ValueView> elements);
   template <class R>
   struct ElementsOf {
     const R& range;
   };
   template <class R>
   explicit StoredList(const ElementsOf<R>& elements) {
-    append_value(tape_, EncodeMode::any, ValueView(elements.range));
-    require(ValueKind::list);
+    store(ValueView(elements.range), ValueKind::list);
   }
 
  private:
@@ -365,3 +291,7 @@ explicit List(List<Nesting>) -> List<Nesting + 1>;
 
 }  // namespace v1
 }  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/document/tape/value.ipp>
+#endif

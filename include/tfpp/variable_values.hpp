@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/edit/values_file.hpp>
+#include <tfpp/impl/meaning/edit/values_file.hpp>
 
 #include <initializer_list>
 #include <utility>
@@ -29,16 +29,7 @@ class VariableValues : public detail::ValuesFile<VariableValues, FileKind::varia
   ///     VariableValues::from(Config{.env = "prod"})  // {"env": "prod"}
   ///
   /// @throws Error if `members` is not an object, or if a name is not an identifier.
-  [[nodiscard]] static VariableValues from(const LiteralView& members) {
-    const Literal stored(members);
-    if (stored.kind() != ValueKind::object)
-      detail::fail(
-          {"VariableValues::from: expected an object, but found ", detail::name_of(stored.kind())});
-    VariableValues values;
-    for (const ObjectMember& member : ValueReader(stored.node(), {}).members())
-      values.set(member.name, member.value);
-    return values;
-  }
+  [[nodiscard]] static VariableValues from(const LiteralView& members);
 
   /// Takes over a loaded file, keeping its text for `Layout::as_loaded`.
   ///
@@ -50,3 +41,7 @@ class VariableValues : public detail::ValuesFile<VariableValues, FileKind::varia
 
 }  // namespace v1
 }  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/meaning/edit/variable_values.ipp>
+#endif

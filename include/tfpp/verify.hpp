@@ -3,7 +3,6 @@
 
 // Verifies that a document survives being written and loaded again.
 
-#include <tfpp/base/output.hpp>
 #include <tfpp/diff.hpp>
 #include <tfpp/load.hpp>
 #include <tfpp/write.hpp>
@@ -36,9 +35,7 @@ class Verification {
   [[nodiscard]] Difference differences() && noexcept { return std::move(differences_); }
 
   /// Returns a readable report of both, or an empty string if there is nothing to report.
-  [[nodiscard]] std::string text() const {
-    return diagnostics_.text() + (differences_.empty() ? std::string() : differences_.text());
-  }
+  [[nodiscard]] std::string text() const;
 
   /// Prints `text()`, or `nothing was lost or changed`.
   template <detail::TextStream Stream>
@@ -66,5 +63,5 @@ class Verification {
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/verify.ipp>
+#include <tfpp/impl/files/load/verify.ipp>
 #endif

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/type.hpp>
 #include <tfpp/write.hpp>
-#include <tfpp/write/hcl_writer.hpp>
 
 #include <string>
 
@@ -15,14 +15,7 @@ inline namespace v1 {
 
 namespace detail {
 
-inline void write_hcl(Output& out, const Document& document, const WriteOptions& options) {
-  // Native syntax has already said what is a block.
-  const bool is_native = DocumentAccess::source(document).syntax == Syntax::native;
-  (is_native ? SchemasOption() : options.schemas).with(document, [&](const Document& written) {
-    if (!write_as_loaded(out, written, options, Syntax::native))
-      HclWriter(options).write_document(written, out);
-  });
-}
+void write_hcl(Output& out, const Document& document, const WriteOptions& options);
 
 /// See base/included.hpp.
 struct HclHeader {
@@ -30,12 +23,7 @@ struct HclHeader {
 };
 
 /// Returns the document in either syntax.
-inline std::string text_in_syntax(const Document& document, const WriteOptions& options,
-                                  Syntax syntax) {
-  StringOutput out(document.tape().size() + 256);
-  (syntax == Syntax::json ? write_json : write_hcl)(out, document, options);
-  return out.take();
-}
+std::string text_in_syntax(const Document& document, const WriteOptions& options, Syntax syntax);
 
 }  // namespace detail
 
@@ -60,3 +48,7 @@ inline std::string text_in_syntax(const Document& document, const WriteOptions& 
 
 }  // namespace v1
 }  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/document/write/write_hcl.ipp>
+#endif

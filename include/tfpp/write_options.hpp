@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/base/included.hpp>
 #include <tfpp/compat/macros.hpp>
 #include <tfpp/error.hpp>
 #include <tfpp/fwd.hpp>
 #include <tfpp/grammar/types.hpp>
+#include <tfpp/impl/base/included.hpp>
 
 #include <cstdint>
 #include <optional>
@@ -65,6 +65,9 @@ struct WriteOptions;
 namespace detail {
 class Output;
 struct LayoutAccess;
+
+/// Writes a document in one syntax or layout.
+using DocumentWriter = void (*)(Output&, const Document&, const WriteOptions&);
 }  // namespace detail
 
 /// The formatting of the text. Use it like an enumeration.
@@ -98,7 +101,7 @@ class Layout {
   explicit constexpr Layout(bool is_compact) noexcept : is_compact_(is_compact) {}
 
   bool is_compact_ = false;
-  void (*rewrite_)(detail::Output&, const Document&, const WriteOptions&) = nullptr;
+  detail::DocumentWriter rewrite_ = nullptr;
 };
 inline constexpr Layout Layout::pretty{false};
 inline constexpr Layout Layout::compact{true};
@@ -163,9 +166,7 @@ class SourceMapOption {
   constexpr SourceMapOption(bool is_on) noexcept : save_(is_on ? &Header::save : nullptr) {}
 
   /// Internal. Writes the source map of a saved file, if this option is on.
-  void save(const Document& document, const std::string& path) const {
-    if (save_ != nullptr) save_(document, path);
-  }
+  void save(const Document& document, const std::string& path) const;
 
  private:
   void (*save_)(const Document&, const std::string&) = nullptr;
@@ -205,3 +206,7 @@ struct SaveOptions {
 
 }  // namespace v1
 }  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/language/grammar/write_options.ipp>
+#endif

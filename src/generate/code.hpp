@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/convert/cpp_names.hpp>
 #include <tfpp/error.hpp>
+#include <tfpp/impl/files/convert/cpp_names.hpp>
 
 #include <algorithm>
 #include <cstddef>

@@ -3,6 +3,7 @@
 
 #include "inputs.hpp"
 #include "providers.hpp"
+#include <tfpp/impl/base/text/version_constraint.hpp>
 
 #include <algorithm>
 #include <cstddef>

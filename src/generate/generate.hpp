@@ -12,7 +12,7 @@
 /// In: provider schemas, or a module. Out: a directory of headers that build on <tfpp/typed.hpp>.
 /// The same input always gives the same bytes.
 ///
-/// @see docs/architecture/typed.md
+/// @see docs/architecture/document.md
 namespace tfpp_generate {
 
 struct Options {

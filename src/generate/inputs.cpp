@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "inputs.hpp"
 
-#include <tfpp/base/read_file.hpp>
 #include <tfpp/blocks/module.hpp>
 #include <tfpp/blocks/terraform.hpp>
+#include <tfpp/impl/base/read_file.hpp>
+#include <tfpp/impl/project/terraform/environment.hpp>
+#include <tfpp/impl/project/terraform/text_output.hpp>
 #include <tfpp/terraform/working_directory.hpp>
 
 #include <boost/json/parse.hpp>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "generate.hpp"
-#include <tfpp/check/module_interface.hpp>
+#include <tfpp/impl/check/module_interface.hpp>
 #include <tfpp/schema.hpp>
 
 #include <string>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "library.hpp"
 
-#include <tfpp/base/read_file.hpp>
+#include <tfpp/impl/base/read_file.hpp>
 
 #include <cstddef>
 #include <fstream>

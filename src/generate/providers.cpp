@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "providers.hpp"
 
-#include <tfpp/base/glob.hpp>
-#include <tfpp/base/similar_names.hpp>
 #include <tfpp/grammar/built_ins.hpp>
+#include <tfpp/impl/base/glob.hpp>
+#include <tfpp/impl/base/similar_names.hpp>
 
 #include <algorithm>
 #include <cstddef>

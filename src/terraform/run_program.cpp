@@ -9,8 +9,18 @@
 
 #include "interrupter.hpp"
 #include "status_keeper.hpp"
+#include <tfpp/impl/project/terraform/program_run.hpp>
 #include <tfpp/terraform/error.hpp>
-#include <tfpp/terraform/program_run.hpp>
+
+// Only programs that run Terraform compile this file, so it also holds the definitions that call
+// it.
+#ifdef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/project/terraform/built_block_locator.ipp>
+#include <tfpp/impl/project/terraform/predicates.ipp>
+#include <tfpp/impl/project/terraform/program.ipp>
+#include <tfpp/impl/project/terraform/project.ipp>
+#include <tfpp/impl/project/terraform/working_directory.ipp>
+#endif
 
 #include <boost/asio/buffer.hpp>
 #include <boost/asio/io_context.hpp>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/base/exchange.hpp>
+#include <tfpp/impl/base/exchange.hpp>
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/scratch_directory.hpp"
-#include <tfpp/base/mapped_file.hpp>
+#include <tfpp/impl/base/mapped_file.hpp>
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/base/opaque.hpp>
+#include <tfpp/impl/base/opaque.hpp>
 
 #include <boost/test/unit_test.hpp>
 

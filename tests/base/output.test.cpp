@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/base/output.hpp>
+#include <tfpp/impl/base/output.hpp>
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/base/plain_array.hpp>
+#include <tfpp/impl/base/plain_array.hpp>
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/base/printable.hpp>
+#include <tfpp/impl/base/printable.hpp>
 #include <tfpp/tfpp.hpp>
 
 #include <boost/test/unit_test.hpp>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/scratch_directory.hpp"
-#include <tfpp/base/read_file.hpp>
+#include <tfpp/impl/base/read_file.hpp>
 #include <tfpp/load.hpp>
 #include <tfpp/plan.hpp>
 #include <tfpp/schema.hpp>

@@ -2,6 +2,7 @@
 // Saving on POSIX systems: modes, links, locks and limits. system.test.cpp has the portable tests.
 #include "support/scratch_directory.hpp"
 #include "support/written.hpp"
+#include <tfpp/impl/base/replacement_file.hpp>
 #include <tfpp/save.hpp>
 #include <tfpp/tfpp.hpp>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/base/similar_names.hpp>
+#include <tfpp/impl/base/similar_names.hpp>
 
 #include <boost/test/unit_test.hpp>
 

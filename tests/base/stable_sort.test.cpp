@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/base/stable_sort.hpp>
+#include <tfpp/impl/base/stable_sort.hpp>
 
 #include <boost/test/unit_test.hpp>
 

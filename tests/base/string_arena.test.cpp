@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/base/string_arena.hpp>
+#include <tfpp/impl/base/string_arena.hpp>
 
 #include <boost/test/unit_test.hpp>
 

@@ -5,9 +5,9 @@
 #include "support/shapes.hpp"
 #include "support/written.hpp"
 #include <tfpp/check.hpp>
-#include <tfpp/check/module/folders.hpp>
 #include <tfpp/compare.hpp>
 #include <tfpp/convert.hpp>
+#include <tfpp/impl/check/module/folders.hpp>
 #include <tfpp/load_directory.hpp>
 #include <tfpp/project.hpp>
 #include <tfpp/rewrite.hpp>

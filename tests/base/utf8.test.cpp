@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/base/utf8.hpp>
+#include <tfpp/impl/base/utf8.hpp>
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #include <tfpp/diff.hpp>
+#include <tfpp/impl/document/tape/tape_encoder.hpp>
 #include <tfpp/load.hpp>
 #include <tfpp/tfpp.hpp>
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
 #include <tfpp/compare.hpp>
-#include <tfpp/compare/canonical_form.hpp>
-#include <tfpp/compare/value_comparison.hpp>
 #include <tfpp/expr/native.hpp>
 #include <tfpp/expr/reference.hpp>
 #include <tfpp/expr/template.hpp>
+#include <tfpp/impl/meaning/compare/canonical_form.hpp>
+#include <tfpp/impl/meaning/compare/value_comparison.hpp>
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #include <tfpp/compare.hpp>
-#include <tfpp/compare/canonical_source.hpp>
+#include <tfpp/impl/meaning/compare/canonical_source.hpp>
 #include <tfpp/tfpp.hpp>
 
 #include <boost/test/unit_test.hpp>

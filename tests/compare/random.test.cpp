@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/hostile_text.hpp"
 #include <tfpp/diff.hpp>
+#include <tfpp/impl/base/output.hpp>
+#include <tfpp/impl/document/tape/list_views.hpp>
 #include <tfpp/tfpp.hpp>
 
 #include <boost/test/unit_test.hpp>

@@ -39,7 +39,7 @@ build_unit() {
 }
 
 build_compiled() {
-  build_unit compiled -DTFPP_SEPARATE_COMPILATION "$build"/libtfpp_{compiled,run_program}.a -lboost_json -pthread
+  build_unit compiled -DTFPP_SEPARATE_COMPILATION "$build"/libtfpp_{run_program,compiled}.a -lboost_json -pthread
 }
 
 # run_programs UNIT NAME...: each must write and print what 0.2 did. The manifest's format may change.

@@ -6,10 +6,10 @@
 #include "support/evaluated.hpp"
 #include "support/random_expression.hpp"
 #include "support/terraform.hpp"
-#include <tfpp/evaluate/type_words.hpp>
 #include <tfpp/expr/native.hpp>
 #include <tfpp/grammar.hpp>
 #include <tfpp/grammar/feature_versions.hpp>
+#include <tfpp/impl/meaning/evaluate/type_words.hpp>
 
 #include <boost/json/serialize.hpp>
 #include <boost/json/string.hpp>

@@ -2,7 +2,7 @@
 // Compares the identifier character ranges with Terraform at every range boundary.
 #include "support/hostile_text.hpp"
 #include "support/terraform.hpp"
-#include <tfpp/text/identifier.hpp>
+#include <tfpp/impl/base/text/identifier.hpp>
 #include <tfpp/tfpp.hpp>
 
 #include <boost/test/unit_test.hpp>

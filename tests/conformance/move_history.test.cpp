@@ -4,9 +4,9 @@
 #include "support/random_refactoring.hpp"
 #include "support/terraform.hpp"
 #include "support/without_settings.hpp"
+#include <tfpp/impl/language/syntax/instance_address.hpp>
 #include <tfpp/load/json_value.hpp>
 #include <tfpp/project.hpp>
-#include <tfpp/syntax/instance_address.hpp>
 #include <tfpp/terraform.hpp>
 
 #include <boost/test/unit_test.hpp>

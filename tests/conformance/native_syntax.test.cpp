@@ -3,6 +3,7 @@
 #include "support/random_document.hpp"
 #include "support/random_module.hpp"
 #include "support/terraform.hpp"
+#include <tfpp/impl/language/hcl/text.hpp>
 #include <tfpp/tfpp.hpp>
 #include <tfpp/write_hcl.hpp>
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #include <tfpp/diagnostic.hpp>
-#include <tfpp/diagnostic/printed_text.hpp>
+#include <tfpp/impl/language/diagnostic/printed_text.hpp>
 
 #include <boost/json/parse.hpp>
 #include <boost/json/value.hpp>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/evaluated.hpp"
-#include <tfpp/evaluate/call_evaluator.hpp>
+#include <tfpp/impl/meaning/evaluate/call_evaluator.hpp>
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/evaluated.hpp"
-#include <tfpp/evaluate/conditional_evaluator.hpp>
+#include <tfpp/impl/meaning/evaluate/conditional_evaluator.hpp>
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/evaluated.hpp"
-#include <tfpp/evaluate/convert.hpp>
-#include <tfpp/evaluate/type_words.hpp>
 #include <tfpp/expr/native.hpp>
+#include <tfpp/impl/meaning/evaluate/convert.hpp>
+#include <tfpp/impl/meaning/evaluate/type_words.hpp>
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/evaluate/function_names.hpp>
+#include <tfpp/impl/meaning/evaluate/function_names.hpp>
 
 #include <boost/test/unit_test.hpp>
 

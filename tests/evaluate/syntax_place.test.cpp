@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/evaluate/syntax_place.hpp>
 #include <tfpp/expr/native.hpp>
+#include <tfpp/impl/meaning/evaluate/syntax_place.hpp>
 
 #include <boost/test/unit_test.hpp>
 

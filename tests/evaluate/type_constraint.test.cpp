@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/evaluated.hpp"
-#include <tfpp/evaluate/convert.hpp>
-#include <tfpp/evaluate/type_constraint.hpp>
+#include <tfpp/impl/meaning/evaluate/convert.hpp>
+#include <tfpp/impl/meaning/evaluate/type_constraint.hpp>
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/evaluate/type_words.hpp>
-#include <tfpp/evaluate/unify.hpp>
 #include <tfpp/expr/native.hpp>
+#include <tfpp/impl/meaning/evaluate/type_words.hpp>
+#include <tfpp/impl/meaning/evaluate/unify.hpp>
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/evaluated.hpp"
 #include <tfpp/access.hpp>
-#include <tfpp/evaluate/value_evaluator.hpp>
+#include <tfpp/impl/meaning/evaluate/value_evaluator.hpp>
 #include <tfpp/load.hpp>
 
 #include <boost/test/unit_test.hpp>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/expr/loop.hpp>
+#include <tfpp/impl/document/expr/loop.hpp>
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/expr/native_printer.hpp>
 #include <tfpp/expr/operators.hpp>
 #include <tfpp/expr/reference.hpp>
 #include <tfpp/expr/template.hpp>
+#include <tfpp/impl/document/expr/native_printer.hpp>
 #include <tfpp/value.hpp>
 
 #include <boost/test/unit_test.hpp>

@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: BSL-1.0
 set(include_dir ${PROJECT_SOURCE_DIR}/include)
 file(GLOB public_headers CONFIGURE_DEPENDS ${include_dir}/tfpp/*.hpp ${include_dir}/tfpp/blocks/*.hpp)
+# It is for one file of a program, and comes first there.
+list(REMOVE_ITEM public_headers ${include_dir}/tfpp/src.hpp)
 
 # The target all_verify_interface_header_sets compiles each public header on its own.
 add_library(tfpp_public_headers INTERFACE)

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/json/repair.hpp>
+#include <tfpp/impl/files/json/repair.hpp>
 
 #include <boost/json/parse.hpp>
 #include <boost/test/unit_test.hpp>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/json/saved_output.hpp>
+#include <tfpp/impl/files/json/saved_output.hpp>
 #include <tfpp/plan.hpp>
 #include <tfpp/schema.hpp>
 

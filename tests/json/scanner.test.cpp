@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/json_texts.hpp"
 #include "support/random_json.hpp"
-#include <tfpp/json/scanner.hpp>
+#include <tfpp/impl/files/json/scanner.hpp>
 
 #include <boost/json/basic_parser_impl.hpp>
 #include <boost/json/parse.hpp>

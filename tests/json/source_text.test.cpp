@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/json/source_text.hpp>
+#include <tfpp/impl/files/json/source_text.hpp>
 
 #include <boost/test/unit_test.hpp>
 

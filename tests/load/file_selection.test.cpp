@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/scratch_directory.hpp"
-#include <tfpp/load/file_selection.hpp>
+#include <tfpp/impl/files/load/file_selection.hpp>
 #include <tfpp/load_directory.hpp>
 #include <tfpp/schema.hpp>
 

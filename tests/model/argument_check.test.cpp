@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/written.hpp"
-#include <tfpp/model/argument_check.hpp>
+#include <tfpp/impl/document/model/argument_check.hpp>
 #include <tfpp/test_file.hpp>
 #include <tfpp/tfpp.hpp>
 

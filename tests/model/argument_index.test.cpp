@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/model/argument_index.hpp>
+#include <tfpp/impl/document/model/argument_index.hpp>
 
 #include <boost/test/unit_test.hpp>
 

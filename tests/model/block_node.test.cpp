@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/written.hpp"
 #include <tfpp/blocks/block.hpp>
-#include <tfpp/model/block_node.hpp>
+#include <tfpp/impl/document/model/block_node.hpp>
 
 #include <boost/test/unit_test.hpp>
 

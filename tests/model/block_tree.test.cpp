@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #include <tfpp/blocks/block.hpp>
-#include <tfpp/model/block_tree.hpp>
+#include <tfpp/impl/document/model/block_tree.hpp>
 
 #include <boost/test/unit_test.hpp>
 

@@ -3,7 +3,8 @@
 #include <tfpp/blocks/block.hpp>
 #include <tfpp/compare.hpp>
 #include <tfpp/expr/reference.hpp>
-#include <tfpp/model/body_store.hpp>
+#include <tfpp/impl/document/model/body_store.hpp>
+#include <tfpp/impl/document/tape/list_views.hpp>
 
 #include <boost/test/unit_test.hpp>
 

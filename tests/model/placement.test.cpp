@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/written.hpp"
 #include <tfpp/blocks/block.hpp>
-#include <tfpp/model/placement.hpp>
+#include <tfpp/impl/document/model/placement.hpp>
 
 #include <boost/test/unit_test.hpp>
 

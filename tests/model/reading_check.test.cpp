@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 // Pins down where the builder and the loader differ on purpose, and checks that they agree
 // elsewhere.
+#include <tfpp/impl/document/model/reading_check.hpp>
 #include <tfpp/load.hpp>
-#include <tfpp/model/reading_check.hpp>
 #include <tfpp/tfpp.hpp>
 
 #include <boost/test/unit_test.hpp>
@@ -96,7 +96,7 @@ BOOST_AUTO_TEST_CASE(the_loader_reports_every_invalid_element) {
 BOOST_AUTO_TEST_CASE(the_table_lists_every_reading_in_order) {
   constexpr grammar::Reading rows[] = {
 #define TFPP_READING(reading, rule, what, cpp_hint, json_hint) grammar::Reading::reading,
-#include <tfpp/grammar/reading_words.def>
+#include <tfpp/impl/language/grammar/reading_words.def>
 #undef TFPP_READING
   };
   std::size_t count = 0;

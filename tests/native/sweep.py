@@ -28,7 +28,7 @@ TERRAFORM = os.environ.get("TFPP_TERRAFORM") or "terraform"
 TERRAFORM = os.path.abspath(TERRAFORM) if os.sep in TERRAFORM else TERRAFORM
 NATIVE = (".tf", ".tfvars", ".tftest.hcl")
 JSON = (".tf.json", ".tfvars.json", ".tftest.json")
-LOAD_RULES = set(re.findall(r'"([\w-]+)",\s+load,', (ROOT / "include/tfpp/rules.def").read_text()))
+LOAD_RULES = set(re.findall(r'"([\w-]+)",\s+load,', (ROOT / "include/tfpp/impl/language/diagnostic/rules.def").read_text()))
 # Terraform stops with these after it has read the files, and before it evaluates anything.
 NOT_INSTALLED = ("Missing required provider", "Missing required provisioner plugin", "Module not installed",
                  "Failed to load plugin schemas")

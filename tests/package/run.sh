@@ -36,8 +36,8 @@ try() {
   fi
 }
 
-# Follows the README. The build must give no warnings and produce only installed files: the command
-# line, its manual page and its completions. Optimizing would take minutes; `.ci/run release` does that.
+# Follows the README. The build must give no warnings and produce only installed files: the
+# libraries and the command line. Optimizing would take minutes; `.ci/run release` does that.
 builds_and_installs() {
   local log=$work/plain.log
   { cmake -S "$source_dir" -B "$work/plain" -DCMAKE_BUILD_TYPE=Release -DCMAKE_CXX_FLAGS_RELEASE=-O0 \
@@ -83,6 +83,7 @@ try_consumers() {
   try 'find_package of the core, no Boost' core_only/run.sh "$work/whole"
   try 'pkg-config' pkg_config/run.sh "$work/whole"
   try 'tfpp::compiled' compiled/run.sh "$work/whole"
+  try 'header-only, <tfpp/src.hpp> and both mixed' modes/run.sh "$work/whole"
   try 'tfpp::terraform' terraform/run.sh "$work/whole"
   try "the README's CMake and pkg-config lines" ../readme/consumers.test.sh "$source_dir/README.md" g++
   try 'add_subdirectory' add_subdirectory/run.sh
@@ -105,8 +106,10 @@ try 'install without a build' install_tfpp "$work/whole"
 try_consumers &
 try 'cmake, build, install' builds_and_installs
 try 'tfpp_generate with find_package and Ninja' generate/run.sh Ninja "$work/command"
+try 'the installed libraries' prebuilt/run.sh "$work/command"
 try 'the Debian package' packs_for_debian
 try 'docs/start.md with that package' ./start.sh "$work/root/usr"
 try 'install of the headers alone' installs_headers_only
+try 'all of <tfpp/src.hpp>' compiled/src_hpp.sh "$work/whole"
 wait $! || failed=1
 exit "$failed"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #include <tfpp/access.hpp>
+#include <tfpp/impl/files/places/document_places.hpp>
 #include <tfpp/load.hpp>
-#include <tfpp/places/document_places.hpp>
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/random_document.hpp"
 #include <tfpp/access.hpp>
+#include <tfpp/impl/files/places/path_finder.hpp>
 #include <tfpp/load.hpp>
-#include <tfpp/places/path_finder.hpp>
 #include <tfpp/tfpp.hpp>
 
 #include <boost/test/unit_test.hpp>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/folder_contents.hpp"
 #include "support/written.hpp"
+#include <tfpp/impl/project/apply_setup.hpp>
 #include <tfpp/project.hpp>
 #include <tfpp/tfpp.hpp>
 

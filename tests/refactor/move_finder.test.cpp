@@ -2,6 +2,7 @@
 #include "support/processor_time.hpp"
 #include "support/scratch_directory.hpp"
 #include "support/written.hpp"
+#include <tfpp/impl/files/schema/module_schemas.hpp>
 #include <tfpp/project.hpp>
 #include <tfpp/refactor.hpp>
 #include <tfpp/tfpp.hpp>

@@ -3,8 +3,8 @@
 // files. TFPP_TEST_ROUNDS multiplies the number of changes; TFPP_TEST_SEED reproduces a run.
 #include "support/edited_text.hpp"
 #include "support/hostile_text.hpp"
-#include <tfpp/base/read_file.hpp>
-#include <tfpp/json/layout.hpp>
+#include <tfpp/impl/base/read_file.hpp>
+#include <tfpp/impl/files/json/layout.hpp>
 #include <tfpp/rewrite.hpp>
 
 #include <boost/json/parse.hpp>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/shapes.hpp"
-#include <tfpp/schema/packed.hpp>
+#include <tfpp/impl/files/schema/packed.hpp>
 #include <tfpp/schema_diff.hpp>
 
 #include <boost/test/unit_test.hpp>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/schema/provider_source.hpp>
+#include <tfpp/impl/files/schema/provider_source.hpp>
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/schema/version.hpp>
+#include <tfpp/impl/files/schema/version.hpp>
 
 #include <boost/test/unit_test.hpp>
 

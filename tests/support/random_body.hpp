@@ -2,10 +2,10 @@
 #pragma once
 
 #include "random_values.hpp"
+#include <tfpp/impl/document/write/variable_default.hpp>
 #include <tfpp/query_file.hpp>
 #include <tfpp/test_file.hpp>
 #include <tfpp/tfpp.hpp>
-#include <tfpp/write/variable_default.hpp>
 
 #include <array>
 #include <cstddef>

@@ -4,8 +4,8 @@
 
 #include "hostile_text.hpp"
 #include "json_tree.hpp"
+#include <tfpp/impl/files/schema/module_schemas.hpp>
 #include <tfpp/schema.hpp>
-#include <tfpp/schema/module_schemas.hpp>
 
 #include <algorithm>
 #include <cstddef>

@@ -3,6 +3,7 @@
 
 #include <tfpp/blocks/output.hpp>
 #include <tfpp/blocks/variable.hpp>
+#include <tfpp/impl/base/output.hpp>
 #include <tfpp/write.hpp>
 
 #include <string>

@@ -5,6 +5,7 @@
 #include "preconditions.hpp"
 #include "process.hpp"
 #include "without_settings.hpp"
+#include <tfpp/impl/project/terraform/json_output.hpp>
 #include <tfpp/terraform/program.hpp>
 #include <tfpp/write_options.hpp>
 

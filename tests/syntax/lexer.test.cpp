@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/syntax/lexer.hpp>
+#include <tfpp/impl/language/syntax/lexer.hpp>
 
 #include <boost/test/unit_test.hpp>
 

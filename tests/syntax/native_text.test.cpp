@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/syntax/native_text.hpp>
+#include <tfpp/impl/language/syntax/native_text.hpp>
 
 #include <boost/test/unit_test.hpp>
 

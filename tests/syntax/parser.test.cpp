@@ -2,7 +2,7 @@
 #include "support/processor_time.hpp"
 #include "support/sanitized.hpp"
 #include "support/syntax.hpp"
-#include <tfpp/syntax/parser.hpp>
+#include <tfpp/impl/language/syntax/parser.hpp>
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/syntax.hpp"
-#include <tfpp/syntax/printer.hpp>
+#include <tfpp/impl/language/syntax/printer.hpp>
 
 #include <boost/test/unit_test.hpp>
 

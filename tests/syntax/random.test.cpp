@@ -3,6 +3,7 @@
 // parse back to the same tree.
 #include "support/random_syntax.hpp"
 #include "support/syntax.hpp"
+#include <tfpp/impl/language/syntax/parser.hpp>
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/tape/piece_encoder.hpp>
+#include <tfpp/impl/document/tape/piece_encoder.hpp>
 
 #include <boost/test/unit_test.hpp>
 

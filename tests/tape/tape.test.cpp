@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/tape/tape.hpp>
+#include <tfpp/impl/document/tape/tape.hpp>
 
 #include <boost/test/unit_test.hpp>
 

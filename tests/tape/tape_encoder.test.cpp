@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #include <tfpp/expr/native.hpp>
-#include <tfpp/expr/native_printer.hpp>
-#include <tfpp/tape/tape_encoder.hpp>
+#include <tfpp/impl/document/expr/native_printer.hpp>
+#include <tfpp/impl/document/tape/tape_encoder.hpp>
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/fake_program.hpp"
 #include "support/scoped_variable.hpp"
-#include <tfpp/terraform/environment.hpp>
+#include <tfpp/impl/project/terraform/environment.hpp>
 #include <tfpp/terraform/predicates.hpp>
 #include <tfpp/terraform/working_directory.hpp>
 

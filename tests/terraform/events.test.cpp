@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/terraform/events.hpp>
+#include <tfpp/impl/project/terraform/events.hpp>
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/terraform/json_output.hpp>
+#include <tfpp/impl/project/terraform/json_output.hpp>
 
 #include <boost/test/unit_test.hpp>
 

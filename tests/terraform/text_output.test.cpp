@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/terraform/text_output.hpp>
+#include <tfpp/impl/project/terraform/text_output.hpp>
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/fake_program.hpp"
+#include <tfpp/impl/project/terraform/command_line.hpp>
+#include <tfpp/impl/project/terraform/verdicts.hpp>
 #include <tfpp/terraform/predicates.hpp>
-#include <tfpp/terraform/verdicts.hpp>
 #include <tfpp/terraform/working_directory.hpp>
 
 #include <boost/test/unit_test.hpp>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/text/bytes16.hpp>
+#include <tfpp/impl/base/text/bytes16.hpp>
 
 #include <boost/test/unit_test.hpp>
 

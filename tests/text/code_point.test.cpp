@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/text/code_point.hpp>
+#include <tfpp/impl/base/text/code_point.hpp>
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/text/encoding.hpp>
+#include <tfpp/impl/base/text/encoding.hpp>
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/hostile_text.hpp"
-#include <tfpp/text/escape.hpp>
+#include <tfpp/impl/base/text/escape.hpp>
 
 #include <boost/json/parse.hpp>
 #include <boost/test/unit_test.hpp>

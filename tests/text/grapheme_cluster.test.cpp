@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/text/grapheme_cluster.hpp>
+#include <tfpp/impl/base/text/grapheme_cluster.hpp>
 
 #include <boost/test/unit_test.hpp>
 

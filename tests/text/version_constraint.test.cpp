@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/terraform.hpp"
-#include <tfpp/text/version_constraint.hpp>
+#include <tfpp/impl/base/text/version_constraint.hpp>
 
 #include <boost/json/serialize.hpp>
 #include <boost/test/unit_test.hpp>

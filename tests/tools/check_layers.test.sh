@@ -13,14 +13,16 @@ header() {
   { printf '#pragma once\n'; printf '#include <%s>\n' "${@:2}"; } >"$root/include/tfpp/$1"
 }
 tidy_tree() {
-  rm -rf "${root:?}/include" && mkdir -p "$root/tools" "$root/docs"
+  rm -rf "${root:?}/include" && mkdir -p "$root"/{tools,docs,src}
   header error.hpp string
   header text/utf8.hpp tfpp/error.hpp string_view
   header tape/tape.hpp tfpp/text/utf8.hpp
   header value.hpp tfpp/tape/tape.hpp vector
-  header load.hpp tfpp/value.hpp tfpp/load.ipp
-  header load.ipp tfpp/load.hpp boost/json/value.hpp sstream
-  printf '%s\n' text tape load >"$root/tools/layers.txt"
+  header load.hpp tfpp/value.hpp tfpp/impl/files/load/load.ipp
+  header impl/files/load/load.ipp tfpp/load.hpp boost/json/value.hpp sstream
+  header src.hpp tfpp/impl/files/load/load.ipp
+  echo '#include <tfpp/impl/files/load/load.ipp>' >"$root/src/load.cpp"
+  printf '%s\n' 'base: base text' 'document: tape' 'files: load' >"$root/tools/layers.txt"
   echo '| values | `tfpp/value.hpp` | `tfpp::core` |' >"$root/docs/headers.md"
 }
 # expect pass|fail WORDS
@@ -35,7 +37,7 @@ expect() {
 }
 
 tidy_tree
-expect pass '6 headers in order'
+expect pass '7 headers in order'
 header text/number.hpp tfpp/tape/tape.hpp
 expect fail 'text/number.hpp:2: <tfpp/tape/tape.hpp> needs the higher layer tfpp/tape'
 header text/tables/ranges.hpp tfpp/value.hpp
@@ -48,6 +50,15 @@ for expensive in iostream regex filesystem iomanip sstream; do
   header text/utf8.hpp string "$expensive"
   expect fail "utf8.hpp:3: tfpp::core must not include <$expensive>"
 done
+header impl/base/array.hpp tfpp/impl/document/tape/node.hpp
+header impl/document/tape/node.hpp string
+expect fail 'array.hpp:2: <tfpp/impl/document/tape/node.hpp> needs the higher layer tfpp/tape'
+header impl/files/tape/node.hpp string
+expect fail 'files/tape/node.hpp: its folder is not listed'
+: >"$root/src/load.cpp"
+expect fail 'load.ipp: exactly one file in src/ must include it, but 0 do'
+header src.hpp string
+expect fail 'load.ipp: <tfpp/src.hpp> must include it'
 header surprise/one.hpp string
 expect fail 'surprise/one.hpp: its folder is not listed'
 rm "$root/include/tfpp/value.hpp"
@@ -59,7 +70,7 @@ header text/other.hpp tfpp/text/utf8.hpp
 expect fail 'form a cycle: tfpp/text/'
 header compat/old.hpp tfpp/text/utf8.hpp tfpp/value.hpp
 header text/utf8.hpp tfpp/compat/old.hpp
-expect pass '7 headers in order'
+expect pass '8 headers in order'
 header compat/old.hpp regex
 header text/utf8.hpp tfpp/compat/old.hpp
 expect fail 'old.hpp:2: tfpp::core must not include <regex>'

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #include <tfpp/access.hpp>
+#include <tfpp/impl/document/view/block_address.hpp>
 #include <tfpp/tfpp.hpp>
-#include <tfpp/view/block_address.hpp>
 
 #include <boost/test/unit_test.hpp>
 

@@ -3,7 +3,7 @@
 #include <tfpp/access.hpp>
 #include <tfpp/check.hpp>
 #include <tfpp/diff.hpp>
-#include <tfpp/view/block_finder.hpp>
+#include <tfpp/impl/document/view/block_finder.hpp>
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/view/path.hpp>
+#include <tfpp/impl/document/view/path.hpp>
 
 #include <boost/test/unit_test.hpp>
 

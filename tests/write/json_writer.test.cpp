@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/processor_time.hpp"
 #include "support/written.hpp"
+#include <tfpp/impl/document/write/json_writer.hpp>
 #include <tfpp/tfpp.hpp>
-#include <tfpp/write/json_writer.hpp>
 
 #include <boost/json/parse.hpp>
 #include <boost/json/serialize.hpp>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "../support/written.hpp"
 #include <tfpp/blocks/variable.hpp>
+#include <tfpp/impl/document/write/variable_default.hpp>
 #include <tfpp/type.hpp>
 #include <tfpp/value.hpp>
-#include <tfpp/write/variable_default.hpp>
 
 #include <boost/test/unit_test.hpp>
 

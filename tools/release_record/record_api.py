@@ -41,7 +41,8 @@ def prelude(include: Path) -> str:
 
 
 def rule_claims(include: Path) -> list[Claim]:
-    rules = re.findall(r'^TFPP_RULE\((\w+),\s*(".*?")', (include / "tfpp/rules.def").read_text(encoding="utf-8"), re.M)
+    table = next(include.rglob("rules.def")).read_text(encoding="utf-8")
+    rules = re.findall(r'^TFPP_RULE\((\w+),\s*(".*?")', table, re.M)
     return [Claim([f"static_assert(tfpp::find_rule({rule}) && tfpp::rules::{name}.id == {rule});"], rule)
             for name, rule in rules]
 

@@ -22,6 +22,10 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_G
 endif()
 target_link_libraries(tfpp_command
   PRIVATE tfpp::compiled tfpp_generator_code tfpp_run_program tfpp_developer_warnings CLI11::CLI11)
+# The library does the work. Optimizing the code that parses options would double the build's time.
+if(CMAKE_CXX_FLAGS_RELEASE MATCHES "-O3")
+  target_compile_options(tfpp_command PRIVATE $<$<CONFIG:Release>:-Og>)
+endif()
 set_target_properties(tfpp_command PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)
 
 # The tool generates its own manual page and completion scripts.

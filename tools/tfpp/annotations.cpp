@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "annotations.hpp"
 
-#include <tfpp/base/printable.hpp>
-#include <tfpp/base/read_file.hpp>
-#include <tfpp/base/utf8.hpp>
+#include <tfpp/impl/base/printable.hpp>
+#include <tfpp/impl/base/read_file.hpp>
+#include <tfpp/impl/base/utf8.hpp>
+#include <tfpp/impl/language/diagnostic/printed_text.hpp>
 
 #include <algorithm>
 #include <cstddef>

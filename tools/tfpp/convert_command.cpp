@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "commands.hpp"
 #include "directories.hpp"
-#include <tfpp/base/printable.hpp>
 #include <tfpp/convert.hpp>
+#include <tfpp/impl/base/printable.hpp>
+#include <tfpp/impl/document/write/block_check.hpp>
 
 #include <filesystem>
 #include <iostream>
 #include <map>
 #include <optional>
 #include <string>
+#include <system_error>
 #include <utility>
 #include <vector>
 

@@ -4,7 +4,7 @@
 #include "files.hpp"
 #include "outcome.hpp"
 #include "terminal.hpp"
-#include <tfpp/base/system.hpp>
+#include <tfpp/impl/base/system.hpp>
 
 #include <algorithm>
 #include <cerrno>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "commands.hpp"
-#include <tfpp/places/secret_excerpts.hpp>
+#include <tfpp/impl/base/text/encoding.hpp>
+#include <tfpp/impl/files/places/secret_excerpts.hpp>
+#include <tfpp/impl/project/terraform/events.hpp>
 #include <tfpp/source_map.hpp>
-#include <tfpp/terraform/events.hpp>
-#include <tfpp/text/encoding.hpp>
 
 #include <cstddef>
 #include <iostream>

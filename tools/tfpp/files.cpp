@@ -3,8 +3,11 @@
 
 #include "outcome.hpp"
 #include "terminal.hpp"
-#include <tfpp/base/read_file.hpp>
-#include <tfpp/base/utf8.hpp>
+#include <tfpp/impl/base/leftovers.hpp>
+#include <tfpp/impl/base/read_file.hpp>
+#include <tfpp/impl/base/replacement_file.hpp>
+#include <tfpp/impl/base/utf8.hpp>
+#include <tfpp/impl/language/hcl/text.hpp>
 #include <tfpp/save.hpp>
 
 #include <unistd.h>

@@ -7,6 +7,7 @@
 #include <iostream>
 #include <string>
 #include <string_view>
+#include <system_error>
 #include <utility>
 
 namespace tfpp_command {
@@ -19,12 +20,13 @@ find_package(tfpp )";
 
 constexpr std::string_view project_end = R"( REQUIRED)
 add_executable(generate main.cpp)
-target_link_libraries(generate PRIVATE tfpp::core)
+target_link_libraries(generate PRIVATE tfpp::compiled_core)
+target_precompile_headers(generate PRIVATE <tfpp/tfpp.hpp>)
 
-# tfpp::compiled builds the loader and the checks once, instead of in every test file.
 find_package(Boost REQUIRED CONFIG COMPONENTS unit_test_framework)
 add_executable(tests configuration.test.cpp)
 target_link_libraries(tests PRIVATE tfpp::compiled Boost::unit_test_framework)
+target_precompile_headers(tests PRIVATE <tfpp/testing.hpp> <tfpp/tfpp.hpp>)
 enable_testing()
 add_test(NAME tests COMMAND tests)
 )";

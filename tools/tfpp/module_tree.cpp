@@ -2,8 +2,8 @@
 #include "module_tree.hpp"
 
 #include "directories.hpp"
-#include <tfpp/check/module/computed_sources.hpp>
-#include <tfpp/check/module/folders.hpp>
+#include <tfpp/impl/check/module/computed_sources.hpp>
+#include <tfpp/impl/check/module/folders.hpp>
 #include <tfpp/load_directory.hpp>
 
 #include <cstddef>

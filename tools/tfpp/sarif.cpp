@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "sarif.hpp"
 
+#include <tfpp/impl/language/diagnostic/printed_text.hpp>
 #include <tfpp/rules.hpp>
 #include <tfpp/version.hpp>
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "commands.hpp"
-#include <tfpp/base/glob.hpp>
-#include <tfpp/base/similar_names.hpp>
+#include <tfpp/impl/base/glob.hpp>
+#include <tfpp/impl/base/similar_names.hpp>
+#include <tfpp/impl/base/text/encoding.hpp>
 #include <tfpp/schema_diff.hpp>
 #include <tfpp/terraform/working_directory.hpp>
-#include <tfpp/text/encoding.hpp>
 
 #include <algorithm>
 #include <cstddef>

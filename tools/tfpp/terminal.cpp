@@ -2,6 +2,7 @@
 #include "terminal.hpp"
 
 #include <tfpp/error.hpp>
+#include <tfpp/impl/language/diagnostic/printed_text.hpp>
 
 #include <unistd.h>
 

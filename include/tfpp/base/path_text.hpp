@@ -3,7 +3,6 @@
 
 #include <string>
 #include <string_view>
-#include <utility>
 
 namespace tfpp {
 inline namespace v1 {
@@ -14,9 +13,9 @@ inline namespace v1 {
 class PathText : public std::string {
  public:
   // NOLINTBEGIN(google-explicit-constructor): implicit conversion is the purpose of this type.
-  PathText(std::string text) noexcept : std::string(std::move(text)) {}
-  PathText(std::string_view text) : std::string(text) {}
-  PathText(const char* text) : std::string(text) {}
+  PathText(std::string text) noexcept;
+  PathText(std::string_view text);
+  PathText(const char* text);
   template <class Path>
   requires requires(const Path& path) { path.generic_u8string(); }
   PathText(const Path& path) {
@@ -33,3 +32,7 @@ class PathText : public std::string {
 
 }  // namespace v1
 }  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/base/path_text.ipp>
+#endif

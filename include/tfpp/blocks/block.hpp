@@ -16,7 +16,7 @@
 ///
 /// A version in parentheses, such as "(Terraform 1.10)", is the first release with that feature.
 ///
-/// @see docs/architecture/blocks.md
+/// @see docs/architecture/document.md
 namespace tfpp {
 inline namespace v1 {
 
@@ -40,16 +40,12 @@ class Block : public FluentBody<Block> {
   }
 
  private:
-  static const grammar::BlockType& row_of(std::string_view type) {
-    for (const grammar::BlockType* file :
-         {&grammar::module_file, &grammar::test_file, &grammar::mock_file, &grammar::query_file}) {
-      if (const grammar::BlockType* row = grammar::find_block(*file, type)) return *row;
-    }
-    if (!detail::text::is_identifier(type))
-      detail::fail({"\"", type, "\" is not a valid block type; expected an identifier"});
-    return grammar::provider_nested_block;
-  }
+  static const grammar::BlockType& row_of(std::string_view type);
 };
 
 }  // namespace v1
 }  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/document/blocks/block.ipp>
+#endif

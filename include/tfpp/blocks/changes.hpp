@@ -5,7 +5,6 @@
 #include <tfpp/blocks/provisioner.hpp>
 
 #include <source_location>
-#include <string_view>
 
 /// Blocks that change how existing objects are managed: `moved`, `removed` and `import`.
 namespace tfpp {
@@ -23,11 +22,7 @@ class Moved : public FluentBody<Moved> {
   /// strings. Instance keys must be constant.
   /// @throws Error if `from` or `to` is not an address.
   Moved(const ValueView& from, const ValueView& to,
-        const std::source_location& where = std::source_location::current())
-      : FluentBody(grammar::moved_block, "moved", {}, where) {
-    set("from", from, detail::no_location);
-    set("to", to, detail::no_location);
-  }
+        const std::source_location& where = std::source_location::current());
 };
 
 /// A `removed` block, which makes Terraform stop managing an object (Terraform and OpenTofu 1.7).
@@ -40,24 +35,13 @@ class Removed : public FluentBody<Removed> {
   /// @param from The address of a resource or module.
   /// @throws Error if `from` is not an address or has an instance key.
   explicit Removed(const ValueView& from,
-                   const std::source_location& where = std::source_location::current())
-      : FluentBody(grammar::removed_block, "removed", {}, where) {
-    set("from", from, detail::no_location);
-    const std::string_view address = detail::text_of(find_value("from"));
-    if (detail::traversal_shape(address).indexes != 0) {
-      detail::fail({detail::describe_with_place(tape().data()), ", from: ", address,
-                    " has an instance key; expected a whole resource or module"});
-    }
-  }
+                   const std::source_location& where = std::source_location::current());
 
   /// Sets whether the object is destroyed (the default) or only removed from the state.
   ///
   ///     .destroy(false)  // "lifecycle": {"destroy": false}
   Removed& destroy(bool on, const std::source_location& where = std::source_location::current())
-      TFPP_LIFETIMEBOUND {
-    edit_block("lifecycle", where, [&](BodyStore& body) { body.set("destroy", on); });
-    return *this;
-  }
+      TFPP_LIFETIMEBOUND;
 
   /// Adds a provisioner that runs before the object is destroyed. It must use `When::destroy`
   /// (Terraform 1.9, OpenTofu 1.10).
@@ -126,3 +110,7 @@ class Import : public FluentBody<Import>, public WithProvider<Import> {
 
 }  // namespace v1
 }  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/document/blocks/changes.ipp>
+#endif

@@ -39,11 +39,12 @@ class Check : public FluentBody<Check> {
   ///     // "assert": {"condition": "${local.status == 200}", "error_message": "Site is down."}
   Check& assert_(const ValueView& condition, const ValueView& error_message,
                  const std::source_location& where = std::source_location::current())
-      TFPP_LIFETIMEBOUND {
-    add_block("assert", {}, {{"condition", condition}, {"error_message", error_message}}, where);
-    return *this;
-  }
+      TFPP_LIFETIMEBOUND;
 };
 
 }  // namespace v1
 }  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/document/blocks/check.ipp>
+#endif

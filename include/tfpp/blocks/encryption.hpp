@@ -72,20 +72,14 @@ class EncryptionTarget {
   /// Sets whether OpenTofu rejects methods that do not encrypt. Allowed only in `state` and `plan`.
   ///
   ///     .enforced(true)  // "enforced": true
-  EncryptionTarget& enforced(bool on) TFPP_LIFETIMEBOUND {
-    body_.set("enforced", on);
-    return *this;
-  }
+  EncryptionTarget& enforced(bool on) TFPP_LIFETIMEBOUND;
 
   /// Adds the settings to try if decryption fails, for example during a key rotation.
   ///
   ///     .fallback(EncryptionTarget(aes))  // "fallback": {"method": "method.aes_gcm.main"}
   EncryptionTarget& fallback(const EncryptionTarget& other,
                              const std::source_location& where = std::source_location::current())
-      TFPP_LIFETIMEBOUND {
-    body_.block("fallback", other.body(), where);
-    return *this;
-  }
+      TFPP_LIFETIMEBOUND;
   /// Returns the settings as a block body.
   [[nodiscard]] const Body& body() const noexcept { return body_; }
 
@@ -153,14 +147,12 @@ class Encryption : public FluentBody<Encryption> {
   /// @throws Error if remote states are already configured.
   Encryption& remote_states(
       const EncryptionTarget& defaults, std::initializer_list<NamedEncryptionTarget> others = {},
-      const std::source_location& where = std::source_location::current()) TFPP_LIFETIMEBOUND {
-    Body body;
-    body.block("default", defaults.body(), where);
-    for (const NamedEncryptionTarget& other : others)
-      body.block("remote_state_data_source", {other.data_source}, other.target.body(), where);
-    return block("remote_state_data_sources", body, where);
-  }
+      const std::source_location& where = std::source_location::current()) TFPP_LIFETIMEBOUND;
 };
 
 }  // namespace v1
 }  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/document/blocks/encryption.ipp>
+#endif

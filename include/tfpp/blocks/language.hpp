@@ -27,10 +27,7 @@ class Language : public FluentBody<Language> {
   ///     .compatible_with("~> 1.12")  // "compatible_with": {"opentofu": "~> 1.12"}
   Language& compatible_with(std::string_view opentofu_versions,
                             const std::source_location& where = std::source_location::current())
-      TFPP_LIFETIMEBOUND {
-    add_block("compatible_with", {}, {{"opentofu", opentofu_versions}}, where);
-    return *this;
-  }
+      TFPP_LIFETIMEBOUND;
 
   /// Selects the language edition.
   ///
@@ -42,3 +39,7 @@ class Language : public FluentBody<Language> {
 
 }  // namespace v1
 }  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/document/blocks/language.ipp>
+#endif

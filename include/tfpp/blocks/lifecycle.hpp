@@ -91,10 +91,7 @@ class ActionTrigger : public FluentBody<ActionTrigger> {
   /// Sets the response to a failed action. The default is `halt` (Terraform 1.16).
   ///
   ///     .on_failure(ActionFailure::continue_)  // "on_failure": "continue"
-  ActionTrigger& on_failure(ActionFailure reaction) TFPP_LIFETIMEBOUND {
-    constexpr std::string_view names[] = {"halt", "taint", "continue"};
-    return set("on_failure", names[static_cast<std::size_t>(reaction)], detail::no_location);
-  }
+  ActionTrigger& on_failure(ActionFailure reaction) TFPP_LIFETIMEBOUND;
 };
 
 /// A `lifecycle` block, which controls how Terraform replaces, protects and validates an object.
@@ -152,9 +149,7 @@ class Lifecycle : public FluentBody<Lifecycle>, public WithPreconditions<Lifecyc
   /// @throws Error if an element is not a traversal.
   Lifecycle& ignore_changes(std::initializer_list<ValueView> attributes,
                             std::source_location where = std::source_location::current())
-      TFPP_LIFETIMEBOUND {
-    return set("ignore_changes", detail::Elements{attributes}, where);
-  }
+      TFPP_LIFETIMEBOUND;
   /// Like the overload above, but takes a C++ range.
   Lifecycle& ignore_changes(const ValueView& attributes,
                             std::source_location where = std::source_location::current())
@@ -195,12 +190,12 @@ class Lifecycle : public FluentBody<Lifecycle>, public WithPreconditions<Lifecyc
   ///     // "postcondition": {"condition": "${self.encrypted}", "error_message": "Not encrypted."}
   Lifecycle& postcondition(const ValueView& condition, const ValueView& error_message,
                            const std::source_location& where = std::source_location::current())
-      TFPP_LIFETIMEBOUND {
-    add_block("postcondition", {}, {{"condition", condition}, {"error_message", error_message}},
-              where);
-    return *this;
-  }
+      TFPP_LIFETIMEBOUND;
 };
 
 }  // namespace v1
 }  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/document/blocks/lifecycle.ipp>
+#endif

@@ -3,6 +3,7 @@
 
 #include <tfpp/body.hpp>
 #include <tfpp/expr/functions.hpp>
+#include <tfpp/impl/language/syntax/traversal.hpp>
 
 #include <initializer_list>
 #include <string>
@@ -19,8 +20,7 @@ class ProviderReference {
  public:
   /// @param local_name The local name of the provider.
   /// @param alias The alias of the configuration, or empty for the default configuration.
-  explicit ProviderReference(std::string_view local_name, std::string_view alias = {})
-      : text_(detail::joined({local_name, alias.empty() ? "" : ".", alias})) {}
+  explicit ProviderReference(std::string_view local_name, std::string_view alias = {});
   /// Returns the reference in native syntax: `aws` or `aws.west`.
   [[nodiscard]] std::string_view text() const noexcept { return text_; }
 
@@ -28,12 +28,7 @@ class ProviderReference {
   /// 1.11 in JSON).
   ///
   ///     ProviderReference("aws", "by_region")[each::key]  // aws.by_region[each.key]
-  [[nodiscard]] ProviderReference operator[](const ValueView& key) const {
-    const Expr instance = detail::reference("provider", {"x"})[key];
-    ProviderReference out = *this;
-    out.text_ += instance.view().text.substr(std::string_view("provider.x").size());
-    return out;
-  }
+  [[nodiscard]] ProviderReference operator[](const ValueView& key) const;
 
  private:
   std::string text_;
@@ -144,3 +139,7 @@ class WithProvider {
 
 }  // namespace v1
 }  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/document/blocks/meta_arguments.ipp>
+#endif

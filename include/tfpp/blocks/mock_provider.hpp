@@ -134,11 +134,7 @@ class MockProvider : public FluentBody<MockProvider>,
   /// Returns a reference to this configuration for use in `Run::providers`.
   ///
   ///     MockProvider("aws").alias("fake").ref()  // aws.fake
-  [[nodiscard]] ProviderReference ref() const {
-    const char* alias = find_value("alias");
-    return ProviderReference(referred_label(0),
-                             alias == nullptr ? std::string_view{} : detail::text_of(alias));
-  }
+  [[nodiscard]] ProviderReference ref() const;
 
   /// Returns a reference to one instance of a configuration that uses `for_each` (OpenTofu).
   ///
@@ -148,3 +144,7 @@ class MockProvider : public FluentBody<MockProvider>,
 
 }  // namespace v1
 }  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/document/blocks/mock_provider.ipp>
+#endif

@@ -59,11 +59,7 @@ class Provider : public FluentBody<Provider> {
   /// Returns a reference to this configuration for use in `provider` and `providers`.
   ///
   ///     west.ref()  // aws.west
-  [[nodiscard]] ProviderReference ref() const {
-    const char* alias = find_value("alias");
-    return ProviderReference(referred_label(0),
-                             alias == nullptr ? std::string_view{} : detail::text_of(alias));
-  }
+  [[nodiscard]] ProviderReference ref() const;
 
   /// Returns a reference to one instance of a configuration that uses `for_each` (OpenTofu).
   ///
@@ -73,3 +69,7 @@ class Provider : public FluentBody<Provider> {
 
 }  // namespace v1
 }  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/document/blocks/provider.ipp>
+#endif

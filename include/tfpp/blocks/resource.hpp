@@ -5,7 +5,6 @@
 #include <tfpp/blocks/meta_arguments.hpp>
 #include <tfpp/blocks/provisioner.hpp>
 
-#include <concepts>
 #include <initializer_list>
 #include <source_location>
 #include <string_view>

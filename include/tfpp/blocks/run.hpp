@@ -63,10 +63,7 @@ class Variables : public FluentBody<Variables> {
  public:
   /// @throws Error if a name is repeated.
   Variables(std::initializer_list<MemberView> values = {},
-            const std::source_location& where = std::source_location::current())
-      : FluentBody(grammar::variables_block, "variables", {}, where) {
-    for (const MemberView& value : values) set_once(value);
-  }
+            const std::source_location& where = std::source_location::current());
 };
 
 /// The planning mode of a run.
@@ -186,12 +183,7 @@ class Run : public FluentBody<Run>, public WithOverrides<Run> {
   /// @throws Error if the run already has a `module` block.
   Run& module(std::string_view source, std::string_view constraint = {},
               const std::source_location& where = std::source_location::current())
-      TFPP_LIFETIMEBOUND {
-    Body body;
-    body.set("source", source);
-    if (!constraint.empty()) body.set("version", constraint);
-    return block("module", body, where);
-  }
+      TFPP_LIFETIMEBOUND;
 
   /// Passes provider configurations from the test file to the module.
   ///
@@ -281,3 +273,7 @@ class Test : public FluentBody<Test> {
 
 }  // namespace v1
 }  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/document/blocks/run.ipp>
+#endif

@@ -100,21 +100,7 @@ class Terraform : public FluentBody<Terraform> {
   /// @throws Error if `local_name` is not a valid provider name or the source is malformed.
   Terraform& required_provider(std::string_view local_name, const RequiredProvider& requirement,
                                const std::source_location& where = std::source_location::current())
-      TFPP_LIFETIMEBOUND {
-    if (!requirement.source.empty() && !detail::text::may_be_provider_source(requirement.source)) {
-      detail::fail({"required provider \"", local_name, "\" (", detail::to_text(where), "): \"",
-                    requirement.source,
-                    "\" is not a valid source; expected [HOST/][NAMESPACE/]TYPE, where the "
-                    "namespace and type contain only letters, digits and dashes"});
-    }
-    Object entry;
-    if (!requirement.source.empty()) entry.set("source", requirement.source);
-    if (!requirement.version.empty()) entry.set("version", requirement.version);
-    if (requirement.configuration_aliases.size() != 0)
-      entry.set("configuration_aliases", requirement.configuration_aliases);
-    edit_block("required_providers", where, [&](BodyStore& body) { body.set(local_name, entry); });
-    return *this;
-  }
+      TFPP_LIFETIMEBOUND;
 
   /// Adds the backend that stores the state. `type` selects the backend, and `arguments` or `body`
   /// holds its settings.
@@ -193,3 +179,7 @@ class Terraform : public FluentBody<Terraform> {
 
 }  // namespace v1
 }  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/document/blocks/terraform.ipp>
+#endif

@@ -41,11 +41,7 @@ class Variable : public FluentBody<Variable> {
   /// does not compile. Writing a default that clearly does not fit the type throws `Error`.
   ///
   /// @throws Error if `value` is a `Value`, `Object` or `List` that contains an expression.
-  Variable& default_(const LiteralView& value) TFPP_LIFETIMEBOUND {
-    if (!value.is_absent()) return set("default", Literal(value), detail::no_location);
-    erase("default");
-    return *this;
-  }
+  Variable& default_(const LiteralView& value) TFPP_LIFETIMEBOUND;
   /// Same as `default_`.
   Variable& default_value(const LiteralView& value) TFPP_LIFETIMEBOUND { return default_(value); }
 
@@ -99,11 +95,7 @@ class Variable : public FluentBody<Variable> {
   ///     // "validation": {"condition": "${var.n > 0}", "error_message": "n must be positive."}
   Variable& validation(const ValueView& condition, const ValueView& error_message,
                        const std::source_location& where = std::source_location::current())
-      TFPP_LIFETIMEBOUND {
-    add_block("validation", {}, {{"condition", condition}, {"error_message", error_message}},
-              where);
-    return *this;
-  }
+      TFPP_LIFETIMEBOUND;
 
   /// Returns a reference to this variable.
   ///
@@ -123,3 +115,7 @@ class Variable : public FluentBody<Variable> {
 
 }  // namespace v1
 }  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/document/blocks/variable.ipp>
+#endif

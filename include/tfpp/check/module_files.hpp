@@ -5,10 +5,8 @@
 
 #include <concepts>
 #include <initializer_list>
-#include <ranges>
 #include <string>
 #include <string_view>
-#include <utility>
 #include <vector>
 
 namespace tfpp {
@@ -41,14 +39,11 @@ concept DocumentByName = requires(const T& pair) {
 class ModuleFiles {
  public:
   // NOLINTBEGIN(google-explicit-constructor): this parameter type converts implicitly by design.
-  ModuleFiles(std::initializer_list<const Document*> documents) {
-    for (const Document* document : documents) files_.push_back({{}, document});
-  }
+  ModuleFiles(std::initializer_list<const Document*> documents);
   ModuleFiles(std::initializer_list<ModuleFile> files) : files_(files) {}
   /// Accepts a range of (name, document) pairs, such as a map.
-  template <std::ranges::input_range Files>
-  requires detail::DocumentByName<std::ranges::range_value_t<Files>> ModuleFiles(
-      const Files& files) {
+  template <detail::Range Files>
+  requires detail::DocumentByName<detail::ElementOf<Files>> ModuleFiles(const Files& files) {
     for (const auto& [name, document] : files)
       files_.push_back({std::string(name), &static_cast<const Document&>(document)});
   }
@@ -63,3 +58,7 @@ class ModuleFiles {
 
 }  // namespace v1
 }  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/check/module_files.ipp>
+#endif

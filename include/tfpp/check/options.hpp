@@ -3,23 +3,23 @@
 
 // Options for `check`, including custom rules.
 
-#include <tfpp/check/module/module.hpp>
-#include <tfpp/check/module/report.hpp>
 #include <tfpp/compat/macros.hpp>
 #include <tfpp/rules.hpp>
 #include <tfpp/schema.hpp>
+#include <tfpp/view/walk.hpp>
 
-#include <algorithm>
-#include <cstddef>
 #include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
-#include <utility>
 #include <vector>
 
 namespace tfpp {
 inline namespace v1 {
+
+namespace detail {
+class CheckProblems;
+}  // namespace detail
 
 /// Collects the findings of a custom rule; see `CheckRule`.
 ///
@@ -59,9 +59,7 @@ class RuleReport {
     return position.value.node();
   }
 
-  void add(Severity severity, const char* node, std::string_view summary, std::string_view detail) {
-    problems_.add({rule_, summary, std::string(detail)}, {node}, severity);
-  }
+  void add(Severity severity, const char* node, std::string_view summary, std::string_view detail);
 
   const Document& module_;
   const Rule& rule_;
@@ -104,56 +102,9 @@ struct CheckOptions {
   std::vector<std::string> errors{};
 };
 
-namespace detail {
-
-/// Runs the caller's rules. It owns their `Rule` objects, so it must outlive their findings.
-class CustomRules {
- public:
-  explicit CustomRules(const std::vector<CheckRule>& checks) : checks_(checks) {
-    for (const CheckRule& custom : checks) rules_.push_back({custom.id, "...", RuleLevel::custom});
-  }
-
-  void check(const Document& file, const Document& module, CheckProblems& problems) const {
-    for (std::size_t i = 0; i < checks_.size(); ++i) {
-      RuleReport report(module, rules_[i], problems);
-      checks_[i].check(file, report);
-    }
-  }
-
- private:
-  const std::vector<CheckRule>& checks_;
-  std::vector<Rule> rules_{};
-};
-
-/// @throws Error if the options name an unknown rule.
-inline void check_names(const CheckOptions& options) {
-  const auto check = [&](const std::string& id, std::string_view action) {
-    const auto is_own = [&](const CheckRule& rule) { return rule.id == id; };
-    if (find_rule(id) != nullptr || std::any_of(options.rules.begin(), options.rules.end(), is_own))
-      return;
-    const std::string nearby = CheckedModule::suggestion(id, [](const auto& consider) {
-      for (const Rule& rule : all_rules) consider(rule.id);
-    });
-    fail({"cannot ", action, " unknown rule \"", id, "\".", nearby});
-  };
-  for (const std::string& id : options.disabled) check(id, "disable");
-  for (const std::string& id : options.errors) check(id, "raise the severity of");
-}
-
-/// Applies `options.disabled` and `options.errors` to the diagnostics.
-inline Diagnostics enabled(Diagnostics found, const CheckOptions& options) {
-  if (found.empty()) return found;
-  Diagnostics out;
-  for (Diagnostic diagnostic : found) {
-    if (is_one_of(options.disabled, diagnostic.rule)) continue;
-    // What is too deep to parse still loads, but it cannot pass a check.
-    if (is_one_of(options.errors, diagnostic.rule) || diagnostic.violates(rules::too_deep))
-      diagnostic.severity = Severity::error;
-    out.add(std::move(diagnostic));
-  }
-  return out;
-}
-
-}  // namespace detail
 }  // namespace v1
 }  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/check/options.ipp>
+#endif

@@ -4,6 +4,7 @@
 // The names that <tfpp/tfpp.hpp> had in release 0.1.
 
 #include <tfpp/compat/macros.hpp>
+#include <tfpp/save.hpp>
 #include <tfpp/tfpp.hpp>
 
 namespace tfpp {
@@ -39,7 +40,7 @@ constexpr bool is_refused(const Label& label, std::string_view value, Target tar
 
 // Programs for later releases may use these words themselves.
 #ifdef TFPP_API_0_1
-#include <tfpp/base/similar_names.hpp>
+#include <tfpp/impl/base/similar_names.hpp>
 
 namespace tfpp {
 

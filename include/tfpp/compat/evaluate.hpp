@@ -5,6 +5,7 @@
 
 #include <tfpp/compat/macros.hpp>
 #include <tfpp/evaluate.hpp>
+#include <tfpp/evaluate/scope.hpp>
 
 namespace tfpp {
 inline namespace v1 {

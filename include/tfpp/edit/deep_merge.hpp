@@ -2,139 +2,14 @@
 #pragma once
 
 #include <tfpp/access.hpp>
-#include <tfpp/edit/marked_keys.hpp>
-#include <tfpp/edit/merge_call.hpp>
 #include <tfpp/expr/functions.hpp>
-
-#include <cstddef>
-#include <optional>
-#include <string>
-#include <string_view>
 
 /// Defines `FluentBody::merge`.
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Returns whether a value is an expression whose result might be an object.
-inline bool may_yield_object(const ValueReader& value) {
-  if (!value.is_expr() || value.as_expr().view().is_template) return false;
-  const ParsedSyntax parsed = parse_expression(value.as_expr().view().text);
-  if (!parsed.ok()) return true;
-  using enum SyntaxKind;
-  const SyntaxKind kind = parsed.tree().root().kind();
-  return kind == null || kind == reference || kind == postfix || kind == conditional ||
-         kind == call || kind == object || kind == for_object;
-}
-
-inline Value deep_merge(const ValueReader& before, const ValueReader& added);
-
-/// Returns the expression for a member of `object`.
-inline Expr member_of(const Expr& object, const ObjectMember& member) {
-  if (member.key.is_expr()) return object[member.key.as_expr()];
-  const std::string name = member.key.as_string();
-  return text::is_identifier(name) ? object.attr(name) : object[name];
-}
-
-/// Returns what to pass to Terraform's `merge` after `base` for a member. That function is shallow,
-/// so a nested object gets a call of its own.
-inline Value member_over(const Expr& base, const ObjectMember& member) {
-  if (!member.value.is_object()) return member.value.to_value();
-  const Expr own = member_of(base, member);
-  Object inner;
-  for (const ObjectMember& each : member.value.members())
-    set_member(inner, each, member_over(own, each));
-  return fn::merge(fn::try_(own, Object()), inner);
-}
-
-/// Merges the members of `added` into those of `before`.
-/// @param base the expression that the result overrides, or null
-inline Object merged_members(const ValueReader& before, const ValueReader& added,
-                             const Expr* base) {
-  Object merged = before.is_object() ? Object(before) : Object();
-  for (const ObjectMember& member : added.members()) {
-    const std::optional<std::string_view> name = constant_name(member);
-    if (const ObjectMember own = name ? find_member(before, *name) : ObjectMember(); own.key) {
-      set_member(merged, own, deep_merge(own.value, member.value));
-    } else {
-      set_member(merged, member,
-                 base == nullptr ? member.value.to_value() : member_over(*base, member));
-    }
-  }
-  return merged;
-}
-
-/// Returns whether merging `added` should give `base` a name. Each nested object repeats the base,
-/// so without a name the text would double with every merge.
-inline bool needs_name(const Expr& base, const ValueReader& added) {
-  constexpr std::size_t longest_repeated = 200;
-  if (base.view().text.size() <= longest_repeated) return false;
-  for (const ObjectMember& member : added.members())
-    if (member.value.is_object()) return true;
-  return false;
-}
-
-/// Merges an object into an expression. A call of `merge` that ends with an object is extended, so
-/// that merging the same members again changes nothing.
-inline Value merge_into_expression(const Expr& before, const ValueReader& added) {
-  const MergeCall call(before);
-  const bool can_name =
-      added.as_expr().view().text.find(MergeCall::base_name) == std::string_view::npos;
-  if (const std::optional<Expr> body = can_name ? call.named_body() : std::nullopt) {
-    const Value merged = merge_into_expression(*body, added);
-    return call.with_named_body(ValueReader(merged.node(), {}).as_expr());
-  }
-  const auto named = [&] {
-    const Expr name = expr(MergeCall::base_name);
-    return MergeCall::naming(before, fn::merge(name, merged_members({}, added, &name)));
-  };
-  if (const std::optional<Value> last = call.last_object()) {
-    const Expr base = call.without_last();
-    const ValueReader members(last->node(), {});
-    const Value merged = merged_members(members, added, &base);
-    const Expr changed = ValueReader(merged.node(), {}).as_expr();
-    if (changed.view().text == members.as_expr().view().text) return before;
-    const bool repeats_base =
-        changed.view().text.size() > members.as_expr().view().text.size() + base.view().text.size();
-    if (can_name && repeats_base && needs_name(base, added)) return named();
-    if (const std::optional<Expr> extended = call.with_last(changed)) return *extended;
-  }
-  if (can_name && needs_name(before, added)) return named();
-  return call.followed_by(fn::merge(merged_members({}, added, &before)));
-}
-
-/// Merges an expression into an object.
-/// @param added yields an object
-/// @param source the same without `try`, for reading its members
-inline Expr merge_expression(const ValueReader& before, const Expr& added, const Expr& source) {
-  Object nested;
-  bool has_nested = false;
-  for (const ObjectMember& member : before.members()) {
-    if (!member.value.is_object()) continue;
-    const Expr own = member_of(source, member);
-    set_member(nested, member, merge_expression(member.value, fn::try_(own, Object()), own));
-    has_nested = true;
-  }
-  return has_nested ? fn::merge(before.as_expr(), added, nested)
-                    : fn::merge(before.as_expr(), added);
-}
-
-/// Merges two expressions, unless `before` is already the result of that.
-inline Value merge_expressions(const Expr& before, const Expr& added) {
-  const MergeCall call(before);
-  return call.ends_with(added) ? before : call.followed_by(fn::merge(added));
-}
-
-/// Merges two objects, at least one of which is written out. For other values, `added` wins.
-inline Value deep_merge(const ValueReader& before, const ValueReader& added) {
-  if (before.is_object() && added.is_object()) return merged_members(before, added, nullptr);
-  if (before.is_object() && may_yield_object(added))
-    return merge_expression(before, added.as_expr(), added.as_expr());
-  if (!may_yield_object(before)) return added.to_value();
-  if (added.is_object()) return merge_into_expression(before.as_expr(), added);
-  const bool is_merged = added.is_expr() && MergeCall(before.as_expr()).ends_with(added.as_expr());
-  return is_merged ? before.to_value() : added.to_value();
-}
+void merge_into(BodyStore& body, const Name& name, const ValueView& members);
 
 }  // namespace detail
 
@@ -156,26 +31,13 @@ inline Value deep_merge(const ValueReader& before, const ValueReader& added) {
 template <class Derived>
 template <detail::Included>
 Derived& FluentBody<Derived>::merge(const Name& name, const ValueView& members) {
-  if (members.is_absent()) return self();
-  const Value stored(members);
-  const ValueReader added(stored.node(), {});
-  const ValueReader before = BodyStore::get(name.view());
-  for (const ValueReader& side : {before, added}) {
-    if (side.is_null() || side.is_object() || detail::may_yield_object(side)) continue;
-    const bool is_text = side.is_expr() && side.as_expr().view().is_template;
-    if (side.is_expr() && !is_text)
-      detail::fail({describe(), ", ", name.view(), ": cannot merge ",
-                    detail::excerpt(side.as_expr().view().text, 0), "; expected an object"});
-    detail::fail({describe(), ", ", name.view(), ": cannot merge ",
-                  is_text ? "a string" : detail::name_of(side.kind()), "; expected an object"});
-  }
-  if (added.is_null()) return self();
-  const bool are_expressions = before.is_expr() && added.is_expr();
-  BodyStore::set(name, are_expressions
-                           ? detail::merge_expressions(before.as_expr(), added.as_expr())
-                           : detail::deep_merge(before, added));
+  detail::merge_into(*this, name, members);
   return self();
 }
 
 }  // namespace v1
 }  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/meaning/edit/deep_merge.ipp>
+#endif

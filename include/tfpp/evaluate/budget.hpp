@@ -24,14 +24,7 @@ class EvaluationBudget {
   explicit EvaluationBudget(std::size_t steps = default_steps) noexcept : steps_(steps) {}
 
   /// Deducts `steps`. If too few are left, empties the budget and returns false.
-  bool spend(std::size_t steps = 1) noexcept {
-    if (steps > steps_) {
-      steps_ = 0;
-      return false;
-    }
-    steps_ -= steps;
-    return true;
-  }
+  bool spend(std::size_t steps = 1) noexcept;
   /// Internal: the name in release 0.1.
   TFPP_DEPRECATED("is_exhausted") bool is_used_up() const noexcept { return is_exhausted(); }
   /// Returns true if no steps are left.
@@ -43,3 +36,7 @@ class EvaluationBudget {
 
 }  // namespace v1
 }  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/meaning/evaluate/budget.ipp>
+#endif

@@ -3,9 +3,9 @@
 
 #include <tfpp/compat/macros.hpp>
 #include <tfpp/diagnostic/finding.hpp>
-#include <tfpp/evaluate/provider_functions.hpp>
 #include <tfpp/evaluate/value.hpp>
 #include <tfpp/grammar/types.hpp>
+#include <tfpp/impl/meaning/evaluate/provider_functions.hpp>
 #include <tfpp/syntax/tree.hpp>
 
 #include <cstddef>
@@ -63,43 +63,25 @@ class EvaluationScope {
 
   /// Resolves a reference. `reference.text()` is its root name and its children are the steps. Not
   /// called for loop variables.
-  virtual ReferencedValue value_of(const SyntaxNode& reference) {
-    static_cast<void>(reference);
-    return {};
-  }
+  virtual ReferencedValue value_of(const SyntaxNode& reference);
   /// Returns true if the target may have this function although Terraform 1.11 does not.
-  virtual bool may_have_function(std::string_view name) {
-    static_cast<void>(name);
-    return false;
-  }
+  virtual bool may_have_function(std::string_view name);
   /// Returns true if `&&` and `||` may short-circuit, which they do not in Terraform 1.11.
   virtual bool may_short_circuit() { return false; }
   /// Returns false if `required_providers` certainly lacks this local name, so that
   /// `provider::name::function` cannot be called.
-  virtual bool may_have_provider(std::string_view local_name) {
-    static_cast<void>(local_name);
-    return true;
-  }
+  virtual bool may_have_provider(std::string_view local_name);
   /// Looks up a path for `file`, `fileexists` and `templatefile`. The path is relative to
   /// Terraform's working directory.
-  virtual ReferencedFile file_at(std::string_view path) {
-    static_cast<void>(path);
-    return {};
-  }
+  virtual ReferencedFile file_at(std::string_view path);
   /// Returns whether `templatefile` and `templatestring` are allowed. They cannot be nested.
   virtual bool may_render_templates() { return true; }
   /// Returns all functions of the provider with this local name, or null if they are unknown.
-  virtual const detail::ProviderFunctions* functions_of(std::string_view local_name) {
-    static_cast<void>(local_name);
-    return nullptr;
-  }
+  virtual const detail::ProviderFunctions* functions_of(std::string_view local_name);
 
   /// Returns true if a provider's schema defines this object type. Reading a missing attribute of
   /// such an object is a warning even where Terraform may never evaluate it.
-  virtual bool is_provider_object(const EvaluatedType& type) {
-    static_cast<void>(type);
-    return false;
-  }
+  virtual bool is_provider_object(const EvaluatedType& type);
 
   /// Returns the program that evaluates the expression. If it is unknown, an expression is valid
   /// if either program accepts it.
@@ -124,3 +106,7 @@ struct Evaluated {
 
 }  // namespace v1
 }  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/meaning/evaluate/scope.ipp>
+#endif

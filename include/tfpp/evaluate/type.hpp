@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/base/stable_sort.hpp>
-
-#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <memory>
@@ -147,48 +144,8 @@ struct EvaluatedType::Inner {
   std::size_t weight = 1;
   std::size_t depth = 1;
 
-  void count(const EvaluatedType& part) noexcept {
-    has_dynamic = has_dynamic || part.has_dynamic();
-    has_optional = has_optional || (part.inner_ && part.inner_->has_optional);
-    weight += part.weight();
-    depth = std::max(depth, part.depth() + 1);
-  }
+  void count(const EvaluatedType& part) noexcept;
 };
-
-inline EvaluatedType::EvaluatedType(EvaluatedKind kind, Inner inner) : kind_(kind) {
-  for (const EvaluatedType& element : inner.elements) inner.count(element);
-  for (const Attribute& attribute : inner.attributes) {
-    inner.count(attribute.type);
-    inner.has_optional = inner.has_optional || attribute.is_optional;
-    inner.weight += attribute.name.size() / 16;
-  }
-  inner_ = std::make_shared<const Inner>(std::move(inner));
-}
-
-inline EvaluatedType EvaluatedType::collection(EvaluatedKind kind, EvaluatedType element) {
-  Inner inner;
-  inner.elements.push_back(std::move(element));
-  return {kind, std::move(inner)};
-}
-
-inline EvaluatedType EvaluatedType::tuple(std::vector<EvaluatedType> elements) {
-  Inner inner;
-  inner.elements = std::move(elements);
-  return {EvaluatedKind::tuple, std::move(inner)};
-}
-
-inline EvaluatedType EvaluatedType::object(std::vector<Attribute> attributes) {
-  const auto is_before = [](const Attribute& a, const Attribute& b) { return a.name < b.name; };
-  if (!std::is_sorted(attributes.begin(), attributes.end(), is_before))
-    detail::sort_stably(attributes.begin(), attributes.end(), is_before);
-  const auto end =
-      std::unique(attributes.begin(), attributes.end(),
-                  [](const Attribute& a, const Attribute& b) { return a.name == b.name; });
-  attributes.erase(end, attributes.end());
-  Inner inner;
-  inner.attributes = std::move(attributes);
-  return {EvaluatedKind::object, std::move(inner)};
-}
 
 inline const EvaluatedType& EvaluatedType::element() const noexcept {
   return inner_->elements.front();
@@ -200,58 +157,17 @@ inline const std::vector<EvaluatedType::Attribute>& EvaluatedType::attributes() 
   return inner_->attributes;
 }
 
-inline std::size_t EvaluatedType::find(std::string_view name) const noexcept {
-  const std::vector<Attribute>& all = attributes();
-  const auto found =
-      std::lower_bound(all.begin(), all.end(), name,
-                       [](const Attribute& a, std::string_view wanted) { return a.name < wanted; });
-  const bool is_found = found != all.end() && found->name == name;
-  return is_found ? static_cast<std::size_t>(found - all.begin()) : all.size();
-}
-
-inline EvaluatedType EvaluatedType::shared_element() const {
-  if (!inner_ || (elements().empty() && attributes().empty())) return {};
-  const EvaluatedType& first = elements().empty() ? attributes().front().type : element();
-  for (const EvaluatedType& other : elements())
-    if (other != first) return {};
-  for (const Attribute& other : attributes())
-    if (other.type != first) return {};
-  return first;
-}
-
 inline bool EvaluatedType::has_dynamic() const noexcept {
   return inner_ ? inner_->has_dynamic : is_dynamic();
 }
 inline std::size_t EvaluatedType::weight() const noexcept { return inner_ ? inner_->weight : 1; }
 inline std::size_t EvaluatedType::depth() const noexcept { return inner_ ? inner_->depth : 1; }
 
-inline EvaluatedType EvaluatedType::without_optional() const {
-  if (!inner_ || !inner_->has_optional) return *this;
-  Inner inner;
-  for (const EvaluatedType& element : inner_->elements)
-    inner.elements.push_back(element.without_optional());
-  for (const Attribute& attribute : inner_->attributes)
-    inner.attributes.push_back({attribute.name, attribute.type.without_optional(), false});
-  return {kind_, std::move(inner)};
-}
-
-inline std::string EvaluatedType::name_where(Naming naming) const {
-  constexpr std::string_view names[] = {"dynamic", "bool",    "number", "string", "list of ",
-                                        "set of ", "map of ", "tuple",  "object"};
-  const bool is_constraint = naming == Naming::constraint;
-  if (is_dynamic() && is_constraint) return "any type";
-  std::string out(names[static_cast<std::size_t>(kind_)]);
-  if (!is_collection()) return out;
-  if (is_constraint && element().is_dynamic()) return out.append("any single type");
-  return out.append(element().name_where(naming));
-}
-
-inline bool operator==(const EvaluatedType& a, const EvaluatedType& b) noexcept {
-  if (a.kind_ != b.kind_) return false;
-  if (a.inner_ == b.inner_) return true;
-  return a.inner_->weight == b.inner_->weight && a.inner_->elements == b.inner_->elements &&
-         a.inner_->attributes == b.inner_->attributes;
-}
+bool operator==(const EvaluatedType& a, const EvaluatedType& b) noexcept;
 
 }  // namespace v1
 }  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/meaning/evaluate/type.ipp>
+#endif

@@ -4,13 +4,12 @@
 // Function calls by name, and argument expansion. The built-in functions are in functions.hpp.
 
 #include <tfpp/expr/operators.hpp>
+#include <tfpp/expr/value_view.hpp>
 
 #include <concepts>
 #include <cstddef>
 #include <initializer_list>
-#include <string>
 #include <string_view>
-#include <utility>
 
 namespace tfpp {
 inline namespace v1 {
@@ -50,23 +49,8 @@ ValueView argument_view(const T& argument) {
   }
 }
 
-inline Expr call(std::string_view name, std::initializer_list<const ValueView*> fixed,
-                 const ValueView* more = nullptr, std::size_t more_count = 0,
-                 bool expands = false) {
-  Expr result = ExprWriter::start(Precedence::primary);
-  text::ShortText& out = ExprWriter::text(result);
-  out += name;
-  out += '(';
-  const std::size_t start = out.size();
-  const auto append = [&](const ValueView& argument) {
-    if (out.size() > start) out += ", ";
-    append_operand(out, argument, Precedence::conditional);
-  };
-  for (const ValueView* argument : fixed) append(*argument);
-  for (std::size_t i = 0; i < more_count; ++i) append(more[i]);
-  out += std::string_view(expands ? "...)" : ")");
-  return result;
-}
+Expr call(std::string_view name, std::initializer_list<const ValueView*> fixed,
+          const ValueView* more = nullptr, std::size_t more_count = 0, bool expands = false);
 
 template <class... More>
 Expr call_variadic(std::string_view name, std::initializer_list<const ValueView*> fixed,
@@ -77,6 +61,8 @@ Expr call_variadic(std::string_view name, std::initializer_list<const ValueView*
   const ValueView views[] = {argument_view(more)..., ValueView(nullptr)};
   return call(name, fixed, views, sizeof...(More), expands);
 }
+
+void check_function_name(std::string_view name);
 
 }  // namespace detail
 
@@ -89,18 +75,13 @@ Expr call_variadic(std::string_view name, std::initializer_list<const ValueView*
 /// @see https://developer.hashicorp.com/terraform/language/expressions/function-calls
 template <class... Arguments>
 [[nodiscard]] Expr call(std::string_view name, const Arguments&... arguments) {
-  for (std::string_view rest = name;;) {
-    const std::size_t end = rest.find("::");
-    if (!detail::text::is_identifier(rest.substr(0, end))) {
-      detail::fail(
-          {"\"", name,
-           "\" is not a valid function name; expected an identifier, or identifiers joined by ::"});
-    }
-    if (end == std::string_view::npos) break;
-    rest.remove_prefix(end + 2);
-  }
+  detail::check_function_name(name);
   return detail::call_variadic(name, {}, arguments...);
 }
 
 }  // namespace v1
 }  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/document/expr/call.ipp>
+#endif

@@ -4,8 +4,8 @@
 // Structural equality and hashing of expressions.
 // See https://developer.hashicorp.com/terraform/language/expressions
 
-#include <tfpp/base/plain_array.hpp>
 #include <tfpp/expr/visit.hpp>
+#include <tfpp/impl/base/plain_array.hpp>
 
 #include <cstddef>
 #include <cstdint>
@@ -21,28 +21,7 @@ namespace detail {
 /// point at position 3. `-0` equals `0`.
 class SignificantDigits {
  public:
-  explicit SignificantDigits(std::string_view number) : is_negative_(number.starts_with('-')) {
-    if (is_negative_) number.remove_prefix(1);
-    const std::size_t mantissa_size = number.find_first_of("eE");
-    const std::string_view mantissa = number.substr(0, mantissa_size);
-    if (mantissa_size != std::string_view::npos)
-      point_ = exponent(number.substr(mantissa_size + 1));
-    bool after_point = false;
-    for (const char c : mantissa) {
-      if (c == '.') {
-        after_point = true;
-        continue;
-      }
-      const bool is_leading_zero = digits_.empty() && c == '0';
-      if (!is_leading_zero) digits_.push_back(c);
-      if (!is_leading_zero && !after_point) ++point_;
-      if (is_leading_zero && after_point) --point_;
-    }
-    while (!digits_.empty() && digits_.back() == '0') digits_.pop_back();
-    if (!digits_.empty()) return;
-    point_ = 0;
-    is_negative_ = false;
-  }
+  explicit SignificantDigits(std::string_view number);
 
   [[nodiscard]] std::string_view digits() const noexcept {
     return {digits_.data(), digits_.size()};
@@ -55,27 +34,12 @@ class SignificantDigits {
 
  private:
   /// Parses an exponent. Saturates far beyond the range of any valid number.
-  static std::int64_t exponent(std::string_view text) noexcept {
-    const bool is_negative = text.starts_with('-');
-    std::int64_t value = 0;
-    for (const char c : text) {
-      if (c >= '0' && c <= '9' && value < 1'000'000'000'000) value = value * 10 + (c - '0');
-    }
-    return is_negative ? -value : value;
-  }
+  static std::int64_t exponent(std::string_view text) noexcept;
 
   PlainArray<char> digits_{};
   std::int64_t point_ = 0;
   bool is_negative_;
 };
-
-/// Returns whether two nodes are equal, ignoring their children.
-inline bool same_node(const SyntaxNode& a, const SyntaxNode& b) {
-  if (a.kind() != b.kind() || a.op() != b.op() || a.flags() != b.flags()) return false;
-  if (a.text() == b.text()) return true;
-  return a.kind() == SyntaxKind::number &&
-         SignificantDigits(a.text()) == SignificantDigits(b.text());
-}
 
 }  // namespace detail
 
@@ -84,32 +48,7 @@ inline bool same_node(const SyntaxNode& a, const SyntaxNode& b) {
 /// recurse.
 ///
 ///     same(parse_expression("1e2").tree(), parse_expression("100").tree())   // true
-[[nodiscard]] inline bool same(const SyntaxTree& a, const SyntaxTree& b) {
-  struct Pair {
-    SyntaxNode::Iterator a;
-    SyntaxNode::Iterator b;
-  };
-  if (!detail::same_node(a.root(), b.root())) return false;
-  detail::PlainArray<Pair> open;
-  open.push_back({a.root().begin(), b.root().begin()});
-  while (!open.empty()) {
-    Pair& at = open.back();
-    const bool a_ends = at.a == a.root().end();
-    const bool b_ends = at.b == b.root().end();
-    if (a_ends != b_ends) return false;
-    if (a_ends) {
-      open.pop_back();
-      continue;
-    }
-    const SyntaxNode node_a = *at.a;
-    const SyntaxNode node_b = *at.b;
-    ++at.a;
-    ++at.b;
-    if (!detail::same_node(node_a, node_b)) return false;
-    if (!node_a.empty() || !node_b.empty()) open.push_back({node_a.begin(), node_b.begin()});
-  }
-  return true;
-}
+[[nodiscard]] bool same(const SyntaxTree& a, const SyntaxTree& b);
 
 /// Returns whether two expressions have the same structure, ignoring formatting. Use this instead
 /// of `==`, which builds a Terraform comparison. Nothing is evaluated.
@@ -118,43 +57,14 @@ inline bool same_node(const SyntaxNode& a, const SyntaxNode& b) {
 ///     same(expr("a + b"), expr("b + a"))       // false
 ///
 /// @throws Error if an expression cannot be parsed; see `syntax`.
-[[nodiscard]] inline bool same(const Expr& a, const Expr& b) {
-  const ExprView view_a = a.view();
-  const ExprView view_b = b.view();
-  if (view_a.is_template == view_b.is_template && view_a.text == view_b.text) return true;
-  return same(syntax(a), syntax(b));
-}
+[[nodiscard]] bool same(const Expr& a, const Expr& b);
 
 /// Returns a hash that is consistent with `same`.
 ///
 ///     hash(expr("1e2")) == hash(expr("100"))   // true
 ///
 /// @throws Error if the expression cannot be parsed; see `syntax`.
-[[nodiscard]] inline std::size_t hash(const Expr& e) {
-  std::uint64_t hash = 0xCBF29CE484222325U;
-  const auto mix = [&](std::uint64_t value) {
-    hash ^= value;
-    hash *= 0x100000001B3U;
-  };
-  const auto mix_text = [&](std::string_view text) {
-    for (const char c : text) mix(static_cast<unsigned char>(c));
-    mix(0x100U);
-  };
-  const SyntaxTree tree = syntax(e);
-  visit(tree.root(), [&](const SyntaxNode& node) {
-    mix(static_cast<std::uint64_t>(node.kind()) << 16U |
-        static_cast<std::uint64_t>(node.op()) << 8U | node.flags());
-    if (node.kind() == SyntaxKind::number) {
-      const detail::SignificantDigits number(node.text());
-      mix_text(number.digits());
-      mix(static_cast<std::uint64_t>(number.point()));
-    } else {
-      mix_text(node.text());
-    }
-    mix(node.empty() ? 0x200U : 0x201U);
-  });
-  return static_cast<std::size_t>(hash);
-}
+[[nodiscard]] std::size_t hash(const Expr& e);
 
 /// A function object that wraps `hash` for unordered containers. Use it with `ExprEqual`.
 ///
@@ -173,3 +83,7 @@ struct ExprEqual {
 
 }  // namespace v1
 }  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/document/expr/compare.ipp>
+#endif

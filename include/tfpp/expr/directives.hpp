@@ -4,8 +4,8 @@
 // The template directives `%{ if }` and `%{ for }`.
 // See https://developer.hashicorp.com/terraform/language/expressions/strings#directives
 
-#include <tfpp/expr/loop.hpp>
 #include <tfpp/expr/template.hpp>
+#include <tfpp/impl/document/expr/loop.hpp>
 
 #include <string_view>
 #include <type_traits>
@@ -33,18 +33,8 @@ inline Expr template_piece(std::string_view text) {
 ///     // "%{ if var.on }yes%{ else }${var.other}%{ endif }"
 ///
 /// @throws Error if `yes` or `no` is null, a list or an object.
-[[nodiscard]] inline Expr template_if(const ValueView& condition, const ValueView& yes,
-                                      const ValueView& no = "") {
-  detail::text::ShortText start("%{ if ");
-  detail::append_operand(start, condition, Precedence::conditional);
-  start += " }";
-  Template out;
-  out.interpolate(Expr::from_template(std::move(start))).interpolate(yes);
-  const Expr otherwise = Template().interpolate(no).expr();
-  if (!otherwise.view().text.empty())
-    out.interpolate(detail::template_piece("%{ else }")).interpolate(otherwise);
-  return std::move(out.interpolate(detail::template_piece("%{ endif }"))).expr();
-}
+[[nodiscard]] Expr template_if(const ValueView& condition, const ValueView& yes,
+                               const ValueView& no = "");
 
 /// Builds a template that renders a body once for each element of `collection`. As in `for_list`,
 /// `lambda` takes `(Expr value)` or `(Expr key, Expr value)`. It returns the body: a string, an
@@ -80,3 +70,7 @@ template <class Lambda>
 
 }  // namespace v1
 }  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/document/expr/directives.ipp>
+#endif

@@ -11,14 +11,13 @@
 //
 // See https://developer.hashicorp.com/terraform/language/expressions
 
-#include <tfpp/base/included.hpp>
 #include <tfpp/expr/known_type.hpp>
 #include <tfpp/fwd.hpp>
-#include <tfpp/syntax/native_text.hpp>
-#include <tfpp/text/short_text.hpp>
+#include <tfpp/impl/base/included.hpp>
+#include <tfpp/impl/base/text/short_text.hpp>
+#include <tfpp/syntax/precedence.hpp>
 
 #include <concepts>
-#include <cstdint>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -80,6 +79,8 @@ consteval void check_arithmetic() {
                 "to build a string, or number(\"1.5\") for a number");
 }
 
+/// Builds a binary operation. Terraform's binary operators are left-associative, so an operand of
+/// equal precedence needs parentheses only on the right.
 Expr binary(const ValueView& left, std::string_view op, const ValueView& right,
             Precedence precedence);
 Expr unary(std::string_view op, const Expr& operand);
@@ -334,12 +335,11 @@ struct ExprWriter {
 /// is meant for display: if you pass it back as a value, it is a literal string.
 ///
 ///     to_native(var("a") + 1)   // var.a + 1
-inline std::string to_native(const Expr& e) {
-  detail::text::ShortText out;
-  detail::append_native(out, e.view().text, e.view().precedence, e.view().is_template,
-                        Precedence::conditional);
-  return std::string(out.view());
-}
+std::string to_native(const Expr& e);
 
 }  // namespace v1
 }  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/document/expr/expr.ipp>
+#endif

@@ -4,8 +4,9 @@
 // `for` expressions, built from C++ lambdas.
 // See https://developer.hashicorp.com/terraform/language/expressions/for
 
-#include <tfpp/expr/loop.hpp>
 #include <tfpp/expr/operators.hpp>
+#include <tfpp/expr/value_view.hpp>
+#include <tfpp/impl/document/expr/loop.hpp>
 
 #include <concepts>
 #include <cstddef>

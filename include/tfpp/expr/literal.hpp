@@ -4,6 +4,7 @@
 // The `_tf` literal: native syntax that is checked at compile time.
 
 #include <tfpp/expr/native.hpp>
+#include <tfpp/impl/language/syntax/parser.hpp>
 
 #include <cstddef>
 #include <string_view>

@@ -7,7 +7,6 @@
 #include <tfpp/expr/operators.hpp>
 
 #include <initializer_list>
-#include <string>
 #include <string_view>
 #include <utility>
 
@@ -16,26 +15,8 @@ inline namespace v1 {
 
 namespace detail {
 
-[[noreturn]] inline void fail_reference_name(std::string_view name) {
-  fail({"\"", name,
-        "\" is not a valid name in a reference: a name must start with a letter or _ and contain "
-        "only letters, digits, _ and -"});
-}
-
 /// Builds the traversal `root.a.b`. Throws unless every step is an identifier.
-inline Expr reference(std::string_view root, std::initializer_list<std::string_view> steps) {
-  Expr result = ExprWriter::start(Precedence::primary);
-  text::ShortText& out = ExprWriter::text(result);
-  if (!root.empty()) out += root;
-  for (const std::string_view step : steps) {
-    if (!text::is_ascii_identifier(step) && !text::is_identifier(step)) fail_reference_name(step);
-    const std::size_t dot = out.empty() ? 0 : 1;
-    char* const to = out.extend(dot + step.size());
-    *to = '.';
-    text::put_text(to + dot, step);
-  }
-  return result;
-}
+Expr reference(std::string_view root, std::initializer_list<std::string_view> steps);
 
 }  // namespace detail
 
@@ -139,3 +120,7 @@ class Iterator {
 
 }  // namespace v1
 }  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/document/expr/reference.ipp>
+#endif

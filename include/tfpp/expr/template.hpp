@@ -4,14 +4,12 @@
 // String templates: `tmpl` for a fixed format, `Template` for parts chosen at run time.
 // See https://developer.hashicorp.com/terraform/language/expressions/strings#string-templates
 
-#include <tfpp/expr/native_printer.hpp>
-#include <tfpp/expr/static_type.hpp>
 #include <tfpp/fwd.hpp>
+#include <tfpp/impl/document/expr/static_type.hpp>
 
 #include <cstddef>
 #include <cstdint>
 #include <source_location>
-#include <string>
 #include <string_view>
 #include <utility>
 
@@ -32,24 +30,10 @@ class Template {
   ///     Template().literal("echo ${HOME}").expr()   // "echo $${HOME}"
   ///
   /// @throws Error if `text` is not valid UTF-8.
-  Template& literal(std::string_view text) TFPP_LIFETIMEBOUND {
-    const std::uint8_t needs = detail::text::scan(text);
-    for (std::size_t at = detail::text::find_bare_return(text); at != std::string_view::npos;
-         at = detail::text::find_bare_return(text)) {
-      add_literal(text.substr(0, at), needs);
-      prepare_for_marker('$');
-      text_ += R"(${"\r"})";
-      text.remove_prefix(at + 1);
-    }
-    add_literal(text, needs);
-    return *this;
-  }
+  Template& literal(std::string_view text) TFPP_LIFETIMEBOUND;
 
   /// Like `literal`, but unchecked: `text` must be ASCII that needs no escaping.
-  Template& plain(std::string_view text) TFPP_LIFETIMEBOUND {
-    text_ += text;
-    return *this;
-  }
+  Template& plain(std::string_view text) TFPP_LIFETIMEBOUND;
 
   /// Appends a value. Strings, numbers and bools become literal text, expressions become `${...}`,
   /// and templates are spliced in.
@@ -58,11 +42,7 @@ class Template {
   ///     // "${var.size}x2"
   ///
   /// @throws Error if `value` is null, a list or an object, which do not convert to a string.
-  Template& interpolate(const ValueView& value) TFPP_LIFETIMEBOUND {
-    Inserter inserter(*this);
-    value.emit(inserter);
-    return *this;
-  }
+  Template& interpolate(const ValueView& value) TFPP_LIFETIMEBOUND;
 
   /// Rejects at compile time a type that is known not to convert to a string.
   template <class T>
@@ -82,23 +62,8 @@ class Template {
     void null() override { reject("null"); }
     void boolean(bool value) override { target_.literal(value ? "true" : "false"); }
     void number(std::string_view digits) override { target_.text_ += digits; }
-    void text(std::string_view value, bool verbatim) override {
-      if (verbatim) {
-        target_.insert_template(value);
-      } else {
-        target_.literal(value);
-      }
-    }
-    void expression(ExprView value) override {
-      if (value.is_template) {
-        target_.insert_template(value.text);
-      } else {
-        target_.prepare_for_marker('$');
-        target_.text_ += "${";
-        target_.text_ += value.text;
-        target_.text_ += '}';
-      }
-    }
+    void text(std::string_view value, bool verbatim) override;
+    void expression(ExprView value) override;
     void begin_list() override { reject("a list"); }
     void begin_object() override { reject("an object"); }
 
@@ -110,42 +75,17 @@ class Template {
     Template& target_;
   };
 
-  void add_literal(std::string_view text, std::uint8_t needs) {
-    // Joining two parts must not create a template marker.
-    if (text.starts_with('{') && ends_with_marker_character()) text_ += text_.back();
-    if ((needs & detail::text::template_escape) == 0) {
-      text_ += text;
-    } else if (text_.empty()) {
-      detail::text::append_template_escaped(text_, text);
-    } else {
-      detail::text::append_marker_escaped(text_, text);
-    }
-  }
+  void add_literal(std::string_view text, std::uint8_t needs);
 
   [[nodiscard]] bool ends_with_marker_character() const noexcept {
     return text_.ends_with('$') || text_.ends_with('%');
   }
 
-  void insert_template(std::string_view text) {
-    if (text.starts_with("${") || text.starts_with("%{")) {
-      prepare_for_marker(text.front());
-    } else if (text.starts_with('{') && ends_with_marker_character()) {
-      text_ += text_.back();
-    }
-    text_ += text;
-  }
+  void insert_template(std::string_view text);
 
   /// Prepares for a marker that starts with `marker`. Trailing copies of that character would
   /// escape it (`$${...}`), so they move into an interpolation of their own: `${"$"}${...}`.
-  void prepare_for_marker(char marker) {
-    const std::size_t kept = detail::text::size_before_marker(text_.view(), marker);
-    if (kept == text_.size()) return;
-    const detail::text::ShortText run(text_.view().substr(kept));
-    text_.truncate(kept);
-    text_ += "${\"";
-    text_ += run.view();
-    text_ += "\"}";
-  }
+  void prepare_for_marker(char marker);
 
   detail::text::ShortText text_{};
 };
@@ -156,6 +96,16 @@ namespace detail {
 void placeholder_count_does_not_match_argument_count();
 void literal_brace_in_template_must_be_doubled();
 
+/// What the compiler has found out about the format of `tmpl`.
+struct ParsedFormat {
+  std::string_view text;
+  std::source_location where;
+  /// A bit for the position of each `{}`, or 0 if the format is too long for that.
+  std::uint64_t placeholders = 0;
+  /// Whether the text between the placeholders needs no escaping.
+  bool is_plain = true;
+};
+
 /// A format string whose `{}` placeholders are counted at compile time.
 template <std::size_t Arguments>
 class TemplateFormat {
@@ -163,17 +113,18 @@ class TemplateFormat {
   template <std::size_t N>
   consteval TemplateFormat(const char (&text)[N],  // NOLINT(google-explicit-constructor)
                            std::source_location where = std::source_location::current())
-      : text_(text, N - 1), where_(where) {
+      : parsed_{{text, N - 1}, where} {
     std::size_t found = 0;
     for (std::size_t i = 0; i + 1 < N; ++i) {
       const auto byte = static_cast<unsigned char>(text[i]);
-      is_plain_ = is_plain_ && byte >= 0x20 && byte < 0x80 && byte != '$' && byte != '%';
+      parsed_.is_plain =
+          parsed_.is_plain && byte >= 0x20 && byte < 0x80 && byte != '$' && byte != '%';
       if (text[i] != '{' && text[i] != '}') continue;
       if (text[i] == '{' && text[i + 1] == '}') {
         ++found;
-        if (N <= 64) placeholders_ |= std::uint64_t{1} << i;
+        if (N <= 64) parsed_.placeholders |= std::uint64_t{1} << i;
       } else if (text[i + 1] == text[i]) {
-        is_plain_ = false;
+        parsed_.is_plain = false;
       } else {
         literal_brace_in_template_must_be_doubled();
       }
@@ -181,90 +132,13 @@ class TemplateFormat {
     }
     if (found != Arguments) placeholder_count_does_not_match_argument_count();
   }
-  [[nodiscard]] std::string_view view() const noexcept { return text_; }
-  /// Returns whether the format is ASCII that needs no escaping.
-  [[nodiscard]] bool is_plain() const noexcept { return is_plain_; }
-  /// Returns one bit for the offset of each placeholder if the format is short and plain, else 0.
-  [[nodiscard]] std::uint64_t placeholders() const noexcept {
-    return is_plain_ ? placeholders_ : 0;
-  }
-  [[nodiscard]] std::source_location where() const noexcept { return where_; }
+  [[nodiscard]] const ParsedFormat& parsed() const noexcept { return parsed_; }
 
  private:
-  std::string_view text_;
-  std::source_location where_;
-  std::uint64_t placeholders_ = 0;
-  bool is_plain_ = true;
+  ParsedFormat parsed_;
 };
 
-[[noreturn, gnu::noinline]] inline void fail_empty_placeholder(std::string_view format,
-                                                               std::size_t number,
-                                                               std::source_location where) {
-  fail({"tmpl (", to_text(where), "): placeholder ", text::NumberText(number).view(), " of \"",
-        format, "\" is an empty optional; provide a fallback with optional.value_or(\"...\")"});
-}
-
-/// The fast path of `fill_template`, for a format without special characters whose arguments are
-/// small integers and expressions other than templates. Returns false for other arguments.
-/// @param placeholders One bit for the offset of each `{}`.
-inline bool fill_simple_template(text::ShortText& out, std::string_view format,
-                                 std::uint64_t placeholders, const ValueView* values,
-                                 std::size_t count) {
-  std::size_t longest = format.size() + 2 * count;
-  for (const ValueView* value = values; value != values + count; ++value) {
-    if (const Expr* e = value->as_expr(); e != nullptr && !e->view().is_template) {
-      longest += e->view().text.size();
-    } else if (const auto* number = value->as_natural(); number == nullptr || *number >= 10'000) {
-      return false;
-    }
-  }
-  // If g++ sees that the format is short, it warns about the code that copies longer texts.
-  const char* characters = format.data();
-  __asm__("" : "+r"(characters));
-  char* const start = out.extend(longest);
-  char* to = start;
-  std::size_t done = 0;
-  for (const ValueView* value = values; placeholders != 0; placeholders &= placeholders - 1) {
-    const auto at = static_cast<std::size_t>(__builtin_ctzll(placeholders));
-    to = text::put_text(to, {characters + done, at - done});
-    done = at + 2;
-    if (const Expr* e = value->as_expr()) {
-      to = text::put_text(text::put_text(text::put_text(to, "${"), e->view().text), "}");
-    } else {
-      to = text::write_small_number(to, static_cast<std::uint32_t>(*value->as_natural()));
-    }
-    ++value;
-  }
-  to = text::put_text(to, {characters + done, format.size() - done});
-  out.truncate(static_cast<std::size_t>(to - start));
-  return true;
-}
-
-[[gnu::noinline]] inline Expr fill_template(std::string_view format, bool is_plain,
-                                            const ValueView* values, std::source_location where) {
-  Template out;
-  std::size_t count = 0;
-  for (std::size_t start = 0; start < format.size();) {
-    std::size_t at = start;
-    while (at < format.size() && format[at] != '{' && format[at] != '}') ++at;
-    const bool placeholder = at < format.size() && format[at] == '{' && format[at + 1] == '}';
-    // A doubled brace contributes one brace to the output.
-    const std::size_t end = at < format.size() && !placeholder ? at + 1 : at;
-    const std::string_view literal = format.substr(start, end - start);
-    if (is_plain) {
-      out.plain(literal);
-    } else if (!literal.empty()) {
-      out.literal(literal);
-    }
-    if (placeholder) {
-      if (values[count].is_absent()) [[unlikely]]
-        fail_empty_placeholder(format, count + 1, where);
-      out.interpolate(values[count++]);
-    }
-    start = at < format.size() ? at + 2 : at;
-  }
-  return std::move(out).expr();
-}
+Expr format_template(const ParsedFormat& format, const ValueView* values, std::size_t count);
 
 }  // namespace detail
 
@@ -283,13 +157,12 @@ template <class... Arguments>
                         const Arguments&... arguments) {
   (detail::check_template_operand<Arguments>(), ...);
   const ValueView values[] = {ValueView(arguments)..., ValueView(nullptr)};
-  Expr result = detail::ExprWriter::start_template();
-  if (format.placeholders() == 0 ||
-      !detail::fill_simple_template(detail::ExprWriter::text(result), format.view(),
-                                    format.placeholders(), values, sizeof...(Arguments)))
-    result = detail::fill_template(format.view(), format.is_plain(), values, format.where());
-  return result;
+  return detail::format_template(format.parsed(), values, sizeof...(Arguments));
 }
 
 }  // namespace v1
 }  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/document/expr/template.ipp>
+#endif

@@ -5,12 +5,11 @@
 
 #include <tfpp/expr/operators.hpp>
 #include <tfpp/expr/reference.hpp>
-#include <tfpp/expr/static_type.hpp>
+#include <tfpp/impl/document/expr/static_type.hpp>
 
 #include <concepts>
 #include <initializer_list>
 #include <string_view>
-#include <type_traits>
 #include <utility>
 
 namespace tfpp {

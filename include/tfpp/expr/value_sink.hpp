@@ -2,7 +2,7 @@
 #pragma once
 
 #include <tfpp/expr/expr.hpp>
-#include <tfpp/text/key_text.hpp>
+#include <tfpp/impl/base/text/key_text.hpp>
 
 #include <string_view>
 
@@ -59,7 +59,7 @@ class ValueSink {
   void key(std::string_view name) { key(name, false); }
   void key(const char* name) { key(std::string_view(name), false); }
   /// Emits anything that converts to a value.
-  inline void value(const ValueView& value);
+  void value(const ValueView& value);
 
  protected:
   ValueSink() = default;

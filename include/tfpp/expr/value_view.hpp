@@ -3,11 +3,10 @@
 
 // `ValueView` and `LiteralView`: the parameter types that accept any C++ value.
 
-#include <tfpp/base/inline.hpp>
 #include <tfpp/base/path_text.hpp>
-#include <tfpp/base/plain_array.hpp>
-#include <tfpp/expr/rejected_value.hpp>
-#include <tfpp/grammar/listed_names.hpp>
+#include <tfpp/impl/base/plain_array.hpp>
+#include <tfpp/impl/document/expr/rejected_value.hpp>
+#include <tfpp/impl/language/grammar/listed_names.hpp>
 
 #include <concepts>
 #include <cstddef>
@@ -17,7 +16,6 @@
 #include <optional>
 #include <string_view>
 #include <type_traits>
-#include <utility>
 
 namespace tfpp {
 inline namespace v1 {
@@ -46,7 +44,7 @@ class BasicKey {
 
   /// Internal. Passes the key to `sink`.
   template <class Sink>
-  TFPP_ALWAYS_INLINE decltype(auto) emit(Sink& sink) const {
+  decltype(auto) emit(Sink& sink) const {
     if (expr_ != nullptr) [[unlikely]]
       return sink.key(expr_->view());
     return sink.key(text_);
@@ -67,6 +65,12 @@ class BasicKey {
 
 template <bool Expressions>
 struct BasicMember;
+
+namespace detail {
+// Unlike `BasicView::emit`, these are no templates, so a user's file does not compile them.
+void emit_view(ValueSink& sink, const ValueView& value);
+void emit_view(ValueSink& sink, const LiteralView& value);
+}  // namespace detail
 
 /// A non-owning parameter type that accepts anything that converts to a Terraform value.
 ///
@@ -148,7 +152,7 @@ class BasicView {
     } else if constexpr (detail::OptionalLike<T> && !detail::EmitsValue<T>) {
       kind_ = value.has_value() ? Kind::other : Kind::absent;
       other_ = {&value, [](ValueSink& sink, const void* p) {
-                  BasicView(**static_cast<const T*>(p)).emit(sink);
+                  detail::emit_view(sink, BasicView(**static_cast<const T*>(p)));
                 }};
     } else if constexpr (Expressions && std::derived_from<T, LiteralView>) {
       kind_ = value.is_absent() ? Kind::absent : Kind::other;
@@ -191,7 +195,7 @@ class BasicView {
   /// Emits the value and returns true if the view directly holds a scalar or an expression.
   /// Otherwise returns false. `Sink` does not need the functions for lists and objects.
   template <class Sink>
-  TFPP_ALWAYS_INLINE bool emit_single(Sink& sink) const {
+  bool emit_single(Sink& sink) const {
     switch (kind_) {
       case Kind::text:
         sink.text(text_, false);
@@ -302,7 +306,7 @@ class BasicView {
                                    (Expressions || !detail::Referable<T>)&&!detail::BlockLike<T>;
 
   static void emit_literal(ValueSink& sink, const void* p) {
-    static_cast<const LiteralView*>(p)->emit(sink);
+    detail::emit_view(sink, *static_cast<const LiteralView*>(p));
   }
 
   template <class T>
@@ -346,7 +350,7 @@ class BasicView {
         sink.end_object();
       } else {
         sink.begin_list();
-        for (const auto* element : sorted) BasicView(*element).emit(sink);
+        for (const auto* element : sorted) detail::emit_view(sink, BasicView(*element));
         sink.end_list();
       }
     } else if constexpr (detail::KeyedRange<T>) {
@@ -356,7 +360,7 @@ class BasicView {
     } else {
       sink.begin_list();
       for (const auto& element : range) {
-        BasicView(element).emit(sink);
+        detail::emit_view(sink, BasicView(element));
       }
       sink.end_list();
     }
@@ -371,7 +375,7 @@ class BasicView {
     } else {
       sink.key(std::string_view(pair.first), false);
     }
-    value.emit(sink);
+    detail::emit_view(sink, value);
   }
 
   Kind kind_;
@@ -400,7 +404,12 @@ using MemberView = BasicMember<true>;
 /// A member without expressions.
 using LiteralMember = BasicMember<false>;
 
-void ValueSink::value(const ValueView& value) { value.emit(*this); }
+namespace detail {
+inline void emit_view(ValueSink& sink, const ValueView& value) { value.emit(sink); }
+inline void emit_view(ValueSink& sink, const LiteralView& value) { value.emit(sink); }
+}  // namespace detail
+
+inline void ValueSink::value(const ValueView& value) { value.emit(*this); }
 
 }  // namespace v1
 }  // namespace tfpp

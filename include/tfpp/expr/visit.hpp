@@ -4,13 +4,11 @@
 // Access to the syntax tree of an expression.
 // See https://github.com/hashicorp/hcl/blob/main/hclsyntax/spec.md
 
-#include <tfpp/base/plain_array.hpp>
 #include <tfpp/expr/native.hpp>
+#include <tfpp/impl/base/plain_array.hpp>
 
 #include <concepts>
 #include <cstdint>
-#include <string_view>
-#include <utility>
 
 namespace tfpp {
 inline namespace v1 {
@@ -21,12 +19,7 @@ inline namespace v1 {
 ///
 /// @throws Error if `e` is nested too deeply for the parser, or was created from invalid syntax by
 /// an unchecked function such as `Expr::from_native`.
-[[nodiscard]] inline SyntaxTree syntax(const Expr& e) {
-  const ExprView view = e.view();
-  ParsedSyntax parsed = view.is_template ? parse_template(view.text) : parse_expression(view.text);
-  if (!parsed.ok()) detail::fail_syntax("expression", view.text, parsed.problems());
-  return std::move(parsed).tree();
-}
+[[nodiscard]] SyntaxTree syntax(const Expr& e);
 
 /// A visitor's choice of how the traversal continues.
 enum class Visit : std::uint8_t {
@@ -73,3 +66,7 @@ void visit(const SyntaxNode& root, Visitor&& visitor) {
 
 }  // namespace v1
 }  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/document/expr/visit.ipp>
+#endif

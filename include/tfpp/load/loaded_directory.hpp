@@ -3,7 +3,6 @@
 
 // The result types of `load_directory`. Include <tfpp/load_directory.hpp> to use them.
 
-#include <tfpp/base/output.hpp>
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/document.hpp>
 

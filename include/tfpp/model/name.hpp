@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/grammar/listed_names.hpp>
-#include <tfpp/text/key_text.hpp>
+#include <tfpp/impl/base/text/key_text.hpp>
+#include <tfpp/impl/language/grammar/listed_names.hpp>
 
 #include <concepts>
 #include <cstddef>

@@ -8,9 +8,9 @@
 #include <concepts>
 #include <cstddef>
 #include <cstdint>
+#include <initializer_list>
 #include <string>
 #include <string_view>
-#include <vector>
 
 /// Predicates about plans. Their expectations apply to the values after the change or, for a
 /// resource that is only destroyed or forgotten, before it. A plan that failed fails every
@@ -37,7 +37,7 @@ enum class Quantifier : std::uint8_t { some, none, all, exactly };
 /// The implementation of the predicates below.
 testing::Verdict judge_changes(const Plan& plan, const testing::ChangeSelector& selector,
                                Quantifier quantifier, std::size_t count,
-                               std::vector<testing::Expectation> expected);
+                               std::initializer_list<testing::Expectation> expected);
 
 }  // namespace detail
 
@@ -57,21 +57,13 @@ namespace testing {
 /// @{
 
 /// Selects the resources that the plan creates.
-[[nodiscard]] inline ChangeSelector creates(std::string_view pattern = "*") {
-  return {ChangeAction::create, std::string(pattern)};
-}
+[[nodiscard]] ChangeSelector creates(std::string_view pattern = "*");
 /// Selects the resources that the plan updates in place.
-[[nodiscard]] inline ChangeSelector updates(std::string_view pattern = "*") {
-  return {ChangeAction::update, std::string(pattern)};
-}
+[[nodiscard]] ChangeSelector updates(std::string_view pattern = "*");
 /// Selects the resources that the plan replaces.
-[[nodiscard]] inline ChangeSelector replaces(std::string_view pattern = "*") {
-  return {ChangeAction::replace, std::string(pattern)};
-}
+[[nodiscard]] ChangeSelector replaces(std::string_view pattern = "*");
 /// Selects the resources that the plan destroys or replaces.
-[[nodiscard]] inline ChangeSelector destroys(std::string_view pattern = "*") {
-  return {ChangeAction::destroy, std::string(pattern)};
-}
+[[nodiscard]] ChangeSelector destroys(std::string_view pattern = "*");
 /// @}
 
 /// Passes if `selector` finds at least one change in `plan` that matches all of `expected`.
@@ -145,3 +137,7 @@ Verdict is_no_op(const Plan& plan);
 }  // namespace testing
 }  // namespace v1
 }  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/project/plan/predicates.ipp>
+#endif

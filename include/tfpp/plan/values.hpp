@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/base/output.hpp>
-#include <tfpp/base/printable.hpp>
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/expr/operators.hpp>
+#include <tfpp/impl/base/printable.hpp>
 #include <tfpp/load/json_value.hpp>
 
 #include <cstddef>
@@ -56,23 +55,13 @@ inline constexpr std::string_view without_schema_member = "tfpp_without_schema";
 inline constexpr std::string_view defaults_member = "tfpp_may_have_defaults";
 
 /// Returns whether a mask such as `after_sensitive` marks any part.
-inline bool marks_any(const ValueReader& mask) {
-  bool any = mask.kind() == ValueKind::boolean && mask.as_bool();
-  for (const ValueReader element : mask) any = any || marks_any(element);
-  for (const ObjectMember& member : mask.members()) any = any || marks_any(member.value);
-  return any;
-}
+bool marks_any(const ValueReader& mask);
 
 /// Names an object in a message: `a.b`, or `a.b (deposed object 1f2e3d4c)`.
-inline std::string object_name(std::string_view address, std::string_view deposed) {
-  return text::printable(deposed.empty() ? std::string(address)
-                                         : joined({address, " (deposed object ", deposed, ")"}));
-}
+std::string object_name(std::string_view address, std::string_view deposed);
 
 /// Returns a summary line followed by the diagnostics.
-inline std::string result_text(std::string_view line, const Diagnostics& diagnostics) {
-  return joined({line, diagnostics.empty() ? "" : "\n", diagnostics.text()});
-}
+std::string result_text(std::string_view line, const Diagnostics& diagnostics);
 
 }  // namespace detail
 
@@ -124,16 +113,7 @@ struct ResourceChange {
 
 namespace detail {
 
-inline std::string line_of(const ResourceChange& change) {
-  std::string out = object_name(change.address, change.deposed);
-  if (!change.previous_address.empty())
-    out += joined({" (was ", text::printable(change.previous_address), ")"});
-  const bool has_action =
-      change.action != ChangeAction::no_op && change.action != ChangeAction::other;
-  if (change.is_import && !has_action) return out += ": import";
-  return out += joined({change.is_import ? ": import and " : ": ", word_of(change.action),
-                        change.forgets_old ? ", and forget the old object" : ""});
-}
+std::string line_of(const ResourceChange& change);
 
 }  // namespace detail
 
@@ -228,12 +208,7 @@ struct State {
   explicit operator bool() const noexcept { return !diagnostics.has_errors(); }
 
   /// Returns the current object at `address`, or null: `state.find("aws_instance.web")`. Linear.
-  [[nodiscard]] const StateResource* find(std::string_view address) const noexcept {
-    for (const StateResource& resource : resources) {
-      if (resource.address == address && resource.deposed.empty()) return &resource;
-    }
-    return nullptr;
-  }
+  [[nodiscard]] const StateResource* find(std::string_view address) const noexcept;
 };
 
 /// Prints the resource addresses and then the outputs, one per line.
@@ -276,39 +251,14 @@ struct Plan {
   explicit operator bool() const noexcept { return ok; }
 
   /// Returns the change of the current object at `address`, or null: `plan.find("a.b")`. Linear.
-  [[nodiscard]] const ResourceChange* find(std::string_view address) const noexcept {
-    for (const ResourceChange& change : changes) {
-      if (change.address == address && change.deposed.empty()) return &change;
-    }
-    return nullptr;
-  }
+  [[nodiscard]] const ResourceChange* find(std::string_view address) const noexcept;
 };
 
 namespace detail {
 
 /// Describes everything that applying the plan does, one line each.
 /// @param has_moves whether to include objects that only move
-inline std::vector<std::string> lines_of(const Plan& plan, bool has_moves) {
-  std::vector<std::string> lines;
-  const auto add = [&](const ResourceChange& change, std::string_view note) {
-    if (change.action != ChangeAction::no_op || change.is_import ||
-        (has_moves && !change.previous_address.empty()))
-      lines.push_back(line_of(change).append(note));
-  };
-  for (const ResourceChange& change : plan.changes) add(change, "");
-  // A refresh-only plan has no changes of its own, and applying it records the drift.
-  if (plan.has_changes && plan.changes.empty()) {
-    for (const ResourceChange& change : plan.drift) add(change, " (outside Terraform)");
-  }
-  for (const std::string& action : plan.invocations)
-    lines.push_back(text::printable(action) + ": invoke");
-  for (const OutputChange& change : plan.outputs) {
-    if (change.action != ChangeAction::no_op)
-      lines.push_back(
-          joined({"output.", text::printable(change.name), ": ", word_of(change.action)}));
-  }
-  return lines;
-}
+std::vector<std::string> lines_of(const Plan& plan, bool has_moves);
 
 }  // namespace detail
 
@@ -328,3 +278,7 @@ Stream& operator<<(Stream& stream, const Plan& plan) {
 
 }  // namespace v1
 }  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/project/plan/values.ipp>
+#endif

@@ -1,13 +1,11 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/base/replacement_file.hpp>
 #include <tfpp/blocks/module.hpp>
 #include <tfpp/blocks/output.hpp>
 #include <tfpp/blocks/terraform.hpp>
 #include <tfpp/identifiers.hpp>
-#include <tfpp/project/copied_files.hpp>
-#include <tfpp/project/paths.hpp>
+#include <tfpp/impl/base/mode_change.hpp>
 #include <tfpp/save.hpp>
 #include <tfpp/test_file.hpp>
 #include <tfpp/variable_values.hpp>
@@ -42,16 +40,36 @@ struct FolderLink {
 
 /// What roots and local modules consist of. File names are relative to `path`.
 struct FolderContent {
-  std::string path{};
-  std::source_location where{};
-  std::map<std::string, Document, std::less<>> documents{};
-  std::map<std::string, FileContent, std::less<>> files{};
-  std::vector<FolderLink> calls{};
+  std::string path;
+  std::source_location where;
+  std::map<std::string, Document, std::less<>> documents;
+  std::map<std::string, FileContent, std::less<>> files;
+  std::vector<FolderLink> calls;
   /// Only roots have these: the roots that it reads, and the outputs that it asks them for.
-  std::vector<FolderLink> reads{};
-  std::vector<std::pair<std::string, tfpp::Output>> requests{};
+  std::vector<FolderLink> reads;
+  std::vector<std::pair<std::string, tfpp::Output>> requests;
   /// The states that `copy` left out, by their source paths.
-  std::vector<std::string> skipped_states{};
+  std::vector<std::string> skipped_states;
+
+  FolderContent(std::string_view folder, const std::source_location& from);
+  FolderContent(const FolderContent& other);
+  FolderContent(FolderContent&& other) noexcept;
+  FolderContent& operator=(const FolderContent& other);
+  FolderContent& operator=(FolderContent&& other) noexcept;
+  ~FolderContent();
+
+  Document& document(std::string_view name);
+
+  void add_file(std::string_view name, std::string_view text);
+
+  Module call(std::string_view name, const std::string& module, const std::source_location& from);
+
+  /// @param withheld The permissions that the directories above `source` deny.
+  void copy(std::string_view name, const std::string& source, unsigned withheld);
+
+  [[nodiscard]] std::string new_name(std::string_view name) const;
+
+  Document& insert(std::string_view name, Document added);
 };
 
 /// Returns the name of the `terraform_remote_state` block for the root at `path`.
@@ -87,9 +105,7 @@ class ProjectFolder {
   ///
   /// @throws Error if Terraform would not read a file with this name.
   Document& document(std::string_view name = "main.tf.json") TFPP_LIFETIMEBOUND {
-    if (const auto found = content_.documents.find(name); found != content_.documents.end())
-      return found->second;
-    return insert(name, detail::DocumentAccess::make(file_kind(name)));
+    return content_.document(name);
   }
 
   /// Adds a `document` of any kind as the file `name`.
@@ -98,27 +114,26 @@ class ProjectFolder {
   ///
   /// @throws Error if Terraform would not read this kind of document under that name.
   Derived& file(std::string_view name, Document document) TFPP_LIFETIMEBOUND {
-    insert(name, std::move(document));
+    content_.insert(name, std::move(document));
     return self();
   }
 
   /// Adds a file with the bytes of `text`: `app.file("templates/motd.tftpl", "Hello, ${name}!\n")`.
   Derived& file(std::string_view name, std::string_view text) TFPP_LIFETIMEBOUND {
-    content_.files.emplace(new_name(name), detail::FileContent{std::string(text)});
+    content_.add_file(name, text);
     return self();
   }
 
   /// Reads a file or a directory tree now, and adds a copy. Executable files remain executable, and
   /// private files private. In a tree, links are followed, and the data of tools, such as `.git`
-  /// and
-  /// `.terraform`, is skipped. So are states, which `check` reports as `uncopied-state`.
+  /// and `.terraform`, is skipped. So are states, which `check` reports as `uncopied-state`.
   ///
   ///     app.copy("policies", "src/policies");
   ///
   /// @param name The name of the copy, or `.` for the folder itself.
   /// @throws Error if `source` cannot be read, or is or contains a pipe or device.
   Derived& copy(std::string_view name, const PathText& source) TFPP_LIFETIMEBOUND {
-    copy_entry(name, source, 0);
+    content_.copy(name, source, 0);
     return self();
   }
 
@@ -134,48 +149,12 @@ class ProjectFolder {
   [[nodiscard]] const detail::FolderContent& content() const noexcept { return content_; }
 
  protected:
-  ProjectFolder(std::string_view path, const std::source_location& where)
-      : content_{path == "." ? "." : detail::checked_path(path), where} {}
+  ProjectFolder(std::string_view path, const std::source_location& where) : content_(path, where) {}
 
   [[nodiscard]] detail::FolderContent& own_content() noexcept { return content_; }
 
  private:
   Derived& self() noexcept TFPP_LIFETIMEBOUND { return static_cast<Derived&>(*this); }
-
-  /// @param withheld The permissions that the directories above `source` deny.
-  void copy_entry(std::string_view name, const std::string& source, unsigned withheld) {
-    using namespace detail;
-    if (system::type_of(source) != system::FileType::directory) {
-      FileContent file{copied_text(source),
-                       {withheld | withheld_permissions(source, 04),
-                        (system::access_of(source).mode & 0100U) != 0}};
-      content_.files.emplace(new_name(name), std::move(file));
-      return;
-    }
-    if (name != ".") withheld |= withheld_permissions(source, 01);
-    for (const std::string& entry : sorted_entries(source)) {
-      const std::string from = joined({source, "/", entry});
-      if (is_tool_data(entry)) continue;
-      if (is_state(entry, from)) {
-        content_.skipped_states.push_back(from);
-      } else {
-        copy_entry(path_in(name, entry), from, withheld);
-      }
-    }
-  }
-
-  [[nodiscard]] std::string new_name(std::string_view name) const {
-    std::string checked = detail::checked_path(name);
-    if (content_.documents.contains(checked) || content_.files.contains(checked))
-      detail::fail({"the folder ", path(), " already has a file named ", checked});
-    return checked;
-  }
-
-  Document& insert(std::string_view name, Document document) {
-    std::string checked = new_name(name);
-    detail::check_kind_of_name(checked, document.kind());
-    return content_.documents.emplace(std::move(checked), std::move(document)).first->second;
-  }
 
   detail::FolderContent content_;
 };
@@ -205,10 +184,7 @@ class LocalModule : public ProjectFolder<LocalModule> {
 template <class Derived>
 Module ProjectFolder<Derived>::call(std::string_view name, const LocalModule& module,
                                     const std::source_location& where) {
-  Module block(name, where);
-  block.source(detail::relative_path(path(), module.path()), where);
-  content_.calls.push_back({module.path(), where});
-  return block;
+  return content_.call(name, module.path(), where);
 }
 
 /// A root module: a folder in which Terraform runs, with a state of its own.
@@ -250,9 +226,7 @@ class Root : public ProjectFolder<Root> {
   ///     app.test("smoke", tests);  // tests/smoke.tftest.json
   ///
   /// @throws Error if the root already has that file.
-  Root& test(std::string_view name, TestFile tests) TFPP_LIFETIMEBOUND {
-    return file(detail::joined({"tests/", name, file_suffix_of_tests}), std::move(tests));
-  }
+  Root& test(std::string_view name, TestFile tests) TFPP_LIFETIMEBOUND;
 
   /// Returns the outputs of another root, which must then be applied first. The project writes one
   /// `terraform_remote_state` block for it, from the backend that `other` has in the project,
@@ -262,10 +236,7 @@ class Root : public ProjectFolder<Root> {
   ///
   /// @see https://developer.hashicorp.com/terraform/language/state/remote-state-data
   [[nodiscard]] Expr read(const Root& other,
-                          const std::source_location& where = std::source_location::current()) {
-    own_content().reads.push_back({other.path(), where});
-    return data("terraform_remote_state", detail::remote_state_name(other.path())).attr("outputs");
-  }
+                          const std::source_location& where = std::source_location::current());
 
   /// Returns one `output` of another root, and has the project declare it there.
   ///
@@ -273,11 +244,7 @@ class Root : public ProjectFolder<Root> {
   ///
   /// Saving fails if `other` has a different output of that name.
   [[nodiscard]] Expr read(const Root& other, const Output& output,
-                          const std::source_location& where = std::source_location::current()) {
-    Expr value = read(other, where).attr(output.referred_label(0));
-    own_content().requests.emplace_back(other.path(), output);
-    return value;
-  }
+                          const std::source_location& where = std::source_location::current());
 
  private:
   static constexpr std::string_view file_suffix_of_tests = detail::file_suffix(FileKind::test);
@@ -285,3 +252,7 @@ class Root : public ProjectFolder<Root> {
 
 }  // namespace v1
 }  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/project/folders.ipp>
+#endif

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/base/output.hpp>
 #include <tfpp/refactor/suggestions.hpp>
 #include <tfpp/write_options.hpp>
 
@@ -60,20 +59,7 @@ struct SaveReport {
   [[nodiscard]] bool has_changes() const noexcept { return !written.empty() || !removed.empty(); }
 
   /// Returns a line for each change, and a summary: `1 written, 4 unchanged, 0 removed`.
-  [[nodiscard]] std::string text() const {
-    std::string out;
-    const auto add = [&](std::string_view before, std::string_view path, std::string_view after) {
-      out += detail::joined({before, detail::text::printable(path), after});
-    };
-    for (const std::string& path : written) add("write  ", path, "\n");
-    for (const std::string& path : removed) add("remove ", path, "\n");
-    for (const std::string& path : skipped) add("skip   ", path, " (a state is not copied)\n");
-    for (const auto& [root, found] : moves)
-      add("moves in ", root, detail::joined({":\n", found.text()}));
-    return out + detail::joined({std::to_string(written.size()), " written, ",
-                                 std::to_string(unchanged.size()), " unchanged, ",
-                                 std::to_string(removed.size()), " removed\n"});
-  }
+  [[nodiscard]] std::string text() const;
 
   /// Prints `text()`.
   template <detail::TextStream Stream>
@@ -84,3 +70,7 @@ struct SaveReport {
 
 }  // namespace v1
 }  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/project/report.ipp>
+#endif

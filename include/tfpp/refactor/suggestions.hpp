@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/base/output.hpp>
-#include <tfpp/base/printable.hpp>
 #include <tfpp/blocks/changes.hpp>
 #include <tfpp/diagnostic.hpp>
 
@@ -63,36 +61,10 @@ struct MoveSuggestions {
   ///     after.add(suggest_moves(before, after).blocks());
   ///     // "moved": {"//": "same content", "from": "aws_vpc.a", "to": "aws_vpc.main"}
   [[nodiscard]] std::vector<Moved> blocks(
-      const std::source_location& where = std::source_location::current()) const {
-    std::vector<Moved> out;
-    for (const SuggestedMove& move : moves)
-      out.emplace_back(move.from, move.to, where).comment(move.reason);
-    return out;
-  }
+      const std::source_location& where = std::source_location::current()) const;
 
   /// Returns one line for each entry, such as `aws_vpc.a -> aws_vpc.main (same content)`.
-  [[nodiscard]] std::string text() const {
-    std::string out = diagnostics.text();
-    const auto add = [&](const std::string& line) {
-      (out += detail::text::printable(line)) += '\n';
-    };
-    for (const SuggestedMove& move : moves)
-      add(detail::joined({move.from, " -> ", move.to, " (", move.reason, ")"}));
-    for (const RefusedMove& move : refused) {
-      std::string to;
-      for (const std::string& candidate : move.candidates)
-        to += detail::joined({to.empty() ? " to " : " or ", candidate});
-      add(move.remedy.empty() ? detail::joined({move.from, " is not moved, because ", move.reason,
-                                                "; write a moved block", to})
-                              : detail::joined({move.from, " is not moved", to, ", because ",
-                                                move.reason, "; ", move.remedy}));
-    }
-    for (const MoveWarning& object : lost)
-      add(detail::joined({object.address, " would be destroyed: ", object.reason}));
-    for (const MoveWarning& part : unknown)
-      add(detail::joined({part.address, " cannot be compared: ", part.reason}));
-    return out;
-  }
+  [[nodiscard]] std::string text() const;
 
   /// Prints `text()`.
   template <detail::TextStream Stream>
@@ -103,3 +75,7 @@ struct MoveSuggestions {
 
 }  // namespace v1
 }  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/project/refactor/suggestions.ipp>
+#endif

@@ -3,87 +3,11 @@
 #pragma once
 
 #include <tfpp/grammar/feature_versions.hpp>
-#include <tfpp/schema/image_builder.hpp>
 #include <tfpp/schema/schemas.hpp>
 #include <tfpp/write_options.hpp>
 
-#include <string>
-#include <string_view>
-#include <utility>
-#include <vector>
-
 namespace tfpp {
 inline namespace v1 {
-namespace detail {
-
-class BuiltInSchema {
- public:
-  /// @param has_store whether `terraform_data` has the `store` block
-  Schemas build(bool has_store) && {
-    const std::string source = ProviderSource::implied(grammar::built_in_provider).short_text();
-    SchemaWord provider =
-        body(source,
-             {
-                 body(provider_property, {}),
-                 section(SchemaKind::resource, {terraform_data(has_store)}),
-                 section(SchemaKind::identity,
-                         {body("terraform_data", {attribute("id", string, required)})}),
-                 section(SchemaKind::data_source, {remote_state()}),
-                 section(SchemaKind::function, {function("decode_tfvars", "src", string, any),
-                                                function("encode_expr", "value", any, string),
-                                                function("encode_tfvars", "value", any, string)}),
-             });
-    const SchemaWord root = image_.object({&provider, 1});
-    return schemas_in(image_.image(), root);
-  }
-
- private:
-  using Kind = SchemaRecord::Kind;
-  using enum SchemaRecord::Kind;
-  using enum SchemaRecord::Flag;
-
-  SchemaWord terraform_data(bool has_store) {
-    std::vector items = {attribute("id", string, computed), attribute("input", any, optional),
-                         attribute("output", any, computed),
-                         attribute("triggers_replace", any, optional)};
-    if (has_store) items.push_back(store());
-    return body("terraform_data", items);
-  }
-
-  SchemaWord store() {
-    return body("store",
-                {attribute("input", any, optional | write_only), attribute("output", any, computed),
-                 attribute("replace", boolean, optional), attribute("sensitive", boolean, optional),
-                 attribute("sensitive_output", any, computed | sensitive),
-                 attribute("version", any, optional)},
-                block);
-  }
-
-  SchemaWord remote_state() {
-    return body("terraform_remote_state",
-                {attribute("backend", string, required), attribute("config", any, optional),
-                 attribute("defaults", any, optional), attribute("outputs", any, computed),
-                 attribute("workspace", string, optional)});
-  }
-
-  SchemaWord attribute(std::string_view name, Kind kind, SchemaWord flags = 0) {
-    return image_.item(image_.text(name), image_.type(kind), flags);
-  }
-  SchemaWord body(std::string_view name, std::vector<SchemaWord> items, SchemaWord flags = 0) {
-    return image_.item(image_.text(name), image_.object(items), flags);
-  }
-  SchemaWord section(SchemaKind kind, std::vector<SchemaWord> items) {
-    return body(row_of(kind).property, std::move(items));
-  }
-  SchemaWord function(std::string_view name, std::string_view parameter, Kind from, Kind to) {
-    const SchemaWord items[] = {attribute("", to), attribute(parameter, from)};
-    return image_.item(image_.text(name), image_.type(signature, items));
-  }
-
-  ImageBuilder image_{};
-};
-
-}  // namespace detail
 
 /// Returns the schema of the provider that is built into Terraform. `check` always uses it.
 ///
@@ -91,13 +15,11 @@ class BuiltInSchema {
 ///
 /// @param target the product and version; by default, the latest Terraform
 /// @see https://developer.hashicorp.com/terraform/language/resources/terraform-data
-[[nodiscard]] inline const ProviderSchema& built_in_schema(const Target& target = {}) {
-  static const Schemas older = detail::BuiltInSchema().build(/*has_store=*/false);
-  static const Schemas newer = detail::BuiltInSchema().build(/*has_store=*/true);
-  return (grammar::available(grammar::data_store_since, target) ? newer : older)
-      .providers()
-      .front();
-}
+[[nodiscard]] const ProviderSchema& built_in_schema(const Target& target = {});
 
 }  // namespace v1
 }  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/files/schema/built_in.ipp>
+#endif

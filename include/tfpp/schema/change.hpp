@@ -52,26 +52,18 @@ struct SchemaChange {
 
   /// Returns the address of the changed item, such as `data.aws_ami.filter.name` or
   /// `provider.aws.region`.
-  [[nodiscard]] std::string address() const {
-    std::string out = kind
-                          ? schema_address(*kind, name)
-                          : detail::joined({"provider.", provider.substr(provider.rfind('/') + 1)});
-    for (const std::string& step : path) out.append(".").append(step);
-    return out;
-  }
+  [[nodiscard]] std::string address() const;
 
   /// Returns one line that starts with `!` for a breaking change, `+` for another addition, and `~`
   /// otherwise.
-  [[nodiscard]] std::string text() const {
-    std::string out = is_breaking ? "! " : aspect == Aspect::added ? "+ " : "~ ";
-    out.append(address()).append(": ").append(detail);
-    for (const std::string& block : used_by)
-      out.append(&block == used_by.data() ? " (used by " : ", ").append(block);
-    return used_by.empty() ? out : out + ')';
-  }
+  [[nodiscard]] std::string text() const;
 
   friend bool operator==(const SchemaChange&, const SchemaChange&) = default;
 };
 
 }  // namespace v1
 }  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/files/schema/change.ipp>
+#endif

@@ -2,14 +2,13 @@
 // Views of the parts of a schema. Include <tfpp/schema.hpp> to use them.
 #pragma once
 
-#include <tfpp/schema/image.hpp>
+#include <tfpp/impl/files/schema/image.hpp>
 
 #include <cstddef>
 #include <cstdint>
 #include <iterator>
 #include <string>
 #include <string_view>
-#include <utility>
 
 namespace tfpp {
 inline namespace v1 {
@@ -180,27 +179,16 @@ class SchemaItem {
   /// Returns whether this is a plain list or set of objects. Native syntax lets you write such an
   /// attribute as blocks, but in JSON each object must contain all of its attributes.
   /// @see https://developer.hashicorp.com/terraform/language/attr-as-blocks
-  [[nodiscard]] bool is_attribute_as_blocks() const noexcept {
-    return !has(Record::block | Record::nested) && type().kind() != Record::Kind::map &&
-           type().element().kind() == Record::Kind::object;
-  }
+  [[nodiscard]] bool is_attribute_as_blocks() const noexcept;
 
   /// Returns the nesting mode of a nested block or attribute.
-  [[nodiscard]] NestingMode nesting() const noexcept {
-    if (type().kind() == Record::Kind::list) return NestingMode::list;
-    if (type().kind() == Record::Kind::set) return NestingMode::set;
-    if (type().kind() == Record::Kind::map) return NestingMode::map;
-    return has(Record::group) ? NestingMode::group : NestingMode::single;
-  }
+  [[nodiscard]] NestingMode nesting() const noexcept;
   /// Returns the least number of blocks of this type that a body must have.
   [[nodiscard]] std::size_t min_items() const noexcept {
     return is_block() ? notes().word(Record::minimum) : 0;
   }
   /// Returns the greatest number of blocks of this type, or 0 if there is no limit.
-  [[nodiscard]] std::size_t max_items() const noexcept {
-    if (!is_block()) return 0;
-    return type().is_collection() ? notes().word(Record::maximum) : 1;
-  }
+  [[nodiscard]] std::size_t max_items() const noexcept;
   /// Returns the version of the state format of a resource type, or that of an identity.
   [[nodiscard]] std::size_t version() const noexcept {
     return is_block() ? 0 : notes().word(Record::minimum);
@@ -288,56 +276,9 @@ class SchemaItem {
   Record record_{};
 };
 
-inline SchemaItem SchemaType::operator[](std::string_view name) const noexcept {
-  const SchemaRange<SchemaItem> all = attributes();
-  for (std::size_t first = 0, end = all.size(); first != end;) {
-    const std::size_t middle = first + (end - first) / 2;
-    const int order = all[middle].name().compare(name);
-    if (order == 0) return all[middle];
-    if (order < 0) {
-      first = middle + 1;
-    } else {
-      end = middle;
-    }
-  }
-  return {};
-}
-
-inline std::string SchemaType::text() const {
-  std::string out;
-  append_to(out, /*is_brief=*/false);
-  return out;
-}
-
-inline std::string SchemaType::brief_text() const {
-  std::string out;
-  append_to(out, /*is_brief=*/true);
-  return out;
-}
-
-inline void SchemaType::append_to(std::string& out, bool is_brief) const {
-  constexpr std::string_view words[] = {"any", "bool", "number", "string", "list",
-                                        "set", "map",  "tuple",  "object", "function"};
-  out += words[static_cast<std::size_t>(kind())];
-  std::string_view separator;
-  if (is_collection()) {
-    element().append_to(out += '(', is_brief);
-    out += ')';
-  } else if (kind() == Kind::tuple) {
-    out += "([";
-    for (const SchemaType each : elements())
-      each.append_to(out += std::exchange(separator, ", "), is_brief);
-    out += "])";
-  } else if (kind() == Kind::object && !is_brief) {
-    out += "({";
-    for (const SchemaItem each : attributes()) {
-      out.append(std::exchange(separator, ", ")).append(each.name());
-      each.type().append_to(out += each.is_required() ? " = " : " = optional(", is_brief);
-      if (!each.is_required()) out += ')';
-    }
-    out += "})";
-  }
-}
-
 }  // namespace v1
 }  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/files/schema/item.ipp>
+#endif

@@ -4,7 +4,6 @@
 
 #include <tfpp/grammar.hpp>
 
-#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -46,27 +45,10 @@ struct SchemaKindRow {
 /// The property that holds the schema of a `provider` block.
 inline constexpr std::string_view provider_property = "provider";
 
-inline const SchemaKindRow& row_of(SchemaKind kind) noexcept {
-  static constexpr SchemaKindRow rows[] = {
-      {"resource_schemas", "resource type", "", &grammar::resource_block},
-      {"data_source_schemas", "data source", "data.", &grammar::data_block},
-      {"ephemeral_resource_schemas", "ephemeral resource", "ephemeral.", &grammar::ephemeral_block},
-      {"list_resource_schemas", "list resource", "list.", &grammar::list_block},
-      {"action_schemas", "action type", "action.", &grammar::action_block},
-      {"state_store_schemas", "state store", "state_store."},
-      {"resource_identity_schemas", "resource identity", "identity."},
-      {"functions", "function", "function."},
-  };
-  return rows[static_cast<std::size_t>(kind)];
-}
+const SchemaKindRow& row_of(SchemaKind kind) noexcept;
 
 /// Returns the kind of schema that the first label of such a block names.
-inline std::optional<SchemaKind> schema_kind_of(const grammar::BlockType& row) noexcept {
-  if (&row == &grammar::scoped_data_block) return SchemaKind::data_source;
-  for (const SchemaKind kind : schema_kinds)
-    if (row_of(kind).block == &row) return kind;
-  return std::nullopt;
-}
+std::optional<SchemaKind> schema_kind_of(const grammar::BlockType& row) noexcept;
 
 }  // namespace detail
 
@@ -74,9 +56,11 @@ inline std::optional<SchemaKind> schema_kind_of(const grammar::BlockType& row) n
 /// line show it.
 ///
 ///     schema_address(SchemaKind::data_source, "aws_ami");  // "data.aws_ami"
-[[nodiscard]] inline std::string schema_address(SchemaKind kind, std::string_view name) {
-  return std::string(detail::row_of(kind).prefix).append(name);
-}
+[[nodiscard]] std::string schema_address(SchemaKind kind, std::string_view name);
 
 }  // namespace v1
 }  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/files/schema/kind.ipp>
+#endif

@@ -3,14 +3,10 @@
 #pragma once
 
 #include <tfpp/base/path_text.hpp>
+#include <tfpp/impl/base/shared.hpp>
 #include <tfpp/schema/item.hpp>
 #include <tfpp/schema/kind.hpp>
-#include <tfpp/schema/provider_source.hpp>
-#include <tfpp/schema/version.hpp>
 
-#include <algorithm>
-#include <cstddef>
-#include <memory>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -28,7 +24,7 @@ inline namespace v1 {
 class ProviderSchema {
  public:
   /// Internal. `storage` owns the image that contains `root`.
-  ProviderSchema(std::shared_ptr<const void> storage, SchemaItem root)
+  ProviderSchema(detail::Shared<void> storage, SchemaItem root)
       : storage_(std::move(storage)), root_(root), version_(root.summary()) {}
 
   /// Returns the source address, without the hostname of a default registry: `hashicorp/aws`.
@@ -59,7 +55,7 @@ class ProviderSchema {
  private:
   friend class Schemas;
 
-  std::shared_ptr<const void> storage_;
+  detail::Shared<void> storage_;
   SchemaItem root_;
   std::string version_;
 };
@@ -78,21 +74,13 @@ class Schemas {
   /// and OpenTofu count as the same host. The pointer is valid until this object changes.
   ///
   ///     schemas.find_provider("registry.terraform.io/hashicorp/aws")->name();  // "aws"
-  [[nodiscard]] const ProviderSchema* find_provider(std::string_view source) const {
-    const std::string wanted = detail::ProviderSource::parse(source).short_text();
-    const auto found = position_of(wanted);
-    return found != providers_.end() && found->source() == wanted ? &*found : nullptr;
-  }
+  [[nodiscard]] const ProviderSchema* find_provider(std::string_view source) const;
 
   /// Returns the schema with this `kind` and `name` from the first provider that has it, or an
   /// absent item.
   ///
   ///     schemas.find(SchemaKind::ephemeral, "random_password")["result"].is_sensitive();  // true
-  [[nodiscard]] SchemaItem find(SchemaKind kind, std::string_view name) const noexcept {
-    for (const ProviderSchema& provider : providers_)
-      if (const SchemaItem found = provider.find(kind, name)) return found;
-    return {};
-  }
+  [[nodiscard]] SchemaItem find(SchemaKind kind, std::string_view name) const noexcept;
   /// Returns the schema of a resource type, or an absent item: `resource("aws_instance")`.
   [[nodiscard]] SchemaItem resource(std::string_view type) const noexcept {
     return find(SchemaKind::resource, type);
@@ -105,20 +93,9 @@ class Schemas {
   /// Adds a provider. If it is already present, the newer version is kept. If the versions are
   /// equal or unknown, the schema with more resource types and data sources is kept, or else the
   /// first.
-  Schemas& add(const ProviderSchema& provider) {
-    const auto found = providers_.begin() + (position_of(provider.source()) - providers_.cbegin());
-    if (found == providers_.end() || found->source() != provider.source()) {
-      providers_.insert(found, provider);
-    } else if (supersedes(provider, *found)) {
-      *found = provider;
-    }
-    return *this;
-  }
+  Schemas& add(const ProviderSchema& provider);
   /// Adds every provider of `other`: `schemas.add(*load_schemas("google.json"))`.
-  Schemas& add(const Schemas& other) {
-    for (const ProviderSchema& provider : other.providers_) add(provider);
-    return *this;
-  }
+  Schemas& add(const Schemas& other);
 
   /// Records the version of the provider `source`, which Terraform does not print with the schemas.
   /// `check` then reports a configuration that requires a different version.
@@ -126,17 +103,7 @@ class Schemas {
   ///     schemas.set_version("hashicorp/aws", "6.47.0");
   ///
   /// @throws Error if there is no such provider, or if `number` is not a version.
-  Schemas& set_version(std::string_view source, std::string_view number) {
-    const ProviderSchema* found = find_provider(source);
-    if (found == nullptr)
-      detail::fail(
-          {"cannot set the version of ", source, ": the schemas do not contain this provider"});
-    if (!detail::text::is_version(number))
-      detail::fail(
-          {"\"", number, "\" is not a valid version; expected a version such as \"6.47.0\""});
-    providers_[static_cast<std::size_t>(found - providers_.data())].version_ = number;
-    return *this;
-  }
+  Schemas& set_version(std::string_view source, std::string_view number);
 
   /// Saves the schemas in the packed format, which `load_packed` opens without parsing. Like
   /// `Document::save`, it replaces the file atomically and returns whether the file changed.
@@ -148,23 +115,9 @@ class Schemas {
 
  private:
   [[nodiscard]] std::vector<ProviderSchema>::const_iterator position_of(
-      std::string_view source) const {
-    return std::lower_bound(providers_.begin(), providers_.end(), source,
-                            [](const ProviderSchema& provider, std::string_view wanted) {
-                              return provider.source() < wanted;
-                            });
-  }
+      std::string_view source) const;
 
-  static bool supersedes(const ProviderSchema& a, const ProviderSchema& b) {
-    if (!a.version().empty() && !b.version().empty() && a.version() != b.version())
-      return detail::ConstraintVersion(a.version()).numbers >
-             detail::ConstraintVersion(b.version()).numbers;
-    const auto size = [](const ProviderSchema& provider) {
-      return provider.all(SchemaKind::resource).size() +
-             provider.all(SchemaKind::data_source).size();
-    };
-    return size(a) > size(b);
-  }
+  static bool supersedes(const ProviderSchema& a, const ProviderSchema& b);
 
   std::vector<ProviderSchema> providers_{};
 };
@@ -172,17 +125,14 @@ class Schemas {
 namespace detail {
 
 /// Returns the schemas in an image. `root` is an object type with one item for each provider.
-inline Schemas schemas_in(const std::shared_ptr<const void>& storage, SchemaRecord root) {
-  Schemas out;
-  for (const SchemaItem provider : SchemaType(root).attributes()) out.add({storage, provider});
-  return out;
-}
+Schemas schemas_in(const Shared<void>& storage, SchemaRecord root);
 
-inline Schemas schemas_in(std::vector<SchemaWord> image, SchemaWord root) {
-  const auto storage = std::make_shared<const std::vector<SchemaWord>>(std::move(image));
-  return schemas_in(storage, {storage->data(), root});
-}
+Schemas schemas_in(std::vector<SchemaWord> image, SchemaWord root);
 
 }  // namespace detail
 }  // namespace v1
 }  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/files/schema/schemas.ipp>
+#endif

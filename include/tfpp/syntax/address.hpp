@@ -3,7 +3,6 @@
 
 #include <tfpp/grammar/address_words.hpp>
 
-#include <compare>
 #include <string>
 #include <string_view>
 
@@ -24,27 +23,17 @@ struct Address {
 
   /// Returns the address in Terraform's syntax. A managed resource gets the prefix `resource.` if
   /// its type is a reserved root name such as `var`.
-  [[nodiscard]] std::string text() const {
-    std::string out(prefix());
-    for (const std::string& part : {type, name}) {
-      if (part.empty()) continue;
-      if (!out.empty()) out += '.';
-      out += part;
-    }
-    return out;
-  }
+  [[nodiscard]] std::string text() const;
 
   friend auto operator<=>(const Address&, const Address&) = default;
 
  private:
-  [[nodiscard]] std::string_view prefix() const noexcept {
-    if (kind == AddressKind::resource && detail::find_address_root(type) == nullptr) return "";
-    for (const detail::AddressRoot& root : detail::address_roots) {
-      if (root.kind == kind) return root.word;
-    }
-    return "";
-  }
+  [[nodiscard]] std::string_view prefix() const noexcept;
 };
 
 }  // namespace v1
 }  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/language/syntax/address.ipp>
+#endif

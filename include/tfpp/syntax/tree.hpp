@@ -3,8 +3,8 @@
 
 // The syntax tree of an expression, and the builder that the parser uses to fill it.
 
-#include <tfpp/base/plain_array.hpp>
-#include <tfpp/base/utf8.hpp>
+#include <tfpp/impl/base/plain_array.hpp>
+#include <tfpp/impl/base/utf8.hpp>
 #include <tfpp/syntax/precedence.hpp>
 
 #include <cstddef>

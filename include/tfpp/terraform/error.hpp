@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/base/output.hpp>
 #include <tfpp/compat/macros.hpp>
 #include <tfpp/error.hpp>
+#include <tfpp/impl/base/text_stream.hpp>
 
 #include <cstddef>
 #include <cstdint>

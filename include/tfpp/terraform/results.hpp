@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/base/output.hpp>
-#include <tfpp/base/printable.hpp>
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/error.hpp>
 #include <tfpp/grammar/types.hpp>
 #include <tfpp/grammar/version_text.hpp>
+#include <tfpp/impl/base/printable.hpp>
 #include <tfpp/plan/values.hpp>
 
 #include <boost/json/value.hpp>

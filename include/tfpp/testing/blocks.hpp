@@ -8,8 +8,8 @@
 
 #include <concepts>
 #include <cstddef>
+#include <initializer_list>
 #include <string_view>
-#include <vector>
 
 /// Predicates about blocks. Each takes any number of expectations, and a block matches if it meets
 /// all of them. A predicate whose result depends on the value of an expression, or on what a
@@ -24,14 +24,14 @@ inline namespace v1 {
 namespace detail {
 // The non-template implementations of the predicates below.
 testing::Verdict some_block(const testing::Subject& subject, const testing::Selector& selector,
-                            std::vector<testing::Expectation> expected);
+                            std::initializer_list<testing::Expectation> expected);
 testing::Verdict no_block(const testing::Subject& subject, const testing::Selector& selector,
-                          std::vector<testing::Expectation> expected);
+                          std::initializer_list<testing::Expectation> expected);
 testing::Verdict all_blocks(const testing::Subject& subject, const testing::Selector& selector,
-                            std::vector<testing::Expectation> expected);
+                            std::initializer_list<testing::Expectation> expected);
 testing::Verdict count_blocks(const testing::Subject& subject, std::size_t count,
                               const testing::Selector& selector,
-                              std::vector<testing::Expectation> expected);
+                              std::initializer_list<testing::Expectation> expected);
 }  // namespace detail
 
 namespace testing {
@@ -142,5 +142,5 @@ Verdict none(const Subject& subject, const Selector& selector, const Expectation
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/testing/blocks.ipp>
+#include <tfpp/impl/check/testing/blocks.ipp>
 #endif

@@ -43,5 +43,5 @@ Verdict has_diagnostic(const ModuleFiles& files, std::string_view rule,
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/testing/diagnostics.ipp>
+#include <tfpp/impl/check/testing/diagnostics.ipp>
 #endif

@@ -2,8 +2,8 @@
 #pragma once
 
 #include <tfpp/compat/macros.hpp>
+#include <tfpp/impl/document/view/path.hpp>
 #include <tfpp/testing/matchers.hpp>
-#include <tfpp/view/path.hpp>
 
 #include <string>
 #include <string_view>
@@ -22,6 +22,11 @@ class Expectation {
  public:
   /// Expects the value at `path` to satisfy `matcher`. An invalid path does not throw; see `error`.
   Expectation(std::string_view path, Matcher matcher);
+  Expectation(const Expectation& other);
+  Expectation(Expectation&& other) noexcept;
+  Expectation& operator=(const Expectation& other);
+  Expectation& operator=(Expectation&& other) noexcept;
+  ~Expectation();
 
   /// Internal: the name in release 0.1.
   TFPP_DEPRECATED("error") const std::string& fault() const noexcept { return error(); }
@@ -63,5 +68,5 @@ class Expectation {
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/testing/expectation.ipp>
+#include <tfpp/impl/check/testing/expectation.ipp>
 #endif

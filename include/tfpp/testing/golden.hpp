@@ -26,5 +26,5 @@ Verdict matches_golden(const Subject& subject, const std::filesystem::path& path
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/testing/golden.ipp>
+#include <tfpp/impl/check/testing/golden.ipp>
 #endif

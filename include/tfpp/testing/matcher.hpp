@@ -2,12 +2,12 @@
 #pragma once
 
 #include <tfpp/compat/macros.hpp>
-#include <tfpp/testing/match_record.hpp>
+#include <tfpp/impl/base/shared.hpp>
+#include <tfpp/type.hpp>
 #include <tfpp/value.hpp>
 
 #include <concepts>
 #include <initializer_list>
-#include <memory>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -22,6 +22,9 @@ struct MemberMatcher;
 }  // namespace testing
 
 namespace detail {
+
+class MatchRecord;
+class Place;
 
 /// The immutable implementation of a `Matcher`, shared between its copies.
 class MatcherRule {
@@ -74,13 +77,9 @@ class Matcher {
   // NOLINTEND(google-explicit-constructor)
 
   /// Internal: wraps an implementation.
-  explicit Matcher(std::shared_ptr<const detail::MatcherRule> rule) : rule_(std::move(rule)) {}
+  explicit Matcher(detail::Shared<detail::MatcherRule> rule) : rule_(std::move(rule)) {}
   /// Internal: returns a matcher that always fails with `error`.
-  static Matcher invalid(std::string error) {
-    Matcher out((std::shared_ptr<const detail::MatcherRule>()));
-    out.error_ = std::move(error);
-    return out;
-  }
+  static Matcher invalid(std::string error);
 
   /// Internal: the name in release 0.1.
   TFPP_DEPRECATED("error") const std::string& fault() const noexcept { return error(); }
@@ -92,30 +91,14 @@ class Matcher {
   }
 
   /// Internal: adds the mismatches at `place` to `record`.
-  void match(const detail::Place& place, detail::MatchRecord& record) const {
-    if (rule_ == nullptr) return record.doubt(error_, place.text());
-    if (!place.exists()) {
-      const bool is_unset = place.doubt().empty() ||
-                            (place.doubt() == detail::default_doubt && rule_->ignores_value());
-      if (!is_unset) return record.reject(description(), place);
-      if (!rule_->expects_nothing()) record.fail(description(), place.text());
-      return;
-    }
-    if (rule_->expects_nothing()) return record.fail(description(), place.text());
-    record.examine(
-        place, [&] { return description(); },
-        [&](detail::MatchRecord& own) { rule_->match(place, own); });
-  }
+  void match(const detail::Place& place, detail::MatchRecord& record) const;
   /// Internal: marks this matcher as invalid if `part` is invalid.
-  Matcher& inherit_error(const Matcher& part) {
-    if (error_.empty()) error_ = part.error_;
-    return *this;
-  }
+  Matcher& inherit_error(const Matcher& part);
 
  private:
   static Matcher of_value(const ValueView& value);
 
-  std::shared_ptr<const detail::MatcherRule> rule_;
+  detail::Shared<detail::MatcherRule> rule_;
   std::string error_{};
 };
 
@@ -137,4 +120,8 @@ struct MemberMatcher {
 
 #ifdef TFPP_API_0_1
 #include <tfpp/compat/testing_namespace.hpp>
+#endif
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/check/testing/matcher.ipp>
 #endif

@@ -5,9 +5,8 @@
 #include <tfpp/view/value_reader.hpp>
 
 #include <concepts>
+#include <functional>
 #include <initializer_list>
-#include <memory>
-#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -26,25 +25,11 @@ testing::Matcher exact_elements(const std::vector<testing::Matcher>& elements);
 testing::Matcher contained_elements(const std::vector<testing::Matcher>& elements);
 testing::Matcher contained_elements_in_order(const std::vector<testing::Matcher>& elements);
 
-/// Matches any value that converts to `T`, and stores it.
-template <class T>
-class CaptureRule final : public MatcherRule {
- public:
-  explicit CaptureRule(T& into) : into_(into) {}
+/// Reads a value for `capture`. Returns the assignment to make if the whole match succeeds, or
+/// nothing if the value does not convert.
+using CaptureReader = std::function<std::function<void()>(const ValueReader&)>;
 
-  void match(const Place& place, MatchRecord& record) const override {
-    const bool has_value = place.value() != nullptr && !(place.is_in_plan() && place.is_unknown());
-    auto found = has_value ? place.reader().try_as<T>() : std::optional<T>();
-    if (!found) return record.reject(description(), place);
-    record.capture([this, value = std::move(*found)] { into_ = value; });
-  }
-  [[nodiscard]] std::string description() const override {
-    return "a value convertible to the capture variable's type";
-  }
-
- private:
-  T& into_;
-};
+testing::Matcher capturing(CaptureReader read);
 
 }  // namespace detail
 
@@ -147,7 +132,11 @@ template <std::convertible_to<Matcher>... More>
 /// If several blocks match, `all` captures from the last block and other predicates from the first.
 template <class T>
 [[nodiscard]] Matcher capture(T& into) {
-  return Matcher(std::make_shared<const detail::CaptureRule<T>>(into));
+  return detail::capturing([&into](const ValueReader& reader) -> std::function<void()> {
+    auto found = reader.try_as<T>();
+    if (!found) return nullptr;
+    return [&into, value = std::move(*found)] { into = value; };
+  });
 }
 
 }  // namespace testing
@@ -155,5 +144,5 @@ template <class T>
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/testing/matchers.ipp>
+#include <tfpp/impl/check/testing/matchers.ipp>
 #endif

@@ -25,5 +25,5 @@ Verdict references(const Subject& subject, std::string_view from, std::string_vi
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/testing/references.ipp>
+#include <tfpp/impl/check/testing/references.ipp>
 #endif

@@ -20,5 +20,5 @@ Verdict round_trips(const Subject& subject, const WriteOptions& options = {});
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/testing/round_trip.ipp>
+#include <tfpp/impl/check/testing/round_trip.ipp>
 #endif

@@ -2,14 +2,9 @@
 #pragma once
 
 #include <tfpp/access.hpp>
-#include <tfpp/base/glob.hpp>
-#include <tfpp/testing/place.hpp>
 
-#include <cstddef>
-#include <cstdint>
 #include <string>
 #include <string_view>
-#include <utility>
 #include <vector>
 
 namespace tfpp {
@@ -17,18 +12,7 @@ inline namespace v1 {
 
 namespace detail {
 
-/// A block or local value that a selector found.
-struct Candidate {
-  std::string address{};
-  /// The C++ location, as in `" (network.hpp:12)"`. Empty for a loaded block.
-  std::string origin{};
-  Place place{};
-  /// Why it may not be among the selected objects, or an empty string.
-  std::string doubt{};
-  /// How many module calls lead to it.
-  std::uint64_t calls = 1;
-};
-
+struct Candidate;
 }  // namespace detail
 
 namespace testing {
@@ -48,96 +32,37 @@ class Selector {
   /// @param root the address prefix: `data`, `var`
   /// @param noun the term used in messages
   Selector(std::string_view type, std::string_view root, std::string_view noun,
-           std::string_view name)
-      : type_(type), noun_(noun), name_(name) {
-    for (std::string_view rest = name;;) {
-      const std::size_t end = rest.find('.');
-      parts_.emplace_back(rest.substr(0, end));
-      if (end == std::string_view::npos) break;
-      rest.remove_prefix(end + 1);
-    }
-    if (parts_.size() > 1 && parts_.front() == root) parts_.erase(parts_.begin());
-  }
+           std::string_view name);
 
   /// Describes the selection for messages: `resource "aws_subnet"`.
-  [[nodiscard]] std::string description() const {
-    return name_ == "*" ? noun_ : detail::joined({noun_, " \"", name_, "\""});
-  }
+  [[nodiscard]] std::string description() const;
 
   /// Internal: returns the selected blocks in order.
-  [[nodiscard]] std::vector<detail::Candidate> find(const Document& document) const {
-    return find(document, parts_);
-  }
+  [[nodiscard]] std::vector<detail::Candidate> find(const Document& document) const;
   /// Internal: returns all blocks of the type, regardless of name.
-  [[nodiscard]] std::vector<detail::Candidate> find_others(const Document& document) const {
-    return find(document, {});
-  }
+  [[nodiscard]] std::vector<detail::Candidate> find_others(const Document& document) const;
   /// Internal: returns whether it selects a resource or module call. `kind` is a resource's type.
   [[nodiscard]] bool selects(std::string_view block_type, std::string_view kind,
-                             std::string_view name) const {
-    const bool is_module = block_type == grammar::module_block.name;
-    return block_type == type_ &&
-           matches(is_module ? std::vector{name} : std::vector{kind, name}, parts_);
-  }
+                             std::string_view name) const;
   /// Internal: returns whether it selects in called modules too.
   [[nodiscard]] bool enters_modules() const noexcept {
     return type_ == "resource" || type_ == "data" || type_ == "ephemeral" || type_ == "action";
   }
   /// Internal: returns why it can never select anything, or an empty string.
-  [[nodiscard]] std::string problem() const {
-    if (!enters_modules() || parts_.size() < 3 || parts_.front() != "module") return {};
-    return detail::joined({"cannot tell, because the name \"", name_,
-                           "\" has a module path; omit it, and test the directory of that module"});
-  }
+  [[nodiscard]] std::string problem() const;
   /// Internal: returns the name without its address prefix.
-  [[nodiscard]] std::string wanted() const {
-    std::string out;
-    for (const std::string& part : parts_) out.append(out.empty() ? "" : ".").append(part);
-    return out;
-  }
+  [[nodiscard]] std::string wanted() const;
 
  private:
   [[nodiscard]] std::vector<detail::Candidate> find(const Document& document,
-                                                    const std::vector<std::string>& parts) const {
-    std::vector<detail::Candidate> out;
-    if (type_ == "local") return find_locals(document, parts);
-    for (const BlockView& block : document.blocks(type_)) {
-      if (!matches(block, parts)) continue;
-      detail::Candidate found{block.address(), {}, detail::Place(block)};
-      if (block.where().line() != 0)
-        found.origin = detail::joined({" (", detail::to_text(block.where()), ")"});
-      out.push_back(std::move(found));
-    }
-    return out;
-  }
+                                                    const std::vector<std::string>& parts) const;
 
   static std::vector<detail::Candidate> find_locals(const Document& document,
-                                                    const std::vector<std::string>& parts) {
-    std::vector<detail::Candidate> out;
-    for (const ArgumentView& local : document.locals()) {
-      if (!matches({local.name}, parts)) continue;
-      out.push_back({detail::BlockAddress::of_local(local.name).text(),
-                     {},
-                     detail::Place(local.value.node(), local.value.place().reading)});
-    }
-    return out;
-  }
+                                                    const std::vector<std::string>& parts);
 
-  static bool matches(const BlockView& block, const std::vector<std::string>& parts) {
-    std::vector<std::string_view> names = block.labels();
-    if (&block.row() == &grammar::provider_block && parts.size() > names.size())
-      names.push_back(detail::alias_of(block.node()));
-    return matches(names, parts);
-  }
+  static bool matches(const BlockView& block, const std::vector<std::string>& parts);
   static bool matches(const std::vector<std::string_view>& names,
-                      const std::vector<std::string>& parts) {
-    if (parts.size() == 1 && parts.front() == "*") return true;
-    if (parts.size() > names.size()) return false;
-    for (std::size_t i = 0; i < parts.size(); ++i) {
-      if (!detail::matches_glob(parts[i], names[i])) return false;
-    }
-    return true;
-  }
+                      const std::vector<std::string>& parts);
 
   std::string type_;
   std::string noun_;
@@ -200,11 +125,13 @@ class Selector {
 ///
 ///     blocks("moved")
 ///     blocks("check", "health")
-[[nodiscard]] inline Selector blocks(std::string_view type, std::string_view name = "*") {
-  return {type, type, detail::joined({type, " block"}), name};
-}
+[[nodiscard]] Selector blocks(std::string_view type, std::string_view name = "*");
 /// @}
 
 }  // namespace testing
 }  // namespace v1
 }  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/check/testing/selector.ipp>
+#endif

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/base/system.hpp>
 #include <tfpp/load_directory.hpp>
 #include <tfpp/testing/verdict.hpp>
 
@@ -29,18 +28,11 @@ namespace testing {
 class Subject {
  public:
   // NOLINTBEGIN(google-explicit-constructor): implicit conversion is this type's purpose.
-  Subject(const Document& document) noexcept : document_(&document) {}
-  Subject(const Loaded& loaded) { bind(loaded, "the text"); }
-  Subject(const LoadedDirectory& directory) { bind(directory, "the directory"); }
+  Subject(const Document& document) noexcept;
+  Subject(const Loaded& loaded);
+  Subject(const LoadedDirectory& directory);
   template <std::same_as<std::filesystem::path> Path>
-  Subject(const Path& path) {
-    const PathText name = path;
-    if (detail::system::type_of(name) == detail::system::FileType::directory) {
-      bind(own_directory_.emplace(load_directory(name)), name);
-    } else {
-      bind(own_text_.emplace(load_file(name)), name);
-    }
-  }
+  Subject(const Path& path) : Subject(OnDisk(), PathText(path)) {}
   /// A string is ambiguous: pass `load(text)` or `std::filesystem::path(text)`.
   template <detail::TextLike Text>
   Subject(const Text& text) = delete;
@@ -48,7 +40,7 @@ class Subject {
 
   Subject(const Subject&) = delete;
   Subject& operator=(const Subject&) = delete;
-  ~Subject() = default;
+  ~Subject();
 
   /// Returns why the subject is not completely loaded, or an empty string.
   [[nodiscard]] const std::string& problem() const noexcept { return problem_; }
@@ -66,30 +58,12 @@ class Subject {
   }
 
  private:
-  void bind(const Loaded& loaded, std::string_view name) {
-    text_ = &loaded;
-    document_ = &*loaded;
-    note(loaded.diagnostics(), name);
-  }
-  void bind(const LoadedDirectory& directory, std::string_view name) {
-    directory_ = &directory;
-    document_ = &*directory;
-    note(directory.diagnostics(), name);
-    if (problem_.empty() && directory.files().empty())
-      problem_ = detail::joined({"cannot tell, because ", name, " has no Terraform files"});
-  }
-  void note(const Diagnostics& diagnostics, std::string_view name) {
-    if (diagnostics.has_errors()) {
-      problem_ = detail::joined({name, " does not load:\n", diagnostics.text()});
-    } else {
-      for (const Diagnostic& diagnostic : diagnostics) {
-        if (!diagnostic.violates(rules::ignored_file)) continue;
-        if (problem_.empty()) problem_ = "cannot tell, because a file was not read:\n";
-        problem_ += diagnostic.text();
-      }
-    }
-    if (!problem_.empty()) problem_.pop_back();
-  }
+  struct OnDisk {};
+  Subject(OnDisk tag, const PathText& name);
+
+  void bind(const Loaded& loaded, std::string_view name);
+  void bind(const LoadedDirectory& directory, std::string_view name);
+  void note(const Diagnostics& diagnostics, std::string_view name);
 
   std::optional<Loaded> own_text_{};
   std::optional<LoadedDirectory> own_directory_{};
@@ -102,3 +76,7 @@ class Subject {
 }  // namespace testing
 }  // namespace v1
 }  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/check/testing/subject.ipp>
+#endif

@@ -1,15 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/base/output.hpp>
-#include <tfpp/base/printable.hpp>
+#include <tfpp/impl/base/text_stream.hpp>
 
-#include <algorithm>
 #include <concepts>
-#include <cstddef>
 #include <string>
-#include <string_view>
-#include <utility>
 
 namespace tfpp {
 inline namespace v1 {
@@ -23,17 +18,6 @@ concept AssertionResult = std::constructible_from<T, bool> &&
   { result << text } -> std::same_as<T&>;
   result.failure_message();
 };
-
-/// Escapes the control characters of a message, except for its line breaks and tabs.
-inline std::string printable_message(std::string_view message) {
-  std::string out;
-  while (!message.empty()) {
-    const std::size_t end = std::min(message.find_first_of("\n\t"), message.size());
-    (out += text::printable(message.substr(0, end))) += message.substr(end, 1);
-    message.remove_prefix(std::min(end + 1, message.size()));
-  }
-  return out;
-}
 
 }  // namespace detail
 
@@ -51,14 +35,9 @@ namespace testing {
 class [[nodiscard]] Verdict {
  public:
   /// Creates a verdict that has `passed` or not, with `message` as its explanation.
-  Verdict(bool passed, std::string message)  // NOLINT(performance-unnecessary-value-param)
-      : passed_(passed), message_(detail::printable_message(message)) {}
+  Verdict(bool passed, std::string message);  // NOLINT(performance-unnecessary-value-param)
   /// Internal: creates the verdict of a predicate that cannot tell.
-  static Verdict cannot_tell(std::string message) {
-    Verdict out(false, std::move(message));
-    out.undecided_ = true;
-    return out;
-  }
+  static Verdict cannot_tell(std::string message);
 
   /// Returns true if the predicate passed.
   [[nodiscard]] explicit operator bool() const noexcept { return passed_; }
@@ -94,4 +73,8 @@ class [[nodiscard]] Verdict {
 
 #ifdef TFPP_API_0_1
 #include <tfpp/compat/testing_namespace.hpp>
+#endif
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/check/testing/verdict.ipp>
 #endif

@@ -3,7 +3,6 @@
 
 // Numbers as exact decimal text.
 
-#include <tfpp/base/inline.hpp>
 #include <tfpp/error.hpp>
 
 #include <charconv>
@@ -44,7 +43,7 @@ inline constexpr auto digit_pairs = [] {
 }();
 
 /// Writes a number below 10,000 and returns the end of the output.
-TFPP_ALWAYS_INLINE inline char* write_small_number(char* out, std::uint32_t value) noexcept {
+inline char* write_small_number(char* out, std::uint32_t value) noexcept {
   const auto put_leading = [](char* to, std::uint32_t pair) {
     const std::uint32_t skipped = pair < 10 ? 1 : 0;
     to[0] = digit_pairs.pair[pair][skipped];

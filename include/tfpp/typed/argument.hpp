@@ -5,7 +5,6 @@
 #include <tfpp/expr/iteration.hpp>
 #include <tfpp/expr/typed.hpp>
 #include <tfpp/typed/nested.hpp>
-#include <tfpp/typed/placement.hpp>
 
 #include <concepts>
 #include <cstddef>
@@ -13,7 +12,6 @@
 #include <initializer_list>
 #include <optional>
 #include <string_view>
-#include <utility>
 
 /// The parameter types of generated setters for arguments.
 ///
@@ -23,39 +21,15 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Emits the elements of the list node `before`, which may be null, followed by `last`.
-struct AppendedList {
-  const char* before;
-  const Value& last;
-
-  friend void emit_value(ValueSink& sink, const AppendedList& list) {
-    sink.begin_list();
-    if (list.before != nullptr) {
-      for (const char* p = list.before + sizeof(Node); p != after_value(list.before);
-           p = after_value(p))
-        sink.value(Stored{p});
-    }
-    sink.value(list.last);
-    sink.end_list();
-  }
-};
-
 /// An argument on its way into a body. It owns its value, so a `Required` struct never dangles.
 class PendingArgument {
  public:
   /// Sets the argument, or appends to it if this holds one element of a list.
-  void store_in(BodyStore& block) const {
-    change_provider_body(block, name_, where_, [this](BodyStore& body) {
-      body.set(name_, result(body.find_value(name_)), where_);
-    });
-  }
+  void store_in(BodyStore& block) const;
   void store_in(Object& object) const { object.set(name_, result(find_provided(object, name_))); }
 
   /// Makes the value one entry of a map.
-  void set_key(std::string_view key) {
-    key_ = key;
-    effect_ = Effect::set_entry;
-  }
+  void set_key(std::string_view key);
 
   [[nodiscard]] const std::optional<Value>& value() const noexcept { return value_; }
 
@@ -64,14 +38,7 @@ class PendingArgument {
 
   PendingArgument(const char* name, typed::Location where) : name_(name), where_(where) {}
 
-  void take(const ValueView& value, Effect effect = Effect::replace) {
-    effect_ = effect;
-    try {
-      if (!value.is_absent()) value_.emplace(value);
-    } catch (const Error& error) {
-      reject(error.what());
-    }
-  }
+  void take(const ValueView& value, Effect effect = Effect::replace);
 
  private:
   [[noreturn]] void reject(std::string_view why) const {
@@ -80,18 +47,7 @@ class PendingArgument {
 
   /// Returns the argument's new value.
   /// @param before the node of its current value, or null
-  [[nodiscard]] std::optional<Value> result(const char* before) const {
-    if (effect_ == Effect::replace) return value_;
-    const Tag tag = before == nullptr ? Tag::null : read_node(before).tag;
-    const bool is_unset = tag == Tag::null;
-    if (!is_unset && tag != (effect_ == Effect::append ? Tag::list : Tag::object))
-      reject(
-          "cannot add an element, because the argument is not a literal collection; set the whole "
-          "value instead");
-    if (effect_ == Effect::set_entry)
-      return Value((is_unset ? Object() : Object(Stored{before})).set(key_, value_));
-    return Value(AppendedList{is_unset ? nullptr : before, *value_});
-  }
+  [[nodiscard]] std::optional<Value> result(const char* before) const;
 
   std::string_view name_;
   typed::Location where_;
@@ -225,3 +181,7 @@ Owner& store(Owner& owner, std::string_view key, Pending& entry) {
 }  // namespace typed
 }  // namespace v1
 }  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/document/typed/argument.ipp>
+#endif

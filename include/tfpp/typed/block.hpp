@@ -11,7 +11,6 @@
 
 #include <initializer_list>
 #include <string_view>
-#include <utility>
 
 /// The base classes of generated top-level blocks. They repeat the meta-arguments of the untyped
 /// classes, which document them, so that a chain of calls keeps the generated type.

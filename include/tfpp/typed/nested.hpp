@@ -4,7 +4,6 @@
 #include <tfpp/body.hpp>
 #include <tfpp/typed/types.hpp>
 
-#include <concepts>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -53,29 +52,13 @@ inline std::string_view first_label_of(const char* block) noexcept {
 }
 
 /// Returns whether an item is the argument `name`, a block of that type, or a `dynamic` for it.
-inline bool provides(const char* item, std::string_view name) noexcept {
-  const Tag tag = read_node(item).tag;
-  if (tag != Tag::block) return tag == Tag::argument && text_of(item) == name;
-  return read_head(item).row == &grammar::dynamic_block ? first_label_of(item) == name
-                                                        : is_block_of(item, name);
-}
+bool provides(const char* item, std::string_view name) noexcept;
 
 /// Returns the first item of a body that provides `name`, or null.
-inline const char* find_provided(const BodyStore& body, std::string_view name) noexcept {
-  const char* end = body.tape().at(body.tape().size());
-  for (const char* item = body.tape().at(body.items()); item != end; item = after_item(item))
-    if (provides(item, name)) return item;
-  return nullptr;
-}
+const char* find_provided(const BodyStore& body, std::string_view name) noexcept;
 
 /// Returns the value of an object's member, or null.
-inline const char* find_provided(const Object& object, std::string_view name) noexcept {
-  const char* end = after_value(object.node());
-  for (const char* key = object.node() + sizeof(Node); key < end;
-       key = after_value(after_value(key)))
-    if (text_of(key) == name) return after_value(key);
-  return nullptr;
-}
+const char* find_provided(const Object& object, std::string_view name) noexcept;
 
 /// The part of `typed::NestedObject` that does not depend on the generated class.
 class TypedObject {
@@ -91,13 +74,7 @@ class TypedObject {
 };
 
 /// Emits an object, with null for each of the space-separated `names` that it lacks.
-inline void emit_with_nulls(ValueSink& sink, Object object, std::string_view names) {
-  while (!names.empty()) {
-    const std::string_view name = grammar::take_word(names);
-    if (find_provided(object, name) == nullptr) object.set(name, nullptr);
-  }
-  sink.value(object);
-}
+void emit_with_nulls(ValueSink& sink, Object object, std::string_view names);
 
 /// Throws unless a body or object has all of the space-separated `names`.
 template <class Untyped>
@@ -198,3 +175,7 @@ class NestedObject : public detail::TypedObject {
 }  // namespace typed
 }  // namespace v1
 }  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/document/typed/nested.ipp>
+#endif

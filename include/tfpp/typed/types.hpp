@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/expr/static_type.hpp>
-#include <tfpp/model/body_store.hpp>
+#include <tfpp/impl/document/expr/static_type.hpp>
+#include <tfpp/impl/document/model/body_store.hpp>
 
 #include <concepts>
 #include <source_location>

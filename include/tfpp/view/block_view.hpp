@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/base/similar_names.hpp>
-#include <tfpp/grammar/readings.hpp>
-#include <tfpp/model/body_store.hpp>
-#include <tfpp/view/block_address.hpp>
-#include <tfpp/view/typed_copy.hpp>
+#include <tfpp/impl/document/model/body_store.hpp>
+#include <tfpp/impl/document/view/typed_copy.hpp>
+#include <tfpp/impl/language/grammar/readings.hpp>
 #include <tfpp/view/value_reader.hpp>
 
 #include <cstddef>
@@ -13,7 +11,6 @@
 #include <source_location>
 #include <string>
 #include <string_view>
-#include <utility>
 #include <vector>
 
 /// The view layer: read-only access to blocks and values.
@@ -60,14 +57,7 @@ class BlockView {
       : node_(block), end_(end), row_(detail::read_head(block).row) {}
   explicit BlockView(const char* block) noexcept : BlockView(block, detail::after_item(block)) {}
   /// Views a block or body that is not part of a document.
-  BlockView(const detail::BodyStore& body) noexcept  // NOLINT(google-explicit-constructor)
-      : node_(body.tape().data()),
-        end_(body.tape().at(body.tape().size())),
-        row_(&body.row()),
-        form_(body.is_block() ? TextForm::block : TextForm::items) {
-    static constexpr char no_items[1] = {};
-    if (node_ == nullptr) node_ = end_ = no_items;
-  }
+  BlockView(const detail::BodyStore& body) noexcept;  // NOLINT(google-explicit-constructor)
 
   /// Returns false if the view is absent.
   [[nodiscard]] bool exists() const noexcept { return node_ != nullptr; }
@@ -82,56 +72,31 @@ class BlockView {
   /// Returns the labels in order.
   ///
   ///     doc.at("aws_instance.web").labels();  // {"aws_instance", "web"}
-  [[nodiscard]] std::vector<std::string_view> labels() const {
-    std::vector<std::string_view> out;
-    for (std::size_t i = 0; i < label_count(); ++i) out.push_back(label(i));
-    return out;
-  }
+  [[nodiscard]] std::vector<std::string_view> labels() const;
   /// Returns the number of labels: 2 for a resource, and 0 for an absent view.
   [[nodiscard]] std::size_t label_count() const noexcept {
     return form_ == TextForm::block && exists() ? detail::read_node(node_).aux : 0U;
   }
   /// Returns the label at `index`, or an empty string if `index` is out of range.
-  [[nodiscard]] std::string_view label(std::size_t index) const noexcept {
-    if (index >= label_count()) return {};
-    const char* text = detail::type_of_block(node_);
-    for (++index; index > 0; --index) text = detail::after_value(text);
-    return detail::text_of(text);
-  }
+  [[nodiscard]] std::string_view label(std::size_t index) const noexcept;
 
   /// Returns the address that `Document::at` accepts for this block.
   ///
   ///     doc.variables("env").at(0).address();  // "var.env"
   ///
   /// For a nested block, the result is its type and labels, which `Document::at` cannot resolve.
-  [[nodiscard]] std::string address() const {
-    return form_ == TextForm::block && exists() ? detail::BlockAddress::of(node_, end_).text()
-                                                : std::string(type());
-  }
+  [[nodiscard]] std::string address() const;
 
   /// Returns the grammar's description of this block type.
   [[nodiscard]] const grammar::BlockType& row() const noexcept { return *row_; }
   /// Returns the C++ source location where the block was built.
-  [[nodiscard]] std::source_location where() const noexcept {
-    return form_ == TextForm::block && exists() ? detail::read_head(node_).where
-                                                : std::source_location();
-  }
+  [[nodiscard]] std::source_location where() const noexcept;
 
   /// Returns the value of an argument, or an absent reader if it is not set. Takes time linear in
   /// the number of items in the body.
   ///
   ///     web.get("monitoring").value_or(false);  // false if it is not set
-  [[nodiscard]] ValueReader get(std::string_view name) const {
-    if (exists() && form_ != TextForm::value) {
-      const char* const item = detail::find_argument_item(first_item(), end_, name);
-      return item == end_ ? ValueReader() : value_of(item);
-    }
-    ValueReader found;
-    for_each_argument([&](std::string_view argument, const ValueReader& value) {
-      if (!found && argument == name) found = value;
-    });
-    return found;
-  }
+  [[nodiscard]] ValueReader get(std::string_view name) const;
   /// Returns the value of an argument that must be set.
   ///
   ///     web.at("ami").as_string();  // "ami-123"
@@ -142,20 +107,10 @@ class BlockView {
   /// Returns all arguments in order.
   ///
   ///     for (const auto& [name, value] : web.arguments()) std::cout << name << " = " << value;
-  [[nodiscard]] std::vector<ArgumentView> arguments() const {
-    std::vector<ArgumentView> out;
-    for_each_argument([&](std::string_view name, const ValueReader& value) {
-      out.push_back({name, value});
-    });
-    return out;
-  }
+  [[nodiscard]] std::vector<ArgumentView> arguments() const;
 
   /// Returns all nested blocks in order, excluding arguments that a provider might read as blocks.
-  [[nodiscard]] std::vector<BlockView> blocks() const {
-    std::vector<BlockView> out;
-    for_each_block([&](const char* block) { out.emplace_back(block); });
-    return out;
-  }
+  [[nodiscard]] std::vector<BlockView> blocks() const;
   /// Returns the nested blocks of one type in order.
   ///
   /// In a body defined by a provider or backend, an argument of that name also counts if its value
@@ -166,16 +121,7 @@ class BlockView {
   /// Returns the first element of `blocks(type)`, or an absent view.
   ///
   ///     web.block("lifecycle").get("prevent_destroy").value_or(false);
-  [[nodiscard]] BlockView block(std::string_view type) const {
-    if (exists() && form_ != TextForm::value) {
-      // Only an argument of that name can stand for such blocks.
-      const char* const item = detail::find_item(first_item(), end_, type);
-      if (item == end_) return {};
-      if (detail::read_node(item).tag == detail::Tag::block) return BlockView(item);
-    }
-    const std::vector<BlockView> found = blocks(type);
-    return found.empty() ? BlockView() : found.front();
-  }
+  [[nodiscard]] BlockView block(std::string_view type) const;
 
   /// Returns the body's comments in order. A comment that is not a string is returned as JSON.
   [[nodiscard]] std::vector<std::string> comments() const;
@@ -237,12 +183,7 @@ class BlockView {
     value,
   };
 
-  BlockView(const char* value, std::string_view name, const BlockView& parent) noexcept
-      : node_(value),
-        end_(detail::after_value(value)),
-        row_(grammar::unlisted_block(*parent.row_)),
-        name_(name),
-        form_(TextForm::value) {}
+  BlockView(const char* value, std::string_view name, const BlockView& parent) noexcept;
 
   [[nodiscard]] const char* first_item() const noexcept {
     return form_ == TextForm::block ? node_ + detail::read_head(node_).items : node_;
@@ -266,37 +207,14 @@ class BlockView {
       for_each_member(part, f);
   }
 
-  [[nodiscard]] ValueReader value_of(const char* argument) const noexcept {
-    const detail::Node head = detail::read_node(argument);
-    return {
-        detail::value_of_argument(argument, head),
-        {node(), detail::text_of(argument, head), static_cast<grammar::Reading>(head.aux & 0xFFU),
-         (head.flags & detail::never_blocks) != 0}};
-  }
+  [[nodiscard]] ValueReader value_of(const char* argument) const noexcept;
 
   static bool is_object(const char* value) noexcept {
     return detail::read_node(value).tag == detail::Tag::object;
   }
   /// Returns whether `value` is a non-empty list that contains only objects.
-  static bool is_list_of_objects(const char* value) noexcept {
-    const char* end = detail::after_value(value);
-    const char* element = value + sizeof(detail::Node);
-    if (detail::read_node(value).tag != detail::Tag::list || element == end) return false;
-    for (; element != end; element = detail::after_value(element))
-      if (!is_object(element)) return false;
-    return true;
-  }
-  void append_bodies(std::vector<BlockView>& out, std::string_view name, const char* value) const {
-    if (is_object(value)) return out.push_back(BlockView(value, name, *this));
-    if (detail::read_node(value).tag != detail::Tag::list) return;
-    const char* end = detail::after_value(value);
-    const char* first = value + sizeof(detail::Node);
-    // A body may be an array of objects.
-    for (const char* p = first; p != end; p = detail::after_value(p))
-      if (!is_object(p) && !is_list_of_objects(p)) return;
-    for (const char* p = first; p != end; p = detail::after_value(p))
-      out.push_back(BlockView(p, name, *this));
-  }
+  static bool is_list_of_objects(const char* value) noexcept;
+  void append_bodies(std::vector<BlockView>& out, std::string_view name, const char* value) const;
 
   const char* node_ = nullptr;
   const char* end_ = nullptr;
@@ -304,90 +222,6 @@ class BlockView {
   std::string_view name_{};
   TextForm form_ = TextForm::block;
 };
-
-inline std::vector<BlockView> BlockView::blocks(std::string_view type) const {
-  std::vector<BlockView> out;
-  if (!exists()) return out;
-  const auto add_open = [&](std::string_view name, const char* value) {
-    if (name == type && grammar::unlisted_block(*row_) != nullptr &&
-        grammar::find_argument(*row_, name) == nullptr)
-      append_bodies(out, name, value);
-  };
-  if (form_ == TextForm::value) {
-    for_each_member(
-        [&](const char* key, const char* value) { add_open(detail::text_of(key), value); });
-    return out;
-  }
-  for (const char* item = first_item(); (item = detail::find_item(item, end_, type)) != end_;
-       item = detail::after_item(item)) {
-    const detail::Node node = detail::read_node(item);
-    if (node.tag == detail::Tag::block) {
-      out.emplace_back(item);
-    } else if ((node.flags & detail::never_blocks) == 0) {
-      add_open(type, detail::value_of_argument(item));
-    }
-  }
-  return out;
-}
-
-inline std::vector<std::string> BlockView::comments() const {
-  std::vector<std::string> out;
-  if (!exists()) return out;
-  const auto add_value = [&](const char* value) {
-    const ValueReader comment(value, {nullptr, {}, grammar::Reading::literal_data});
-    out.push_back(comment.is_string() ? comment.as_string() : comment.json());
-  };
-  if (form_ == TextForm::value) {
-    for_each_member([&](const char* key, const char* value) {
-      if (detail::text_of(key) == detail::comment_property) add_value(value);
-    });
-    return out;
-  }
-  for_each_item([&](const char* item) {
-    if (detail::read_node(item).tag != detail::Tag::comment) return;
-    if (detail::is_value_comment(item)) return add_value(item + sizeof(detail::Node));
-    out.emplace_back(detail::text_of(item));
-  });
-  return out;
-}
-
-inline ValueReader BlockView::at(std::string_view name) const {
-  if (const ValueReader value = get(name)) return value;
-  std::string message = node() != nullptr ? detail::describe_with_place(node_) : address();
-  message.append(" has no argument \"").append(name).append("\"");
-  detail::SimilarNames similar(name);
-  for (const ArgumentView& argument : arguments()) similar.consider(argument.name);
-  if (!similar.best().empty())
-    message += detail::joined({"; did you mean \"", similar.best(), "\"?"});
-  detail::fail({message});
-}
-
-inline detail::BodyStore BlockView::store() const {
-  using namespace detail;
-  if (form_ == TextForm::block) return BodyStore::copy_of(node_, end_);
-  Tape items;
-  if (form_ == TextForm::items) {
-    items.append(node_, static_cast<std::size_t>(end_ - node_));
-    return BodyStore(*row_).with_items_of(items);
-  }
-  for_each_member([&](const char* key, const char* value) {
-    const std::string_view name = text_of(key);
-    const Node node = read_node(value);
-    if (name == detail::comment_property && node.tag == Tag::text) {
-      items.append_scanned<detail::text::json_escape>(Node{Tag::comment, 0, 0, node.size},
-                                                      text_of(value, node));
-    } else if (name == detail::comment_property) {
-      const auto size = static_cast<std::size_t>(after_value(value) - value);
-      items.append(Node{Tag::comment, verbatim, 0, node_size(size)});
-      items.append(value, size);
-    } else {
-      BodyStore single(*row_);
-      single.set(Name(name), Stored{value});
-      items.append(single.tape().data(), single.tape().size());
-    }
-  });
-  return BodyStore(*row_).with_items_of(items);
-}
 
 namespace detail {
 
@@ -425,3 +259,7 @@ std::vector<BlockView> BodyStore::blocks(std::string_view type) const {
 }  // namespace detail
 }  // namespace v1
 }  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/document/view/block_view.ipp>
+#endif

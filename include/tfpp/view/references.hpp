@@ -5,7 +5,6 @@
 
 #include <source_location>
 #include <string>
-#include <string_view>
 #include <vector>
 
 /// Collects the references from a block to other objects in its module.
@@ -32,32 +31,12 @@ struct BlockReference {
 
 namespace detail {
 
-/// Returns whether objects of this kind are declared by the module rather than built in.
-constexpr bool is_declared(AddressKind kind) noexcept { return kind <= AddressKind::module; }
-
-/// Calls `found(address)` with the target of each reference at `position`.
-template <class Found>
-void find_references(const ValuePosition& position, const Found& found) {
-  const TextRole role = role_at(position);
-  if (role == TextRole::data) return;
-  const std::string_view text = text_of(position.value.node());
-  if (role == TextRole::provider) {
-    const ProviderName provider = provider_name(text);
-    found(BlockAddress::of_provider(provider.name, provider.alias).text());
-  }
-  for (const Reference& reference : references_in(text, role, position.local_names)) {
-    if (is_declared(reference.address.kind)) found(reference.address.text());
-  }
-}
-
-inline void append_references(std::vector<BlockReference>& out, const BlockView& block) {
-  walk_block(block.node(), [&](const ValuePosition& position) {
-    find_references(position, [&](const std::string& to) {
-      out.push_back({block.address(), std::string(position.path), to, block.where()});
-    });
-  });
-}
+void append_references(std::vector<BlockReference>& out, const BlockView& block);
 
 }  // namespace detail
 }  // namespace v1
 }  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/document/view/references.ipp>
+#endif

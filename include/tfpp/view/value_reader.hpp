@@ -1,15 +1,12 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/expr/native_printer.hpp>
 #include <tfpp/grammar/type_keywords.hpp>
-#include <tfpp/tape/list_views.hpp>
-#include <tfpp/text/nearest_double.hpp>
+#include <tfpp/impl/base/text_stream.hpp>
+#include <tfpp/impl/document/model/block_node.hpp>
 #include <tfpp/type.hpp>
 #include <tfpp/value.hpp>
-#include <tfpp/view/text_role.hpp>
-#include <tfpp/write/block_likeness.hpp>
-#include <tfpp/write/json_value_writer.hpp>
+#include <tfpp/write_options.hpp>
 
 #include <charconv>
 #include <concepts>
@@ -20,7 +17,6 @@
 #include <optional>
 #include <string>
 #include <string_view>
-#include <type_traits>
 #include <utility>
 #include <vector>
 
@@ -59,13 +55,6 @@ concept GrowingList = requires(T list, typename T::value_type element) {
   list.insert(list.end(), std::move(element));
 };
 
-/// Exposes the part of the JSON writer that writes a single value.
-class ValueTextWriter : public JsonValueWriter {
- public:
-  using JsonValueWriter::JsonValueWriter;
-  using JsonValueWriter::write_value;
-};
-
 }  // namespace detail
 
 /// A non-owning view of a value. It is valid until its block or document is modified or destroyed.
@@ -98,14 +87,7 @@ class ValueReader {
   /// strings, which may have to be parsed.
   ///
   ///     web.get("tags").kind();  // ValueKind::object
-  [[nodiscard]] ValueKind kind() const {
-    if (node_ == nullptr) return ValueKind::null;
-    const detail::Node node = detail::read_node(node_);
-    if (node.tag == detail::Tag::text && is_raw_template()) {
-      return raw_literal() ? ValueKind::text : ValueKind::expression;
-    }
-    return static_cast<ValueKind>(node.tag);
-  }
+  [[nodiscard]] ValueKind kind() const;
   /// Returns true for an explicit `null`, and for an absent value.
   [[nodiscard]] bool is_null() const { return kind() == ValueKind::null; }
   /// Returns true for a literal string, but not for a template that contains an expression.
@@ -123,89 +105,36 @@ class ValueReader {
   ///     web.get("depends_on")[0].as_string();  // "aws_vpc.main"
   ///
   /// @throws Error if the value is an expression or is not a string.
-  [[nodiscard]] std::string as_string() const {
-    using namespace detail;
-    const Node node = node_of();
-    if (node.tag == Tag::text) {
-      if (!is_raw_template()) return std::string(text_of(node_, node));
-      if (std::optional<std::string> text = raw_literal()) return std::move(*text);
-    }
-    const bool is_bare = !is_live(place_.reading);
-    if (node.tag == Tag::expression && is_bare && (node.flags & is_template) == 0)
-      return std::string(text_of(node_, node));
-    if (place_.reading == grammar::Reading::literal_string) {
-      // Terraform converts numbers and bools to strings in this position.
-      if (node.tag == Tag::number) return std::string(text_of(node_, node));
-      if (node.tag == Tag::boolean) return (node.flags & is_true) != 0 ? "true" : "false";
-    }
-    fail_kind("a string");
-  }
+  [[nodiscard]] std::string as_string() const;
 
   /// Returns a bool. Also accepts strings such as `"true"` in literal positions, as Terraform does.
   ///
   ///     web.get("monitoring").as_bool();  // true
   ///
   /// @throws Error if the value is not a bool.
-  [[nodiscard]] bool as_bool() const {
-    using namespace detail;
-    const Node node = node_of();
-    if (node.tag == Tag::boolean) return (node.flags & is_true) != 0;
-    if (node.tag == Tag::text && (place_.reading == grammar::Reading::literal_bool ||
-                                  place_.reading == grammar::Reading::lifecycle_bool)) {
-      const std::string_view text = text_of(node_, node);
-      if (grammar::converts_to_true(text)) return true;
-      if (grammar::converts_to_false(text)) return false;
-    }
-    fail_kind("a bool");
-  }
+  [[nodiscard]] bool as_bool() const;
 
   /// Returns a number exactly as it is spelled, such as `1.50`.
   /// @throws Error if the value is not a number.
-  [[nodiscard]] std::string_view as_number_text() const {
-    const detail::Node node = node_of();
-    if (node.tag != detail::Tag::number) fail_kind("a number");
-    return detail::text_of(node_, node);
-  }
+  [[nodiscard]] std::string_view as_number_text() const;
 
   /// Returns an integer.
   ///
   ///     web.get("count").as_int();  // 3
   ///
   /// @throws Error if the value is not an integer or is out of range.
-  [[nodiscard]] std::int64_t as_int() const { return as_integer<std::int64_t>(); }
+  [[nodiscard]] std::int64_t as_int() const;
 
   /// Returns the nearest `double`.
   /// @throws Error if the value is not a number or is out of range.
-  [[nodiscard]] double as_double() const {
-    const std::string_view digits = as_number_text();
-    if (const std::optional<double> value = detail::text::nearest_double(digits)) return *value;
-    fail({"the number ", digits, " is out of range for a double; read it with as_number_text()"});
-  }
+  [[nodiscard]] double as_double() const;
 
   /// Returns the value as an expression in native syntax, as it would appear inside `${ }`.
   ///
   ///     "${var.a}" -> var.a      "web" -> "web"      [1, "${var.a}"] -> [1, var.a]
   ///
   /// @throws Error if the value is absent or has a syntax error.
-  [[nodiscard]] Expr as_expr() const {
-    using namespace detail;
-    const Node node = node_of();
-    if (node.tag == Tag::expression)
-      return Expr(ExprView{text_of(node_, node), static_cast<Precedence>(node.aux),
-                           (node.flags & is_template) != 0});
-    if (node.tag == Tag::text) {
-      const TextRole role = role_of(node, place_.reading, false);
-      if (role == TextRole::template_text) return template_expr(text_of(node_, node));
-      if (role != TextRole::data ||
-          place_.reading == grammar::Reading::all_or_relative_traversals ||
-          place_.reading == grammar::Reading::keyword ||
-          place_.reading == grammar::Reading::keyword_list)
-        return expr(text_of(node_, node));
-    }
-    detail::text::ShortText out;
-    append_operand(out, ValueView(Stored{node_}), Precedence::conditional);
-    return Expr::from_native(std::move(out), Precedence::primary);
-  }
+  [[nodiscard]] Expr as_expr() const;
 
   /// Returns a type constraint.
   ///
@@ -242,9 +171,7 @@ class ValueReader {
   [[nodiscard]] T value_or(T otherwise) const {
     return is_null() ? std::move(otherwise) : as<T>();
   }
-  [[nodiscard]] std::string value_or(const char* otherwise) const {
-    return value_or(std::string(otherwise));
-  }
+  [[nodiscard]] std::string value_or(const char* otherwise) const;
 
   /// Returns the number of list elements or object members, or 0 for other kinds. Takes linear
   /// time.
@@ -279,27 +206,14 @@ class ValueReader {
 
   /// Returns a copy that can outlive the document.
   /// @throws Error if the value is absent.
-  [[nodiscard]] Value to_value() const {
-    static_cast<void>(node_of());
-    return detail::Stored{node_};
-  }
+  [[nodiscard]] Value to_value() const;
 
   /// Returns the value as JSON, as it would be written for the latest Terraform.
   ///
   ///     web.get("tags").json();  // {"Name":"web"}
   ///
   /// @throws Error if the value is absent.
-  [[nodiscard]] std::string json(Layout layout = Layout::compact) const {
-    const detail::Node node = node_of();
-    WriteOptions options;
-    options.layout = layout;
-    detail::StringOutput out(64);
-    detail::ValueTextWriter(out, options)
-        .write_value(
-            node_, node,
-            detail::is_live(place_.reading) ? detail::TextForm::live : detail::TextForm::bare);
-    return out.take();
-  }
+  [[nodiscard]] std::string json(Layout layout = Layout::compact) const;
 
   /// Lets a reader be passed wherever a value is expected. Emits `value` to `sink`, or null if it
   /// is absent.
@@ -310,9 +224,7 @@ class ValueReader {
     emit_stored(sink, value.node_);
   }
   /// Internal. Emits the value at `node`.
-  static void emit_stored(ValueSink& sink, const char* node) {
-    if (!sink.stored_node(node)) detail::emit_node(sink, node);
-  }
+  static void emit_stored(ValueSink& sink, const char* node);
 
   /// Prints the value as compact JSON. An absent value prints nothing.
   template <detail::TextStream Stream>
@@ -326,34 +238,15 @@ class ValueReader {
   [[nodiscard]] const detail::ValuePlace& place() const noexcept { return place_; }
   /// Reports a value that cannot be used.
   /// @throws Error always. Its message is the location of this value, followed by `parts`.
-  [[noreturn]] void fail(std::initializer_list<std::string_view> parts) const {
-    std::string place = place_.block == nullptr ? "" : detail::describe_with_place(place_.block);
-    place.append(place.empty() || place_.name.empty() ? "" : ", ").append(place_.name);
-    detail::fail({place, place.empty() ? "" : ": ", detail::joined(parts)});
-  }
+  [[noreturn]] void fail(std::initializer_list<std::string_view> parts) const;
 
  private:
-  [[nodiscard]] detail::Node node_of() const {
-    if (node_ == nullptr) fail({"the value is not set; use value_or() to supply a default"});
-    return detail::read_node(node_);
-  }
+  [[nodiscard]] detail::Node node_of() const;
 
-  [[nodiscard]] bool is_raw_template() const noexcept {
-    const detail::Node node = detail::read_node(node_);
-    return (node.flags & detail::verbatim) != 0 &&
-           detail::role_of(node, place_.reading, false) == detail::TextRole::template_text;
-  }
+  [[nodiscard]] bool is_raw_template() const noexcept;
 
   /// Returns the result of a raw template, or `nullopt` if it requires evaluation.
-  [[nodiscard]] std::optional<std::string> raw_literal() const {
-    const std::string_view text = detail::text_of(node_);
-    if (text.find("${") == std::string_view::npos && text.find("%{") == std::string_view::npos)
-      return std::string(text);
-    const ParsedSyntax parsed = parse_template(text);
-    if (parsed.ok() && parsed.tree().root().kind() == SyntaxKind::text)
-      return std::string(parsed.tree().root().text());
-    return std::nullopt;
-  }
+  [[nodiscard]] std::optional<std::string> raw_literal() const;
 
   template <class T>
   [[nodiscard]] T as_integer() const {
@@ -368,14 +261,7 @@ class ValueReader {
     return value;
   }
 
-  [[noreturn]] void fail_kind(std::string_view expected) const {
-    const ValueKind found = kind();
-    if (found == ValueKind::expression) {
-      fail({"expected ", expected, ", but found the expression `", detail::text_of(node_),
-            "`; read it with as_expr()"});
-    }
-    fail({"expected ", expected, ", but found ", detail::name_of(found)});
-  }
+  [[noreturn]] void fail_kind(std::string_view expected) const;
 
   const char* node_ = nullptr;
   detail::ValuePlace place_{};
@@ -404,15 +290,8 @@ class ValueReader::Iterator {
   Iterator(const char* node, const detail::ValuePlace& place) noexcept
       : node_(node), place_(place) {}
   [[nodiscard]] ValueReader operator*() const noexcept { return {node_, place_}; }
-  Iterator& operator++() noexcept {
-    node_ = detail::after_value(node_);
-    return *this;
-  }
-  Iterator operator++(int) noexcept {
-    const Iterator before = *this;
-    ++*this;
-    return before;
-  }
+  Iterator& operator++() noexcept;
+  Iterator operator++(int) noexcept;
   friend bool operator==(const Iterator& a, const Iterator& b) noexcept {
     return a.node_ == b.node_;
   }
@@ -421,15 +300,6 @@ class ValueReader::Iterator {
   const char* node_ = nullptr;
   detail::ValuePlace place_{};
 };
-
-inline ValueReader::Iterator ValueReader::begin() const noexcept {
-  const bool list = node_ != nullptr && detail::read_node(node_).tag == detail::Tag::list;
-  return {list ? node_ + sizeof(detail::Node) : nullptr, place_};
-}
-inline ValueReader::Iterator ValueReader::end() const noexcept {
-  const bool list = node_ != nullptr && detail::read_node(node_).tag == detail::Tag::list;
-  return {list ? detail::after_value(node_) : nullptr, place_};
-}
 
 namespace detail {
 
@@ -447,43 +317,6 @@ void for_each_object_member(const ValueReader& object, const F& f) {
 }
 
 }  // namespace detail
-
-inline std::vector<ObjectMember> ValueReader::members() const {
-  std::vector<ObjectMember> out;
-  detail::for_each_object_member(*this, [&](const ObjectMember& member) { out.push_back(member); });
-  return out;
-}
-
-inline std::size_t ValueReader::size() const noexcept {
-  if (node_ == nullptr) return 0;
-  const detail::Tag tag = detail::read_node(node_).tag;
-  if (tag != detail::Tag::list && tag != detail::Tag::object) return 0;
-  std::size_t nodes = 0;
-  const char* end = detail::after_value(node_);
-  for (const char* p = node_ + sizeof(detail::Node); p != end; p = detail::after_value(p)) ++nodes;
-  return tag == detail::Tag::object ? nodes / 2 : nodes;
-}
-
-inline ValueReader ValueReader::operator[](std::size_t index) const noexcept {
-  for (const ValueReader element : *this)
-    if (index-- == 0) return element;
-  return {nullptr, place_};
-}
-
-inline ValueReader ValueReader::operator[](std::string_view name) const noexcept {
-  if (node_ != nullptr && detail::read_node(node_).tag == detail::Tag::object) {
-    const char* end = detail::after_value(node_);
-    for (const char* key = node_ + sizeof(detail::Node); key != end;) {
-      const char* value = detail::after_value(key);
-      if (detail::read_node(key).tag == detail::Tag::text
-              ? detail::text_of(key) == name
-              : !name.empty() && detail::marked_name(key) == name)
-        return {value, place_};
-      key = detail::after_value(value);
-    }
-  }
-  return {nullptr, place_};
-}
 
 template <class T>
 T ValueReader::as() const {
@@ -531,3 +364,7 @@ T ValueReader::as() const {
 
 }  // namespace v1
 }  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/document/view/value_reader.ipp>
+#endif

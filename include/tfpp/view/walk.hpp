@@ -1,16 +1,15 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/document/view/text_role.hpp>
+#include <tfpp/impl/document/view/value_path.hpp>
 #include <tfpp/view/block_view.hpp>
-#include <tfpp/view/value_path.hpp>
 
 #include <cstddef>
 #include <optional>
 #include <span>
-#include <string>
 #include <string_view>
 #include <type_traits>
-#include <utility>
 #include <vector>
 
 /// Visits every value in a block, together with its path and enclosing blocks.
@@ -42,11 +41,7 @@ struct ExpressionPosition {
 namespace detail {
 
 /// Returns the name of a `dynamic` block's iterator.
-inline std::string_view iterator_of(const char* dynamic) noexcept {
-  const char* named = argument_item_of(dynamic, "iterator");
-  return named != nullptr ? text_of(value_of_argument(named))
-                          : text_of(after_value(type_of_block(dynamic)));
-}
+std::string_view iterator_of(const char* dynamic) noexcept;
 
 /// Returns whether `parent` is a `dynamic` block whose iterator is in scope in `nested`.
 inline bool sees_iterator(const char* parent, const char* nested) noexcept {
@@ -199,30 +194,15 @@ void walk_expressions(const char* block, Visitor&& visitor) {
 }
 
 /// Returns the role of the value at `position`. Only strings and expressions can be more than data.
-inline TextRole role_at(const ValuePosition& position) noexcept {
-  const Node node = read_node(position.value.node());
-  if (node.tag != Tag::text && node.tag != Tag::expression) return TextRole::data;
-  return role_of(node, position.value.place().reading, position.is_key);
-}
+TextRole role_at(const ValuePosition& position) noexcept;
 
 /// Returns the expression at `position`, or `nullopt` for plain data and for syntax errors.
-inline std::optional<Expr> expression_at(const ValuePosition& position) {
-  const TextRole role = role_at(position);
-  if (role == TextRole::data || role == TextRole::provider) return std::nullopt;
-  const char* at = position.value.node();
-  const Node node = read_node(at);
-  if (node.tag == Tag::expression) {
-    return Expr(ExprView{text_of(at, node), static_cast<Precedence>(node.aux),
-                         (node.flags & is_template) != 0});
-  }
-  const bool is_template_text = role == TextRole::template_text;
-  const ParsedSyntax parsed =
-      is_template_text ? parse_template(text_of(at, node)) : parse_expression(text_of(at, node));
-  if (!parsed.ok()) return std::nullopt;
-  if (is_template_text && parsed.tree().root().kind() == SyntaxKind::text) return std::nullopt;
-  return to_expr(parsed.tree(), is_template_text);
-}
+std::optional<Expr> expression_at(const ValuePosition& position);
 
 }  // namespace detail
 }  // namespace v1
 }  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/document/view/walk.ipp>
+#endif

@@ -2,7 +2,7 @@
 #include "support/check_folder.hpp"
 #include "support/checked.hpp"
 #include "support/scratch_directory.hpp"
-#include <tfpp/check/module/data_files.hpp>
+#include <tfpp/impl/check/module/data_files.hpp>
 
 #include <boost/test/unit_test.hpp>
 

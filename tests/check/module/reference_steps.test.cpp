@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/check/module/reference_steps.hpp>
 #include <tfpp/expr/native.hpp>
+#include <tfpp/impl/check/module/reference_steps.hpp>
 
 #include <boost/test/unit_test.hpp>
 

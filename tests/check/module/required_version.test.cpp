@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/check/module/required_version.hpp>
+#include <tfpp/impl/check/module/required_version.hpp>
 
 #include <boost/test/unit_test.hpp>
 

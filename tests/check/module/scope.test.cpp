@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/check_folder.hpp"
 #include "support/checked.hpp"
-#include <tfpp/check/module/scope.hpp>
+#include <tfpp/impl/check/module/scope.hpp>
 
 #include <boost/test/unit_test.hpp>
 

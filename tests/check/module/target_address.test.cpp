@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/check/module/target_address.hpp>
 #include <tfpp/expr/native.hpp>
+#include <tfpp/impl/check/module/target_address.hpp>
 
 #include <boost/test/unit_test.hpp>
 

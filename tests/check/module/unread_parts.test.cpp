@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/check_folder.hpp"
-#include <tfpp/check/module/unread_parts.hpp>
+#include <tfpp/impl/check/module/unread_parts.hpp>
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/check/module/value_references.hpp>
+#include <tfpp/impl/check/module/value_references.hpp>
 #include <tfpp/load.hpp>
 
 #include <boost/test/unit_test.hpp>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/check_folder.hpp"
 #include "support/checked.hpp"
-#include <tfpp/check/rules/child_modules.hpp>
+#include <tfpp/impl/check/rules/child_modules.hpp>
 #include <tfpp/tfpp.hpp>
 
 #include <boost/test/unit_test.hpp>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/check_folder.hpp"
 #include "support/sanitized.hpp"
-#include <tfpp/check/rules/cycles.hpp>
+#include <tfpp/impl/check/rules/cycles.hpp>
 
 #include <boost/test/unit_test.hpp>
 

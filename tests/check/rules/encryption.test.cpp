@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/checked.hpp"
-#include <tfpp/check/rules/encryption.hpp>
+#include <tfpp/impl/check/rules/encryption.hpp>
 
 #include <boost/test/unit_test.hpp>
 

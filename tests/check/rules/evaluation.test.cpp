@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/check_folder.hpp"
 #include "support/checked.hpp"
-#include <tfpp/check/rules/evaluation.hpp>
+#include <tfpp/impl/check/rules/evaluation.hpp>
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/checked.hpp"
-#include <tfpp/check/rules/features.hpp>
+#include <tfpp/impl/check/rules/features.hpp>
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/check_folder.hpp"
-#include <tfpp/check/rules/unevaluated.hpp>
+#include <tfpp/impl/check/rules/unevaluated.hpp>
 
 #include <boost/test/unit_test.hpp>
 

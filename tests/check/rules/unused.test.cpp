@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/checked.hpp"
 #include "support/processor_time.hpp"
-#include <tfpp/check/rules/unused.hpp>
+#include <tfpp/impl/check/rules/unused.hpp>
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,0 +1,106 @@
+# SPDX-License-Identifier: BSL-1.0
+# Chooses between the static libraries of an installation and a build from its sources.
+
+# The functions run with these policies, whichever version the calling project asks for.
+cmake_policy(VERSION 3.24)
+
+# tfpp_abi_of(TARGET VARIABLE): sets VARIABLE to a list of NAME=VALUE with all that decides whether
+# code from TARGET's compiler and flags links with other code.
+function(tfpp_abi_of target variable)
+  set(flags)
+  get_property(options TARGET ${target} PROPERTY COMPILE_OPTIONS)
+  get_property(definitions DIRECTORY PROPERTY COMPILE_DEFINITIONS)
+  get_property(own TARGET ${target} PROPERTY COMPILE_DEFINITIONS)
+  list(APPEND definitions ${own})
+  list(TRANSFORM definitions PREPEND -D)
+  # Generator expressions have no value yet. Assume that those that could matter are in effect.
+  foreach(flag IN LISTS options definitions)
+    if(flag MATCHES "\\$<|>$|^SHELL:")
+      string(REGEX MATCHALL "-(fsanitize=|stdlib=|fno-rtti|m32|fshort-|fpack-)[a-z,+]*" found "${flag}")
+      string(REGEX MATCHALL "_(GLIBCXX|LIBCPP)_[A-Z0-9_]+(=[0-9]+)?" macros "${flag}")
+      list(TRANSFORM macros PREPEND -D)
+      list(APPEND flags ${found} ${macros})
+    else()
+      list(APPEND flags ${flag})
+    endif()
+  endforeach()
+  set(includes)
+  if(TARGET Boost::headers)
+    get_property(includes TARGET Boost::headers PROPERTY INTERFACE_INCLUDE_DIRECTORIES)
+  endif()
+
+  set(configurations ${CMAKE_CONFIGURATION_TYPES})
+  if(NOT configurations)
+    set(configurations ${CMAKE_BUILD_TYPE})
+  endif()
+  foreach(configuration IN LISTS configurations)
+    string(TOUPPER ${configuration} configuration)
+    string(APPEND CMAKE_CXX_FLAGS " ${CMAKE_CXX_FLAGS_${configuration}}")
+  endforeach()
+  # Link-time optimization would hide the string, and a warning is no reason to fail.
+  list(APPEND flags -fno-lto -w)
+
+  set(CMAKE_TRY_COMPILE_TARGET_TYPE STATIC_LIBRARY)
+  set(folder ${CMAKE_CURRENT_BINARY_DIR}/CMakeFiles/tfpp_abi)
+  try_compile(tfpp_abi_compiles ${folder} ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/tfppAbi.cpp
+    CMAKE_FLAGS "-DINCLUDE_DIRECTORIES=${includes}" COMPILE_DEFINITIONS ${flags} CXX_STANDARD 20
+    COPY_FILE ${folder}.a)
+  set(abi layout=unknown)
+  if(tfpp_abi_compiles)
+    file(STRINGS ${folder}.a abi REGEX "^tfpp-abi\\|" LIMIT_COUNT 1)
+    string(REPLACE "|" ";" abi "${abi}")
+    list(REMOVE_ITEM abi tfpp-abi)
+  endif()
+  unset(tfpp_abi_compiles CACHE)
+  set(${variable} compiler=${CMAKE_CXX_COMPILER_ID}
+    system=${CMAKE_SYSTEM_NAME}-${CMAKE_SYSTEM_PROCESSOR} ${abi} PARENT_SCOPE)
+endfunction()
+
+# tfpp_choose_libraries(FOLDER): links each tfpp_NAME_choice that is still open to the archive in FOLDER
+# or to the target that builds it.
+function(tfpp_choose_libraries folder)
+  file(STRINGS ${folder}/abi.txt built)
+  tfpp_abi_of(tfpp_compiled_core ours)
+  if(NOT TARGET tfpp_compiled)
+    list(FILTER ours EXCLUDE REGEX "^BOOST_")
+  endif()
+  list(REMOVE_ITEM ours ${built})
+  if(ours)
+    list(GET ours 0 reason)
+    string(REGEX REPLACE "=.*" "" reason ${reason})
+    message(STATUS "tfpp: building the library from source, because the installed one differs in ${reason}")
+  endif()
+  set(names compiled_core compiled)
+  set(interfaces tfpp::core tfpp::tfpp)
+  foreach(name interface IN ZIP_LISTS names interfaces)
+    set(archive ${folder}/${CMAKE_STATIC_LIBRARY_PREFIX}tfpp_${name}${CMAKE_STATIC_LIBRARY_SUFFIX})
+    if(NOT TARGET tfpp_${name}_choice)
+      continue()
+    endif()
+    get_property(is_chosen TARGET tfpp_${name}_choice PROPERTY INTERFACE_LINK_LIBRARIES SET)
+    if(is_chosen)
+      continue()
+    elseif(ours OR NOT EXISTS ${archive})
+      target_link_libraries(tfpp_${name}_choice INTERFACE tfpp_${name})
+    else()
+      target_compile_definitions(tfpp_${name}_choice INTERFACE TFPP_SEPARATE_COMPILATION)
+      target_link_libraries(tfpp_${name}_choice INTERFACE ${archive} ${interface})
+    endif()
+  endforeach()
+endfunction()
+
+# tfpp_offer_library(NAME FOLDER): defines tfpp::NAME for the target tfpp_NAME. FOLDER holds the
+# installed archives, if any. The choice waits for the end of the directory, when its flags are final.
+function(tfpp_offer_library name folder)
+  if(NOT EXISTS ${folder}/abi.txt OR TFPP_BUILD_FROM_SOURCE)
+    add_library(tfpp::${name} ALIAS tfpp_${name})
+    if(name STREQUAL "compiled_core" AND NOT TFPP_BUILD_FROM_SOURCE)
+      message(STATUS "tfpp: building the library from source if it is linked, because none is installed")
+    endif()
+    return()
+  endif()
+  add_library(tfpp_${name}_choice INTERFACE)
+  add_library(tfpp::${name} ALIAS tfpp_${name}_choice)
+  cmake_language(DEFER CANCEL_CALL tfpp_choice)
+  cmake_language(EVAL CODE "cmake_language(DEFER ID tfpp_choice CALL tfpp_choose_libraries [[${folder}]])")
+endfunction()

@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/error.hpp>
+#include <tfpp/impl/base/inline.hpp>
+
+#include <cstddef>
+#include <initializer_list>
+#include <source_location>
+#include <stdexcept>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+
+[[gnu::noinline]] TFPP_INLINE Error::Error(const std::string& message)
+    : std::runtime_error(detail::printable_error(message)) {}
+
+namespace detail {
+
+[[gnu::noinline]] TFPP_INLINE std::string joined(std::initializer_list<std::string_view> parts) {
+  std::size_t size = 0;
+  for (const std::string_view part : parts) size += part.size();
+  std::string out(size, '\0');
+  char* to = out.data();
+  for (const std::string_view part : parts) to += part.copy(to, part.size());
+  return out;
+}
+
+TFPP_INLINE void fail(std::initializer_list<std::string_view> parts) {
+  throw Error(text::printable(joined(parts)));
+}
+
+TFPP_INLINE std::string to_text(const std::source_location& where) {
+  if (where.line() == 0) return "<loaded JSON>";
+  std::string_view file = where.file_name();
+  if (const auto slash = file.find_last_of("/\\"); slash != std::string_view::npos)
+    file.remove_prefix(slash + 1);
+  return joined({file, ":", std::to_string(where.line())});
+}
+
+TFPP_INLINE void link_tfpp_compiled_or_include_tfpp_src_hpp(
+    const std::vector<std::string>* /*same_abi*/) noexcept {}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/exchange.hpp>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Holds a copyable value of a type that the holder's header does not know. Unlike `std::any`, it
+/// does not record the type, and it costs no compile time.
+class Opaque {
+ public:
+  Opaque() = default;
+  Opaque(const Opaque& other) : box_(other.box_ == nullptr ? nullptr : other.box_->copy()) {}
+  Opaque(Opaque&& other) noexcept { swap_values(box_, other.box_); }
+  Opaque& operator=(Opaque other) noexcept {
+    swap_values(box_, other.box_);
+    return *this;
+  }
+  ~Opaque() { delete box_; }
+
+  template <class T>
+  static Opaque of(const T& value) {
+    Opaque out;
+    out.box_ = new BoxOf<T>(value);
+    return out;
+  }
+
+  /// Returns a pointer to the stored value, or null if empty.
+  /// @pre The stored value has type `T`.
+  template <class T>
+  [[nodiscard]] const T* get() const noexcept {
+    return box_ == nullptr ? nullptr : &static_cast<const BoxOf<T>*>(box_)->value;
+  }
+
+ private:
+  struct Box {
+    virtual ~Box() = default;
+    [[nodiscard]] virtual Box* copy() const = 0;
+  };
+
+  template <class T>
+  struct BoxOf final : Box {
+    explicit BoxOf(T from) : value(static_cast<T&&>(from)) {}
+    [[nodiscard]] Box* copy() const override { return new BoxOf(value); }
+    T value;
+  };
+
+  Box* box_ = nullptr;
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

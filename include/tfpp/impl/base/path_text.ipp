@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/base/path_text.hpp>
+#include <tfpp/impl/base/inline.hpp>
+
+#include <string>
+#include <string_view>
+#include <utility>
+
+namespace tfpp {
+inline namespace v1 {
+
+TFPP_INLINE PathText::PathText(std::string text) noexcept : std::string(std::move(text)) {}
+
+TFPP_INLINE PathText::PathText(std::string_view text) : std::string(text) {}
+
+TFPP_INLINE PathText::PathText(const char* text) : std::string(text) {}
+
+}  // namespace v1
+}  // namespace tfpp

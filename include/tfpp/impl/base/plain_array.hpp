@@ -1,0 +1,158 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/exchange.hpp>
+#include <tfpp/impl/base/system.hpp>
+
+#include <cstddef>
+#include <cstdlib>
+#include <cstring>
+#include <new>
+#include <type_traits>
+#include <utility>
+
+/// The base layer: general-purpose utilities for all other layers.
+///
+/// It provides a growable array, a string arena, buffered text output and file reading. Most of
+/// these replace standard facilities that would make <tfpp/tfpp.hpp> slow to compile. They take and
+/// return plain bytes and strings, and must know nothing about Terraform or JSON.
+///
+/// @see docs/architecture/base.md
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// A growable array of trivially copyable elements. It replaces `std::vector`, which takes about 8
+/// ms to instantiate for each element type.
+template <class T>
+class PlainArray {
+ public:
+  // The standard trait would instantiate 17 classes for each element type.
+  static_assert(__is_trivially_copyable(T));
+
+  constexpr PlainArray() noexcept = default;
+  /// Creates an array with `size` copies of `item`.
+  constexpr PlainArray(std::size_t size, const T& item) {
+    allocate(size);
+    while (size_ != size) data_[size_++] = item;
+  }
+  constexpr PlainArray(const PlainArray& other) { append(other.data_, other.size_); }
+  constexpr PlainArray(PlainArray&& other) noexcept { swap(other); }
+  constexpr PlainArray& operator=(PlainArray other) noexcept {
+    swap(other);
+    return *this;
+  }
+  constexpr ~PlainArray() { release(); }
+
+  constexpr void swap(PlainArray& other) noexcept {
+    swap_values(data_, other.data_);
+    swap_values(size_, other.size_);
+    swap_values(capacity_, other.capacity_);
+  }
+
+  [[nodiscard]] constexpr std::size_t size() const noexcept { return size_; }
+  [[nodiscard]] constexpr bool empty() const noexcept { return size_ == 0; }
+  [[nodiscard]] constexpr T* data() noexcept { return data_; }
+  [[nodiscard]] constexpr const T* data() const noexcept { return data_; }
+  [[nodiscard]] constexpr T* begin() noexcept { return data_; }
+  [[nodiscard]] constexpr T* end() noexcept { return data_ + size_; }
+  [[nodiscard]] constexpr const T* begin() const noexcept { return data_; }
+  [[nodiscard]] constexpr const T* end() const noexcept { return data_ + size_; }
+  [[nodiscard]] constexpr T& operator[](std::size_t i) noexcept { return data_[i]; }
+  [[nodiscard]] constexpr const T& operator[](std::size_t i) const noexcept { return data_[i]; }
+  [[nodiscard]] constexpr T& back() noexcept { return data_[size_ - 1]; }
+
+  constexpr void push_back(T item) {
+    if (size_ == capacity_) [[unlikely]]
+      grow();
+    data_[size_++] = item;
+  }
+  constexpr void pop_back() noexcept { --size_; }
+  /// Keeps only the first `size` items.
+  constexpr void truncate(std::size_t size) noexcept { size_ = size; }
+  constexpr void clear() noexcept { size_ = 0; }
+  /// Appends `count` items. `items` must not point into this array.
+  constexpr void append(const T* items, std::size_t count) {
+    if (count == 0) return;
+    if (size_ + count > capacity_) allocate(larger(size_ + count, capacity_ * 2));
+    copy(data_ + size_, items, count);
+    size_ += count;
+  }
+
+ private:
+  static constexpr std::size_t larger(std::size_t a, std::size_t b) noexcept {
+    return a < b ? b : a;
+  }
+  static constexpr void copy(T* to, const T* from, std::size_t count) noexcept {
+    if (std::is_constant_evaluated()) {
+      while (count-- != 0) to[count] = from[count];
+    } else {
+      std::memcpy(static_cast<void*>(to), from, count * sizeof(T));
+    }
+  }
+
+  /// Kept out of line so that `push_back` stays small enough to be inlined.
+  [[gnu::noinline]] constexpr void grow() { allocate(capacity_ == 0 ? 8 : capacity_ * 2); }
+  constexpr void allocate(std::size_t capacity) {
+    if (std::is_constant_evaluated()) {
+      T* data = new T[capacity]{};  // NOLINT(cppcoreguidelines-owning-memory)
+      copy(data, data_, size_);
+      release();
+      data_ = data;
+    } else {
+      void* data = std::realloc(static_cast<void*>(data_), capacity * sizeof(T));
+      if (data == nullptr) throw std::bad_alloc();
+      system::prefer_huge_pages(data, capacity * sizeof(T));
+      data_ = static_cast<T*>(data);
+    }
+    capacity_ = capacity;
+  }
+  constexpr void release() noexcept {
+    if (std::is_constant_evaluated()) {
+      delete[] data_;  // NOLINT(cppcoreguidelines-owning-memory)
+    } else {
+      std::free(static_cast<void*>(data_));
+    }
+  }
+
+  T* data_ = nullptr;
+  std::size_t size_ = 0;
+  std::size_t capacity_ = 0;
+};
+
+/// Sorts `items` by `less`, keeping equal items in order. Short runs are insertion-sorted and then
+/// merged. This needs no more comparisons than `std::sort` and avoids <algorithm>, which takes 35
+/// ms to compile.
+template <class T, class Less>
+void sort(PlainArray<T>& items, const Less& less) {
+  constexpr std::size_t short_run = 8;
+  const auto clamp = [&](std::size_t at) { return at < items.size() ? at : items.size(); };
+  for (std::size_t start = 0; start < items.size(); start += short_run) {
+    for (std::size_t next = start + 1; next < clamp(start + short_run); ++next) {
+      const T item = items[next];
+      std::size_t to = next;
+      for (; to != start && less(item, items[to - 1]); --to) items[to] = items[to - 1];
+      items[to] = item;
+    }
+  }
+  if (items.size() <= short_run) return;
+  PlainArray<T> merged = items;
+  for (std::size_t run = short_run; run < items.size(); run *= 2) {
+    for (std::size_t start = 0; start < items.size(); start += 2 * run) {
+      std::size_t left = start;
+      std::size_t right = clamp(start + run);
+      const std::size_t left_end = right;
+      const std::size_t right_end = clamp(start + 2 * run);
+      for (std::size_t to = start; to != right_end; ++to) {
+        const bool take_right =
+            left == left_end || (right != right_end && less(items[right], items[left]));
+        merged[to] = items[take_right ? right++ : left++];
+      }
+    }
+    items.swap(merged);
+  }
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

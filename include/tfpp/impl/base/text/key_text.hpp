@@ -1,0 +1,129 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/text/escape.hpp>
+#include <tfpp/impl/base/text/identifier.hpp>
+
+#include <cstddef>
+#include <cstdint>
+#include <cstring>
+#include <string_view>
+#include <type_traits>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail::text {
+
+// Deliberately not constexpr: calling it at compile time puts its name in the compiler's error.
+void this_literal_is_not_valid_utf8();
+
+/// Loads `Size` bytes as a little-endian integer.
+template <std::size_t Size>
+constexpr std::uint64_t load_bytes(const char* from) noexcept {
+  if (std::is_constant_evaluated()) {
+    std::uint64_t word = 0;
+    for (std::size_t i = Size; i-- != 0;) word = word << 8 | static_cast<unsigned char>(from[i]);
+    return word;
+  }
+  std::uint64_t word = 0;
+  std::memcpy(&word, from, Size);
+  return word;
+}
+
+constexpr std::uint64_t mix_hash(std::uint64_t value, std::uint64_t word) noexcept {
+  value = (value ^ word) * 0x9E3779B97F4A7C15U;
+  return value ^ value >> 32;
+}
+
+/// Hashes a name. The result is the same at compile time and at run time, and never appears in any
+/// output.
+constexpr std::uint32_t hash(std::string_view text) noexcept {
+  const std::size_t size = text.size();
+  const char* at = text.data();
+  std::uint64_t value = size * 0x9E3779B97F4A7C15U;
+  // The last load may overlap the previous load.
+  if (size >= 8) {
+    for (const char* last = at + size - 8; at < last; at += 8)
+      value = mix_hash(value, load_bytes<8>(at));
+    value = mix_hash(value, load_bytes<8>(text.data() + size - 8));
+  } else if (size >= 4) {
+    value = mix_hash(value, load_bytes<4>(at) | load_bytes<4>(at + size - 4) << 32);
+  } else if (size != 0) {
+    const auto byte = [&](std::size_t i) { return load_bytes<1>(at + i); };
+    value = mix_hash(value, byte(0) | byte(size / 2) << 8 | byte(size - 1) << 16);
+  }
+  return static_cast<std::uint32_t>(value ^ value >> 29);
+}
+
+/// A parameter type for names and keys. A string literal is hashed and classified at compile time,
+/// and its characters are never copied.
+class KeyText {
+ public:
+  template <std::size_t N>
+  static consteval KeyText from_literal(const char (&literal)[N]) {
+    KeyText key({literal, N - 1}, 0);
+    key.is_static_ = true;
+    key.classify();
+    return key;
+  }
+  static KeyText from_text(std::string_view text) noexcept { return {text, text::hash(text)}; }
+  /// Requires an ASCII identifier with static storage duration.
+  static KeyText from_static_identifier(std::string_view text) noexcept {
+    KeyText key = from_text(text);
+    key.is_static_ = key.is_identifier_ = true;
+    return key;
+  }
+
+  [[nodiscard]] constexpr std::string_view view() const noexcept { return text_; }
+  [[nodiscard]] constexpr std::uint32_t hash() const noexcept { return hash_; }
+  /// Returns whether the characters have static storage duration.
+  [[nodiscard]] constexpr bool is_static() const noexcept { return is_static_; }
+  /// Returns whether the key is known to be an identifier. Always false for run-time strings.
+  [[nodiscard]] constexpr bool is_identifier() const noexcept { return is_identifier_; }
+  /// Returns whether the key is known to be an identifier that the grammar does not list.
+  [[nodiscard]] constexpr bool is_unlisted() const noexcept { return is_unlisted_; }
+  constexpr void mark_unlisted() noexcept { is_unlisted_ = true; }
+  /// Returns the key's `TextNeeds`.
+  /// @throws Error if a run-time string is not valid UTF-8.
+  [[nodiscard]] std::uint8_t needs() const { return is_static_ ? needs_ : scan(text_); }
+
+ private:
+  constexpr KeyText(std::string_view text, std::uint32_t hash) noexcept
+      : text_(text), hash_(hash) {}
+
+  /// Computes all properties in one pass, because the compiler evaluates this for every literal.
+  constexpr void classify() {
+    char previous = 0;
+    bool ascii = true;
+    bool identifier = !text_.empty();
+    for (const char c : text_) {
+      const auto byte = static_cast<unsigned char>(c);
+      ascii = ascii && byte < 0x80;
+      if (byte < 0x20 || c == '"' || c == '\\') needs_ |= json_escape;
+      if (c == '{' && (previous == '$' || previous == '%')) needs_ |= template_escape;
+      const bool letter =
+          (byte >= 'a' && byte <= 'z') || (byte >= 'A' && byte <= 'Z') || byte == '_';
+      identifier = identifier &&
+                   (letter || (previous != 0 && ((byte >= '0' && byte <= '9') || byte == '-')));
+      previous = c;
+    }
+    hash_ = text::hash(text_);
+    is_identifier_ = identifier;
+    if (ascii) return;
+    is_identifier_ = text::is_identifier(text_);
+    if (text_.starts_with(byte_order_mark)) needs_ |= template_escape;
+    if (holds_joining_letter(text_)) needs_ |= json_escape;
+    if (find_invalid_utf8(text_) != std::string_view::npos) this_literal_is_not_valid_utf8();
+  }
+
+  std::string_view text_;
+  std::uint32_t hash_;
+  std::uint8_t needs_ = 0;
+  bool is_static_ = false;
+  bool is_identifier_ = false;
+  bool is_unlisted_ = false;
+};
+
+}  // namespace detail::text
+}  // namespace v1
+}  // namespace tfpp

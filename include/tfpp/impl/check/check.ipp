@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/check.hpp>
+#include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/check/directory_check.hpp>
+#include <tfpp/impl/check/document_check.hpp>
+#include <tfpp/impl/check/module_files_check.hpp>
+#include <tfpp/impl/check/rule_selection.hpp>
+
+namespace tfpp {
+inline namespace v1 {
+
+TFPP_INLINE Diagnostics check(const ModuleFiles& files, const CheckOptions& options) {
+  return detail::ModuleFilesCheck(files, options).run();
+}
+
+TFPP_INLINE Diagnostics check(const Document& document, const CheckOptions& options) {
+  detail::check_names(options);
+  return detail::DocumentCheck(document, options).run();
+}
+
+TFPP_INLINE Diagnostics check(const Loaded& loaded, const CheckOptions& options) {
+  detail::check_names(options);
+  Diagnostics found = detail::enabled(loaded.diagnostics(), options);
+  // Checking the document loads its text again, which reproduces the load errors.
+  return detail::LoadErrors(found).are_fatal() ? found : check(*loaded, options);
+}
+
+TFPP_INLINE Diagnostics check(const LoadedDirectory& directory, const CheckOptions& options) {
+  return detail::check_directory(directory, options);
+}
+
+}  // namespace v1
+}  // namespace tfpp

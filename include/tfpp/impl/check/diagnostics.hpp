@@ -1,0 +1,269 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/access.hpp>
+#include <tfpp/diagnostic.hpp>
+#include <tfpp/impl/base/stable_sort.hpp>
+#include <tfpp/impl/check/module/document_index.hpp>
+#include <tfpp/impl/check/module/report.hpp>
+#include <tfpp/impl/files/load/summaries.hpp>
+#include <tfpp/impl/files/places/document_places.hpp>
+#include <tfpp/impl/meaning/evaluate/value_evaluator.hpp>
+#include <tfpp/rules.hpp>
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <tuple>
+#include <unordered_map>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// The phases in which Terraform validates an expression or block body. It stops after the first
+/// phase that finds errors.
+enum class CheckPhase : std::uint8_t {
+  /// The problem is reported regardless of other errors.
+  any,
+  /// References to resources and modules are looked up.
+  objects,
+  /// All other references are looked up.
+  references,
+  /// Expressions are evaluated.
+  evaluation,
+};
+
+inline CheckPhase phase_of(const Finding& finding) noexcept {
+  if (finding.violates(rules::missing_instance_key, rules::scoped_resource,
+                       rules::self_out_of_place, rules::undeclared_module,
+                       rules::undeclared_resource, rules::unexpected_instance_key,
+                       rules::attribute_path))
+    return CheckPhase::objects;
+  if (finding.violates(rules::count_out_of_place, rules::each_out_of_place, rules::invalid_count,
+                       rules::invalid_each, rules::invalid_instance_key, rules::invalid_path,
+                       rules::invalid_reference, rules::invalid_terraform, rules::reserved_symbol,
+                       rules::undeclared_local, rules::undeclared_variable))
+    return CheckPhase::references;
+  if (finding.rule->stage == RuleStage::evaluation ||
+      finding.violates(rules::unknown_output, rules::argument_type))
+    return CheckPhase::evaluation;
+  return CheckPhase::any;
+}
+
+/// Converts problems to diagnostics: filters, locates and sorts them.
+class CheckDiagnostics {
+ public:
+  explicit CheckDiagnostics(const std::vector<const Document*>& documents) {
+    for (const Document* document : documents) documents_.add(*document);
+  }
+
+  /// Returns the diagnostics sorted by file and position. Within a block, those that Terraform
+  /// would report come first. Linear in the size of the affected documents, plus the size of the
+  /// enclosing block for each problem.
+  [[nodiscard]] Diagnostics report(std::vector<CheckProblem>& problems) {
+    std::vector<Found> found;
+    found.reserve(problems.size());
+    for (CheckProblem& problem : problems) {
+      const Found one = found_at(problem);
+      if (one.block == nullptr || !is_silenced(one.block, problem.rule->id)) found.push_back(one);
+    }
+    const bool is_too_long = found.size() > most;
+    sort_stably(found.begin(), found.end(),
+                [](const Found& a, const Found& b) { return a.place() < b.place(); });
+    if (is_too_long) found.resize(most);
+    mark_late(found);
+    for (Found& one : found) one.diagnostic = report(*one.problem);
+    sort_stably(found.begin(), found.end(),
+                [](const Found& a, const Found& b) { return a.order() < b.order(); });
+    Diagnostics out;
+    for (Found& one : found) out.add(std::move(one.diagnostic));
+    if (is_too_long) out.add(too_many());
+    return out;
+  }
+
+ private:
+  static constexpr std::size_t most = 1000;
+
+  /// A problem together with its sort keys.
+  struct Found {
+    CheckProblem* problem = nullptr;
+    std::string_view file{};
+    /// The enclosing top-level block.
+    const char* block = nullptr;
+    std::uint32_t entry = 0;
+    /// Identifies the values that Terraform evaluates together.
+    const char* group = nullptr;
+    CheckPhase phase = CheckPhase::any;
+    /// Whether Terraform would stop at an earlier problem.
+    bool is_late = false;
+    Diagnostic diagnostic{};
+
+    [[nodiscard]] std::tuple<std::string_view, std::uint32_t, const char*> place() const noexcept {
+      return {file, entry, problem->part.node};
+    }
+    [[nodiscard]] std::tuple<std::string_view, std::uint32_t, bool, std::size_t> order()
+        const noexcept {
+      return {file, entry, is_late, diagnostic.range.start.offset};
+    }
+  };
+
+  [[nodiscard]] Found found_at(CheckProblem& problem) const {
+    Found out{.problem = &problem};
+    const DocumentIndex::Found around = documents_.find(problem.part.node);
+    if (around.document != nullptr) out.file = DocumentAccess::source(*around.document).name;
+    if (around.entry == BlockTree::none) return out;
+    out.entry = around.entry + 1;
+    out.block = around.block().node();
+    if (problem.part.node != out.block) out.phase = phase_of(problem);
+    return out;
+  }
+
+  /// Returns whether the block has a `tfpp:ignore RULE...` comment that names the rule.
+  bool is_silenced(const char* block, std::string_view rule) {
+    const auto [known, is_new] = silenced_.try_emplace(block);
+    std::vector<std::string>& rules = known->second;
+    if (is_new) {
+      const char* end = after_item(block);
+      for (const char* item = block + read_head(block).items; item != end;
+           item = after_item(item)) {
+        const Node node = read_node(item);
+        if (node.tag == Tag::comment && (node.flags & verbatim) == 0)
+          add_ignored(text_of(item, node), rules);
+      }
+    }
+    return is_one_of(rules, rule);
+  }
+  static void add_ignored(std::string_view comment, std::vector<std::string>& rules) {
+    constexpr std::string_view mark = "tfpp:ignore";
+    constexpr std::string_view separators = " \t,";
+    while (!comment.empty()) {
+      std::string_view line = comment.substr(0, comment.find('\n'));
+      comment.remove_prefix(std::min(line.size() + 1, comment.size()));
+      const std::size_t at = line.find(mark);
+      if (at == std::string_view::npos) continue;
+      line.remove_prefix(at + mark.size());
+      while (true) {
+        line.remove_prefix(std::min(line.find_first_not_of(separators), line.size()));
+        const std::string_view rule = line.substr(0, line.find_first_of(separators));
+        if (rule.empty()) break;
+        rules.emplace_back(rule);
+        line.remove_prefix(rule.size());
+      }
+    }
+  }
+
+  static void mark_late(std::vector<Found>& found) {
+    std::unordered_map<const char*, CheckPhase> first;
+    for (Found& one : found) {
+      if (one.phase == CheckPhase::any || one.problem->severity != Severity::error) continue;
+      one.group = group_of(one.block, one.problem->part.node);
+      const auto [at, is_new] = first.try_emplace(one.group, one.phase);
+      if (!is_new && one.phase < at->second) at->second = one.phase;
+    }
+    for (Found& one : found) one.is_late = one.group != nullptr && first.at(one.group) < one.phase;
+  }
+
+  /// Returns a node that identifies the group of values Terraform evaluates together with `node`.
+  static const char* group_of(const char* block, const char* node) {
+    const grammar::BlockType& row = *read_head(block).row;
+    const char* end = after_item(block);
+    for (const char* item = block + read_head(block).items; item != end;) {
+      const char* next = after_item(item);
+      if (node < next) return group_of_item(row, block, item, node);
+      item = next;
+    }
+    return node;
+  }
+  static const char* group_of_item(const grammar::BlockType& row, const char* block,
+                                   const char* item, const char* node) {
+    const bool is_argument = read_node(item).tag == Tag::argument;
+    if (is_argument) {
+      const bool is_for_provider = row.content == grammar::Content::provider_schema &&
+                                   grammar::find_argument(row, text_of(item)) == nullptr;
+      return is_for_provider ? block : item;
+    }
+    const grammar::BlockType& nested = *read_head(item).row;
+    if (&nested == &grammar::validation_block || nested.content == grammar::Content::open ||
+        nested.content == grammar::Content::provider_schema)
+      return block;
+    return nested.name == grammar::provisioner_block.name ? item : node;
+  }
+
+  static Diagnostic too_many() {
+    return to_diagnostic({rules::too_many_problems,
+                          "Further problems are not shown. Fix the ones above and check again."});
+  }
+
+  [[nodiscard]] Diagnostic report(CheckProblem& problem) {
+    Diagnostic diagnostic = to_diagnostic(problem);
+    locate(diagnostic, problem.part);
+    // Keep the secret out of logs.
+    if (problem.hides_source || problem.violates(rules::sensitive_argument))
+      diagnostic.snippet.clear();
+    if (problem.related.node != nullptr) {
+      Diagnostic there;
+      locate(there, problem.related);
+      diagnostic.related = std::move(there.range);
+      diagnostic.related_note = std::move(problem.related_note);
+    }
+    return diagnostic;
+  }
+
+  /// The rules speak of JSON. These are the places where Terraform treats native syntax
+  /// differently.
+  static void adapt_to_native(Diagnostic& diagnostic) {
+    if (diagnostic.summary == rules::unsupported_argument.summary)
+      diagnostic.summary = native_unsupported_argument;
+    if (diagnostic.violates(rules::invalid_object_key_expression))
+      diagnostic.summary =
+          diagnostic.detail == null_key_detail ? "Null value as key" : "Incorrect key type";
+    // The last of two equal keys wins.
+    if (diagnostic.violates(rules::duplicate_object_attribute))
+      diagnostic.severity = Severity::warning;
+  }
+
+  void locate(Diagnostic& diagnostic, const DocumentPart& part) {
+    const DocumentIndex::Found around = documents_.find(part.node);
+    if (around.document == nullptr) return;
+    if (const BlockView block = around.block()) {
+      diagnostic.address = block.address();
+      diagnostic.path = path_within(block.node(), part.node);
+    }
+    const DocumentPlaces& places =
+        places_.try_emplace(around.document, *around.document).first->second;
+    if (places.native()) adapt_to_native(diagnostic);
+    if (const auto span = places.find(part))
+      places.source().locate(diagnostic, span->begin, span->end);
+  }
+
+  /// Returns the path of a node in its block, such as `tags.Name`, or "" if it is not a value.
+  /// Problems arrive grouped by block, so the paths of the latest block are cached.
+  [[nodiscard]] std::string path_within(const char* block, const char* node) {
+    if (block != block_) {
+      block_ = block;
+      paths_.clear();
+      walk_block(block, [&](const ValuePosition& position) {
+        paths_.emplace(position.value.node(), position.path);
+      });
+    }
+    const auto found = paths_.find(node);
+    return found == paths_.end() ? std::string() : found->second;
+  }
+
+  DocumentIndex documents_{};
+  std::unordered_map<const Document*, DocumentPlaces> places_{};
+  /// The rules that comments silence, by block.
+  std::unordered_map<const char*, std::vector<std::string>> silenced_{};
+  const char* block_ = nullptr;
+  std::unordered_map<const char*, std::string> paths_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

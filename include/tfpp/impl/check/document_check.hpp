@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/check/built_document.hpp>
+#include <tfpp/impl/check/configuration.hpp>
+#include <tfpp/impl/check/load_errors.hpp>
+#include <tfpp/impl/check/module/folders.hpp>
+#include <tfpp/impl/check/presentation.hpp>
+#include <tfpp/impl/check/rule_selection.hpp>
+#include <tfpp/load.hpp>
+#include <tfpp/rewrite.hpp>
+#include <tfpp/write.hpp>
+
+#include <optional>
+#include <string>
+#include <utility>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Checks one document.
+class DocumentCheck {
+ public:
+  DocumentCheck(const Document& document, const CheckOptions& options)
+      : document_(document),
+        options_(options),
+        source_(DocumentAccess::source(document)),
+        target_(options.target ? options.target : source_.target) {}
+
+  [[nodiscard]] Diagnostics run() {
+    try {
+      return check_text(text_in_syntax(
+          document_, {.layout = Layout::as_loaded, .target = target_, .override_file = true},
+          source_.syntax));
+    } catch (const Error& error) {
+      // The document was loaded with syntax errors, so check the original text.
+      if (!source_.text.empty()) return check_text(source_.text);
+      Diagnostics out;
+      out.add(not_writable(error, {}));
+      return out;
+    }
+  }
+
+ private:
+  [[nodiscard]] LoadOptions load_options() const {
+    LoadOptions options;
+    options.name = source_.name;
+    options.kind = document_.kind();
+    options.syntax = source_.syntax;
+    options.target = target_;
+    options.schemas = options_.schemas != nullptr ? options_.schemas : supplied_schemas(document_);
+    return options;
+  }
+
+  [[nodiscard]] Diagnostics check_text(std::string text) {
+    const Loaded loaded = load_with_schemas(std::move(text), load_options());
+    Diagnostics found = enabled(loaded.diagnostics(), options_);
+    const LoadErrors errors(found);
+    if (!errors.are_fatal()) {
+      const bool is_whole =
+          document_.kind() == FileKind::configuration && !errors.may_lack_blocks();
+      const CheckedModule module(*loaded, {{&*loaded}}, target_,
+                                 options_.TFPP_RENAMED(directory, folder), is_whole);
+      found = downgrade_unread(module, found);
+      const CheckOptions options = errors.adapted(options_);
+      found.add(
+          enabled(errors.elsewhere(ConfigurationCheck(options, module).run({&*loaded})), options_));
+    }
+    return with_lines(presented(found, *loaded, target_), *loaded);
+  }
+
+  /// Adds the C++ line for each block that this program built.
+  [[nodiscard]] Diagnostics with_lines(Diagnostics found, const Document& loaded) const {
+    if (found.empty()) return found;
+    const BuiltLines lines(document_, loaded);
+    Diagnostics out;
+    for (Diagnostic diagnostic : found) {
+      if (diagnostic.range.file == source_.name) lines.add_to(diagnostic);
+      out.add(std::move(diagnostic));
+    }
+    return out;
+  }
+
+  const Document& document_;
+  const CheckOptions& options_;
+  const Source& source_;
+  std::optional<Target> target_;
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/access.hpp>
+#include <tfpp/impl/files/places/document_places.hpp>
+
+#include <cstdint>
+#include <functional>
+#include <map>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Finds the document and the top-level block that contain a node, in logarithmic time.
+class DocumentIndex {
+ public:
+  struct Found {
+    /// Null if no document contains the node.
+    const Document* document = nullptr;
+    /// `BlockTree::none` for a node in the header of the document.
+    std::uint32_t entry = BlockTree::none;
+
+    /// Returns the block, or an absent view.
+    [[nodiscard]] BlockView block() const {
+      if (entry == BlockTree::none) return {};
+      return BlockView(document->tape().at(document->tree().entry(entry).block));
+    }
+  };
+
+  /// @param document must outlive this object
+  void add(const Document& document) {
+    if (!document.tape().empty()) starts_.emplace(document.tape().data(), &document);
+    if (!document.header().empty()) starts_.emplace(document.header().data(), &document);
+  }
+
+  [[nodiscard]] Found find(const char* node) const {
+    auto next = starts_.upper_bound(node);
+    if (next == starts_.begin()) return {};
+    const Document* document = (--next)->second;
+    const std::uint32_t entry = entry_around(*document, node);
+    if (entry == BlockTree::none && !is_in_header(*document, node)) return {};
+    return {document, entry};
+  }
+
+ private:
+  std::map<const char*, const Document*, std::less<>> starts_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,121 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/filesystem_path.hpp>
+#include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/check/module/folders.hpp>
+#include <tfpp/impl/check/module/unread_parts.hpp>
+
+#include <algorithm>
+#include <filesystem>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <system_error>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+TFPP_INLINE CheckedModule checked_module(const LoadedDirectory& directory,
+                                         std::optional<Target> target, bool has_all_blocks) {
+  std::vector<CheckedFile> files;
+  for (const LoadedFile& file : directory.files())
+    files.push_back({&file.document, file.is_override});
+
+  // A directory with only test files tests a module that is located elsewhere.
+  const bool has_configuration = std::any_of(
+      files.begin(), files.end(),
+      [](const CheckedFile& file) { return file.document->kind() == FileKind::configuration; });
+  const bool is_whole = has_configuration && has_all_blocks;
+  return {*directory, std::move(files), target, directory.path(), is_whole};
+}
+
+TFPP_INLINE ModuleFolder::ModuleFolder(LoadedDirectory directory, std::optional<Target> target)
+    : directory_(std::move(directory)) {
+  // Terraform reads test files and variable definitions files only in the root module.
+  for (const Diagnostic& diagnostic : directory_.diagnostics())
+    if (file_kind(diagnostic.range.file) == FileKind::configuration) diagnostics_.add(diagnostic);
+  CheckedModule module = checked_module(directory_, target);
+  diagnostics_ = UnreadParts(module).downgrade(diagnostics_);
+  if (diagnostics_.has_errors()) return;
+  module_.emplace(std::move(module));
+  providers_.emplace(*module_);
+  for (const BlockView& variable : module_->merged().blocks(grammar::variable_block.name))
+    if (!variable.get("default")) required_.push_back(variable);
+}
+
+TFPP_INLINE void ComputedSource::add(const std::optional<std::string>& text,
+                                     bool has_read_root_variable) {
+  if (text) texts.insert(*text);
+  has_unknown = has_unknown || !text;
+  may_differ = may_differ || has_read_root_variable;
+}
+
+TFPP_INLINE std::string ModuleFolders::path_of(const std::string& from, std::string_view source) {
+  std::string path = PathText((filesystem_path(from) / filesystem_path(source)).lexically_normal());
+  // libstdc++ reduces the two leading separators to one.
+  if (system::is_network_path(from) && !system::is_network_path(path)) path.insert(0, 1, '/');
+  return path;
+}
+
+TFPP_INLINE std::string ModuleFolders::identity_of(const std::string& path) {
+  std::error_code error;
+  const std::filesystem::path real =
+      std::filesystem::weakly_canonical(filesystem_path(path), error);
+  if (error) return path;
+  return PathText(real.has_filename() ? real : real.parent_path());
+}
+
+TFPP_INLINE const ModuleFolder* ModuleFolders::find(const std::string& path) {
+  const auto [at, is_new] = paths_.try_emplace(path, nullptr);
+  if (is_new) at->second = find_identity(path);
+  return at->second;
+}
+
+TFPP_INLINE const CheckedModule* ModuleFolders::child_of(const CheckedModule& parent,
+                                                         const BlockView& call) {
+  if (const ComputedSource* computed = computed_source(parent, call))
+    return computed->is_unique() ? module_at(parent, *computed->texts.begin()) : nullptr;
+  return module_at(parent, call.get("source").try_as<std::string>().value_or(""));
+}
+
+TFPP_INLINE const CheckedModule* ModuleFolders::module_at(const CheckedModule& parent,
+                                                          std::string_view source) {
+  if (parent.folder().empty() || !is_local(source)) return nullptr;
+  const ModuleFolder* child = find(path_of(parent.folder(), source));
+  return child == nullptr ? nullptr : child->module();
+}
+
+TFPP_INLINE const ComputedSource* ModuleFolders::computed_source(const CheckedModule& parent,
+                                                                 const BlockView& call) const {
+  if (computed_.empty()) return nullptr;
+  const auto found = computed_.find({&parent, std::string(call.label(0))});
+  return found == computed_.end() ? nullptr : &found->second;
+}
+
+TFPP_INLINE ComputedSource& ModuleFolders::note_source(const CheckedModule& parent,
+                                                       const BlockView& call) {
+  return computed_[{&parent, std::string(call.label(0))}];
+}
+
+TFPP_INLINE const ModuleFolder* ModuleFolders::find_identity(const std::string& path) {
+  const auto [at, is_new] = known_.try_emplace(identity_of(path), nullptr);
+  if (is_new && system::type_of(path) == system::FileType::directory) {
+    const LoadedDirectory loaded = load_directory(path, {.target = options_.target});
+    at->second = &folders_.emplace_back(with_schemas(loaded, options_), options_.target);
+  }
+  return at->second;
+}
+
+TFPP_INLINE Diagnostics downgrade_unread(const CheckedModule& root, const Diagnostics& loaded) {
+  ModuleFolders folders(root);
+  const auto child_of = [&](const BlockView& call) { return folders.child_of(root, call); };
+  return UnreadParts(root, child_of).downgrade(loaded);
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/check/module/module.hpp>
+#include <tfpp/impl/check/module/report.hpp>
+
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+TFPP_INLINE bool runs_on_destroy(const BlockView& provisioner) {
+  return provisioner.get(grammar::provisioner_when.name).try_as<std::string>() == "destroy";
+}
+
+TFPP_INLINE CheckedModule::CheckedModule(const Document& merged, std::vector<CheckedFile> files,
+                                         std::optional<Target> target, std::string folder,
+                                         bool is_whole)
+    : merged_(merged),
+      finder_(merged),
+      files_(std::move(files)),
+      target_(target),
+      folder_(std::move(folder)),
+      is_whole_(is_whole),
+      schemas_(std::make_unique<ModuleSchemas>(merged, supplied_schemas(merged), target)) {
+  for (const CheckedFile& file : files_) {
+    documents_.add(*file.document);
+    if (file.document->kind() == FileKind::query) schemas_->add_blocks(*file.document);
+  }
+  for (const BlockView& provider : merged.blocks(grammar::provider_block.name))
+    providers_.emplace(joined({provider.label(0), " ", alias_of(provider.node())}), provider);
+  for (const BlockView& check : merged.blocks(grammar::check_block.name)) {
+    for (const BlockView& data : check.blocks(grammar::scoped_data_block.name))
+      scoped_.emplace(joined({data.label(0), ".", data.label(1)}), ScopedData{check, data});
+  }
+}
+
+TFPP_INLINE BlockView CheckedModule::find_provider(std::string_view name,
+                                                   std::string_view alias) const {
+  const auto found = providers_.find(joined({name, " ", alias}));
+  return found == providers_.end() ? BlockView() : found->second;
+}
+
+TFPP_INLINE const CheckedModule::ScopedData* CheckedModule::find_scoped_data(
+    std::string_view type, std::string_view name) const {
+  const auto found = scoped_.find(joined({type, ".", name}));
+  return found == scoped_.end() ? nullptr : &found->second;
+}
+
+TFPP_INLINE BlockView CheckedModule::merged_block(const BlockView& block) const {
+  const auto offset = reinterpret_cast<std::uintptr_t>(block.node()) -
+                      reinterpret_cast<std::uintptr_t>(merged_.tape().data());
+  if (block.label_count() == 0 || offset < merged_.tape().size()) return block;
+  const BlockView found = finder_.view(finder_.find(block.type(), block.labels()));
+  return found ? found : block;
+}
+
+TFPP_INLINE CheckedModule::Repetition CheckedModule::repetition_of(const BlockView& block) const {
+  const auto [known, is_new] = repetitions_.try_emplace(block.node());
+  if (is_new) known->second = {block.get("count").exists(), block.get("for_each").exists()};
+  return known->second;
+}
+
+TFPP_INLINE bool CheckedModule::reads_as_resource_type(std::string_view type,
+                                                       grammar::Since keyword) const {
+  if (target_) return !has(keyword);
+  if (!resource_types_) {
+    resource_types_.emplace();
+    for (const BlockView& block : merged_.blocks(grammar::resource_block.name))
+      resource_types_->insert(block.label(0));
+  }
+  return resource_types_->contains(type);
+}
+
+TFPP_INLINE std::string CheckedModule::suggest_label(const grammar::BlockType& row,
+                                                     std::string_view name) const {
+  return suggest(name, [&](const auto& consider) {
+    for (const BlockView& block : merged_.blocks(row.name)) consider(block.label(0));
+  });
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

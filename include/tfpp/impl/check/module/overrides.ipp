@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/check/module/overrides.hpp>
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+TFPP_INLINE Overrides::Overrides(const CheckedModule& module) {
+  for (const CheckedFile& file : module.files()) {
+    if (!file.is_override) continue;
+    for (const BlockView& block : file.document->blocks()) {
+      last_[key(block, "")] = block.node();
+      blocks_[block.address()].push_back(block);
+      add(block, block);
+      for (const ArgumentView& argument : block.arguments())
+        values_.insert_or_assign(key(block, argument.name), argument.value);
+    }
+  }
+}
+
+TFPP_INLINE bool Overrides::replace(const BlockView& block, std::string_view item) const {
+  const char* last = find(block, item);
+  return last != nullptr && last != block.node();
+}
+
+TFPP_INLINE bool Overrides::replace(const ValuePosition& position) const {
+  if (last_.empty()) return false;
+  for (const BlockView& nested : position.nested) {
+    if (!is_merged(nested.row())) return replace(position.block, name_of(nested));
+  }
+  const std::string_view name = position.value.place().name;
+  return grammar::argument_override(position.block.row(), name).effect !=
+             grammar::OverrideEffect::rejected &&
+         replace(position.block, name);
+}
+
+TFPP_INLINE std::vector<BlockView> Overrides::with_overrides(const BlockView& block) const {
+  std::vector<BlockView> out = {block};
+  if (!touch(block)) return out;
+  for (const BlockView& other : blocks_.at(block.address()))
+    if (other.node() != block.node()) out.push_back(other);
+  return out;
+}
+
+TFPP_INLINE ValueReader Overrides::get(const BlockView& block, std::string_view argument) const {
+  if (find(block, argument) == nullptr) return block.get(argument);
+  const auto found = values_.find(key(block, argument));
+  return found == values_.end() ? ValueReader() : found->second;
+}
+
+TFPP_INLINE std::string Overrides::key(const BlockView& block, std::string_view item) {
+  return joined({block.address(), " ", item});
+}
+
+TFPP_INLINE const char* Overrides::find(const BlockView& block, std::string_view item) const {
+  if (last_.empty()) return nullptr;
+  const auto found = last_.find(key(block, item));
+  return found == last_.end() ? nullptr : found->second;
+}
+
+TFPP_INLINE void Overrides::add(const BlockView& block, const BlockView& body) {
+  body.for_each_item([&](const char* item) {
+    const Tag tag = read_node(item).tag;
+    if (tag == Tag::argument) last_[key(block, text_of(item))] = block.node();
+    if (tag != Tag::block) return;
+    const BlockView nested(item);
+    if (is_merged(nested.row())) {
+      add(block, nested);
+    } else if (grammar::nested_block_override(nested.row()) != grammar::OverrideEffect::rejected) {
+      last_[key(block, name_of(nested))] = block.node();
+    }
+  });
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

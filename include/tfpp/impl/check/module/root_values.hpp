@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/file_kind.hpp>
+#include <tfpp/impl/check/module/module.hpp>
+
+#include <string_view>
+#include <unordered_map>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// The values that the root module gets from the files that Terraform loads automatically.
+class RootValues {
+ public:
+  /// @pre The files of `module` are sorted by name.
+  explicit RootValues(const CheckedModule& module) {
+    // The files named *.auto.tfvars override terraform.tfvars, each in the order of their names.
+    for (const bool is_late : {false, true}) {
+      for (const CheckedFile& file : module.files()) {
+        if (!is_loaded(*file.document) || stem_of(*file.document).ends_with(".auto") != is_late)
+          continue;
+        for (const ArgumentView& value : DocumentAccess::header(*file.document).view().arguments())
+          values_.insert_or_assign(value.name, value.value);
+      }
+    }
+  }
+
+  /// Returns the effective value of a variable, or an absent value if no file sets it.
+  [[nodiscard]] ValueReader get(std::string_view name) const {
+    const auto found = values_.find(name);
+    return found == values_.end() ? ValueReader() : found->second;
+  }
+
+  /// Returns whether a later file replaces a value of `file`.
+  [[nodiscard]] bool replace(const Document& file, const ArgumentView& value) const {
+    return is_loaded(file) && get(value.name).node() != value.value.node();
+  }
+
+ private:
+  static std::string_view stem_of(const Document& file) {
+    const std::string_view path = DocumentAccess::source(file).name;
+    return FileName(path.substr(path.find_last_of("/\\") + 1)).stem;
+  }
+
+  static bool is_loaded(const Document& file) {
+    return file.kind() == FileKind::variables &&
+           (stem_of(file) == "terraform" || stem_of(file).ends_with(".auto"));
+  }
+
+  std::unordered_map<std::string_view, ValueReader> values_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,141 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/base/similar_names.hpp>
+#include <tfpp/impl/check/module/schema_types.hpp>
+
+#include <algorithm>
+#include <cstddef>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+TFPP_INLINE std::string suggest_item(std::string_view name, SchemaRange<SchemaItem> items) {
+  SimilarNames similar(name);
+  for (const SchemaItem item : items) similar.consider(item.name());
+  return similar.suggestion();
+}
+
+TFPP_INLINE std::string deprecation_text(std::string_view noun, SchemaItem item) {
+  const std::string_view message = item.deprecation_message();
+  return joined(
+      {"The ", noun, " \"", item.name(), "\" is deprecated. ",
+       message.empty() ? "See the provider's documentation for its replacement." : message});
+}
+
+TFPP_INLINE const EvaluatedValue& SchemaTypes::instance(SchemaItem schema) {
+  const auto [entry, is_new] = instances_.try_emplace(schema.type().record().identity());
+  if (!is_new) return entry->second;
+  std::vector<EvaluatedValue::Member> members;
+  for (const SchemaItem item : schema.items()) {
+    const EvaluatedMarks marks =
+        item.is_sensitive() ? EvaluatedMarks::sensitive : EvaluatedMarks::none;
+    members.push_back({std::string(item.name()),
+                       EvaluatedValue::unknown(type_of(item, Use::reference)).with_marks(marks)});
+  }
+  entry->second = EvaluatedValue::object(std::move(members));
+  note(entry->second.type());
+  return entry->second;
+}
+
+TFPP_INLINE bool SchemaTypes::is_legacy(SchemaItem body) {
+  const void* key = body.type().record().identity();
+  if (const auto known = legacy_.find(key); known != legacy_.end()) return known->second;
+  const SchemaRange<SchemaItem> items = body.items();
+  return legacy_[key] = std::all_of(items.begin(), items.end(), [this](SchemaItem item) {
+           return item.is_block() ? is_legacy(item)
+                                  : !item.is_nested_attribute() && is_legacy_type(item.type());
+         });
+}
+
+TFPP_INLINE const ProviderFunctions& SchemaTypes::functions_of(const ProviderSchema& provider,
+                                                               bool may_have_others) {
+  const auto [entry, is_new] =
+      functions_.try_emplace(&provider, provider.source(), may_have_others);
+  if (is_new) {
+    for (const SchemaItem function : provider.all(SchemaKind::function))
+      add(function, entry->second);
+  }
+  return entry->second;
+}
+
+TFPP_INLINE const EvaluatedType& SchemaTypes::translated(SchemaType type, Use use) {
+  const auto [entry, is_new] =
+      types_[static_cast<std::size_t>(use)].try_emplace(type.record().identity());
+  EvaluatedType& out = entry->second;
+  if (is_new) note(out = translate(type, use));
+  return out;
+}
+
+TFPP_INLINE EvaluatedType SchemaTypes::translate(SchemaType type, Use use) {
+  switch (type.kind()) {
+    case Kind::boolean:
+      return EvaluatedType::boolean();
+    case Kind::number:
+      return EvaluatedType::number();
+    case Kind::string:
+      return EvaluatedType::string();
+    case Kind::list:
+      return EvaluatedType::list(translated(type.element(), use));
+    case Kind::set:
+      return EvaluatedType::set(translated(type.element(), use));
+    case Kind::map:
+      return EvaluatedType::map(translated(type.element(), use));
+    case Kind::tuple: {
+      std::vector<EvaluatedType> elements;
+      for (const SchemaType element : type.elements()) elements.push_back(translated(element, use));
+      return EvaluatedType::tuple(std::move(elements));
+    }
+    case Kind::object: {
+      std::vector<EvaluatedType::Attribute> attributes;
+      for (const SchemaItem item : type.attributes())
+        attributes.push_back({std::string(item.name()), type_of(item, use),
+                              use == Use::constraint && !item.is_required()});
+      return EvaluatedType::object(std::move(attributes));
+    }
+    default:
+      return {};
+  }
+}
+
+TFPP_INLINE EvaluatedType SchemaTypes::type_of(SchemaItem item, Use use) {
+  const EvaluatedType& type = translated(item.type(), use);
+  return item.is_block() && type.is_collection() && type.has_dynamic() ? EvaluatedType() : type;
+}
+
+TFPP_INLINE void SchemaTypes::note(const EvaluatedType& type) {
+  if (type.is(EvaluatedKind::object)) objects_.insert(&type.attributes());
+}
+
+TFPP_INLINE bool SchemaTypes::is_legacy_type(SchemaType type) noexcept {
+  if (type.kind() == Kind::tuple || type.kind() == Kind::object) return false;
+  const SchemaType element = type.element();
+  if (type.kind() == Kind::map && element.kind() == Kind::object) return false;
+  const Kind inner = element.element().kind();
+  return !element.is_collection() || (inner >= Kind::boolean && inner <= Kind::string);
+}
+
+TFPP_INLINE void SchemaTypes::add(SchemaItem function, ProviderFunctions& functions) {
+  // A constraint cannot express attribute names that are not identifiers.
+  const auto words = [&](SchemaType type) {
+    std::string text = type.text();
+    return parse_type(text).ok() ? functions.keep(std::move(text)) : "any";
+  };
+  std::vector<FunctionParameter> parameters;
+  bool is_variadic = false;
+  for (const SchemaItem parameter : function.parameters()) {
+    parameters.push_back({parameter.name(), words(parameter.type()), parameter.is_nullable()});
+    is_variadic = parameter.is_variadic();
+  }
+  functions.add(function.name(), words(function.return_type()), std::move(parameters), is_variadic);
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

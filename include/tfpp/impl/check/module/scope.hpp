@@ -1,0 +1,143 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/grammar/address_words.hpp>
+#include <tfpp/grammar/built_ins.hpp>
+#include <tfpp/grammar/feature_versions.hpp>
+#include <tfpp/grammar/function_versions.hpp>
+#include <tfpp/impl/check/module/data_files.hpp>
+#include <tfpp/impl/check/module/module.hpp>
+#include <tfpp/impl/check/module/overrides.hpp>
+#include <tfpp/impl/check/module/reference_steps.hpp>
+#include <tfpp/impl/check/module/schema_types.hpp>
+#include <tfpp/impl/check/module/used_providers.hpp>
+#include <tfpp/impl/meaning/evaluate/type_constraint.hpp>
+#include <tfpp/impl/meaning/evaluate/value_evaluator.hpp>
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <unordered_map>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Returns a variable's type constraint, or `any` if the type is missing or invalid. The loader has
+/// already reported invalid types.
+TypeConstraint constraint_of(const ValueReader& type);
+
+/// Resolves a module's references as far as possible before planning. Local values are evaluated,
+/// variables have a type and marks, ephemeral resources have a mark, and the rest is unknown.
+class ModuleScope : public EvaluationScope {
+ public:
+  /// @param place the module's location; files are read only if it is known
+  ModuleScope(const CheckedModule& module, const Overrides& overrides, ModulePlace place = {});
+
+  /// Evaluates a value in this module.
+  EvaluatedArgument evaluate(const ValueReader& value) {
+    return evaluate_value(value, *this, budget_);
+  }
+  /// Returns the budget shared by all evaluations in the module.
+  [[nodiscard]] EvaluationBudget& budget() noexcept { return budget_; }
+
+  /// Evaluates a local value and caches the result. Returns null if the value is undeclared, or if
+  /// a cycle reaches it while it is being evaluated.
+  const EvaluatedArgument* local(std::string_view name);
+  /// Returns the definition of a local value, or an absent value if it is not declared.
+  ValueReader local_source(std::string_view name);
+
+  ReferencedValue value_of(const SyntaxNode& reference) override;
+
+  bool may_have_function(std::string_view name) override;
+  bool may_short_circuit() override { return module_.has(grammar::short_circuit_since); }
+
+  std::optional<Product> product() override;
+
+  bool may_have_provider(std::string_view local_name) override;
+  ReferencedFile file_at(std::string_view path) override { return files_.find(path); }
+
+  const ProviderFunctions* functions_of(std::string_view local_name) override;
+
+  [[nodiscard]] SchemaTypes& types() noexcept { return types_; }
+
+  /// Gives the outputs of the modules that `child_of` finds the types that they declare.
+  void read_outputs_with(ChildLookup child_of) { child_of_ = std::move(child_of); }
+
+  /// Announces that the following values belong to this top-level block.
+  virtual void enter(const BlockView& /*block*/) {}
+
+  /// Calls `f` while `name` refers to `value`, as the iterator of a `dynamic` block does.
+  template <class F>
+  void with_iterator(std::string_view name, EvaluatedValue value, const F& f) {
+    iterators_.emplace_back(name, std::move(value));
+    f();
+    iterators_.pop_back();
+  }
+
+ protected:
+  [[nodiscard]] const EvaluatedValue* find_iterator(std::string_view name) const noexcept;
+
+ private:
+  struct Local {
+    enum class State : std::uint8_t { unseen, open, done };
+
+    ValueReader source{};
+    std::optional<EvaluatedArgument> result{};
+    State state = State::unseen;
+  };
+
+  /// Returns a budget proportional to the module's size, which keeps evaluation linear.
+  static EvaluationBudget budget_for(const CheckedModule& module);
+
+  Local* find_local(std::string_view name);
+
+  /// Evaluates a local value after its dependencies. Iterative, because chains can be very long.
+  void resolve(Local& local);
+  void push_locals(std::vector<Local*>& open, const ValueReader& source);
+
+  /// Returns whether a reference names an object that can have instances, as opposed to the
+  /// iterator of a dynamic block.
+  [[nodiscard]] bool has_instances(const AddressRoot* root, const ReferenceSteps& steps) const;
+
+  /// A module with `count` is a list, whatever its outputs are.
+  [[nodiscard]] ReferencedValue module(std::string_view name, const ReferenceSteps& steps) const;
+
+  [[nodiscard]] std::optional<ReferencedValue> typed_output(const BlockView& call,
+                                                            const ReferenceSteps& steps) const;
+
+  /// Returns the value of an ephemeral resource. An undeclared resource is left unmarked to avoid
+  /// follow-up errors.
+  [[nodiscard]] EvaluatedValue ephemeral(std::string_view type, std::string_view name) const;
+
+  /// Returns `path.NAME`. `path.cwd` is unknown because it depends on how Terraform is invoked.
+  [[nodiscard]] EvaluatedValue path(std::string_view name) const;
+
+  static EvaluatedValue applying() {
+    return EvaluatedValue::unknown(EvaluatedType::boolean()).with_marks(EvaluatedMarks::ephemeral);
+  }
+
+  EvaluatedValue variable(std::string_view name);
+
+  const CheckedModule& module_;
+  const Overrides& overrides_;
+  ModulePlace place_;
+  ModuleDataFiles files_;
+  EvaluationBudget budget_;
+  SchemaTypes types_{};
+  ChildLookup child_of_{};
+  std::vector<std::pair<std::string_view, EvaluatedValue>> iterators_{};
+  std::unordered_map<std::string, Local> locals_{};
+  std::unordered_map<std::string, EvaluatedValue> variables_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/check/module/scope.ipp>
+#endif

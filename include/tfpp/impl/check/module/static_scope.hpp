@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/check/module/root_values.hpp>
+#include <tfpp/impl/check/module/scope.hpp>
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <unordered_map>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Resolves references as `init` does when it evaluates the source of a module. The variables of
+/// the root module have their defaults and the values from its files; those of a child come from
+/// its call, and are unknown without one.
+class StaticScope : public ModuleScope {
+ public:
+  StaticScope(const CheckedModule& module, const Overrides& overrides, bool is_root)
+      : ModuleScope(module, overrides, {is_root ? "." : "", ""}),
+        module_(module),
+        values_(module),
+        is_root_(is_root) {}
+  /// For the module that `call` loads. `caller` must outlive this object.
+  StaticScope(const CheckedModule& module, const Overrides& overrides, StaticScope& caller,
+              const BlockView& call)
+      : StaticScope(module, overrides, false) {
+    caller_ = &caller;
+    for (const ArgumentView& argument : call.arguments())
+      arguments_.emplace(argument.name, argument.value);
+    for (const BlockView& escape : call.blocks(grammar::argument_escape_block.name)) {
+      for (const ArgumentView& argument : escape.arguments())
+        arguments_.insert_or_assign(argument.name, argument.value);
+    }
+  }
+
+  ReferencedValue value_of(const SyntaxNode& reference) override {
+    const ReferenceSteps steps(reference);
+    if ((!is_root_ && caller_ == nullptr) || !steps.starts_with(AddressKind::variable) ||
+        !steps.is_name(1))
+      return ModuleScope::value_of(reference);
+    const BlockView declared = module_.find(grammar::variable_block.name, {steps[1]});
+    // OpenTofu accepts any variable here.
+    if (!declared || is_secret_variable(declared) ||
+        (module_.is_for_terraform() && !is_flag_set(declared, "const")))
+      return {EvaluatedValue(), 1};
+    has_read_variable_ = true;
+    const auto [known, is_new] = variables_.try_emplace(declared.node());
+    if (is_new) known->second = value_of_variable(declared);
+    return {known->second, 1};
+  }
+
+  /// Returns the string that a value evaluates to, if it is known.
+  std::optional<std::string> text_of_value(const ValueReader& value) {
+    const EvaluatedArgument result = evaluate(value);
+    const bool is_known = result.ok() && result.value.has_content() &&
+                          result.value.kind() == EvaluatedKind::string &&
+                          result.value.marks() == EvaluatedMarks::none;
+    return is_known ? std::optional(result.value.as_string()) : std::nullopt;
+  }
+
+  /// Returns whether any result so far may depend on a variable of this module.
+  [[nodiscard]] bool has_read_variable() const noexcept { return has_read_variable_; }
+
+ private:
+  EvaluatedValue value_of_variable(const BlockView& declared) {
+    const std::optional<EvaluatedValue> given = given_value(declared.label(0));
+    const bool takes_default =
+        !given || (given->is_null() && declared.get("nullable").try_as<bool>() == false);
+    const EvaluatedValue value = takes_default ? constant(declared.get("default")) : *given;
+    return constraint_of(declared.get("type")).convert(value).value;
+  }
+
+  std::optional<EvaluatedValue> given_value(std::string_view name) {
+    if (is_root_) {
+      const ValueReader value = values_.get(name);
+      return value ? std::optional(constant(value)) : std::nullopt;
+    }
+    const auto found = arguments_.find(name);
+    if (found == arguments_.end()) return std::nullopt;
+    const EvaluatedArgument result = caller_->evaluate(found->second);
+    return result.ok() ? result.value : EvaluatedValue();
+  }
+
+  EvaluatedValue constant(const ValueReader& value) {
+    EvaluationScope nothing;
+    return value ? evaluate_value(value, nothing, budget()).value : EvaluatedValue();
+  }
+
+  const CheckedModule& module_;
+  RootValues values_;
+  bool is_root_;
+  bool has_read_variable_ = false;
+  StaticScope* caller_ = nullptr;
+  std::unordered_map<std::string_view, ValueReader> arguments_{};
+  std::unordered_map<const char*, EvaluatedValue> variables_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

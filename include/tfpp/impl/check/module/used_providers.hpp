@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: BSL-1.0
+// Identifies provider configurations and finds those that a module uses.
+#pragma once
+
+#include <tfpp/grammar/built_ins.hpp>
+#include <tfpp/impl/check/module/module.hpp>
+
+#include <functional>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <unordered_map>
+#include <unordered_set>
+#include <utility>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Identifies provider configurations independently of their local names.
+class ProviderKeys {
+ public:
+  explicit ProviderKeys(const CheckedModule& module);
+
+  /// Returns a string that uniquely identifies the configuration.
+  [[nodiscard]] std::string key(const ProviderName& provider) const;
+
+ private:
+  /// Source addresses by local name.
+  std::unordered_map<std::string, std::string> sources_{};
+};
+
+/// The provider configurations that a module's resources use.
+class UsedProviders {
+ public:
+  /// Takes time linear in the number of blocks.
+  explicit UsedProviders(const CheckedModule& module);
+
+  [[nodiscard]] const ProviderKeys& keys() const noexcept { return keys_; }
+  [[nodiscard]] bool has(const std::string& key) const { return used_.contains(key); }
+  [[nodiscard]] const std::unordered_set<std::string>& all() const noexcept { return used_; }
+
+ private:
+  /// @param type the resource type, whose prefix names the default provider
+  void add(const BlockView& block, std::string_view type);
+
+  ProviderKeys keys_;
+  std::unordered_set<std::string> used_{};
+};
+
+/// Returns the module that a `module` block calls, or null if it is unknown.
+using ChildLookup = std::function<const CheckedModule*(const BlockView& call)>;
+
+/// Decides whether a provider configuration is used by a module or by the modules that it calls.
+class ProviderUsage {
+ public:
+  /// @param child_of if empty, all child modules are unknown
+  ProviderUsage(const CheckedModule& module, ChildLookup child_of)
+      : module_(module), child_of_(std::move(child_of)) {}
+
+  /// Returns false only if the configuration is certainly unused.
+  bool is_used(const BlockView& provider);
+
+ private:
+  bool find_use(const BlockView& provider);
+
+  /// Records the configurations that a child module is passed or inherits, and uses.
+  void add_call(const BlockView& call);
+
+  const CheckedModule& module_;
+  ChildLookup child_of_;
+  std::optional<UsedProviders> used_{};
+  /// The configurations that each child module uses.
+  std::unordered_map<const CheckedModule*, UsedProviders> children_{};
+  std::unordered_set<std::string> passed_{};
+  std::unordered_set<std::string> inherited_{};
+  bool has_unknown_child_ = false;
+  /// Caches `is_used` for each provider block.
+  std::unordered_map<const char*, bool> known_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/check/module/used_providers.ipp>
+#endif

@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/check/module_files.hpp>
+#include <tfpp/impl/check/built_document.hpp>
+#include <tfpp/impl/check/directory_check.hpp>
+#include <tfpp/rewrite.hpp>
+#include <tfpp/write.hpp>
+
+#include <algorithm>
+#include <cstddef>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Checks documents as the files of one module.
+class ModuleFilesCheck {
+ public:
+  ModuleFilesCheck(const ModuleFiles& files, CheckOptions options)
+      : files_(files.files()), options_(std::move(options)) {
+    for (std::size_t i = 0; i < files_.size(); ++i) {
+      ModuleFile& file = files_[i];
+      if (file.document == nullptr) throw Error("check: one of the module's documents is null");
+      const Source& source = DocumentAccess::source(*file.document);
+      if (file.name.empty()) file.name = source.name;
+      if (file.name.empty())
+        file.name =
+            joined({std::to_string(i + 1), file_suffix(file.document->kind(), source.syntax)});
+      if (!options_.target) options_.target = source.target;
+      if (options_.schemas == nullptr) options_.schemas = supplied_schemas(*file.document);
+    }
+    // Terraform reads files in name order.
+    std::sort(files_.begin(), files_.end(),
+              [](const ModuleFile& a, const ModuleFile& b) { return a.name < b.name; });
+    for (std::size_t i = 1; i < files_.size(); ++i) {
+      if (files_[i].name == files_[i - 1].name)
+        fail({"check: two files of the module are named ", files_[i].name});
+    }
+  }
+
+  [[nodiscard]] Diagnostics run() const {
+    std::vector<ModuleText> texts;
+    Diagnostics unwritable;
+    for (const ModuleFile& file : files_) {
+      try {
+        texts.push_back({file.name, file.document->kind(),
+                         text_in_syntax(*file.document,
+                                        {.layout = Layout::as_loaded, .target = options_.target},
+                                        file_syntax(file.name))});
+      } catch (const Error& error) {
+        const std::string& text = DocumentAccess::source(*file.document).text;
+        if (text.empty()) {
+          unwritable.add(not_writable(error, file.name));
+        } else {
+          // The document was loaded with syntax errors, so check the original text.
+          texts.push_back({file.name, file.document->kind(), text});
+        }
+      }
+    }
+    // Stop here, because the other files may refer to declarations in an unwritable file.
+    if (!unwritable.empty()) return unwritable;
+    LoadOptions load;
+    load.target = options_.target;
+    const LoadedDirectory module =
+        load_module(options_.TFPP_RENAMED(directory, folder), std::move(texts), load);
+    return with_lines(check_directory(module, options_), module);
+  }
+
+ private:
+  /// Adds the C++ line for each block that this program built.
+  [[nodiscard]] Diagnostics with_lines(const Diagnostics& found,
+                                       const LoadedDirectory& module) const {
+    if (found.empty()) return found;
+    std::vector<BuiltLines> lines;
+    for (std::size_t i = 0; i < files_.size(); ++i)
+      lines.emplace_back(*files_[i].document, module.files()[i].document);
+    Diagnostics out;
+    for (Diagnostic diagnostic : found) {
+      for (std::size_t i = 0; i < files_.size(); ++i) {
+        if (diagnostic.range.file == files_[i].name) lines[i].add_to(diagnostic);
+      }
+      out.add(std::move(diagnostic));
+    }
+    return out;
+  }
+
+  /// Sorted by name.
+  std::vector<ModuleFile> files_;
+  CheckOptions options_;
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/check/options.hpp>
+#include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/check/module/module.hpp>
+#include <tfpp/impl/check/module/report.hpp>
+
+#include <string>
+#include <string_view>
+
+namespace tfpp {
+inline namespace v1 {
+
+TFPP_INLINE void RuleReport::add(Severity severity, const char* node, std::string_view summary,
+                                 std::string_view detail) {
+  problems_.add({rule_, summary, std::string(detail)}, {node}, severity);
+}
+
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,256 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/check/module/module.hpp>
+#include <tfpp/impl/check/module/report.hpp>
+#include <tfpp/impl/check/module/target_address.hpp>
+
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Checks the addresses in `moved`, `removed` and `import` blocks, and the arguments and nested
+/// blocks that depend on them.
+class AddressCheck {
+ public:
+  AddressCheck(const CheckedModule& module, CheckProblems& problems)
+      : module_(module), problems_(problems) {}
+
+  /// Checks a top-level block.
+  void check(const BlockView& block) {
+    const grammar::BlockType& row = block.row();
+    if (&row == &grammar::moved_block) check_moved(block);
+    if (&row == &grammar::removed_block) check_removed(block);
+    if (&row == &grammar::import_block) check_import(block);
+  }
+
+ private:
+  /// The parsed value of an address argument.
+  struct Text {
+    explicit Text(const ValueReader& value) : node(value.node()) {
+      if (node != nullptr && holds_text(node)) parsed.emplace(parse_expression(text_of(node)));
+    }
+    static bool holds_text(const char* node) noexcept {
+      const Tag tag = read_node(node).tag;
+      return tag == Tag::text || tag == Tag::expression;
+    }
+    [[nodiscard]] bool is_expression() const { return parsed && parsed->ok(); }
+    [[nodiscard]] bool is_reference() const {
+      return is_expression() && parsed->tree().root().kind() == SyntaxKind::reference;
+    }
+
+    const char* node;
+    std::optional<ParsedSyntax> parsed{};
+  };
+
+  void report_problem(const Text& text, const ReferenceSteps& steps, const TargetProblem& problem) {
+    const std::size_t begin = steps.node().begin_offset();
+    problems_.add(problem.finding(), {text.node, begin, steps.end(problem.step) - begin});
+  }
+
+  // moved
+
+  void check_moved(const BlockView& block) {
+    const Text from(block.get("from"));
+    const Text to(block.get("to"));
+    const std::optional<TargetAddress> source = read_instance(from);
+    const std::optional<TargetAddress> target = read_instance(to);
+    if (!source || !target) return;
+    if (module_.is_for_opentofu() &&
+        (source->kind == AddressKind::ephemeral || target->kind == AddressKind::ephemeral)) {
+      return problems_.add({rules::moved_kinds, "Invalid \"moved\" address",
+                            "Ephemeral resources are never stored, so they cannot be moved. Remove "
+                            "the block."},
+                           {block.node()});
+    }
+    const bool is_module = source->kind == AddressKind::module;
+    if (is_module == (target->kind == AddressKind::module)) return;
+    problems_.add(
+        {rules::moved_kinds, joined({"\"from\" refers to a ", is_module ? "module" : "resource",
+                                     ", but \"to\" refers to a ", is_module ? "resource" : "module",
+                                     ". Both must be modules, or both must be resources."})},
+        {block.node()});
+  }
+
+  std::optional<TargetAddress> read_instance(const Text& text) {
+    if (!text.is_reference()) return std::nullopt;
+    const ReferenceSteps steps(text.parsed->tree().root());
+    TargetReader reader(module_, steps);
+    std::optional<TargetAddress> address = reader.read_instance();
+    if (!address) report_problem(text, steps, reader.problem());
+    return address;
+  }
+
+  // removed
+
+  void check_removed(const BlockView& block) {
+    const Text from(block.get("from"));
+    if (!from.is_reference()) return;
+    const ReferenceSteps steps(from.parsed->tree().root());
+    TargetReader reader(module_, steps);
+    const std::optional<TargetAddress> address = reader.read_whole();
+    if (!address) report_problem(from, steps, reader.problem());
+    const bool is_resource = address && address->kind == AddressKind::resource;
+    for (const BlockView& nested : block.blocks()) {
+      if (&nested.row() == &grammar::connection_block && !is_resource) {
+        problems_.add({rules::removed_connection,
+                       "A connection block is allowed only if \"from\" refers to a managed "
+                       "resource. Remove the connection, or change \"from\"."},
+                      {nested.node()});
+      }
+      if (is_row_named(nested.row(), grammar::provisioner_block))
+        check_removed_provisioner(block, nested, is_resource);
+    }
+  }
+
+  void check_removed_provisioner(const BlockView& block, const BlockView& provisioner,
+                                 bool is_resource) {
+    if (!runs_on_destroy(provisioner)) {
+      problems_.add(
+          {rules::removed_provisioner,
+           module_.is_for_opentofu() ? "Invalid \"removed.provisioner\" block"
+                                     : "Invalid provisioner block",
+           "A removed block allows only destroy-time provisioners. Set \"when\" to \"destroy\"."},
+          {provisioner.node()});
+    } else if (!is_resource) {
+      const bool is_for_opentofu = module_.is_for_opentofu();
+      problems_.add({rules::removed_provisioner,
+                     is_for_opentofu ? "Invalid \"removed\" block" : "Invalid provisioner block",
+                     "A provisioner is allowed only if \"from\" refers to a managed resource. "
+                     "Remove the provisioner, or change \"from\"."},
+                    {is_for_opentofu ? block.node() : provisioner.node()});
+    }
+  }
+
+  // import
+
+  void check_import(const BlockView& block) {
+    const Text to(block.get("to"));
+    if (!to.is_expression()) return;
+    const SyntaxKind kind = to.parsed->tree().root().kind();
+    // An address with computed indexes cannot always be checked.
+    if (kind == SyntaxKind::postfix) return;
+    if (kind != SyntaxKind::reference) return report_import_address(block);
+    const ReferenceSteps steps(to.parsed->tree().root());
+    if (!steps.is_whole()) return check_computed_import(block, to);
+    const std::optional<TargetAddress> address = read_import_target(block, to, steps);
+    if (!address) return;
+    if (!address->call.empty()) return check_import_into_module(block, *address);
+    const BlockView resource =
+        module_.find(grammar::resource_block.name, {address->type, address->name});
+    if (resource) {
+      check_import_provider(block, resource);
+      check_import_instance(block, *address, steps, resource);
+    } else if (module_.is_whole() && (address->key != 0 || block.get("for_each"))) {
+      report_import(block,
+                    {rules::import_target,
+                     joined({"The resource ", address->type, ".", address->name,
+                             " is not declared, and Terraform cannot generate configuration for a "
+                             "resource with several instances. Declare the resource."})});
+    }
+  }
+
+  std::optional<TargetAddress> read_import_target(const BlockView& block, const Text& to,
+                                                  const ReferenceSteps& steps) {
+    TargetReader reader(module_, steps);
+    std::optional<TargetAddress> address = reader.read_instance();
+    if (address && address->kind == AddressKind::resource) return address;
+    if (address) {
+      report_import_address(block);
+    } else {
+      report_problem(to, steps, reader.problem());
+    }
+    return std::nullopt;
+  }
+
+  /// OpenTofu always evaluates the index. Terraform does so only if the block has `for_each`.
+  void check_computed_import(const BlockView& block, const Text& to) {
+    const ReferenceSteps steps(to.parsed->tree().root(), ReferenceSteps::ComputedIndex::skip);
+    if (!steps.is_whole()) return report_import_address(block);
+    if (!read_import_target(block, to, steps)) return;
+    const bool is_terraform = module_.target() && !module_.is_for_opentofu();
+    if (!is_terraform || block.get("for_each")) return;
+    report_import(block,
+                  {rules::invalid_expression,
+                   "Without for_each, the instance key must be a literal number or string."});
+  }
+
+  void report_import(const BlockView& block, Finding finding) {
+    problems_.add(std::move(finding), {block.get("to").node()});
+  }
+  void report_import_address(const BlockView& block) {
+    problems_.add({rules::import_address,
+                   "\"to\" must be the address of a managed resource instance, such as "
+                   "aws_instance.web or aws_instance.web[0]."},
+                  {argument_item_of(block.node(), "to")});
+  }
+
+  void report_import_provider(const BlockView& block, std::string detail) {
+    problems_.add({rules::import_provider, std::move(detail)},
+                  {argument_item_of(block.node(), "provider")});
+  }
+
+  void check_import_into_module(const BlockView& block, const TargetAddress& address) {
+    if (block.get("provider")) {
+      report_import_provider(
+          block,
+          "An import into a child module cannot set \"provider\". Remove the argument, and pass "
+          "the provider configuration in \"providers\" of the module call.");
+    }
+    if (!module_.is_whole() || module_.find(grammar::module_block.name, {address.call})) return;
+    const std::string suggestion = module_.suggest_label(grammar::module_block, address.call);
+    report_import(block, {rules::import_target, joined({"The module call \"", address.call,
+                                                        "\" is not declared.", suggestion})});
+  }
+
+  void check_import_provider(const BlockView& block, const BlockView& resource) {
+    const ValueReader provider = block.get("provider");
+    if (!provider) return;
+    const ValueReader own = resource.get("provider");
+    if (own && same_provider(own, provider)) return;
+    report_import_provider(
+        block, joined({"\"provider\" must match the provider argument of ", resource.address(),
+                       ". Remove it here, and set it in the resource block."}));
+  }
+  static bool same_provider(const ValueReader& a, const ValueReader& b) {
+    const ProviderName x = provider_name(text_of(a.node()));
+    const ProviderName y = provider_name(text_of(b.node()));
+    return x.name == y.name && x.alias == y.alias;
+  }
+
+  /// Checks that the instance key fits the resource. Skips imports with `for_each`, which may be
+  /// empty, and OpenTofu, which checks this only when it plans.
+  void check_import_instance(const BlockView& block, const TargetAddress& address,
+                             const ReferenceSteps& steps, const BlockView& resource) {
+    if (module_.is_for_opentofu() || block.get("for_each")) return;
+    const bool has_count = resource.get("count").exists();
+    const bool has_for_each = resource.get("for_each").exists();
+    std::string detail;
+    if (address.key == 0) {
+      if (!has_count && !has_for_each) return;
+      detail = joined({"uses ", has_count ? "count" : "for_each",
+                       ". Specify the instance to import, such as ", resource.address(),
+                       has_count ? "[0]." : "[\"a\"]."});
+    } else {
+      const bool is_text = steps.kind(address.key) == ReferenceSteps::Kind::text_key;
+      if (is_text ? has_for_each : has_count) return;
+      detail = joined({"does not use ", is_text ? "for_each" : "count", ", so it has no instance [",
+                       is_text ? "\"" : "", steps[address.key], is_text ? "\"" : "", "]."});
+    }
+    report_import(block, {rules::import_instance,
+                          joined({"The resource ", resource.address(), " ", detail})});
+  }
+
+  const CheckedModule& module_;
+  CheckProblems& problems_;
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

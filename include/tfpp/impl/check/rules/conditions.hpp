@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/grammar/feature_versions.hpp>
+#include <tfpp/grammar/version_text.hpp>
+#include <tfpp/impl/check/module/module.hpp>
+#include <tfpp/impl/check/module/reference_steps.hpp>
+#include <tfpp/impl/check/module/report.hpp>
+#include <tfpp/impl/check/module/value_references.hpp>
+
+#include <cstddef>
+#include <string>
+#include <string_view>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Checks that every condition contains a reference, and that a validation refers to its variable.
+class ConditionCheck {
+ public:
+  ConditionCheck(const CheckedModule& module, CheckProblems& problems)
+      : module_(module), problems_(problems) {}
+
+  /// Checks the conditions within a top-level block, in linear time.
+  void check(const BlockView& block) { check_within(block, block); }
+
+ private:
+  void check_within(const BlockView& top, const BlockView& block) {
+    block.for_each_block([&](const char* node) {
+      const BlockView nested(node);
+      const grammar::BlockType& row = nested.row();
+      if (&row == &grammar::validation_block) {
+        check_has_reference(nested);
+        check_validation(top.label(0), nested);
+      } else if (&row == &grammar::precondition_block || &row == &grammar::postcondition_block ||
+                 &row == &grammar::assert_block) {
+        check_has_reference(nested);
+      } else {
+        check_within(top, nested);
+      }
+    });
+  }
+
+  void check_has_reference(const BlockView& block) {
+    const ValueReader condition = block.get("condition");
+    if (!condition || refers_to_anything(condition)) return;
+    problems_.add({rules::constant_condition, joined({"Invalid ", block.type(), " expression"}),
+                   "The condition contains no references, so its result never changes. Refer to "
+                   "the object to check, inside ${ }."},
+                  {condition.node()});
+  }
+
+  void check_validation(std::string_view variable, const BlockView& block) {
+    const ValueReader condition = block.get("condition");
+    if (!condition) return;
+    bool refers = false;
+    for (const std::string_view argument : {"condition", "error_message"}) {
+      const ValueReader value = block.get(argument);
+      if (!value) continue;
+      for_each_reference_in(value, [&](const SyntaxNode& reference, const ValueReader& text) {
+        const ReferenceSteps steps(reference);
+        const bool is_itself =
+            steps.starts_with(AddressKind::variable) && steps.is_name(1) && steps[1] == variable;
+        refers = refers || (is_itself && value.place().role() == grammar::Role::condition);
+        if (!is_itself && !module_.has(grammar::cross_object_validation_since))
+          report_other(variable, argument, steps, text);
+      });
+    }
+    if (refers) return;
+    problems_.add({rules::validation_without_variable,
+                   joined({"The condition must refer to the variable that it validates, var.",
+                           variable, "."})},
+                  {condition.node()});
+  }
+
+  void report_other(std::string_view variable, std::string_view argument,
+                    const ReferenceSteps& steps, const ValueReader& text) {
+    const std::size_t begin = steps.node().begin_offset();
+    problems_.add({rules::validation_reference,
+                   joined({"The ", argument, " may refer only to var.", variable, ". ",
+                           grammar::unavailable_text("referring to other objects in a validation",
+                                                     grammar::cross_object_validation_since,
+                                                     *module_.target())})},
+                  {text.node(), begin, steps.end(steps.size() - 1) - begin});
+  }
+
+  const CheckedModule& module_;
+  CheckProblems& problems_;
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

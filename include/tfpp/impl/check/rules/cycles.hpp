@@ -1,0 +1,360 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/expr/references.hpp>
+#include <tfpp/grammar/built_ins.hpp>
+#include <tfpp/impl/check/module/dependency_graph.hpp>
+#include <tfpp/impl/check/module/module.hpp>
+#include <tfpp/impl/check/module/overrides.hpp>
+#include <tfpp/impl/check/module/reference_steps.hpp>
+#include <tfpp/impl/check/module/report.hpp>
+#include <tfpp/impl/check/module/used_providers.hpp>
+#include <tfpp/impl/check/module/value_references.hpp>
+
+#include <algorithm>
+#include <cstddef>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <unordered_map>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Finds dependency cycles. The graph uses Terraform's nodes and their names: each variable
+/// validation, module argument and module output is a separate node, as are the start and end of a
+/// module call. Dependencies inside local child modules are followed one level deep.
+class CycleCheck {
+ public:
+  CycleCheck(const CheckedModule& module, const Overrides& overrides, CheckProblems& problems)
+      : module_(module), problems_(problems), overrides_(overrides) {
+    for (const CheckedFile& file : module.files()) {
+      if (file.document->kind() != FileKind::configuration) continue;
+      for (const BlockView& block : file.document->blocks()) add_implied(block);
+    }
+  }
+
+  void check(const CheckedExpression& expression) {
+    if (overrides_.replace(expression.position)) return;
+    // All expressions of a resource belong to one node.
+    const BlockView& block = expression.block();
+    if (!is_resource(block) || block.node() != current_block_) current_ = node_of(expression);
+    current_block_ = block.node();
+    const std::string& name = current_;
+    if (name.empty()) return;
+    for_each_reference(expression.tree, expression.position.local_names,
+                       [&](const SyntaxNode& node, const std::vector<std::string_view>&) {
+                         check_reference(expression, name, ReferenceSteps(node));
+                       });
+  }
+
+  /// Reports the cycles, in linear time. Call this after checking every expression.
+  void finish(const ChildLookup& child_of) {
+    for (const std::string& name : read_calls_) {
+      const BlockView call = module_.find(grammar::module_block.name, {name});
+      if (const CheckedModule* child = call ? child_of(call) : nullptr) add_child(name, *child);
+    }
+    for (std::vector<Edge>& cycle : graph_.cycles()) {
+      if (problems_.is_full()) return;
+      report(std::move(cycle));
+    }
+  }
+
+ private:
+  using Edge = DependencyGraph::Edge;
+
+  // Node names.
+
+  static std::string local_node(std::string_view name) {
+    return joined({"local.", name, " (expand)"});
+  }
+  static std::string validation_node(std::string_view name) {
+    return joined({"var.", name, " (validation)"});
+  }
+  static std::string call_node(std::string_view call) {
+    return joined({"module.", call, " (expand)"});
+  }
+  static std::string end_of_call_node(std::string_view call) {
+    return joined({"module.", call, " (close)"});
+  }
+  static std::string argument_node(std::string_view call, std::string_view name) {
+    return joined({"module.", call, ".var.", name, " (expand)"});
+  }
+  static std::string output_node(std::string_view call, std::string_view name) {
+    return joined({"module.", call, ".output.", name, " (expand)"});
+  }
+  /// @param prefix `data.`, `ephemeral.` or empty
+  static std::string resource_node(std::string_view prefix, std::string_view type,
+                                   std::string_view name) {
+    return joined({prefix, type, ".", name});
+  }
+  static std::string_view prefix_of(const BlockView& block) noexcept {
+    if (is_of(block, grammar::data_block)) return "data.";
+    return is_of(block, grammar::ephemeral_block) ? "ephemeral." : "";
+  }
+  /// Returns the node of a provider configuration, which is named after its source address.
+  std::string provider_node(const ProviderName& provider) {
+    std::string& source = sources_[std::string(provider.name)];
+    if (source.empty()) source = source_of_provider(provider.name);
+    if (provider.alias.empty()) return joined({"provider[\"", source, "\"]"});
+    return joined({"provider[\"", source, "\"].", provider.alias});
+  }
+  [[nodiscard]] std::string source_of_provider(std::string_view name) const {
+    for (const BlockView& settings : module_.merged().blocks(grammar::terraform_block.name)) {
+      for (const BlockView& required : settings.blocks(grammar::required_providers_block.name)) {
+        const ValueReader source = required.get(name)["source"];
+        if (source.exists() && source.is_string()) return source.as_string();
+      }
+    }
+    return joined({"registry.terraform.io/hashicorp/", name});
+  }
+
+  static bool is_of(const BlockView& block, const grammar::BlockType& row) noexcept {
+    return &block.row() == &row;
+  }
+  static bool is_resource(const BlockView& block) noexcept {
+    return is_of(block, grammar::resource_block) || is_of(block, grammar::data_block) ||
+           is_of(block, grammar::ephemeral_block);
+  }
+
+  /// Returns the node that contains the expression, or an empty string if nothing can depend on it.
+  std::string node_of(const CheckedExpression& expression) {
+    const BlockView& block = expression.block();
+    if (is_of(block, grammar::locals_block)) return local_node(expression.argument());
+    if (is_resource(block)) return resource_node(prefix_of(block), block.label(0), block.label(1));
+    if (is_child_ && is_of(block, grammar::output_block))
+      return joined({"output.", block.label(0), " (expand)"});
+    if (is_of(block, grammar::variable_block) && !is_child_) return validation_node(block.label(0));
+    if (is_of(block, grammar::provider_block))
+      return provider_node({block.label(0), alias_of(block.node())});
+    if (!is_of(block, grammar::module_block)) return {};
+    const bool is_listed = expression.position.nested.empty() &&
+                           grammar::find_argument(block.row(), expression.argument()) != nullptr;
+    return is_listed ? call_node(block.label(0))
+                     : argument_node(block.label(0), expression.argument());
+  }
+
+  // Edges.
+
+  void add(const std::string& from, const std::string& to, const DocumentPart& part) {
+    const DependencyGraph::Node needs = graph_.node(from);
+    graph_.add(needs, graph_.node(to), part);
+  }
+
+  /// Adds the dependencies that a block has without any reference.
+  void add_implied(const BlockView& block) {
+    const DocumentPart part{block.node()};
+    if (is_of(block, grammar::module_block)) {
+      const std::string_view call = block.label(0);
+      add(end_of_call_node(call), call_node(call), part);
+      add_arguments(call, block);
+      for (const BlockView& escape : block.blocks(grammar::argument_escape_block.name))
+        add_arguments(call, escape);
+    } else if (is_resource(block)) {
+      const ValueReader given = overrides_.get(block, "provider");
+      const std::string_view type = block.label(0);
+      const ProviderName provider = given.exists() && read_node(given.node()).tag == Tag::text
+                                        ? provider_name(text_of(given.node()))
+                                        : ProviderName{grammar::implied_local_name(type), {}};
+      if (provider.name != last_provider_.name || provider.alias != last_provider_.alias) {
+        last_provider_ = provider;
+        const bool is_configured = module_.find_provider(provider.name, provider.alias).exists();
+        last_provider_node_ = is_configured ? provider_node(provider) : "";
+      }
+      if (!last_provider_node_.empty())
+        add(resource_node(prefix_of(block), type, block.label(1)), last_provider_node_, part);
+    }
+  }
+  void add_arguments(std::string_view call, const BlockView& body) {
+    for (const ArgumentView& argument : body.arguments()) {
+      if (grammar::find_argument(grammar::module_block, argument.name) != nullptr) continue;
+      const std::string node = argument_node(call, argument.name);
+      const DocumentPart part{argument.value.node()};
+      add(end_of_call_node(call), node, part);
+      add(node, call_node(call), part);
+    }
+  }
+
+  void check_reference(const CheckedExpression& expression, const std::string& from,
+                       const ReferenceSteps& steps) {
+    const std::optional<std::string> to = target_of(steps, expression);
+    if (!to) return;
+    if (*to != from) return add(from, *to, part_of(expression, steps));
+    if (is_of(expression.block(), grammar::locals_block)) {
+      report_self(expression, steps,
+                  {rules::self_referencing_local,
+                   joined({"The local value \"", expression.argument(),
+                           "\" refers to itself. Move its input into a separate local value."})});
+    } else if (is_resource(expression.block())) {
+      check_self(expression, steps);
+    }
+  }
+
+  /// Returns the node that a reference depends on.
+  std::optional<std::string> target_of(const ReferenceSteps& steps,
+                                       const CheckedExpression& expression) {
+    const AddressRoot* root = find_address_root(steps[0]);
+    const AddressKind kind = root == nullptr ? AddressKind::resource : root->kind;
+    const std::size_t type = root == nullptr ? 0 : 1;
+    if (!steps.is_name(1)) return std::nullopt;
+    switch (kind) {
+      case AddressKind::local:
+        return local_node(steps[1]);
+      case AddressKind::variable:
+        return is_child_ ? joined({"var.", steps[1], " (expand)"}) : validation_node(steps[1]);
+      case AddressKind::module:
+        return target_in_module(steps, expression);
+      case AddressKind::resource:
+        return steps.is_name(type + 1)
+                   ? std::optional(resource_node("", steps[type], steps[type + 1]))
+                   : std::nullopt;
+      case AddressKind::data:
+      case AddressKind::ephemeral:
+        return steps.is_name(2)
+                   ? std::optional(resource_node(joined({steps[0], "."}), steps[1], steps[2]))
+                   : std::nullopt;
+      default:
+        return std::nullopt;
+    }
+  }
+
+  std::string target_in_module(const ReferenceSteps& steps, const CheckedExpression& expression) {
+    const std::string_view call = steps[1];
+    const std::size_t output = steps.is_key(2) ? 3 : 2;
+    if (!steps.is_name(output)) return end_of_call_node(call);
+    read_calls_.emplace(call);
+    std::string node = output_node(call, steps[output]);
+    add(node, call_node(call), part_of(expression, steps));
+    return node;
+  }
+
+  // Child modules.
+
+  /// Copies the dependencies of a child module, which lead from its outputs to its variables.
+  void add_child(std::string_view call, const CheckedModule& child) {
+    constexpr std::size_t max_edges = 200'000;
+    if (graph_.edges().size() > max_edges) return;
+    const auto [entry, is_new] = children_.try_emplace(&child);
+    if (is_new) entry->second = graph_of_child(child);
+    const DependencyGraph& inner = entry->second;
+    for (const Edge& edge : inner.edges())
+      add(joined({"module.", call, ".", inner.name(edge.from)}),
+          joined({"module.", call, ".", inner.name(edge.to)}), {});
+  }
+
+  static DependencyGraph graph_of_child(const CheckedModule& child) {
+    const Overrides overrides(child);
+    CheckProblems ignored;
+    CycleCheck inner(child, overrides, ignored);
+    inner.is_child_ = true;
+    for (const CheckedFile& file : child.files()) {
+      if (file.document->kind() != FileKind::configuration) continue;
+      file.document->for_each_value([&](const ValuePosition& position) {
+        with_syntax_of(position.value, position.is_key, [&](const SyntaxTree& tree) {
+          inner.check({position, role_at(position), tree});
+        });
+      });
+    }
+    return std::move(inner.graph_);
+  }
+
+  // Resources that refer to themselves.
+
+  void check_self(const CheckedExpression& expression, const ReferenceSteps& steps) {
+    const BlockView& block = expression.block();
+    const bool decides_instances =
+        expression.is_argument_of_top("count") || expression.is_argument_of_top("for_each");
+    if (is_handled_by_terraform(expression) || (!decides_instances && !has_instances(block)))
+      return;
+    const std::size_t name = find_address_root(steps[0]) == nullptr ? 1 : 2;
+    if (steps.is_key(name + 1)) return;
+    report_self(
+        expression, steps,
+        {rules::self_referential_block,
+         joined({block.address(),
+                 " refers to its own attributes, which are unknown until it is created. Only its "
+                 "provisioners, connections and postconditions may refer to it, as self."})});
+  }
+  /// Returns whether Terraform handles the expression itself rather than passing it to the
+  /// provider.
+  static bool is_handled_by_terraform(const CheckedExpression& expression) {
+    const BlockView& block = expression.block();
+    if (expression.argument_role() == grammar::Role::dependencies) return true;
+    if (expression.position.nested.empty()) return false;
+    const std::string_view nested = expression.position.nested.front().type();
+    if (nested == grammar::schema_escape_block.name || nested == grammar::dynamic_block.name)
+      return false;
+    return grammar::find_nested_block(block.row(), nested) != nullptr;
+  }
+  /// Returns whether the block is certain to have at least one instance.
+  [[nodiscard]] bool has_instances(const BlockView& block) const {
+    const ValueReader count = overrides_.get(block, "count");
+    if (count) {
+      const std::optional<int> number = count.try_as<int>();
+      return number && *number > 0;
+    }
+    return !overrides_.get(block, "for_each").exists();
+  }
+
+  // Reporting.
+
+  static DocumentPart part_of(const CheckedExpression& expression, const ReferenceSteps& steps) {
+    DocumentPart part = expression.part();
+    part.offset = steps.node().begin_offset();
+    part.size = steps.end(steps.size() - 1) - part.offset;
+    return part;
+  }
+
+  void report_self(const CheckedExpression& expression, const ReferenceSteps& steps,
+                   Finding finding) {
+    problems_.add(std::move(finding), part_of(expression, steps));
+  }
+
+  void report(std::vector<Edge> cycle) {
+    constexpr std::size_t max_listed = 10;
+    // Start at an explicit reference rather than an implied dependency.
+    const auto reference = std::ranges::find_if(
+        cycle, [](const Edge& edge) { return edge.part.offset != DocumentPart::whole; });
+    std::rotate(cycle.begin(), reference == cycle.end() ? cycle.begin() : reference, cycle.end());
+    // A cycle within a child module is reported when that module is checked.
+    if (cycle[0].part.node == nullptr) return;
+    std::string summary = "Cycle: ";
+    for (std::size_t i = 0; i < cycle.size() && i < max_listed; ++i) {
+      if (i != 0) summary += ", ";
+      summary += graph_.name(cycle[i].from);
+    }
+    if (cycle.size() > max_listed) summary += ", ...";
+    problems_.add({rules::cycle, summary,
+                   joined({"These ", std::to_string(cycle.size()),
+                           " objects depend on each other in a cycle, so they cannot be evaluated. "
+                           "Remove one of the references, such as this one from ",
+                           graph_.name(cycle[0].from), " to ", graph_.name(cycle[0].to), "."})},
+                  cycle[0].part);
+  }
+
+  const CheckedModule& module_;
+  CheckProblems& problems_;
+  const Overrides& overrides_;
+  DependencyGraph graph_{};
+  /// The block of the most recent expression, and its node.
+  const char* current_block_ = nullptr;
+  std::string current_{};
+  /// The provider of the most recent resource, and its node if it is configured.
+  ProviderName last_provider_{};
+  std::string last_provider_node_{};
+  /// Whether the graph is built for the module's caller.
+  bool is_child_ = false;
+  /// The module calls whose outputs something depends on.
+  std::set<std::string> read_calls_{};
+  std::unordered_map<const CheckedModule*, DependencyGraph> children_{};
+  /// Provider source addresses, by local name.
+  std::unordered_map<std::string, std::string> sources_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

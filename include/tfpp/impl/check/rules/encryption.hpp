@@ -1,0 +1,173 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/expr/references.hpp>
+#include <tfpp/grammar/feature_versions.hpp>
+#include <tfpp/grammar/version_text.hpp>
+#include <tfpp/impl/check/module/module.hpp>
+#include <tfpp/impl/check/module/reference_steps.hpp>
+#include <tfpp/impl/check/module/report.hpp>
+
+#include <cstddef>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Checks the references to key providers and methods in OpenTofu's state encryption settings.
+class EncryptionCheck {
+ public:
+  EncryptionCheck(const CheckedModule& module, CheckProblems& problems)
+      : module_(module), problems_(problems) {
+    for (const BlockView& encryption : blocks_of(module.merged())) {
+      for (const BlockView& block : encryption.blocks()) {
+        if (&block.row() == &grammar::key_provider_block) key_providers_.insert(name_of(block));
+        if (&block.row() == &grammar::encryption_method_block) methods_.insert(name_of(block));
+      }
+    }
+  }
+
+  /// Checks every `encryption` block, in linear time.
+  void check() {
+    for (const CheckedFile& file : module_.files()) {
+      if (file.document->kind() != FileKind::configuration) continue;
+      for (const BlockView& encryption : blocks_of(*file.document))
+        for (const BlockView& block : encryption.blocks()) check_block(block);
+    }
+  }
+
+  /// Returns whether `root` starts a reference to a key provider rather than to a module object.
+  static bool is_key_provider(const CheckedExpression& expression, std::string_view root) {
+    return root == grammar::key_provider_block.name &&
+           expression
+               .enclosing(
+                   [](const grammar::BlockType& row) { return &row == &grammar::encryption_block; })
+               .exists();
+  }
+
+ private:
+  static std::vector<BlockView> blocks_of(const Document& document) {
+    std::vector<BlockView> out;
+    for (const BlockView& terraform : document.blocks(grammar::terraform_block.name))
+      for (const BlockView& block : terraform.blocks(grammar::encryption_block.name))
+        out.push_back(block);
+    return out;
+  }
+  static std::string name_of(const BlockView& block) {
+    return joined({block.label(0), ".", block.label(1)});
+  }
+
+  void check_block(const BlockView& block) {
+    const bool is_key_provider = &block.row() == &grammar::key_provider_block;
+    if (is_key_provider || &block.row() == &grammar::encryption_method_block)
+      return check_values(block, is_key_provider);
+    check_target(block);
+  }
+
+  // Key providers.
+
+  /// Checks the arguments of a key provider or method.
+  void check_values(const BlockView& block, bool is_key_provider) {
+    walk_block(block.node(), [&](const ValuePosition& position) {
+      if (position.is_key) return;
+      const TextRole role = role_at(position);
+      const char* const node = position.value.node();
+      const Tag tag = read_node(node).tag;
+      if (tag != Tag::text && tag != Tag::expression) return;
+      const std::string_view text = text_of(node);
+      if (role == TextRole::native || role == TextRole::template_text) {
+        const ParsedSyntax parsed =
+            role == TextRole::native ? parse_expression(text) : parse_template(text);
+        if (!parsed.ok()) return;
+        for_each_reference(parsed.tree(), position.local_names,
+                           [&](const SyntaxNode& reference, const auto&) {
+                             check_key_provider(node, ReferenceSteps(reference));
+                           });
+      }
+      const bool is_bare = tag == Tag::text && text.starts_with("key_provider.");
+      if (!is_bare || (is_key_provider && position.value.place().name != "chain")) return;
+      if (is_key_provider && !module_.has(grammar::bare_chain_since)) {
+        return problems_.add(
+            {rules::unsuitable_value_type,
+             joined({grammar::unavailable_text("a bare key provider reference here",
+                                               grammar::bare_chain_since, *module_.target()),
+                     " Write ${", text, "} instead."})},
+            {node});
+      }
+      const ParsedSyntax parsed = parse_expression(text);
+      if (parsed.ok() && parsed.tree().root().kind() == SyntaxKind::reference)
+        check_key_provider(node, ReferenceSteps(parsed.tree().root()));
+    });
+  }
+
+  void check_key_provider(const char* node, const ReferenceSteps& steps) {
+    if (steps[0] != grammar::key_provider_block.name) return;
+    const DocumentPart part{node, steps.node().begin_offset(),
+                            steps.end(2) - steps.node().begin_offset()};
+    if (!steps.is_name(1) || !steps.is_name(2)) {
+      return problems_.add(
+          {rules::encryption_reference, "Invalid Key Provider expression format",
+           "Expected a key provider's type and name, such as key_provider.pbkdf2.main."},
+          part);
+    }
+    check_declared(key_providers_, joined({steps[1], ".", steps[2]}), "key provider",
+                   grammar::key_provider_block.name, part);
+  }
+
+  void check_declared(const std::set<std::string>& declared, const std::string& name,
+                      std::string_view what, std::string_view type, const DocumentPart& part) {
+    if (!module_.is_whole() || declared.contains(name)) return;
+    const std::string suggestion = module_.suggest(name, [&](const auto& consider) {
+      for (const std::string& other : declared) consider(other);
+    });
+    problems_.add(
+        {rules::undeclared_encryption, joined({"Reference to undeclared ", what}),
+         joined({"The encryption block does not declare ", type, ".", name, ".", suggestion})},
+        part);
+  }
+
+  // Methods.
+
+  /// Checks a block that selects a method: `state`, `plan`, `fallback`, or a remote state block.
+  void check_target(const BlockView& block) {
+    if (const ValueReader method = block.get("method")) check_method(block, method);
+    for (const BlockView& nested : block.blocks()) check_target(nested);
+  }
+
+  void check_method(const BlockView& block, const ValueReader& method) {
+    const Tag tag = read_node(method.node()).tag;
+    if (tag != Tag::text && tag != Tag::expression) return;
+    const ParsedSyntax parsed = parse_expression(text_of(method.node()));
+    if (!parsed.ok() || parsed.tree().root().kind() != SyntaxKind::reference) return;
+    const ReferenceSteps steps(parsed.tree().root());
+    if (steps.size() != 3 || steps[0] != grammar::encryption_method_block.name ||
+        !steps.is_name(1) || !steps.is_name(2)) {
+      return problems_.add({rules::encryption_reference, "Invalid encryption method identifier",
+                            "Expected a method's type and name, such as method.aes_gcm.main."},
+                           {method.node()});
+    }
+    const bool is_enforced = block.get("enforced").try_as<bool>().value_or(false);
+    if (is_enforced && steps[1] == "unencrypted") {
+      problems_.add({rules::enforced_encryption,
+                     "\"enforced\" requires encryption, but this method does not encrypt. Choose "
+                     "another method, or set \"enforced\" to false."},
+                    {method.node()});
+    }
+    check_declared(methods_, joined({steps[1], ".", steps[2]}), "encryption method",
+                   grammar::encryption_method_block.name, {method.node()});
+  }
+
+  const CheckedModule& module_;
+  CheckProblems& problems_;
+  /// The declared key providers and methods, as TYPE.NAME.
+  std::set<std::string> key_providers_{};
+  std::set<std::string> methods_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,128 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/expr/references.hpp>
+#include <tfpp/grammar/address_words.hpp>
+#include <tfpp/grammar/built_ins.hpp>
+#include <tfpp/grammar/feature_versions.hpp>
+#include <tfpp/grammar/function_versions.hpp>
+#include <tfpp/grammar/version_text.hpp>
+#include <tfpp/impl/check/module/module.hpp>
+#include <tfpp/impl/check/module/report.hpp>
+#include <tfpp/impl/language/syntax/type_default.hpp>
+
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Finds features within expressions and values that the target does not support. The loader covers
+/// blocks and arguments. Does nothing without a target.
+class FeatureCheck {
+ public:
+  FeatureCheck(const CheckedModule& module, CheckProblems& problems)
+      : module_(module), problems_(problems) {}
+
+  /// Checks a top-level block.
+  void check(const BlockView& block) {
+    if (!module_.target()) return;
+    const grammar::BlockType& row = block.row();
+    if (is_row_named(row, grammar::variable_block)) check_type(block);
+    if (is_row_named(row, grammar::resource_block)) check_builtin_resource(block);
+  }
+
+  /// Checks a value that some targets read as a template and others as a literal string.
+  void check(const ValuePosition& position) {
+    using grammar::Reading;
+    if (!module_.target()) return;
+    const Reading reading = position.value.place().reading;
+    const bool is_import_id = position.value.place().role() == grammar::Role::import_id;
+    const grammar::Since since =
+        is_import_id ? grammar::import_id_expression_since : grammar::expression_since(reading);
+    if (since == grammar::Since() || module_.has(since) || position.is_key) return;
+    if (!is_expression(position.value.node())) return;
+    report({position.value.node()}, "Expression is read as a literal string", "an expression here",
+           since, Severity::warning);
+  }
+
+  void check(const CheckedExpression& expression) {
+    if (!module_.target()) return;
+    visit(expression.tree.root(), [&](const SyntaxNode& node) {
+      if (node.kind() == SyntaxKind::call) check_call(expression, node);
+    });
+    for_each_reference(expression.tree, expression.position.local_names,
+                       [&](const SyntaxNode& node, const std::vector<std::string_view>&) {
+                         check_reference(expression, node);
+                       });
+  }
+
+ private:
+  void report(const DocumentPart& part, std::string_view summary, std::string_view what,
+              grammar::Since since, Severity severity = Severity::error) {
+    problems_.add(
+        {rules::newer_feature, summary, grammar::unavailable_text(what, since, *module_.target())},
+        part, severity);
+  }
+
+  /// Returns whether the value is an expression or a template that needs evaluation.
+  static bool is_expression(const char* value) {
+    const Node node = read_node(value);
+    if (node.tag != Tag::text || (node.flags & verbatim) == 0) return node.tag == Tag::expression;
+    const std::string_view text = text_of(value, node);
+    if (!text::has_template_markers(text)) return false;
+    const ParsedSyntax parsed = parse_template(text);
+    return parsed.ok() && parsed.tree().root().kind() != SyntaxKind::text;
+  }
+
+  void check_type(const BlockView& variable) {
+    if (module_.has(grammar::optional_attributes_since)) return;
+    const ValueReader type = variable.get("type");
+    if (!type.exists() || read_node(type.node()).tag != Tag::text) return;
+    const ParsedSyntax parsed = parse_expression(text_of(type.node()));
+    if (!parsed.ok()) return;
+    visit(parsed.tree().root(), [&](const SyntaxNode& node) {
+      if (!is_optional_call(node)) return Visit::inside;
+      report({type.node(), node.begin_offset(), node.end_offset() - node.begin_offset()},
+             "Invalid type specification", "optional() in a type constraint",
+             grammar::optional_attributes_since);
+      return Visit::stop;
+    });
+  }
+
+  void check_builtin_resource(const BlockView& resource) {
+    const auto* built_in = grammar::find_built_in_resource(resource.row(), resource.label(0));
+    if (built_in == nullptr || module_.has(built_in->since)) return;
+    report({resource.node()}, "Invalid resource type",
+           joined({"the resource type ", built_in->type}), built_in->since);
+  }
+
+  void check_call(const CheckedExpression& expression, const SyntaxNode& call) {
+    const std::string_view name = call.text();
+    const grammar::Since since = grammar::function_since(name);
+    if (module_.has(since)) return;
+    DocumentPart part = expression.part(call);
+    part.size = name.size();
+    report(part, "Call to unknown function", joined({"the function ", name}), since);
+  }
+
+  void check_reference(const CheckedExpression& expression, const SyntaxNode& node) {
+    const Address address = read_address(node).address;
+    if (address.kind == AddressKind::terraform && address.name == applying_attribute &&
+        !module_.has(grammar::applying_since)) {
+      if (node.text() == tofu_root && !module_.has(grammar::tofu_object_since)) return;
+      report(expression.part(node), joined({"Invalid \"", node.text(), "\" attribute"}),
+             joined({node.text(), ".applying"}), grammar::applying_since);
+    }
+  }
+
+  const CheckedModule& module_;
+  CheckProblems& problems_;
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

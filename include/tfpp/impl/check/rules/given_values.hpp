@@ -1,0 +1,205 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/check/module/scope.hpp>
+#include <tfpp/impl/check/module/value_problem.hpp>
+#include <tfpp/impl/check/rules/conditions.hpp>
+#include <tfpp/impl/meaning/evaluate/argument_rules.hpp>
+
+#include <functional>
+#include <map>
+#include <string>
+#include <string_view>
+#include <utility>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// A module's scope in which the value of one variable is known.
+class ScopeWithVariable : public EvaluationScope {
+ public:
+  /// @param is_secret whether the variable is sensitive or ephemeral
+  ScopeWithVariable(ModuleScope& module, std::string_view name, const EvaluatedValue& value,
+                    bool is_secret = false)
+      : module_(module), name_(name), value_(value), is_secret_(is_secret) {}
+
+  ReferencedValue value_of(const SyntaxNode& reference) override {
+    const ReferenceSteps steps(reference);
+    if (steps.starts_with(AddressKind::variable) && steps.is_name(1) && steps[1] == name_)
+      return {value_, 1};
+    return module_.value_of(reference);
+  }
+  bool may_short_circuit() override { return module_.may_short_circuit(); }
+  bool may_have_function(std::string_view name) override { return module_.may_have_function(name); }
+  bool may_have_provider(std::string_view local_name) override {
+    return module_.may_have_provider(local_name);
+  }
+  ReferencedFile file_at(std::string_view path) override { return module_.file_at(path); }
+  std::optional<Product> product() override { return module_.product(); }
+  bool hides_values() override { return is_secret_; }
+
+ private:
+  ModuleScope& module_;
+  std::string_view name_;
+  const EvaluatedValue& value_;
+  bool is_secret_;
+};
+
+/// Checks input values against the type, nullability and validations of a module's variables.
+class GivenValues {
+ public:
+  explicit GivenValues(const CheckedModule& module)
+      : overrides_(module), scope_(module, overrides_) {
+    for (const CheckedFile& file : module.files()) {
+      if (file.document->kind() != FileKind::configuration) continue;
+      for (const BlockView& block : file.document->blocks()) {
+        if (&block.row() != &grammar::variable_block) continue;
+        Variable& variable = variables_[std::string(block.label(0))];
+        if (!file.is_override || !variable.block) variable.block = block;
+        variable.is_secret = is_secret_variable(module.merged_block(block));
+        // Validations in an override file replace the earlier validations.
+        if (!has_validations(block)) continue;
+        variable.validated = block;
+        validated_.emplace(block.label(0), &variable);
+      }
+    }
+  }
+
+  /// Returns whether there is nothing to check: the variable accepts any value or does not exist.
+  [[nodiscard]] bool accepts_anything(std::string_view name) const {
+    const auto found = variables_.find(name);
+    if (found == variables_.end()) return true;
+    const Variable& variable = found->second;
+    return !variable.validated && !overrides_.get(variable.block, "type").exists() &&
+           overrides_.get(variable.block, "nullable").try_as<bool>().value_or(true);
+  }
+
+  /// Checks a value for the variable `name`.
+  /// @param value a value that evaluated without errors
+  /// @param part the location at which to report problems
+  void check(std::string_view name, const EvaluatedValue& value, const DocumentPart& part,
+             CheckProblems& problems) {
+    const auto found = variables_.find(name);
+    if (found == variables_.end()) return;
+    const Variable& variable = found->second;
+    const TypeConstraint constraint = constraint_of(overrides_.get(variable.block, "type"));
+    const Converted converted = constraint.convert(value);
+    if (!converted.ok()) {
+      const Converted shown = constraint.convert(marked(variable, value));
+      return problems.add_at_value(
+          {rules::invalid_variable_value,
+           joined({"The value does not fit the type of ", variable.block.address(),
+                   shown.ok() ? "" : ": " + shown.problem->text(), "."})},
+          part, variable.is_secret);
+    }
+    const bool is_nullable =
+        overrides_.get(variable.block, "nullable").try_as<bool>().value_or(true);
+    if (converted.value.is_null() && !is_nullable) {
+      // The default replaces the null value.
+      if (overrides_.get(variable.block, "default").exists()) return;
+      return problems.add(
+          {rules::null_module_argument,
+           joined({"The module's variable \"", name,
+                   "\" is not nullable and has no default. Pass a value other than null."})},
+          part);
+    }
+    check_validations(variable, name, converted.value, part, problems);
+  }
+
+  /// Validates the default of each variable for which `is_given(name)` is false.
+  template <class IsGiven>
+  void check_defaults(const IsGiven& is_given, const DocumentPart& part, CheckProblems& problems) {
+    for (const auto& [name, found] : validated_) {
+      if (is_given(name)) continue;
+      const Variable& variable = *found;
+      const ValueReader value = overrides_.get(variable.block, "default");
+      if (!value) continue;
+      const EvaluatedArgument result = scope_.evaluate(value);
+      const Converted converted =
+          constraint_of(overrides_.get(variable.block, "type")).convert(result.value);
+      if (result.ok() && converted.ok())
+        check_validations(variable, name, converted.value, part, problems);
+    }
+  }
+
+ private:
+  struct Variable {
+    BlockView block{};
+    /// The block that contains the variable's validations, if any.
+    BlockView validated{};
+    bool is_secret = false;
+  };
+
+  static EvaluatedValue marked(const Variable& variable, const EvaluatedValue& value) {
+    return value.with_marks(variable.is_secret ? EvaluatedMarks::sensitive : EvaluatedMarks::none);
+  }
+
+  static bool has_validations(const BlockView& block) {
+    for (const BlockView& nested : block.blocks()) {
+      if (&nested.row() == &grammar::validation_block) return true;
+    }
+    return false;
+  }
+
+  void check_validations(const Variable& variable, std::string_view name,
+                         const EvaluatedValue& value, const DocumentPart& part,
+                         CheckProblems& problems) {
+    if (!variable.validated) return;
+    for (const BlockView& validation : variable.validated.blocks()) {
+      if (&validation.row() != &grammar::validation_block || problems.is_full()) continue;
+      const ValueReader condition = validation.get("condition");
+      // `ConditionCheck` already reports a condition without references.
+      if (!condition || !refers_to_anything(condition)) continue;
+      // With a mark, the evaluator would leave more results unknown.
+      ScopeWithVariable scope(scope_, name, value, variable.is_secret);
+      const EvaluatedArgument result = evaluate_value(condition, scope, scope_.budget());
+      if (const bool is_false = report_condition(condition, result, problems); !is_false) continue;
+      problems.add_at_value({rules::failed_validation,
+                             joined({"The value fails a validation of ", variable.block.address(),
+                                     message_of(validation, variable, value)})},
+                            part, variable.is_secret);
+    }
+  }
+
+  /// Reports the errors that the value causes in a condition. Returns whether the condition is
+  /// false.
+  bool report_condition(const ValueReader& condition, const EvaluatedArgument& result,
+                        CheckProblems& problems) {
+    if (!result.ok()) {
+      // Errors that also occur without the value are reported when the module is checked.
+      if (scope_.evaluate(condition).ok()) problems.add(to_check_problem(result.problems.front()));
+      return false;
+    }
+    if (const auto problem = check_validation_condition(result.value)) {
+      if (!check_validation_condition(scope_.evaluate(condition).value))
+        problems.add(*problem, {condition.node()});
+      return false;
+    }
+    const Converted holds = convert(result.value, EvaluatedType::boolean(), scope_.budget());
+    return holds.ok() && holds.value.has_content() && !holds.value.as_bool();
+  }
+
+  /// Returns the end of a sentence, with the `error_message` unless it might disclose a secret.
+  std::string message_of(const BlockView& validation, const Variable& variable,
+                         const EvaluatedValue& value) {
+    const ValueReader text = validation.get("error_message");
+    if (!text || value.deep_marks() != EvaluatedMarks::none) return ".";
+    if (variable.is_secret && refers_to_anything(text)) return ".";
+    ScopeWithVariable scope(scope_, variable.block.label(0), value);
+    const EvaluatedArgument message = evaluate_value(text, scope, scope_.budget());
+    const bool is_shown = message.ok() && message.value.has_content() &&
+                          message.value.kind() == EvaluatedKind::string &&
+                          message.value.deep_marks() == EvaluatedMarks::none;
+    return is_shown ? joined({": ", message.value.as_string()}) : ".";
+  }
+
+  Overrides overrides_;
+  ModuleScope scope_;
+  std::map<std::string, Variable, std::less<>> variables_{};
+  std::map<std::string_view, const Variable*> validated_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,313 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/grammar/address_words.hpp>
+#include <tfpp/grammar/feature_versions.hpp>
+#include <tfpp/impl/check/module/instances.hpp>
+#include <tfpp/impl/check/module/scope.hpp>
+#include <tfpp/impl/check/module/value_problem.hpp>
+#include <tfpp/impl/check/module/value_references.hpp>
+#include <tfpp/impl/meaning/evaluate/argument_rules.hpp>
+#include <tfpp/impl/meaning/evaluate/certain_references.hpp>
+
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// A module's scope in which `each.key` and `each.value` are known.
+class EachScope : public EvaluationScope {
+ public:
+  struct Pair {
+    EvaluatedValue key;
+    EvaluatedValue value;
+  };
+
+  EachScope(ModuleScope& module, const Pair& pair) : module_(module), pair_(pair) {}
+
+  ReferencedValue value_of(const SyntaxNode& reference) override {
+    const ReferenceSteps steps(reference);
+    if (steps.starts_with(AddressKind::each) && steps[1] == "key") return {pair_.key, 1};
+    if (steps.starts_with(AddressKind::each) && steps[1] == "value") return {pair_.value, 1};
+    if (steps.starts_with(AddressKind::each) && !steps.is_name(1))
+      return {EvaluatedValue::object({{"key", pair_.key}, {"value", pair_.value}}), 0};
+    return module_.value_of(reference);
+  }
+  bool may_have_function(std::string_view name) override { return module_.may_have_function(name); }
+  bool may_short_circuit() override { return module_.may_short_circuit(); }
+  std::optional<Product> product() override { return module_.product(); }
+  bool may_have_provider(std::string_view local_name) override {
+    return module_.may_have_provider(local_name);
+  }
+  const ProviderFunctions* functions_of(std::string_view local_name) override {
+    return module_.functions_of(local_name);
+  }
+
+ private:
+  ModuleScope& module_;
+  const Pair& pair_;
+};
+
+/// Evaluates the `id` and `to` of `import` blocks, once for each element of `for_each`.
+class ImportCheck {
+ public:
+  ImportCheck(const CheckedModule& module, ModuleScope& scope, CheckProblems& problems)
+      : module_(module), scope_(scope), problems_(problems) {}
+
+  /// Checks an `import` block.
+  void check(const BlockView& block) {
+    const ValueReader to = block.get("to");
+    const ValueReader id = block.get("id");
+    const std::optional<ParsedSyntax> parsed = parse(to);
+    std::optional<Target> target;
+    if (parsed) target = read_target(parsed->tree().root());
+    if (target) check_identity(block, *target);
+    if (module_.is_for_opentofu()) {
+      check_id(id, scope_);
+      return;
+    }
+    if (target && report_own_id(id, *target)) return;
+    const ValueReader for_each = block.get("for_each");
+    if (!for_each.exists()) {
+      check_id(id, scope_);
+      return;
+    }
+    // Terraform skips the evaluation if any part of any element is unknown.
+    const std::vector<EachScope::Pair> pairs = pairs_of(scope_.evaluate(for_each).value);
+    if (parsed && !pairs.empty() && !check_index_scope(to, parsed->tree().root())) return;
+    for (const EachScope::Pair& pair : pairs) {
+      EachScope each(scope_, pair);
+      if (target && !check_to(to, *target, each)) return;
+      if (!check_id(id, each)) return;
+    }
+  }
+
+ private:
+  /// The resource in this module that an object is imported into.
+  struct Target {
+    std::string type{};
+    std::string name{};
+    BlockView resource{};
+    /// The index after the name, if any.
+    std::optional<SyntaxNode> key{};
+  };
+
+  static std::optional<ParsedSyntax> parse(const ValueReader& value) {
+    if (!value.exists()) return std::nullopt;
+    const Tag tag = read_node(value.node()).tag;
+    if (tag != Tag::text && tag != Tag::expression) return std::nullopt;
+    ParsedSyntax parsed = parse_expression(text_of(value.node()));
+    if (!parsed.ok() || parsed.tree().root().kind() != SyntaxKind::reference) return std::nullopt;
+    return parsed;
+  }
+
+  [[nodiscard]] std::optional<Target> read_target(const SyntaxNode& reference) const {
+    std::vector<std::string_view> names;
+    Target target;
+    if (root_kind(reference.text()) != AddressKind::resource) {
+      if (find_address_root(reference.text()) != nullptr) return std::nullopt;
+      names.push_back(reference.text());
+    }
+    for (const SyntaxNode step : reference) {
+      if (target.key) return std::nullopt;
+      if (names.size() < 2) {
+        if (step.kind() != SyntaxKind::attribute) return std::nullopt;
+        names.push_back(step.text());
+      } else {
+        if (step.kind() != SyntaxKind::index) return std::nullopt;
+        target.key = *step.begin();
+      }
+    }
+    if (names.size() != 2) return std::nullopt;
+    target.type = names[0];
+    target.name = names[1];
+    target.resource = module_.find(grammar::resource_block.name, {names[0], names[1]});
+    return target;
+  }
+
+  // id
+
+  /// Reports an `id` that refers to the imported resource, even in a branch that is not evaluated.
+  /// Returns whether it found such a reference.
+  bool report_own_id(const ValueReader& id, const Target& target) {
+    const bool is_text = !module_.has(grammar::import_id_expression_since);
+    if (!id.exists() || !target.resource || is_text) return false;
+    bool found = false;
+    for_each_reference_in(id, [&](const SyntaxNode& reference, const ValueReader& text) {
+      const ReferenceSteps steps(reference);
+      const std::size_t first = steps.starts_with(AddressKind::resource) ? 1 : 0;
+      if (found || steps[first] != target.type || steps[first + 1] != target.name) return;
+      found = true;
+      const std::size_t begin = reference.begin_offset();
+      problems_.add({rules::invalid_import_id,
+                     joined({"The ID cannot refer to ", target.resource.address(),
+                             ", because it must be known before that resource is imported."})},
+                    {text.node(), begin, steps.end(first + 1) - begin});
+    });
+    return found;
+  }
+
+  /// Checks `id` and returns whether it is valid.
+  bool check_id(const ValueReader& id, EvaluationScope& scope) {
+    if (!id.exists()) return true;
+    const EvaluatedArgument result = evaluate_value(id, scope, scope_.budget());
+    for (const ValueProblem& problem : result.problems) problems_.add(to_check_problem(problem));
+    if (!result.ok()) return false;
+    const auto problem = check_import_id(result.value, module_.is_for_opentofu());
+    if (problem) problems_.add(*problem, {id.node()});
+    return !problem;
+  }
+
+  // identity
+
+  void check_identity(const BlockView& block, const Target& target) {
+    const ValueReader identity = block.get("identity");
+    if (!identity) return;
+    std::string_view name = provider_name(text_in(block.get("provider"))).name;
+    if (name.empty()) name = grammar::implied_local_name(target.type);
+    if (target.resource) name = module_.schemas().local_name(target.resource);
+    const ProviderSchema* provider = module_.schemas().provider(name);
+    const SchemaItem schema =
+        provider == nullptr ? SchemaItem() : provider->find(SchemaKind::identity, target.type);
+    const EvaluatedArgument result = scope_.evaluate(identity);
+    if (!schema || !result.ok()) return;
+    const Converted converted =
+        convert(result.value, scope_.types().constraint(schema.type()), scope_.budget());
+    if (!converted.ok()) {
+      problems_.add(
+          {rules::value_type, converted.problem->about(joined({"The identity of ", target.type}))},
+          {identity.node()});
+    } else if (converted.value.is_null()) {
+      problems_.add({rules::import_identity,
+                     joined({"identity is null; expected ", schema.type().text(), "."})},
+                    {identity.node()});
+    }
+  }
+
+  // for_each
+
+  /// Returns the keys and values of a collection, or nothing unless it is wholly known.
+  static std::vector<EachScope::Pair> pairs_of(const EvaluatedValue& value) {
+    using enum EvaluatedKind;
+    std::vector<EachScope::Pair> pairs;
+    const bool is_set = value.kind() == set;
+    const bool is_known = value.has_content() && !value.type().is_primitive() &&
+                          value.marks() == EvaluatedMarks::none &&
+                          value.size() <= Instances::most && value.is_wholly_known();
+    if (!is_known) return pairs;
+    const bool has_names = value.kind() == object || value.kind() == map;
+    for (std::size_t i = 0; i < value.size(); ++i) {
+      const EvaluatedValue& element = value.elements()[i];
+      pairs.push_back({is_set      ? element
+                       : has_names ? EvaluatedValue::string(value.key(i))
+                                   : EvaluatedValue::count(i),
+                       element});
+    }
+    return pairs;
+  }
+
+  // to
+
+  /// Checks that the indexes in `to` use only `each`, and returns whether they do.
+  bool check_index_scope(const ValueReader& to, const SyntaxNode& address) {
+    // Without a target, the module may be meant for OpenTofu, which has no such restriction.
+    if (!module_.target()) return true;
+    std::vector<SyntaxNode> pending;
+    push_evaluated(pending, address);
+    while (!pending.empty()) {
+      const SyntaxNode node = pending.back();
+      pending.pop_back();
+      const bool is_call = node.kind() == SyntaxKind::call;
+      if (is_call ||
+          (node.kind() == SyntaxKind::reference && root_kind(node.text()) != AddressKind::each)) {
+        problems_.add(
+            {rules::import_index, is_call ? "Function calls not allowed" : "Unknown variable",
+             "An index in \"to\" can use only each.key and each.value. Compute the key in for_each "
+             "instead."},
+            {to.node(), node.begin_offset(), node.end_offset() - node.begin_offset()});
+        return false;
+      }
+      if (node.kind() == SyntaxKind::reference && !check_each_attribute(to, node)) return false;
+      push_evaluated(pending, node);
+    }
+    return true;
+  }
+
+  /// Here `each` is an ordinary object, so Terraform reports an ordinary missing attribute.
+  bool check_each_attribute(const ValueReader& to, const SyntaxNode& each) {
+    const ReferenceSteps steps(each);
+    if (!steps.is_name(1) || steps[1] == "key" || steps[1] == "value") return true;
+    problems_.add({rules::import_index, "Unsupported attribute",
+                   joined({"each has no attribute ", steps[1], "; use each.key or each.value."})},
+                  {to.node(), steps.end(0), steps.end(1) - steps.end(0)});
+    return false;
+  }
+
+  /// Checks `to` and returns whether it is valid.
+  bool check_to(const ValueReader& to, const Target& target, EvaluationScope& scope) {
+    // Without an index, Terraform may generate the resource; see `AddressCheck`.
+    const bool is_literal = !target.key || target.key->kind() == SyntaxKind::text ||
+                            target.key->kind() == SyntaxKind::number;
+    if (!target.resource && (is_literal || !module_.is_whole())) return true;
+    const bool has_count = target.resource && target.resource.get("count").exists();
+    const bool has_for_each = target.resource && target.resource.get("for_each").exists();
+    if (!target.key) {
+      if (!has_count && !has_for_each) return true;
+      return fail_instance(
+          to, joined({address_of(target), " uses ", has_count ? "count" : "for_each",
+                      ". Add the index of the instance to import, such as [each.key]."}));
+    }
+    const std::string_view text = text_of(to.node());
+    const std::size_t begin = target.key->begin_offset();
+    const std::string_view source = text.substr(begin, target.key->end_offset() - begin);
+    const ParsedSyntax parsed = parse_expression(source);
+    if (!parsed.ok()) return true;
+    const Evaluated key = tfpp::evaluate(parsed.tree(), source, scope, scope_.budget());
+    for (const EvaluationProblem& problem : key.TFPP_RENAMED(problems, faults)) {
+      problems_.add(problem.finding(),
+                    {to.node(), begin + problem.begin, problem.end - problem.begin});
+    }
+    if (!key.ok()) return false;
+    if (!key.value.is_known()) return true;
+    return check_key(to, target, key.value, has_count, has_for_each);
+  }
+
+  bool check_key(const ValueReader& to, const Target& target, const EvaluatedValue& key,
+                 bool has_count, bool has_for_each) {
+    const bool is_text = key.kind() == EvaluatedKind::string;
+    const bool is_number = key.kind() == EvaluatedKind::number;
+    const bool is_key = !key.is_null() && (is_text || is_number);
+    if (!is_key || (is_number && !key.as_number().is_integer())) {
+      problems_.add(
+          {rules::invalid_address, "The index of an instance must be a whole number or a string."},
+          {to.node()});
+      return false;
+    }
+    if (is_text ? has_for_each : has_count) return true;
+    return fail_instance(
+        to, joined({"The index is a ", is_text ? "string" : "number", ", but ", address_of(target),
+                    " does not use ", is_text ? "for_each." : "count."}));
+  }
+
+  bool fail_instance(const ValueReader& to, std::string detail) {
+    problems_.add({rules::import_instance, std::move(detail)}, {to.node()});
+    return false;
+  }
+  static std::string address_of(const Target& target) {
+    return joined({target.type, ".", target.name});
+  }
+
+  const CheckedModule& module_;
+  ModuleScope& scope_;
+  CheckProblems& problems_;
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,303 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/expr/references.hpp>
+#include <tfpp/grammar/address_words.hpp>
+#include <tfpp/grammar/built_ins.hpp>
+#include <tfpp/impl/base/similar_names.hpp>
+#include <tfpp/impl/check/module/module.hpp>
+#include <tfpp/impl/check/rules/providers.hpp>
+
+#include <cstddef>
+#include <string>
+#include <string_view>
+#include <unordered_map>
+#include <unordered_set>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Warns about likely mistakes that Terraform accepts or that only a provider schema would reveal,
+/// such as a misspelled meta-argument or a reference written as plain text.
+class LikelyMistakeCheck {
+ public:
+  /// Takes time linear in the number of blocks.
+  LikelyMistakeCheck(const CheckedModule& module, CheckProblems& problems)
+      : module_(module), problems_(problems) {
+    for (const BlockView& block : module.merged().blocks()) {
+      const grammar::BlockType& row = block.row();
+      if (is_row_named(row, grammar::provider_block)) providers_.emplace(block.label(0));
+      if (is_typed(row)) ++types_[std::string(provider_part(block.label(0)))];
+    }
+    for_each_requirement(module.merged(), [&](std::string_view name, const ValueReader&) {
+      providers_.emplace(name);
+    });
+  }
+
+  /// Checks a top-level block.
+  void check(const BlockView& block) {
+    const grammar::BlockType& row = block.row();
+    if (is_typed(row)) check_labels(block);
+    if (is_typed(row) || is_row_named(row, grammar::module_block) ||
+        is_row_named(row, grammar::provider_block))
+      check_names(block);
+  }
+
+  /// Checks a value. This covers plain strings, which are not visited as expressions.
+  void check(const ValuePosition& position) {
+    const char* value = position.value.node();
+    if (position.is_key || read_node(value).tag != Tag::text ||
+        role_at(position) != TextRole::data || !is_live(position.value.place().reading))
+      return;
+    const std::string_view words = text_of(value);
+    check_plain({value}, words);
+    check_escaped({value}, words);
+  }
+
+  /// Checks an expression or a template.
+  void check(const CheckedExpression& expression) {
+    if (expression.position.is_key) return;
+    check_whole_object(expression);
+    if (expression.role == TextRole::template_text) check_text(expression);
+  }
+
+ private:
+  static bool is_typed(const grammar::BlockType& row) noexcept {
+    return is_row_named(row, grammar::resource_block) || is_row_named(row, grammar::data_block) ||
+           is_row_named(row, grammar::ephemeral_block);
+  }
+  /// Returns the provider prefix of a type: `aws` for `aws_instance`.
+  static std::string_view provider_part(std::string_view type) noexcept {
+    return grammar::implied_local_name(type);
+  }
+
+  // Misspelled meta-arguments.
+
+  void check_names(const BlockView& block) {
+    block.for_each_item([&](const char* item) {
+      const Node node = read_node(item);
+      const bool is_block = node.tag == Tag::block;
+      if (!is_block && node.tag != Tag::argument) return;
+      const std::string_view name = is_block ? BlockView(item).type() : text_of(item, node);
+      const std::string_view meant = meta_name_near(block.row(), name);
+      if (meant.empty()) return;
+      problems_.add({rules::near_meta_argument,
+                     joined({"Terraform passes \"", name, "\" to the ", owner_of(block.row()),
+                             " as an ordinary argument. Did you mean \"", meant, "\"?"})},
+                    {item}, Severity::warning);
+    });
+  }
+  static std::string_view owner_of(const grammar::BlockType& row) noexcept {
+    return is_row_named(row, grammar::module_block) ? "child module" : "provider";
+  }
+  /// Returns the meta-argument that differs from `name` only by one letter, a transposition or
+  /// underscores.
+  static std::string_view meta_name_near(const grammar::BlockType& row, std::string_view name) {
+    std::string_view nearby;
+    const auto consider = [&](std::string_view listed) {
+      if (nearby.empty() && is_typo(listed, name)) nearby = listed;
+    };
+    if (grammar::find_argument(row, name) != nullptr || grammar::find_block(row, name) != nullptr)
+      return nearby;
+    for (const grammar::Argument& argument : row.arguments) consider(argument.name);
+    for (const grammar::NestedBlock& nested : row.blocks) consider(nested.type->name);
+    if (row.content == grammar::Content::provider_schema) consider(grammar::dynamic_block.name);
+    return nearby;
+  }
+  /// Returns whether `name` looks like a typo. Plurals and variants of short names do not count,
+  /// because they are usually different words.
+  static bool is_typo(std::string_view meant, std::string_view name) {
+    constexpr std::size_t shortest = 6;
+    if (is_plural(meant, name) || is_plural(name, meant)) return false;
+    if (meant.size() >= shortest && edit_distance(meant, name, 1) == 1) return true;
+    return are_swapped(meant, name) || without_underscores(meant) == without_underscores(name);
+  }
+  static bool is_plural(std::string_view plural, std::string_view singular) noexcept {
+    return plural.size() == singular.size() + 1 && plural.ends_with('s') &&
+           plural.starts_with(singular);
+  }
+  static bool are_swapped(std::string_view a, std::string_view b) noexcept {
+    if (a.size() != b.size()) return false;
+    std::size_t i = 0;
+    while (i < a.size() && a[i] == b[i]) ++i;
+    return i + 1 < a.size() && a[i] == b[i + 1] && a[i + 1] == b[i] &&
+           a.substr(i + 2) == b.substr(i + 2);
+  }
+  static std::string without_underscores(std::string_view name) {
+    std::string out;
+    for (const char c : name)
+      if (c != '_') out += c;
+    return out;
+  }
+
+  // Labels in the wrong order.
+
+  void check_labels(const BlockView& block) {
+    const std::string_view type = block.label(0);
+    const std::string_view name = block.label(1);
+    const bool is_provider_named = block.get("provider").exists();
+    if (is_provider_named || name.find('_') == std::string_view::npos || is_in_use(type, true))
+      return;
+    const bool is_alike = provider_part(name) == provider_part(type);
+    if (is_alike || is_common(provider_part(type)) || !is_in_use(provider_part(name), false))
+      return;
+    problems_.add({rules::swapped_labels,
+                   joined({"This block has the type \"", type, "\" and the name \"", name,
+                           "\", but the module has no provider \"", provider_part(type),
+                           "\". Write the type first, then the name."})},
+                  {block.node()}, Severity::warning);
+  }
+  /// Returns whether the module declares the type's provider or uses it in another block.
+  [[nodiscard]] bool is_in_use(std::string_view type, bool has_type) const {
+    const std::string provider(provider_part(type));
+    if (providers_.contains(provider)) return true;
+    const auto found = types_.find(provider);
+    return found != types_.end() && found->second > (has_type ? 1U : 0U);
+  }
+  /// Returns whether the provider is often used without being declared.
+  static bool is_common(std::string_view provider) noexcept {
+    constexpr std::string_view names[] = {"archive",  "cloudinit", "dns",  "external",
+                                          "http",     "local",     "null", "random",
+                                          "template", "terraform", "time", "tls"};
+    for (const std::string_view one : names)
+      if (one == provider) return true;
+    return false;
+  }
+
+  // Objects where a string is expected.
+
+  /// Warns about arguments such as `"vpc_id": "${aws_vpc.main}"`.
+  void check_whole_object(const CheckedExpression& expression) {
+    if (!is_typed(expression.block().row()) || !is_identity(last_name(expression.position.path)))
+      return;
+    const SyntaxNode node = expression.tree.root();
+    if (node.kind() != SyntaxKind::reference) return;
+    const Address address = read_address(node).address;
+    if (!is_object(address.kind) ||
+        !module_.find(declaring_block(address.kind).name, {address.type, address.name}))
+      return;
+    std::size_t names = 0;
+    bool is_constant = true;
+    for (const SyntaxNode step : node) {
+      if (step.kind() == SyntaxKind::attribute) ++names;
+      if (step.kind() == SyntaxKind::splat) is_constant = false;
+    }
+    const std::size_t own_names = address.kind == AddressKind::resource ? 1 : 2;
+    const bool has_word = root_kind(node.text()) == AddressKind::resource;
+    if (!is_constant || names != own_names + (has_word ? 1U : 0U)) return;
+    const std::string_view part =
+        last_name(expression.position.path).find("arn") != std::string_view::npos ? "arn" : "id";
+    problems_.add(
+        {rules::whole_object,
+         joined(
+             {address.text(),
+              " is a whole object, but this argument probably expects a single attribute, such as ",
+              address.text(), ".", part, "."})},
+        expression.part(node), Severity::warning);
+  }
+  static bool is_object(AddressKind kind) noexcept {
+    return kind == AddressKind::resource || kind == AddressKind::data ||
+           kind == AddressKind::ephemeral;
+  }
+  static bool is_identity(std::string_view name) noexcept {
+    for (const std::string_view end : {"_id", "_ids", "_arn", "_arns"})
+      if (name.ends_with(end)) return true;
+    return name == "arn";
+  }
+  /// Returns the last name in a path: `subnet_ids` for `network[0].subnet_ids[1]`.
+  static std::string_view last_name(std::string_view path) noexcept {
+    while (path.ends_with(']')) path = path.substr(0, path.rfind('['));
+    return path.substr(path.rfind('.') + 1);
+  }
+
+  // Text that looks like a reference.
+
+  void check_text(const CheckedExpression& expression) {
+    const SyntaxNode root = expression.tree.root();
+    if (root.kind() == SyntaxKind::text) {
+      check_plain(expression.part(), root.text());
+      check_escaped(expression.part(), root.text());
+    } else if (root.kind() == SyntaxKind::template_text) {
+      for (const SyntaxNode part : root)
+        if (part.kind() == SyntaxKind::text) check_escaped(expression.part(part), part.text());
+    }
+  }
+
+  /// Warns if the whole string looks like a reference: `"aws_vpc.main.id"`.
+  void check_plain(const DocumentPart& part, std::string_view text) {
+    constexpr std::size_t longest = 256;
+    if (text.size() > longest || text.find('.') == std::string_view::npos ||
+        text.find_first_of(" \t\n/:${") != std::string_view::npos)
+      return;
+    const ParsedSyntax parsed = parse_expression(text);
+    if (!parsed.ok() || parsed.tree().root().kind() != SyntaxKind::reference) return;
+    const Reference reference = read_address(parsed.tree().root());
+    // The bare address of an object may well be intended as a string.
+    const bool is_value = reference.address.kind == AddressKind::variable ||
+                          reference.address.kind == AddressKind::local;
+    const bool has_more = reference.end < text.size();
+    if ((is_value || has_more) && is_declared(reference.address)) report_text(part, text);
+  }
+
+  /// Warns about an escaped interpolation such as `"web-$${var.env}"`. `text` is already unescaped.
+  void check_escaped(const DocumentPart& part, std::string_view text) {
+    for (std::size_t at = text.find("${"); at != std::string_view::npos;
+         at = text.find("${", at + 2)) {
+      const std::size_t end = text.find('}', at);
+      if (end == std::string_view::npos) return;
+      if (refers_to_declared(text.substr(at + 2, end - at - 2)))
+        return report_text(part, text.substr(at, end + 1 - at));
+    }
+  }
+  [[nodiscard]] bool refers_to_declared(std::string_view text) const {
+    if (text.find('.') == std::string_view::npos) return false;
+    const ParsedSyntax parsed = parse_expression(text);
+    if (!parsed.ok()) return false;
+    bool refers = false;
+    bool is_all_declared = true;
+    for_each_reference(parsed.tree(), {},
+                       [&](const SyntaxNode& node, const std::vector<std::string_view>&) {
+                         refers = true;
+                         if (!is_declared(read_address(node).address)) is_all_declared = false;
+                       });
+    return refers && is_all_declared;
+  }
+  void report_text(const DocumentPart& part, std::string_view words) {
+    problems_.add({rules::reference_in_text,
+                   joined({"\"", words,
+                           "\" is literal text, but it looks like a reference to an object in this "
+                           "module. To refer to the object, write ${...} with a single $; in C++, "
+                           "pass an expression or use tmpl(...)."})},
+                  part, Severity::warning);
+  }
+  [[nodiscard]] bool is_declared(const Address& address) const {
+    switch (address.kind) {
+      case AddressKind::variable:
+        return module_.find(grammar::variable_block.name, {address.name}).exists();
+      case AddressKind::local:
+        return module_.has_local(address.name);
+      case AddressKind::module:
+        return module_.find(grammar::module_block.name, {address.name}).exists();
+      case AddressKind::resource:
+      case AddressKind::data:
+      case AddressKind::ephemeral:
+        return module_.find(declaring_block(address.kind).name, {address.type, address.name})
+            .exists();
+      default:
+        return false;
+    }
+  }
+
+  const CheckedModule& module_;
+  CheckProblems& problems_;
+  /// The local names of configured and required providers.
+  std::unordered_set<std::string> providers_{};
+  /// The number of blocks for each type prefix.
+  std::unordered_map<std::string, std::size_t> types_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/check/module/module.hpp>
+#include <tfpp/impl/check/module/report.hpp>
+
+#include <cstddef>
+#include <string>
+#include <string_view>
+#include <utility>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Warns about individual values that Terraform accepts but that are probably mistakes.
+class LintCheck {
+ public:
+  explicit LintCheck(CheckProblems& problems) : problems_(problems) {}
+
+  /// Warns about a sensitive variable with a default.
+  void check(const BlockView& block) {
+    if (!is_row_named(block.row(), grammar::variable_block)) return;
+    const ValueReader default_value = block.get("default");
+    if (block.get("sensitive").try_as<bool>().value_or(false) && is_secret_value(default_value)) {
+      report_sensitive({default_value.node()},
+                       "The default of this sensitive variable is stored in the file as plain "
+                       "text. Remove the default, and supply the value when you run Terraform.");
+    }
+  }
+
+  /// Warns about a literal value whose name suggests a secret.
+  void check(const ValuePosition& position) {
+    const Node node = read_node(position.value.node());
+    const bool may_be_secret = node.tag == Tag::text && !position.is_key && node.size != 0 &&
+                               !is_row_named(position.block.row(), grammar::variable_block);
+    if (!may_be_secret || !is_secret_name(last_name(position.path))) return;
+    if (!is_constant(position)) return;
+    report_sensitive({position.value.node()},
+                     "This value looks like a secret and is stored in the file as plain text. Use "
+                     "a sensitive variable or a secret store instead. For a backend, use "
+                     "environment variables or -backend-config.");
+  }
+
+  /// Warns about `"${var.a}"` nested within an expression, where `var.a` is enough.
+  void check(const CheckedExpression& expression) {
+    const std::string_view text = text_of(expression.position.value.node());
+    if (text.find("\"${") == std::string_view::npos) return;
+    visit(expression.tree.root(), [&](const SyntaxNode& node) {
+      if (!node.has(enclosed) || !is_quoted(text, node)) return;
+      problems_.add({rules::interpolation_only,
+                     "Within an expression, wrapping a single value in quotes and ${ } has no "
+                     "effect. Remove the wrapper."},
+                    expression.part(node), Severity::warning);
+    });
+  }
+
+ private:
+  void report_sensitive(const DocumentPart& part, std::string detail) {
+    problems_.add({rules::sensitive_literal, std::move(detail)}, part, Severity::warning);
+  }
+
+  /// Returns whether the value could be a secret: it is not null, a bool or empty.
+  static bool is_secret_value(const ValueReader& value) {
+    if (!value.exists()) return false;
+    const Node node = read_node(value.node());
+    return node.tag != Tag::null && node.tag != Tag::boolean && node.size != 0;
+  }
+
+  /// Returns the last name in a path: `password` for `settings[0].password`.
+  static std::string_view last_name(std::string_view path) noexcept {
+    const std::size_t dot = path.rfind('.');
+    return dot == std::string_view::npos ? path : path.substr(dot + 1);
+  }
+  /// Returns whether `name` always denotes a secret. Excludes `secret`, which may hold the name of
+  /// a secret, and markers such as `next_token`.
+  static bool is_secret_name(std::string_view name) noexcept {
+    constexpr std::string_view names[] = {
+        "access_token",  "api_key",  "api_token",     "auth_token",
+        "client_secret", "password", "private_key",   "secret_access_key",
+        "secret_key",    "token",    "shared_secret", "secret_string",
+    };
+    for (const std::string_view secret : names)
+      if (name == secret) return true;
+    return name.ends_with("_password");
+  }
+
+  /// Returns whether Terraform reads the string at `position` as a constant.
+  static bool is_constant(const ValuePosition& position) {
+    if (role_at(position) == TextRole::native) return false;
+    const std::string_view text = text_of(position.value.node());
+    if ((read_node(position.value.node()).flags & verbatim) == 0) return true;
+    if (!text::has_template_markers(text)) return true;
+    const ParsedSyntax parsed = parse_template(text);
+    return parsed.ok() && parsed.tree().root().kind() == SyntaxKind::text;
+  }
+
+  /// Returns whether the node is directly enclosed in `"${` and `}"`.
+  static bool is_quoted(std::string_view text, const SyntaxNode& node) noexcept {
+    constexpr std::string_view whitespace = " \t\r\n";
+    std::size_t begin = node.begin_offset();
+    while (begin > 0 && (whitespace.find(text[begin - 1]) != std::string_view::npos ||
+                         text[begin - 1] == '~' || text[begin - 1] == '('))
+      --begin;
+    std::size_t end = node.end_offset();
+    while (end < text.size() && (whitespace.find(text[end]) != std::string_view::npos ||
+                                 text[end] == '~' || text[end] == ')'))
+      ++end;
+    return text.substr(0, begin).ends_with("\"${") && text.substr(end).starts_with("}\"");
+  }
+
+  CheckProblems& problems_;
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

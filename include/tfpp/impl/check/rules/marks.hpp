@@ -1,0 +1,164 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/grammar/feature_versions.hpp>
+#include <tfpp/grammar/version_text.hpp>
+#include <tfpp/impl/check/module/module.hpp>
+#include <tfpp/impl/check/module/overrides.hpp>
+#include <tfpp/impl/check/module/reference_steps.hpp>
+#include <tfpp/impl/check/module/scope.hpp>
+#include <tfpp/impl/check/module/value_references.hpp>
+#include <tfpp/impl/check/rules/child_modules.hpp>
+
+#include <string>
+#include <string_view>
+#include <utility>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Finds sensitive and ephemeral values in positions that forbid them. `EvaluationCheck` covers
+/// `count` and `for_each`, and `AttributeCheck` the arguments of resources.
+class MarkCheck {
+ public:
+  /// @param is_root whether this is the root module, whose outputs are stored and displayed
+  MarkCheck(const CheckedModule& module, bool is_root, const ChildModuleCheck& child_modules,
+            const Overrides& overrides, ModuleScope& scope, CheckProblems& problems)
+      : module_(module),
+        is_root_(is_root),
+        child_modules_(child_modules),
+        problems_(problems),
+        overrides_(overrides),
+        scope_(scope) {}
+
+  void check() {
+    for (const CheckedFile& file : module_.files()) {
+      if (file.document->kind() != FileKind::configuration || file.is_override) continue;
+      for (const BlockView& block : file.document->blocks()) {
+        if (problems_.is_full()) return;
+        check(block);
+      }
+    }
+  }
+
+ private:
+  void check(const BlockView& block) {
+    scope_.enter(block);
+    const grammar::BlockType& row = block.row();
+    if (&row == &grammar::output_block) check_output(block);
+    if (&row == &grammar::module_block) check_call(block);
+  }
+
+  /// Returns the summary of `rules::ephemeral_value` for an "Output" or a "Variable".
+  [[nodiscard]] std::string ephemeral_summary(std::string_view receiver) const {
+    return module_.is_for_opentofu() ? joined({receiver, " does not allow ephemeral value"})
+                                     : std::string(rules::ephemeral_value.summary);
+  }
+
+  /// Returns the marks that a value is certain to have. A value with errors has no marks, because
+  /// Terraform reports only the errors.
+  EvaluatedMarks marks_of(const ValueReader& value) {
+    const EvaluatedArgument result = scope_.evaluate(value);
+    return result.ok() ? result.value.deep_marks() : EvaluatedMarks::none;
+  }
+  [[nodiscard]] bool is_set(const BlockView& block, std::string_view flag) const {
+    return overrides_.get(block, flag).try_as<bool>().value_or(false);
+  }
+
+  void check_output(const BlockView& block) {
+    const bool is_declared_ephemeral = is_set(block, "ephemeral");
+    if (is_root_ && is_declared_ephemeral) {
+      return problems_.add({rules::ephemeral_root_output,
+                            joined({block.address(),
+                                    " is ephemeral, but outputs of the root module are stored in "
+                                    "the state. Only child modules may have ephemeral outputs."})},
+                           {block.node()});
+    }
+    const ValueReader value = overrides_.get(block, "value");
+    if (!value) return;
+    const EvaluatedMarks marks = marks_of(value);
+    if (is_root_ && has_mark(marks, EvaluatedMarks::sensitive) && !is_set(block, "sensitive")) {
+      return problems_.add({rules::sensitive_output,
+                            joined({block.address(),
+                                    " would expose sensitive values. Set sensitive to true, or "
+                                    "wrap values that are safe to show in nonsensitive()."})},
+                           {block.node()});
+    }
+    // OpenTofu does not look at the parts of the value.
+    const bool is_ephemeral =
+        has_mark(marks, EvaluatedMarks::ephemeral) &&
+        (!module_.is_for_opentofu() ||
+         has_mark(scope_.evaluate(value).value.marks(), EvaluatedMarks::ephemeral));
+    if (!is_declared_ephemeral && is_ephemeral) {
+      return problems_.add({rules::ephemeral_value, ephemeral_summary("Output"),
+                            joined({block.address(), " is not ephemeral, but its value is. ",
+                                    is_root_ ? "Wrap the value in ephemeralasnull(), or remove it."
+                                             : "Set ephemeral to true."})},
+                           {value.node()});
+    }
+    if (is_declared_ephemeral && requires_ephemeral_values() && !may_be_ephemeral(value)) {
+      problems_.add(
+          {rules::ephemeral_output_without_ephemeral_value,
+           joined({block.address(),
+                   " is ephemeral, but its value is not. Set ephemeral to false, or upgrade to "
+                   "Terraform ",
+                   grammar::version_text(grammar::any_ephemeral_output_value_since.terraform),
+                   " or later."})},
+          {value.node()});
+    }
+  }
+  /// Returns whether the target requires an ephemeral output to have an ephemeral value.
+  [[nodiscard]] bool requires_ephemeral_values() const noexcept {
+    return !module_.has(grammar::any_ephemeral_output_value_since);
+  }
+
+  /// Returns whether any part of the value might be ephemeral.
+  bool may_be_ephemeral(const ValueReader& value) {
+    const EvaluatedValue known = scope_.evaluate(value).value;
+    if (known.is_wholly_known()) return has_mark(known.deep_marks(), EvaluatedMarks::ephemeral);
+    bool may_be = false;
+    for_each_reference_in(value, [&](const SyntaxNode& reference, const ValueReader&) {
+      may_be = may_be || !is_never_ephemeral(ReferenceSteps(reference));
+    });
+    return may_be;
+  }
+  /// Returns whether the referenced object is certain not to be ephemeral.
+  [[nodiscard]] bool is_never_ephemeral(const ReferenceSteps& steps) const {
+    if (steps.starts_with(AddressKind::path)) return true;
+    const bool is_variable = steps.starts_with(AddressKind::variable) && steps.is_name(1);
+    const BlockView variable =
+        is_variable ? module_.find(grammar::variable_block.name, {steps[1]}) : BlockView();
+    return variable && !is_set(variable, "ephemeral");
+  }
+
+  /// Checks the values passed to a child module's variables.
+  void check_call(const BlockView& call) {
+    const CheckedModule* child = child_modules_.called(call.label(0));
+    if (child == nullptr) return;
+    for (const ArgumentView& argument : call.arguments()) {
+      if (grammar::find_argument(call.row(), argument.name) != nullptr) continue;
+      const BlockView variable = child->find(grammar::variable_block.name, {argument.name});
+      if (!variable || variable.get("ephemeral").try_as<bool>().value_or(false)) continue;
+      const ValueReader value = overrides_.get(call, argument);
+      if (!has_mark(marks_of(value), EvaluatedMarks::ephemeral)) continue;
+      problems_.add(
+          {rules::ephemeral_value, ephemeral_summary("Variable"),
+           joined(
+               {"The variable \"", argument.name, "\" of the module \"", call.label(0),
+                "\" does not accept ephemeral values. Set ephemeral to true in its declaration."})},
+          {value.node()});
+    }
+  }
+
+  const CheckedModule& module_;
+  bool is_root_;
+  const ChildModuleCheck& child_modules_;
+  CheckProblems& problems_;
+  const Overrides& overrides_;
+  ModuleScope& scope_;
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

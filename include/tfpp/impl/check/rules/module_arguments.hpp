@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/check/rules/child_modules.hpp>
+#include <tfpp/impl/check/rules/given_values.hpp>
+
+#include <memory>
+#include <string_view>
+#include <unordered_map>
+#include <unordered_set>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Evaluates the arguments of local module calls and checks them against the child's variables.
+class ModuleArgumentCheck {
+ public:
+  ModuleArgumentCheck(const ChildModuleCheck& child_modules, const Overrides& overrides,
+                      ModuleScope& scope, CheckProblems& problems)
+      : child_modules_(child_modules), overrides_(overrides), scope_(scope), problems_(problems) {}
+
+  void check() {
+    child_modules_.for_each_readable_call([&](const BlockView& call, const CheckedModule& child) {
+      if (!problems_.is_full()) check_call(call, child);
+    });
+  }
+
+ private:
+  void check_call(const BlockView& call, const CheckedModule& child) {
+    std::unique_ptr<GivenValues>& variables = children_[&child];
+    if (!variables) variables = std::make_unique<GivenValues>(child);
+    std::unordered_set<std::string_view> given;
+    const auto check = [&](std::string_view name, const ValueReader& value) {
+      given.insert(name);
+      if (variables->accepts_anything(name)) return;
+      const EvaluatedArgument result = scope_.evaluate(value);
+      // `EvaluationCheck` reports errors in the value itself.
+      if (result.ok()) variables->check(name, result.value, {value.node()}, problems_);
+    };
+    for (const ArgumentView& argument : call.arguments()) {
+      if (grammar::find_argument(call.row(), argument.name) == nullptr)
+        check(argument.name, overrides_.get(call, argument));
+    }
+    for (const BlockView& escape : call.blocks(grammar::argument_escape_block.name)) {
+      for (const ArgumentView& argument : escape.arguments()) check(argument.name, argument.value);
+    }
+    if (overrides_.touch(call)) return;
+    variables->check_defaults([&](std::string_view name) { return given.contains(name); },
+                              {call.node()}, problems_);
+  }
+
+  const ChildModuleCheck& child_modules_;
+  const Overrides& overrides_;
+  ModuleScope& scope_;
+  CheckProblems& problems_;
+  std::unordered_map<const CheckedModule*, std::unique_ptr<GivenValues>> children_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

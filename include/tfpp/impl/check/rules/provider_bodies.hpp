@@ -1,0 +1,418 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/check/module/unknown_value.hpp>
+#include <tfpp/impl/check/module/value_references.hpp>
+#include <tfpp/impl/check/rules/attributes.hpp>
+#include <tfpp/impl/files/load/summaries.hpp>
+#include <tfpp/impl/meaning/evaluate/argument_rules.hpp>
+#include <tfpp/impl/meaning/evaluate/quoted_text.hpp>
+
+#include <cstddef>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Checks the bodies that providers define, as Terraform decodes them: which arguments and nested
+/// blocks are allowed, which are required, and how many blocks there may be. It expands `dynamic`
+/// blocks where their `for_each` is known.
+///
+/// @see https://github.com/hashicorp/terraform/blob/v1.11.4/internal/configs/configschema/decoder_spec.go
+class ProviderBodyCheck {
+ public:
+  ProviderBodyCheck(const CheckedModule& module, const Overrides& overrides, ModuleScope& scope,
+                    CheckProblems& problems)
+      : module_(module), overrides_(overrides), scope_(scope), report_(problems) {}
+
+  /// Returns whether nested blocks of this row belong to the part that a provider defines.
+  static bool covers(const grammar::BlockType& row) noexcept {
+    return row.content == grammar::Content::provider_schema || &row == &grammar::dynamic_block;
+  }
+
+  /// Skips everything that cannot depend on the scope, for a second pass over the module.
+  void check_only_references() noexcept { only_references_ = true; }
+
+  /// Checks a block together with its overrides. Returns false if the block has no schema.
+  bool check(const BlockView& block) {
+    const SchemaItem schema = module_.schemas().of(block);
+    if (!schema) return false;
+    if (overrides_.touch(block) && !overridden_.insert(block.address()).second) return true;
+    attributes_.emplace(module_, block, scope_, report_);
+    const BlockView config = block.row().content == grammar::Content::closed
+                                 ? block.block(grammar::config_block.name)
+                                 : BlockView();
+    Body body{schema, config ? config : block, scope_.types().is_legacy(schema)};
+    const std::vector<BlockView> parts = overrides_.with_overrides(block);
+    body.is_overridden = parts.size() > 1;
+    for (const BlockView& part : parts) {
+      add_items(body, part, part);
+      body.is_in_override = true;
+    }
+    // Terraform does not validate an empty provider configuration.
+    if (&block.row() != &grammar::provider_block || !body.is_empty) finish(body);
+    return true;
+  }
+
+ private:
+  /// How often an attribute or block type occurs in a body.
+  struct Use {
+    /// Whether the first file sets the attribute. An override file cannot supply a required
+    /// argument.
+    bool is_set = false;
+    bool has_unknown_count = false;
+    /// The blocks, in order. A `dynamic` block appears once for each block that it generates.
+    std::vector<BlockView> blocks{};
+    std::set<std::string> keys{};
+  };
+
+  struct Body {
+    SchemaItem schema{};
+    BlockView block{};
+    /// Whether `dynamic` blocks may stand for attributes.
+    bool is_legacy = false;
+    bool is_overridden = false;
+    bool is_in_override = false;
+    bool is_empty = true;
+    /// The location of the resource's own property that contains this body.
+    DocumentPart outermost{};
+    std::map<std::string_view, Use> uses{};
+
+    /// Returns a description for messages: `aws_instance`, `the block "ingress"`.
+    [[nodiscard]] std::string noun() const {
+      if (&block.row() == &grammar::provider_block)
+        return joined({"The provider \"", block.label(0), "\""});
+      const bool is_nested = schema.is_block() || schema.is_attribute_as_blocks();
+      return is_nested ? joined({"The block \"", schema.name(), "\""}) : std::string(schema.name());
+    }
+  };
+
+  /// @param top the top-level block, if override files may replace these items
+  void add_items(Body& body, const BlockView& block, const BlockView& top) {
+    block.for_each_item([&](const char* item) {
+      const Tag tag = read_node(item).tag;
+      if (tag == Tag::argument && grammar::find_argument(block.row(), text_of(item)) == nullptr) {
+        // The loader has reported a reserved name, unless its value spells no block, like `[]`.
+        if (grammar::is_reserved(block.row(), text_of(item))) return;
+        add_argument(body, block, item, top && overrides_.replace(top, text_of(item)));
+      } else if (tag == Tag::block && covers(*read_head(item).row)) {
+        add_block(body, BlockView(item), top);
+      }
+    });
+  }
+
+  void add_argument(Body& body, const BlockView& block, const char* item, bool is_replaced) {
+    body.is_empty = false;
+    if (only_references_ && !may_refer_to_anything(value_of_argument(item))) return;
+    const std::string_view name = text_of(item);
+    const SchemaItem attribute = body.schema[name];
+    if (!attribute || attribute.is_block()) return report_unsupported(body, item);
+    if (!body.is_in_override && std::exchange(body.uses[name].is_set, true)) {
+      report_.name_error(
+          {rules::duplicate_argument,
+           joined({"The argument \"", name,
+                   "\" is set both inside and outside the \"_\" block; keep only one."})},
+          {item});
+    }
+    if (is_replaced) return;
+    const ValueReader value(value_of_argument(item), {block.node(), name});
+    // Terraform leaves this to the provider.
+    if (attribute.is_required() && !body.schema.is_attribute_as_blocks() && value.is_null())
+      report_.warning({rules::missing_argument, joined({body.noun(), " requires the argument \"",
+                                                        name, "\", but it is null."})},
+                      {value.node()});
+    attributes_->check(value, attribute, body.outermost);
+  }
+
+  void report_unsupported(const Body& body, const char* item) {
+    const Tag tag = read_node(item).tag;
+    const std::string_view name = text_of(tag == Tag::block ? type_of_block(item) : item);
+    Finding finding(tag == Tag::block ? rules::unsupported_block : rules::unsupported_argument,
+                    body.schema[name] ? wrong_item_text(name, tag)
+                                      : joined({body.noun(), " has no argument or nested block \"",
+                                                name, "\".", suggest_name(body, name)}));
+    if (body.is_overridden) {
+      finding.severity = Severity::warning;
+      finding.detail += " Terraform ignores it, because an override file changes this block.";
+    }
+    report_.name_error(std::move(finding), {item});
+  }
+
+  static std::string suggest_name(const Body& body, std::string_view name) {
+    SimilarNames similar(name);
+    for (const SchemaItem item : body.schema.items())
+      if (!item.is_read_only()) similar.consider(item.name());
+    if (const std::string_view meta = grammar::nearest_name(body.block.row(), name); meta != name)
+      similar.consider(meta);
+    return similar.suggestion();
+  }
+
+  // Nested blocks.
+
+  void add_block(Body& body, const BlockView& nested, const BlockView& top) {
+    const bool is_dynamic = &nested.row() == &grammar::dynamic_block;
+    if (!is_dynamic && &nested.row() != &grammar::provider_nested_block)
+      return add_items(body, nested, top);
+    body.is_empty = false;
+    if (top && overrides_.replace(top, nested)) return;
+    const SchemaItem schema = body.schema[is_dynamic ? nested.label(0) : nested.type()];
+    if (schema.is_deprecated())
+      report_.warning(
+          {rules::deprecated, "Argument is deprecated", deprecation_text("block", schema)},
+          {nested.node()});
+    if (is_dynamic) return add_dynamic(body, nested, schema);
+    if (!check_native_spelling(body, nested, schema)) return;
+    body.uses[schema.name()].blocks.push_back(nested);
+    if (schema.nesting() == NestingMode::map)
+      add_key(body, schema, nested, std::string(nested.label(0)));
+    // Inside a dynamic block with an unknown for_each, Terraform stops after the first block of a
+    // type.
+    const bool is_skipped =
+        report_.coverage() == BodyCoverage::names && body.uses[schema.name()].blocks.size() > 1;
+    report_.with_coverage(is_skipped ? BodyCoverage::nothing : BodyCoverage::all,
+                          [&] { check_nested(body, schema, nested); });
+  }
+
+  /// In JSON, the schema decides what is a block and how many labels it has. In native syntax, the
+  /// author does.
+  bool check_native_spelling(const Body& body, const BlockView& nested, SchemaItem schema) {
+    if (!accepts_blocks(body, schema)) {
+      report_unsupported(body, nested.node());
+      return false;
+    }
+    const std::size_t labels = read_node(nested.node()).aux;
+    const std::size_t expected = schema.nesting() == NestingMode::map ? 1 : 0;
+    if (labels > expected)
+      report_.name_error(extraneous_label(nested.type(), expected),
+                         {nested.node(), DocumentPart::first_label});
+    if (labels < expected)
+      report_.name_error(missing_label(nested.type(), grammar::key_label[0].name),
+                         {nested.node(), DocumentPart::closing});
+    return labels == expected;
+  }
+
+  static bool accepts_blocks(const Body& body, SchemaItem schema) {
+    return schema.is_block() || (body.is_legacy && schema.is_attribute_as_blocks() &&
+                                 argument_item_of(body.block.node(), schema.name()) == nullptr);
+  }
+
+  void check_nested(const Body& parent, SchemaItem schema, const BlockView& block) {
+    Body body{schema, block, parent.is_legacy && scope_.types().is_legacy(schema)};
+    body.outermost = parent.outermost;
+    if (body.outermost.node == nullptr) {
+      const bool is_generated = &block.row() == &grammar::dynamic_content_block;
+      body.outermost = is_generated ? DocumentPart{parent.block.node(), DocumentPart::closing}
+                                    : DocumentPart{block.node(), DocumentPart::definition};
+    }
+    add_items(body, block, {});
+    // In blocks that stand for an attribute, everything is optional.
+    if (schema.is_block() && block) finish(body);
+  }
+
+  void add_key(Body& body, SchemaItem schema, const BlockView& block, const std::string& key) {
+    if (body.uses[schema.name()].keys.insert(key).second) return;
+    report_.value_error({rules::block_count, joined({"Duplicate ", schema.name(), " block"}),
+                         joined({"Another ", schema.name(), " block already has the label ",
+                                 quoted_text(key), "."})},
+                        {block.node(), DocumentPart::definition});
+  }
+
+  // Dynamic blocks.
+
+  void add_dynamic(Body& body, const BlockView& dynamic, SchemaItem schema) {
+    if (!check_generated_type(body, dynamic, schema)) return;
+    const ValueReader for_each = dynamic.get("for_each");
+    const EvaluatedArgument result = scope_.evaluate(for_each);
+    for (const ValueProblem& problem : result.problems)
+      report_.value_error(to_check_problem(problem));
+    const std::optional<Finding> problem = check_dynamic_for_each(result.value);
+    if (problem && result.ok()) report_.value_error(*problem, {for_each.node()});
+    if (!check_label_count(dynamic, schema) || problem || !result.ok()) {
+      body.uses[schema.name()].has_unknown_count = true;
+      return;
+    }
+    expand(body, dynamic, schema, result.value);
+  }
+
+  bool check_generated_type(const Body& body, const BlockView& dynamic, SchemaItem schema) {
+    const std::string_view type = dynamic.label(0);
+    if (accepts_blocks(body, schema)) return true;
+    report_.name_error({rules::unsupported_block,
+                        schema ? joined({"\"", type,
+                                         "\" is an argument here, so a dynamic block cannot "
+                                         "generate it. Use a for expression instead."})
+                               : joined({body.noun(), " has no nested block \"", type, "\".",
+                                         suggest_item(type, body.schema.items())})},
+                       {dynamic.node(), DocumentPart::first_label});
+    return false;
+  }
+
+  bool check_label_count(const BlockView& dynamic, SchemaItem schema) {
+    const ValueReader labels = dynamic.get("labels");
+    const auto reject = [&](std::string_view summary, const DocumentPart& part,
+                            std::string_view remedy) {
+      report_.name_error(
+          {rules::dynamic_labels, summary, joined({"Each ", schema.name(), " block has ", remedy})},
+          part);
+      return false;
+    };
+    if (schema.nesting() != NestingMode::map) {
+      return !labels ||
+             reject(rules::unsupported_argument.summary,
+                    {argument_item_of(dynamic.node(), "labels")}, "no label. Remove labels.");
+    }
+    constexpr std::string_view remedy = "one label. Set labels to an array with one element.";
+    if (!labels)
+      return reject(rules::missing_argument.summary, {dynamic.node(), DocumentPart::closing},
+                    remedy);
+    if (!labels.is_list())
+      return reject(rules::invalid_expression.summary, {labels.node()}, remedy);
+    if (labels.empty()) return reject("Insufficient dynamic block labels", {labels.node()}, remedy);
+    return labels.size() == 1 ||
+           reject("Extraneous dynamic block label", {labels[1].node()}, remedy);
+  }
+
+  void expand(Body& body, const BlockView& dynamic, SchemaItem schema, const EvaluatedValue& all) {
+    Use& use = body.uses[schema.name()];
+    const BlockView content = dynamic.block(grammar::dynamic_content_block.name);
+    const auto generate = [&](const EvaluatedValue& key, const EvaluatedValue& value) {
+      scope_.with_iterator(iterator_of(dynamic.node()),
+                           EvaluatedValue::object({{"key", key}, {"value", value}}), [&] {
+                             if (schema.nesting() == NestingMode::map)
+                               check_label(body, dynamic, schema);
+                             check_nested(body, schema, content);
+                           });
+    };
+    // Nested dynamic blocks multiply, so each copy counts against the budget.
+    const auto bytes = static_cast<std::size_t>(after_item(dynamic.node()) - dynamic.node());
+    const bool is_known = all.is_known() && scope_.budget().spend(all.size() * (bytes / 16));
+    use.has_unknown_count = use.has_unknown_count || !is_known;
+    if (!is_known || all.size() == 0) {
+      return report_.with_coverage(is_known ? BodyCoverage::nothing : BodyCoverage::names, [&] {
+        generate({}, EvaluatedValue::unknown(all.type().shared_element()));
+      });
+    }
+    for (std::size_t i = 0; i < all.size(); ++i) {
+      const EvaluatedValue& element = all.elements()[i];
+      use.blocks.push_back(dynamic);
+      generate(all.kind() == EvaluatedKind::set ? element
+               : all.type().is_sequence()       ? EvaluatedValue::count(i)
+                                                : EvaluatedValue::string(all.key(i)),
+               element);
+    }
+  }
+
+  /// Returns whether a label comes from a variable, directly or through the iterator.
+  static bool is_unknown_label(const BlockView& dynamic, const ValueReader& label) {
+    const auto depends = [](const ValueReader& value, const auto& is_unknown) {
+      bool found = false;
+      with_syntax_of(value, false, [&](const SyntaxTree& tree) {
+        found = is_surely_unknown(tree.root(), is_unknown);
+      });
+      return found;
+    };
+    const auto is_variable = [](const SyntaxNode& reference) {
+      return root_kind(reference.text()) == AddressKind::variable;
+    };
+    return depends(label, [&](const SyntaxNode& reference) {
+      return reference.text() == iterator_of(dynamic.node())
+                 ? depends(dynamic.get("for_each"), is_variable)
+                 : is_variable(reference);
+    });
+  }
+
+  void check_label(Body& body, const BlockView& dynamic, SchemaItem schema) {
+    const ValueReader source = dynamic.get("labels")[0];
+    const EvaluatedArgument result = scope_.evaluate(source);
+    for (const ValueProblem& problem : result.problems)
+      report_.value_error(to_check_problem(problem));
+    if (!result.ok()) return;
+    const Converted label = convert(result.value, EvaluatedType::string(), scope_.budget());
+    // A marked label must not appear in a message.
+    if (label.value.marks() != EvaluatedMarks::none && label.value.has_content()) return;
+    if (label.value.has_content()) return add_key(body, schema, dynamic, label.value.as_string());
+    if (is_unknown_label(dynamic, source)) {
+      return report_.name_error({rules::dynamic_labels, "Invalid dynamic block label",
+                                 "A label must be known during validation, so it cannot depend on "
+                                 "a variable. Use a local value."},
+                                {source.node()});
+    }
+    if (label.ok() && !label.value.is_null()) return;
+    report_.value_error(
+        {rules::dynamic_labels, "Invalid dynamic block label", "A label must be a string."},
+        {source.node()});
+  }
+
+  // Missing and surplus items.
+
+  void finish(const Body& body) {
+    if (only_references_) return;
+    static const Use unused;
+    for (const SchemaItem item : body.schema.items()) {
+      if (!item.is_required() && item.max_items() == 0) continue;
+      const auto found = body.uses.find(item.name());
+      const Use& use = found == body.uses.end() ? unused : found->second;
+      if (item.is_block()) {
+        check_count(body, item, use);
+      } else if (!use.is_set && use.blocks.empty() && !use.has_unknown_count) {
+        report_missing(body, item);
+      }
+    }
+  }
+
+  void report_missing(const Body& body, SchemaItem attribute) {
+    Finding finding(rules::missing_argument, joined({body.noun(), " requires the argument \"",
+                                                     attribute.name(), "\", but it is not set."}));
+    // Terraform takes this for zero blocks, and leaves the verdict to the provider.
+    if (body.is_legacy && attribute.is_attribute_as_blocks()) finding.severity = Severity::warning;
+    report_.name_error(std::move(finding), {body.block.node(), DocumentPart::closing});
+  }
+
+  void check_count(const Body& body, SchemaItem schema, const Use& use) {
+    if (use.has_unknown_count || schema.nesting() == NestingMode::map) return;
+    const std::string_view type = schema.name();
+    const bool is_single = !schema.type().is_collection();
+    const auto finding = [&](std::string_view word, std::string_view relation, std::size_t limit) {
+      return Finding(rules::block_count,
+                     joined({word, " ", type, is_single ? " block" : " blocks"}),
+                     joined({body.noun(), relation, std::to_string(limit), " \"", type,
+                             limit == 1 ? "\" block" : "\" blocks", ", but has ",
+                             std::to_string(use.blocks.size()), "."}));
+    };
+    if (use.blocks.size() < schema.min_items()) {
+      report_.name_error(finding(is_single ? "Missing" : "Insufficient", " requires at least ",
+                                 schema.min_items()),
+                         {body.block.node(), DocumentPart::closing});
+    } else if (const std::size_t most = schema.max_items(); most != 0 && use.blocks.size() > most) {
+      const BlockView& surplus = use.blocks[most];
+      if (is_single)
+        return report_.name_error(finding("Duplicate", " allows only ", most),
+                                  {surplus.node(), DocumentPart::definition});
+      const BlockView own = &surplus.row() == &grammar::dynamic_block
+                                ? surplus.block(grammar::dynamic_content_block.name)
+                                : surplus;
+      report_.value_error(finding("Too many", " allows only ", most),
+                          {(own ? own : surplus).node(), DocumentPart::closing});
+    }
+  }
+
+  const CheckedModule& module_;
+  const Overrides& overrides_;
+  ModuleScope& scope_;
+  BodyReport report_;
+  bool only_references_ = false;
+  std::optional<AttributeCheck> attributes_{};
+  /// The addresses of the blocks that were checked together with their overrides.
+  std::set<std::string> overridden_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

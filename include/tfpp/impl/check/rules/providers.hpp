@@ -1,0 +1,220 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/grammar/built_ins.hpp>
+#include <tfpp/grammar/feature_versions.hpp>
+#include <tfpp/impl/check/module/module.hpp>
+#include <tfpp/impl/check/module/report.hpp>
+#include <tfpp/impl/check/module/used_providers.hpp>
+#include <tfpp/impl/files/schema/provider_source.hpp>
+#include <tfpp/impl/files/schema/version.hpp>
+
+#include <string>
+#include <string_view>
+#include <unordered_map>
+#include <unordered_set>
+#include <utility>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Checks provider requirements and references to provider configurations.
+class ProviderCheck {
+ public:
+  /// Takes time linear in the number of requirements and provider configurations.
+  ProviderCheck(const CheckedModule& module, CheckProblems& problems)
+      : module_(module), problems_(problems), keys_(module) {
+    for_each_requirement(module.merged(), [&](std::string_view name, const ValueReader& value) {
+      take_aliases(value);
+      names_.emplace(keys_.key({name, {}}), name);
+    });
+    for (const BlockView& provider : module.merged().blocks(grammar::provider_block.name)) {
+      const std::string alias = provider.get("alias").try_as<std::string>().value_or("");
+      configured_.insert(keys_.key({provider.label(0), alias}));
+    }
+    for_each_version_constraint(module.merged(), [&](std::string_view, const ValueReader& value) {
+      constraints_.emplace(text_in(value));
+    });
+  }
+
+  /// Checks the `required_providers` entries and the version constraints of a file.
+  void check_requirements(const Document& file) {
+    for_each_requirement(file, [&](std::string_view name, const ValueReader& value) {
+      if (const ValueReader source = value["source"]) check_source(name, source);
+      check_repeated(name, value);
+    });
+    for_each_version_constraint(
+        file, [&](std::string_view, const ValueReader& value) { check_constraint(value); });
+  }
+
+  /// Checks a top-level block.
+  void check(const BlockView& block) {
+    const grammar::BlockType& row = block.row();
+    const bool is_resource = &row == &grammar::resource_block || &row == &grammar::data_block;
+    const bool is_other = &row == &grammar::ephemeral_block || &row == &grammar::import_block;
+    if (is_resource || is_other) {
+      const ValueReader provider = module_.merged_block(block).get("provider");
+      if (provider) check_configuration(block, provider);
+      if (is_resource && !provider) check_implied(block);
+    }
+    if (&row == &grammar::module_block) {
+      for (const ObjectMember& member : block.get("providers").members())
+        check_instance_key(member.value, row.name);
+    }
+    if (&row != &grammar::check_block) return;
+    for (const BlockView& data : block.blocks(grammar::scoped_data_block.name)) {
+      if (&data.row() != &grammar::scoped_data_block) continue;
+      check_configuration(data, data.get("provider"));
+      if (!data.get("provider")) check_implied(data);
+    }
+  }
+
+ private:
+  // Declared configurations.
+
+  void take_aliases(const ValueReader& requirement) {
+    for (const ValueReader alias : requirement["configuration_aliases"])
+      configured_.insert(keys_.key(provider_name(text_in(alias))));
+  }
+
+  // Requirements.
+
+  /// Returns whether the target evaluates `source` as a template.
+  [[nodiscard]] bool is_computed(std::string_view source) const noexcept {
+    return text::has_template_markers(source) &&
+           module_.has(grammar::provider_requirement_expressions_since);
+  }
+
+  void check_source(std::string_view name, const ValueReader& value) {
+    if (!value.is_string() || is_computed(text_in(value))) return;
+    const ProviderSource source = ProviderSource::parse(text_in(value));
+    if (source.error) {
+      return problems_.add(*source.error, {value.node()});
+    }
+    if (!source.is_built_in() || source.type == grammar::built_in_provider) return;
+    // Terraform parses an overridden source, but does not look for the provider.
+    if (!keys_.key({name, {}}).starts_with(source.text() + " ")) return;
+    problems_.add({rules::built_in_provider,
+                   "The only built-in provider is terraform. Other providers have a source such as "
+                   "hashicorp/aws."},
+                  {value.node()});
+  }
+
+  void check_constraint(const ValueReader& value) {
+    const std::string constraint(text_in(value));
+    const std::string_view remedy = provider_constraint_error(constraint);
+    if (remedy.empty() || !constraints_.contains(constraint)) return;
+    problems_.add(
+        {rules::invalid_version_constraint,
+         joined({"\"", constraint, "\" is not a valid constraint for a provider. ", remedy})},
+        {value.node()});
+  }
+
+  /// Warns if the provider is already required under another local name.
+  void check_repeated(std::string_view name, const ValueReader& value) {
+    const auto [first, is_new] =
+        required_.try_emplace(keys_.key({name, {}}), Requirement{std::string(name), value.node()});
+    if (is_new || first->second.name == name) return;
+    report_repeated(name, {value.node()}, first->second);
+  }
+
+  // Configurations.
+
+  /// @param provider the block's `provider` argument, with overrides applied
+  void check_configuration(const BlockView& block, const ValueReader& provider) {
+    const ValueReader own = block.get("provider");
+    if (!own || !module_.is_whole() || text_in(own) != text_in(provider)) return;
+    const bool is_import = &block.row() == &grammar::import_block;
+    if (!is_import && !check_instance_key(own, grammar::resource_block.name)) return;
+    const ProviderName name = provider_name(text_in(own));
+    if (name.alias.empty() || configured_.contains(keys_.key(name))) return;
+    const std::string wanted = joined({name.name, ".", name.alias});
+    const std::string nearby = module_.suggest(wanted, [&](const auto& consider) {
+      for (const BlockView& other : module_.merged().blocks(grammar::provider_block.name)) {
+        if (const auto alias = other.get("alias").template try_as<std::string>())
+          consider(joined({other.label(0), ".", *alias}));
+      }
+    });
+    problems_.add(
+        {rules::undeclared_provider_configuration,
+         joined({"The provider \"", name.name, "\" has no configuration with the alias \"",
+                 name.alias, "\".", nearby})},
+        {own.node()});
+  }
+
+  /// Checks that a reference has a key exactly if the provider has `for_each`, and returns whether
+  /// it does.
+  bool check_instance_key(const ValueReader& reference, std::string_view user) {
+    if (module_.is_for_terraform() || !module_.is_whole()) return true;
+    const std::string_view text = text_in(reference);
+    const ProviderName name = provider_name(text);
+    const BlockView provider = module_.find_provider(name.name, name.alias);
+    const bool has_key = text.find('[') != std::string_view::npos;
+    if (has_key == (provider && module_.repetition_of(provider).has_for_each)) return true;
+    const std::string address = joined({name.name, name.alias.empty() ? "" : ".", name.alias});
+    problems_.add(
+        {rules::provider_instance_key, joined({"Invalid ", user, " provider configuration"}),
+         has_key ? joined({"No provider block sets for_each for ", address, ". Remove the key."})
+                 : joined({"The provider ", address, " has for_each. Select an instance, as in ",
+                           address, "[each.key]."})},
+        {reference.node()});
+    return false;
+  }
+
+  /// Warns if the provider that a resource type implies is required under another local name.
+  void check_implied_name(const BlockView& block, std::string_view name) {
+    const std::string key = keys_.key({name, {}});
+    const auto other = names_.find(key);
+    if (other == names_.end() || other->second == name || !implied_.insert(key).second) return;
+    report_repeated(name, {block.node()}, {other->second, nullptr});
+  }
+
+  /// Checks that the prefix of a resource type is a valid provider name.
+  void check_implied(const BlockView& block) {
+    const std::string_view type = block.label(0);
+    const std::string_view name = grammar::implied_local_name(type);
+    // A valid name is reported at most once.
+    if (!name.empty() && name == last_implied_) return;
+    if (is_provider_part(name)) return check_implied_name(block, last_implied_ = name);
+    problems_.add(
+        {rules::implied_provider, joined({"The type ", type, " implies the provider \"", name,
+                                          "\", which is not a valid provider name. Fix the type or "
+                                          "set the provider argument."})},
+        {block.node()});
+  }
+
+  /// The first local name under which a provider is required.
+  struct Requirement {
+    std::string name;
+    const char* node = nullptr;
+  };
+  void report_repeated(std::string_view name, const DocumentPart& part, const Requirement& first) {
+    CheckProblem problem{
+        Finding(rules::duplicate_required_provider,
+                joined({"The names \"", first.name, "\" and \"", name,
+                        "\" refer to the same provider. Use one name throughout the module."})),
+        part};
+    problem.severity = Severity::warning;
+    problem.related.node = first.node;
+    problem.related_note = "the other name";
+    problems_.add(std::move(problem));
+  }
+
+  const CheckedModule& module_;
+  CheckProblems& problems_;
+  /// The version constraints that no override file has replaced.
+  std::unordered_set<std::string> constraints_{};
+  ProviderKeys keys_;
+  /// Requirements by source address.
+  std::unordered_map<std::string, Requirement> required_{};
+  std::unordered_map<std::string, std::string> names_{};
+  /// The sources that resource types imply under a second name.
+  std::unordered_set<std::string> implied_{};
+  std::unordered_set<std::string> configured_{};
+  std::string_view last_implied_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

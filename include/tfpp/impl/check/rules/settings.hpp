@@ -1,0 +1,134 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/grammar/backend_settings.hpp>
+#include <tfpp/grammar/feature_versions.hpp>
+#include <tfpp/grammar/version_text.hpp>
+#include <tfpp/impl/check/module/module.hpp>
+#include <tfpp/impl/check/module/report.hpp>
+#include <tfpp/impl/check/module/required_version.hpp>
+#include <tfpp/impl/meaning/compare/canonical_version.hpp>
+
+#include <algorithm>
+#include <string>
+#include <string_view>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Checks the `terraform` blocks of a module against the target version.
+class SettingsCheck {
+ public:
+  SettingsCheck(const CheckedModule& module, CheckProblems& problems)
+      : module_(module), problems_(problems) {}
+
+  /// Takes time linear in the size of the `terraform` blocks.
+  /// @param is_root whether Terraform uses the module's backend
+  void check(bool is_root) {
+    for (const CheckedFile& file : module_.files()) {
+      if (file.document->kind() == FileKind::configuration && file.is_override)
+        is_overridden_ = is_overridden_ || has_required_version(*file.document);
+    }
+    for (const CheckedFile& file : module_.files()) {
+      if (file.document->kind() != FileKind::configuration) continue;
+      for (const BlockView& block : file.document->blocks(grammar::terraform_block.name)) {
+        check_experiments(block);
+        if (is_root) check_backend(block);
+        // A `required_version` in an override file replaces all others.
+        if (file.is_override || !is_overridden_) check_required_version(block);
+      }
+    }
+  }
+
+ private:
+  static bool has_required_version(const Document& document) {
+    for (const BlockView& block : document.blocks(grammar::terraform_block.name))
+      if (block.get("required_version")) return true;
+    return false;
+  }
+
+  [[nodiscard]] bool is_backend(std::string_view type) const {
+    if (grammar::has_word(grammar::removed_backends, type))
+      return !module_.target() || !module_.has(grammar::removed_backends_since);
+    return type == grammar::memory_backend || grammar::find_backend(type) != nullptr;
+  }
+
+  /// Returns whether no override file replaces the backend.
+  [[nodiscard]] bool is_effective(const BlockView& backend) const {
+    bool found = false;
+    for (const BlockView& block : module_.merged().blocks(grammar::terraform_block.name)) {
+      const BlockView merged = block.block(grammar::backend_block.name);
+      found = found || (merged && merged.label(0) == backend.label(0));
+    }
+    return found;
+  }
+
+  void check_backend(const BlockView& block) {
+    const BlockView backend = block.block(grammar::backend_block.name);
+    if (!backend || is_backend(backend.label(0)) || !is_effective(backend)) return;
+    const std::string nearby = module_.suggest(backend.label(0), [](const auto& consider) {
+      for (const grammar::BackendRow& row : grammar::backend_rows) consider(row.type);
+    });
+    problems_.add({rules::unknown_backend,
+                   module_.has(grammar::validated_backend_since) ? "Unsupported backend type"
+                                                                 : "Invalid backend type",
+                   joined({"There is no backend \"", backend.label(0),
+                           "\". Expected a type such as local, s3, gcs or azurerm.", nearby})},
+                  {backend.node(), DocumentPart::first_label});
+  }
+
+  void check_experiments(const BlockView& block) {
+    const char* item = argument_item_of(block.node(), "experiments");
+    const bool is_unread = module_.target() && module_.has(grammar::experiments_ignored_since);
+    if (item == nullptr || is_unread) return;
+    problems_.add({rules::experiments,
+                   "Experiments are not available in stable releases. Remove the argument."},
+                  {item});
+  }
+
+  void check_required_version(const BlockView& block) {
+    const ValueReader value = block.get("required_version");
+    if (!value) return;
+    const std::string constraint = text_of_constraint(value);
+    if (!text::is_version_constraint(constraint)) return;
+    const Target target = module_.target().value_or(Target());
+    const VersionVerdict verdict = judge_version(constraint, target.version);
+    const DocumentPart part{argument_item_of(block.node(), "required_version")};
+    if (verdict == VersionVerdict::names_prerelease) {
+      return problems_.add(
+          {rules::required_prerelease,
+           "required_version cannot name a prerelease, because Terraform treats a prerelease as "
+           "the release that follows it. Remove the prerelease suffix."},
+          part);
+    }
+    const bool is_known = target.version < grammar::latest &&
+                          !grammar::available(grammar::required_version_ignored_since, target);
+    if (!is_known || verdict != VersionVerdict::rejected) return;
+    problems_.add(
+        {rules::required_version,
+         joined({"Unsupported ", grammar::product_name(target.product), " Core version"}),
+         joined({"This constraint excludes the target version, ",
+                 grammar::product_name(target.product), " ", std::to_string(target.version.major),
+                 ".", std::to_string(target.version.minor),
+                 ". Change the constraint or choose another target."})},
+        part);
+  }
+
+  /// Returns the constraint as a string, converting a number as Terraform does.
+  static std::string text_of_constraint(const ValueReader& value) {
+    const Tag tag = read_node(value.node()).tag;
+    std::string out;
+    if (tag == Tag::text) out = text_of(value.node());
+    if (tag == Tag::number) append_decimal(out, SignificantDigits(text_of(value.node())));
+    return out;
+  }
+
+  const CheckedModule& module_;
+  CheckProblems& problems_;
+  bool is_overridden_ = false;
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,151 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/grammar/address_words.hpp>
+#include <tfpp/impl/check/module/module.hpp>
+#include <tfpp/impl/check/module/reference_steps.hpp>
+#include <tfpp/impl/check/module/report.hpp>
+
+#include <algorithm>
+#include <cstddef>
+#include <string>
+#include <string_view>
+#include <utility>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// The address of a resource or module that a test overrides, targets or replaces.
+struct TestTarget {
+  enum class Kind : std::uint8_t { invalid, module, resource, data, ephemeral };
+
+  Kind kind = Kind::invalid;
+  /// The first module call in the address, or empty if there is none.
+  std::string_view call{};
+  std::string_view type{};
+  std::string_view name{};
+
+  /// Parses an address. The result refers to the text of the tree.
+  static TestTarget read(const SyntaxNode& root) {
+    TestTarget out;
+    if (root.kind() != SyntaxKind::reference) return out;
+    const ReferenceSteps steps(root);
+    std::size_t at = 0;
+    while (root_kind(steps[at]) == AddressKind::module && steps.is_name(at) &&
+           steps.is_name(at + 1)) {
+      if (out.call.empty()) out.call = steps[at + 1];
+      at += steps.is_key(at + 2) ? 3 : 2;
+    }
+    if (at == steps.size()) {
+      out.kind = Kind::module;
+      return out;
+    }
+    Kind kind = Kind::resource;
+    const std::string_view word = steps[at];
+    if (is_reserved_in_targets(word)) return out;
+    if (root_kind(word) == AddressKind::data) kind = Kind::data;
+    if (root_kind(word) == AddressKind::ephemeral) kind = Kind::ephemeral;
+    if (is_resource_mode(root_kind(word))) ++at;
+    const std::size_t end = at + (steps.is_key(at + 2) ? 3 : 2);
+    if (!steps.is_name(at) || !steps.is_name(at + 1) || end != steps.size()) return out;
+    out.kind = kind;
+    out.type = steps[at];
+    out.name = steps[at + 1];
+    return out;
+  }
+};
+
+/// Checks the addresses in a test file against the module under test.
+class TestTargetCheck {
+ public:
+  TestTargetCheck(const CheckedModule& module, CheckProblems& problems)
+      : module_(module), problems_(problems) {}
+
+  /// Checks the `target` of an `override_*` block.
+  /// @param is_known whether the module under test is the module being checked
+  void check_override(const BlockView& block, bool is_known) {
+    const ValueReader value = block.get("target");
+    with_target(value, [&](const TestTarget& target) {
+      if (target.kind == TestTarget::Kind::invalid) return report_address(value);
+      if (!can_override(block, target)) {
+        return problems_.add({rules::invalid_override_target,
+                              joined({block.type(), " applies only to ", replaced_by(block),
+                                      ", so it cannot target ", text_of(value.node()), "."})},
+                             {value.node()});
+      }
+      if (!is_known || !module_.is_whole() || exists(target)) return;
+      problems_.add({rules::unknown_override_target,
+                     joined({"There is no ", text_of(value.node()),
+                             " in the module under test, so this override has no effect. Fix the "
+                             "address or remove the block."})},
+                    {value.node()}, Severity::warning);
+    });
+  }
+
+  /// Checks `target` and `replace` in `plan_options`.
+  void check_options(const BlockView& options) {
+    for (const ValueReader value : options.get("target")) {
+      with_target(value, [&](const TestTarget& target) {
+        if (target.kind == TestTarget::Kind::invalid) report_address(value);
+      });
+    }
+    for (const ValueReader value : options.get("replace")) {
+      with_target(value, [&](const TestTarget& target) {
+        if (target.kind == TestTarget::Kind::invalid || target.kind == TestTarget::Kind::module)
+          report_address(value);
+      });
+    }
+  }
+
+ private:
+  template <class Found>
+  static void with_target(const ValueReader& value, const Found& found) {
+    if (!value) return;
+    const Tag tag = read_node(value.node()).tag;
+    if (tag != Tag::text && tag != Tag::expression) return;
+    const ParsedSyntax parsed = parse_expression(text_of(value.node()));
+    if (parsed.ok()) found(TestTarget::read(parsed.tree().root()));
+  }
+
+  static bool can_override(const BlockView& block, const TestTarget& target) noexcept {
+    using enum TestTarget::Kind;
+    if (&block.row() == &grammar::override_module_block) return target.kind == module;
+    if (&block.row() == &grammar::override_data_block) return target.kind == data;
+    if (&block.row() == &grammar::override_ephemeral_block) return target.kind == ephemeral;
+    return target.kind == resource;
+  }
+  static std::string_view replaced_by(const BlockView& block) noexcept {
+    if (&block.row() == &grammar::override_module_block) return "modules";
+    if (&block.row() == &grammar::override_ephemeral_block) return "ephemeral resources";
+    return &block.row() == &grammar::override_data_block ? "data sources" : "managed resources";
+  }
+
+  /// Returns whether the target is declared. Objects inside child modules are assumed to exist.
+  [[nodiscard]] bool exists(const TestTarget& target) const {
+    using enum TestTarget::Kind;
+    if (!target.call.empty())
+      return module_.find(grammar::module_block.name, {target.call}).exists();
+    if (target.kind == data && module_.find_scoped_data(target.type, target.name) != nullptr)
+      return true;
+    const grammar::BlockType& row = target.kind == data        ? grammar::data_block
+                                    : target.kind == ephemeral ? grammar::ephemeral_block
+                                                               : grammar::resource_block;
+    return module_.find(row.name, {target.type, target.name}).exists();
+  }
+
+  void report_address(const ValueReader& value) {
+    problems_.add(
+        {rules::invalid_target_address,
+         joined({text_of(value.node()),
+                 " is not a resource address. Expected an address such as aws_instance.web or "
+                 "module.net.data.aws_vpc.main."})},
+        {value.node()});
+  }
+  const CheckedModule& module_;
+  CheckProblems& problems_;
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/grammar.hpp>
+#include <tfpp/impl/check/testing/candidate.hpp>
+#include <tfpp/impl/check/testing/match_record.hpp>
+#include <tfpp/testing/expectation.hpp>
+#include <tfpp/testing/selector.hpp>
+#include <tfpp/testing/subject.hpp>
+
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Compares the selected blocks with a list of expectations and builds the verdict. A candidate
+/// matches, differs, or is undecided; a verdict that depends on an undecided one cannot tell.
+class BlockSearch {
+ public:
+  BlockSearch(const testing::Subject& subject, const testing::Selector& selector,
+              std::vector<testing::Expectation> expected);
+  /// Searches objects other than blocks.
+  /// @param problem Why every verdict fails, or an empty string.
+  /// @param nothing_found The message if there are no candidates.
+  BlockSearch(std::string description, std::string problem,
+              std::vector<testing::Expectation> expected, std::vector<Candidate> candidates = {},
+              std::string nothing_found = {});
+
+  /// Adds the blocks of called modules.
+  void include(std::vector<Candidate> more);
+  /// Notes that there may be more candidates. `reason` says what was left out.
+  void leave_out(std::string reason) { left_out_ = std::move(reason); }
+  /// Hides each expected or found value for which `is_secret` returns true.
+  void hide(std::function<bool(std::string_view)> is_secret) { is_secret_ = std::move(is_secret); }
+
+  [[nodiscard]] testing::Verdict some() const;
+
+  [[nodiscard]] testing::Verdict all() const;
+
+  [[nodiscard]] testing::Verdict none() const;
+
+  [[nodiscard]] testing::Verdict count(std::size_t expected) const;
+
+ private:
+  static constexpr std::size_t max_shown = 10;
+
+  struct Outcome {
+    const Candidate* candidate = nullptr;
+    MatchRecord record;
+  };
+  struct Outcomes {
+    std::vector<Outcome> matching{};
+    std::vector<Outcome> differing{};
+    std::vector<Outcome> undecided{};
+  };
+
+  void add(Outcomes& outcomes, const Candidate& candidate) const;
+
+  [[nodiscard]] Outcomes compare_all() const;
+
+  /// Returns the candidates that match, and captures from the first.
+  static std::vector<const Candidate*> matching(const Outcomes& outcomes);
+
+  /// Counts each block once for each call of its module.
+  static std::uint64_t total_of(const std::vector<Outcome>& outcomes) noexcept;
+
+  [[nodiscard]] bool is_open(const Outcomes& outcomes) const noexcept {
+    return !outcomes.undecided.empty() || !left_out_.empty();
+  }
+
+  [[nodiscard]] testing::Verdict undecided(std::string_view question,
+                                           const Outcomes& outcomes) const;
+
+  [[nodiscard]] std::string details(const std::vector<Outcome>& outcomes) const;
+
+  void append(std::string& out, const std::vector<Mismatch>& mismatches,
+              std::string_view separator) const;
+
+  static std::string name_of(const Candidate& candidate) {
+    return text::printable(candidate.address + candidate.origin);
+  }
+
+  static std::string list(const std::vector<const Candidate*>& blocks);
+
+  /// Returns the message for a selector that selects nothing, with suggestions.
+  static std::string suggest(const testing::Subject& subject, const testing::Selector& selector);
+
+  /// Returns the ways a selector can spell `address`: in full, or without its first or last part.
+  static std::vector<std::string_view> names_of(std::string_view address);
+
+  std::string description_;
+  std::vector<testing::Expectation> expected_;
+  std::string problem_;
+  std::vector<Candidate> candidates_;
+  std::string nothing_found_;
+  std::string left_out_{};
+  std::function<bool(std::string_view)> is_secret_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/check/testing/block_search.ipp>
+#endif

@@ -1,0 +1,223 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/base/similar_names.hpp>
+#include <tfpp/impl/check/testing/block_search.hpp>
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+TFPP_INLINE BlockSearch::BlockSearch(const testing::Subject& subject,
+                                     const testing::Selector& selector,
+                                     std::vector<testing::Expectation> expected)
+    : BlockSearch(selector.description(), subject.problem(), std::move(expected)) {
+  if (problem_.empty()) problem_ = selector.problem();
+  if (problem_.empty()) candidates_ = selector.find(subject.document());
+  if (problem_.empty() && candidates_.empty()) nothing_found_ = suggest(subject, selector);
+}
+
+TFPP_INLINE BlockSearch::BlockSearch(std::string description, std::string problem,
+                                     std::vector<testing::Expectation> expected,
+                                     std::vector<Candidate> candidates, std::string nothing_found)
+    : description_(std::move(description)),
+      expected_(std::move(expected)),
+      problem_(std::move(problem)),
+      candidates_(std::move(candidates)),
+      nothing_found_(std::move(nothing_found)) {
+  for (const testing::Expectation& expectation : expected_) {
+    if (problem_.empty()) problem_ = expectation.error();
+  }
+}
+
+TFPP_INLINE void BlockSearch::include(std::vector<Candidate> more) {
+  for (Candidate& candidate : more) candidates_.push_back(std::move(candidate));
+}
+
+TFPP_INLINE testing::Verdict BlockSearch::some() const {
+  if (!problem_.empty()) return testing::Verdict::cannot_tell(problem_);
+  Outcomes outcomes;
+  for (const Candidate& candidate : candidates_) {
+    add(outcomes, candidate);
+    if (outcomes.matching.empty()) continue;
+    outcomes.matching.front().record.commit();
+    return {true, joined({text::printable(candidate.address), " matches"})};
+  }
+  if (is_open(outcomes)) return undecided(joined({"a ", description_, " matches"}), outcomes);
+  if (candidates_.empty()) return {false, nothing_found_};
+  const Outcome& nearest = *std::min_element(
+      outcomes.differing.begin(), outcomes.differing.end(), [](const Outcome& a, const Outcome& b) {
+        return a.record.mismatches().size() < b.record.mismatches().size();
+      });
+  const std::string name = name_of(*nearest.candidate);
+  std::string message = candidates_.size() == 1
+                            ? joined({name, " does not match:"})
+                            : joined({"no ", description_, " matches; the closest of ",
+                                      std::to_string(candidates_.size()), " is ", name, ":"});
+  append(message, nearest.record.mismatches(), "\n  ");
+  return {false, std::move(message)};
+}
+
+TFPP_INLINE testing::Verdict BlockSearch::all() const {
+  if (!problem_.empty()) return testing::Verdict::cannot_tell(problem_);
+  Outcomes outcomes = compare_all();
+  for (const Outcome& outcome : outcomes.matching) outcome.record.commit();
+  const std::string total = std::to_string(candidates_.size());
+  // A candidate that may not be selected proves nothing by differing.
+  const auto unsure =
+      std::stable_partition(outcomes.differing.begin(), outcomes.differing.end(),
+                            [](const Outcome& one) { return one.candidate->doubt.empty(); });
+  outcomes.undecided.insert(outcomes.undecided.end(), unsure, outcomes.differing.end());
+  outcomes.differing.erase(unsure, outcomes.differing.end());
+  if (!outcomes.differing.empty()) {
+    return {false, joined({description_, ": ", std::to_string(outcomes.differing.size()), " of ",
+                           total, " do not match:", details(outcomes.differing)})};
+  }
+  if (is_open(outcomes)) return undecided(joined({"every ", description_, " matches"}), outcomes);
+  if (candidates_.empty()) return {false, nothing_found_};
+  return {true, joined({description_, ": all ", total, " match"})};
+}
+
+TFPP_INLINE testing::Verdict BlockSearch::none() const {
+  if (!problem_.empty()) return testing::Verdict::cannot_tell(problem_);
+  const Outcomes outcomes = compare_all();
+  const std::vector<const Candidate*> found = matching(outcomes);
+  if (!found.empty())
+    return {false, joined({"expected no matching ", description_, ", found ", list(found)})};
+  if (is_open(outcomes)) return undecided(joined({"a ", description_, " matches"}), outcomes);
+  return {true, joined({"there is no matching ", description_})};
+}
+
+TFPP_INLINE testing::Verdict BlockSearch::count(std::size_t expected) const {
+  if (!problem_.empty()) return testing::Verdict::cannot_tell(problem_);
+  const Outcomes outcomes = compare_all();
+  const std::vector<const Candidate*> found = matching(outcomes);
+  const std::uint64_t total = total_of(outcomes.matching);
+  const bool may_reach = !left_out_.empty() || total + total_of(outcomes.undecided) >= expected;
+  if (is_open(outcomes) && total <= expected && may_reach) {
+    return undecided(joined({"the count of ", description_, " is ", std::to_string(expected),
+                             "; it is at least ", std::to_string(total)}),
+                     outcomes);
+  }
+  std::string message = joined(
+      {description_, ": expected ", std::to_string(expected), ", found ", std::to_string(total)});
+  if (!found.empty()) message.append(": ").append(list(found));
+  if (candidates_.empty() && expected != 0) message.append("; ").append(nothing_found_);
+  return {total == expected, std::move(message)};
+}
+
+TFPP_INLINE void BlockSearch::add(Outcomes& outcomes, const Candidate& candidate) const {
+  Outcome outcome{&candidate, MatchRecord()};
+  for (const testing::Expectation& expectation : expected_)
+    expectation.match(candidate.place, outcome.record);
+  if (outcome.record.differs()) {
+    outcomes.differing.push_back(std::move(outcome));
+  } else if (outcome.record.matches() && candidate.doubt.empty()) {
+    outcomes.matching.push_back(std::move(outcome));
+  } else {
+    outcomes.undecided.push_back(std::move(outcome));
+  }
+}
+
+TFPP_INLINE BlockSearch::Outcomes BlockSearch::compare_all() const {
+  Outcomes outcomes;
+  for (const Candidate& candidate : candidates_) add(outcomes, candidate);
+  return outcomes;
+}
+
+TFPP_INLINE std::vector<const Candidate*> BlockSearch::matching(const Outcomes& outcomes) {
+  std::vector<const Candidate*> out;
+  out.reserve(outcomes.matching.size());
+  for (const Outcome& outcome : outcomes.matching) out.push_back(outcome.candidate);
+  if (!out.empty()) outcomes.matching.front().record.commit();
+  return out;
+}
+
+TFPP_INLINE std::uint64_t BlockSearch::total_of(const std::vector<Outcome>& outcomes) noexcept {
+  std::uint64_t total = 0;
+  for (const Outcome& outcome : outcomes) total += outcome.candidate->calls;
+  return total;
+}
+
+TFPP_INLINE testing::Verdict BlockSearch::undecided(std::string_view question,
+                                                    const Outcomes& outcomes) const {
+  return testing::Verdict::cannot_tell(
+      joined({"cannot tell whether ", question, ":", details(outcomes.undecided),
+              left_out_.empty() ? "" : "\n  ", left_out_}));
+}
+
+TFPP_INLINE std::string BlockSearch::details(const std::vector<Outcome>& outcomes) const {
+  std::string out;
+  for (std::size_t i = 0; i < outcomes.size() && i < max_shown; ++i) {
+    const Candidate& candidate = *outcomes[i].candidate;
+    out.append("\n  ").append(name_of(candidate));
+    if (!candidate.doubt.empty()) out.append("\n    ").append(candidate.doubt);
+    append(out, outcomes[i].record.mismatches(), "\n    ");
+  }
+  if (outcomes.size() > max_shown)
+    out += joined({"\n  and ", std::to_string(outcomes.size() - max_shown), " more"});
+  return out;
+}
+
+TFPP_INLINE void BlockSearch::append(std::string& out, const std::vector<Mismatch>& mismatches,
+                                     std::string_view separator) const {
+  for (std::size_t i = 0; i < mismatches.size() && i < max_shown; ++i) {
+    Mismatch shown = mismatches[i];
+    for (std::string* part : {&shown.expected, &shown.found}) {
+      const bool is_own_word = *part == "nothing" || *part == "an unknown value";
+      if (is_secret_ && !is_own_word && is_secret_(*part)) *part = sensitive_text;
+    }
+    out.append(separator).append(shown.text());
+  }
+  if (mismatches.size() > max_shown)
+    out += joined({separator, "and ", std::to_string(mismatches.size() - max_shown), " more"});
+}
+
+TFPP_INLINE std::string BlockSearch::list(const std::vector<const Candidate*>& blocks) {
+  std::string out;
+  for (std::size_t i = 0; i < blocks.size() && i < max_shown; ++i)
+    out.append(i == 0 ? "" : ", ").append(name_of(*blocks[i]));
+  if (blocks.size() > max_shown)
+    out += joined({" and ", std::to_string(blocks.size() - max_shown), " more"});
+  return out;
+}
+
+TFPP_INLINE std::string BlockSearch::suggest(const testing::Subject& subject,
+                                             const testing::Selector& selector) {
+  std::string message = joined({"there is no ", selector.description()});
+  const std::vector<Candidate> others = selector.find_others(subject.document());
+  const std::string wanted = selector.wanted();
+  const Candidate* nearest = nullptr;
+  SimilarNames similar(wanted);
+  for (const Candidate& other : others) {
+    for (const std::string_view name : names_of(other.address))
+      if (similar.consider(name)) nearest = &other;
+  }
+  if (nearest != nullptr) return message += joined({"; did you mean ", nearest->address, "?"});
+  if (others.empty()) return message += " in the configuration";
+  std::vector<const Candidate*> shown;
+  shown.reserve(others.size());
+  for (const Candidate& other : others) shown.push_back(&other);
+  return message += joined({"; found ", list(shown)});
+}
+
+TFPP_INLINE std::vector<std::string_view> BlockSearch::names_of(std::string_view address) {
+  const std::string_view type = address.substr(0, address.rfind('.'));
+  const std::size_t first = address.find('.');
+  if (first == std::string_view::npos) return {address};
+  const std::string_view rest = address.substr(first + 1);
+  return {address, type, rest, rest.substr(0, rest.rfind('.'))};
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

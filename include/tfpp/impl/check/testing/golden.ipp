@@ -1,0 +1,133 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/diff.hpp>
+#include <tfpp/impl/base/filesystem_path.hpp>
+#include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/base/read_file.hpp>
+#include <tfpp/impl/language/hcl/secret_defaults.hpp>
+#include <tfpp/save.hpp>
+#include <tfpp/testing/golden.hpp>
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdlib>
+#include <cstring>
+#include <filesystem>
+#include <string>
+#include <string_view>
+#include <system_error>
+#include <utility>
+
+namespace tfpp {
+inline namespace v1 {
+
+namespace detail {
+
+/// Returns true if the environment variable has a value other than "", `0` or `false`.
+inline bool is_env_flag_set(const char* variable) {
+  const char* value = std::getenv(variable);  // NOLINT(concurrency-mt-unsafe): read-only use
+  const std::string_view text = value == nullptr ? "" : value;
+  return !text.empty() && text != "0" && text != "false";
+}
+
+/// Compares a document's text with a file, and updates the file on request.
+class GoldenFile {
+ public:
+  explicit GoldenFile(const std::filesystem::path& path) : path_(PathText(path)) {
+    expected_ = read_file(path_, error_);
+  }
+
+  [[nodiscard]] testing::Verdict compare(const Document& document,
+                                         const WriteOptions& options) const {
+    const std::string text = text_in_syntax(document, options, file_syntax(path_));
+    if (error_ == 0 && text == expected_) return {true, joined({path_, " matches"})};
+    std::string message = error_ != 0 ? joined({"cannot read ", path_, ": ", std::strerror(error_)})
+                                      : joined({path_, " differs:\n", difference(document, text)});
+    if (!is_env_flag_set(update)) {
+      return {false,
+              message += joined({"\nset ", update, "=1 in the environment to write the file"})};
+    }
+    if (is_env_flag_set("CI")) {
+      return {false, message += joined({"\n", update, " is ignored because CI is set"})};
+    }
+    std::error_code ignored;  // If this fails, save() reports the error.
+    const std::filesystem::path directory = filesystem_path(path_).parent_path();
+    if (!directory.empty()) std::filesystem::create_directories(directory, ignored);
+    document.save(path_, {.write = options, .override_file = true});
+    return {true, joined({path_, " was written"})};
+  }
+
+ private:
+  static constexpr const char* update = "TFPP_UPDATE_GOLDEN";
+
+  /// Describes the semantic differences, or the first differing line if there are none.
+  [[nodiscard]] std::string difference(const Document& document, const std::string& text) const {
+    const Loaded golden = load(expected_, {.name = path_, .override_file = true});
+    if (golden) {
+      if (const Difference changes = diff(*golden, document); !changes.empty()) {
+        std::string out = changes.text();
+        out.pop_back();
+        return out;
+      }
+    }
+    return joined(
+        {golden ? "the meaning is the same; " : "the file does not load; ", different_line(text)});
+  }
+
+  [[nodiscard]] std::string different_line(const std::string& text) const {
+    const auto [at, in_text] =
+        std::mismatch(expected_.begin(), expected_.end(), text.begin(), text.end());
+    const std::size_t number =
+        1 + static_cast<std::size_t>(std::count(expected_.begin(), at, '\n'));
+    const auto offset = static_cast<std::size_t>(at - expected_.begin());
+    if (is_secret_line(expected_, offset) || is_secret_line(text, offset))
+      return joined(
+          {"line ", std::to_string(number),
+           " is the first that differs; it is not shown, because it may hold a sensitive value"});
+    return joined({"line ", std::to_string(number), " is the first that differs:\n  expected ",
+                   line_at(expected_, offset), "\n  found    ", line_at(text, offset)});
+  }
+
+  static TextSpan line_around(const std::string& text, std::size_t offset) noexcept {
+    const std::size_t before = offset == 0 ? std::string::npos : text.rfind('\n', offset - 1);
+    return {before == std::string::npos ? 0 : before + 1,
+            std::min(text.find('\n', offset), text.size())};
+  }
+
+  [[nodiscard]] bool is_secret_line(const std::string& text, std::size_t offset) const {
+    const TextSpan line = line_around(text, offset);
+    return SecretDefaults(text, file_syntax(path_) == Syntax::native).overlap(line.begin, line.end);
+  }
+
+  /// Returns the line that contains `offset`, in quotes.
+  static std::string line_at(const std::string& text, std::size_t offset) {
+    if (offset == text.size() && (text.empty() || text.back() == '\n'))
+      return "the end of the text";
+    std::string out;
+    text::append_quoted(out, line_around(text, offset).in(text));
+    return out;
+  }
+
+  std::string path_;
+  std::string expected_{};
+  int error_ = 0;
+};
+
+}  // namespace detail
+
+namespace testing {
+
+TFPP_INLINE Verdict matches_golden(const Subject& subject, const std::filesystem::path& path,
+                                   const WriteOptions& options) {
+  if (!subject.problem().empty()) return Verdict::cannot_tell(subject.problem());
+  try {
+    return detail::GoldenFile(path).compare(subject.document(), options);
+  } catch (const Error& error) {
+    return {false, error.what()};
+  }
+}
+
+}  // namespace testing
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/check/testing/match_record.hpp>
+#include <tfpp/testing/matcher.hpp>
+
+#include <memory>
+#include <string>
+#include <utility>
+
+namespace tfpp {
+inline namespace v1 {
+namespace testing {
+
+TFPP_INLINE Matcher Matcher::invalid(std::string error) {
+  Matcher out((detail::Shared<detail::MatcherRule>()));
+  out.error_ = std::move(error);
+  return out;
+}
+
+TFPP_INLINE void Matcher::match(const detail::Place& place, detail::MatchRecord& record) const {
+  if (rule_ == nullptr) return record.doubt(error_, place.text());
+  if (!place.exists()) {
+    const bool is_unset =
+        place.doubt().empty() || (place.doubt() == detail::default_doubt && rule_->ignores_value());
+    if (!is_unset) return record.reject(description(), place);
+    if (!rule_->expects_nothing()) record.fail(description(), place.text());
+    return;
+  }
+  if (rule_->expects_nothing()) return record.fail(description(), place.text());
+  record.examine(
+      place, [&] { return description(); },
+      [&](detail::MatchRecord& own) { rule_->match(place, own); });
+}
+
+TFPP_INLINE Matcher& Matcher::inherit_error(const Matcher& part) {
+  if (error_.empty()) error_ = part.error_;
+  return *this;
+}
+
+}  // namespace testing
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/check/module/folders.hpp>
+#include <tfpp/impl/check/testing/candidate.hpp>
+#include <tfpp/testing/selector.hpp>
+#include <tfpp/testing/subject.hpp>
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <deque>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <unordered_map>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// The local modules that a directory calls, at any depth. Each is read and searched once, however
+/// often it is called.
+class ModuleTree {
+ public:
+  explicit ModuleTree(const LoadedDirectory& root)
+      : folders_(checked_module(root, target_of(root))) {
+    Node& top = nodes_.emplace_back(Node{.directory = &root, .calls = 1});
+    visit(top, 0);
+    // A module is finished before each of its callers.
+    for (std::size_t i = finished_.size(); i-- > 0;) {
+      for (Node* child : finished_[i]->children)
+        child->calls = std::min(child->calls + finished_[i]->calls, most_calls);
+    }
+  }
+  ModuleTree(const ModuleTree&) = delete;
+  ModuleTree& operator=(const ModuleTree&) = delete;
+  ~ModuleTree() = default;
+
+  /// Returns the selected blocks of the called modules. They are valid as long as the tree.
+  [[nodiscard]] std::vector<Candidate> find(const testing::Selector& selector) const {
+    std::vector<Candidate> out;
+    for (std::size_t i = 1; i < nodes_.size(); ++i) {
+      const Node& node = nodes_[i];
+      for (Candidate& found : selector.find(**node.directory)) {
+        found.address.insert(0, node.prefix);
+        found.calls = node.calls;
+        if (node.calls > 1)
+          found.origin += joined({" (in ", std::to_string(node.calls), " module calls)"});
+        out.push_back(std::move(found));
+      }
+    }
+    return out;
+  }
+
+  /// Names the calls that were not followed, and why. Returns an empty string if there are none.
+  [[nodiscard]] std::string left_out() const {
+    if (left_out_count_ == 0) return {};
+    std::string out = left_out_;
+    if (left_out_count_ > most_shown)
+      out += joined({"and ", std::to_string(left_out_count_ - most_shown), " more\n  "});
+    return out += "to test only the directory's own blocks, pass *load_directory(path)";
+  }
+
+ private:
+  static constexpr std::size_t most_depth = 100;
+  static constexpr std::size_t most_shown = 10;
+  /// Keeps the sums from overflowing.
+  static constexpr std::uint64_t most_calls = std::uint64_t{1} << 32U;
+
+  struct Node {
+    const LoadedDirectory* directory = nullptr;
+    /// The first way to the module: `module.a.module.b.`
+    std::string prefix{};
+    /// The number of ways to the module.
+    std::uint64_t calls = 0;
+    /// One element for each `module` block that was followed.
+    std::vector<Node*> children{};
+    bool is_finished = false;
+  };
+
+  static std::optional<Target> target_of(const LoadedDirectory& directory) {
+    if (directory.files().empty()) return std::nullopt;
+    return DocumentAccess::source(directory.files().front().document).target;
+  }
+
+  /// Returns why some blocks of the module may be missing, or an empty string.
+  static std::string problem_of(const ModuleFolder& folder) {
+    for (const Diagnostic& diagnostic : folder.diagnostics()) {
+      if (diagnostic.severity == Severity::error)
+        return joined({diagnostic.range.file, " does not load: ", diagnostic.summary});
+      if (diagnostic.violates(rules::ignored_file))
+        return joined({diagnostic.range.file, " was not read; choose OpenTofu as the target"});
+    }
+    const std::vector<LoadedFile>& files = folder.directory().files();
+    const bool has_configuration = std::any_of(
+        files.begin(), files.end(),
+        [](const LoadedFile& file) { return file.document.kind() == FileKind::configuration; });
+    if (has_configuration) return {};
+    return joined({folder.directory().path(), " has no Terraform files that can be read"});
+  }
+
+  void visit(Node& node, std::size_t depth) {
+    for (const BlockView& call : (*node.directory)->blocks(grammar::module_block.name)) {
+      const std::string address = node.prefix + call.address();
+      const std::string problem = follow(node, call, address, depth);
+      if (!problem.empty() && left_out_count_++ < most_shown)
+        left_out_ += text::printable(joined({address, " was left out: ", problem})) + "\n  ";
+    }
+    node.is_finished = true;
+    finished_.push_back(&node);
+  }
+
+  /// Adds the module that `call` refers to, or returns why it cannot.
+  std::string follow(Node& caller, const BlockView& call, std::string_view address,
+                     std::size_t depth) {
+    const std::string source = call.get("source").try_as<std::string>().value_or("");
+    // The source is not shown, because a URL may hold credentials.
+    if (caller.directory->path().empty() || !ModuleFolders::is_local(source))
+      return "its source is not a local directory";
+    const std::string path = ModuleFolders::path_of(caller.directory->path(), source);
+    const ModuleFolder* const folder = folders_.find(path);
+    if (folder == nullptr) return joined({"there is no directory ", path});
+    if (const auto known = known_.find(folder); known != known_.end()) {
+      if (!known->second->is_finished) return "it calls itself";
+      caller.children.push_back(known->second);
+      return {};
+    }
+    if (std::string problem = problem_of(*folder); !problem.empty()) return problem;
+    if (depth == most_depth) return "modules are nested more than 100 deep";
+    Node& child = nodes_.emplace_back(
+        Node{.directory = &folder->directory(), .prefix = joined({address, "."})});
+    known_.emplace(folder, &child);
+    caller.children.push_back(&child);
+    visit(child, depth + 1);
+    return {};
+  }
+
+  ModuleFolders folders_;
+  /// The root comes first.
+  std::deque<Node> nodes_;
+  std::unordered_map<const ModuleFolder*, Node*> known_{};
+  std::vector<Node*> finished_{};
+  std::string left_out_{};
+  std::size_t left_out_count_ = 0;
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/base/system.hpp>
+#include <tfpp/testing/subject.hpp>
+
+#include <string_view>
+
+namespace tfpp {
+inline namespace v1 {
+namespace testing {
+
+TFPP_INLINE Subject::Subject(const Document& document) noexcept : document_(&document) {}
+TFPP_INLINE Subject::Subject(const Loaded& loaded) { bind(loaded, "the text"); }
+TFPP_INLINE Subject::Subject(const LoadedDirectory& directory) { bind(directory, "the directory"); }
+TFPP_INLINE Subject::~Subject() = default;
+
+TFPP_INLINE Subject::Subject(OnDisk /*tag*/, const PathText& name) {
+  if (detail::system::type_of(name) == detail::system::FileType::directory) {
+    bind(own_directory_.emplace(load_directory(name)), name);
+  } else {
+    bind(own_text_.emplace(load_file(name)), name);
+  }
+}
+
+TFPP_INLINE void Subject::bind(const Loaded& loaded, std::string_view name) {
+  text_ = &loaded;
+  document_ = &*loaded;
+  note(loaded.diagnostics(), name);
+}
+
+TFPP_INLINE void Subject::bind(const LoadedDirectory& directory, std::string_view name) {
+  directory_ = &directory;
+  document_ = &*directory;
+  note(directory.diagnostics(), name);
+  if (problem_.empty() && directory.files().empty())
+    problem_ = detail::joined({"cannot tell, because ", name, " has no Terraform files"});
+}
+
+TFPP_INLINE void Subject::note(const Diagnostics& diagnostics, std::string_view name) {
+  if (diagnostics.has_errors()) {
+    problem_ = detail::joined({name, " does not load:\n", diagnostics.text()});
+  } else {
+    for (const Diagnostic& diagnostic : diagnostics) {
+      if (!diagnostic.violates(rules::ignored_file)) continue;
+      if (problem_.empty()) problem_ = "cannot tell, because a file was not read:\n";
+      problem_ += diagnostic.text();
+    }
+  }
+  if (!problem_.empty()) problem_.pop_back();
+}
+
+}  // namespace testing
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/blocks/changes.hpp>
+#include <tfpp/impl/base/inline.hpp>
+
+#include <source_location>
+#include <string_view>
+
+namespace tfpp {
+inline namespace v1 {
+
+TFPP_INLINE Moved::Moved(const ValueView& from, const ValueView& to,
+                         const std::source_location& where)
+    : FluentBody(grammar::moved_block, "moved", {}, where) {
+  set("from", from, detail::no_location);
+  set("to", to, detail::no_location);
+}
+
+TFPP_INLINE Removed::Removed(const ValueView& from, const std::source_location& where)
+    : FluentBody(grammar::removed_block, "removed", {}, where) {
+  set("from", from, detail::no_location);
+  const std::string_view address = detail::text_of(find_value("from"));
+  if (detail::traversal_shape(address).indexes != 0) {
+    detail::fail({detail::describe_with_place(tape().data()), ", from: ", address,
+                  " has an instance key; expected a whole resource or module"});
+  }
+}
+
+TFPP_INLINE Removed& Removed::destroy(bool on, const std::source_location& where) {
+  edit_block("lifecycle", where, [&](BodyStore& body) { body.set("destroy", on); });
+  return *this;
+}
+
+}  // namespace v1
+}  // namespace tfpp

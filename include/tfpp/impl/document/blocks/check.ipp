@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/blocks/check.hpp>
+#include <tfpp/impl/base/inline.hpp>
+
+#include <source_location>
+
+namespace tfpp {
+inline namespace v1 {
+
+TFPP_INLINE Check& Check::assert_(const ValueView& condition, const ValueView& error_message,
+                                  const std::source_location& where) {
+  add_block("assert", {}, {{"condition", condition}, {"error_message", error_message}}, where);
+  return *this;
+}
+
+}  // namespace v1
+}  // namespace tfpp

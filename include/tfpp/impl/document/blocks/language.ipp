@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/blocks/language.hpp>
+#include <tfpp/impl/base/inline.hpp>
+
+#include <source_location>
+#include <string_view>
+
+namespace tfpp {
+inline namespace v1 {
+
+TFPP_INLINE Language& Language::compatible_with(std::string_view opentofu_versions,
+                                                const std::source_location& where) {
+  add_block("compatible_with", {}, {{"opentofu", opentofu_versions}}, where);
+  return *this;
+}
+
+}  // namespace v1
+}  // namespace tfpp

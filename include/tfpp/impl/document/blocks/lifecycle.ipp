@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/blocks/lifecycle.hpp>
+#include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/document/tape/tape_encoder.hpp>
+
+#include <cstddef>
+#include <initializer_list>
+#include <source_location>
+#include <string_view>
+
+namespace tfpp {
+inline namespace v1 {
+
+TFPP_INLINE ActionTrigger& ActionTrigger::on_failure(ActionFailure reaction) {
+  constexpr std::string_view names[] = {"halt", "taint", "continue"};
+  return set("on_failure", names[static_cast<std::size_t>(reaction)], detail::no_location);
+}
+
+TFPP_INLINE Lifecycle& Lifecycle::ignore_changes(std::initializer_list<ValueView> attributes,
+                                                 std::source_location where) {
+  return set("ignore_changes", detail::Elements{attributes}, where);
+}
+
+TFPP_INLINE Lifecycle& Lifecycle::postcondition(const ValueView& condition,
+                                                const ValueView& error_message,
+                                                const std::source_location& where) {
+  add_block("postcondition", {}, {{"condition", condition}, {"error_message", error_message}},
+            where);
+  return *this;
+}
+
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/blocks/mock_provider.hpp>
+#include <tfpp/impl/base/inline.hpp>
+
+#include <string_view>
+
+namespace tfpp {
+inline namespace v1 {
+
+TFPP_INLINE ProviderReference MockProvider::ref() const {
+  const char* alias = find_value("alias");
+  return ProviderReference(referred_label(0),
+                           alias == nullptr ? std::string_view{} : detail::text_of(alias));
+}
+
+}  // namespace v1
+}  // namespace tfpp

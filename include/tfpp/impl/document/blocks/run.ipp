@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/blocks/run.hpp>
+#include <tfpp/impl/base/inline.hpp>
+
+#include <initializer_list>
+#include <source_location>
+#include <string_view>
+
+namespace tfpp {
+inline namespace v1 {
+
+TFPP_INLINE Variables::Variables(std::initializer_list<MemberView> values,
+                                 const std::source_location& where)
+    : FluentBody(grammar::variables_block, "variables", {}, where) {
+  for (const MemberView& value : values) set_once(value);
+}
+
+TFPP_INLINE Run& Run::module(std::string_view source, std::string_view constraint,
+                             const std::source_location& where) {
+  Body body;
+  body.set("source", source);
+  if (!constraint.empty()) body.set("version", constraint);
+  return block("module", body, where);
+}
+
+}  // namespace v1
+}  // namespace tfpp

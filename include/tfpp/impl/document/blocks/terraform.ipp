@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/blocks/terraform.hpp>
+#include <tfpp/impl/base/inline.hpp>
+
+#include <source_location>
+#include <string_view>
+
+namespace tfpp {
+inline namespace v1 {
+
+TFPP_INLINE Terraform& Terraform::required_provider(std::string_view local_name,
+                                                    const RequiredProvider& requirement,
+                                                    const std::source_location& where) {
+  if (!requirement.source.empty() && !detail::text::may_be_provider_source(requirement.source)) {
+    detail::fail({"required provider \"", local_name, "\" (", detail::to_text(where), "): \"",
+                  requirement.source,
+                  "\" is not a valid source; expected [HOST/][NAMESPACE/]TYPE, where the "
+                  "namespace and type contain only letters, digits and dashes"});
+  }
+  Object entry;
+  if (!requirement.source.empty()) entry.set("source", requirement.source);
+  if (!requirement.version.empty()) entry.set("version", requirement.version);
+  if (requirement.configuration_aliases.size() != 0)
+    entry.set("configuration_aliases", requirement.configuration_aliases);
+  edit_block("required_providers", where, [&](BodyStore& body) { body.set(local_name, entry); });
+  return *this;
+}
+
+}  // namespace v1
+}  // namespace tfpp

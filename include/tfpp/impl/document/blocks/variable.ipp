@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/blocks/variable.hpp>
+#include <tfpp/impl/base/inline.hpp>
+
+#include <source_location>
+
+namespace tfpp {
+inline namespace v1 {
+
+TFPP_INLINE Variable& Variable::default_(const LiteralView& value) {
+  if (!value.is_absent()) return set("default", Literal(value), detail::no_location);
+  erase("default");
+  return *this;
+}
+
+TFPP_INLINE Variable& Variable::validation(const ValueView& condition,
+                                           const ValueView& error_message,
+                                           const std::source_location& where) {
+  add_block("validation", {}, {{"condition", condition}, {"error_message", error_message}}, where);
+  return *this;
+}
+
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/expr/call.hpp>
+#include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/document/expr/native_printer.hpp>
+
+#include <cstddef>
+#include <initializer_list>
+#include <string_view>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+TFPP_INLINE Expr call(std::string_view name, std::initializer_list<const ValueView*> fixed,
+                      const ValueView* more, std::size_t more_count, bool expands) {
+  Expr result = ExprWriter::start(Precedence::primary);
+  text::ShortText& out = ExprWriter::text(result);
+  out += name;
+  out += '(';
+  const std::size_t start = out.size();
+  const auto append = [&](const ValueView& argument) {
+    if (out.size() > start) out += ", ";
+    append_operand(out, argument, Precedence::conditional);
+  };
+  for (const ValueView* argument : fixed) append(*argument);
+  for (std::size_t i = 0; i < more_count; ++i) append(more[i]);
+  out += std::string_view(expands ? "...)" : ")");
+  return result;
+}
+
+TFPP_INLINE void check_function_name(std::string_view name) {
+  for (std::string_view rest = name;;) {
+    const std::size_t end = rest.find("::");
+    if (!text::is_identifier(rest.substr(0, end))) {
+      fail(
+          {"\"", name,
+           "\" is not a valid function name; expected an identifier, or identifiers joined by ::"});
+    }
+    if (end == std::string_view::npos) break;
+    rest.remove_prefix(end + 2);
+  }
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/expr/references.hpp>
+#include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/language/syntax/native_text.hpp>
+
+#include <cstddef>
+#include <span>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+TFPP_INLINE Reference read_address(const SyntaxNode& node) {
+  Reference out;
+  std::string_view names[3] = {node.text()};
+  std::size_t ends[3] = {node.begin_offset() + node.text().size()};
+  std::size_t count = 1;
+  for (const SyntaxNode step : node) {
+    if (count == 3 || step.kind() != SyntaxKind::attribute) break;
+    names[count] = step.text();
+    ends[count++] = step.end_offset();
+  }
+  out.begin = node.begin_offset();
+  const AddressRoot* root = find_address_root(names[0]);
+  if (root == nullptr && count >= 2) {
+    out.address = {AddressKind::resource, std::string(names[0]), std::string(names[1])};
+    out.end = ends[1];
+  } else if (root == nullptr || count <= root->names) {
+    out.address = {AddressKind::unknown, "", std::string(names[0])};
+    out.end = ends[0];
+  } else {
+    const std::string_view type = root->names == 2 ? names[1] : "";
+    const std::string_view name = root->names == 0 ? "" : names[root->names];
+    out.address = {root->kind, std::string(type), std::string(name)};
+    out.end = ends[root->names];
+  }
+  return out;
+}
+
+TFPP_INLINE std::vector<Reference> references_of(const SyntaxTree& tree,
+                                                 std::span<const std::string_view> local_names) {
+  std::vector<Reference> out;
+  for_each_reference(tree, local_names,
+                     [&](const SyntaxNode& node, const std::vector<std::string_view>& variables) {
+                       Reference reference = read_address(node);
+                       reference.variables.assign(variables.begin(), variables.end());
+                       out.push_back(std::move(reference));
+                     });
+  return out;
+}
+
+}  // namespace detail
+
+TFPP_INLINE std::vector<Reference> references(const Expr& e,
+                                              std::span<const std::string_view> local_names) {
+  const SyntaxTree tree = syntax(e);
+  return detail::references_of(tree, local_names);
+}
+
+TFPP_INLINE Expr rename(const Expr& e, const Address& from, const Address& to) {
+  const std::string text = to.text();
+  return detail::replace_references(
+      e, [&](const Reference& reference) { return reference.address == from ? &text : nullptr; });
+}
+
+TFPP_INLINE Expr substitute(const Expr& e, const Address& from, const Expr& value) {
+  std::string text;
+  detail::append_native(text, value.view().text, value.view().precedence, value.view().is_template,
+                        Precedence::primary);
+  const SyntaxTree tree = syntax(value);
+  std::vector<std::string> roots;
+  for (const Reference& used : references(value)) {
+    const std::string_view name = value.view().text.substr(used.begin);
+    roots.emplace_back(name.substr(0, detail::text::identifier_length(name)));
+  }
+  return detail::replace_references(e, [&](const Reference& reference) -> const std::string* {
+    if (reference.address != from) return nullptr;
+    for (const std::string& variable : reference.variables) {
+      for (const std::string& root : roots) {
+        if (root != variable) continue;
+        detail::fail({"cannot substitute `", to_native(value), "` for ", from.text(),
+                      ": the `for` variable ", variable, " would capture a name in it"});
+      }
+    }
+    return &text;
+  });
+}
+
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,159 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/document/expr/value_shape.hpp>
+
+#include <concepts>
+#include <cstddef>
+#include <initializer_list>
+#include <type_traits>
+#include <utility>
+#include <vector>
+
+/// Compile-time errors for C++ types that do not convert to a value. Each message is designed to be
+/// the first error that the compiler prints.
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Always false. It depends on `T`, so the compiler names the offending type.
+template <class... T>
+inline constexpr bool is_value = false;
+
+/// An element in braces that is not an object member. Everything converts to it, so malformed
+/// braces select a constructor that can explain the mistake.
+struct NotAMember {
+  template <class T>
+  NotAMember(const T& /*part*/) noexcept {}  // NOLINT(google-explicit-constructor)
+  NotAMember(std::initializer_list<NotAMember> /*parts*/) noexcept {}
+};
+
+/// Like `NotAMember`, for a class that must remain copyable with braces: `Object tags{others}`.
+template <class Copied>
+struct NotAMemberOf {
+  template <class T>
+  requires(!std::derived_from<T, Copied>) NotAMemberOf(const T& /*part*/)
+  noexcept {}  // NOLINT(google-explicit-constructor)
+  NotAMemberOf(std::initializer_list<NotAMember> /*parts*/) noexcept {}
+};
+
+template <class T>
+void reject_braces() {
+  static_assert(is_value<T>,
+                "braces always create an object, as in {{\"key\", value}}; for a list, write "
+                "List{\"a\", \"b\"}; for a single value, omit the braces");
+}
+
+/// The default value of a braced member, which detects a key without a value.
+struct MemberWithoutValue {};
+inline constexpr MemberWithoutValue member_without_value{};
+
+template <class T>
+concept DurationLike = requires(const T& t) {
+  typename T::rep;
+  typename T::period;
+  t.count();
+};
+template <class T>
+concept TimePointLike = requires(const T& t) {
+  t.time_since_epoch();
+};
+template <class T>
+concept PointerLike = std::is_pointer_v<T> || std::is_member_pointer_v<T> || requires(const T& t) {
+  t.get();
+  t.operator->();
+};
+template <class T>
+concept TupleLike = requires {
+  std::tuple_size<T>::value;
+};
+/// A block or a body. It is a value only if it is also `Referable`.
+template <class T>
+concept BlockLike = requires(const T& t) {
+  t.is_block();
+  t.tape();
+};
+/// A non-copyable range, such as a view that iteration consumes.
+template <class T>
+concept NoncopyableRange = requires(T& t) {
+  t.begin();
+  t.end();
+}
+&&!std::copy_constructible<T>;
+template <class T>
+concept Function = std::is_function_v<std::remove_pointer_t<T>> || requires {
+  &T::operator();
+};
+
+template <class T>
+using CharacterOf = std::remove_cv_t<std::remove_pointer_t<std::decay_t<T>>>;
+
+template <class T, bool Expressions>
+void reject_value() {
+  if constexpr (!Expressions && (std::derived_from<T, Expr> || Referable<T>)) {
+    static_assert(is_value<T>,
+                  "Terraform reads this literally: expressions and block references are not "
+                  "allowed here; pass a literal value");
+  } else if constexpr (!Expressions && std::same_as<T, ValueView>) {
+    static_assert(is_value<T>,
+                  "a ValueView may hold an expression, which is not allowed here; take a "
+                  "LiteralView as the parameter");
+  } else if constexpr (std::same_as<T, MemberWithoutValue>) {
+    static_assert(is_value<T>,
+                  "an object member needs a key and a value, as in {\"key\", value}; for a list, "
+                  "write List{\"a\", \"b\"}");
+  } else if constexpr (text::Character<T>) {
+    static_assert(is_value<T>,
+                  "a character is neither a string nor a number: write \"c\" for a string, or "
+                  "static_cast<int>(c) for its code");
+  } else if constexpr (text::Character<CharacterOf<T>>) {
+    static_assert(is_value<T>,
+                  "strings must be UTF-8 char strings: convert wchar_t, char8_t, char16_t and "
+                  "char32_t strings to std::string first");
+  } else if constexpr (std::is_enum_v<T>) {
+    static_assert(is_value<T>,
+                  "an enum is not a value: include <tfpp/structs.hpp> to write its name, pass a "
+                  "string or static_cast<int>(e), or define "
+                  "emit_value(tfpp::ValueSink&, E) in the enum's namespace");
+  } else if constexpr (DurationLike<T>) {
+    static_assert(is_value<T>,
+                  "a std::chrono duration has no standard format in Terraform: pass d.count() or a "
+                  "string such as \"30s\", whichever the argument expects");
+  } else if constexpr (TimePointLike<T>) {
+    static_assert(is_value<T>,
+                  "a std::chrono time point has no standard format in Terraform: pass a string "
+                  "such as \"2026-01-31T00:00:00Z\"");
+  } else if constexpr (Function<T>) {
+    static_assert(is_value<T>, "a function is not a value: call it");
+  } else if constexpr (PointerLike<T>) {
+    static_assert(is_value<T>,
+                  "a pointer is not a value: write *pointer; use nullptr for null, or "
+                  "std::optional for a value that may be omitted");
+  } else if constexpr (std::same_as<T, Type> || std::same_as<T, KnownType>) {
+    static_assert(is_value<T>, "a type constraint is not a value: pass it to .type(...)");
+  } else if constexpr (std::same_as<T, Expansion>) {
+    static_assert(is_value<T>,
+                  "expand(...) is not a value: it can only be the last argument of a call");
+  } else if constexpr (BlockLike<T>) {
+    static_assert(is_value<T>,
+                  "a body or a block without a reference is not a value: add it with .block(...); "
+                  "for an object, write {{\"key\", value}}");
+  } else if constexpr (NoncopyableRange<T>) {
+    static_assert(is_value<T>,
+                  "this view can be neither iterated as const nor copied: copy its elements into a "
+                  "std::vector");
+  } else if constexpr (TupleLike<T>) {
+    static_assert(is_value<T>,
+                  "a pair or tuple is not a value: for a list, write List{a, b}; for an object, "
+                  "write {{\"key\", value}}");
+  } else {
+    static_assert(is_value<T>,
+                  "this type is not a value: define emit_value(tfpp::ValueSink& sink, const T& t) "
+                  "in its namespace, write its members as {{\"name\", t.member}}, or include "
+                  "<tfpp/structs.hpp> if it is a plain struct");
+  }
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

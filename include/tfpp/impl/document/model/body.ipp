@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/body.hpp>
+#include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/document/model/placement.hpp>
+
+#include <cstddef>
+#include <initializer_list>
+#include <source_location>
+#include <string>
+#include <string_view>
+
+namespace tfpp {
+inline namespace v1 {
+
+TFPP_INLINE Body::Body(std::initializer_list<MemberView> arguments) {
+  for (const MemberView& argument : arguments) {
+    set_once(argument);
+  }
+}
+
+namespace detail {
+
+/// The slow path of `top_level_row`, for a block whose own row is not listed for this kind of file.
+[[gnu::noinline]] inline const grammar::BlockType& other_top_level_row(FileKind kind,
+                                                                       const BodyStore& block) {
+  if (!block.is_block()) throw Error("cannot add a moved-from block");
+  const FileRow& file = file_row(kind);
+  const auto reject = [&](std::initializer_list<std::string_view> why) {
+    fail({describe_with_place(block.tape().data()), ": ", joined(why)});
+  };
+  // Block types that the grammar does not know are allowed in any file that has blocks.
+  if (&block.row() == &grammar::provider_nested_block && !file.row->blocks.empty())
+    return block.row();
+  if (!grammar::is_top_level(block.row()))
+    reject(
+        {"this block must be nested in another block; it is not allowed at the top level of a "
+         "file"});
+  const std::string_view type = text_of(type_of_block(block.tape().data()));
+  const grammar::NestedBlock* place = grammar::find_nested_block(*file.row, type);
+  if (place != nullptr) return *place->type;
+  for (const FileRow& other : file_rows) {
+    if (grammar::find_nested_block(*other.row, type) == nullptr) continue;
+    reject({file.name, " (*", file.ending, ") cannot contain this block; it belongs in ",
+            other.name, " (*", other.ending, ")"});
+  }
+  reject({file.name, " (*", file.ending, ") cannot contain blocks"});
+  return block.row();
+}
+
+TFPP_INLINE const grammar::BlockType& top_level_row(FileKind kind, const BodyStore& block) {
+  if (kind == FileKind::configuration && &block.row() == &grammar::resource_block) [[likely]]
+    return block.row();
+  for (const grammar::NestedBlock& place : file_row(kind).row->blocks) {
+    if (place.type == &block.row()) return block.row();
+  }
+  return other_top_level_row(kind, block);
+}
+
+TFPP_INLINE void append_top_level(Tape& tape, const BodyStore& block,
+                                  const grammar::BlockType& row) {
+  const std::size_t at = tape.size();
+  tape.append(block.tape().data(), block.tape().size());
+  write_node_size(tape.at(at), node_size(block.tape().size() - sizeof(Node)));
+  if (&row == &block.row()) return;
+  try {
+    adopt_row(tape.at(at), row);
+  } catch (const Error& error) {
+    fail({describe_with_place(block.tape().data()), ": ", error.what()});
+  }
+}
+
+TFPP_INLINE bool OpenIterator::is_open(std::string_view name) noexcept {
+  for (const OpenIterator* open = innermost; open != nullptr; open = open->outer_) {
+    if (open->name_ == name) return true;
+  }
+  return false;
+}
+
+TFPP_INLINE bool OpenIterator::shadows(std::string_view name) noexcept {
+  constexpr std::string_view roots =
+      "var local module data ephemeral path terraform each count self resource";
+  return is_open(name) || grammar::has_word(roots, name);
+}
+
+}  // namespace detail
+
+TFPP_INLINE Dynamic& Dynamic::set(const Name& name, const ValueView& value,
+                                  std::source_location where) {
+  if (name.view() == "iterator") check_iterator(value);
+  return FluentBody::set(name, value, where);
+}
+
+TFPP_INLINE std::string Dynamic::choose_iterator() {
+  const char* named = find_value("iterator");
+  std::string name(named != nullptr ? detail::text_of(named) : label(0));
+  const bool shadows =
+      named != nullptr ? detail::OpenIterator::is_open(name) : detail::OpenIterator::shadows(name);
+  if (!shadows) return name;
+  if (named != nullptr) {
+    detail::fail({describe(), " (", detail::to_text(where()), "): the iterator \"", name,
+                  "\" would shadow an enclosing iterator; choose another name"});
+  }
+  const std::string stem = name;
+  for (int number = 2; detail::OpenIterator::shadows(name); ++number)
+    name = stem + std::to_string(number);
+  iterator(name);
+  return name;
+}
+
+TFPP_INLINE void Dynamic::check_iterator(const ValueView& name) const {
+  const char* before = find_value("iterator");
+  const std::string_view used = before != nullptr ? detail::text_of(before) : label(0);
+  const std::string_view* now = name.as_text();
+  if (!has_marked_block("content", detail::names_iterator) || (now != nullptr && *now == used))
+    return;
+  detail::fail({describe(), " (", detail::to_text(where()),
+                "): the content already uses the iterator \"", used,
+                "\"; call iterator() before content()"});
+}
+
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/document.hpp>
+#include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/base/prefetch.hpp>
+
+#include <cstddef>
+#include <source_location>
+#include <string>
+#include <string_view>
+
+namespace tfpp {
+inline namespace v1 {
+
+TFPP_INLINE Document::Document() noexcept = default;
+
+TFPP_INLINE Document::Document(const Document& other) = default;
+TFPP_INLINE Document::Document(Document&& other) noexcept = default;
+TFPP_INLINE Document& Document::operator=(const Document& other) = default;
+TFPP_INLINE Document& Document::operator=(Document&& other) noexcept = default;
+TFPP_INLINE Document::~Document() = default;
+
+TFPP_INLINE Document& Document::comment(std::string_view text) {
+  header_.comment(text);
+  return *this;
+}
+
+TFPP_INLINE Document& Document::comment_value(const LiteralView& value) {
+  header_.comment_value(value);
+  return *this;
+}
+
+TFPP_INLINE void Document::add_block(const detail::BodyStore& block) {
+  using namespace detail;
+  const grammar::BlockType& row = top_level_row(kind_, block);
+  const std::size_t at = tape_.size();
+  try {
+    append_top_level(tape_, block, row);
+    declarations_.enter(
+        tree_, tape_.data(), tape_.at(at), BlockTree::none,
+        [&](const Collision& collision) { fail_collision(collision, block.where()); });
+    // This comes last, so that the lookup of the name does not wait behind it.
+    prefetch<16>(tape_.at(tape_.size()));
+  } catch (...) {
+    tape_.truncate(at);
+    throw;
+  }
+}
+
+TFPP_INLINE void Document::fail_collision(const detail::Collision& collision,
+                                          const std::source_location& where) const {
+  using detail::to_text;
+  if (collision.earlier == tree_.entries().size()) {
+    detail::fail({collision.what, " is declared twice in the block created at ", to_text(where),
+                  "; it must be unique within ", detail::scope_of(collision, kind_)});
+  }
+  const auto& before = tree_.entry(collision.earlier);
+  const std::string there = to_text(detail::read_head(tape_.at(before.block)).where);
+  if (!collision.conflicts_with.empty()) {
+    detail::fail({collision.what, ", at ", to_text(where), ", cannot be combined with ",
+                  collision.conflicts_with, ", at ", there, "; use only one of them"});
+  }
+  detail::fail({collision.what, " is declared twice, at ", there, " and at ", to_text(where),
+                "; it must be unique within ", detail::scope_of(collision, kind_)});
+}
+
+}  // namespace v1
+}  // namespace tfpp

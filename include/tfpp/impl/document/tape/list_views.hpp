@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/document/tape/tape_encoder.hpp>
+
+#include <initializer_list>
+#include <string_view>
+
+/// Non-owning adapters that convert to `ValueView`. Each is valid for the duration of one call.
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// A value that is already stored on a tape.
+struct Stored {
+  const char* node;
+  friend void emit_value(ValueSink& sink, const Stored& value) {
+    if (!sink.stored_node(value.node)) emit_node(sink, value.node);
+  }
+};
+
+/// Flattens lists: forwards their elements to another sink and drops the brackets.
+class FlatSink final : public IgnoringSink {
+ public:
+  FlatSink(ValueSink& target, void (*check)(std::string_view)) : target_(target), check_(check) {}
+  void begin_object() override { throw Error("expected references, not an object"); }
+  void null() override { target_.null(); }
+  void boolean(bool value) override { target_.boolean(value); }
+  void number(std::string_view digits) override { target_.number(digits); }
+  void text(std::string_view value, bool is_verbatim) override {
+    if (check_ != nullptr && !is_verbatim) check_(value);
+    target_.text(value, is_verbatim);
+  }
+  void expression(ExprView value) override {
+    if (check_ != nullptr) check_(value.text);
+    target_.expression(value);
+  }
+
+ private:
+  ValueSink& target_;
+  void (*check_)(std::string_view);
+};
+
+/// A stored list followed by additional elements. Lists among the additions are flattened.
+struct ExtendedList {
+  /// The existing list node, or null.
+  const char* before;
+  std::initializer_list<ValueView> more;
+  /// If not null, validates the text of each added reference and throws to reject it.
+  void (*check)(std::string_view);
+
+  friend void emit_value(ValueSink& sink, const ExtendedList& list) {
+    sink.begin_list();
+    if (list.before != nullptr) {
+      const char* end = after_value(list.before);
+      for (const char* p = list.before + sizeof(Node); p != end; p = after_value(p)) {
+        emit_node(sink, p);
+      }
+    }
+    FlatSink flat(sink, list.check);
+    for (const ValueView& element : list.more) element.emit(flat);
+    sink.end_list();
+  }
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,437 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/document/tape/piece_encoder.hpp>
+
+#include <cstddef>
+#include <cstdint>
+#include <initializer_list>
+#include <string>
+#include <string_view>
+
+/// Encodes complete values as tape nodes, and replays stored values to a `ValueSink`.
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Emits the value stored at `at` to `sink`.
+inline void emit_node(ValueSink& sink, const char* at) {
+  const Node node = read_node(at);
+  const bool is_verbatim = (node.flags & verbatim) != 0;
+  const auto expression = [](const char* p, Node n) {
+    return ExprView{text_of(p, n), static_cast<Precedence>(n.aux), (n.flags & is_template) != 0};
+  };
+  switch (node.tag) {
+    case Tag::boolean:
+      sink.boolean((node.flags & is_true) != 0);
+      break;
+    case Tag::number:
+      sink.number(text_of(at, node));
+      break;
+    case Tag::text:
+      sink.text(text_of(at, node), is_verbatim);
+      break;
+    case Tag::expression:
+      sink.expression(expression(at, node));
+      break;
+    case Tag::list: {
+      const char* end = after_value(at);
+      sink.begin_list();
+      for (const char* p = at + sizeof node; p != end; p = after_value(p)) emit_node(sink, p);
+      sink.end_list();
+      break;
+    }
+    case Tag::object: {
+      const char* end = after_value(at);
+      sink.begin_object();
+      for (const char* key = at + sizeof node; key != end;) {
+        const Node key_node = read_node(key);
+        if (key_node.tag == Tag::expression) {
+          sink.key(expression(key, key_node));
+        } else {
+          sink.key(text_of(key, key_node), (key_node.flags & verbatim) != 0);
+        }
+        const char* value = after_value(key);
+        emit_node(sink, value);
+        key = after_value(value);
+      }
+      sink.end_object();
+      break;
+    }
+    default:
+      sink.null();
+      break;
+  }
+}
+
+/// The sentinel node of a moved-from value.
+inline constexpr char moved_from_node[sizeof(Node)] = {};
+inline void check_not_moved_from(const char* node) {
+  if (node == moved_from_node) [[unlikely]]
+    fail({"cannot use a moved-from value"});
+}
+
+/// Returns the nesting depth of the value at `at`.
+inline std::uint16_t depth_of(const char* at) noexcept {
+  const Node node = read_node(at);
+  return node.tag == Tag::list || node.tag == Tag::object ? node.aux : std::uint16_t{0};
+}
+
+/// Sets the size and depth of the list or object that extends from `header` to the end of the tape.
+inline void finish_compound(Tape& tape, std::size_t header, std::uint16_t depth) {
+  Node node = read_node(tape.at(header));
+  node.size = node_size(tape.size() - header - sizeof node);
+  node.aux = depth;
+  write_node(tape.at(header), node);
+}
+
+/// Returns whether the value at `node` can be copied byte for byte. Raw values are valid in every
+/// mode. Other values must be encoded again unless the mode is `any`. So must a key that is used as
+/// a value, because only keys may be stored as pointers.
+inline bool can_copy_node(EncodeMode mode, const char* node) noexcept {
+  const unsigned flags = read_node(node).flags;
+  return (flags & static_text) == 0 && (mode == EncodeMode::any || (flags & verbatim) != 0);
+}
+
+/// A sink that appends one value to a tape. It rejects invalid UTF-8, duplicate keys and excessive
+/// nesting, so readers of the tape need not check for them.
+class TapeEncoder final : public ValueSink {
+ public:
+  /// @param outer The number of lists and objects that enclose the value.
+  explicit TapeEncoder(Tape& tape, EncodeMode mode = EncodeMode::any,
+                       std::size_t outer = 0) noexcept
+      : tape_(tape), pieces_(tape, mode), outer_(outer) {}
+  TapeEncoder(const TapeEncoder&) = delete;
+  TapeEncoder& operator=(const TapeEncoder&) = delete;
+  ~TapeEncoder() {
+    if (frames_ != inline_frames_) delete[] frames_;
+  }
+
+  /// Appends `value`, which must emit exactly one value, and returns its nesting depth.
+  template <class View>
+  std::uint16_t encode(const View& value) {
+    const std::size_t at = tape_.size();
+    value.emit(static_cast<ValueSink&>(*this));
+    if (open_ != 0 || !has_value_) fail_emission();
+    return depth_of(tape_.at(at));
+  }
+
+  void null() override {
+    begin_value();
+    pieces_.null();
+  }
+  void boolean(bool value) override {
+    begin_value();
+    pieces_.boolean(value);
+  }
+  void number(std::string_view digits) override {
+    begin_value();
+    pieces_.number(digits);
+  }
+  void text(std::string_view value, bool is_verbatim) override {
+    begin_value();
+    pieces_.text(value, is_verbatim);
+  }
+  void expression(ExprView value) override {
+    begin_value();
+    pieces_.expression(value);
+  }
+
+  void begin_list() override { open(Tag::list); }
+  void end_list() override { close(Tag::list); }
+  void begin_object() override { open(Tag::object); }
+  using ValueSink::key;
+  void key(std::string_view name, bool is_verbatim) override {
+    begin_key();
+    const std::size_t at = tape_.size();
+    pieces_.text(name, is_verbatim);
+    top().keys.add(tape_, at, text::hash(name));
+  }
+  void key(const text::KeyText& name) override {
+    begin_key();
+    const std::size_t at = tape_.size();
+    top().keys.add(tape_, at, pieces_.key(name));
+  }
+  void key(ExprView name) override {
+    begin_key();
+    const std::size_t at = tape_.size();
+    top().keys.add(tape_, at, pieces_.key(name));
+  }
+  void end_object() override {
+    if (open_ != 0) top().keys.finish(tape_);
+    close(Tag::object);
+  }
+
+  bool stored_node(const char* node) override {
+    if (!can_copy_node(pieces_.mode(), node)) return false;
+    begin_value();
+    note_depth(depth_of(node));
+    tape_.append(node, static_cast<std::size_t>(after_value(node) - node));
+    return true;
+  }
+
+ private:
+  struct Frame {
+    std::size_t header;
+    KeyCheck keys;
+    std::uint16_t depth;  // of the deepest element so far
+    Tag tag;
+    bool expects_value;  // a key was emitted, but not its value
+  };
+
+  [[noreturn]] static void fail_emission() {
+    throw Error(
+        "emit_value must emit exactly one value; close every list and object, and emit a value "
+        "after each key");
+  }
+
+  void begin_value() {
+    if (open_ == 0) {
+      if (has_value_) [[unlikely]]
+        fail_emission();
+      has_value_ = true;
+    } else if (Frame& frame = top(); frame.tag == Tag::object) {
+      if (!frame.expects_value) [[unlikely]]
+        fail_emission();
+      frame.expects_value = false;
+    }
+  }
+
+  void begin_key() {
+    if (open_ == 0 || top().tag != Tag::object || top().expects_value) [[unlikely]]
+      fail_emission();
+    top().expects_value = true;
+  }
+
+  /// Values nested deeper than this allocate their frames on the heap.
+  static constexpr std::size_t inline_depth = 8;
+
+  void move_frames_to_heap() {
+    auto* const frames = new Frame[max_depth];
+    for (std::size_t i = 0; i < inline_depth; ++i) frames[i] = inline_frames_[i];
+    frames_ = frames;
+  }
+
+  Frame& top() noexcept { return frames_[open_ - 1]; }
+
+  void open(Tag tag) {
+    begin_value();
+    if (outer_ + open_ == max_depth) fail_depth();
+    if (open_ == inline_depth && frames_ == inline_frames_) move_frames_to_heap();
+    const std::size_t header = tape_.size();
+    frames_[open_++] = Frame{header, KeyCheck(header + sizeof(Node)), 0, tag, false};
+    tape_.append(Node{tag, pieces_.raw_flag(), 0, 0});
+  }
+
+  void close(Tag tag) {
+    if (open_ == 0 || top().tag != tag || top().expects_value) [[unlikely]]
+      fail_emission();
+    const auto depth = static_cast<std::uint16_t>(top().depth + 1);
+    finish_compound(tape_, top().header, depth);
+    --open_;
+    note_depth(depth);
+  }
+
+  void note_depth(std::uint16_t depth) {
+    if (outer_ + open_ + depth > max_depth) fail_depth();
+    if (open_ > 0 && top().depth < depth) top().depth = depth;
+  }
+
+  Tape& tape_;
+  PieceEncoder pieces_;
+  std::size_t outer_;
+  std::size_t open_ = 0;
+  bool has_value_ = false;
+  Frame inline_frames_[inline_depth];
+  Frame* frames_ = inline_frames_;
+};
+
+/// A list given as a braced initializer.
+struct Elements {
+  std::initializer_list<ValueView> elements;
+  friend void emit_value(ValueSink& sink, const Elements& list) {
+    sink.begin_list();
+    for (const ValueView& element : list.elements) element.emit(sink);
+    sink.end_list();
+  }
+};
+
+template <bool Expressions>
+std::uint16_t append_value(Tape& tape, EncodeMode mode, const BasicView<Expressions>& value,
+                           std::size_t outer = 0);
+
+/// Returns whether an earlier member, from `first` on, has the same key hash as `member`. `seen` is
+/// a filter of their hashes, which usually makes the search unnecessary.
+template <bool Expressions>
+inline bool may_repeat_key(const BasicMember<Expressions>* first,
+                           const BasicMember<Expressions>& member, std::uint64_t& seen) noexcept {
+  const std::uint32_t hash = member.key.text().hash();
+  if ((seen >> (hash & 63U) & 1U) != 0) [[unlikely]] {
+    for (; first != &member; ++first)
+      if (first->key.text().hash() == hash) return true;
+  }
+  seen |= std::uint64_t{1} << (hash & 63U);
+  return false;
+}
+
+/// The fast path for a list of simple values. Writes it and returns its end, or returns null.
+/// @param limit The last position at which there is room for a simple value.
+template <bool Expressions>
+inline char* put_simple_list(char* const header, const char* limit,
+                             std::initializer_list<BasicView<Expressions>> elements) noexcept {
+  char* out = header + sizeof(Node);
+  for (const BasicView<Expressions>& element : elements) {
+    if (out > limit) return nullptr;
+    out = put_simple_value(out, element);
+    if (out == nullptr) return nullptr;
+  }
+  const auto size = static_cast<std::uint32_t>(out - header);
+  write_node(header, Node{Tag::list, 0, 1, size - std::uint32_t{sizeof(Node)}});
+  return out;
+}
+
+/// Like `put_simple_value`, for a stored list or object that is small and not nested.
+inline char* put_simple_stored(char* out, const ValueView& value) noexcept {
+  const char* const from = value.as_stored();
+  if (from == nullptr || depth_of(from) != 1) return nullptr;
+  const std::size_t size = sizeof(Node) + read_node(from).size;
+  if (size > longest_simple_value) return nullptr;
+  text::copy_text(out, from, size);
+  return out + size;
+}
+
+/// Like `put_simple_list`, for an object whose keys are distinct string literals.
+template <bool Expressions>
+inline char* put_simple_object(char* const header, const char* limit,
+                               std::initializer_list<BasicMember<Expressions>> members) noexcept {
+  char* out = header + sizeof(Node);
+  std::uint64_t seen = 0;
+  for (const BasicMember<Expressions>& member : members) {
+    const text::KeyText& key = member.key.text();
+    if (out > limit || !key.is_identifier() || may_repeat_key(members.begin(), member, seen))
+      return nullptr;
+    const auto size = static_cast<std::uint32_t>(key.view().size());
+    write_static_node(out, Node{Tag::text, static_text | ascii_name, 0, size}, key.view().data());
+    out = put_simple_value(out + static_node_size, member.value);
+    if (out == nullptr) return nullptr;
+  }
+  const auto size = static_cast<std::uint32_t>(out - header);
+  write_node(header, Node{Tag::object, 0, 1, size - std::uint32_t{sizeof(Node)}});
+  return out;
+}
+
+template <bool Expressions>
+[[gnu::noinline]] std::uint16_t append_any_list(
+    Tape& tape, EncodeMode mode, std::initializer_list<BasicView<Expressions>> elements,
+    std::size_t outer) {
+  if (outer == max_depth) fail_depth();
+  const std::size_t header = tape.size();
+  tape.append(Node{Tag::list, PieceEncoder(tape, mode).raw_flag(), 0, 0});
+  std::uint16_t depth = 0;
+  for (const BasicView<Expressions>& element : elements) {
+    const std::uint16_t own = append_value(tape, mode, element, outer + 1);
+    if (depth < own) depth = own;
+  }
+  finish_compound(tape, header, ++depth);
+  return depth;
+}
+
+template <bool Expressions>
+[[gnu::noinline]] std::uint16_t append_any_object(
+    Tape& tape, EncodeMode mode, std::initializer_list<BasicMember<Expressions>> members,
+    std::size_t outer) {
+  if (outer == max_depth) fail_depth();
+  const std::size_t header = tape.size();
+  PieceEncoder pieces(tape, mode);
+  tape.append(Node{Tag::object, pieces.raw_flag(), 0, 0});
+  KeyCheck keys(tape.size());
+  std::uint16_t depth = 0;
+  for (const BasicMember<Expressions>& member : members) {
+    if (member.value.is_absent()) continue;
+    const std::size_t key = tape.size();
+    keys.add(tape, key, member.key.emit(pieces));
+    const std::uint16_t own = append_value(tape, mode, member.value, outer + 1);
+    if (depth < own) depth = own;
+  }
+  keys.finish(tape);
+  finish_compound(tape, header, ++depth);
+  return depth;
+}
+
+/// Calls `put(out, limit)` for the free space of `tape`, and commits its output unless it returns
+/// null. Returns whether it did.
+template <class Put>
+inline bool append_simple(Tape& tape, const Put& put) noexcept {
+  if (!tape.has_room(simple_value_room)) return false;
+  const char* const end = put(tape.at(tape.size()), tape.last_position_for(simple_value_room));
+  if (end != nullptr) tape.advance_to(end);
+  return end != nullptr;
+}
+
+/// Appends a braced list and returns its nesting depth.
+template <bool Expressions>
+[[gnu::noinline]] std::uint16_t append_list(Tape& tape, EncodeMode mode,
+                                            std::initializer_list<BasicView<Expressions>> elements,
+                                            std::size_t outer = 0) {
+  const auto put = [&](char* out, const char* limit) {
+    return put_simple_list(out, limit, elements);
+  };
+  if (mode == EncodeMode::any && outer != max_depth && append_simple(tape, put)) return 1;
+  return append_any_list(tape, mode, elements, outer);
+}
+
+/// Appends a braced object, skipping absent members, and returns its nesting depth.
+template <bool Expressions>
+[[gnu::noinline]] std::uint16_t append_object(
+    Tape& tape, EncodeMode mode, std::initializer_list<BasicMember<Expressions>> members,
+    std::size_t outer = 0) {
+  const auto put = [&](char* out, const char* limit) {
+    return put_simple_object(out, limit, members);
+  };
+  if (mode == EncodeMode::any && outer != max_depth && append_simple(tape, put)) return 1;
+  return append_any_object(tape, mode, members, outer);
+}
+
+/// Appends a copy of the value at `node` and returns its nesting depth.
+[[gnu::noinline]] inline std::uint16_t append_stored(Tape& tape, const char* node,
+                                                     std::size_t outer) {
+  check_not_moved_from(node);
+  const std::uint16_t depth = depth_of(node);
+  if (outer + depth > max_depth) fail_depth();
+  tape.append(node, static_cast<std::size_t>(after_value(node) - node));
+  return depth;
+}
+
+template <bool Expressions>
+[[gnu::noinline]] std::uint16_t append_emitted(Tape& tape, EncodeMode mode,
+                                               const BasicView<Expressions>& value,
+                                               std::size_t outer) {
+  return TapeEncoder(tape, mode, outer).encode(value);
+}
+
+template <bool Expressions>
+[[gnu::noinline]] std::uint16_t append_single(Tape& tape, EncodeMode mode,
+                                              const BasicView<Expressions>& value,
+                                              std::size_t outer) {
+  if (PieceEncoder pieces(tape, mode); value.emit_single(pieces)) return 0;
+  return append_emitted(tape, mode, value, outer);
+}
+
+/// Appends a value that is enclosed by `outer` lists and objects. Returns the nesting depth of the
+/// value itself.
+template <bool Expressions>
+std::uint16_t append_value(Tape& tape, EncodeMode mode, const BasicView<Expressions>& value,
+                           std::size_t outer) {
+  if (const auto* members = value.as_members()) return append_object(tape, mode, *members, outer);
+  if (const char* node = value.as_stored(); node != nullptr && can_copy_node(mode, node))
+    return append_stored(tape, node, outer);
+  if constexpr (Expressions) {
+    if (const auto* list = value.template as_emitter<Elements>())
+      return append_list(tape, mode, list->elements, outer);
+  }
+  return append_single(tape, mode, value, outer);
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

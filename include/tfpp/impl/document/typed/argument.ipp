@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/document/tape/list_views.hpp>
+#include <tfpp/impl/document/typed/placement.hpp>
+#include <tfpp/typed/argument.hpp>
+
+#include <optional>
+#include <string_view>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Emits the elements of the list node `before`, which may be null, followed by `last`.
+struct AppendedList {
+  const char* before;
+  const Value& last;
+
+  friend void emit_value(ValueSink& sink, const AppendedList& list) {
+    sink.begin_list();
+    if (list.before != nullptr) {
+      for (const char* p = list.before + sizeof(Node); p != after_value(list.before);
+           p = after_value(p))
+        sink.value(Stored{p});
+    }
+    sink.value(list.last);
+    sink.end_list();
+  }
+};
+
+TFPP_INLINE void PendingArgument::store_in(BodyStore& block) const {
+  change_provider_body(block, name_, where_, [this](BodyStore& body) {
+    body.set(name_, result(body.find_value(name_)), where_);
+  });
+}
+
+TFPP_INLINE void PendingArgument::set_key(std::string_view key) {
+  key_ = key;
+  effect_ = Effect::set_entry;
+}
+
+TFPP_INLINE void PendingArgument::take(const ValueView& value, Effect effect) {
+  effect_ = effect;
+  try {
+    if (!value.is_absent()) value_.emplace(value);
+  } catch (const Error& error) {
+    reject(error.what());
+  }
+}
+
+TFPP_INLINE std::optional<Value> PendingArgument::result(const char* before) const {
+  if (effect_ == Effect::replace) return value_;
+  const Tag tag = before == nullptr ? Tag::null : read_node(before).tag;
+  const bool is_unset = tag == Tag::null;
+  if (!is_unset && tag != (effect_ == Effect::append ? Tag::list : Tag::object))
+    reject(
+        "cannot add an element, because the argument is not a literal collection; set the whole "
+        "value instead");
+  if (effect_ == Effect::set_entry)
+    return Value((is_unset ? Object() : Object(Stored{before})).set(key_, value_));
+  return Value(AppendedList{is_unset ? nullptr : before, *value_});
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/access.hpp>
+#include <tfpp/impl/base/glob.hpp>
+#include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/document/model/placement.hpp>
+#include <tfpp/impl/document/view/block_finder.hpp>
+
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Returns the blocks for which `matches(block)` is true.
+template <class Matches>
+std::vector<BlockView> blocks_where(const Document& document, const Matches& matches) {
+  std::vector<BlockView> out;
+  for (const BlockTree::Entry& entry : document.tree().entries()) {
+    const char* block = document.tape().at(entry.block);
+    if (matches(block)) out.emplace_back(block);
+  }
+  return out;
+}
+
+TFPP_INLINE std::vector<BlockView> blocks_of(const Document& document,
+                                             const grammar::BlockType& row, std::string_view first,
+                                             std::string_view second) {
+  return blocks_where(document, [&](const char* block) {
+    if (read_head(block).row != &row) return false;
+    const char* label = after_value(type_of_block(block));
+    return matches_glob(first, text_of(label)) &&
+           (second == "*" || matches_glob(second, text_of(after_value(label))));
+  });
+}
+
+TFPP_INLINE std::vector<BlockView> all_blocks_of(const Document& document) {
+  return blocks_where(document, [](const char*) { return true; });
+}
+
+TFPP_INLINE std::vector<BlockView> blocks_of_type(const Document& document, std::string_view type) {
+  return blocks_where(document, [&](const char* block) { return is_block_of(block, type); });
+}
+
+TFPP_INLINE std::vector<BlockView> provider_blocks_of(const Document& document,
+                                                      std::string_view name) {
+  return blocks_where(document, [&](const char* block) {
+    const grammar::BlockType& row = *read_head(block).row;
+    return row.name == grammar::provider_block.name &&
+           matches_glob(name, text_of(after_value(type_of_block(block))));
+  });
+}
+
+TFPP_INLINE std::vector<ArgumentView> local_values_of(const Document& document) {
+  std::vector<ArgumentView> out;
+  for (const BlockView& block : blocks_of_type(document, grammar::locals_block.name))
+    for (const ArgumentView& local : block.arguments()) out.push_back(local);
+  return out;
+}
+
+TFPP_INLINE ValueReader local_value_of(const Document& document, std::string_view name) {
+  const BlockFinder finder(document);
+  return finder.view(finder.find_local(name)).get(name);
+}
+
+TFPP_INLINE BlockView find_by_address(const Document& document, std::string_view address) {
+  const BlockFinder finder(document);
+  return finder.view(finder.find(BlockAddress::parse(address)));
+}
+
+TFPP_INLINE BlockView block_at_address(const Document& document, std::string_view address) {
+  const BlockView block = find_by_address(document, address);
+  if (!block) BlockFinder(document).fail_missing(address);
+  return block;
+}
+
+TFPP_INLINE std::vector<BlockReference> all_references_of(const Document& document) {
+  std::vector<BlockReference> out;
+  for (const BlockView& block : all_blocks_of(document)) append_references(out, block);
+  return out;
+}
+
+TFPP_INLINE std::vector<BlockReference> references_to_address(const Document& document,
+                                                              std::string_view address) {
+  std::vector<BlockReference> out;
+  for (BlockReference& reference : all_references_of(document))
+    if (reference.to == address) out.push_back(std::move(reference));
+  return out;
+}
+
+TFPP_INLINE BlockView find_by_labels(const Document& document, std::string_view block_type,
+                                     std::string_view type, std::string_view name) {
+  const BlockFinder finder(document);
+  return finder.view(finder.find(block_type, {type, name}));
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/expr/references.hpp>
+#include <tfpp/grammar.hpp>
+#include <tfpp/impl/document/tape/tape.hpp>
+
+#include <cstdint>
+#include <span>
+#include <string_view>
+#include <vector>
+
+/// Decides how Terraform interprets a stored string or expression at its position.
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+enum class TextRole : std::uint8_t {
+  /// A literal string or a keyword.
+  data,
+  /// An expression in native syntax.
+  native,
+  /// The source of a template.
+  template_text,
+  /// The name of a provider configuration: `aws.west`.
+  provider,
+};
+
+/// Returns whether the latest Terraform evaluates a string with this reading as a template.
+constexpr bool is_live(grammar::Reading reading) noexcept {
+  return grammar::reading_for(reading, {}) == grammar::Reading::expression;
+}
+
+/// Returns whether a string with this reading is native syntax, written without `${ }`.
+constexpr bool is_native(grammar::Reading reading) noexcept {
+  using grammar::Reading;
+  return reading == Reading::traversal || reading == Reading::traversal_list ||
+         reading == Reading::native_expression || reading == Reading::native_expression_list;
+}
+
+/// Returns the role of a string or expression node within an argument with this reading.
+TextRole role_of(Node node, grammar::Reading reading, bool is_key) noexcept;
+
+/// Returns false if a value consists only of literals. Parses nothing.
+bool may_refer_to_anything(const char* value) noexcept;
+
+/// Returns the references in `text`. Text that does not parse has no references.
+std::vector<Reference> references_in(std::string_view text, TextRole role,
+                                     std::span<const std::string_view> local_names);
+
+/// The local name and alias in a `provider` meta-argument.
+struct ProviderName {
+  std::string_view name;
+  /// Empty for the default configuration.
+  std::string_view alias;
+};
+
+/// Splits `NAME.ALIAS`, ignoring whitespace and any instance key. The result refers to `text`.
+ProviderName provider_name(std::string_view text) noexcept;
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/document/view/text_role.ipp>
+#endif

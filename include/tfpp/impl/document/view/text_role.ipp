@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/document/view/text_role.hpp>
+
+#include <cstddef>
+#include <span>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+constexpr bool is_provider(grammar::Reading reading) noexcept {
+  return reading == grammar::Reading::provider_reference ||
+         reading == grammar::Reading::provider_references;
+}
+
+TFPP_INLINE TextRole role_of(Node node, grammar::Reading reading, bool is_key) noexcept {
+  if (is_provider(reading)) return is_key ? TextRole::data : TextRole::provider;
+  if (is_native(reading)) return is_key ? TextRole::data : TextRole::native;
+  if (node.tag == Tag::expression)
+    return (node.flags & is_template) != 0 ? TextRole::template_text : TextRole::native;
+  // A literal source or version never contains template markers, so markers indicate a template.
+  const bool is_requirement = reading == grammar::Reading::provider_requirement;
+  if (is_requirement && !is_key && (node.flags & text::template_escape) != 0)
+    return TextRole::template_text;
+  const bool is_raw = (node.flags & verbatim) != 0;
+  return is_raw && is_live(reading) ? TextRole::template_text : TextRole::data;
+}
+
+TFPP_INLINE bool may_refer_to_anything(const char* value) noexcept {
+  for (const char* end = after_value(value); value != end;) {
+    const Node node = read_node(value);
+    if (node.tag == Tag::expression || (node.flags & verbatim) != 0) return true;
+    value = node.tag == Tag::list || node.tag == Tag::object ? value + sizeof node
+                                                             : after_value(value, node);
+  }
+  return false;
+}
+
+TFPP_INLINE std::vector<Reference> references_in(std::string_view text, TextRole role,
+                                                 std::span<const std::string_view> local_names) {
+  if (role == TextRole::data) return {};
+  // A provider name is not a reference, but its instance key may contain references.
+  if (role == TextRole::provider && text.find('[') == std::string_view::npos) return {};
+  const ParsedSyntax parsed =
+      role == TextRole::template_text ? parse_template(text) : parse_expression(text);
+  if (!parsed.ok()) return {};
+  std::vector<Reference> found = references_of(parsed.tree(), local_names);
+  if (role == TextRole::provider) {
+    std::vector<Reference> inner;
+    for (Reference& reference : found)
+      if (reference.begin != 0) inner.push_back(std::move(reference));
+    return inner;
+  }
+  return found;
+}
+
+TFPP_INLINE ProviderName provider_name(std::string_view text) noexcept {
+  const auto trimmed = [](std::string_view word) {
+    constexpr std::string_view spaces = " \t\r\n";
+    word = word.substr(0, word.find_last_not_of(spaces) + 1);
+    return word.empty() ? word : word.substr(word.find_first_not_of(spaces));
+  };
+  text = text.substr(0, text.find('['));
+  const std::size_t dot = text.find('.');
+  if (dot == std::string_view::npos) return {trimmed(text), {}};
+  return {trimmed(text.substr(0, dot)), trimmed(text.substr(dot + 1))};
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/base/text/identifier.hpp>
+#include <tfpp/impl/base/text/key_text.hpp>
+#include <tfpp/impl/document/model/block_node.hpp>
+#include <tfpp/impl/document/model/placement.hpp>
+#include <tfpp/impl/document/view/value_path.hpp>
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+TFPP_INLINE std::size_t BlockNumbers::next(const char* block) {
+  const char* word = type_of_block(block);
+  std::uint32_t hash = text::hash(text_of(word));
+  for (int labels = read_node(block).aux; labels > 0; --labels) {
+    word = after_value(word);
+    hash = 31 * hash + text::hash(text_of(word));
+  }
+  const std::uint32_t known = index_.find_or_insert(
+      hash, node_size(counts_.size()),
+      [&](std::uint32_t other) { return same_labels(counts_[other].first, block); });
+  if (known != OffsetIndex::none) return counts_[known].second++;
+  counts_.emplace_back(block, 1U);
+  return 0;
+}
+
+TFPP_INLINE void ValuePath::append_block(const grammar::BlockType& parent, const char* block,
+                                         BlockNumbers& numbers) {
+  append_name(text_of(type_of_block(block)));
+  const char* label = type_of_block(block);
+  for (int labels = read_node(block).aux; labels > 0; --labels) {
+    label = after_value(label);
+    append_key(text_of(label));
+  }
+  const grammar::NestedBlock* place =
+      grammar::find_nested_block(parent, text_of(type_of_block(block)));
+  if (place == nullptr || !is_single(*place)) append_index(numbers.next(block));
+}
+
+TFPP_INLINE void ValuePath::append_name(std::string_view name) {
+  if (!text::is_identifier(name)) return append_key(name);
+  if (!text_.empty()) text_ += '.';
+  text_ += name;
+}
+
+TFPP_INLINE void ValuePath::append_index(std::size_t index) {
+  text_.append("[").append(std::to_string(index)) += ']';
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

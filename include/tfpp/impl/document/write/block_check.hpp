@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/document/model/argument_index.hpp>
+#include <tfpp/impl/document/model/placement.hpp>
+#include <tfpp/impl/document/write/variable_default.hpp>
+
+#include <initializer_list>
+#include <string>
+#include <string_view>
+
+/// The errors that only a finished block or a target reveals. Both writers report them.
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// @param block the block that contains the argument, or null in a file of values
+[[noreturn]] inline void fail_to_write(const char* block, std::string_view argument,
+                                       std::initializer_list<std::string_view> why) {
+  if (block == nullptr) fail({argument, ": ", joined(why)});
+  const bool is_built = read_head(block).where.line() != 0;
+  fail({is_built ? describe_with_place(block) : describe_block(block), ", ", argument, ": ",
+        joined(why)});
+}
+
+/// Ends the message of `fail_without_target`. The `tfpp` command puts its own option there.
+inline constexpr std::string_view target_remedy = "set WriteOptions::target";
+
+[[noreturn]] inline void fail_without_target(const char* block, std::string_view argument,
+                                             std::string_view text) {
+  fail_to_write(block, argument,
+                {"the meaning of `", text,
+                 "` depends on product and version, because only some versions read a template "
+                 "here; use a plain string without ${ and %{, or ",
+                 target_remedy});
+}
+
+[[noreturn]] inline void fail_for_target(const char* block, std::string_view argument,
+                                         std::string_view text) {
+  fail_to_write(
+      block, argument,
+      {"an expression is not allowed here: the target reads this position literally. Found: ",
+       text});
+}
+
+inline bool has_connection(const char* block) noexcept {
+  const char* end = after_item(block);
+  for (const char* item = block + read_head(block).items; item != end; item = after_item(item)) {
+    if (is_block_of(item, grammar::connection_block.name)) return true;
+  }
+  return false;
+}
+
+/// Throws if a required argument or nested block is missing. Loaded blocks are skipped, because
+/// `load` has already reported their errors.
+/// @param outer The parent of `block`, or null.
+/// @param around The parent of `outer`, or null.
+inline void check_complete(const char* block, const BlockHead& head, const char* outer,
+                           const char* around) {
+  if (head.where.line() == 0) return;
+  // Terraform merges a provisioner's connection block into that of its resource.
+  if (head.row == &grammar::connection_block && around != nullptr &&
+      text_of(type_of_block(outer)) == grammar::provisioner_block.name && has_connection(around))
+    return;
+  const auto fail_missing = [&](std::string_view what, std::string_view name,
+                                std::string_view others) {
+    std::string names = joined({"\"", name, "\""});
+    while (!others.empty()) names += joined({" or \"", grammar::take_word(others), "\""});
+    fail({describe_with_place(block), outer != nullptr ? " in " : "",
+          outer != nullptr ? describe_block(outer) : "", ": missing required ", what, " ", names,
+          "; add it, or set WriteOptions::override_file if this is an override file"});
+  };
+  for_each_missing(
+      *head.row, block + head.items, after_item(block),
+      [&](const grammar::Argument& argument) {
+        fail_missing("argument", argument.name, argument.excludes);
+      },
+      [&](const grammar::NestedBlock& nested) {
+        fail_missing("nested block", nested.type->name, {});
+      });
+}
+
+/// Throws if the default of a variable cannot be converted to the variable's type.
+inline void check_default(const char* block, const BlockHead& head) {
+  if (head.where.line() == 0) return;
+  const char* const items = block + head.items;
+  const char* const end = after_item(block);
+  const char* type = find_argument(items, end, text::KeyText::from_text("type"));
+  const char* value = find_argument(items, end, text::KeyText::from_text("default"));
+  if (type == end || value == end) return;
+  const std::string_view type_text = text_of(value_of_argument(type));
+  const std::string_view expected = expected_instead(type_text, value_of_argument(value));
+  if (expected.empty()) return;
+  fail({describe_with_place(block), ", default: expected ", expected, ", because the type is ",
+        type_text});
+}
+
+/// Throws if Terraform would reject a built block as incomplete or inconsistent.
+inline void check_finished(const char* block, const BlockHead& head, const char* outer,
+                           const char* around) {
+  if (head.row->has_required_items) [[unlikely]]
+    check_complete(block, head, outer, around);
+  if (head.row == &grammar::variable_block) [[unlikely]]
+    check_default(block, head);
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,348 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/document/write/block_check.hpp>
+#include <tfpp/impl/document/write/block_likeness.hpp>
+#include <tfpp/impl/document/write/hcl_value_writer.hpp>
+
+#include <cstddef>
+#include <string>
+#include <string_view>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+TFPP_INLINE std::string_view HclValueWriter::take() {
+  const std::string_view text = out_.view();
+  out_.truncate(0);
+  if (!exchange_value(needs_spacing_, false)) return text;
+  scratch_.clear();
+  spacing_.format(text, scratch_);
+  return scratch_;
+}
+
+TFPP_INLINE void HclValueWriter::enter(const char* block, std::size_t margin) noexcept {
+  block_ = block;
+  margin_ = margin;
+}
+
+TFPP_INLINE void HclValueWriter::write_member(const char* key, grammar::Reading reading, Room room,
+                                              std::size_t width, bool may_be_first) {
+  const std::size_t start = out_.view().size();
+  const Node node = read_node(key);
+  const std::string_view name = text_of(key, node);
+  if (is_bare(key)) {
+    put(name);
+  } else {
+    write_other_key(key, reading, may_be_first);
+  }
+  put_equals(width, out_.view().size() - start);
+  write_value(after_value(key, node), member_reading(reading, name), room);
+}
+
+TFPP_INLINE void HclValueWriter::write_comment_line(const CommentLines::Line& line) {
+  if (line.value != nullptr) {
+    out_.append(value_comment_marker);
+    return write_value(line.value, grammar::Reading::literal_data, Room::one_line);
+  }
+  out_.append(line.text.empty() || line.text[0] == '#' ? "#" : "# ");
+  // A final carriage return would become part of the line ending.
+  out_.append(line.text.substr(0, line.text.find_last_not_of('\r') + 1));
+}
+
+TFPP_INLINE void HclValueWriter::put_equals(std::size_t width, std::size_t used) {
+  out_.advance(put_spaces(out_.reserve(width + 33), width > used ? width - used + 1 : 1));
+  put("= ");
+}
+
+TFPP_INLINE void HclValueWriter::write_quoted(std::string_view text, unsigned needs) {
+  if ((needs & (text::json_escape | text::template_escape)) != 0) {
+    // Reserving for the worst case would waste too much memory on a long string.
+    if (text.size() > 4096) return text::append_quoted(out_, text);
+    ReservedText reserved{out_.reserve(text::json_growth * text.size() + 2)};
+    text::append_quoted(reserved, text);
+    return out_.advance(reserved.end);
+  }
+  char* out = out_.reserve(text.size() + 2);
+  out[0] = out[text.size() + 1] = '"';
+  text::copy_text(out + 1, text.data(), text.size());
+  out_.advance(out + text.size() + 2);
+}
+
+TFPP_INLINE void HclValueWriter::write_comment(const char* comment) {
+  CommentLines lines;
+  lines.add_item(comment);
+  for (const CommentLines::Line& line : lines.lines()) {
+    if (&line != lines.lines().begin()) new_line();
+    write_comment_line(line);
+  }
+}
+
+TFPP_INLINE void HclValueWriter::write_trailing_comment(const char* comment, bool is_first) {
+  needs_spacing_ = true;
+  if (!is_first) new_line();
+  out_.append(' ');
+  write_comment(comment);
+}
+
+TFPP_INLINE void HclValueWriter::write_commented_value(const char* value, grammar::Reading reading,
+                                                       const char* comments, const char* end) {
+  comments_ = {comments, end, 0};
+  needs_spacing_ = needs_spacing_ || comments != end;
+  write_value(value, reading, comments == end ? Room::rest_of_line : Room::lines);
+  for (const char* first = comments_.next; comments_.next != end;
+       comments_.next = after_item(comments_.next))
+    write_trailing_comment(comments_.next, comments_.next == first);
+}
+
+TFPP_INLINE bool HclValueWriter::is_tall(const char* value) noexcept {
+  const Node node = read_node(value);
+  if (node.tag == Tag::object) return node.size != 0;
+  return node.tag == Tag::list && (node.aux > 1 || node.size > 96);
+}
+
+TFPP_INLINE bool HclValueWriter::has_comment_within(std::size_t count) const noexcept {
+  return comments_.next != comments_.end &&
+         attachment_of(comments_.next) != Attachment::previous_argument &&
+         read_node(comments_.next).aux < comments_.position + count;
+}
+
+TFPP_INLINE void HclValueWriter::write_inner_comments(bool has_room) {
+  for (bool is_first = true; has_room && has_comment_within(1); is_first = false) {
+    const char* comment = exchange_value(comments_.next, after_item(comments_.next));
+    write_trailing_comment(comment,
+                           is_first && attachment_of(comment) == Attachment::after_element);
+  }
+  ++comments_.position;
+}
+
+TFPP_INLINE void HclValueWriter::open(char bracket, bool tall) {
+  out_.append(bracket);
+  if (tall) margin_ += 2;
+  if (++depth_ > deepest)
+    fail_to_write(
+        block_, argument_,
+        {"lists and objects are nested more than 200 deep, which tfpp supports only in JSON"});
+}
+
+[[gnu::noinline]] TFPP_INLINE void HclValueWriter::write_list(const char* list,
+                                                              grammar::Reading reading, Room room) {
+  const char* first = list + sizeof(Node);
+  const char* end = after_value(list);
+  std::size_t count = 1;
+  for (const char* p = first; p != end && comments_.next != comments_.end; p = after_value(p))
+    ++count;
+  const bool tall = room != Room::one_line && (is_tall(list) || has_comment_within(count));
+  open('[', tall);
+  for (const char* p = first; p != end; p = after_value(p)) {
+    pass_element(tall);
+    if (tall) new_line();
+    if (!tall && p != first) put(", ");
+    const std::size_t start = out_.view().size();
+    write_value(p, reading, tall ? Room::lines : Room::one_line);
+    // `[for` would start a for expression.
+    if (p == first && starts_with_for(out_.view().substr(start))) enclose_from(start, reading);
+    if (tall) out_.append(',');
+  }
+  close(']', tall);
+}
+
+[[gnu::noinline]] TFPP_INLINE void HclValueWriter::write_object(const char* object,
+                                                                grammar::Reading reading,
+                                                                Room room) {
+  const bool tall = room != Room::one_line && (is_tall(object) || has_comment_within(1));
+  const std::size_t first = push_keys(object);
+  const std::size_t last = keys_.size();
+  open('{', tall);
+  std::size_t width = 0;
+  for (std::size_t i = first, aligned = first; i != last; ++i) {
+    pass_element(tall);
+    if (!tall) {
+      out_.append(i == first ? " " : ", ");
+      write_member(keys_[i], reading, Room::one_line, 0, i == first);
+      continue;
+    }
+    if (i >= aligned) {
+      for (width = 0, aligned = i; aligned != last && !is_tall(after_value(keys_[aligned]));
+           ++aligned)
+        if (const std::size_t own = read_node(keys_[aligned]).size; width < own) width = own;
+    }
+    if (comments_.next == comments_.end && is_bare(keys_[i])) [[likely]] {
+      write_line(text_of(keys_[i]), width, after_value(keys_[i]),
+                 member_reading(reading, text_of(keys_[i])));
+      continue;
+    }
+    new_line();
+    write_member(keys_[i], reading, has_comment_within(1) ? Room::lines : Room::rest_of_line, width,
+                 i == first);
+  }
+  keys_.truncate(first);
+  if (!tall && first != last) out_.append(' ');
+  close('}', tall);
+}
+
+TFPP_INLINE std::size_t HclValueWriter::push_keys(const char* object) {
+  const std::size_t first = keys_.size();
+  PlainArray<const char*> sorted;
+  const bool sorts = options_.order == Order::sorted && comments_.next == comments_.end;
+  const char* end = after_value(object);
+  for (const char* key = object + sizeof(Node); key != end; key = after_value(after_value(key)))
+    (sorts ? sorted : keys_).push_back(key);
+  if (sorts) sort_by_text(sorted);
+  keys_.append(sorted.data(), sorted.size());
+  return first;
+}
+
+TFPP_INLINE void HclValueWriter::write_other_key(const char* key, grammar::Reading reading,
+                                                 bool may_be_first) {
+  needs_spacing_ = true;
+  const std::size_t start = out_.view().size();
+  if (const std::string_view name = marked_name(key); text::is_bare_key(name)) return put(name);
+  write_value(key, reading, Room::one_line);
+  if (reading != grammar::Reading::provider_references) {
+    if (out_.view()[start] != '"') parenthesize_from(start);
+  } else if (may_be_first && starts_with_for(out_.view().substr(start))) {
+    // `{ for` would start a for expression, and a provider cannot be in parentheses.
+    quote_from(start);
+  }
+}
+
+TFPP_INLINE void HclValueWriter::enclose_from(std::size_t start, grammar::Reading reading) {
+  if (reading != grammar::Reading::traversal) return parenthesize_from(start);
+  // Terraform accepts neither around an element of `configuration_aliases`.
+  if (block_ != nullptr && read_head(block_).row->rest == grammar::Reading::provider_requirement)
+    fail_to_write(block_, argument_,
+                  {"configuration_aliases cannot be written in native syntax for a provider "
+                   "named `for`; give the provider another local name, or write JSON"});
+  quote_from(start);
+}
+
+TFPP_INLINE void HclValueWriter::quote_from(std::size_t start) {
+  const std::string reference(out_.view().substr(start));
+  out_.truncate(start);
+  text::append_quoted(out_, reference);
+}
+
+TFPP_INLINE void HclValueWriter::parenthesize_from(std::size_t start) {
+  const std::string text = joined({"(", out_.view().substr(start), ")"});
+  out_.truncate(start);
+  out_.append(text);
+}
+
+[[gnu::noinline]] TFPP_INLINE void HclValueWriter::write_string(std::string_view text, Node node,
+                                                                grammar::Reading reading,
+                                                                Room room) {
+  using grammar::Reading;
+  const bool is_raw = (node.flags & verbatim) != 0;
+  if (reading != Reading::expression) {
+    if (block_ != nullptr && is_unquoted(*read_head(block_).row, reading))
+      return reading == Reading::type_expression ? write_type(text) : write_expression(text);
+    reading = resolve(reading, text, node);
+  }
+  if (node.tag == Tag::expression && (node.flags & is_template) == 0) return write_expression(text);
+  if (node.tag == Tag::expression || (is_raw && reading == Reading::expression) ||
+      reading == Reading::provider_requirement)
+    return write_template(text, node, room);
+  if (room == Room::rest_of_line && text.ends_with('\n')) {
+    scratch_.clear();
+    text::append_template_escaped(scratch_, text);
+    if (append_heredoc(out_, scratch_, margin_)) return;
+  }
+  write_quoted(text, is_raw ? unsigned{text::template_escape} : node.flags);
+}
+
+TFPP_INLINE grammar::Reading HclValueWriter::resolve(grammar::Reading reading,
+                                                     std::string_view text, Node node) const {
+  // A literal source or version of a provider never contains markers.
+  if (block_ != nullptr && read_head(block_).row->rest == grammar::Reading::provider_requirement)
+    return is_computed(text) ? grammar::Reading::provider_requirement
+                             : grammar::Reading::literal_string;
+  if (!is_gated(reading)) return reading;
+  if (!options_.target) {
+    if ((node.flags & verbatim) != 0 && text::has_template_markers(text))
+      fail_without_target(block_, argument_, text);
+    return reading;
+  }
+  reading = grammar::reading_for(reading, *options_.target);
+  if (node.tag == Tag::expression && reading != grammar::Reading::expression)
+    fail_for_target(block_, argument_, text);
+  return reading;
+}
+
+TFPP_INLINE bool HclValueWriter::is_computed(std::string_view text) {
+  if (!text::has_template_markers(text)) return false;
+  const ParsedSyntax parsed = parse_template(text);
+  return parsed.ok() && parsed.tree().root().kind() != SyntaxKind::text;
+}
+
+TFPP_INLINE void HclValueWriter::write_expression(std::string_view text) {
+  if (!text.empty() && dotted_name_end(text, 0) == text.size()) return put(text);
+  parser_.read_expression(text);
+  check_syntax(text);
+  write_spaced(standalone_expression(text, tree_));
+}
+
+TFPP_INLINE void HclValueWriter::write_type(std::string_view text) {
+  text = modern_type(without_outer_space(text));
+  if (text.find('{') != std::string_view::npos && !has_layout(text)) {
+    if (const ParsedType parsed = parse_type(text); parsed.ok())
+      return write_spaced(parsed.type().text());
+  }
+  write_expression(text);
+}
+
+TFPP_INLINE void HclValueWriter::write_template(std::string_view text, Node node, Room room) {
+  if ((node.flags & (unsigned{text::json_escape} | static_text)) == 0 && is_plain_template(text))
+    return write_quoted(text, 0);
+  parser_.read_template(text);
+  check_syntax(text);
+  if (is_interpolation(text)) {
+    const std::size_t open = text[2] == '~' ? 3 : 2;
+    return write_spaced(standalone_expression(
+        text.substr(open, text.size() - open - (text.ends_with("~}") ? 2 : 1)), tree_));
+  }
+  if (room == Room::rest_of_line && text.ends_with('\n') &&
+      write_heredoc(to_expr(tree_, true).view().text))
+    return;
+  write_spaced(to_expr(tree_, false).view().text);
+}
+
+TFPP_INLINE bool HclValueWriter::is_interpolation(std::string_view text) const noexcept {
+  // Adjacent literals are merged into the first, which may have been enclosed.
+  return text.starts_with("${") && tree_.root().has(enclosed) &&
+         tree_.root().kind() != SyntaxKind::text;
+}
+
+TFPP_INLINE bool HclValueWriter::write_heredoc(std::string_view source) {
+  const std::size_t start = out_.view().size();
+  if (!append_heredoc(out_, source, margin_)) return false;
+  scratch_.clear();
+  spacing_.format(out_.view().substr(start), scratch_);
+  out_.truncate(start);
+  out_.append(scratch_);
+  return true;
+}
+
+TFPP_INLINE void HclValueWriter::write_spaced(std::string_view expression) {
+  // Even a `=` inside an expression is aligned if it is the first on its line.
+  needs_spacing_ = needs_spacing_ || has_line_break(expression) ||
+                   expression.find(" = ") != std::string_view::npos ||
+                   expression.find("/*") != std::string_view::npos;
+  scratch_.clear();
+  spacing_.format(expression, scratch_);
+  out_.append(scratch_);
+}
+
+TFPP_INLINE void HclValueWriter::check_syntax(std::string_view text) {
+  if (parser_.problems().empty()) return;
+  const SyntaxProblem& problem = parser_.problems().front();
+  fail_to_write(
+      block_, argument_,
+      {excerpt(text, problem.offset), " cannot be written in native syntax: ", problem.detail});
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

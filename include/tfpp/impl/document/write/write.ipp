@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/document/write/json_writer.hpp>
+#include <tfpp/write.hpp>
+
+#include <string>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+struct LayoutAccess {
+  /// Returns the writer for `Layout::as_loaded`, or null for any other layout.
+  static DocumentWriter rewriter(Layout layout) noexcept { return layout.rewrite_; }
+};
+
+TFPP_INLINE bool write_as_loaded(Output& out, const Document& document, const WriteOptions& options,
+                                 Syntax syntax) {
+  const auto rewriter = LayoutAccess::rewriter(options.layout);
+  const Source& source = DocumentAccess::source(document);
+  if (rewriter == nullptr || !source.is_loaded || source.syntax != syntax) return false;
+  rewriter(out, document, options);
+  return true;
+}
+
+TFPP_INLINE void write_json(Output& out, const Document& document, const WriteOptions& options) {
+  if (document.kind() == FileKind::backend && !options.target) {
+    // Backend settings are literal unless the target says otherwise.
+    WriteOptions for_terraform = options;
+    for_terraform.target = Target();
+    return write_json(out, document, for_terraform);
+  }
+  options.schemas.with(document, [&](const Document& written) {
+    if (write_as_loaded(out, written, options, Syntax::json)) return;
+    JsonWriter writer(out, options);
+    if (DocumentAccess::source(document).syntax == Syntax::native) writer.keep_native_spelling();
+    writer.write_document(written.header(), written.tape(), written.tree());
+  });
+}
+
+TFPP_INLINE void write_json_chunks(ChunkWriter write, const Document& document,
+                                   const WriteOptions& options) {
+  ChunkOutput out(write);
+  write_json(out, document, options);
+  out.flush();
+}
+
+}  // namespace detail
+
+TFPP_INLINE std::string to_json(const Document& document, const WriteOptions& options) {
+  // Pretty output is about as large as the tape. Excess capacity is cheap, as it is never touched.
+  detail::StringOutput out(document.tape().size() + document.tape().size() / 4 + 256);
+  detail::write_json(out, document, options);
+  return out.take();
+}
+
+}  // namespace v1
+}  // namespace tfpp

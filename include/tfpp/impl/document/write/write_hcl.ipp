@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/document/write/hcl_writer.hpp>
+#include <tfpp/write_hcl.hpp>
+
+#include <string>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+TFPP_INLINE void write_hcl(Output& out, const Document& document, const WriteOptions& options) {
+  // Native syntax has already said what is a block.
+  const bool is_native = DocumentAccess::source(document).syntax == Syntax::native;
+  (is_native ? SchemasOption() : options.schemas).with(document, [&](const Document& written) {
+    if (!write_as_loaded(out, written, options, Syntax::native))
+      HclWriter(options).write_document(written, out);
+  });
+}
+
+TFPP_INLINE std::string text_in_syntax(const Document& document, const WriteOptions& options,
+                                       Syntax syntax) {
+  StringOutput out(document.tape().size() + 256);
+  (syntax == Syntax::json ? write_json : write_hcl)(out, document, options);
+  return out.take();
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+// The json layer reads JSON the way Terraform does, with exact positions.
+//
+// In: any bytes. Out: the byte range of each token, or the syntax errors that Terraform would
+// report, with the same summaries, positions and order.
+//
+// The layer knows nothing about blocks or documents. It is also not the fast path: the loader uses
+// Boost.JSON's parser, and scans a text here only when it needs positions.
+//
+// Follows https://github.com/hashicorp/hcl/blob/main/json/parser.go
+
+#include <tfpp/diagnostic/finding.hpp>
+#include <tfpp/error.hpp>
+
+#include <cstddef>
+#include <cstdint>
+#include <string_view>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+enum class JsonTokenType : std::uint8_t {
+  object_begin,
+  object_end,
+  array_begin,
+  array_end,
+  name,
+  string,
+  number,
+  keyword
+};
+
+/// A token and its byte range, including any quotes.
+struct JsonToken {
+  JsonTokenType type = JsonTokenType::keyword;
+  std::uint32_t begin = 0;
+  std::uint32_t end = 0;
+
+  friend bool operator==(const JsonToken&, const JsonToken&) = default;
+};
+
+/// A JSON syntax error, located by byte offsets.
+struct JsonProblem : Finding {
+  /// The range that Terraform points at. It may be empty at the end of the text.
+  std::size_t begin = 0;
+  std::size_t end = 0;
+  /// The offset of the mistake itself. Terraform sometimes points later, to where it recovers.
+  std::size_t cause = 0;
+};
+
+struct JsonScan {
+  /// The tokens before the first error, one per event of `boost::json::basic_parser`.
+  std::vector<JsonToken> tokens{};
+  /// The errors, in the order in which Terraform finds them.
+  std::vector<JsonProblem> problems{};
+};
+
+/// Limits the errors per text. Terraform reports one for every unclosed bracket.
+inline constexpr std::size_t max_json_problems = 1000;
+
+/// Returns the tokens and syntax errors of `text`, which may contain any bytes. Linear.
+JsonScan scan_json(std::string_view text);
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/files/json/scanner.ipp>
+#endif

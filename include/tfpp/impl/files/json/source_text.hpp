@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/diagnostic.hpp>
+#include <tfpp/file_kind.hpp>
+#include <tfpp/impl/files/json/lexer.hpp>
+#include <tfpp/impl/language/hcl/secret_defaults.hpp>
+
+#include <cstddef>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Converts byte offsets to Terraform's lines and columns. Construction scans the whole
+/// text, so defer it until there is something to report. The text must outlive this object.
+class SourceText {
+ public:
+  /// @param name The file name, or empty if the text did not come from a file.
+  SourceText(std::string name, std::string_view text, Syntax syntax = Syntax::json);
+
+  [[nodiscard]] const std::string& name() const noexcept { return name_; }
+  [[nodiscard]] std::string_view text() const noexcept { return text_; }
+
+  /// Returns the position of a byte, clamped to the end of the text. A byte inside a character gets
+  /// the column of the next character. Logarithmic, regardless of line length.
+  [[nodiscard]] SourcePosition position(std::size_t offset) const;
+
+  [[nodiscard]] SourceRange range(std::size_t begin, std::size_t end) const;
+
+  /// Returns the line that contains `offset`, without its line ending.
+  [[nodiscard]] std::string_view line(std::size_t offset) const noexcept;
+
+  /// Sets the range and the snippet of a diagnostic. A long line is cropped around the range. There
+  /// is no snippet if it would show the default of a sensitive or ephemeral variable.
+  void locate(Diagnostic& diagnostic, std::size_t begin, std::size_t end) const;
+
+ private:
+  /// The number of bytes between marks, which bounds the work of a lookup.
+  static constexpr std::size_t distance = 1024;
+
+  struct Cursor {
+    SourcePosition position{};
+    JsonStepper stepper{};
+  };
+
+  /// In native syntax, every grapheme cluster but a byte order mark takes one column.
+  [[nodiscard]] JsonStepper::Step native_step(std::size_t at) const noexcept {
+    return {text::cluster_size(text_, at), at < text::byte_order_mark_length(text_) ? 0U : 1U};
+  }
+
+  void advance(Cursor& cursor) const noexcept;
+
+  [[nodiscard]] std::size_t line_begin(std::size_t offset) const noexcept;
+
+  static bool is_continuation_byte(char c) noexcept {
+    return (static_cast<unsigned char>(c) & 0xC0U) == 0x80U;
+  }
+
+  std::string name_;
+  std::string_view text_;
+  Syntax syntax_;
+  SecretDefaults secrets_;
+  std::vector<Cursor> marks_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/files/json/source_text.ipp>
+#endif

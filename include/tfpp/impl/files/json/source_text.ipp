@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/files/json/source_text.hpp>
+
+#include <algorithm>
+#include <cstddef>
+#include <iterator>
+#include <string>
+#include <string_view>
+#include <utility>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+TFPP_INLINE SourceText::SourceText(std::string name, std::string_view text, Syntax syntax)
+    : name_(std::move(name)),
+      text_(text),
+      syntax_(syntax),
+      secrets_(text, syntax == Syntax::native) {
+  Cursor cursor;
+  marks_.push_back(cursor);
+  while (cursor.position.offset < text_.size()) {
+    advance(cursor);
+    if (cursor.position.offset - marks_.back().position.offset >= distance)
+      marks_.push_back(cursor);
+  }
+}
+
+TFPP_INLINE SourcePosition SourceText::position(std::size_t offset) const {
+  offset = std::min(offset, text_.size());
+  const auto after = std::upper_bound(
+      marks_.begin(), marks_.end(), offset,
+      [](std::size_t sought, const Cursor& mark) { return sought < mark.position.offset; });
+  Cursor cursor = *std::prev(after);
+  while (cursor.position.offset < offset) advance(cursor);
+  cursor.position.offset = offset;
+  return cursor.position;
+}
+
+TFPP_INLINE SourceRange SourceText::range(std::size_t begin, std::size_t end) const {
+  return {name_, position(begin), position(std::max(begin, end))};
+}
+
+TFPP_INLINE std::string_view SourceText::line(std::size_t offset) const noexcept {
+  const std::size_t begin = line_begin(offset);
+  std::string_view found = text_.substr(begin, text_.find('\n', begin) - begin);
+  if (found.ends_with('\r')) found.remove_suffix(1);
+  return found;
+}
+
+TFPP_INLINE void SourceText::locate(Diagnostic& diagnostic, std::size_t begin,
+                                    std::size_t end) const {
+  constexpr std::size_t near_bytes = 600;
+  begin = std::min(begin, text_.size());
+  diagnostic.range = range(begin, end);
+  const std::string_view whole = line(begin);
+  const std::size_t line_start = line_begin(begin);
+  const std::size_t in_line = std::min(begin - line_start, whole.size());
+  std::size_t first = in_line > near_bytes ? in_line - near_bytes : 0;
+  std::size_t last = std::min(whole.size(), in_line + near_bytes);
+  while (first > 0 && first < in_line && is_continuation_byte(whole[first])) ++first;
+  while (last < whole.size() && last > in_line && is_continuation_byte(whole[last])) --last;
+  const bool is_secret = secrets_.overlap(line_start + first, line_start + last);
+  diagnostic.snippet = whole.substr(first, is_secret ? 0 : last - first);
+  diagnostic.snippet_offset = line_start + first;
+}
+
+TFPP_INLINE void SourceText::advance(Cursor& cursor) const noexcept {
+  SourcePosition& position = cursor.position;
+  const std::size_t at = position.offset;
+  const JsonStepper::Step step =
+      syntax_ == Syntax::json ? cursor.stepper.next(text_, at) : native_step(at);
+  if (text_[at] == '\n') {
+    position = {at + 1, position.line + 1, 1};
+    return;
+  }
+  // A cluster of invalid UTF-8 can swallow a line break, which must still end the line.
+  const std::size_t bytes = std::min(text_.substr(at, step.bytes).find('\n'), step.bytes);
+  position.offset += bytes;
+  position.column += step.columns;
+}
+
+TFPP_INLINE std::size_t SourceText::line_begin(std::size_t offset) const noexcept {
+  offset = std::min(offset, text_.size());
+  return offset == 0 ? 0 : text_.rfind('\n', offset - 1) + 1;
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,121 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/files/load/file_selection.hpp>
+#include <tfpp/impl/files/load/finding_locator.hpp>
+#include <tfpp/impl/files/load/module_assembler.hpp>
+#include <tfpp/impl/files/schema/module_schemas.hpp>
+#include <tfpp/load.hpp>
+#include <tfpp/load/loaded_directory.hpp>
+
+#include <memory>
+#include <string>
+#include <system_error>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Loads the files of one module, from a directory or from memory.
+class DirectoryLoader {
+ public:
+  explicit DirectoryLoader(const LoadOptions& options)
+      : options_(options), selection_(options.target) {}
+
+  /// Loads the module's files in `directory`, and the test files in its `tests` subdirectory.
+  void add_directory(const std::string& directory) {
+    const bool has_separator = system::name_offset(directory) == directory.size();
+    const std::string prefix = has_separator ? directory : directory + '/';
+    std::error_code error;
+    for (const SelectedFile& file : selection_.list(directory, error)) add_file(prefix, file);
+    if (error) {
+      const Finding finding(
+          rules::unreadable_folder,
+          joined({"The directory ", directory, " cannot be read: ", error.message(), "."}));
+      diagnostics_.add(diagnostic_for_path(finding, directory));
+    }
+    // This directory is optional, so errors are ignored.
+    for (const SelectedFile& file : selection_.list(prefix + "tests", error)) {
+      if (file_kind(file.name) == FileKind::test) add_file(prefix + "tests/", file);
+    }
+  }
+
+  void add_text(const std::string& name, FileKind kind, std::string text) {
+    add(name, load(std::move(text), {name, kind, options_.target, options_.override_file}));
+  }
+
+  /// Loads the files of a directory again, now that the providers of its blocks are known.
+  void add_with_schemas(const LoadedDirectory& directory) {
+    schemas_ = std::make_shared<ModuleSchemas>(*directory, options_.schemas, options_.target);
+    for (const Diagnostic& diagnostic : directory.diagnostics()) {
+      if (diagnostic.violates(rules::ignored_file, rules::unreadable_file,
+                              rules::unreadable_folder))
+        diagnostics_.add(diagnostic);
+    }
+    for (const LoadedFile& file : directory.files()) {
+      if (file.document.kind() == FileKind::query) schemas_->add_blocks(file.document);
+      Source source = DocumentAccess::source(file.document);
+      set_schemas(source, schemas_);
+      if (source.is_loaded) {
+        add(file.path, load_source(std::move(source), file.document.kind(), file.is_override));
+      } else {
+        files_.push_back(file);
+      }
+    }
+  }
+
+  /// Combines the files into the module at `path`.
+  LoadedDirectory finish(std::string path) && {
+    ModuleAssembler assembler(diagnostics_);
+    for (const LoadedFile& file : files_) {
+      if (file.document.kind() == FileKind::configuration && !file.is_override)
+        assembler.add(file.document);
+    }
+    for (const LoadedFile& file : files_) {
+      if (file.document.kind() == FileKind::configuration && file.is_override)
+        assembler.apply(file.document);
+    }
+    diagnostics_.sort();
+    Document module = std::move(assembler).take();
+    if (schemas_) set_schemas(DocumentAccess::source(module), schemas_);
+    return {std::move(path), std::move(module), std::move(files_), std::move(diagnostics_)};
+  }
+
+ private:
+  void add_file(const std::string& prefix, const SelectedFile& file) {
+    const std::string path = prefix + file.name;
+    if (file.is_ignored) {
+      Finding finding(rules::ignored_file,
+                      joined({"The file ", file.name,
+                              " was skipped, because only OpenTofu 1.8 and later read it. To read "
+                              "it, choose OpenTofu as the target (--target opentofu)."}));
+      finding.severity = Severity::warning;
+      diagnostics_.add(diagnostic_for_path(finding, path));
+    } else if (file.is_special) {
+      const Finding finding(rules::unreadable_file,
+                            joined({"The file ", path,
+                                    " cannot be read: it is a pipe, device or socket, and not a "
+                                    "regular file. Remove or rename it."}));
+      diagnostics_.add(diagnostic_for_path(finding, path));
+    } else {
+      add(path, load_file(path, {.target = options_.target}));
+    }
+  }
+
+  void add(const std::string& path, Loaded loaded) {
+    diagnostics_.add(loaded.diagnostics());
+    files_.push_back({path, is_override_name(path), *std::move(loaded)});
+  }
+
+  const LoadOptions& options_;
+  FileSelection selection_;
+  std::shared_ptr<ModuleSchemas> schemas_{};
+  std::vector<LoadedFile> files_{};
+  Diagnostics diagnostics_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

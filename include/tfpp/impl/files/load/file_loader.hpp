@@ -1,0 +1,149 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/diagnostic.hpp>
+#include <tfpp/impl/base/utf8.hpp>
+#include <tfpp/impl/files/json/handler.hpp>
+#include <tfpp/impl/files/json/repair.hpp>
+#include <tfpp/impl/files/load/document_loader.hpp>
+#include <tfpp/impl/files/load/finding_locator.hpp>
+#include <tfpp/impl/files/load/hcl_loader.hpp>
+#include <tfpp/impl/files/load/reload.hpp>
+
+#include <cstddef>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Loads one text: runs the parser of its syntax over it and, only if something is wrong, scans it
+/// again to produce diagnostics.
+class FileLoader {
+ public:
+  FileLoader(Source source, FileKind kind, bool is_override)
+      : source_(std::move(source)),
+        context_{file_row(kind).row, source_.target, is_override,
+                 is_native() ? nullptr : schemas_of(source_), source_.syntax},
+        document_(DocumentAccess::make(kind)) {}
+
+  /// Returns as much of the document as could be read, and adds any problems to `diagnostics`.
+  Document load(Diagnostics& diagnostics) && {
+    if (!is_native()) return std::move(*this).load_json(diagnostics);
+    parse_native(nullptr);
+    return finish(diagnostics);
+  }
+
+  /// Like `load`, for a text in JSON. A header-only caller does not compile the native parser.
+  Document load_json(Diagnostics& diagnostics) && {
+    if (!parse(source_.text) && scan_json(source_.text).problems.empty()) parse_repaired();
+    return finish(diagnostics);
+  }
+
+  /// Like `load`, but produces no diagnostics.
+  Reloaded reload() && {
+    if (is_native()) {
+      HclPlaces places;
+      const bool is_whole = parse_native(&places);
+      return {std::move(document_), is_whole, std::move(places)};
+    }
+    if (!parse(source_.text)) parse_repaired();
+    return {std::move(document_), !error_};
+  }
+
+ private:
+  [[nodiscard]] bool is_native() const noexcept { return source_.syntax == Syntax::native; }
+
+  Document finish(Diagnostics& diagnostics) {
+    DocumentAccess::source(document_) = std::move(source_);
+    if (error_ || !findings_.empty()) report(diagnostics);
+    return std::move(document_);
+  }
+
+  /// Returns whether the text has no syntax errors.
+  bool parse_native(HclPlaces* places) {
+    HclLoader loader(document_, source_.text, context_, places);
+    BodyParser parser(loader);
+    parser.read_file(source_.text);
+    findings_ = loader.finish(parser.problems());
+    return parser.problems().empty();
+  }
+
+  /// Loads `text` up to the first syntax error. Returns whether the parser accepted all of it.
+  bool parse(std::string_view text) {
+    // The tape throws on invalid UTF-8, so the parser need not look for it. Findings may quote text
+    // that never reaches the tape.
+    const auto is_utf8 = [&] { return text::find_invalid_utf8(text) == std::string_view::npos; };
+    try {
+      parse(text, Utf8::unchecked);
+      if ((!error_ && findings_.empty()) || is_utf8()) return !error_;
+    } catch (const Error&) {
+      if (is_utf8()) throw;
+    }
+    document_ = DocumentAccess::make(document_.kind());
+    parse(text, Utf8::validated);
+    return !error_;
+  }
+  void parse(std::string_view text, Utf8 utf8) {
+    DocumentLoader loader(document_, text, context_);
+    error_ = parse_json(text, loader, utf8).error;
+    stopped_at_ = loader.token();
+    findings_ = loader.finish();
+  }
+
+  /// Starts over if the text has invalid Unicode, which Terraform accepts but the parser rejects.
+  void parse_repaired() {
+    const std::string repaired = repair_json_text(source_.text);
+    if (repaired == source_.text) return;
+    document_ = DocumentAccess::make(document_.kind());
+    parse(repaired);
+  }
+
+  void report(Diagnostics& diagnostics) {
+    const FindingLocator locator(document_);
+    const JsonScan& scan = locator.scan();
+    if (error_ && !scan.problems.empty()) {
+      // Terraform reports nothing else for malformed JSON.
+      findings_.clear();
+      for (const JsonProblem& finding : scan.problems) diagnostics.add(locator.locate(finding));
+    } else if (error_) {
+      const std::size_t at = stopped_at_ < scan.tokens.size() ? scan.tokens[stopped_at_].begin : 0;
+      diagnostics.add(locator.locate(JsonProblem{exceeded_limit(), at, at + 1}));
+    }
+    if (findings_.size() > max_load_problems) {
+      // Use the last token, so that this finding sorts last.
+      findings_[max_load_problems] = {
+          {rules::too_many_problems, "This file has more problems, which are not shown."},
+          static_cast<TokenIndex>(
+              (is_native() ? DocumentAccess::source(document_).text.size() : scan.tokens.size()) -
+              1)};
+    }
+    for (const LoadProblem& finding : findings_) diagnostics.add(locator.locate(finding));
+    diagnostics.sort();
+  }
+
+  /// Explains why the parser rejected valid JSON.
+  [[nodiscard]] Finding exceeded_limit() const {
+    if (error_ != boost::json::error::too_deep)
+      return {rules::json_limit,
+              joined({"The JSON parser cannot read this text: ", error_.message(), "."})};
+    return {rules::too_deep,
+            joined({"Lists and objects are nested more than ", std::to_string(max_depth),
+                    " deep, which tfpp does not support."})};
+  }
+
+  Source source_;
+  LoadContext context_;
+  Document document_;
+  std::vector<LoadProblem> findings_{};
+  boost::system::error_code error_{};
+  /// The last token that the parser delivered.
+  TokenIndex stopped_at_ = no_token;
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

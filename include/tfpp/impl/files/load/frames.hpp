@@ -1,0 +1,128 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+// The records that the loader keeps for each open bracket, body and property.
+
+#include <tfpp/grammar/types.hpp>
+#include <tfpp/impl/files/load/problem.hpp>
+#include <tfpp/impl/files/load/seen_names.hpp>
+#include <tfpp/impl/files/load/string_encoder.hpp>
+#include <tfpp/impl/language/grammar/readings.hpp>
+#include <tfpp/schema/item.hpp>
+
+#include <cstddef>
+#include <cstdint>
+#include <string_view>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// An open JSON object or array.
+struct LoadFrame {
+  enum class Kind : std::uint8_t {
+    /// An object whose properties belong to the innermost body.
+    body,
+    /// An array of such objects, which together form one body.
+    body_parts,
+    /// An object whose names are labels.
+    labels,
+    /// An array of such objects.
+    label_parts,
+    /// An array of blocks with the same labels.
+    blocks,
+    list,
+    object,
+    /// An object or array that cannot be interpreted. Its contents are ignored.
+    skipped,
+  };
+  Kind kind = Kind::skipped;
+  LoadedForm form = LoadedForm::raw;
+  /// For `body` and `body_parts`: whether closing this frame closes the body.
+  bool owns_body = false;
+  /// For `list` and `object`: whether a provider might treat the value as nested blocks.
+  bool is_open = false;
+  /// For `labels` and `label_parts`: whether any label has been read.
+  bool has_labels = false;
+  /// For `labels`, `label_parts` and `blocks`: the number of enclosing labels.
+  std::uint8_t labels = 0;
+  /// For `list` and `object`: the depth of the deepest element so far.
+  std::uint16_t depth = 0;
+  TokenIndex token = no_token;
+  /// For `labels`, `label_parts` and `blocks`: the grammar row of the blocks.
+  const grammar::BlockType* row = nullptr;
+  /// For `list` and `object`: the tape offset of the value.
+  std::size_t at = 0;
+  SeenNames names{};
+};
+
+/// An open block, or the file itself.
+struct OpenBody {
+  static constexpr std::size_t no_block = static_cast<std::size_t>(-1);
+
+  struct NestedPlace {
+    /// The tape distance from the enclosing block.
+    std::size_t at = 0;
+    TokenIndex token = no_token;
+    TokenIndex label = no_token;
+  };
+
+  const grammar::BlockType* row = nullptr;
+  /// The tape offsets of the block, its first item, and its last nested block.
+  std::size_t at = 0;
+  std::size_t items = 0;
+  std::size_t last_block = no_block;
+  /// The token that opened the body.
+  TokenIndex begin = no_token;
+  /// The token at which Terraform reports the block: `begin`, or the enclosing array.
+  TokenIndex token = no_token;
+  /// The token of the block's last label.
+  TokenIndex label = no_token;
+  /// Whether the body contains a `dynamic` block.
+  bool generates = false;
+  /// Whether a provider defines the body and its schema is unknown. An unlisted name is then an
+  /// argument that is read as an expression, and that may stand for nested blocks.
+  bool is_open = false;
+  /// The schema of the body, and that of its current property. Absent if unknown.
+  SchemaItem schema{};
+  SchemaItem nested{};
+  SeenNames names{};
+  /// The nested blocks. Recorded only for bodies with `Content::closed`.
+  PlainArray<NestedPlace> blocks{};
+};
+
+/// Returns whether the JSON value at `value` could stand for zero or more blocks.
+inline bool may_spell_blocks(const char* value) noexcept {
+  const Tag tag = read_node(value).tag;
+  return tag == Tag::object || tag == Tag::list || tag == Tag::null;
+}
+
+enum class PropertyType : std::uint8_t { argument, comment, block, none };
+
+/// The property of a body whose value is being read.
+struct OpenProperty {
+  PropertyType type = PropertyType::none;
+  LoadedForm form = LoadedForm::raw;
+  /// Whether a provider might treat the value as nested blocks.
+  bool is_open = false;
+  /// Whether this is an unlisted argument of an open body. It needs no check but for duplicates.
+  bool is_usual = false;
+  /// Whether the name is reserved for a block. That is an error only if the value contains a block.
+  bool is_reserved_block = false;
+  /// The token of the name.
+  TokenIndex token = no_token;
+  /// For an argument: its entry in the grammar, or null.
+  const grammar::Argument* listed = nullptr;
+  grammar::Reading reading = grammar::Reading::expression;
+  /// For a block: its grammar row.
+  const grammar::BlockType* row = nullptr;
+  /// The tape offsets of the item and of its value.
+  std::size_t at = 0;
+  std::size_t value = 0;
+  /// The first token of the value.
+  TokenIndex value_token = no_token;
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

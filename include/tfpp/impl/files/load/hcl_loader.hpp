@@ -1,0 +1,273 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/files/load/hcl_value_loader.hpp>
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// The top level of the loader for native syntax, as `DocumentLoader` is for JSON: a handler for
+/// `BodyParser` that decides what each item and comment belongs to. It needs no schemas.
+class HclLoader : public HclValueLoader {
+ public:
+  HclLoader(Document& document, std::string_view source, const LoadContext& context,
+            HclPlaces* places)
+      : HclValueLoader(document, source, context, places), all_places_(places) {
+    tape().reserve(source.size() + source.size() / 2);
+    push(Kind::body);
+    begin_file();
+  }
+
+  void argument(const HclArgument& argument) {
+    if (skipped_ != 0) return;
+    const std::string_view name = argument.name.in(text_);
+    const TextSpan value = argument.extent(argument.tree.root()).outer;
+    const bool is_misplaced = is_at_top() && !holds_values(*context().file);
+    append_comments_before(argument.name.begin,
+                           is_misplaced ? Attachment::none : Attachment::next_argument);
+    set_token(argument.name.begin);
+    if (is_misplaced) {
+      reporter().unknown_property(*context().file, name, token(), Tag::argument);
+      return skip_to(value.end);
+    }
+    note_place({argument.name.begin, value.end}, argument.name);
+    start_native_argument(name);
+    set_token(value.begin);
+    begin_property_value();
+    append_argument_value(argument);
+    finish_property();
+    for (const InnerComment& comment : inner_comments_)
+      append_comment(
+          comment.group.span,
+          comment.group.is_trailing ? Attachment::after_element : Attachment::above_element,
+          comment.position);
+    trailing_ = Attachment::previous_argument;
+  }
+
+  void open_block(const HclBlockHead& head) {
+    if (skipped_ != 0) {
+      ++skipped_;
+      return;
+    }
+    const grammar::BlockType* row = row_of(head);
+    const std::size_t own = append_comments_before(
+        head.type.begin, row == nullptr ? Attachment::none : Attachment::block);
+    if (row == nullptr) {
+      skipped_ = 1;
+      return;
+    }
+    leave_header();
+    set_token(head.type.begin);
+    done_ = head.type.end;
+    for (std::size_t i = 0; i < head.labels.size(); ++i) {
+      const TextSpan span = head.labels[i].span;
+      label(i).assign(head.labels[i].text.text(), /*is_stable=*/true,
+                      static_cast<TokenIndex>(span.begin));
+      comments_.find({std::exchange(done_, span.end), span.begin}, groups_);
+    }
+    comments_.find({std::exchange(done_, head.brace + 1), head.brace}, groups_);
+    open_.push_back({head.brace, places_ == nullptr ? 0 : places_->size()});
+    begin_block(*row, head.type.in(text_), head.labels.size(), token());
+    if (places_ != nullptr) note_head(head);
+    for (std::size_t i = own; i < groups_.size(); ++i)
+      append_comment(groups_[i].span, Attachment::block);
+    trailing_ = Attachment::opening_brace;
+  }
+
+  /// @param end the offset past the closing brace
+  void close_block(std::size_t end) {
+    if (skipped_ != 0) {
+      if (--skipped_ == 0) skip_to(end);
+      return;
+    }
+    append_comments_before(std::max(done_, end - 1), Attachment::none);
+    skip_to(end);
+    append_closing_comment();
+    const OpenBlock open = open_.back();
+    open_.pop_back();
+    if (places_ != nullptr)
+      (*places_)[open.place].whole.end = (*places_)[open.place].core.end = end;
+    set_token(open.brace);  // Terraform reports missing items here.
+    end_block();
+    if (bodies().size() == muted_depth_) reporter().set_muted(false);
+  }
+
+  /// Returns the findings. Those that a syntax error may have caused are left out.
+  [[nodiscard]] std::vector<LoadProblem> finish(const std::vector<SyntaxProblem>& errors) {
+    append_comments_before(text_.size(), Attachment::none);
+    leave_header();
+    end_file();
+    std::vector<LoadProblem> out = std::move(reporter().findings());
+    if (errors.empty()) return out;
+    std::size_t damaged = 0;
+    for (const BlockTree::Entry& entry : document().tree().entries())
+      if (entry.origin <= errors.front().offset) damaged = entry.origin;
+    std::erase_if(out, [damaged](const LoadProblem& finding) { return finding.token >= damaged; });
+    for (const SyntaxProblem& error : errors)
+      out.push_back({native_syntax_finding(error), static_cast<TokenIndex>(error.offset), no_token,
+                     0, error.length});
+    return out;
+  }
+
+ private:
+  struct OpenBlock {
+    std::size_t brace = 0;
+    /// The index of its place.
+    std::size_t place = 0;
+  };
+
+  [[nodiscard]] bool is_at_top() noexcept { return bodies().size() == 1; }
+
+  void skip_to(std::size_t offset) noexcept {
+    done_ = offset;
+    trailing_ = Attachment::none;
+  }
+
+  /// The items before the first block were copied to the document's header, at the same offsets.
+  void leave_header() {
+    if (!std::exchange(is_in_header_, false)) return;
+    tape().truncate(0);
+    if (places_ != nullptr) places_ = &all_places_->blocks;
+  }
+
+  // Blocks.
+
+  /// Returns the row of a block, or null after reporting a block that cannot be stored.
+  const grammar::BlockType* row_of(const HclBlockHead& head) {
+    const grammar::BlockType& parent = *bodies().top().row;
+    const std::string_view type = head.type.in(text_);
+    const bool may_be_listed =
+        parent.content == grammar::Content::closed || Name::is_listed(text::hash(type));
+    if (const grammar::BlockType* row = may_be_listed ? find_known_block(parent, type) : nullptr)
+      return check_labels(head, row->labels, row->labels.size()) ? row : nullptr;
+    const grammar::BlockType* row = grammar::unlisted_block(parent);
+    const bool is_taken = may_be_listed && (grammar::is_reserved(parent, type) ||
+                                            grammar::find_argument(parent, type) != nullptr);
+    if (row != nullptr && !is_taken) return check_labels(head, {}, max_labels) ? row : nullptr;
+
+    reporter().unknown_property(parent, type, static_cast<TokenIndex>(head.type.begin), Tag::block);
+    // The document keeps a block that a later version of Terraform may know.
+    if (parent.content != grammar::Content::closed || head.labels.size() > max_labels ||
+        grammar::find_nested_block(parent, type) != nullptr)
+      return nullptr;
+    if (!reporter().is_muted()) muted_depth_ = bodies().size();
+    reporter().set_muted(true);
+    return &grammar::provider_nested_block;
+  }
+
+  bool check_labels(const HclBlockHead& head, grammar::List<grammar::Label> required,
+                    std::size_t most) {
+    const std::size_t count = head.labels.size();
+    if (count >= required.size() && count <= most) return true;
+    const std::string_view type = head.type.in(text_);
+    if (count > most) {
+      report(extraneous_label(type, most), head.labels[most].span);
+    } else {
+      report(missing_label(type, required[count].name), {head.brace, head.brace + 1});
+    }
+    return false;
+  }
+
+  /// Records the places of the block that has just been opened, and of its type and labels.
+  void note_head(const HclBlockHead& head) {
+    const std::size_t at = bodies().top().at;
+    places_->push_back({at, {head.type.begin, 0}, {head.brace, 0}});
+    const char* word = type_of_block(tape().at(at));
+    for (std::size_t i = 0; i <= head.labels.size(); ++i, word = after_value(word)) {
+      const TextSpan span = i == 0 ? head.type : head.labels[i - 1].span;
+      places_->push_back({static_cast<std::size_t>(word - tape().data()), span, span});
+    }
+  }
+
+  // Comments.
+
+  /// Appends the comments up to `offset`. Those directly above it get the attachment `above`.
+  /// A block's own comments go inside it, so they stay in `groups_`, from the returned index on.
+  std::size_t append_comments_before(std::size_t offset, Attachment above) {
+    groups_.clear();
+    comments_.find({done_, offset}, groups_);
+    for (std::size_t i = 0; i < groups_.size(); ++i) {
+      const CommentGroup& group = groups_[i];
+      if (group.is_trailing) {
+        append_comment(group.span, trailing_);
+      } else if (group.is_detached || (done_ == 0 && i == 0 && is_license(group.span))) {
+        append_comment(group.span, Attachment::none);
+      } else if (above != Attachment::block) {
+        append_comment(group.span, above);
+      } else {
+        return i;
+      }
+    }
+    return groups_.size();
+  }
+
+  /// A license at the top of a file is about the file, even without a blank line after it.
+  bool is_license(TextSpan span) {
+    read_comment_text(lines_, text_, span);
+    return lines_.starts_with("Copyright") || lines_.starts_with("SPDX-");
+  }
+
+  void append_closing_comment() {
+    const std::size_t at = text_.find_first_not_of(" \t", done_);
+    if (at == std::string_view::npos || (text_[at] != '#' && text_.substr(at, 2) != "//")) return;
+    const TextSpan span = find_comment(text_, {at, text_.size()});
+    append_comment(span, Attachment::closing_brace);
+    done_ = span.end;
+  }
+
+  void append_comment(TextSpan span, Attachment attachment, std::uint16_t position = 0) {
+    const std::size_t at = tape().size();
+    note_place(span, span);
+    const Node node{Tag::comment, static_cast<std::uint8_t>(attachment), position};
+    if (attachment > Attachment::none || !append_value_comment(node, span.in(text_))) {
+      read_comment_text(lines_, text_, span);
+      append_source(node, lines_);
+    }
+    if (is_in_header_) {
+      DocumentAccess::header(document()).append_items(tape().at(at), tape().size() - at);
+    } else if (is_at_top()) {
+      DocumentAccess::tree(document()).add_comment(tape().data(), tape().at(at));
+    }
+  }
+
+  bool append_value_comment(Node node, std::string_view comment) {
+    if (!comment.starts_with(value_comment_marker)) return false;
+    const ParsedSyntax parsed = parse_expression(comment.substr(value_comment_marker.size()));
+    if (!parsed.ok()) return false;
+    try {
+      const LiteralSyntax literal{parsed.tree().root()};
+      // The elements of the outermost list are lines.
+      const Value value =
+          literal.node.kind() == SyntaxKind::tuple ? raw(List{literal}) : raw(literal);
+      node.flags |= verbatim;
+      node.size = static_cast<std::uint32_t>(after_value(value.node()) - value.node());
+      tape().append(node, {value.node(), node.size});
+      return true;
+    } catch (const Error&) {
+      return false;
+    }
+  }
+
+  HclPlaces* all_places_;
+  PlainArray<OpenBlock> open_{};
+  /// The number of open blocks that are not stored.
+  std::size_t skipped_ = 0;
+  /// The number of bodies around the unknown block whose findings are dropped.
+  std::size_t muted_depth_ = 0;
+  bool is_in_header_ = true;
+  /// What a comment on the current line belongs to.
+  Attachment trailing_ = Attachment::none;
+  std::string lines_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

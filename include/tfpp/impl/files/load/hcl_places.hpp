@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/document.hpp>
+#include <tfpp/impl/language/hcl/text.hpp>
+
+#include <algorithm>
+#include <cstddef>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Where a tape node came from in a text in native syntax.
+struct HclPlace {
+  /// The tape offset of the node.
+  std::size_t at = 0;
+  /// All of its text. A value includes its parentheses; an item excludes its comments.
+  TextSpan whole{};
+  /// A value without its parentheses, the name of an argument, or the braces of a block.
+  TextSpan core{};
+};
+
+/// The places of all nodes of a document, sorted by tape offset. Ordinary loading does not record
+/// them; `reload` does, and its tapes have the same offsets.
+struct HclPlaces {
+  std::vector<HclPlace> header{};
+  std::vector<HclPlace> blocks{};
+
+  /// Returns the place of a node. The parts of a computed constant share its place. Logarithmic.
+  [[nodiscard]] HclPlace of(const Document& document, const char* node) const {
+    const Tape& own = document.header();
+    const bool is_in_header = node >= own.data() && node < own.at(own.size());
+    const std::vector<HclPlace>& places = is_in_header ? header : blocks;
+    const auto at = static_cast<std::size_t>(node - (is_in_header ? own : document.tape()).data());
+    const auto after = std::upper_bound(
+        places.begin(), places.end(), at,
+        [](std::size_t sought, const HclPlace& place) { return sought < place.at; });
+    return after == places.begin() ? HclPlace() : *(after - 1);
+  }
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/base/read_file.hpp>
+#include <tfpp/impl/files/load/file_loader.hpp>
+#include <tfpp/impl/files/load/reload.hpp>
+#include <tfpp/load.hpp>
+
+#include <cstring>
+#include <memory>
+#include <string>
+#include <utility>
+
+namespace tfpp {
+inline namespace v1 {
+
+namespace detail {
+
+TFPP_INLINE Reloaded reload(const Source& like, FileKind kind, std::string text) {
+  return FileLoader({.text = std::move(text),
+                     .target = like.target,
+                     .schemas = like.schemas,
+                     .syntax = like.syntax},
+                    kind, true)
+      .reload();
+}
+
+TFPP_INLINE Loaded load_source(Source source, FileKind kind, bool is_override) {
+  Diagnostics diagnostics;
+  Document document = FileLoader(std::move(source), kind, is_override).load(diagnostics);
+  return {std::move(document), std::move(diagnostics)};
+}
+
+inline Loaded load_json_source(Source source, FileKind kind, bool is_override) {
+  Diagnostics diagnostics;
+  Document document = FileLoader(std::move(source), kind, is_override).load_json(diagnostics);
+  return {std::move(document), std::move(diagnostics)};
+}
+
+inline bool is_override_file(const LoadOptions& options) noexcept {
+  return options.override_file ? *options.override_file : is_override_name(options.name);
+}
+
+/// `load_source`, or `load_json_source` if the caller knows the syntax.
+using SourceLoader = Loaded (*)(Source, FileKind, bool);
+
+inline Loaded load_without_schemas(std::string text, const LoadOptions& options,
+                                   SourceLoader load) {
+  return load({.name = options.name,
+               .text = std::move(text),
+               .target = options.target,
+               .is_loaded = true,
+               .syntax = syntax_of(options)},
+              options.kind ? *options.kind : file_kind(options.name), is_override_file(options));
+}
+
+/// Loads the text of `first` again if the schemas describe any of its blocks.
+inline Loaded apply_schemas(Loaded first, const LoadOptions& options, SourceLoader load) {
+  const auto schemas =
+      std::make_shared<const ModuleSchemas>(*first, options.schemas, options.target);
+  Source& source = DocumentAccess::source(*first);
+  set_schemas(source, schemas);
+  if (source.syntax == Syntax::native || !schemas->describes(*first)) return first;
+  return load(std::move(source), first->kind(), is_override_file(options));
+}
+
+inline Loaded load_with(std::string text, const LoadOptions& options, SourceLoader load) {
+  Loaded first = load_without_schemas(std::move(text), options, load);
+  if (options.schemas == nullptr) return first;
+  return apply_schemas(std::move(first), options, load);
+}
+
+TFPP_INLINE Loaded load_with_schemas(std::string text, const LoadOptions& options) {
+  return apply_schemas(load_without_schemas(std::move(text), options, load_source), options,
+                       load_source);
+}
+
+TFPP_INLINE Loaded load_json(std::string text, const LoadOptions& options) {
+  return load_with(std::move(text), options, load_json_source);
+}
+
+}  // namespace detail
+
+TFPP_INLINE Loaded load(std::string text, const LoadOptions& options) {
+  return detail::load_with(std::move(text), options, detail::load_source);
+}
+
+TFPP_INLINE Loaded load_file(const PathText& path, LoadOptions options) {
+  if (options.name.empty()) options.name = path;
+  if (!options.syntax && detail::FileName(options.name).suffixes == nullptr)
+    options.syntax = file_syntax(path);
+  int error = 0;
+  std::string text = detail::read_file(path, error, detail::Content::text);
+  if (error == 0) return load(std::move(text), options);
+  const Finding finding(rules::unreadable_file,
+                        detail::joined({"The file ", path,
+                                        " cannot be read: ", detail::read_error_text(error), "."}));
+  Diagnostics diagnostics;
+  diagnostics.add(detail::diagnostic_for_path(finding, path));
+  return {Document(), std::move(diagnostics)};
+}
+
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+// Declares loading without diagnostics, for code that only needs a document to compare with.
+
+#include <tfpp/document.hpp>
+#include <tfpp/file_kind.hpp>
+#include <tfpp/impl/files/load/hcl_places.hpp>
+
+#include <string>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+struct Reloaded {
+  Document document{};
+  /// Whether the entire text was read.
+  bool is_whole = false;
+  /// Empty for JSON.
+  HclPlaces places{};
+};
+
+/// Loads `text` with the same target and syntax as `like`. Defined in load.ipp.
+Reloaded reload(const Source& like, FileKind kind, std::string text);
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

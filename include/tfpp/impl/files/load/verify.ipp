@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/base/output.hpp>
+#include <tfpp/verify.hpp>
+#include <tfpp/write.hpp>
+
+#include <string>
+#include <utility>
+
+namespace tfpp {
+inline namespace v1 {
+
+TFPP_INLINE std::string Verification::text() const {
+  return diagnostics_.text() + (differences_.empty() ? std::string() : differences_.text());
+}
+
+TFPP_INLINE Verification verify(const Document& document, const WriteOptions& options) {
+  LoadOptions load_options;
+  load_options.kind = document.kind();
+  load_options.target = options.target;
+  load_options.schemas = options.schemas.get();
+  // Let the loader report missing items instead of having the writer throw.
+  WriteOptions write_options = options;
+  write_options.override_file = true;
+  Loaded loaded = detail::load_json(to_json(document, write_options), load_options);
+  Difference differences = diff(document, *loaded, {.schemas = options.schemas});
+  return {std::move(loaded).diagnostics(), std::move(differences)};
+}
+
+}  // namespace v1
+}  // namespace tfpp

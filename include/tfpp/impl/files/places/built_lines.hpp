@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/access.hpp>
+#include <tfpp/diagnostic.hpp>
+#include <tfpp/impl/files/places/document_places.hpp>
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Maps positions in the text of a document back to the C++ lines that built it.
+class BuiltLines {
+ public:
+  /// Matches top-level blocks by type and labels, and then by order.
+  /// @param loaded the same document, written and loaded again; both must outlive this object
+  BuiltLines(const Document& built, const Document& loaded);
+
+  [[nodiscard]] const DocumentPlaces& places() const noexcept { return places_; }
+
+  /// Returns the built block for a top-level block of the loaded document, or null.
+  [[nodiscard]] const char* built(std::uint32_t entry) const noexcept { return built_[entry]; }
+
+  /// Sets `built_at` in a diagnostic for this document.
+  void add_to(Diagnostic& diagnostic) const;
+
+  /// Returns the line of the innermost argument or block at `offset` that has a line. Linear in the
+  /// size of the block.
+  /// @param entry the top-level block of the loaded document
+  [[nodiscard]] std::optional<SourceRange> at(std::uint32_t entry, std::size_t offset) const;
+
+ private:
+  using Id = JsonLayout::Id;
+
+  /// Returns whether C++ code built any part of an item. Loaded blocks need not be searched.
+  static bool has_line(const char* item);
+
+  /// Returns the item of `block` at `offset`, or null. Moves `value` from the block's body to that
+  /// of the item.
+  const char* descend(const char* block, Id& value, std::size_t offset) const;
+
+  /// Like `descend`, for native syntax. Moves `loaded` from the loaded block to the loaded item.
+  const char* descend_native(const char* block, const char*& loaded, std::size_t offset) const;
+
+  /// Chooses among items of the same name by following the labels and the array index at `offset`.
+  const char* choose(BodyItems items, Id& value, std::size_t offset) const;
+
+  [[nodiscard]] Id child_at(Id parent, std::size_t offset) const;
+
+  const Document& loaded_;
+  DocumentPlaces places_;
+  /// For each top-level block of the loaded document, the built block, or null if it has no line.
+  std::vector<const char*> built_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/files/places/built_lines.ipp>
+#endif

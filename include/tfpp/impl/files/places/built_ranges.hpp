@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/files/json/string.hpp>
+#include <tfpp/impl/files/places/built_lines.hpp>
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <source_location>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// The text of a block or argument, and the C++ line that built it.
+struct BuiltRange {
+  TextSpan span{};
+  std::source_location where{};
+  /// The top-level block in the loaded document.
+  const char* block = nullptr;
+};
+
+/// Lists the ranges of everything that has a C++ line. A range comes before those inside it.
+class BuiltRanges {
+ public:
+  /// Takes time linear in the size of the text, apart from a logarithmic factor.
+  /// @param loaded the same document, written and loaded again
+  BuiltRanges(const Document& built, const Document& loaded) : lines_(built, loaded) {
+    for (std::uint32_t entry = 0; entry < loaded.size(); ++entry) {
+      if (lines_.built(entry) == nullptr) continue;
+      top_ = loaded.tape().at(loaded.tree().entry(entry).block);
+      if (const auto& native = lines_.places().native()) {
+        add_native(*native, lines_.built(entry), top_);
+      } else {
+        add_block(lines_.built(entry), layout_.at_token(loaded.tree().entry(entry).origin));
+      }
+    }
+  }
+
+  [[nodiscard]] const std::vector<BuiltRange>& all() const noexcept { return ranges_; }
+
+ private:
+  using Id = JsonLayout::Id;
+  using ItemsByName = std::map<std::string, BodyItems, std::less<>>;
+
+  void add(const char* item, TextSpan span) {
+    const std::source_location where =
+        read_node(item).tag == Tag::block ? read_head(item).where : location_of_argument(item);
+    if (where.line() != 0) ranges_.push_back({span, where, top_});
+  }
+
+  static std::string_view name_of_item(const char* item) noexcept {
+    return text_of(read_node(item).tag == Tag::block ? type_of_block(item) : item);
+  }
+  static ItemsByName items_by_name(const char* block) {
+    ItemsByName items;
+    for (const char* item : items_of(block))
+      if (read_node(item).tag != Tag::comment)
+        items[std::string(name_of_item(item))].push_back(item);
+    return items;
+  }
+
+  void add_native(const HclItems& places, const char* built, const char* loaded) {
+    add(built, places.place(loaded).whole);
+    if (read_node(built).tag != Tag::block || read_node(loaded).tag != Tag::block) return;
+    const ItemsByName own = items_by_name(built);
+    for (const auto& [name, items] : items_by_name(loaded)) {
+      const auto same = own.find(name);
+      if (same == own.end()) continue;
+      // One argument may have become several blocks.
+      for (std::size_t i = 0; i < items.size(); ++i)
+        add_native(places, same->second[same->second.size() == items.size() ? i : 0], items[i]);
+    }
+  }
+
+  void add_block(const char* block, Id body) {
+    add(block, {layout_.item_begin(body), layout_.end(body)});
+    // A body that is written in several parts does not list its blocks in order.
+    if (!layout_.is_object(body)) return;
+    const ItemsByName items = items_by_name(block);
+    for (Id child = layout_.first(body); child != JsonLayout::none; child = layout_.next(child)) {
+      if (const auto found = items.find(name_of_member(child)); found != items.end())
+        add_items(found->second, child, 0);
+    }
+  }
+
+  /// Follows array indexes and labels, from `label` on, to the body of each item.
+  void add_items(const BodyItems& items, Id value, std::size_t label) {
+    if (read_node(items[0]).tag != Tag::block)
+      return add(items[0], {layout_.item_begin(value), layout_.end(value)});
+    const bool is_array = layout_.is_array(value);
+    if (!is_array && label == read_node(items[0]).aux) return add_block(items[0], value);
+    ItemsByName labeled;
+    if (!is_array)
+      for (const char* item : items)
+        labeled[std::string(BlockView(item).label(label))].push_back(item);
+    std::size_t index = 0;
+    for (Id child = layout_.first(value); child != JsonLayout::none; child = layout_.next(child)) {
+      if (is_array) {
+        if (index < items.size()) add_items({items[index++]}, child, label);
+      } else if (const auto found = labeled.find(name_of_member(child)); found != labeled.end()) {
+        add_items(found->second, child, label + 1);
+      }
+    }
+  }
+
+  [[nodiscard]] std::string name_of_member(Id member) const {
+    const JsonToken& name = layout_.name(member);
+    return decode_json_string(layout_.text().substr(name.begin, name.end - name.begin));
+  }
+
+  BuiltLines lines_;
+  const JsonLayout& layout_ = lines_.places().layout();
+  const char* top_ = nullptr;
+  std::vector<BuiltRange> ranges_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,403 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/stable_sort.hpp>
+#include <tfpp/impl/document/write/assumed_blocks.hpp>
+#include <tfpp/impl/files/rewrite/hcl_value_rewriter.hpp>
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <deque>
+#include <string>
+#include <string_view>
+#include <unordered_map>
+#include <unordered_set>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Edits a text in native syntax to match a document, preserving the unchanged parts byte for byte.
+class HclRewriter : HclValueRewriter {
+ public:
+  /// @throws Error if the text has syntax errors.
+  HclRewriter(const Source& source, FileKind kind, const WriteOptions& options)
+      : HclValueRewriter(source, kind, options) {
+    if (before_.is_whole) return;
+    fail({source.name.empty() ? "the text" : source.name,
+          " cannot be written as it was loaded, because it has syntax errors; fix them, or write "
+          "the document with a different layout"});
+  }
+
+  /// @param is_loaded whether `document` was loaded from this text, so that renamed blocks can be
+  /// recognized
+  void write(const Document& document, bool is_loaded, Output& out) {
+    if (is_loaded) {
+      for (const BlockTree::Entry& entry : document.tree().entries())
+        origins_[document.tape().at(entry.block)] = entry.origin;
+    }
+    const std::size_t start = editor_.line_begin(0);
+    rewrite_items({.before = items_of_file(before_.document),
+                   .after = items_of_file(document),
+                   .above = start,
+                   .start = start});
+    editor_.write(out);
+  }
+
+ private:
+  /// Both versions of the body of a block or file.
+  struct BodyPair {
+    BodyItems before{};
+    BodyItems after{};
+    /// The changed block, or null for the file.
+    const char* block = nullptr;
+    /// Where a comment about the block goes, and where a first item goes.
+    std::size_t above = 0;
+    std::size_t start = 0;
+    std::string margin{};
+  };
+
+  static Tag tag_of(const char* item) noexcept { return read_node(item).tag; }
+  static grammar::Reading reading_of(const char* argument) noexcept {
+    return static_cast<grammar::Reading>(read_node(argument).aux & 0xFFU);
+  }
+
+  static BodyItems items_of_file(const Document& file) {
+    BodyItems items = items_of(file.header().data(), file.header().at(file.header().size()));
+    file.tree().for_each([&](std::size_t comment) { items.push_back(file.tape().at(comment)); },
+                         [&](std::uint32_t entry) {
+                           items.push_back(file.tape().at(file.tree().entry(entry).block));
+                         });
+    return items;
+  }
+
+  /// Returns the items of a changed block. Where JSON left it open, the text says what is a block.
+  BodyItems changed_items(const char* block, const BodyItems& before) {
+    std::unordered_map<std::string_view, Tag> spelled;
+    for (const char* item : before)
+      if (tag_of(item) != Tag::comment)
+        spelled[text_of(tag_of(item) == Tag::block ? type_of_block(item) : item)] = tag_of(item);
+    AssumedBlocks assumed(block);
+    const auto is_blocks = [&](const char* argument) {
+      const auto found = spelled.find(text_of(argument));
+      if (found == spelled.end() || !is_undecided(block, argument))
+        return assumed.contains(argument);
+      return found->second == Tag::block &&
+             likeness_of(value_of_argument(argument)) != BlockLikeness::impossible;
+    };
+    BodyItems out;
+    for (const char* item : items_of(block)) {
+      if (tag_of(item) == Tag::argument && is_blocks(item)) {
+        const BlockExpansion& blocks = expansions_.emplace_back(block, item);
+        for (const char* each : items_of(blocks.begin(), blocks.end())) out.push_back(each);
+      } else {
+        out.push_back(item);
+      }
+    }
+    return out;
+  }
+
+  // Matching.
+
+  /// Returns the name shared by the blocks whose order matters relative to this one, if there is
+  /// one.
+  static std::string_view sequence_of(const BodyPair& body, const char* item) {
+    if (tag_of(item) != Tag::block || (body.block == nullptr && !read_head(item).row->ordered))
+      return {};
+    return read_head(item).row == &grammar::dynamic_block ? type_label_of(item)
+                                                          : text_of(type_of_block(item));
+  }
+
+  /// Matches the arguments and blocks.
+  Matches match_items(const BodyPair& body) const {
+    Matches matches(body.after.size(), unmatched);
+    std::vector<bool> is_taken(body.before.size());
+    if (body.block == nullptr) match_by_origin(body, matches, is_taken);
+    KeyMatching matching;
+    for (std::uint32_t i = 0; i < body.before.size(); ++i)
+      if (tag_of(body.before[i]) != Tag::comment && !is_taken[i])
+        matching.add_before(matching_key(body.before[i]), i);
+    for (std::uint32_t j = 0; j < body.after.size(); ++j)
+      if (tag_of(body.after[j]) != Tag::comment && matches[j] == unmatched)
+        matching.add_after(matching_key(body.after[j]), j);
+    matching.run([&](std::uint32_t i,
+                     std::uint32_t j) { return spells_same_item(body.before[i], body.after[j]); },
+                 [&](std::uint32_t i, std::uint32_t j) { matches[j] = i; });
+    // A block that has overtaken another in its sequence is written anew.
+    std::unordered_map<std::string_view, std::uint32_t> last;
+    for (std::size_t j = 0; j < matches.size(); ++j) {
+      const std::string_view sequence = sequence_of(body, body.after[j]);
+      if (sequence.empty() || matches[j] == unmatched) continue;
+      std::uint32_t& latest = last[sequence];
+      latest = std::max(latest, matches[j]);
+      if (latest != matches[j]) matches[j] = unmatched;
+    }
+    if (body.before.size() == body.after.size()) match_renamed_arguments(body, matches);
+    return matches;
+  }
+
+  void match_by_origin(const BodyPair& body, Matches& matches, std::vector<bool>& is_taken) const {
+    std::unordered_map<std::size_t, std::uint32_t> blocks;
+    for (std::uint32_t i = 0; i < body.before.size(); ++i)
+      if (tag_of(body.before[i]) == Tag::block) blocks[place(body.before[i]).whole.begin] = i;
+    for (std::size_t j = 0; j < matches.size(); ++j) {
+      const auto origin = origins_.find(body.after[j]);
+      const auto found = origin == origins_.end() ? blocks.end() : blocks.find(origin->second);
+      if (found == blocks.end() || is_taken[found->second] ||
+          read_node(body.before[found->second]).aux != read_node(body.after[j]).aux)
+        continue;
+      matches[j] = found->second;
+      is_taken[found->second] = true;
+    }
+  }
+
+  static void match_renamed_arguments(const BodyPair& body, Matches& matches) {
+    const std::unordered_set<std::uint32_t> taken(matches.begin(), matches.end());
+    for (std::uint32_t i = 0; i < matches.size(); ++i) {
+      const char* before = body.before[i];
+      const char* after = body.after[i];
+      if (matches[i] != unmatched || taken.contains(i) || tag_of(before) != Tag::argument ||
+          tag_of(after) != Tag::argument)
+        continue;
+      if (reading_of(before) == reading_of(after) && text::is_identifier(text_of(after)) &&
+          spells_same(value_of_argument(before), value_of_argument(after)))
+        matches[i] = i;
+    }
+  }
+
+  // Comments. They are compared line by line, because JSON joins those of a body.
+
+  struct CommentLine {
+    std::size_t item = 0;
+    std::string text{};
+  };
+
+  std::vector<CommentLine> comment_lines(const BodyItems& items) {
+    std::vector<CommentLine> out;
+    for (std::size_t i = 0; i < items.size(); ++i) {
+      CommentLines lines;
+      if (tag_of(items[i]) == Tag::comment) lines.add_item(items[i]);
+      for (const CommentLines::Line& line : lines.lines()) {
+        writer_.enter(nullptr, 0);
+        writer_.write_comment_line(line);
+        out.push_back({i, joined({writer_.take(), "\n"})});
+      }
+    }
+    return out;
+  }
+
+  /// Removes the comments that are gone and matches the others. Returns the new lines of each
+  /// changed item.
+  std::vector<std::string> update_comments(const BodyPair& body, Matches& matches) {
+    const std::vector<CommentLine> old = comment_lines(body.before);
+    const std::vector<CommentLine> now = comment_lines(body.after);
+    KeyMatching matching;
+    for (std::uint32_t i = 0; i < old.size(); ++i) matching.add_before(old[i].text, i);
+    for (std::uint32_t j = 0; j < now.size(); ++j) matching.add_after(now[j].text, j);
+    Matches lines(now.size(), unmatched);
+    std::vector<std::size_t> missing(body.before.size());
+    for (const CommentLine& line : old) ++missing[line.item];
+    // Of several equal lines, prefer the one with the same neighbors.
+    const auto is_alike = [&](std::uint32_t i, std::uint32_t j) {
+      return has_same_context(body, old[i].item, now[j].item);
+    };
+    matching.run(is_alike, [&](std::uint32_t i, std::uint32_t j) {
+      lines[j] = i;
+      --missing[old[i].item];
+    });
+    for (std::size_t i = 0; i < missing.size(); ++i)
+      if (missing[i] != 0) editor_.remove(place(body.before[i]).whole);
+    std::vector<std::string> added(body.after.size());
+    for (std::size_t j = 0; j < now.size(); ++j) {
+      if (lines[j] == unmatched || missing[old[lines[j]].item] != 0) {
+        added[now[j].item] += now[j].text;
+      } else {
+        matches[now[j].item] = static_cast<std::uint32_t>(old[lines[j]].item);
+      }
+    }
+    return added;
+  }
+
+  /// Returns whether two comments are equal and belong to the same argument, if to any.
+  static bool has_same_context(const BodyPair& body, std::size_t i, std::size_t j) {
+    const auto owner = [](const BodyItems& items, std::size_t at) {
+      const Attachment attachment = attachment_of(items[at]);
+      at = attachment == Attachment::next_argument ? at + 1 : at - 1;
+      return attachment >= Attachment::next_argument && at < items.size() &&
+                     tag_of(items[at]) == Tag::argument
+                 ? text_of(items[at])
+                 : std::string_view();
+    };
+    return spells_same_item(body.before[i], body.after[j]) &&
+           owner(body.before, i) == owner(body.after, j);
+  }
+
+  // Editing.
+
+  /// Returns the start of a block, including the comments above it.
+  [[nodiscard]] std::size_t begin_of(const char* item) const {
+    const std::size_t begin = place(item).whole.begin;
+    if (tag_of(item) != Tag::block || item + read_head(item).items == after_item(item))
+      return begin;
+    return std::min(begin, place(item + read_head(item).items).whole.begin);
+  }
+
+  void rewrite_block(const char* parent, const char* before, const char* after) {
+    if (spells_same_item(before, after)) return;
+    const HclPlace own = place(before);
+    BodyPair body{.before = items_of(before), .block = after};
+    body.after = changed_items(after, body.before);
+    writer_.enter(parent, editor_.indentation(own.whole.begin).size());
+    if (!editor_.ends_line(own.core.begin + 1) && !has_same_names(body)) {
+      // A block on one line has no room for more.
+      const std::size_t end = body.before.empty() ? 0 : place(body.before.back()).whole.end;
+      writer_.write_block(after);
+      return editor_.replace({begin_of(before), std::max(end, own.whole.end)}, writer_.take());
+    }
+    if (!same_labels(before, after)) {
+      writer_.write_type_and_labels(after);
+      editor_.replace({own.whole.begin, place(before + read_head(before).items - 1).whole.end},
+                      writer_.take());
+    }
+    body.above = editor_.line_begin(editor_.starts_line(own.whole.begin) ? own.whole.begin
+                                                                         : begin_of(before));
+    body.start = editor_.next_line(own.core.begin + 1);
+    const auto sample = std::ranges::find_if(
+        body.before, [](const char* item) { return tag_of(item) != Tag::comment; });
+    body.margin = sample == body.before.end()
+                      ? editor_.inner_indentation(own.whole.begin)
+                      : std::string(editor_.indentation(place(*sample).whole.begin));
+    rewrite_items(body);
+  }
+
+  static bool has_same_names(const BodyPair& body) {
+    return std::ranges::equal(body.before, body.after, [](const char* a, const char* b) {
+      return tag_of(a) == tag_of(b) && text_of(a) == text_of(b);
+    });
+  }
+
+  void rewrite_items(const BodyPair& body) {
+    Matches matches = match_items(body);
+    std::vector<bool> stays(body.before.size());
+    for (std::size_t j = 0; j < matches.size(); ++j) {
+      if (matches[j] == unmatched) continue;
+      stays[matches[j]] = true;
+      const char* before = body.before[matches[j]];
+      const char* after = body.after[j];
+      if (tag_of(before) == Tag::block) {
+        rewrite_block(body.block, before, after);
+        continue;
+      }
+      if (text_of(before) != text_of(after))
+        editor_.replace(place(before).core, text_of(after), /*realigns=*/true);
+      rewrite_value(body.block, value_of_argument(before), value_of_argument(after),
+                    reading_of(after));
+    }
+    for (std::size_t i = 0; i < stays.size(); ++i)
+      if (!stays[i] && tag_of(body.before[i]) != Tag::comment)
+        editor_.remove_lines({begin_of(body.before[i]), place(body.before[i]).whole.end});
+    const std::vector<std::string> comments = update_comments(body, matches);
+    insert_new(body, matches, comments);
+  }
+
+  /// The line before which the next new item goes.
+  struct Cursor {
+    std::size_t at = 0;
+    /// The kind of item above it, or null at the start of the body.
+    Tag previous = Tag::null;
+  };
+
+  /// Inserts each new argument after the previous argument, and anything else after the previous
+  /// item.
+  void insert_new(const BodyPair& body, const Matches& matches,
+                  const std::vector<std::string>& comments) {
+    Cursor any{body.start};
+    Cursor argument = any;
+    const std::vector<std::size_t> limits = limits_of(body, matches);
+    std::vector<NewItem> added;
+    for (std::size_t j = 0; j < matches.size(); ++j) {
+      const char* item = body.after[j];
+      const Tag tag = tag_of(item);
+      if (const char* kept = matches[j] == unmatched ? nullptr : body.before[matches[j]];
+          kept != nullptr && (tag != Tag::comment || attachment_of(kept) == Attachment::none)) {
+        const std::size_t end = place(kept).whole.end;
+        const Cursor below{editor_.next_line(end), tag};
+        if (below.at > any.at && editor_.ends_line(end)) any = below;
+        if (tag == Tag::argument || (tag == Tag::comment && body.block == nullptr))
+          argument = tag == Tag::argument ? below : any;
+      }
+      if (tag == Tag::comment ? comments[j].empty() : matches[j] != unmatched) continue;
+      if (body.block != nullptr && is_comment_on(item, Attachment::block)) {
+        editor_.insert_lines(body.above, comments[j], editor_.indentation(body.above));
+        continue;
+      }
+      Cursor cursor = tag == Tag::argument ? argument : any;
+      if (limits[j] < cursor.at) cursor = {limits[j]};
+      added.push_back({cursor, tag, tag == Tag::comment ? comments[j] : written(body, item)});
+    }
+    insert_all(added, body.margin);
+  }
+
+  /// Returns, for each new block, the line of the next kept block in its sequence.
+  [[nodiscard]] std::vector<std::size_t> limits_of(const BodyPair& body,
+                                                   const Matches& matches) const {
+    std::vector<std::size_t> limits(matches.size(), SIZE_MAX);
+    std::unordered_map<std::string_view, std::size_t> next;
+    for (std::size_t j = matches.size(); j-- != 0;) {
+      const std::string_view sequence = sequence_of(body, body.after[j]);
+      if (sequence.empty()) continue;
+      if (matches[j] != unmatched)
+        next[sequence] = editor_.line_begin(begin_of(body.before[matches[j]]));
+      if (next.contains(sequence)) limits[j] = next[sequence];
+    }
+    return limits;
+  }
+
+  struct NewItem {
+    Cursor cursor{};
+    Tag tag = Tag::argument;
+    std::string lines{};
+  };
+
+  std::string written(const BodyPair& body, const char* item) {
+    writer_.enter(body.block, body.margin.size());
+    if (tag_of(item) == Tag::block) {
+      writer_.write_block(item);
+    } else {
+      writer_.write_argument(item, after_item(item));
+    }
+    return joined({writer_.take(), "\n"});
+  }
+
+  /// Inserts the items, with a blank line on each side of a block or comment.
+  void insert_all(std::vector<NewItem>& items, std::string_view margin) {
+    sort_stably(items.begin(), items.end(),
+                [](const NewItem& a, const NewItem& b) { return a.cursor.at < b.cursor.at; });
+    for (auto item = items.begin(); item != items.end();) {
+      const std::size_t at = item->cursor.at;
+      Tag previous = item->cursor.previous;
+      std::string lines;
+      for (; item != items.end() && item->cursor.at == at; previous = item++->tag) {
+        if (previous != Tag::null && (previous != item->tag || previous == Tag::block))
+          lines += '\n';
+        lines += item->lines;
+      }
+      std::string_view rest = editor_.text().substr(at);
+      const std::string_view next = without_outer_space(take_line(rest));
+      const bool is_block_next = next.ends_with('{') && next.find('=') == std::string_view::npos;
+      if (!next.empty() && next[0] != '}' && (previous != Tag::argument || is_block_next))
+        lines += '\n';
+      editor_.insert_lines(at, lines, margin);
+    }
+  }
+
+  /// Where each top-level block of the changed document began in the text.
+  std::unordered_map<const char*, std::uint32_t> origins_{};
+  std::deque<BlockExpansion> expansions_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,324 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/document/write/hcl_writer.hpp>
+#include <tfpp/impl/files/load/reload.hpp>
+#include <tfpp/impl/files/rewrite/changed_names.hpp>
+#include <tfpp/impl/files/rewrite/hcl_editor.hpp>
+#include <tfpp/impl/files/rewrite/item_matching.hpp>
+#include <tfpp/impl/meaning/compare/canonical_form.hpp>
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Turns the differences between two versions of a value into small edits of its native text.
+class HclValueRewriter {
+ protected:
+  using Room = HclWriter::Room;
+
+  HclValueRewriter(const Source& source, FileKind kind, const WriteOptions& options)
+      : options_(options), before_(reload(source, kind, source.text)), editor_(source.text) {
+    options_.order = Order::insertion;
+    if (!options_.target) options_.target = source.target;
+  }
+
+  [[nodiscard]] HclPlace place(const char* node) const {
+    return before_.places.of(before_.document, node);
+  }
+
+  static bool is_same(const char* a, const char* b, grammar::Reading reading) {
+    return spells_same(a, b) || CanonicalForm<>::same(a, b, reading);
+  }
+
+  /// @param block the changed block that contains the value, or null in a file of values
+  /// @param is_element whether a comma may follow the value, as in a list
+  void rewrite_value(const char* block, const char* before, const char* after,
+                     grammar::Reading reading, bool is_element = false) {
+    if (is_same(before, after, reading) || replace_names(before, after)) return;
+    const Tag tag = read_node(before).tag;
+    if (tag >= Tag::list && tag == read_node(after).tag &&
+        rewrite_elements(block, before, after, reading))
+      return;
+    const TextSpan span = place(before).whole;
+    const std::string_view old = span.in(editor_.text());
+    const bool stays_flat =
+        !has_line_break(old) && ((tag >= Tag::list && read_node(before).size != 0) ||
+                                 !editor_.ends_line(after_comma(span.end)));
+    const std::string_view next = editor_.text().substr(span.end, 2);
+    const bool allows_heredoc = !is_element && (next.starts_with('\n') || next == "\r\n");
+    writer_.enter(block, stays_flat ? 0 : editor_.indentation(span.begin).size());
+    writer_.write_value(after, reading,
+                        stays_flat       ? Room::one_line
+                        : allows_heredoc ? Room::rest_of_line
+                                         : Room::lines);
+    const std::string_view piece = writer_.take();
+    editor_.replace(span, piece, has_line_break(old) != has_line_break(piece));
+  }
+
+  // NOLINTBEGIN(misc-non-private-member-variables-in-classes)
+  WriteOptions options_;
+  Reloaded before_;
+  HclEditor editor_;
+  HclWriter writer_{options_};
+  // NOLINTEND(misc-non-private-member-variables-in-classes)
+
+ private:
+  /// An element of a list, or a member of an object.
+  struct Element {
+    /// The key, or else the value.
+    const char* first = nullptr;
+    const char* value = nullptr;
+
+    [[nodiscard]] bool is_member() const noexcept { return first != value; }
+    [[nodiscard]] grammar::Reading reading(grammar::Reading outer) const noexcept {
+      return is_member() ? member_reading(outer, text_of(first)) : element_reading(outer);
+    }
+  };
+  using Elements = std::vector<Element>;
+
+  /// Both versions of a list or object.
+  struct ElementEdit {
+    const char* block;
+    grammar::Reading reading;
+    const Elements& old;
+    const Elements& now;
+    const Matches& matches;
+    TextSpan brackets;
+  };
+
+  static Elements elements_in(const char* container) {
+    Elements out;
+    const bool has_keys = read_node(container).tag == Tag::object;
+    for (const char* p = container + sizeof(Node); p != after_value(container);
+         p = after_value(out.back().value))
+      out.push_back({p, has_keys ? after_value(p) : p});
+    return out;
+  }
+
+  [[nodiscard]] std::size_t after_comma(std::size_t at) const noexcept {
+    const std::size_t next = editor_.next_on_line(at);
+    return editor_.text().substr(next, 1) == "," ? next + 1 : at;
+  }
+  /// Returns the text of an element, with its comma.
+  [[nodiscard]] TextSpan span_of(const Element& element) const {
+    return {place(element.first).whole.begin, after_comma(place(element.value).whole.end)};
+  }
+
+  static Matches match(const Elements& old, const Elements& now, grammar::Reading reading) {
+    if (!old[0].is_member())
+      return Alignment::align(old.size(), now.size(), [&](std::size_t i, std::size_t j) {
+        return spells_same(old[i].value, now[j].value);
+      });
+    const auto name = [reading](const Element& member) {
+      std::string form;
+      CanonicalForm<>::append(form, member.first,
+                              reading == grammar::Reading::provider_requirement
+                                  ? grammar::Reading::literal_data
+                                  : reading);
+      return form;
+    };
+    KeyMatching matching;
+    for (std::uint32_t i = 0; i < old.size(); ++i) matching.add_before(name(old[i]), i);
+    for (std::uint32_t j = 0; j < now.size(); ++j) matching.add_after(name(now[j]), j);
+    Matches matches(now.size(), unmatched);
+    matching.run([](std::uint32_t, std::uint32_t) { return true; },
+                 [&](std::uint32_t i, std::uint32_t j) { matches[j] = i; });
+    return matches;
+  }
+
+  /// Replaces only the names that differ. Returns false if anything else differs.
+  /// @param realigns see `HclEditor::replace`
+  bool replace_names(const char* before, const char* after, bool realigns = false) {
+    if (read_node(before).tag != Tag::expression) return false;
+    const auto names = changed_names(editor_.text(), place(before).whole, after);
+    if (!names) return false;
+    for (const ChangedName& each : *names) editor_.replace(each.span, each.name, realigns);
+    return true;
+  }
+
+  /// Matches the members whose computed keys differ only in names.
+  void match_renamed_keys(const Elements& old, const Elements& now, Matches& matches) const {
+    if (!old[0].is_member() || old.size() != now.size()) return;
+    const std::vector<bool> stays = staying(old, matches);
+    for (std::uint32_t i = 0; i < old.size(); ++i) {
+      if (matches[i] == unmatched && !stays[i] && read_node(old[i].first).tag == Tag::expression &&
+          changed_names(editor_.text(), place(old[i].first).whole, now[i].first))
+        matches[i] = i;
+    }
+  }
+
+  static std::vector<bool> staying(const Elements& old, const Matches& matches) {
+    std::vector<bool> stays(old.size());
+    for (const std::uint32_t i : matches)
+      if (i != unmatched) stays[i] = true;
+    return stays;
+  }
+
+  /// Returns whether each comma is on the line of its element.
+  [[nodiscard]] bool has_attached_commas(const Elements& elements, TextSpan brackets) const {
+    for (std::size_t i = 0; i < elements.size(); ++i) {
+      const std::size_t next =
+          i + 1 == elements.size() ? brackets.end - 1 : span_of(elements[i + 1]).begin;
+      Lexer gap(TextSpan{span_of(elements[i]).end, next}.in(editor_.text()),
+                Lexer::Start::expression);
+      while (gap.next().type != TokenType::end)
+        if (gap.token().type == TokenType::comma) return false;
+    }
+    return true;
+  }
+
+  /// Returns whether each element has its lines to itself.
+  [[nodiscard]] bool has_own_lines(const Elements& elements, TextSpan brackets) const {
+    std::size_t end = brackets.begin + 1;
+    for (std::size_t i = 0; i <= elements.size(); ++i) {
+      const TextSpan span =
+          i == elements.size() ? TextSpan{brackets.end - 1, 0} : span_of(elements[i]);
+      if (!editor_.ends_line(end) || !editor_.starts_line(span.begin)) return false;
+      end = span.end;
+    }
+    // A comma cannot be added to the last line of a heredoc.
+    return elements[0].is_member() ||
+           is_self_contained(span_of(elements.back()).in(editor_.text()));
+  }
+
+  /// Edits a list or object element by element. Returns false if it has to be replaced.
+  bool rewrite_elements(const char* block, const char* before, const char* after,
+                        grammar::Reading reading) {
+    const Elements old = elements_in(before);
+    const Elements now = elements_in(after);
+    const HclPlace own = place(before);
+    if (old.empty() || now.empty() || place(old[0].first).at == own.at) return false;
+    Matches matches = match(old, now, reading);
+    match_renamed_keys(old, now, matches);
+    if (starts_loop(now[0], reading)) return false;
+    const bool has_same_shape =
+        old.size() == now.size() && std::ranges::count(matches, unmatched) == 0;
+    if (!has_same_shape && !has_attached_commas(old, own.core)) return false;
+    const bool is_by_line = has_same_shape || has_own_lines(old, own.core);
+    // Elements that share lines are written anew, unless that would lose a comment.
+    if (!is_by_line && (!has_comment(own.core.in(editor_.text())) || has_heredoc(old)))
+      return false;
+
+    const ElementEdit edit{block, reading, old, now, matches, own.core};
+    if (is_by_line) {
+      update_lines(edit);
+    } else {
+      update_within_lines(edit);
+    }
+    const std::vector<bool> stays = staying(old, matches);
+    bool shares_line = false;
+    for (std::size_t i = 0; i < old.size(); ++i) {
+      shares_line = stays[i] || (shares_line && !editor_.starts_line(span_of(old[i]).begin));
+      if (!stays[i]) editor_.remove_element(span_of(old[i]), /*keeps_comment=*/shares_line);
+    }
+    const auto first = std::ranges::find(stays, true);
+    if (first != stays.end()) quote_loop_word(old[static_cast<std::size_t>(first - stays.begin())]);
+    return true;
+  }
+
+  [[nodiscard]] bool has_heredoc(const Elements& elements) const {
+    return std::ranges::any_of(elements, [this](const Element& element) {
+      return !is_self_contained(place(element.value).whole.in(editor_.text()));
+    });
+  }
+
+  /// Returns whether a list would be read as a `for` expression if it started with this element.
+  static bool starts_loop(const Element& element, grammar::Reading reading) {
+    const Node node = read_node(element.value);
+    const bool is_bare = node.tag == Tag::expression
+                             ? (node.flags & is_template) == 0
+                             : node.tag == Tag::text && element_reading(reading) != reading;
+    if (element.is_member() || !is_bare) return false;
+    const std::string_view source = text_of(element.value);
+    return source.substr(0, text::identifier_length(source)) == "for";
+  }
+
+  /// An object would be read as a `for` expression if its first key were that word.
+  void quote_loop_word(const Element& first) {
+    const TextSpan key = place(first.first).whole;
+    if (const std::string_view name = key.in(editor_.text());
+        first.is_member() && starts_with_for(name))
+      editor_.replace(key, joined({"\"", name, "\""}), /*realigns=*/true);
+  }
+
+  void rewrite_element(const ElementEdit& edit, std::size_t j, bool may_precede_comma) {
+    const Element& kept = edit.old[edit.matches[j]];
+    const Element& changed = edit.now[j];
+    if (kept.is_member() && !spells_same(kept.first, changed.first))
+      replace_names(kept.first, changed.first, /*realigns=*/true);
+    rewrite_value(edit.block, kept.value, changed.value, kept.reading(edit.reading),
+                  may_precede_comma);
+  }
+
+  /// Rewrites the kept elements, and gives each new element a line.
+  void update_lines(const ElementEdit& edit) {
+    std::size_t end = edit.brackets.begin + 1;
+    bool lacks_comma = false;
+    for (std::size_t j = 0; j < edit.now.size(); ++j) {
+      if (edit.matches[j] == unmatched) {
+        if (std::exchange(lacks_comma, false)) editor_.insert_comma(end);
+        insert_element(edit.block, edit.now[j], edit.reading, end, span_of(edit.old[0]));
+        continue;
+      }
+      const Element& kept = edit.old[edit.matches[j]];
+      rewrite_element(edit, j, !kept.is_member());
+      end = span_of(kept).end;
+      lacks_comma = !kept.is_member() && editor_.text()[end - 1] != ',';
+    }
+  }
+
+  /// Rewrites the kept elements, and puts each new one before the next of them or before the
+  /// closing bracket.
+  void update_within_lines(const ElementEdit& edit) {
+    std::string added;
+    std::size_t end = 0;
+    for (std::size_t j = 0; j < edit.now.size(); ++j) {
+      if (edit.matches[j] == unmatched) {
+        writer_.enter(edit.block, 0);
+        write_element(edit.now[j], edit.reading, Room::one_line);
+        added.append(added.empty() ? "" : ", ").append(writer_.take());
+        continue;
+      }
+      const TextSpan kept = span_of(edit.old[edit.matches[j]]);
+      if (!added.empty())
+        editor_.replace({kept.begin, kept.begin}, std::exchange(added, {}) + ", ", true);
+      rewrite_element(edit, j, /*may_precede_comma=*/true);
+      end = std::max(end, kept.end);
+    }
+    if (added.empty()) return;
+    if (end != 0 && editor_.text()[end - 1] != ',') editor_.insert_comma(end);
+    editor_.replace({edit.brackets.end - 1, edit.brackets.end - 1}, added, true);
+  }
+
+  void write_element(const Element& element, grammar::Reading reading, Room room) {
+    if (element.is_member()) {
+      writer_.write_member(element.first, reading, room);
+    } else {
+      writer_.write_value(element.value, element.reading(reading), room);
+    }
+  }
+
+  /// Inserts an element below the line of `after`, in the style of `sample`.
+  void insert_element(const char* block, const Element& element, grammar::Reading reading,
+                      std::size_t after, TextSpan sample) {
+    const std::string_view margin = editor_.indentation(sample.begin);
+    const bool has_comma = !element.is_member() || editor_.text()[sample.end - 1] == ',';
+    writer_.enter(block, margin.size());
+    write_element(element, reading, has_comma ? Room::lines : Room::rest_of_line);
+    editor_.insert_lines(editor_.next_line(after),
+                         joined({writer_.take(), has_comma ? ",\n" : "\n"}), margin);
+  }
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/files/json/source_text.hpp>
+#include <tfpp/impl/files/load/summaries.hpp>
+#include <tfpp/impl/files/rewrite/document_rewriter.hpp>
+#include <tfpp/impl/files/rewrite/hcl_rewriter.hpp>
+#include <tfpp/impl/language/hcl/respelling.hpp>
+#include <tfpp/rewrite.hpp>
+
+#include <string>
+#include <string_view>
+
+/// Defines the functions declared in <tfpp/rewrite.hpp>.
+namespace tfpp {
+inline namespace v1 {
+
+namespace detail {
+
+inline void rewrite_source(const Source& source, const Document& document,
+                           const WriteOptions& options, bool is_loaded, Output& out) {
+  if (source.syntax == Syntax::native)
+    return HclRewriter(source, document.kind(), options).write(document, is_loaded, out);
+  DocumentRewriter(source, options).write(document, is_loaded, out);
+}
+
+}  // namespace detail
+
+TFPP_INLINE Formatted format_hcl(std::string_view text, const std::string& name) {
+  detail::Respelling respelling(text);
+  detail::BodyParser parser(respelling);
+  parser.read_file(text);
+  Formatted out;
+  if (parser.problems().empty()) {
+    detail::Spacing().format(std::move(respelling).take(), out.text);
+    return out;
+  }
+  out.text = text;
+  const detail::SourceText source(name, text, Syntax::native);
+  for (const SyntaxProblem& error : parser.problems()) {
+    Diagnostic diagnostic = detail::to_diagnostic(detail::native_syntax_finding(error));
+    source.locate(diagnostic, error.offset, error.offset + error.length);
+    out.diagnostics.add(std::move(diagnostic));
+  }
+  return out;
+}
+
+TFPP_INLINE std::string rewrite(std::string_view text, const Document& document,
+                                const LoadOptions& options) {
+  const detail::Source source{.name = options.name,
+                              .text = std::string(text),
+                              .target = options.target,
+                              .schemas = detail::DocumentAccess::source(document).schemas,
+                              .syntax = detail::syntax_of(options)};
+  detail::StringOutput out(text.size() + text.size() / 8 + 256);
+  detail::rewrite_source(source, document, {.target = options.target}, /*is_loaded=*/false, out);
+  return out.take();
+}
+
+TFPP_INLINE void detail::RewriteHeader::write(Output& out, const Document& document,
+                                              const WriteOptions& options) {
+  rewrite_source(DocumentAccess::source(document), document, options, /*is_loaded=*/true, out);
+}
+
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,134 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/files/schema/module_schemas.hpp>
+#include <tfpp/impl/files/schema/provider_source.hpp>
+#include <tfpp/impl/files/schema/version.hpp>
+
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+TFPP_INLINE std::string_view text_in(const ValueReader& value) noexcept {
+  if (!value) return {};
+  const Tag tag = read_node(value.node()).tag;
+  return tag == Tag::text || tag == Tag::expression ? text_of(value.node()) : std::string_view();
+}
+
+TFPP_INLINE ModuleSchemas::ModuleSchemas(const Document& module, const Schemas* schemas,
+                                         const std::optional<Target>& target, Versions versions)
+    : built_in_(target ? built_in_schema(*target) : built_in_schema(latest)) {
+  if (schemas != nullptr) add_implied_names(schemas_.emplace(*schemas));
+  providers_[std::string(grammar::built_in_provider)] = &built_in_;
+  for_each_requirement(module, [&](std::string_view name, const ValueReader& entry) {
+    if (entry["source"]) providers_[std::string(name)] = provider_at(text_in(entry["source"]));
+  });
+  for_each_version_constraint(module, [&](std::string_view name, const ValueReader& constraint) {
+    if (versions == Versions::enforced && rules_out(name, text_in(constraint)))
+      withheld_.insert(offered(name));
+  });
+  add_blocks(module);
+}
+
+TFPP_INLINE void ModuleSchemas::add_blocks(const Document& file) {
+  for_each_provider_block(file, [&](const BlockView& block) {
+    if (&block.row() == &grammar::provider_block) return;
+    const std::string_view name = provider_name(text_in(block.get("provider"))).name;
+    if (!name.empty() && name != grammar::implied_local_name(block.label(0)))
+      chosen_[key(block.row(), block.label(0), block.label(1))] = name;
+  });
+}
+
+TFPP_INLINE const ProviderSchema* ModuleSchemas::offered(std::string_view local_name) const {
+  const auto found = providers_.find(local_name);
+  return found == providers_.end() ? nullptr : found->second;
+}
+
+TFPP_INLINE const ProviderSchema* ModuleSchemas::provider(std::string_view local_name) const {
+  const ProviderSchema* found = offered(local_name);
+  return withheld_.contains(found) ? nullptr : found;
+}
+
+TFPP_INLINE bool ModuleSchemas::rules_out(std::string_view local_name,
+                                          std::string_view constraint) const {
+  const ProviderSchema* found = offered(local_name);
+  return found != nullptr && !found->version().empty() && !satisfies(found->version(), constraint);
+}
+
+TFPP_INLINE SchemaItem ModuleSchemas::of(SchemaItem parent, const grammar::BlockType& row,
+                                         std::string_view type, std::string_view first_label,
+                                         std::string_view second_label) const {
+  if (&row == &grammar::provider_nested_block) return parent[type];
+  if (&row == &grammar::dynamic_block) return parent[first_label];
+  if (&row == &grammar::dynamic_content_block || &row == &grammar::schema_escape_block ||
+      &row == &grammar::config_block)
+    return parent;
+  const std::optional<SchemaKind> kind = schema_kind_of(row);
+  if (!kind && &row != &grammar::provider_block) return {};
+  const ProviderSchema* found = provider(local_name(row, first_label, second_label));
+  if (found == nullptr) return {};
+  return kind ? found->find(*kind, first_label) : found->configuration();
+}
+
+TFPP_INLINE bool ModuleSchemas::describes(const Document& file) const {
+  bool any = false;
+  for_each_provider_block(file, [&](const BlockView& block) { any = any || of(block); });
+  return any;
+}
+
+TFPP_INLINE void ModuleSchemas::add_implied_names(const Schemas& schemas) {
+  for (const ProviderSchema& each : schemas.providers()) {
+    const ProviderSchema*& entry = providers_[std::string(each.name())];
+    if (entry == nullptr || each.source() == ProviderSource::implied(each.name()).short_text())
+      entry = &each;
+  }
+}
+
+TFPP_INLINE const ProviderSchema* ModuleSchemas::provider_at(std::string_view source) const {
+  if (ProviderSource::parse(source).short_text() == built_in_.source()) return &built_in_;
+  return schemas_ ? schemas_->find_provider(source) : nullptr;
+}
+
+TFPP_INLINE std::string ModuleSchemas::key(const grammar::BlockType& row, std::string_view type,
+                                           std::string_view name) {
+  return joined({row.name, ".", type, ".", name});
+}
+
+TFPP_INLINE std::string_view ModuleSchemas::local_name(const grammar::BlockType& row,
+                                                       std::string_view type,
+                                                       std::string_view name) const {
+  if (&row == &grammar::provider_block) return type;
+  const auto found = chosen_.empty() ? chosen_.end() : chosen_.find(key(row, type, name));
+  return found == chosen_.end() ? grammar::implied_local_name(type)
+                                : std::string_view(found->second);
+}
+
+TFPP_INLINE const ModuleSchemas* schemas_of(const Source& source) noexcept {
+  const auto* stored = source.schemas.get<std::shared_ptr<const ModuleSchemas>>();
+  return stored == nullptr ? nullptr : stored->get();
+}
+
+TFPP_INLINE const Schemas* supplied_schemas(const Document& document) noexcept {
+  const ModuleSchemas* module = schemas_of(DocumentAccess::source(document));
+  return module == nullptr ? nullptr : module->supplied();
+}
+
+TFPP_INLINE SchemaItem provider_item(const grammar::BlockType& row, SchemaItem schema,
+                                     std::string_view name) {
+  if (row.content != grammar::Content::provider_schema ||
+      grammar::find_argument(row, name) != nullptr ||
+      grammar::find_nested_block(row, name) != nullptr)
+    return {};
+  const SchemaItem item = schema[name];
+  return name == grammar::dynamic_block.name && item.is_block() ? SchemaItem() : item;
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,132 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/base/text/identifier.hpp>
+#include <tfpp/impl/files/schema/provider_source.hpp>
+
+#include <cstddef>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+TFPP_INLINE std::string lower_case(std::string_view text) {
+  std::string out(text);
+  for (char& c : out)
+    if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
+  return out;
+}
+
+inline bool is_ascii(std::string_view text) noexcept {
+  for (const char c : text)
+    if (static_cast<unsigned char>(c) >= 0x80) return false;
+  return true;
+}
+
+TFPP_INLINE bool is_provider_part(std::string_view text) {
+  return !is_ascii(text) || text::is_provider_local_name(lower_case(text));
+}
+
+TFPP_INLINE bool is_registry_host(std::string_view text) noexcept {
+  if (!is_ascii(text)) return true;
+  if (const std::size_t colon = text.find(':'); colon != std::string_view::npos) {
+    unsigned port = 0;
+    for (const char c : text.substr(colon + 1)) {
+      if (c < '0' || c > '9' || port > 65535) return false;
+      port = port * 10 + static_cast<unsigned>(c - '0');
+    }
+    if (colon + 1 == text.size() || port > 65535) return false;
+    text = text.substr(0, colon);
+  }
+  char before = '.';
+  for (const char c : text) {
+    const bool is_letter = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
+    const bool is_digit = c >= '0' && c <= '9';
+    if (!is_letter && !is_digit && c != '-' && c != '.') return false;
+    if ((c == '.' || c == '-') && before == '.') return false;
+    if (c == '.' && before == '-') return false;
+    before = c;
+  }
+  return !text.empty() && before != '-';
+}
+
+TFPP_INLINE std::string ProviderSource::text() const {
+  return joined({host, "/", name_space, "/", type});
+}
+
+TFPP_INLINE std::string ProviderSource::short_text() const {
+  return host.empty() ? joined({name_space, "/", type}) : text();
+}
+
+TFPP_INLINE ProviderSource ProviderSource::implied(std::string_view local_name) {
+  // An empty host means the product's default registry.
+  if (local_name == grammar::built_in_provider) {
+    return {std::string(grammar::built_in_host), std::string(grammar::built_in_namespace),
+            std::string(local_name)};
+  }
+  return {"", "hashicorp", lower_case(local_name)};
+}
+
+TFPP_INLINE ProviderSource ProviderSource::parse(std::string_view text) {
+  std::vector<std::string_view> parts;
+  bool has_empty = false;
+  for (std::size_t begin = 0; parts.size() <= 3;) {
+    const std::size_t slash = text.find('/', begin);
+    parts.push_back(text.substr(begin, slash - begin));
+    has_empty = has_empty || parts.back().empty();
+    if (slash == std::string_view::npos) break;
+    begin = slash + 1;
+  }
+  ProviderSource out;
+  const std::size_t count = parts.size();
+  if (has_empty || count > 3) {
+    return out.failed(
+        "Invalid provider source string",
+        "Expected a source of the form [HOST/][NAMESPACE/]TYPE, such as hashicorp/aws.");
+  }
+  out.type = lower_case(parts.back());
+  out.name_space = count > 1 ? lower_case(parts[count - 2]) : "hashicorp";
+  out.host = count > 2 ? lower_case(parts[0]) : "";
+  if (!is_provider_part(out.type)) {
+    return out.failed(
+        "Invalid provider type",
+        "The provider type (the last part of the source) must consist of letters and digits, "
+        "optionally separated by single dashes. Expressions are not allowed here.");
+  }
+  if (count > 1) out.check_namespace();
+  return out;
+}
+
+TFPP_INLINE ProviderSource& ProviderSource::failed(std::string_view summary, std::string_view why) {
+  error = Finding(rules::provider_source, summary, std::string(why));
+  return *this;
+}
+
+TFPP_INLINE void ProviderSource::check_namespace() {
+  const bool is_legacy = name_space == "-";
+  if (!is_legacy && !is_provider_part(name_space)) {
+    failed("Invalid provider namespace",
+           "The provider namespace (the part before the type) must consist of letters and "
+           "digits, optionally separated by single dashes.");
+  } else if (!host.empty() && !is_registry_host(host)) {
+    failed("Invalid provider source hostname",
+           "A three-part source must begin with a registry hostname, such as "
+           "registry.terraform.io.");
+  } else if (is_legacy && !is_default_host()) {
+    failed("Invalid provider namespace",
+           "The legacy namespace \"-\" is allowed only in the default registry.");
+  } else if (type.starts_with("terraform-")) {
+    failed("Invalid provider type",
+           "A provider type must not begin with \"terraform-\", even though its repository name "
+           "does. Remove the \"terraform-provider-\" prefix.");
+  }
+  if (is_default_host()) host.clear();
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/files/schema/provider_source.hpp>
+#include <tfpp/impl/files/schema/version.hpp>
+#include <tfpp/schema/schemas.hpp>
+
+#include <algorithm>
+#include <cstddef>
+#include <memory>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+
+TFPP_INLINE const ProviderSchema* Schemas::find_provider(std::string_view source) const {
+  const std::string wanted = detail::ProviderSource::parse(source).short_text();
+  const auto found = position_of(wanted);
+  return found != providers_.end() && found->source() == wanted ? &*found : nullptr;
+}
+
+TFPP_INLINE SchemaItem Schemas::find(SchemaKind kind, std::string_view name) const noexcept {
+  for (const ProviderSchema& provider : providers_)
+    if (const SchemaItem found = provider.find(kind, name)) return found;
+  return {};
+}
+
+TFPP_INLINE Schemas& Schemas::add(const ProviderSchema& provider) {
+  const auto found = providers_.begin() + (position_of(provider.source()) - providers_.cbegin());
+  if (found == providers_.end() || found->source() != provider.source()) {
+    providers_.insert(found, provider);
+  } else if (supersedes(provider, *found)) {
+    *found = provider;
+  }
+  return *this;
+}
+
+TFPP_INLINE Schemas& Schemas::add(const Schemas& other) {
+  for (const ProviderSchema& provider : other.providers_) add(provider);
+  return *this;
+}
+
+TFPP_INLINE Schemas& Schemas::set_version(std::string_view source, std::string_view number) {
+  const ProviderSchema* found = find_provider(source);
+  if (found == nullptr)
+    detail::fail(
+        {"cannot set the version of ", source, ": the schemas do not contain this provider"});
+  if (!detail::text::is_version(number))
+    detail::fail(
+        {"\"", number, "\" is not a valid version; expected a version such as \"6.47.0\""});
+  providers_[static_cast<std::size_t>(found - providers_.data())].version_ = number;
+  return *this;
+}
+
+TFPP_INLINE std::vector<ProviderSchema>::const_iterator Schemas::position_of(
+    std::string_view source) const {
+  return std::lower_bound(providers_.begin(), providers_.end(), source,
+                          [](const ProviderSchema& provider, std::string_view wanted) {
+                            return provider.source() < wanted;
+                          });
+}
+
+TFPP_INLINE bool Schemas::supersedes(const ProviderSchema& a, const ProviderSchema& b) {
+  if (!a.version().empty() && !b.version().empty() && a.version() != b.version())
+    return detail::ConstraintVersion(a.version()).numbers >
+           detail::ConstraintVersion(b.version()).numbers;
+  const auto size = [](const ProviderSchema& provider) {
+    return provider.all(SchemaKind::resource).size() + provider.all(SchemaKind::data_source).size();
+  };
+  return size(a) > size(b);
+}
+
+namespace detail {
+
+TFPP_INLINE Schemas schemas_in(const Shared<void>& storage, SchemaRecord root) {
+  Schemas out;
+  for (const SchemaItem provider : SchemaType(root).attributes()) out.add({storage, provider});
+  return out;
+}
+
+TFPP_INLINE Schemas schemas_in(std::vector<SchemaWord> image, SchemaWord root) {
+  const auto storage = std::make_shared<const std::vector<SchemaWord>>(std::move(image));
+  return schemas_in(storage, {storage->data(), root});
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,219 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/diagnostic.hpp>
+#include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/base/output.hpp>
+#include <tfpp/impl/base/stable_sort.hpp>
+#include <tfpp/impl/language/diagnostic/json_report.hpp>
+#include <tfpp/impl/language/diagnostic/printed_text.hpp>
+#include <tfpp/impl/language/diagnostic/shown_line.hpp>
+
+#include <algorithm>
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+
+namespace tfpp {
+inline namespace v1 {
+
+TFPP_INLINE Diagnostics::Diagnostics() noexcept = default;
+TFPP_INLINE void Diagnostics::add(Diagnostic diagnostic) { list_.push_back(std::move(diagnostic)); }
+
+TFPP_INLINE Diagnostics::Diagnostics(const Diagnostics& other) = default;
+TFPP_INLINE Diagnostics::Diagnostics(Diagnostics&& other) noexcept = default;
+TFPP_INLINE Diagnostics& Diagnostics::operator=(const Diagnostics& other) = default;
+TFPP_INLINE Diagnostics& Diagnostics::operator=(Diagnostics&& other) noexcept = default;
+TFPP_INLINE Diagnostics::~Diagnostics() = default;
+
+TFPP_INLINE void Diagnostics::add(Diagnostics others) {
+  if (list_.empty()) {
+    list_ = std::move(others.list_);
+    return;
+  }
+  for (Diagnostic& diagnostic : others.list_) list_.push_back(std::move(diagnostic));
+}
+
+TFPP_INLINE bool Diagnostics::has_errors() const noexcept {
+  return std::any_of(begin(), end(), is_error);
+}
+
+TFPP_INLINE std::size_t Diagnostics::error_count() const noexcept {
+  return static_cast<std::size_t>(std::count_if(begin(), end(), is_error));
+}
+
+TFPP_INLINE void Diagnostics::sort() {
+  detail::sort_stably(list_.begin(), list_.end(), [](const Diagnostic& a, const Diagnostic& b) {
+    const int order = a.range.file.compare(b.range.file);
+    return order != 0 ? order < 0 : a.range.start.offset < b.range.start.offset;
+  });
+}
+
+namespace detail {
+
+TFPP_INLINE Diagnostic to_diagnostic(const Finding& finding) {
+  return {.severity = finding.severity,
+          .rule = std::string(finding.rule->id),
+          .summary = finding.summary,
+          .detail = finding.detail};
+}
+
+TFPP_INLINE Diagnostic diagnostic_for_path(const Finding& finding, std::string path) {
+  Diagnostic diagnostic = to_diagnostic(finding);
+  diagnostic.range.file = std::move(path);
+  return diagnostic;
+}
+
+TFPP_INLINE std::string text_of(const SourcePosition& position) {
+  return std::to_string(position.line) + ':' + std::to_string(position.column) + " (byte " +
+         std::to_string(position.offset) + ')';
+}
+
+/// Returns whether the diagnostic has a location.
+inline bool has_location(const Diagnostic& diagnostic) noexcept {
+  return !diagnostic.range.file.empty() || !diagnostic.snippet.empty() ||
+         diagnostic.range.end.offset != 0;
+}
+
+/// Returns a prefix such as `main.tf.json:12:7: `.
+inline std::string location_prefix(const SourceRange& range) {
+  std::string out = range.file.empty() ? std::string("<text>") : range.file;
+  (out += ':') += std::to_string(range.start.line);
+  if (range.start.column != 0) (out += ':') += std::to_string(range.start.column);
+  return out += ": ";
+}
+
+TFPP_INLINE void append_lines(std::string& out, std::string_view text) {
+  out += printable_lines(text, "  ");
+}
+
+/// Appends the first line of the snippet, with carets below the range.
+inline void append_snippet(std::string& out, const Diagnostic& diagnostic) {
+  std::string_view line = diagnostic.snippet;
+  line = line.substr(0, line.find('\n'));
+  if (line.ends_with('\r')) line.remove_suffix(1);
+  const auto in_line = [&](const SourcePosition& position) {
+    return position.offset - std::min(position.offset, diagnostic.snippet_offset);
+  };
+  const ShownLine shown(line, in_line(diagnostic.range.start), in_line(diagnostic.range.end));
+  const std::string number = std::to_string(diagnostic.range.start.line);
+  (((out += "    ") += number) += " | ") += text::printable(shown.text());
+  (out += "\n    ").append(number.size(), ' ') += " | ";
+  (out += shown.marks()) += '\n';
+}
+
+inline void append_json_range(JsonReport& report, const Diagnostic& diagnostic) {
+  const auto append_position = [&](std::string_view name, const SourcePosition& position,
+                                   std::size_t shift) {
+    report.key(name);
+    report.begin_object();
+    report.member("line", position.line);
+    report.member("column", position.column + shift);
+    report.member("byte", position.offset + shift);
+    report.end_object();
+  };
+  const SourceRange& range = diagnostic.range;
+  report.key("range");
+  report.begin_object();
+  report.member("filename", range.file);
+  append_position("start", range.start, 0);
+  // Like Terraform, widen an empty range to one byte.
+  if (range.end.offset > range.start.offset)
+    append_position("end", range.end, 0);
+  else
+    append_position("end", range.start, 1);
+  report.end_object();
+}
+
+inline void append_json_snippet(JsonReport& report, const Diagnostic& diagnostic) {
+  const auto in_code = [&](std::size_t offset) {
+    return utf8_size(diagnostic.snippet, offset - std::min(offset, diagnostic.snippet_offset));
+  };
+  report.key("snippet");
+  report.begin_object();
+  report.key("context");
+  if (diagnostic.address.empty())
+    report.null();
+  else
+    report.value(diagnostic.address);
+  report.member("code", diagnostic.snippet);
+  report.member("start_line", diagnostic.range.start.line);
+  report.member("highlight_start_offset", in_code(diagnostic.range.start.offset));
+  report.member("highlight_end_offset",
+                in_code(std::max(diagnostic.range.end.offset, diagnostic.range.start.offset + 1)));
+  report.key("values");
+  report.begin_array();
+  report.end_array();
+  report.end_object();
+}
+
+/// Appends one element of the `diagnostics` array.
+inline void append_json(JsonReport& report, const Diagnostic& diagnostic) {
+  report.begin_object();
+  report.member("severity", word_of(diagnostic.severity));
+  report.member("summary", diagnostic.summary);
+  report.member("detail", diagnostic.detail);
+  if (!diagnostic.address.empty()) report.member("address", diagnostic.address);
+  if (!diagnostic.rule.empty()) report.member("rule", diagnostic.rule);
+  if (diagnostic.TFPP_RENAMED(built_at, made_at)) {
+    report.key("built_at");
+    report.begin_object();
+    report.member("filename", diagnostic.TFPP_RENAMED(built_at, made_at)->file);
+    report.member("line", diagnostic.TFPP_RENAMED(built_at, made_at)->start.line);
+    report.end_object();
+  }
+  if (has_location(diagnostic)) append_json_range(report, diagnostic);
+  if (!diagnostic.snippet.empty()) append_json_snippet(report, diagnostic);
+  report.end_object();
+}
+
+}  // namespace detail
+
+TFPP_INLINE std::string Diagnostic::text() const {
+  const std::optional<SourceRange>& built = TFPP_RENAMED(built_at, made_at);
+  const bool is_nameless = built && range.file.empty();
+  std::string headline;
+  if (is_nameless || detail::has_location(*this))
+    headline = detail::location_prefix(is_nameless ? *built : range);
+  ((headline += detail::word_of(severity)) += ": ") += summary;
+  if (!rule.empty()) ((headline += " [") += rule) += ']';
+  std::string out;
+  const auto add = [&](const std::string& line) { (out += detail::printable_line(line)) += '\n'; };
+  add(headline);
+  if (!address.empty())
+    add(std::string("  in ").append(address).append(path.empty() ? "" : ", ").append(path));
+  if (!snippet.empty()) detail::append_snippet(out, *this);
+  detail::append_lines(out, detail);
+  const auto add_note = [&](const SourceRange& where, std::string_view note) {
+    add(std::string("  ").append(detail::location_prefix(where)).append(note));
+  };
+  if (related) add_note(*related, related_note);
+  if (built && !is_nameless) add_note(*built, "built here");
+  return out;
+}
+
+TFPP_INLINE std::string Diagnostics::text() const {
+  std::string out;
+  for (const Diagnostic& diagnostic : list_) out += diagnostic.text();
+  return out;
+}
+
+TFPP_INLINE std::string Diagnostics::json() const {
+  detail::JsonReport report;
+  report.begin_object();
+  report.member("format_version", "1.0");
+  report.member("valid", !has_errors());
+  report.member("error_count", error_count());
+  report.member("warning_count", warning_count());
+  report.key("diagnostics");
+  report.begin_array();
+  for (const Diagnostic& diagnostic : list_) detail::append_json(report, diagnostic);
+  report.end_array();
+  report.end_object();
+  return detail::printable_json(std::move(report).text());
+}
+
+}  // namespace v1
+}  // namespace tfpp

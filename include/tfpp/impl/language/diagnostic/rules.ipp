@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/inline.hpp>
+#include <tfpp/rules.hpp>
+
+#include <string>
+
+namespace tfpp {
+inline namespace v1 {
+
+TFPP_INLINE std::string Rule::page() const { return detail::joined({"docs/rules/", id, ".md"}); }
+
+}  // namespace v1
+}  // namespace tfpp

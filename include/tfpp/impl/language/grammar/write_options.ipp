@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/inline.hpp>
+#include <tfpp/write_options.hpp>
+
+#include <string>
+
+namespace tfpp {
+inline namespace v1 {
+
+TFPP_INLINE void SourceMapOption::save(const Document& document, const std::string& path) const {
+  if (save_ != nullptr) save_(document, path);
+}
+
+}  // namespace v1
+}  // namespace tfpp

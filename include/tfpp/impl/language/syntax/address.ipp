@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/inline.hpp>
+#include <tfpp/syntax/address.hpp>
+
+#include <string>
+#include <string_view>
+
+namespace tfpp {
+inline namespace v1 {
+
+TFPP_INLINE std::string Address::text() const {
+  std::string out(prefix());
+  for (const std::string& part : {type, name}) {
+    if (part.empty()) continue;
+    if (!out.empty()) out += '.';
+    out += part;
+  }
+  return out;
+}
+
+TFPP_INLINE std::string_view Address::prefix() const noexcept {
+  if (kind == AddressKind::resource && detail::find_address_root(type) == nullptr) return "";
+  for (const detail::AddressRoot& root : detail::address_roots) {
+    if (root.kind == kind) return root.word;
+  }
+  return "";
+}
+
+}  // namespace v1
+}  // namespace tfpp

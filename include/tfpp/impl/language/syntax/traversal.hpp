@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+// Recognizes static traversals without building a syntax tree.
+
+#include <cstddef>
+#include <string_view>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// A summary of a traversal: `data.aws_ami.x[0].id` has 4 names and 1 index.
+struct TraversalShape {
+  bool is_traversal = false;
+  std::size_t names = 0;
+  std::size_t indexes = 0;
+  std::string_view root{};
+};
+
+/// Scans a name followed by `.name`, `[number]` and `["literal"]` steps. `is_traversal` is false
+/// for any other input.
+TraversalShape traversal_shape(std::string_view text);
+
+/// Returns whether `text` refers to a whole object, such as `aws_instance.web`, `data.aws_ami.x`,
+/// `module.net` or `var.x`.
+bool is_whole_object(std::string_view text);
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/language/syntax/traversal.ipp>
+#endif

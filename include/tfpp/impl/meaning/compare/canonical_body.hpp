@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/meaning/compare/body_parts.hpp>
+#include <tfpp/impl/meaning/compare/canonical_form.hpp>
+
+#include <string>
+#include <string_view>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Encodes a block as canonical bytes. Blocks with the same bytes are equal. The converse does not
+/// hold, because a provider's nested block and the equivalent value have different encodings.
+template <class Tree = SyntaxTree>
+class CanonicalBody {
+ public:
+  /// Appends the encoding. Takes O(n log n) time and recurses once per level of nesting.
+  static void append(std::string& out, const char* block, bool with_comments) {
+    BodyParts parts(with_comments);
+    parts.add_block(block);
+    parts.sort();
+    out += '<';
+    CanonicalForm<Tree>::append_sized(out, describe_block(block));
+    for (const CommentLines::Line& line : parts.comments().lines()) {
+      out += '#';
+      if (line.value != nullptr) {
+        CanonicalForm<Tree>::append(out, line.value, grammar::Reading::literal_data);
+      } else {
+        CanonicalForm<Tree>::append_sized(out, line.text);
+      }
+    }
+    for (const BodyPart& part : parts.parts()) {
+      out += '=';
+      CanonicalForm<Tree>::append_sized(out, part.name);
+      if (part.kind == BodyPart::Kind::value) {
+        append_argument(out, part, *read_head(block).row);
+      } else {
+        append(out, part.at, with_comments);
+      }
+    }
+    out += '>';
+  }
+
+ private:
+  static void append_argument(std::string& out, const BodyPart& part,
+                              const grammar::BlockType& row) {
+    bool is_ordered = false;
+    if (reads_sets(part.reading)) {
+      const grammar::Argument* listed = grammar::find_argument(row, part.name);
+      is_ordered = listed != nullptr && listed->ordered;
+    }
+    CanonicalForm<Tree>::append(out, part.at, part.reading, is_ordered);
+  }
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: BSL-1.0
+// Normalizes provider source addresses for comparison.
+#pragma once
+
+#include <tfpp/grammar.hpp>
+#include <tfpp/impl/document/tape/tape.hpp>
+
+#include <string>
+#include <string_view>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Returns whether `value`, the member `key` of an object, is a literal provider source address.
+inline bool is_provider_source(grammar::Reading object, std::string_view key, const char* value) {
+  return object == grammar::Reading::provider_requirement && key == "source" &&
+         read_node(value).tag == Tag::text && text_of(value).find('{') == std::string_view::npos;
+}
+
+/// Returns a provider source address in lowercase, with the default host and namespace filled in.
+/// @see https://developer.hashicorp.com/terraform/language/providers/requirements
+inline std::string canonical_source(std::string_view source) {
+  std::string out;
+  if (source.find('/') == source.rfind('/')) out += "registry.terraform.io/";
+  if (source.find('/') == std::string_view::npos) out += "hashicorp/";
+  for (const char c : source) out += c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+  return out;
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

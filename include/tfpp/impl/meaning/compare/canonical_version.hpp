@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/expr/compare.hpp>
+#include <tfpp/impl/base/plain_array.hpp>
+#include <tfpp/impl/base/text/version_constraint.hpp>
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+/// Canonical forms of version constraints and of numbers that are used as strings.
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Appends a number in plain decimal notation, as Terraform does when converting it to a string.
+/// Returns false and appends nothing if the exponent is too large to spell out.
+inline bool append_decimal(std::string& out, const SignificantDigits& number) {
+  constexpr std::int64_t max_exponent = 512;
+  const std::string_view digits = number.digits();
+  const std::int64_t point = number.point();
+  if (point > max_exponent || point < -max_exponent) return false;
+  if (digits.empty()) {
+    out += '0';
+    return true;
+  }
+  if (number.is_negative()) out += '-';
+  const std::size_t whole = point > 0 ? static_cast<std::size_t>(point) : 0;
+  if (whole == 0) {
+    out.append("0.").append(static_cast<std::size_t>(-point), '0').append(digits);
+  } else if (whole >= digits.size()) {
+    out.append(digits).append(whole - digits.size(), '0');
+  } else {
+    out.append(digits.substr(0, whole)).append(".").append(digits.substr(whole));
+  }
+  return true;
+}
+
+/// Combines version constraints. All their comparisons must hold, so order, spacing and repetition
+/// are irrelevant. The added strings must outlive this object.
+class CanonicalVersion {
+ public:
+  /// Adds the comparisons of a constraint such as `>= 1.5, < 2.0`.
+  void add(std::string_view text) {
+    while (true) {
+      const std::size_t comma = text.find(',');
+      comparisons_.push_back(text::version_comparison(text.substr(0, comma)));
+      if (comma == std::string_view::npos) return;
+      text.remove_prefix(comma + 1);
+    }
+  }
+
+  /// Appends bytes that identify the set of comparisons. This is a template so that it is compiled
+  /// only where it is used.
+  template <class Text>
+  void append_to(Text& out) {
+    sort(comparisons_, [](const auto& a, const auto& b) {
+      const int order = a.version.compare(b.version);
+      return order != 0 ? order < 0 : a.op < b.op;
+    });
+    out += 'v';
+    const text::VersionComparison* before = nullptr;
+    for (const text::VersionComparison& comparison : comparisons_) {
+      const bool repeats =
+          before != nullptr && before->op == comparison.op && before->version == comparison.version;
+      before = &comparison;
+      if (!repeats) out.append(comparison.op).append(" ").append(comparison.version).append(",");
+    }
+    out += ';';
+  }
+
+ private:
+  PlainArray<text::VersionComparison> comparisons_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

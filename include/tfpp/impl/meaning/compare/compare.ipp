@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/compare.hpp>
+#include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/meaning/compare/document_comparison.hpp>
+#include <tfpp/impl/meaning/compare/misspelling.hpp>
+
+#include <cstddef>
+#include <cstdint>
+
+/// Defines the functions declared in <tfpp/compare.hpp>.
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+TFPP_INLINE Document with_misspelled_blocks(const Document& original, const Document& conformed) {
+  Document out = conformed;
+  Tape& tape = DocumentAccess::tape(out);
+  std::uint32_t next = 0;
+  original.tree().for_each(
+      [](std::size_t /*comment*/) {},
+      [&](std::uint32_t entry) {
+        const char* block = original.tape().at(original.tree().entry(entry).block);
+        const std::uint32_t own = next++;
+        if (!is_misspelled(block, tape.at(out.tree().entry(own).block))) return;
+        const std::size_t at = tape.size();
+        tape.append(block, static_cast<std::size_t>(after_item(block) - block));
+        DocumentAccess::tree(out).move_block(own, at);
+      });
+  return out;
+}
+
+TFPP_INLINE bool equal_documents(const Document& a, const Document& b, bool with_comments) {
+  NoListener silent;
+  return DocumentComparison<NoListener>(with_comments, silent).documents(a, b);
+}
+
+TFPP_INLINE bool equal_bodies(const BodyStore& a, const BodyStore& b, bool with_comments) {
+  if (a.is_block() != b.is_block()) return false;
+  if (a.is_block() && !same_labels(a.tape().data(), b.tape().data())) return false;
+  BodyParts x(with_comments);
+  BodyParts y(with_comments);
+  x.add_items(a.tape().at(a.items()), a.tape().at(a.tape().size()), a.row());
+  y.add_items(b.tape().at(b.items()), b.tape().at(b.tape().size()), b.row());
+  NoListener silent;
+  return BodyComparison<NoListener>(with_comments, silent).bodies(x, y, a.row());
+}
+
+TFPP_INLINE bool equal_values(const StoredValue& a, const StoredValue& b) {
+  NoListener silent;
+  return ValueComparison<NoListener>(silent).values(a.node(), b.node(),
+                                                    grammar::Reading::expression);
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

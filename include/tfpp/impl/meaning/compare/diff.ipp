@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/diff.hpp>
+#include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/base/output.hpp>
+#include <tfpp/impl/base/printable.hpp>
+#include <tfpp/impl/meaning/compare/difference_recorder.hpp>
+#include <tfpp/impl/meaning/compare/document_comparison.hpp>
+#include <tfpp/impl/meaning/compare/secret_changes.hpp>
+
+#include <string>
+#include <string_view>
+
+/// Defines the function declared in <tfpp/diff.hpp>.
+namespace tfpp {
+inline namespace v1 {
+
+TFPP_INLINE std::string Difference::text() const {
+  if (empty()) return "no changes\n";
+  std::string out;
+  std::string_view address;
+  bool any = false;
+  for (const Change& change : changes_) {
+    if (change.path.empty()) {
+      append_line(out, "", change, change.address);
+      continue;
+    }
+    if (!any || address != change.address) {
+      out += change.address.empty() ? "~ file" : "~ " + detail::text::printable(change.address);
+      out += '\n';
+      address = change.address;
+      any = true;
+    }
+    append_line(out, "    ", change, change.path);
+  }
+  return out;
+}
+
+namespace detail {
+
+TFPP_INLINE Difference difference_between(const Document& before, const Document& after,
+                                          bool with_comments) {
+  DifferenceRecorder recorder;
+  DocumentComparison<DifferenceRecorder>(with_comments, recorder).documents(before, after);
+  return Difference(without_secrets(recorder.take(), before, after));
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/document/model/block_node.hpp>
+#include <tfpp/impl/meaning/compare/body_parts.hpp>
+
+/// Finds where native syntax has an argument although the schema defines a block, or the reverse.
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Returns whether conforming `block` to its schema, which gave `conformed`, corrected such a
+/// mistake. Takes O(n log n) time and recurses once per level of nesting.
+inline bool is_misspelled(const char* block, const char* conformed) {
+  BodyParts before(/*with_comments=*/false);
+  BodyParts after(/*with_comments=*/false);
+  before.add_block(block);
+  after.add_block(conformed);
+  before.sort();
+  after.sort();
+  const BodyPart* match = after.parts().begin();
+  const BodyPart* const end = after.parts().end();
+  for (const BodyPart& part : before.parts()) {
+    while (match != end && match->name < part.name) ++match;
+    const bool is_kept = match != end && match->name == part.name;
+    const bool is_value = is_kept && match->kind == BodyPart::Kind::value;
+    if (part.is_data && !is_value) return true;
+    if (!is_kept || read_node(part.at).tag != Tag::block) continue;
+    // JSON tolerates the mistake, and a block that was built may be meant for JSON.
+    if (is_value && match->is_data && read_head(part.at).where.line() == 0) return true;
+    const BodyPart& own = *match++;
+    if (own.kind == part.kind && is_misspelled(part.at, own.at)) return true;
+  }
+  return false;
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

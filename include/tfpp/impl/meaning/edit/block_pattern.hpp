@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/blocks/module.hpp>
+#include <tfpp/blocks/output.hpp>
+#include <tfpp/blocks/provider.hpp>
+#include <tfpp/blocks/resource.hpp>
+#include <tfpp/blocks/variable.hpp>
+#include <tfpp/view/block_view.hpp>
+
+#include <concepts>
+#include <string_view>
+
+/// Selects the blocks for `Document::for_each`.
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+template <class B>
+consteval const grammar::BlockType* row_of_class() {
+  if (std::derived_from<B, Resource>) return &grammar::resource_block;
+  if (std::derived_from<B, Data>) return &grammar::data_block;
+  if (std::derived_from<B, Ephemeral>) return &grammar::ephemeral_block;
+  if (std::derived_from<B, Module>) return &grammar::module_block;
+  if (std::derived_from<B, Variable>) return &grammar::variable_block;
+  if (std::derived_from<B, tfpp::Output>) return &grammar::output_block;
+  return &grammar::provider_block;
+}
+
+template <class B>
+bool is_of_class(const BlockView& block) {
+  static_assert(std::derived_from<B, Provider> || row_of_class<B>()->name != "provider",
+                "for_each visits resources, data sources, ephemeral resources, modules, variables, "
+                "outputs or providers: write for_each<Resource>(...)");
+  if constexpr (requires { B::tfpp_type; } && !std::derived_from<B, Module>) {
+    if (block.label(0) != B::tfpp_type) return false;
+  }
+  return &block.row() == row_of_class<B>();
+}
+
+/// Matches the labels of a block against the dot-separated parts of `pattern`.
+bool labels_match(const BlockView& block, std::string_view pattern);
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/meaning/edit/block_pattern.ipp>
+#endif

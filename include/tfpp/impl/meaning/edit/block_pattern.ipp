@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/glob.hpp>
+#include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/meaning/edit/block_pattern.hpp>
+
+#include <cstddef>
+#include <string_view>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+TFPP_INLINE bool labels_match(const BlockView& block, std::string_view pattern) {
+  for (std::size_t label = 0; label < block.label_count(); ++label) {
+    const std::size_t dot = pattern.find('.');
+    if (!matches_glob(pattern.substr(0, dot), block.label(label))) return false;
+    if (dot == std::string_view::npos) return true;
+    pattern.remove_prefix(dot + 1);
+  }
+  return false;
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

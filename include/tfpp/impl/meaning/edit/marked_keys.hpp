@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/document/tape/list_views.hpp>
+#include <tfpp/impl/document/write/block_likeness.hpp>
+#include <tfpp/value.hpp>
+#include <tfpp/view/value_reader.hpp>
+
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <string_view>
+
+/// Edits objects whose first key is a template such as `${"a"}`, which tells them from nested
+/// blocks in JSON. See `node_to_mark`.
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Returns the name of a member, unless it is computed.
+inline std::optional<std::string_view> constant_name(const ObjectMember& member) {
+  if (!member.key.is_expr()) return member.name;
+  const std::string_view name = marked_name(member.key.node());
+  return name.empty() ? std::nullopt : std::optional(name);
+}
+
+/// Returns the member with a name, whether or not its key is marked. If there is none, the key and
+/// the value are absent.
+inline ObjectMember find_member(const ValueReader& object, std::string_view name) {
+  if (!object.is_object()) return {};
+  for (const ObjectMember& member : object.members())
+    if (constant_name(member) == name) return member;
+  return {};
+}
+
+/// Returns whether a value is `${{}}`, the marked form of an empty object.
+inline bool is_marked_empty(const ValueReader& value) {
+  if (!value.is_expr()) return false;
+  const Expr empty = value.as_expr();
+  return empty.view().text == (empty.view().is_template ? "${{}}" : "{}");
+}
+
+/// Adds or removes the mark of the member `name`, which must exist. This edits the tape, because
+/// `Object::set` simplifies a key.
+inline void set_mark(Object& object, std::string_view name, bool is_marked) {
+  const char* start = object.node();
+  const char* key = find_member(ValueReader(start, {}), name).key.node();
+  Tape tape;
+  tape.append(start, static_cast<std::size_t>(key - start));
+  PieceEncoder pieces(tape, EncodeMode::any);
+  if (is_marked) {
+    pieces.expression(ExprView{joined({"${\"", name, "\"}"}), Precedence::primary, true});
+  } else {
+    pieces.text(name, false);
+  }
+  tape.append(after_value(key), static_cast<std::size_t>(after_value(start) - after_value(key)));
+  Node node = read_node(start);
+  node.size = node_size(tape.size() - sizeof node);
+  write_node(tape.at(0), node);
+  object = Object(Stored{tape.data()});
+}
+
+/// Like `Object::set`, but finds a marked key too, and keeps its mark.
+inline void set_named(Object& object, std::string_view name, const ValueView& value) {
+  const bool is_marked = find_member(ValueReader(object.node(), {}), name).key.is_expr();
+  if (is_marked) set_mark(object, name, false);
+  object.set(name, value);
+  if (is_marked && !value.is_absent()) set_mark(object, name, true);
+}
+
+/// Sets the member that has the same key as `member`.
+inline void set_member(Object& object, const ObjectMember& member, const ValueView& value) {
+  if (const std::optional<std::string_view> name = constant_name(member))
+    return set_named(object, *name, value);
+  object.set(member.key.as_expr(), value);
+}
+
+/// Returns `object` with its first key marked, or `${{}}` if it is empty.
+inline Value with_mark(Object object) {
+  const ValueReader members(object.node(), {});
+  if (members.empty()) return Expr::from_native(text::ShortText("{}"), Precedence::primary);
+  // Any other key already rules out blocks.
+  if (const std::string first((*members.members().begin()).name);
+      text::is_identifier(first) && find_member(members, first).key)
+    set_mark(object, first, true);
+  return object;
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,164 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/base/output.hpp>
+#include <tfpp/impl/meaning/edit/document_editor.hpp>
+#include <tfpp/impl/meaning/edit/filter.hpp>
+#include <tfpp/merge.hpp>
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+
+TFPP_INLINE std::string MergeConflict::message() const {
+  const std::string first = detail::to_text(TFPP_RENAMED(existing, there));
+  const std::string second = detail::to_text(TFPP_RENAMED(incoming, here));
+  if (TFPP_RENAMED(conflicts_with, beside).empty())
+    return detail::joined(
+        {TFPP_RENAMED(declaration, what), " is declared twice, at ", first, " and at ", second});
+  return detail::joined({TFPP_RENAMED(declaration, what), ", at ", second,
+                         ", cannot be combined with ", TFPP_RENAMED(conflicts_with, beside),
+                         ", at ", first, "; Terraform allows only one of them"});
+}
+
+namespace detail {
+
+/// Adds the blocks of one document to another.
+class Merger {
+ public:
+  explicit Merger(Document& into) noexcept : into_(into) {}
+
+  void add(const char* block) {
+    const BodyStore store = BlockView(block).store();
+    std::vector<MergeConflict> conflicts = conflicts_of(block, block);
+    if (conflicts.empty()) return append(store);
+    const grammar::BlockType& row = store.row();
+    // Terraform combines blocks of these types, so skip only the conflicting items.
+    const bool merges =
+        row.uniqueness == grammar::Uniqueness::arguments || &row == &grammar::terraform_block;
+    if (merges) {
+      conflicts.clear();
+      const BodyStore rest = with_items(store, [&](const char* item) {
+        const bool is_item = read_node(item).tag != Tag::comment;
+        std::vector<MergeConflict> own =
+            is_item ? item_conflicts(store, item) : std::vector<MergeConflict>();
+        for (MergeConflict& conflict : own) conflicts.push_back(std::move(conflict));
+        return own.empty();
+      });
+      if (has_items(rest)) append(rest);
+    }
+    for (MergeConflict& conflict : conflicts) found_.push_back(std::move(conflict));
+  }
+
+  void add_comment(const char* comment) {
+    Tape& tape = DocumentAccess::tape(into_);
+    const std::size_t at = tape.size();
+    tape.append(comment, static_cast<std::size_t>(after_item(comment) - comment));
+    DocumentAccess::tree(into_).add_comment(tape.data(), tape.at(at));
+  }
+
+  void add_header(const Document& from) {
+    BodyStore& header = DocumentAccess::header(into_);
+    if (!(header == DocumentAccess::header(from))) header.add_items(DocumentAccess::header(from));
+  }
+
+  [[nodiscard]] std::vector<MergeConflict> conflicts() && { return std::move(found_); }
+
+ private:
+  /// Returns the conflicts of `block`, attributed to `original`.
+  [[nodiscard]] std::vector<MergeConflict> conflicts_of(const char* block,
+                                                        const char* original) const {
+    std::vector<MergeConflict> out;
+    const char* base = into_.tape().data();
+    DocumentAccess::declarations(std::as_const(into_))
+        .check(into_.tree(), base, block, [&](const Collision& collision) {
+          // A block can also conflict with itself.
+          const bool is_own = collision.earlier == into_.tree().entries().size();
+          const BlockView earlier(is_own ? block
+                                         : base + into_.tree().entry(collision.earlier).block);
+          out.push_back({std::string(collision.what), std::string(collision.conflicts_with),
+                         BlockAddress::of(original).text(), earlier.where(),
+                         BlockView(original).where(), same(earlier, BlockView(block))});
+        });
+    return out;
+  }
+
+  /// Returns the conflicts that `block` would have if it contained only `item`.
+  [[nodiscard]] std::vector<MergeConflict> item_conflicts(const BodyStore& block,
+                                                          const char* item) const {
+    const BodyStore single = with_items(block, [&](const char* other) { return other == item; });
+    Tape tape;
+    DocumentEditor::append_block(tape, single);
+    return conflicts_of(tape.data(), tape.data());
+  }
+
+  /// Returns whether `earlier` already contains everything that `later` declares.
+  static bool same(const BlockView& earlier, const BlockView& later) {
+    if (earlier.row().uniqueness != grammar::Uniqueness::arguments &&
+        &earlier.row() != &grammar::terraform_block)
+      return earlier.store() == later.store();
+    for (const ArgumentView& argument : later.arguments()) {
+      const ValueReader other = earlier.get(argument.name);
+      if (!other || !(other.to_value() == argument.value.to_value())) return false;
+    }
+    for (const BlockView& nested : later.blocks()) {
+      const BlockView other = earlier.block(nested.type());
+      if (!other || !(other.store() == nested.store())) return false;
+    }
+    return true;
+  }
+
+  static bool has_items(const BodyStore& block) {
+    for (const char* item = block.tape().at(block.items());
+         item != block.tape().at(block.tape().size()); item = after_item(item)) {
+      if (read_node(item).tag != Tag::comment) return true;
+    }
+    return false;
+  }
+
+  void append(const BodyStore& block) {
+    Block any("terraform", {});
+    static_cast<BodyStore&>(any) = block;
+    into_.add(any);
+  }
+
+  Document& into_;
+  std::vector<MergeConflict> found_{};
+};
+
+}  // namespace detail
+
+TFPP_INLINE std::vector<MergeConflict> merge(Document& into, const Document& from) {
+  using namespace detail;
+  if (&into == &from) return merge(into, Document(from));
+  if (into.kind() != from.kind() || holds_values(into.kind())) {
+    fail({file_row(from.kind()).name, " cannot be merged into ", file_row(into.kind()).name,
+          "; merging requires two files of the same kind that contain blocks"});
+  }
+  Merger merger(into);
+  merger.add_header(from);
+  const BlockTree& tree = from.tree();
+  const char* base = from.tape().data();
+  std::uint32_t comment = tree.root().first_child;
+  const auto add_comments_before = [&](std::uint32_t end) {
+    for (; comment < end; comment = tree.node(comment).next_sibling)
+      if (tree.node(comment).is_comment) merger.add_comment(base + tree.node(comment).key);
+  };
+  for (const BlockTree::Entry& entry : tree.entries()) {
+    const std::string_view type = text_of(type_of_block(base + entry.block));
+    add_comments_before(tree.find_child(base, 0, type));
+    merger.add(base + entry.block);
+  }
+  add_comments_before(BlockTree::none);
+  return std::move(merger).conflicts();
+}
+
+}  // namespace v1
+}  // namespace tfpp

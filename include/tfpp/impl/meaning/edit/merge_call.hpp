@@ -1,0 +1,192 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/expr/functions.hpp>
+#include <tfpp/expr/native.hpp>
+#include <tfpp/impl/language/hcl/text.hpp>
+#include <tfpp/impl/language/syntax/printer.hpp>
+#include <tfpp/value.hpp>
+#include <tfpp/view/value_reader.hpp>
+
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+/// Takes apart a call of Terraform's `merge`.
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// The arguments of an expression that calls `merge`. Any other expression has none.
+class MergeCall {
+ public:
+  /// The variable in `[for _base in [BASE] : BODY][0]`, which lets BODY read BASE several times.
+  static constexpr std::string_view base_name = "_base";
+
+  explicit MergeCall(Expr call)
+      : call_(std::move(call)), text_(call_.view().text), parsed_(parse_expression(text_)) {
+    const SyntaxNode root = parsed_.tree().root();
+    if (!parsed_.ok() || root.kind() != SyntaxKind::call || root.text() != "merge" ||
+        root.expands())
+      return;
+    for (const SyntaxNode argument : root) arguments_.push_back(argument);
+  }
+  MergeCall(const MergeCall&) = delete;
+  MergeCall& operator=(const MergeCall&) = delete;
+  ~MergeCall() = default;
+
+  /// Returns the last of several arguments, if it is an object that is written out.
+  [[nodiscard]] std::optional<Value> last_object() const {
+    if (!has_last_object()) return std::nullopt;
+    return value_of(arguments_.back());
+  }
+
+  /// Returns what the arguments before the last yield. There must be some.
+  [[nodiscard]] Expr without_last() const {
+    if (arguments_.size() == 2) return printed(arguments_[0]);
+    text::ShortText out;
+    for (std::size_t i = 0; i + 1 < arguments_.size(); ++i) {
+      out += std::string_view(i == 0 ? "merge(" : ", ");
+      out += printed(arguments_[i]).view().text;
+    }
+    out += ')';
+    return Expr::from_native(std::move(out), Precedence::primary);
+  }
+
+  /// Returns the call with another last argument, unless that would lose line breaks or comments.
+  [[nodiscard]] std::optional<Expr> with_last(const Expr& argument) const {
+    const TextSpan span{arguments_.back().begin_offset(), arguments_.back().end_offset()};
+    if (has_layout(span.in(text_))) return std::nullopt;
+    return replaced(span, argument);
+  }
+
+  /// Returns a call that merges one more argument. An earlier copy of it has no effect any more,
+  /// and is dropped.
+  /// @param single a call of `merge` with that argument alone
+  [[nodiscard]] Expr followed_by(const Expr& single) const {
+    const MergeCall added(single);
+    const std::string_view rest = added.text_.substr(std::string_view("merge(").size());
+    text::ShortText out;
+    if (arguments_.empty() || added.arguments_.empty() || has_layout(text_)) {
+      const Expr nested = fn::merge(call_);
+      out += nested.view().text.substr(0, nested.view().text.size() - 1);
+      out += std::string_view(", ");
+    } else {
+      const Expr repeated = added.printed(added.arguments_[0]);
+      out += std::string_view("merge(");
+      for (const SyntaxNode& argument : arguments_) {
+        const Expr own = printed(argument);
+        if (own.view().text == repeated.view().text) continue;
+        out += own.view().text;
+        out += std::string_view(", ");
+      }
+    }
+    out += rest;
+    return Expr::from_native(std::move(out), Precedence::primary);
+  }
+
+  /// Returns `body`, in which `base_name` stands for `base`.
+  [[nodiscard]] static Expr naming(const Expr& base, const Expr& body) {
+    const Value list = List{base};
+    text::ShortText out;
+    out += joined({"[for ", base_name, " in ", ValueReader(list.node(), {}).as_expr().view().text,
+                   " : ", body.view().text, "][0]"});
+    return Expr::from_native(std::move(out), Precedence::primary);
+  }
+
+  /// Returns the body, if this is a result of `naming`.
+  [[nodiscard]] std::optional<Expr> named_body() const {
+    const std::optional<TextSpan> span = body_span();
+    if (!span) return std::nullopt;
+    text::ShortText out;
+    out += span->in(text_);
+    return Expr::from_native(std::move(out), Precedence::primary);
+  }
+
+  /// Returns a result of `naming` with another body.
+  [[nodiscard]] Expr with_named_body(const Expr& body) const {
+    const std::optional<TextSpan> span = body_span();
+    return span ? replaced(*span, body) : call_;
+  }
+
+  /// Returns whether `added` is the last argument, or is followed only by the object that restores
+  /// the nested members of the first argument.
+  [[nodiscard]] bool ends_with(const Expr& added) const {
+    const ParsedSyntax parsed = parse_expression(added.view().text);
+    if (arguments_.empty() || added.view().is_template || !parsed.ok()) return false;
+    const Expr sought = to_expr(parsed.tree(), false);
+    if (printed(arguments_.back()).view().text == sought.view().text) return true;
+    if (arguments_.size() != 3 || !has_last_object() ||
+        printed(arguments_[1]).view().text != sought.view().text)
+      return false;
+    const SyntaxNode nested = arguments_.back();
+    for (SyntaxNode::Iterator child = nested.begin(); child != nested.end(); ++child) {
+      const Expr value = printed(*++child);
+      if (!value.view().text.starts_with("merge(") ||
+          value.view().text.find(joined({"try(", sought.view().text})) == std::string_view::npos)
+        return false;
+    }
+    return true;
+  }
+
+ private:
+  [[nodiscard]] Expr replaced(TextSpan span, const Expr& part) const {
+    text::ShortText out;
+    out += TextSpan{0, span.begin}.in(text_);
+    out += part.view().text;
+    out += TextSpan{span.end, text_.size()}.in(text_);
+    return Expr::from_native(std::move(out), Precedence::primary);
+  }
+
+  [[nodiscard]] std::optional<TextSpan> body_span() const {
+    constexpr std::string_view end = "][0]";
+    if (!parsed_.ok() || !text_.starts_with(joined({"[for ", base_name, " in ["})) ||
+        !text_.ends_with(end) || parsed_.tree().root().kind() != SyntaxKind::postfix)
+      return std::nullopt;
+    const SyntaxNode loop = *parsed_.tree().root().begin();
+    if (loop.kind() != SyntaxKind::for_tuple) return std::nullopt;
+    SyntaxNode::Iterator child = loop.begin();
+    const SyntaxNode body = *++ ++child;
+    const TextSpan span{body.begin_offset(), body.end_offset()};
+    const bool is_last = body.kind() == SyntaxKind::call && span.end + end.size() == text_.size();
+    return is_last ? std::optional(span) : std::nullopt;
+  }
+
+  [[nodiscard]] bool has_last_object() const noexcept {
+    return arguments_.size() > 1 && arguments_.back().kind() == SyntaxKind::object;
+  }
+
+  [[nodiscard]] Expr printed(const SyntaxNode& node) const {
+    text::ShortText out;
+    SyntaxPrinter(out, parsed_.tree()).print(node);
+    return Expr::from_native(std::move(out), precedence_of(node));
+  }
+
+  [[nodiscard]] Value value_of(const SyntaxNode& node) const {
+    if (node.kind() == SyntaxKind::null) return nullptr;
+    if (node.kind() != SyntaxKind::object) return printed(node);
+    Object object;
+    for (SyntaxNode::Iterator child = node.begin(); child != node.end(); ++child) {
+      const SyntaxNode key = *child;
+      const Value value = value_of(*++child);
+      if (key.kind() == SyntaxKind::text) {
+        object.set(key.text(), value);
+      } else {
+        object.set(printed(key), value);
+      }
+    }
+    return object;
+  }
+
+  Expr call_;
+  std::string_view text_;
+  ParsedSyntax parsed_;
+  std::vector<SyntaxNode> arguments_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,231 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/blocks/changes.hpp>
+#include <tfpp/edit/rename_options.hpp>
+#include <tfpp/impl/meaning/edit/document_editor.hpp>
+#include <tfpp/impl/meaning/edit/rewriter.hpp>
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <source_location>
+#include <span>
+#include <string>
+#include <string_view>
+#include <unordered_map>
+#include <utility>
+#include <vector>
+
+/// Implements `Document::rename`.
+namespace tfpp {
+inline namespace v1 {
+
+namespace detail {
+
+/// Validates and performs a single rename.
+class Renamer {
+ public:
+  Renamer(Document& document, std::string_view from, std::string_view to,
+          const RenameOptions& options)
+      : document_(document),
+        from_text_(from),
+        to_text_(to),
+        from_(BlockAddress::parse(from)),
+        to_(BlockAddress::parse(to)),
+        new_labels_(to_.labels.begin(), to_.labels.end()),
+        options_(options) {}
+
+  void run() {
+    DocumentEditor editor(document_);
+    if (!is_declared_elsewhere()) entry_ = editor.entry_at(from_text_);
+    check();
+    const bool adds_move = options_.moved && from_.text() != to_.text();
+    const std::string successor = adds_move ? earlier_successor() : std::string();
+    reference_ = from_.reference();
+    const auto replace = [this](std::string_view text, TextRole role,
+                                std::span<const std::string_view> names) {
+      return replacement(text, role, names);
+    };
+    editor.rebuild([&](const char* block, std::uint32_t entry, Tape& tape) {
+      if (!successor.empty() && read_head(block).row == &grammar::moved_block)
+        return bypass_new_name(block, successor, tape);
+      if (entry != entry_ && !may_mention(block)) return DocumentEditor::Fate::kept;
+      const std::size_t at = tape.size();
+      NewNames names;
+      if (entry == entry_) {
+        names.labels = &new_labels_;
+        if (from_.local) {
+          names.argument = last_name(from_);
+          names.new_argument = last_name(to_);
+        }
+      }
+      BlockRewriter(tape, replace).write(block, names);
+      if (entry == entry_ && !from_.identity.empty()) set_alias(tape, at);
+      return DocumentEditor::Fate::rewritten;
+    });
+    if (adds_move) document_.add(Moved(from_text_, to_text_, options_.where));
+  }
+
+ private:
+  [[noreturn]] void reject(std::initializer_list<std::string_view> reason) const {
+    fail({"cannot rename ", from_text_, " to ", to_text_, ": ", joined(reason)});
+  }
+
+  /// Returns whether this is a test or mock file, and the address belongs to the module under test.
+  [[nodiscard]] bool is_declared_elsewhere() const {
+    if (document_.kind() != FileKind::test && document_.kind() != FileKind::mock) return false;
+    if (BlockFinder(document_).find(from_) != BlockTree::none) return false;
+    if (from_.type == grammar::variable_block.name || from_.type == grammar::output_block.name)
+      reject(
+          {"the module under test declares it, and a test file also names it in other ways; "
+           "change the run blocks with edit<Run>"});
+    if (from_.type == grammar::run_block.name || !from_.reference()) return false;
+    if (options_.moved)
+      reject(
+          {"a test file cannot hold a moved block; set RenameOptions::moved only for the module"});
+    return true;
+  }
+
+  /// Returns whether `block` is a run whose references are to a module of its own choice.
+  static bool tests_other_module(const char* block) {
+    if (read_head(block).row != &grammar::run_block) return false;
+    const auto modules = BlockView(block).blocks(grammar::module_block.name);
+    if (modules.empty()) return false;
+    const char* module = modules[0].node();
+    const std::string_view source = argument_text_of(module, after_item(module), "source");
+    return source != "./" && source != ".";
+  }
+
+  void check() const {
+    const BlockFinder finder(document_);
+    const bool same_kind = from_.type == to_.type && from_.labels.size() == to_.labels.size() &&
+                           from_.local.has_value() == to_.local.has_value() &&
+                           from_.identity.empty() == to_.identity.empty();
+    const bool is_provider = from_.type == grammar::provider_block.name;
+    // Only the last name may change.
+    const std::size_t fixed = from_.local   ? 0
+                              : is_provider ? from_.labels.size()
+                                            : from_.labels.size() - 1;
+    if (from_.labels.empty() && !from_.local) reject({"blocks of this type have no name"});
+    if (!same_kind) reject({"the addresses name different kinds of objects"});
+    for (std::size_t i = 0; i < fixed; ++i) {
+      if (from_.labels[i] == to_.labels[i]) continue;
+      reject({is_provider ? "a provider's local name determines its source; only the alias of a "
+                            "configuration can be renamed"
+                          : "the type must stay the same; only the name can change"});
+    }
+    if (is_provider && from_.identity.empty())
+      reject({"the default configuration is used implicitly; only aliases can be renamed"});
+    const std::string_view name = last_name(to_);
+    if (!text::is_identifier(name)) reject({"\"", name, "\" is not a valid identifier"});
+    if (entry_ == BlockTree::none) return;
+    const char* block = finder.block(entry_);
+    if (!from_.local && from_.identity.empty())
+      check_labels(*read_head(block).row, from_.type, {new_labels_.data(), new_labels_.size()});
+    std::uint32_t existing = finder.find(to_);
+    // The name may also be taken by a data source inside a `check` block.
+    if (existing == BlockTree::none && from_.type == grammar::data_block.name)
+      existing = DocumentAccess::declarations(document_).find(
+          joined({"data \"", to_.labels[0], "\" \"", to_.labels[1], "\""}));
+    if (existing != BlockTree::none && from_text_ != to_text_) {
+      reject({"that name is already used by the block at ",
+              to_text(read_head(finder.block(existing)).where)});
+    }
+    if (options_.moved && from_.type != grammar::resource_block.name &&
+        from_.type != grammar::module_block.name)
+      reject({"moved blocks apply to resources and modules only; do not set RenameOptions::moved"});
+  }
+
+  static std::string_view address_in(const char* move, std::string_view argument) {
+    return argument_text_of(move, after_item(move), argument);
+  }
+
+  /// Returns the address that an existing `moved` block maps the new name to, if any.
+  /// @throws Error if that move belongs to the history of a different object.
+  [[nodiscard]] std::string earlier_successor() const {
+    std::unordered_map<std::string_view, std::string_view> moves;
+    for (const BlockView& move : document_.blocks(grammar::moved_block.name))
+      moves.emplace(address_in(move.node(), "from"), address_in(move.node(), "to"));
+    auto move = moves.extract(to_.text());
+    if (!move) return {};
+    const std::string_view successor = move.mapped();
+    for (; move; move = moves.extract(move.mapped()))
+      if (move.mapped() == from_.text()) return std::string(successor);
+    reject({"a moved block already maps that name to ", successor,
+            "; remove it or choose another name"});
+  }
+
+  /// Drops a move away from the new name, and redirects a move to that name to `successor`.
+  DocumentEditor::Fate bypass_new_name(const char* move, const std::string& successor,
+                                       Tape& tape) const {
+    const std::string name = to_.text();
+    if (address_in(move, "from") == name) return DocumentEditor::Fate::dropped;
+    if (address_in(move, "to") != name) return DocumentEditor::Fate::kept;
+    const auto redirect = [&](std::string_view text, TextRole, std::span<const std::string_view>) {
+      return text == name ? std::optional(successor) : std::nullopt;
+    };
+    BlockRewriter(tape, redirect).write(move);
+    return DocumentEditor::Fate::rewritten;
+  }
+
+  static std::string_view last_name(const BlockAddress& address) noexcept {
+    if (address.local) return *address.local;
+    return address.identity.empty() ? address.labels.back() : address.identity;
+  }
+
+  /// Returns whether the old name occurs in the block's bytes. This avoids parsing most blocks.
+  [[nodiscard]] bool may_mention(const char* block) const {
+    const grammar::BlockType* row = read_head(block).row;
+    if (options_.moved && row == &grammar::moved_block) return false;
+    if (entry_ == BlockTree::none && tests_other_module(block)) return false;
+    const std::string_view bytes(block, static_cast<std::size_t>(after_item(block) - block));
+    return bytes.find(last_name(from_)) != std::string_view::npos;
+  }
+
+  [[nodiscard]] std::optional<std::string> replacement(
+      std::string_view text, TextRole role, std::span<const std::string_view> names) const {
+    if (role == TextRole::provider && !from_.identity.empty()) {
+      const ProviderName provider = provider_name(text);
+      if (provider.name != from_.labels[0] || provider.alias != from_.identity) return std::nullopt;
+      std::string out(text);
+      const auto offset = static_cast<std::size_t>(provider.alias.data() - text.data());
+      return out.replace(offset, provider.alias.size(), to_.identity);
+    }
+    if (!reference_) return std::nullopt;
+    const std::string_view old_name = last_name(from_);
+    std::string out;
+    std::size_t done = 0;
+    for (const Reference& reference : references_in(text, role, names)) {
+      if (reference.address != *reference_) continue;
+      const std::size_t name = reference.end - old_name.size();
+      out.append(text, done, name - done).append(last_name(to_));
+      done = reference.end;
+    }
+    if (done == 0) return std::nullopt;
+    return out.append(text.substr(done));
+  }
+
+  /// Sets the new alias on the provider configuration at the end of the tape.
+  void set_alias(Tape& tape, std::size_t at) const {
+    BodyStore provider = BodyStore::copy_of(tape.at(at), tape.at(tape.size()));
+    provider.set("alias", to_.identity);
+    tape.truncate(at);
+    DocumentEditor::append_block(tape, provider);
+  }
+
+  Document& document_;
+  std::string from_text_;
+  std::string to_text_;
+  BlockAddress from_;
+  BlockAddress to_;
+  std::vector<std::string_view> new_labels_;
+  const RenameOptions& options_;
+  /// The block to rename, or `none` if only references change.
+  std::uint32_t entry_ = BlockTree::none;
+  std::optional<Address> reference_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/inline.hpp>
+#include <tfpp/variable_values.hpp>
+
+namespace tfpp {
+inline namespace v1 {
+
+TFPP_INLINE VariableValues VariableValues::from(const LiteralView& members) {
+  const Literal stored(members);
+  if (stored.kind() != ValueKind::object)
+    detail::fail(
+        {"VariableValues::from: expected an object, but found ", detail::name_of(stored.kind())});
+  VariableValues values;
+  for (const ObjectMember& member : ValueReader(stored.node(), {}).members())
+    values.set(member.name, member.value);
+  return values;
+}
+
+}  // namespace v1
+}  // namespace tfpp

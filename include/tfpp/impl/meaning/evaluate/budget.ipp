@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/evaluate/budget.hpp>
+#include <tfpp/impl/base/inline.hpp>
+
+#include <cstddef>
+
+namespace tfpp {
+inline namespace v1 {
+
+TFPP_INLINE bool EvaluationBudget::spend(std::size_t steps) noexcept {
+  if (steps > steps_) {
+    steps_ = 0;
+    return false;
+  }
+  steps_ -= steps;
+  return true;
+}
+
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/error.hpp>
+#include <tfpp/evaluate/budget.hpp>
+#include <tfpp/evaluate/value.hpp>
+#include <tfpp/grammar/type_keywords.hpp>
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Why a value does not convert.
+struct ConversionProblem {
+  /// The mismatch: `expected a number, but found a tuple`.
+  std::string message{};
+  /// The path within the value, such as `.name[0]["key"]`; empty for the value itself.
+  std::string path{};
+
+  /// Returns the path and the message: `.name: expected a number, but found a tuple`.
+  [[nodiscard]] std::string text() const;
+  /// Returns a sentence about the value: `The default is invalid: expected a number, ...`.
+  [[nodiscard]] std::string about(std::string_view value) const;
+};
+
+/// The result of a conversion.
+struct Converted {
+  /// Unknown if the conversion failed.
+  EvaluatedValue value{};
+  std::optional<ConversionProblem> problem{};
+
+  [[nodiscard]] bool ok() const noexcept { return !problem; }
+};
+
+/// Converts a value to a type, as Terraform does for function arguments and variable defaults:
+/// between numbers and strings, from tuples to lists, and from objects to maps. An unknown value
+/// stays unknown, and fails only if no value of its type could convert.
+///
+///     convert(EvaluatedValue::string("12"), EvaluatedType::number())       12
+///     convert(EvaluatedValue::string("x"), EvaluatedType::number())
+///         expected a number, but this string is not numeric
+///
+/// @param type may contain `any` and optional attributes; missing attributes become null
+/// @see https://developer.hashicorp.com/terraform/language/expressions/types#type-conversion
+Converted convert(const EvaluatedValue& value, const EvaluatedType& type, EvaluationBudget& budget);
+/// Converts with the default budget.
+Converted convert(const EvaluatedValue& value, const EvaluatedType& type);
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/meaning/evaluate/convert.ipp>
+#endif

@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/evaluate.hpp>
+#include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/meaning/evaluate/call_evaluator.hpp>
+#include <tfpp/impl/meaning/evaluate/evaluator.hpp>
+
+#include <string_view>
+
+namespace tfpp {
+inline namespace v1 {
+
+TFPP_INLINE Evaluated evaluate(const SyntaxTree& tree, std::string_view source,
+                               EvaluationScope& scope, EvaluationBudget& budget) {
+  return detail::Evaluator<detail::CallEvaluator>(source, scope, budget).evaluate(tree.root());
+}
+
+TFPP_INLINE Evaluated evaluate(const SyntaxTree& tree, std::string_view source,
+                               EvaluationScope& scope) {
+  EvaluationBudget budget;
+  return evaluate(tree, source, scope, budget);
+}
+
+namespace detail {
+
+TFPP_INLINE Evaluated evaluate_rendered(const SyntaxTree& tree, std::string_view source,
+                                        EvaluationScope& scope, EvaluationBudget& budget) {
+  return Evaluator<CallEvaluator>(source, scope, budget).evaluate(tree.root());
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

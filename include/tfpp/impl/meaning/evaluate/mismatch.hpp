@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/error.hpp>
+#include <tfpp/impl/meaning/evaluate/unify.hpp>
+
+#include <string>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Prefixes a type name with its article: `a list of string`, `an object`.
+inline std::string with_article(const std::string& type) {
+  return (type.starts_with('o') ? "an " : "a ") + type;
+}
+
+std::string missing_attributes(const std::vector<std::string>& names);
+
+/// Explains why `given` does not convert to `wanted`. Reports only the first reason.
+/// @param hides_keys whether the attribute names of `given` are secret
+std::string mismatch(const TypeRules& rules, const EvaluatedType& given,
+                     const EvaluatedType& wanted, bool hides_keys = false);
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/meaning/evaluate/mismatch.ipp>
+#endif

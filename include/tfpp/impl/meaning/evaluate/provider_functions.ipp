@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/base/similar_names.hpp>
+#include <tfpp/impl/meaning/evaluate/provider_functions.hpp>
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+TFPP_INLINE void ProviderFunctions::add(std::string_view name, std::string_view result,
+                                        std::vector<FunctionParameter> parameters,
+                                        bool is_variadic) {
+  Function& function = functions_[name];
+  function.parameters = std::move(parameters);
+  function.signature = {
+      .name = keep(std::string(source_).append("::").append(name)),
+      .result = result,
+      .count = static_cast<std::uint16_t>(function.parameters.size() - (is_variadic ? 1 : 0)),
+      .is_variadic = is_variadic,
+      .own_parameters = function.parameters.data()};
+}
+
+TFPP_INLINE const FunctionSignature* ProviderFunctions::find(std::string_view name) const {
+  const auto found = functions_.find(name);
+  return found == functions_.end() ? nullptr : &found->second.signature;
+}
+
+TFPP_INLINE std::string ProviderFunctions::suggestion(std::string_view name) const {
+  SimilarNames similar(name);
+  for (const auto& entry : functions_) similar.consider(entry.first);
+  return similar.suggestion();
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,246 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/evaluate/value.hpp>
+#include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/base/stable_sort.hpp>
+#include <tfpp/impl/base/text/normalization.hpp>
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+
+TFPP_INLINE EvaluatedValue EvaluatedValue::count(std::size_t value) {
+  return number(EvaluatedNumber(static_cast<std::int32_t>(value)));
+}
+
+TFPP_INLINE bool EvaluatedValue::as_bool() const { return std::get<bool>(data_); }
+
+TFPP_INLINE const EvaluatedNumber& EvaluatedValue::as_number() const {
+  return std::get<EvaluatedNumber>(data_);
+}
+
+TFPP_INLINE const std::string& EvaluatedValue::as_string() const {
+  return *std::get<std::shared_ptr<const std::string>>(data_);
+}
+
+TFPP_INLINE EvaluatedValue EvaluatedValue::with_marks(EvaluatedMarks marks) const {
+  EvaluatedValue out = *this;
+  out.marks_ = out.marks_ | marks;
+  return out;
+}
+
+TFPP_INLINE EvaluatedValue EvaluatedValue::unmarked() const {
+  EvaluatedValue out = *this;
+  out.marks_ = EvaluatedMarks::none;
+  return out;
+}
+
+TFPP_INLINE const EvaluatedValue::Items& EvaluatedValue::items() const noexcept {
+  static const Items none;
+  const auto* items = std::get_if<std::shared_ptr<const Items>>(&data_);
+  return items == nullptr ? none : **items;
+}
+
+TFPP_INLINE std::size_t EvaluatedValue::depth() const noexcept {
+  return std::max(type_.depth(), items().depth);
+}
+
+TFPP_INLINE std::size_t EvaluatedValue::own_weight() const noexcept {
+  const auto* text = std::get_if<std::shared_ptr<const std::string>>(&data_);
+  return text == nullptr ? items().weight : 1 + (*text)->size() / 16;
+}
+
+TFPP_INLINE EvaluatedValue EvaluatedValue::string(std::string_view value) {
+  if (value.size() / 16 > max_weight) return unknown(EvaluatedType::string());
+  return {EvaluatedType::string(), State::known,
+          std::make_shared<const std::string>(detail::text::normalize(value))};
+}
+
+TFPP_INLINE EvaluatedValue EvaluatedValue::with_items(EvaluatedType type, Items items) {
+  for (const EvaluatedValue& value : items.values) {
+    items.is_wholly_known = items.is_wholly_known && value.is_wholly_known();
+    items.marks = items.marks | value.deep_marks();
+    items.weight += value.own_weight();
+    items.depth = std::max(items.depth, value.depth() + 1);
+  }
+  for (const std::string& key : items.keys) items.weight += 1 + key.size() / 16;
+  if (std::max(items.depth, type.depth()) > max_depth || items.weight > max_weight ||
+      type.weight() > max_weight)
+    return {};
+  return {std::move(type), State::known, std::make_shared<const Items>(std::move(items))};
+}
+
+TFPP_INLINE EvaluatedValue EvaluatedValue::tuple(std::vector<EvaluatedValue> elements) {
+  std::vector<EvaluatedType> types;
+  types.reserve(elements.size());
+  for (const EvaluatedValue& element : elements) types.push_back(element.type());
+  Items items;
+  items.values = std::move(elements);
+  return with_items(EvaluatedType::tuple(std::move(types)), std::move(items));
+}
+
+namespace detail {
+
+/// Sorts members by name. The last duplicate wins.
+inline void sort_members(std::vector<EvaluatedValue::Member>& members) {
+  using Member = EvaluatedValue::Member;
+  for (Member& member : members) {
+    if (!text::is_surely_normal(member.name)) member.name = text::normalize(member.name);
+  }
+  detail::sort_stably(members.begin(), members.end(),
+                      [](const Member& a, const Member& b) { return a.name < b.name; });
+  std::size_t size = 0;
+  for (Member& member : members) {
+    if (size != 0 && members[size - 1].name == member.name) --size;
+    if (&members[size] != &member) members[size] = std::move(member);
+    ++size;
+  }
+  members.resize(size);
+}
+
+}  // namespace detail
+
+TFPP_INLINE EvaluatedValue EvaluatedValue::object(std::vector<Member> members) {
+  detail::sort_members(members);
+  std::vector<EvaluatedType::Attribute> attributes;
+  Items items;
+  for (Member& member : members) {
+    attributes.push_back({std::move(member.name), member.value.type(), false});
+    items.values.push_back(std::move(member.value));
+  }
+  return with_items(EvaluatedType::object(std::move(attributes)), std::move(items));
+}
+
+TFPP_INLINE EvaluatedValue EvaluatedValue::list(EvaluatedType element,
+                                                std::vector<EvaluatedValue> elements) {
+  Items items;
+  items.values = std::move(elements);
+  return with_items(EvaluatedType::list(std::move(element)), std::move(items));
+}
+
+TFPP_INLINE EvaluatedValue EvaluatedValue::map(EvaluatedType element, std::vector<Member> members) {
+  detail::sort_members(members);
+  Items items;
+  for (Member& member : members) {
+    items.keys.push_back(std::move(member.name));
+    items.values.push_back(std::move(member.value));
+  }
+  return with_items(EvaluatedType::map(std::move(element)), std::move(items));
+}
+
+TFPP_INLINE std::size_t EvaluatedValue::find(std::string_view key) const {
+  if (!has_content()) return size();
+  if (kind() == EvaluatedKind::object) return type_.find(key);
+  const std::vector<std::string>& keys = items().keys;
+  const auto found = std::lower_bound(keys.begin(), keys.end(), key);
+  const bool is_found = found != keys.end() && *found == key;
+  return is_found ? static_cast<std::size_t>(found - keys.begin()) : size();
+}
+
+namespace detail {
+
+/// Orders wholly known values of one type. Scalars follow Terraform's order, with null last; other
+/// values have an arbitrary but consistent order. Takes linear time.
+inline bool is_before(const EvaluatedValue& a, const EvaluatedValue& b) {
+  if (a.is_null() || b.is_null()) return !a.is_null();
+  switch (a.kind()) {
+    case EvaluatedKind::boolean:
+      return !a.as_bool() && b.as_bool();
+    case EvaluatedKind::number:
+      return a.as_number() < b.as_number();
+    case EvaluatedKind::string:
+      return a.as_string() < b.as_string();
+    default:
+      break;
+  }
+  if (a.size() != b.size()) return a.size() < b.size();
+  for (std::size_t i = 0; i < a.size(); ++i) {
+    if (a.kind() == EvaluatedKind::map && a.key(i) != b.key(i)) return a.key(i) < b.key(i);
+    const EvaluatedValue& left = a.elements()[i];
+    const EvaluatedValue& right = b.elements()[i];
+    if (equal(left, right) != true) return is_before(left, right);
+  }
+  return false;
+}
+
+}  // namespace detail
+
+TFPP_INLINE EvaluatedValue EvaluatedValue::set(EvaluatedType element,
+                                               std::vector<EvaluatedValue> elements) {
+  Items items;
+  EvaluatedMarks marks = EvaluatedMarks::none;
+  // Values of dynamic type cannot be ordered.
+  bool is_known = !element.has_dynamic() || elements.empty();
+  for (EvaluatedValue& value : elements) {
+    marks = marks | value.deep_marks();
+    is_known = is_known && value.is_wholly_known();
+    value = value.unmarked();
+  }
+  items.values = std::move(elements);
+  EvaluatedType type = EvaluatedType::set(std::move(element));
+  if (!is_known) return unknown(std::move(type)).with_marks(marks);
+  detail::sort_stably(items.values.begin(), items.values.end(), detail::is_before);
+  const auto end = std::unique(
+      items.values.begin(), items.values.end(),
+      [](const EvaluatedValue& a, const EvaluatedValue& b) { return equal(a, b) == true; });
+  items.values.erase(end, items.values.end());
+  return with_items(std::move(type), std::move(items)).with_marks(marks);
+}
+
+namespace detail {
+
+inline std::optional<bool> equal_items(const EvaluatedValue& a, const EvaluatedValue& b) {
+  if (a.size() != b.size()) return false;
+  // Terraform stops at the first unknown or unequal pair, and visits members in arbitrary order.
+  const bool is_ordered = a.type().is_sequence();
+  std::optional<bool> all = true;
+  for (std::size_t i = 0; i < a.size(); ++i) {
+    if (a.kind() == EvaluatedKind::map && a.key(i) != b.key(i)) return false;
+    const std::optional<bool> one = equal(a.elements()[i], b.elements()[i]);
+    if (is_ordered && one != true) return one;
+    if (one == false && all) all = false;
+    if (!one) all = std::nullopt;
+  }
+  return all;
+}
+
+}  // namespace detail
+
+TFPP_INLINE std::optional<bool> equal(const EvaluatedValue& a, const EvaluatedValue& b) {
+  if (!a.is_known() && !b.is_known()) return std::nullopt;
+  if (!a.is_known() || !b.is_known()) {
+    // An unknown value may be null, which equals a null of any type.
+    if (a.is_null() || b.is_null() || a.type().has_dynamic() || b.type().has_dynamic())
+      return std::nullopt;
+    return a.type() == b.type() ? std::nullopt : std::optional(false);
+  }
+  if (a.is_null() || b.is_null()) return a.is_null() && b.is_null();
+  const auto is_open = [](const EvaluatedValue& value) {
+    return !value.is_wholly_known() && value.type().has_dynamic();
+  };
+  if (is_open(a) || is_open(b)) return std::nullopt;
+  if (a.type() != b.type()) return false;
+  switch (a.kind()) {
+    case EvaluatedKind::boolean:
+      return a.as_bool() == b.as_bool();
+    case EvaluatedKind::number:
+      return a.as_number() == b.as_number();
+    case EvaluatedKind::string:
+      return a.as_string() == b.as_string();
+    default:
+      return detail::equal_items(a, b);
+  }
+}
+
+}  // namespace v1
+}  // namespace tfpp

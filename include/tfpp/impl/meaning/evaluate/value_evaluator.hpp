@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/error.hpp>
+#include <tfpp/evaluate.hpp>
+#include <tfpp/view/value_reader.hpp>
+
+#include <string>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// An error in part of an argument's value. `begin` and `end` refer to the text of `at`.
+struct ValueProblem : EvaluationProblem {
+  /// The value or key that has the error.
+  ValueReader at{};
+  /// The path from the argument to `at`, such as `[0].name`; empty for the whole value.
+  std::string path{};
+  bool is_key = false;
+  /// Whether the error applies to all of `at` rather than to a range in its text.
+  bool is_whole = false;
+  /// For a duplicate key, its first occurrence.
+  ValueReader earlier{};
+};
+
+/// The result of evaluating an argument.
+struct EvaluatedArgument {
+  EvaluatedValue value{};
+  std::vector<ValueProblem> problems{};
+
+  [[nodiscard]] bool ok() const noexcept { return problems.empty(); }
+};
+
+inline constexpr const char* null_key_detail = "The key is null; it must be a string.";
+
+/// Evaluates an argument's value, or part of it, as Terraform does at that position.
+///
+///     "value": {"a": 1, "${"a"}": 2}                    Duplicate object attribute
+///
+/// A string that does not parse is unknown; the loader has already reported it.
+EvaluatedArgument evaluate_value(const ValueReader& value, EvaluationScope& scope,
+                                 EvaluationBudget& budget);
+/// Evaluates with the default budget.
+EvaluatedArgument evaluate_value(const ValueReader& value, EvaluationScope& scope);
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/meaning/evaluate/value_evaluator.ipp>
+#endif

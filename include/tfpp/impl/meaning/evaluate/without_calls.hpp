@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/evaluate/budget.hpp>
+#include <tfpp/evaluate/scope.hpp>
+
+#include <string_view>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Like `evaluate`, but the result of every function call is unknown.
+Evaluated evaluate_without_calls(const SyntaxTree& tree, std::string_view source,
+                                 EvaluationScope& scope, EvaluationBudget& budget);
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/meaning/evaluate/without_calls.ipp>
+#endif

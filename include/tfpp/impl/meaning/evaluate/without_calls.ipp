@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/meaning/evaluate/evaluator.hpp>
+#include <tfpp/impl/meaning/evaluate/without_calls.hpp>
+
+#include <string_view>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+TFPP_INLINE Evaluated evaluate_without_calls(const SyntaxTree& tree, std::string_view source,
+                                             EvaluationScope& scope, EvaluationBudget& budget) {
+  return Evaluator<WithoutCalls>(source, scope, budget).evaluate(tree.root());
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,191 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/printable.hpp>
+#include <tfpp/impl/base/read_file.hpp>
+#include <tfpp/impl/project/apply_setup.hpp>
+#include <tfpp/impl/project/shared_states.hpp>
+
+#include <cstddef>
+#include <filesystem>
+#include <initializer_list>
+#include <map>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Finds the state that each root would be applied to. It reads the saved files, as Terraform does:
+/// they may be older than the project, and someone may have added an override file.
+class ApplyCheck {
+ public:
+  ApplyCheck(const std::vector<Root>& roots, ApplySetup setup) : setup_(std::move(setup)) {
+    saved_.reserve(roots.size());
+    for (const Root& root : roots) {
+      saved_.push_back(saved_root(root.content()));
+      for (const FolderLink& read : root.content().reads) readers_.emplace(read.path, root.path());
+    }
+  }
+
+  void run() {
+    take_arguments();
+    check_environment();
+    // The two products may read different files.
+    for (const Product product : {Product::terraform, Product::opentofu})
+      check_locations(Target{product});
+  }
+
+ private:
+  [[nodiscard]] FolderContent saved_root(const FolderContent& root) const {
+    FolderContent saved{root.path, root.where};
+    // If the folder is missing, Terraform cannot run there.
+    system::for_each_entry(path_of(root, "."), [&](std::string_view name) {
+      const std::string path = path_of(root, name);
+      if (!name.starts_with('.') && FileName(name).is_configuration() &&
+          system::type_of(path) == system::FileType::regular)
+        saved.files.emplace(name, FileContent{contents_of(path)});
+    });
+    return saved;
+  }
+
+  void take_arguments() {
+    const std::vector<std::string>& arguments = setup_.arguments;
+    for (std::size_t i = 0; i < arguments.size(); ++i) {
+      const std::size_t equals = arguments[i].find('=');
+      const std::string flag = arguments[i].substr(0, equals);
+      if (flag.ends_with("-state") || flag.ends_with("-state-out"))
+        reject({"the argument ", flag, " replaces the location of each root's state; remove it"});
+      if (!flag.ends_with("-backend-config")) continue;
+      std::string value;
+      if (equals != std::string::npos) {
+        value = arguments[i].substr(equals + 1);
+      } else if (++i < arguments.size()) {
+        value = arguments[i];
+      }
+      const std::size_t end = value.find('=');
+      if (value.empty()) continue;
+      setup_.backend_config.emplace_back(end == std::string::npos ? "" : value.substr(0, end),
+                                         value.substr(end + 1));
+    }
+  }
+
+  void check_environment() const {
+    for (const std::string_view name : {"TF_CLI_ARGS", "TF_CLI_ARGS_init", "TF_CLI_ARGS_apply"}) {
+      const std::string flags = setup_.variable(name);
+      if (flags.find("-backend-config") != std::string::npos ||
+          flags.find("-state") != std::string::npos)
+        reject({name, " may change the location of the states; use InitOptions::backend_config"});
+    }
+    const std::filesystem::path data = filesystem_path(setup_.variable("TF_DATA_DIR"));
+    if (data.has_root_path() || PathText(data.lexically_normal()).starts_with(".."))
+      reject({"each root needs its own data directory; set TF_DATA_DIR to a path within the root"});
+  }
+
+  void check_locations(Target target) const {
+    std::vector<RootBackend> backends;
+    std::vector<StateLocation> locations;
+    backends.reserve(saved_.size());
+    locations.reserve(saved_.size());
+    for (const FolderContent& root : saved_) {
+      backends.emplace_back(root, target);
+      locations.emplace_back(settings_of(backends.back()), context_of(root));
+    }
+    const SharedStates shared(locations);
+    if (!shared.found().empty()) {
+      reject({"the ", shared.found()[0].text(),
+              setup_.backend_config.empty() ? "" : "; backend_config applies to every root"});
+    }
+    for (const StateLocation& location : locations) check_reads(location);
+  }
+
+  /// A reader has the settings from the other root's configuration, and the default workspace.
+  void check_reads(const StateLocation& location) const {
+    const FolderContent& root = location.backend().root();
+    const auto reader = readers_.find(root.path);
+    if (reader == readers_.end()) return;
+    const StateContext context = context_of(root);
+    if (!context.workspace.empty() && context.workspace != "default" &&
+        location.backend().type() != "remote") {
+      reject({"the root ", root.path, " would be applied in the workspace ", context.workspace,
+              ", but the root ", reader->second,
+              " reads its default workspace; select that, or give each environment its own roots"});
+    }
+    const StateLocation read(BackendSettings(location.backend()), context);
+    for (std::size_t i = 0; i < read.parts().size(); ++i) {
+      if (read.parts()[i].text == location.parts()[i].text) continue;
+      reject({"backend_config changes the setting ", read.parts()[i].name, " of the root ",
+              root.path, ", so the root ", reader->second,
+              " would read another state; set it in the configuration"});
+    }
+  }
+
+  [[nodiscard]] BackendSettings settings_of(const RootBackend& backend) const {
+    BackendSettings settings(backend);
+    // Terraform ignores -backend-config without a backend block.
+    if (!backend.block()) return settings;
+    for (const auto& [name, value] : setup_.backend_config) {
+      if (!name.empty()) {
+        settings.override_with(name, value);
+        continue;
+      }
+      // The file is the body of a backend block.
+      const std::string path = path_of(backend.root(), value);
+      std::string text = contents_of(path);
+      text.erase(0, text::byte_order_mark_length(text));
+      const Loaded file = path.ends_with(".json")
+                              ? load(joined({R"({"terraform": {"backend": {"b": )", text, "}}}"}))
+                              : load(joined({"terraform {\nbackend \"b\" {\n", text, "\n}\n}\n"}),
+                                     {.name = "b.tf"});
+      if (!file)
+        reject(
+            {"the backend settings in ", path, " are not valid: ", file.diagnostics()[0].summary});
+      for (const BlockView& block : file->blocks(grammar::terraform_block.name))
+        settings.override_with(block.block("backend"));
+    }
+    return settings;
+  }
+
+  [[nodiscard]] StateContext context_of(const FolderContent& root) const {
+    StateContext context{setup_.folder, setup_.variable("TF_WORKSPACE"), setup_.variable};
+    // `terraform workspace select` writes this file.
+    const std::string data = setup_.variable("TF_DATA_DIR");
+    const std::string selection =
+        path_of(root, (data.empty() ? ".terraform" : data) + "/environment");
+    if (context.workspace.empty() && system::type_of(selection) == system::FileType::regular) {
+      context.workspace = contents_of(selection);
+      context.workspace.resize(context.workspace.find_last_not_of(" \r\n") + 1);
+    }
+    return context;
+  }
+
+  [[nodiscard]] std::string path_of(const FolderContent& root, std::string_view name) const {
+    return PathText(filesystem_path(setup_.folder) / filesystem_path(root.path) /
+                    filesystem_path(name));
+  }
+
+  static std::string contents_of(const std::string& path) {
+    if (system::type_of(path) == system::FileType::other)
+      reject({"cannot read ", path, ": it is not a regular file"});
+    int error = 0;
+    std::string text = read_file(path, error);
+    if (error != 0) reject({"cannot read ", path, ": ", read_error_text(error)});
+    return text;
+  }
+
+  [[noreturn]] static void reject(std::initializer_list<std::string_view> reason) {
+    fail({"cannot apply the project: ", text::printable(joined(reason))});
+  }
+
+  ApplySetup setup_;
+  std::vector<FolderContent> saved_{};
+  /// For each root that is read, one of its readers.
+  std::map<std::string, std::string> readers_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

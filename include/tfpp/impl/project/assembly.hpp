@@ -1,0 +1,241 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/compare.hpp>
+#include <tfpp/impl/project/remote_state.hpp>
+#include <tfpp/rewrite.hpp>
+#include <tfpp/source_map.hpp>
+
+#include <algorithm>
+#include <cstddef>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// The files that a project writes into its roots by itself.
+inline constexpr std::string_view remote_state_file = "remote_state.tf.json";
+inline constexpr std::string_view shared_outputs_file = "shared_outputs.tf.json";
+inline constexpr std::string_view moved_file = "moved.tf.json";
+inline constexpr std::string_view manifest_file = ".tfpp-manifest.json";
+
+using FileContents = std::map<std::string, FileContent, std::less<>>;
+
+/// Sorts roots so that each comes after those that it reads. Otherwise they keep their order.
+class RootOrder {
+ public:
+  explicit RootOrder(const std::vector<Root>& roots) {
+    for (const Root& root : roots) roots_.emplace(root.path(), &root.content());
+    for (const Root& root : roots) visit(root.content());
+  }
+
+  [[nodiscard]] const std::vector<std::string>& paths() const noexcept { return order_; }
+
+ private:
+  void visit(const FolderContent& root) {
+    if (done_.contains(&root)) return;
+    for (const FolderLink& read : root.reads) {
+      const auto other = roots_.find(read.path);
+      if (other == roots_.end()) {
+        fail({"the root ", root.path, " (", to_text(read.where), ") reads the root ", read.path,
+              ", which is not in the project; add it with Project::add"});
+      }
+      open_.emplace_back(&root, &read);
+      check_no_cycle(*other->second);
+      visit(*other->second);
+      open_.pop_back();
+    }
+    done_.insert(&root);
+    order_.push_back(root.path);
+  }
+
+  void check_no_cycle(const FolderContent& next) const {
+    auto link = std::find_if(open_.begin(), open_.end(),
+                             [&](const auto& each) { return each.first == &next; });
+    std::string cycle;
+    for (; link != open_.end(); ++link) {
+      cycle += joined({cycle.empty() ? "" : ", ", link->first->path, " reads ", link->second->path,
+                       " (", to_text(link->second->where), ")"});
+    }
+    if (!cycle.empty())
+      fail({"the roots cannot be applied in any order: ", cycle, "; remove one of these reads"});
+  }
+
+  std::map<std::string_view, const FolderContent*> roots_{};
+  std::set<const FolderContent*> done_{};
+  std::vector<std::pair<const FolderContent*, const FolderLink*>> open_{};
+  std::vector<std::string> order_{};
+};
+
+/// All documents and files of a project by path, including those that connect its roots.
+class Assembly {
+ public:
+  /// @throws Error if a folder is missing, if roots form a cycle, or if two files have one path.
+  Assembly(const std::vector<Root>& roots, const std::vector<LocalModule>& modules,
+           const FolderContent& own, const std::optional<Target>& target = {})
+      : order_(RootOrder(roots).paths()), target_(target) {
+    std::map<std::string, const FolderContent*> folders;
+    for (const Root& root : roots) claim_folder(folders, root.content());
+    for (const LocalModule& module : modules) claim_folder(folders, module.content());
+    // A single root is neither read nor compared with another.
+    if (roots.size() > 1) add_backends(roots);
+    for (const LocalModule& module : modules) modules_.insert(module.path());
+    add_folder(own);
+    for (const LocalModule& module : modules) add_folder(module.content());
+    for (const Root& root : roots) add_folder(root.content());
+    for (const Root& root : roots) add_remote_states(root.content());
+    add_requested_outputs(roots);
+  }
+
+  [[nodiscard]] const std::vector<std::string>& order() const noexcept { return order_; }
+  [[nodiscard]] const std::map<std::string, Document, std::less<>>& documents() const noexcept {
+    return documents_;
+  }
+
+  /// Returns the backend of each root, if there are several.
+  [[nodiscard]] const std::vector<RootBackend>& backends() const noexcept { return backends_; }
+  /// Returns the settings that readers did not get, for each backend that has any.
+  [[nodiscard]] const std::map<const RootBackend*, std::vector<std::string>>& omitted_credentials()
+      const noexcept {
+    return omitted_;
+  }
+
+  void add_document(const std::string& path, Document document) {
+    claim(path);
+    documents_.emplace(path, std::move(document));
+  }
+
+  /// Returns the bytes of every file.
+  [[nodiscard]] FileContents render(const WriteOptions& options,
+                                    bool with_source_maps = false) const {
+    FileContents out = files_;
+    for (const auto& [path, document] : documents_) {
+      WriteOptions own = options;
+      own.override_file = own.override_file || is_override_name(path);
+      try {
+        out[path].text = text_in_syntax(document, own, file_syntax(path));
+      } catch (const Error& error) {
+        fail({path, ": ", error.what()});
+      }
+      if (!with_source_maps || holds_values(document.kind())) continue;
+      const std::string map = joined({path, source_map_suffix});
+      if (!out.try_emplace(map, FileContent{source_map_text(document, path, out[path].text)})
+               .second)
+        fail({"the project has a file ", map, ", which is the name of a source map"});
+    }
+    return out;
+  }
+
+ private:
+  static void claim_folder(std::map<std::string, const FolderContent*>& folders,
+                           const FolderContent& folder) {
+    const auto [other, is_new] = folders.try_emplace(folded_path(folder.path), &folder);
+    if (is_new) return;
+    fail({"the folders ", other->second->path, " (", to_text(other->second->where), ") and ",
+          folder.path, " (", to_text(folder.where),
+          ") differ only in case, so some file systems make them one; rename one of them"});
+  }
+
+  void add_backends(const std::vector<Root>& roots) {
+    backends_.reserve(roots.size());
+    for (const Root& root : roots)
+      roots_.emplace(root.path(), &backends_.emplace_back(root.content(), target_));
+  }
+
+  void add_folder(const FolderContent& folder) {
+    for (const FolderLink& call : folder.calls) {
+      if (modules_.contains(call.path)) continue;
+      fail({folder.path, " (", to_text(call.where), ") calls the module ", call.path,
+            ", which is not in the project; add it with Project::add"});
+    }
+    for (const auto& [name, document] : folder.documents)
+      add_document(path_in(folder.path, name), document);
+    for (const auto& [name, file] : folder.files) {
+      claim(path_in(folder.path, name));
+      files_.emplace(path_in(folder.path, name), file);
+    }
+  }
+
+  /// Reserves a path and its directories. Some file systems ignore case, so this does too.
+  void claim(const std::string& path) {
+    if (folded_path(path) == manifest_file)
+      fail({"a project cannot have a file named ", path, "; tfpp writes it"});
+    for (std::size_t end = 0; end != std::string::npos;) {
+      end = path.find('/', end + 1);
+      const bool is_file = end == std::string::npos;
+      const auto [other, is_new] =
+          claims_.try_emplace(folded_path(path.substr(0, end)), path, is_file);
+      if (is_new) continue;
+      const bool is_same_directory = !is_file && !other->second.second &&
+                                     other->second.first.compare(0, end, path, 0, end) == 0;
+      if (is_same_directory) continue;
+      fail({"the project's files ", other->second.first, " and ", path,
+            " cannot both exist on every file system; rename one of them"});
+    }
+  }
+
+  void add_remote_states(const FolderContent& reader) {
+    Document document;
+    std::set<std::string_view> done;
+    for (const FolderLink& read : reader.reads) {
+      if (!done.insert(read.path).second) continue;
+      const RootBackend& backend = *roots_.at(read.path);
+      RemoteState state(reader, backend, read.where);
+      document.add(state.block());
+      if (!state.omitted().empty()) omitted_[&backend] = state.omitted();
+    }
+    if (!document.empty())
+      add_document(path_in(reader.path, remote_state_file), std::move(document));
+  }
+
+  void add_requested_outputs(const std::vector<Root>& roots) {
+    // For each root that is read, its own files and then the requested outputs.
+    std::map<std::string_view, std::vector<Document>> declared;
+    for (const Root& reader : roots) {
+      for (const auto& [path, output] : reader.content().requests) {
+        const auto [documents, is_new] = declared.try_emplace(path);
+        if (is_new)
+          (documents->second = configuration_of(roots_.at(path)->root(), target_)).emplace_back();
+        if (!is_declared(output, path, documents->second)) documents->second.back().add(output);
+      }
+    }
+    for (auto& [path, documents] : declared)
+      if (!documents.back().empty())
+        add_document(path_in(path, shared_outputs_file), std::move(documents.back()));
+  }
+
+  static bool is_declared(const tfpp::Output& output, std::string_view root,
+                          const std::vector<Document>& documents) {
+    for (const Document& document : documents) {
+      const BlockView existing = document.find(joined({"output.", output.label(0)}));
+      if (!existing) continue;
+      if (equal_bodies(existing.store(), output, /*with_comments=*/false)) return true;
+      fail({"the root ", root, " would have two different outputs named ", output.label(0),
+            ", created at ", to_text(existing.where()), " and at ", to_text(output.where()),
+            "; rename one of them"});
+    }
+    return false;
+  }
+
+  std::vector<std::string> order_;
+  std::optional<Target> target_;
+  std::vector<RootBackend> backends_{};
+  std::map<std::string_view, const RootBackend*> roots_{};
+  std::map<const RootBackend*, std::vector<std::string>> omitted_{};
+  std::set<std::string_view> modules_{};
+  std::map<std::string, Document, std::less<>> documents_{};
+  FileContents files_{};
+  /// For each folded path, the file that needs it and whether it is that file itself.
+  std::map<std::string, std::pair<std::string, bool>> claims_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

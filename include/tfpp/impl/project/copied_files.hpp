@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+// What `ProjectFolder::copy` takes from a directory tree.
+
+#include <tfpp/file_kind.hpp>
+#include <tfpp/grammar.hpp>
+#include <tfpp/impl/base/printable.hpp>
+#include <tfpp/impl/base/read_file.hpp>
+#include <tfpp/impl/base/replacement_file.hpp>
+
+#include <algorithm>
+#include <cerrno>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Returns whether a directory entry is the working data of a tool, and no part of a module.
+inline bool is_tool_data(std::string_view name) noexcept {
+  // Emacs locks a file with a dangling link.
+  return name.starts_with(".#") ||
+         grammar::has_word(
+             ".DS_Store .git .hg .svn .terraform .terraform.tfstate.lock.info "
+             ".terragrunt-cache .tfpp-manifest.json .tfpp-schemas",
+             name);
+}
+
+/// Returns the bytes of a regular file. A pipe or device might never end.
+inline std::string copied_text(const std::string& path) {
+  if (system::type_of(path) == system::FileType::other) {
+    fail({"cannot copy ", text::printable(path),
+          ": it is not a regular file or a directory; move it out of the source"});
+  }
+  int error = 0;
+  std::string text = read_file(path, error);
+  if (error != 0) fail({"cannot copy ", text::printable(path), ": ", read_error_text(error)});
+  return text;
+}
+
+/// Returns whether the entry `name` at `path` is a state, a backup of one, or Terraform's directory
+/// of states. States hold secrets, and a copy would replace the saved root's own state.
+inline bool is_state(std::string_view name, const std::string& path) {
+  if (name.find(".tfstate") == std::string_view::npos || FileName(name).suffixes != nullptr)
+    return false;
+  if (system::type_of(path) == system::FileType::directory) return name == "terraform.tfstate.d";
+  for (const std::string_view suffix : {".tfstate", ".backup", ".tfstate.lock.info"})
+    if (name.ends_with(suffix)) return true;
+  const std::string text = copied_text(path);
+  return text.find("\"lineage\"") != std::string::npos ||
+         text.find("\"terraform_version\"") != std::string::npos;
+}
+
+/// Returns the permissions of the group and of others, if they may not `use` the file.
+/// @param use 04 to read a file, or 01 to enter a directory.
+inline unsigned withheld_permissions(const std::string& path, unsigned use) {
+  const system::Access access = system::access_of(path);
+  if (!access.exists) return 0;
+  return ((access.mode & use << 3U) == 0 ? 070U : 0U) | ((access.mode & use) == 0 ? 07U : 0U);
+}
+
+inline std::vector<std::string> sorted_entries(const std::string& directory) {
+  std::vector<std::string> names;
+  if (!system::for_each_entry(directory, [&](std::string_view name) { names.emplace_back(name); }))
+    fail_file("copy", directory, errno);
+  std::sort(names.begin(), names.end());
+  return names;
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/base/replacement_file.hpp>
+#include <tfpp/impl/project/copied_files.hpp>
+#include <tfpp/impl/project/paths.hpp>
+#include <tfpp/project/folders.hpp>
+
+#include <source_location>
+#include <string>
+#include <string_view>
+#include <utility>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+TFPP_INLINE FolderContent::FolderContent(const FolderContent& other) = default;
+TFPP_INLINE FolderContent::FolderContent(FolderContent&& other) noexcept = default;
+TFPP_INLINE FolderContent& FolderContent::operator=(const FolderContent& other) = default;
+TFPP_INLINE FolderContent& FolderContent::operator=(FolderContent&& other) noexcept = default;
+TFPP_INLINE FolderContent::~FolderContent() = default;
+
+TFPP_INLINE FolderContent::FolderContent(std::string_view folder, const std::source_location& from)
+    : path(folder == "." ? "." : checked_path(folder)), where(from) {}
+
+TFPP_INLINE Document& FolderContent::document(std::string_view name) {
+  if (const auto found = documents.find(name); found != documents.end()) return found->second;
+  return insert(name, DocumentAccess::make(file_kind(name)));
+}
+
+TFPP_INLINE void FolderContent::add_file(std::string_view name, std::string_view text) {
+  files.emplace(new_name(name), FileContent{std::string(text)});
+}
+
+TFPP_INLINE Module FolderContent::call(std::string_view name, const std::string& module,
+                                       const std::source_location& from) {
+  Module block(name, from);
+  block.source(relative_path(path, module), from);
+  calls.push_back({module, from});
+  return block;
+}
+
+TFPP_INLINE void FolderContent::copy(std::string_view name, const std::string& source,
+                                     unsigned withheld) {
+  if (system::type_of(source) != system::FileType::directory) {
+    FileContent file{copied_text(source),
+                     {withheld | withheld_permissions(source, 04),
+                      (system::access_of(source).mode & 0100U) != 0}};
+    files.emplace(new_name(name), std::move(file));
+    return;
+  }
+  if (name != ".") withheld |= withheld_permissions(source, 01);
+  for (const std::string& entry : sorted_entries(source)) {
+    const std::string from = joined({source, "/", entry});
+    if (is_tool_data(entry)) continue;
+    if (is_state(entry, from)) {
+      skipped_states.push_back(from);
+    } else {
+      copy(path_in(name, entry), from, withheld);
+    }
+  }
+}
+
+TFPP_INLINE std::string FolderContent::new_name(std::string_view name) const {
+  std::string checked = checked_path(name);
+  if (documents.contains(checked) || files.contains(checked))
+    fail({"the folder ", path, " already has a file named ", checked});
+  return checked;
+}
+
+TFPP_INLINE Document& FolderContent::insert(std::string_view name, Document added) {
+  std::string checked = new_name(name);
+  check_kind_of_name(checked, added.kind());
+  return documents.emplace(std::move(checked), std::move(added)).first->second;
+}
+
+}  // namespace detail
+
+TFPP_INLINE Root& Root::test(std::string_view name, TestFile tests) {
+  return file(detail::joined({"tests/", name, file_suffix_of_tests}), std::move(tests));
+}
+
+TFPP_INLINE Expr Root::read(const Root& other, const std::source_location& where) {
+  own_content().reads.push_back({other.path(), where});
+  return data("terraform_remote_state", detail::remote_state_name(other.path())).attr("outputs");
+}
+
+TFPP_INLINE Expr Root::read(const Root& other, const Output& output,
+                            const std::source_location& where) {
+  Expr value = read(other, where).attr(output.referred_label(0));
+  own_content().requests.emplace_back(other.path(), output);
+  return value;
+}
+
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/check/testing/block_search.hpp>
+#include <tfpp/impl/project/plan/address_pattern.hpp>
+#include <tfpp/impl/project/plan/changed_object.hpp>
+#include <tfpp/plan/predicates.hpp>
+
+#include <algorithm>
+#include <cstddef>
+#include <string>
+#include <string_view>
+#include <vector>
+
+/// Presents the changes of a plan to the matchers.
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+class UnknownRule final : public MatcherRule {
+ public:
+  void match(const Place& place, MatchRecord& record) const override {
+    if (!place.is_in_plan() || !place.is_unknown()) record.fail(description(), place.text());
+  }
+  [[nodiscard]] std::string description() const override { return "an unknown value"; }
+};
+
+/// Returns whether the selector for `action` includes `change`.
+inline bool has_action(const ResourceChange& change, ChangeAction action) {
+  if (change.action != ChangeAction::replace || action == ChangeAction::replace)
+    return change.action == action;
+  return change.forgets_old ? action == ChangeAction::create || action == ChangeAction::forget
+                            : action == ChangeAction::destroy;
+}
+
+/// Returns whether the action of `change` is unknown, and could be `action`.
+inline bool may_have_action(const ResourceChange& change, ChangeAction action) {
+  return change.action == ChangeAction::other &&
+         (!change.is_import || action != ChangeAction::create);
+}
+
+/// Joins the first few items with commas.
+inline std::string first_few(const std::vector<std::string>& items) {
+  constexpr std::size_t most = 10;
+  std::string out;
+  for (std::size_t i = 0; i < items.size() && i < most; ++i)
+    out.append(i == 0 ? "" : ", ").append(text::printable(items[i]));
+  if (items.size() > most) out += joined({" and ", std::to_string(items.size() - most), " more"});
+  return out;
+}
+
+/// Says what the plan leaves out that `selector` might select. Returns an empty string if nothing.
+inline std::string left_out_text(const Plan& plan, const testing::ChangeSelector& selector) {
+  if (plan.is_complete) return {};
+  if (plan.left_out.empty())
+    return "the plan is incomplete, because of -target, -exclude or deferred changes";
+  // Only offline plans name what they leave out, and those start from an empty state.
+  if (selector.action != ChangeAction::create) return {};
+  const AddressPattern pattern(selector.pattern);
+  std::vector<std::string> relevant;
+  for (const std::string& address : plan.left_out)
+    if (pattern.may_select_in(address)) relevant.push_back(address);
+  if (relevant.empty()) return {};
+  return joined({"the plan leaves out ", first_few(relevant), "; its diagnostics say why"});
+}
+
+/// Returns why no predicate can judge the plan, or an empty string.
+inline std::string failure_of(const Plan& plan) {
+  std::vector<std::string> unread;
+  for (const Diagnostic& diagnostic : plan.diagnostics)
+    if (diagnostic.violates(rules::ignored_file)) unread.push_back(diagnostic.range.file);
+  if (plan && !unread.empty())
+    return joined({"cannot tell, because a file was not read: ", first_few(unread),
+                   "; choose the product as the target"});
+  std::string message = plan ? "" : result_text("the plan failed", plan.diagnostics);
+  if (message.ends_with('\n')) message.pop_back();
+  return message;
+}
+
+/// Returns whether an object of the plan moves.
+inline bool has_moves(const Plan& plan) {
+  const auto moves = [](const ResourceChange& change) { return !change.previous_address.empty(); };
+  return std::any_of(plan.changes.begin(), plan.changes.end(), moves) ||
+         std::any_of(plan.drift.begin(), plan.drift.end(), moves);
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,170 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/check/testing/place.hpp>
+#include <tfpp/impl/files/schema/module_schemas.hpp>
+#include <tfpp/plan/values.hpp>
+
+#include <algorithm>
+#include <cstddef>
+#include <map>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+/// Combines the values of a plan with their masks, for the matchers.
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// An expression with this text stands for an unknown value. Plans contain no other expressions.
+inline constexpr std::string_view unknown_placeholder = "known_after_apply";
+
+inline bool marks_whole(const ValueReader& mask) {
+  return mask.kind() == ValueKind::boolean && mask.as_bool();
+}
+
+inline std::map<std::string_view, ValueReader> members_by_name(const ValueReader& object) {
+  std::map<std::string_view, ValueReader> out;
+  for (const ObjectMember& member : object.members()) out.emplace(member.name, member.value);
+  return out;
+}
+
+/// Calls `f(part)`, in order, for each part of `value` where `mask` is true. A mask that does not
+/// have the shape of the value marks all of it.
+template <class F>
+void for_each_marked(const ValueReader& value, const ValueReader& mask, const F& f) {
+  if (!value || (!marks_whole(mask) && mask.empty())) return;
+  if (mask.is_list() && value.is_list()) {
+    auto inner = mask.begin();
+    for (const ValueReader element : value)
+      if (inner != mask.end()) for_each_marked(element, *inner++, f);
+  } else if (mask.is_object() && value.is_object()) {
+    auto masks = members_by_name(mask);
+    for (const ObjectMember& member : value.members())
+      for_each_marked(member.value, masks[member.name], f);
+  } else if (marks_any(mask)) {
+    f(value);
+  }
+}
+
+/// Emits a value with the placeholder wherever `unknown` is true.
+struct WithUnknowns {
+  ValueReader known;
+  ValueReader unknown;
+
+  friend void emit_value(ValueSink& sink, const WithUnknowns& both) {
+    const auto& [value, mask] = both;
+    if (mask.is_list() && value.is_list()) {
+      sink.begin_list();
+      auto inner = mask.begin();
+      for (const ValueReader element : value)
+        emit_value(sink, WithUnknowns{element, inner == mask.end() ? ValueReader() : *inner++});
+      return sink.end_list();
+    }
+    if (!mask.is_object() || !value.is_object())
+      return marks_any(mask) ? sink.expression({unknown_placeholder}) : sink.value(value);
+    sink.begin_object();
+    auto masks = members_by_name(mask);
+    for (const ObjectMember& member : value.members()) {
+      sink.key(member.name);
+      emit_value(sink, WithUnknowns{member.value, masks[member.name]});
+      masks.erase(member.name);
+    }
+    for (const auto& [name, inner] : masks) {
+      if (!marks_any(inner)) continue;
+      sink.key(name);
+      sink.expression({unknown_placeholder});
+    }
+    sink.end_object();
+  }
+};
+
+/// The object that the expectations about a change apply to.
+class ChangedObject {
+ public:
+  explicit ChangedObject(const ResourceChange& change)
+      : value_(is_gone(change) ? WithUnknowns{view(change.before), {}}
+                               : WithUnknowns{view(change.after), view(change.after_unknown)}) {
+    const ValueReader value(value_.node(), {});
+    for_each_marked(value, is_gone(change) ? change.before_sensitive : change.after_sensitive,
+                    [&](const ValueReader& part) { marks_.sensitive.push_back(part.node()); });
+    const ValueReader maps = change.json["change"][without_schema_member];
+    for (const ValueReader name : change.json["change"][defaults_member])
+      marks_.defaults.push_back(text_in(name));
+    marks_.lacks_schema = maps.exists();
+    for_each_marked(value, maps,
+                    [&](const ValueReader& part) { marks_.plain.push_back(part.node()); });
+  }
+  ChangedObject(const ChangedObject&) = delete;
+  ChangedObject& operator=(const ChangedObject&) = delete;
+  ~ChangedObject() = default;
+
+  [[nodiscard]] Place place() const { return {value_.node(), marks_}; }
+
+ private:
+  static const ValueReader& view(const JsonValue& value) noexcept { return value; }
+
+  static bool is_gone(const ResourceChange& change) noexcept {
+    return change.action == ChangeAction::destroy || change.action == ChangeAction::forget;
+  }
+
+  Value value_;
+  PlanMarks marks_{};
+};
+
+/// Recognizes the sensitive strings of a plan where no mask marks them: in an expected value, or in
+/// an attribute to which a provider copied them.
+class PlanSecrets {
+ public:
+  explicit PlanSecrets(const Plan& plan) {
+    const auto keep = [&](const ValueReader& part) { add(part); };
+    for (const ResourceChange& change : plan.changes) {
+      for_each_marked(change.before, change.before_sensitive, keep);
+      for_each_marked(change.after, change.after_sensitive, keep);
+    }
+    for (const OutputChange& output : plan.outputs) {
+      if (!output.sensitive) continue;
+      add(output.before);
+      add(output.after);
+    }
+  }
+
+  /// Returns whether a part of a message may show one of them.
+  [[nodiscard]] bool appear_in(std::string_view text) const {
+    // The cut at the end of a long text may have left the start of one.
+    const std::string_view tail =
+        text.ends_with("...") ? text.substr(0, text.size() - 3) : std::string_view();
+    return std::any_of(starts_.begin(), starts_.end(), [&](std::string_view start) {
+      for (std::size_t size = shortest_part; size < start.size() && !tail.empty(); ++size)
+        if (tail.ends_with(start.substr(0, size))) return true;
+      return text.find(start) != std::string_view::npos;
+    });
+  }
+
+ private:
+  static constexpr std::size_t shortest_part = 3;
+
+  void add(const ValueReader& value) {
+    for (const ValueReader element : value) add(element);
+    for (const ObjectMember& member : value.members()) add(member.value);
+    if (!value.is_string() || value.as_string().empty()) return;
+    // A short string counts only as a whole, with its quotes, because it could be part of any word.
+    constexpr std::size_t short_size = 8;
+    constexpr std::size_t start_size = 64;
+    for (const grammar::Reading reading :
+         {grammar::Reading::literal_data, grammar::Reading::expression}) {
+      const std::string json = ValueReader(value.node(), {nullptr, {}, reading}).json();
+      starts_.insert(
+          json.size() < short_size ? json : json.substr(1, std::min(json.size() - 2, start_size)));
+    }
+  }
+
+  std::set<std::string> starts_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,396 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/check/module/folders.hpp>
+#include <tfpp/impl/check/module/referenced_block.hpp>
+#include <tfpp/impl/check/module/scope.hpp>
+#include <tfpp/impl/language/syntax/instance_address.hpp>
+
+#include <cstddef>
+#include <cstdint>
+#include <deque>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <tuple>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// One instance of a resource or a module call.
+struct Instance {
+  /// The end of its address: `[0]`, `["a"]`, nothing, or `[*]` if it stands for unknown instances.
+  std::string key{};
+  /// `count.index` or `each.key`, and `each.value`.
+  EvaluatedValue index{};
+  EvaluatedValue value{};
+};
+
+struct InstanceList {
+  enum class Kind : std::uint8_t { single, by_count, by_for_each };
+  Kind kind = Kind::single;
+  /// If false, `all` has one element that stands for any number of instances.
+  bool is_known = true;
+  std::vector<Instance> all{};
+
+  /// Returns what a reference to the block yields, given `value_of(index in all)`.
+  template <class ValueOf>
+  [[nodiscard]] EvaluatedValue collect(const ValueOf& value_of) const {
+    if (!is_known) return {};
+    if (kind == Kind::single) return value_of(0);
+    std::vector<EvaluatedValue> elements;
+    std::vector<EvaluatedValue::Member> members;
+    for (std::size_t i = 0; i < all.size(); ++i) {
+      if (kind == Kind::by_count) {
+        elements.push_back(value_of(i));
+      } else {
+        members.push_back({all[i].index.as_string(), value_of(i)});
+      }
+    }
+    return kind == Kind::by_count ? EvaluatedValue::tuple(std::move(elements))
+                                  : EvaluatedValue::object(std::move(members));
+  }
+};
+
+/// One instance of a module, with the values that have been computed for it so far.
+struct ModuleInstance {
+  const CheckedModule& module;
+  /// The start of the addresses in it: `module.a[0].`, or nothing in the root module.
+  std::string prefix{};
+  /// The module that calls it, the `module` block, and the instance of that block.
+  ModuleInstance* caller = nullptr;
+  BlockView call{};
+  Instance instance{};
+
+  /// By kind of value, block and name; see `Expansion::remembered`.
+  std::map<std::tuple<char, const char*, std::string>, EvaluatedValue> values{};
+  std::map<const char*, InstanceList> instances{};
+  std::map<const char*, std::vector<ModuleInstance*>> children{};
+};
+
+/// Expands a configuration into the instances of its modules and resources, as a plan does.
+/// Variables, local values and outputs are computed on demand. A derived class decides what a
+/// reference to a resource yields.
+class Expansion {
+ public:
+  /// Resolves references in one instance of a block.
+  class Scope final : public EvaluationScope {
+   public:
+    Scope(Expansion& expansion, ModuleInstance& module, Instance instance = {})
+        : expansion_(expansion), module_(module), instance_(std::move(instance)) {}
+
+    [[nodiscard]] ModuleInstance& module() const noexcept { return module_; }
+
+    ReferencedValue value_of(const SyntaxNode& reference) override {
+      for (std::size_t i = iterators_.size(); i-- != 0;)
+        if (iterators_[i].first == reference.text()) return noted({iterators_[i].second, 0});
+      const ReferenceSteps steps(reference);
+      if (!is_repetition(root_kind(steps[0]))) return noted(expansion_.resolve(module_, steps));
+      return noted({is_instance_key(steps[0], steps[1]) ? instance_.index : instance_.value, 1});
+    }
+    /// Returns how many references have yielded a value with a sensitive part.
+    [[nodiscard]] std::size_t sensitive_reads() const noexcept { return sensitive_reads_; }
+    bool may_have_function(std::string_view name) override {
+      return base().may_have_function(name);
+    }
+    bool may_short_circuit() override { return base().may_short_circuit(); }
+    ReferencedFile file_at(std::string_view path) override { return base().file_at(path); }
+
+    /// Calls `f` while `name` refers to `value`, as the iterator of a `dynamic` block does.
+    template <class F>
+    void with_iterator(std::string_view name, EvaluatedValue value, const F& f) {
+      iterators_.emplace_back(name, std::move(value));
+      f();
+      iterators_.pop_back();
+    }
+
+   private:
+    ModuleScope& base() { return expansion_.base_of(module_.module); }
+    ReferencedValue noted(ReferencedValue found) {
+      if (has_mark(found.value.deep_marks(), EvaluatedMarks::sensitive)) ++sensitive_reads_;
+      return found;
+    }
+
+    Expansion& expansion_;
+    ModuleInstance& module_;
+    Instance instance_;
+    std::vector<std::pair<std::string_view, EvaluatedValue>> iterators_{};
+    std::size_t sensitive_reads_ = 0;
+  };
+
+  Expansion(const Expansion&) = delete;
+  Expansion& operator=(const Expansion&) = delete;
+
+ protected:
+  /// @param root Must outlive this object.
+  Expansion(const LoadedDirectory& root, const std::optional<Target>& target)
+      : root_module_(checked_module(root, target)), folders_(root_module_) {
+    modules_.push_back({root_module_});
+    // The automatic files override terraform.tfvars, in the order of their names.
+    for (const bool is_automatic : {false, true}) {
+      for (const LoadedFile& file : root.files()) {
+        if (file.document.kind() != FileKind::variables ||
+            FileName(file.path).stem.ends_with(".auto") != is_automatic)
+          continue;
+        for (const ArgumentView& value : DocumentAccess::header(file.document).arguments())
+          give(value.name, value.value);
+      }
+    }
+  }
+  ~Expansion() = default;
+
+  /// Returns the value of an argument.
+  virtual EvaluatedValue value_of(const ValueReader& value, Scope& scope) = 0;
+  /// Resolves a reference to a resource, a data source, or a module that cannot be read.
+  virtual ReferencedValue resolve_object(ModuleInstance& module, const ReferencedBlock& found,
+                                         const ReferenceSteps& steps) = 0;
+  /// Returns the value of a root variable that has no given value and no default.
+  virtual EvaluatedValue unset_variable(std::string_view name, const EvaluatedType& type) = 0;
+  /// Returns whether a value may decide which instances exist.
+  [[nodiscard]] virtual bool is_certain(std::string_view /*key*/) const { return true; }
+  /// Returns whether a block may be expanded with this `count` or `for_each`.
+  virtual bool is_valid_repetition(const EvaluatedValue& /*value*/, InstanceList::Kind /*kind*/) {
+    return true;
+  }
+  /// Returns whether a block may have `count` instances. Called once for each block and module.
+  virtual bool admits(std::size_t count) { return count <= most_instances; }
+
+  static constexpr std::size_t most_instances = 100'000;
+
+  /// Returns the diagnostics from loading a child module, or null.
+  const Diagnostics* load_diagnostics(const CheckedModule& child) {
+    const ModuleFolder* const folder = folders_.find(child.folder());
+    return folder == nullptr ? nullptr : &folder->directory().diagnostics();
+  }
+
+  [[nodiscard]] ModuleInstance& root() noexcept { return modules_.front(); }
+  /// Sets a root variable. `value` must outlive this object.
+  void give(std::string_view name, const ValueReader& value) { given_[std::string(name)] = value; }
+
+  /// Returns the instances of a resource or a module call.
+  const InstanceList& instances(ModuleInstance& module, const BlockView& block) {
+    // In a cycle, the inner call finds these unknown instances.
+    const auto [known, is_new] = module.instances.try_emplace(block.node(), unknown_instances());
+    if (is_new) known->second = expand(module, block);
+    return known->second;
+  }
+
+  /// Returns one module for each instance of a call, or null if the module cannot be read.
+  const std::vector<ModuleInstance*>* children(ModuleInstance& caller, const BlockView& call) {
+    const CheckedModule* const child = folders_.child_of(caller.module, call);
+    if (child == nullptr || is_called_from(caller, *child)) return nullptr;
+    const InstanceList& list = instances(caller, call);
+    const auto [known, is_new] = caller.children.try_emplace(call.node());
+    if (known->second.size() == list.all.size() && !is_new) return &known->second;
+    if (modules_.size() - 1 + list.all.size() > most_instances) return nullptr;
+    known->second.clear();
+    for (const Instance& instance : list.all) {
+      const std::string prefix =
+          joined({caller.prefix, "module.", call.label(0), instance.key, "."});
+      known->second.push_back(
+          &modules_.emplace_back(ModuleInstance{*child, prefix, &caller, call, instance}));
+    }
+    return &known->second;
+  }
+
+  EvaluatedValue output(ModuleInstance& module, const BlockView& block) {
+    return remembered(module, 'o', block.node(), {}, [&] {
+      Scope scope(*this, module);
+      return with_flags(value_of(block.get("value"), scope), block);
+    });
+  }
+
+  /// Returns `compute()`, which runs once for each combination of the other arguments. A cycle, or
+  /// a chain of references that is too long for the stack, yields an unknown value.
+  template <class Compute>
+  EvaluatedValue remembered(ModuleInstance& module, char kind, const char* block,
+                            std::string_view name, const Compute& compute) {
+    constexpr std::size_t longest_chain = 100;
+    std::tuple key(kind, block, std::string(name));
+    if (const auto known = module.values.find(key); known != module.values.end())
+      return known->second;
+    if (chain_ == longest_chain) return {};
+    EvaluatedValue& value = module.values[std::move(key)];
+    ++chain_;
+    value = compute();
+    --chain_;
+    return value;
+  }
+
+  ModuleScope& base_of(const CheckedModule& module) {
+    std::unique_ptr<Base>& base = bases_[&module];
+    if (base == nullptr) base = std::make_unique<Base>(module, root_module_);
+    return base->scope;
+  }
+
+  /// Returns the address of a resource or data source, without an instance key.
+  static std::string address_in(const ModuleInstance& module, const BlockView& block) {
+    if (&block.row() == &grammar::module_block)
+      return joined({module.prefix, "module.", block.label(0)});
+    const bool is_managed = &block.row() == &grammar::resource_block;
+    return joined({module.prefix, is_managed ? "" : block.type(), is_managed ? "" : ".",
+                   block.label(0), ".", block.label(1)});
+  }
+
+ private:
+  /// Resolves `path`, `terraform`, functions and files in a module.
+  struct Base {
+    Base(const CheckedModule& module, const CheckedModule& root)
+        : overrides(module),
+          scope(module, overrides, ModulePlace::of(module.folder(), root.folder())) {}
+    Overrides overrides;
+    ModuleScope scope;
+  };
+
+  static bool is_called_from(const ModuleInstance& caller, const CheckedModule& module) {
+    return &caller.module == &module ||
+           (caller.caller != nullptr && is_called_from(*caller.caller, module));
+  }
+
+  // Instances.
+
+  static InstanceList unknown_instances() {
+    return {InstanceList::Kind::by_count, false, {{"[*]"}}};
+  }
+
+  InstanceList expand(ModuleInstance& module, const BlockView& block) {
+    Scope scope(*this, module);
+    if (const ValueReader count = block.get("count")) return counted(value_of(count, scope));
+    if (const ValueReader each = block.get("for_each")) return keyed(value_of(each, scope));
+    if (block.block(grammar::resource_lifecycle_block.name).get("enabled") || !admits(1))
+      return unknown_instances();
+    return {.all = {Instance()}};
+  }
+
+  InstanceList counted(const EvaluatedValue& value) {
+    if (!is_valid_repetition(value, InstanceList::Kind::by_count)) return unknown_instances();
+    const EvaluatedValue number = convert(value, EvaluatedType::number()).value;
+    const auto count = number.has_content() ? number.as_number().integer() : std::nullopt;
+    if (!count || *count < 0 || !admits(static_cast<std::size_t>(*count)))
+      return unknown_instances();
+    InstanceList list{InstanceList::Kind::by_count};
+    for (std::size_t i = 0; i < static_cast<std::size_t>(*count); ++i)
+      list.all.push_back({joined({"[", std::to_string(i), "]"}), EvaluatedValue::count(i)});
+    return list;
+  }
+
+  InstanceList keyed(const EvaluatedValue& value) {
+    if (!is_valid_repetition(value, InstanceList::Kind::by_for_each)) return unknown_instances();
+    const bool is_set = value.kind() == EvaluatedKind::set;
+    if (!value.has_content() || value.type().is_primitive() ||
+        (value.type().is_sequence() && !is_set) || !admits(value.size()))
+      return unknown_instances();
+    InstanceList list{InstanceList::Kind::by_for_each};
+    for (std::size_t i = 0; i < value.size(); ++i) {
+      const EvaluatedValue& element = value.elements()[i];
+      const EvaluatedValue key = is_set ? element : EvaluatedValue::string(value.key(i));
+      if (!key.has_content() || key.kind() != EvaluatedKind::string || !is_certain(key.as_string()))
+        return unknown_instances();
+      list.all.push_back({InstanceAddress::text_key(key.as_string()), key, element});
+    }
+    return list;
+  }
+
+  // References.
+
+  ReferencedValue resolve(ModuleInstance& module, const ReferenceSteps& steps) {
+    const AddressKind kind = root_kind(steps[0]);
+    if (kind == AddressKind::variable) return {variable(module, steps[1]), 1};
+    if (kind == AddressKind::local) return {local_value(module, steps[1]), 1};
+    if (kind == AddressKind::path || kind == AddressKind::terraform)
+      return base_of(module.module).value_of(steps.node());
+    const ReferencedBlock found = ReferencedBlock::of(module.module, steps);
+    if (!found.block) return {};
+    const auto* const called =
+        kind == AddressKind::module ? children(module, found.block) : nullptr;
+    if (called == nullptr) return resolve_object(module, found, steps);
+    // Only the output that is read may be computed, because the others may depend on the reader.
+    const std::string_view name = first_attribute(steps.node(), found.steps);
+    const auto outputs = [&](std::size_t i) { return outputs_of(*(*called)[i], name); };
+    return {remembered(module, 'm', found.block.node(), name,
+                       [&] { return instances(module, found.block).collect(outputs); }),
+            1};
+  }
+
+  /// Returns the first attribute after the `steps` that name a block, unless that is an instance
+  /// key.
+  static std::string_view first_attribute(const SyntaxNode& reference, std::size_t steps) {
+    std::size_t index = 1;
+    for (const SyntaxNode step : reference)
+      if (index++ >= steps && step.kind() == SyntaxKind::attribute) return step.text();
+    return {};
+  }
+
+  /// Returns an object with the output `name`, or with all outputs if there is no such output.
+  EvaluatedValue outputs_of(ModuleInstance& module, std::string_view name) {
+    const BlockView only = module.module.find(grammar::output_block.name, {name});
+    std::vector<EvaluatedValue::Member> members;
+    for (const BlockView& block : only ? std::vector{only} : module.module.merged().outputs())
+      members.push_back({std::string(block.label(0)), output(module, block)});
+    return EvaluatedValue::object(std::move(members));
+  }
+
+  EvaluatedValue local_value(ModuleInstance& module, std::string_view name) {
+    return remembered(module, 'l', nullptr, name, [&] {
+      Scope scope(*this, module);
+      return value_of(base_of(module.module).local_source(name), scope);
+    });
+  }
+
+  EvaluatedValue variable(ModuleInstance& module, std::string_view name) {
+    const BlockView block = module.module.find(grammar::variable_block.name, {name});
+    return remembered(module, 'v', nullptr, name, [&]() -> EvaluatedValue {
+      if (!block) return {};
+      const TypeConstraint constraint = constraint_of(block.get("type"));
+      std::optional<EvaluatedValue> value = given_value(module, name);
+      const bool rejects_null = !block.get("nullable").try_as<bool>().value_or(true);
+      if (const ValueReader otherwise = block.get("default");
+          otherwise && (!value || (rejects_null && value->is_null()))) {
+        Scope scope(*this, module);
+        value = value_of(otherwise, scope);
+      }
+      if (!value)
+        return with_flags(unset_variable(name, constraint.type().without_optional()), block);
+      return with_flags(converted(*value, constraint), block);
+    });
+  }
+
+  std::optional<EvaluatedValue> given_value(ModuleInstance& module, std::string_view name) {
+    if (module.caller == nullptr) {
+      const auto given = given_.find(name);
+      Scope scope(*this, module);
+      return given == given_.end() ? std::nullopt : std::optional(value_of(given->second, scope));
+    }
+    ValueReader argument = module.call.block(grammar::argument_escape_block.name).get(name);
+    if (!argument && grammar::find_argument(grammar::module_block, name) == nullptr)
+      argument = module.call.get(name);
+    Scope scope(*this, *module.caller, module.instance);
+    return argument ? std::optional(value_of(argument, scope)) : std::nullopt;
+  }
+
+  /// Converts the value of a variable to its type.
+  virtual EvaluatedValue converted(const EvaluatedValue& value, const TypeConstraint& constraint) {
+    return constraint.convert(value).value;
+  }
+
+  static EvaluatedValue with_flags(const EvaluatedValue& value, const BlockView& block) {
+    const bool is_sensitive = block.get("sensitive").try_as<bool>().value_or(false);
+    return value.with_marks(is_sensitive ? EvaluatedMarks::sensitive : EvaluatedMarks::none);
+  }
+
+  CheckedModule root_module_;
+  ModuleFolders folders_;
+  std::map<std::string, ValueReader, std::less<>> given_{};
+  std::map<const CheckedModule*, std::unique_ptr<Base>> bases_{};
+  std::deque<ModuleInstance> modules_{};
+  std::size_t chain_ = 0;
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/check.hpp>
+#include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/project/plan/change_search.hpp>
+#include <tfpp/impl/project/plan/offline_planner.hpp>
+#include <tfpp/impl/project/plan/reader.hpp>
+#include <tfpp/plan.hpp>
+
+#include <cstddef>
+#include <deque>
+#include <initializer_list>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+
+TFPP_INLINE Plan load_plan(const PathText& path) {
+  Diagnostics problems;
+  const JsonValue json = detail::load_json_object(path, problems);
+  return detail::checked_plan(json, path, std::move(problems));
+}
+
+TFPP_INLINE Plan parse_plan(std::string_view text) {
+  Diagnostics problems;
+  const JsonValue json = detail::parse_json_object(text, {}, problems);
+  return detail::checked_plan(json, {}, std::move(problems));
+}
+
+TFPP_INLINE State load_state(const PathText& path) {
+  Diagnostics problems;
+  const JsonValue json = detail::load_json_object(path, problems);
+  return detail::checked_state(json, path, std::move(problems));
+}
+
+TFPP_INLINE State parse_state(std::string_view text) {
+  Diagnostics problems;
+  const JsonValue json = detail::parse_json_object(text, {}, problems);
+  return detail::checked_state(json, {}, std::move(problems));
+}
+
+TFPP_INLINE State parse_outputs(std::string_view text) {
+  Diagnostics problems;
+  const JsonValue json = detail::parse_json_object(text, {}, problems);
+  return detail::checked_outputs(json, std::move(problems));
+}
+
+TFPP_INLINE Plan plan_offline(const LoadedDirectory& root, const OfflineOptions& options) {
+  const JsonValue variables(options.variables);
+  const Schemas* const schemas =
+      options.schemas != nullptr ? options.schemas : detail::supplied_schemas(*root);
+  const Diagnostics problems = check(root, {.target = options.target, .schemas = schemas});
+  if (problems.has_errors()) return detail::failed_plan(*root, problems);
+  const LoadedDirectory module =
+      detail::with_schemas(root, {.target = options.target, .schemas = schemas});
+  return detail::OfflinePlanner(module, options.target, variables).run(root.diagnostics());
+}
+
+TFPP_INLINE Plan plan_offline(const Document& document, const OfflineOptions& options) {
+  // Only this check knows the C++ lines.
+  const Diagnostics problems =
+      check(document, {.target = options.target, .schemas = options.schemas});
+  if (problems.has_errors()) return detail::failed_plan(document, problems);
+  OfflineOptions own = options;
+  if (own.schemas == nullptr) own.schemas = detail::supplied_schemas(document);
+  return plan_offline(detail::as_module(document, options.target), own);
+}
+
+namespace detail {
+
+TFPP_INLINE LoadedDirectory as_module(const Document& document,
+                                      const std::optional<Target>& target) {
+  const Source& source = DocumentAccess::source(document);
+  const WriteOptions write{.target = target ? target : source.target};
+  const std::string name = joined({"main", file_suffix(document.kind(), source.syntax)});
+  return load_module({}, {{name, document.kind(), text_in_syntax(document, write, source.syntax)}},
+                     {.target = write.target});
+}
+
+TFPP_INLINE testing::Verdict judge_changes(const Plan& plan,
+                                           const testing::ChangeSelector& selector,
+                                           Quantifier quantifier, std::size_t count,
+                                           std::initializer_list<testing::Expectation> expected) {
+  const AddressPattern pattern(selector.pattern);
+  std::deque<ChangedObject> objects;
+  std::vector<Candidate> candidates;
+  for (const ResourceChange& change : plan.changes) {
+    const bool is_certain = has_action(change, selector.action);
+    if (!is_certain && !may_have_action(change, selector.action)) continue;
+    if (!pattern.selects(change.address, change.type)) continue;
+    candidates.push_back({object_name(change.address, change.deposed),
+                          {},
+                          objects.emplace_back(change).place(),
+                          is_certain ? "" : "its action is not known"});
+  }
+  const std::string what =
+      joined({"resource ", selector.pattern == "*" ? "" : joined({"\"", selector.pattern, "\" "}),
+              "to ", word_of(selector.action)});
+  const std::string others = candidates.empty() ? first_few(lines_of(plan, false)) : "";
+  BlockSearch search(
+      what, failure_of(plan), expected, std::move(candidates),
+      joined({"there is no ", what, "; the plan has ", others.empty() ? "no changes" : others}));
+  search.leave_out(left_out_text(plan, selector));
+  std::optional<PlanSecrets> secrets;
+  search.hide([&](std::string_view text) {
+    return (secrets ? *secrets : secrets.emplace(plan)).appear_in(text);
+  });
+  if (quantifier == Quantifier::exactly) return search.count(count);
+  if (quantifier == Quantifier::all) return search.all();
+  return quantifier == Quantifier::some ? search.some() : search.none();
+}
+
+}  // namespace detail
+
+namespace testing {
+
+TFPP_INLINE Matcher unknown() { return Matcher(std::make_shared<const detail::UnknownRule>()); }
+
+TFPP_INLINE Verdict is_no_op(const Plan& plan) {
+  if (std::string failure = detail::failure_of(plan); !failure.empty())
+    return Verdict::cannot_tell(std::move(failure));
+  const std::string changes = detail::first_few(detail::lines_of(plan, false));
+  if (!changes.empty()) return {false, detail::joined({"expected no changes, found ", changes})};
+  if (plan.has_changes && !detail::has_moves(plan))
+    return {false, "expected no changes, but Terraform says that there is something to apply"};
+  const std::string left_out = detail::left_out_text(plan, creates());
+  if (left_out.empty()) return {true, "the plan has no changes"};
+  return Verdict::cannot_tell("cannot tell whether there are changes:\n  " + left_out);
+}
+
+}  // namespace testing
+}  // namespace v1
+}  // namespace tfpp

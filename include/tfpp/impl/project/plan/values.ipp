@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/base/output.hpp>
+#include <tfpp/plan/values.hpp>
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+TFPP_INLINE bool marks_any(const ValueReader& mask) {
+  bool any = mask.kind() == ValueKind::boolean && mask.as_bool();
+  for (const ValueReader element : mask) any = any || marks_any(element);
+  for (const ObjectMember& member : mask.members()) any = any || marks_any(member.value);
+  return any;
+}
+
+TFPP_INLINE std::string object_name(std::string_view address, std::string_view deposed) {
+  return text::printable(deposed.empty() ? std::string(address)
+                                         : joined({address, " (deposed object ", deposed, ")"}));
+}
+
+TFPP_INLINE std::string result_text(std::string_view line, const Diagnostics& diagnostics) {
+  return joined({line, diagnostics.empty() ? "" : "\n", diagnostics.text()});
+}
+
+TFPP_INLINE std::string line_of(const ResourceChange& change) {
+  std::string out = object_name(change.address, change.deposed);
+  if (!change.previous_address.empty())
+    out += joined({" (was ", text::printable(change.previous_address), ")"});
+  const bool has_action =
+      change.action != ChangeAction::no_op && change.action != ChangeAction::other;
+  if (change.is_import && !has_action) return out += ": import";
+  return out += joined({change.is_import ? ": import and " : ": ", word_of(change.action),
+                        change.forgets_old ? ", and forget the old object" : ""});
+}
+
+}  // namespace detail
+
+TFPP_INLINE const StateResource* State::find(std::string_view address) const noexcept {
+  for (const StateResource& resource : resources) {
+    if (resource.address == address && resource.deposed.empty()) return &resource;
+  }
+  return nullptr;
+}
+
+TFPP_INLINE const ResourceChange* Plan::find(std::string_view address) const noexcept {
+  for (const ResourceChange& change : changes) {
+    if (change.address == address && change.deposed.empty()) return &change;
+  }
+  return nullptr;
+}
+
+namespace detail {
+
+TFPP_INLINE std::vector<std::string> lines_of(const Plan& plan, bool has_moves) {
+  std::vector<std::string> lines;
+  const auto add = [&](const ResourceChange& change, std::string_view note) {
+    if (change.action != ChangeAction::no_op || change.is_import ||
+        (has_moves && !change.previous_address.empty()))
+      lines.push_back(line_of(change).append(note));
+  };
+  for (const ResourceChange& change : plan.changes) add(change, "");
+  // A refresh-only plan has no changes of its own, and applying it records the drift.
+  if (plan.has_changes && plan.changes.empty()) {
+    for (const ResourceChange& change : plan.drift) add(change, " (outside Terraform)");
+  }
+  for (const std::string& action : plan.invocations)
+    lines.push_back(text::printable(action) + ": invoke");
+  for (const OutputChange& change : plan.outputs) {
+    if (change.action != ChangeAction::no_op)
+      lines.push_back(
+          joined({"output.", text::printable(change.name), ": ", word_of(change.action)}));
+  }
+  return lines;
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,155 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/project/apply_check.hpp>
+#include <tfpp/impl/project/apply_setup.hpp>
+#include <tfpp/impl/project/move_recorder.hpp>
+#include <tfpp/impl/project/project_check.hpp>
+#include <tfpp/project.hpp>
+
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+
+TFPP_INLINE Project::Project() : own_(".") {}
+
+TFPP_INLINE Project::Project(const Project& other) = default;
+TFPP_INLINE Project::Project(Project&& other) noexcept = default;
+TFPP_INLINE Project& Project::operator=(const Project& other) = default;
+TFPP_INLINE Project& Project::operator=(Project&& other) noexcept = default;
+TFPP_INLINE Project::~Project() = default;
+
+TFPP_INLINE Project& Project::file(std::string_view path, std::string_view text) {
+  own_.file(path, text);
+  return *this;
+}
+
+TFPP_INLINE Project& Project::copy(std::string_view path, const PathText& source) {
+  own_.copy(path, source);
+  return *this;
+}
+
+TFPP_INLINE void Project::add_folder(const Root& root) {
+  claim(root.content());
+  roots_.push_back(root);
+}
+
+TFPP_INLINE void Project::add_folder(const LocalModule& module) {
+  claim(module.content());
+  modules_.push_back(module);
+}
+
+TFPP_INLINE void Project::claim(const detail::FolderContent& folder) {
+  const auto [other, is_new] = folders_.try_emplace(folder.path, folder.where);
+  if (is_new) return;
+  detail::fail({"the project has two folders named ", folder.path, ", created at ",
+                detail::to_text(other->second), " and at ", detail::to_text(folder.where),
+                "; rename one of them"});
+}
+
+namespace detail {
+
+inline Assembly assembly_of(const Project& project, const std::optional<Target>& target = {}) {
+  return {project.roots(), project.modules(), project.own_files(), target};
+}
+
+TFPP_INLINE void check_apply_setup(const Project& project, const ApplySetup& setup) {
+  if (project.roots().size() > 1) ApplyCheck(project.roots(), setup).run();
+}
+
+inline std::vector<std::string> skipped_states_of(const Project& project) {
+  std::set<std::string> paths;
+  const auto add = [&](const FolderContent& folder) {
+    paths.insert(folder.skipped_states.begin(), folder.skipped_states.end());
+  };
+  add(project.own_files());
+  for (const Root& root : project.roots()) add(root.content());
+  for (const LocalModule& module : project.modules()) add(module.content());
+  return {paths.begin(), paths.end()};
+}
+
+inline std::string listed(const std::vector<std::string>& paths) {
+  std::string out;
+  for (const std::string& path : paths) out.append(out.empty() ? "" : ", ").append(path);
+  return out;
+}
+
+}  // namespace detail
+
+TFPP_INLINE std::vector<std::string> Project::in_order() const {
+  return detail::RootOrder(roots_).paths();
+}
+
+TFPP_INLINE std::map<std::string, Document, std::less<>> Project::documents() const {
+  return detail::assembly_of(*this).documents();
+}
+
+TFPP_INLINE SaveReport Project::save(const PathText& folder, const ProjectOptions& options) const {
+  using namespace detail;
+  if (folder.empty())
+    throw Error("cannot save a project without a folder; write \".\" for the current one");
+  Assembly assembly = assembly_of(*this, options.write.target);
+  const SharedStates shared(locations_of(assembly.backends(), folder));
+  if (!shared.found().empty() && shared.found()[0].is_certain)
+    fail({"cannot save the project in ", folder, ": the ", shared.found()[0].text()});
+  FolderBoundary(folder).locate(std::string(manifest_file));
+  Manifest manifest = Manifest::load(joined({folder, "/", manifest_file}));
+  std::map<std::string, MoveSuggestions> moves =
+      MoveRecorder(assembly, manifest, options).run(folder);
+  FolderUpdate update(folder, assembly.render(options.write, options.source_map),
+                      std::move(manifest), options.dry_run);
+  SaveReport& report = update.report();
+  report.moves = std::move(moves);
+  report.skipped = skipped_states_of(*this);
+  if (options.dry_run) return std::move(report);
+  if (!report.edited.empty() && !options.overwrite_edits) {
+    fail({"cannot save the project in ", folder, ": someone else wrote or changed ",
+          listed(report.edited), "; move the changes into the program and delete ",
+          report.edited.size() == 1 ? "that file" : "those files",
+          ", or set ProjectOptions::overwrite_edits"});
+  }
+  update.apply();
+  return std::move(report);
+}
+
+TFPP_INLINE testing::Verdict Project::is_current(const PathText& folder,
+                                                 ProjectOptions options) const {
+  options.dry_run = true;
+  const SaveReport report = save(folder, options);
+  if (!report.has_changes()) return {true, detail::joined({folder, " is current"})};
+  std::string message =
+      detail::joined({folder, " is out of date; saving the project would\n", report.diff});
+  if (!report.edited.empty())
+    message +=
+        detail::joined({"Someone else wrote or changed ", detail::listed(report.edited), ".\n"});
+  message.pop_back();
+  return {false, std::move(message)};
+}
+
+TFPP_INLINE Diagnostics check(const Project& project, const CheckOptions& options) {
+  return detail::check_project(detail::assembly_of(project, options.target), project.own_files(),
+                               project.roots(), project.modules(), options);
+}
+
+TFPP_INLINE std::map<std::string, Plan> plan_offline(const Project& project,
+                                                     const OfflineOptions& options) {
+  const detail::Assembly assembly = detail::assembly_of(project, options.target);
+  detail::Staging staging(assembly, {.target = options.target});
+  std::map<std::string, Plan> plans;
+  for (const std::string& root : assembly.order()) {
+    Plan& plan = plans[root] = plan_offline(staging.load_folder(root), options);
+    plan.diagnostics = staging.located(plan.diagnostics);
+  }
+  return plans;
+}
+
+}  // namespace v1
+}  // namespace tfpp

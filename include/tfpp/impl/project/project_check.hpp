@@ -1,0 +1,198 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/check.hpp>
+#include <tfpp/impl/check/module/module.hpp>
+#include <tfpp/impl/check/module/reference_steps.hpp>
+#include <tfpp/impl/check/module/value_references.hpp>
+#include <tfpp/impl/check/rule_selection.hpp>
+#include <tfpp/impl/meaning/evaluate/certain_references.hpp>
+#include <tfpp/impl/project/null_outputs.hpp>
+#include <tfpp/impl/project/shared_states.hpp>
+#include <tfpp/impl/project/staging.hpp>
+
+#include <map>
+#include <set>
+#include <source_location>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// A root that another root reads.
+struct ReadRoot {
+  std::string path;
+  const Document* module;
+  NullOutputs null_outputs;
+};
+/// The roots that a root reads, by the name of their `terraform_remote_state` block.
+using ReadRoots = std::map<std::string, const ReadRoot*, std::less<>>;
+
+inline void check_output_exists(const ReadRoot& root, std::string_view name,
+                                const ValuePosition& position, RuleReport& report) {
+  const BlockFinder finder(*root.module);
+  if (finder.find(grammar::output_block.name, {name}) != BlockTree::none) return;
+  const std::string hint = CheckedModule::suggestion(name, [&](const auto& consider) {
+    for (const BlockView& output : root.module->outputs()) consider(output.label(0));
+  });
+  report.error(position, "Reference to undeclared output of another root",
+               joined({"The root ", root.path, " has no output \"", name, "\".", hint}));
+}
+
+inline void check_output_is_stored(const ReadRoot& root, std::string_view name,
+                                   const ValuePosition& position, RuleReport& report) {
+  if (!root.null_outputs.contains(name)) return;
+  report.warning(position, "Output of another root may be null",
+                 joined({"The output \"", name, "\" of the root ", root.path,
+                         " can be null. Terraform does not store a null output, so this read would "
+                         "fail. Write try(..., null) around it."}));
+}
+
+/// Returns a rule about each read of another root's output. Terraform finds out when it plans.
+inline CheckRule root_output_rule(const char* id, const std::string& root, const ReadRoots& roots,
+                                  decltype(&check_output_exists) check_read) {
+  return {id, [root, &roots, check_read](const Document& file, RuleReport& report) {
+            // The root's modules have data sources of their own.
+            const std::string& name = DocumentAccess::source(file).name;
+            if (roots.empty() || name.substr(0, system::name_offset(name)) != root) return;
+            file.for_each_value([&](const ValuePosition& position) {
+              const auto check_reference = [&](const SyntaxNode& node) {
+                const ReferenceSteps steps(node);
+                const auto other = roots.find(steps[2]);
+                if (steps.starts_with(AddressKind::data) && steps[1] == "terraform_remote_state" &&
+                    steps[3] == "outputs" && steps.size() >= 5 && other != roots.end())
+                  check_read(*other->second, steps[4], position, report);
+              };
+              with_syntax_of(position.value, position.is_key, [&](const SyntaxTree& tree) {
+                for_each_evaluated_reference(tree, position.local_names, check_reference);
+              });
+            });
+          }};
+}
+
+/// The rules about a project as a whole.
+class ProjectRules {
+ public:
+  static constexpr const char* shared_state = "shared-state";
+  static constexpr const char* unknown_location = "unknown-state-location";
+  static constexpr const char* omitted_credentials = "omitted-credentials";
+  static constexpr const char* uncopied_state = "uncopied-state";
+
+  /// Lets `CheckOptions::disabled` and `CheckOptions::errors` name these rules.
+  static void declare(CheckOptions& options) {
+    for (const char* id : {shared_state, unknown_location, omitted_credentials, uncopied_state})
+      options.rules.push_back({id, [](const Document&, RuleReport&) {}});
+  }
+
+  void check_backends(const Assembly& assembly) {
+    const SharedStates shared(locations_of(assembly.backends(), {}));
+    for (const SharedState& state : shared.found()) {
+      const RootBackend& backend =
+          (state.second->backend().block() ? state.second : state.first)->backend();
+      add({.severity = state.is_certain ? Severity::error : Severity::warning,
+           .rule = state.is_certain ? shared_state : unknown_location,
+           .summary =
+               state.is_certain ? "Two roots share one state" : "Two roots may share one state",
+           .detail = joined({"The ", state.text(), "."})},
+          backend.file(), backend.where());
+    }
+    for (const auto& [backend, settings] : assembly.omitted_credentials()) {
+      std::string names;
+      for (const std::string& name : settings) names.append(names.empty() ? "" : ", ") += name;
+      add({.severity = Severity::warning,
+           .rule = omitted_credentials,
+           .summary = "Backend credentials are not passed to other roots",
+           .detail = joined({"The roots that read ", backend->root().path, " do not get ",
+                             text::printable(names),
+                             ". Supply credentials through the environment instead."})},
+          backend->file(), backend->where());
+    }
+  }
+
+  void check_copies(const FolderContent& folder) {
+    for (const std::string& source : folder.skipped_states) {
+      add({.severity = Severity::warning,
+           .rule = uncopied_state,
+           .summary = "State is not copied",
+           .detail = joined({text::printable(source),
+                             " was left out, because states hold secrets. Move it out of the "
+                             "source, or copy it by its own name."})},
+          folder.path, folder.where);
+    }
+  }
+
+  [[nodiscard]] const Diagnostics& found() const noexcept { return found_; }
+
+ private:
+  void add(Diagnostic diagnostic, const std::string& file, const std::source_location& where) {
+    diagnostic.range.file = file;
+    const SourcePosition line{0, where.line(), 0};
+    diagnostic.built_at = SourceRange{where.file_name(), line, line};
+    found_.add(std::move(diagnostic));
+  }
+
+  Diagnostics found_{};
+};
+
+inline Diagnostics check_as_a_whole(const Assembly& assembly, const FolderContent& own,
+                                    const std::vector<Root>& roots,
+                                    const std::vector<LocalModule>& modules) {
+  ProjectRules rules;
+  rules.check_backends(assembly);
+  rules.check_copies(own);
+  for (const Root& root : roots) rules.check_copies(root.content());
+  for (const LocalModule& module : modules) rules.check_copies(module.content());
+  return rules.found();
+}
+
+/// Checks each root with the modules that it calls, and then the modules that no folder calls.
+inline Diagnostics check_project(const Assembly& assembly, const FolderContent& own_files,
+                                 const std::vector<Root>& roots,
+                                 const std::vector<LocalModule>& modules,
+                                 const CheckOptions& options) {
+  Staging staging(assembly, {.target = options.target});
+  std::map<std::string, LoadedDirectory> loaded;
+  for (const Root& root : roots) loaded.emplace(root.path(), staging.load_folder(root.path()));
+  Diagnostics out = enabled(check_as_a_whole(assembly, own_files, roots, modules), options);
+  std::map<std::string, ReadRoot> read_roots;
+  std::set<std::string> reported;
+  const auto check_folder = [&](const LoadedDirectory& directory, const FolderContent& folder) {
+    ReadRoots read;
+    for (const FolderLink& link : folder.reads) {
+      const LoadedDirectory& other = loaded.at(link.path);
+      if (!other) continue;
+      if (!read_roots.contains(link.path))
+        read_roots.emplace(link.path,
+                           ReadRoot{link.path, &*other, NullOutputs(other, options.target)});
+      read[remote_state_name(link.path)] = &read_roots.at(link.path);
+    }
+    CheckOptions own = options;
+    const std::string path = directory.path() + (directory.path().ends_with('/') ? "" : "/");
+    own.rules.push_back(
+        root_output_rule("undeclared-root-output", path, read, check_output_exists));
+    own.rules.push_back(root_output_rule("null-root-output", path, read, check_output_is_stored));
+    ProjectRules::declare(own);
+    // Several roots may call one module.
+    for (const Diagnostic& diagnostic : staging.located(check(directory, own)))
+      if (reported.insert(diagnostic.text()).second) out.add(diagnostic);
+  };
+  std::set<std::string> called;
+  for (const Root& root : roots) {
+    check_folder(loaded.at(root.path()), root.content());
+    for (const FolderLink& call : root.content().calls) called.insert(call.path);
+  }
+  for (const LocalModule& module : modules)
+    for (const FolderLink& call : module.content().calls) called.insert(call.path);
+  for (const LocalModule& module : modules)
+    if (!called.contains(module.path()))
+      check_folder(staging.load_folder(module.path()), module.content());
+  return out;
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

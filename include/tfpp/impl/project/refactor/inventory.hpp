@@ -1,0 +1,196 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/system.hpp>
+#include <tfpp/impl/project/refactor/addresses.hpp>
+#include <tfpp/impl/project/refactor/contents.hpp>
+#include <tfpp/impl/project/refactor/declared_addresses.hpp>
+
+#include <algorithm>
+#include <cstddef>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// An instance of a resource, a data source or an unread module, or an output of the root module.
+struct InventoryItem {
+  /// A key is `unknown_key` if the instances are unknown, and `absent_key` if there are none.
+  InstanceAddress place{};
+  /// The text of `place`.
+  std::string address{};
+  /// Only items of one kind can be the same object: a resource type, or a module's source.
+  std::string kind{};
+  std::string name{};
+  /// The evaluated body in a canonical form. References to other items are symbols, so that they
+  /// can be compared after the items have moved.
+  std::string content{};
+  /// Whether Terraform keeps the object in its state, so that it needs a `moved` block.
+  bool has_state = false;
+  /// What decides the unknown keys in `place`, and the version of an unread module.
+  std::string unknowns{};
+  /// The `triggers_replace` of a `terraform_data`, if it is known.
+  std::optional<std::string> trigger{};
+
+  [[nodiscard]] bool is_object() const { return has_state && !has_key(place, absent_key); }
+};
+
+/// Lists the objects of a configuration, and what was left out.
+class Inventory final : private BlockContents {
+ public:
+  /// @param directory Loaded without errors. It and `values` must outlive this object.
+  /// @param values Variable files that count for the variables that `directory` gives no value.
+  /// @param over_defaults Whether they also count for variables that have a default.
+  Inventory(const LoadedDirectory& directory, const std::optional<Target>& target,
+            const LoadedDirectory* values = nullptr, bool over_defaults = false)
+      : BlockContents(directory, target, values, over_defaults) {
+    if (!directory.files().empty())
+      root_target_ = DocumentAccess::source(directory.files().front().document).target;
+    add_module(root(), {}, {});
+    for (const BlockView& block : root().module.merged().outputs()) {
+      items_.push_back({{{{block.address()}}},
+                        block.address(),
+                        "output",
+                        {},
+                        text_of_value(output(root(), block))});
+    }
+  }
+
+  [[nodiscard]] const std::vector<InventoryItem>& items() const noexcept { return items_; }
+  [[nodiscard]] const DeclaredAddresses& declarations() const noexcept { return declarations_; }
+  /// Returns the `.tofu` files that were skipped, each with the module that has it.
+  [[nodiscard]] const std::set<std::string>& skipped_files() const noexcept { return skipped_; }
+
+  /// Returns the addresses of the items, as a state has them.
+  [[nodiscard]] std::vector<InstanceAddress> state() const {
+    std::vector<InstanceAddress> places;
+    places.reserve(items_.size());
+    for (const InventoryItem& item : items_) places.push_back(item.place);
+    return places;
+  }
+
+ private:
+  void add_module(ModuleInstance& module, const InstanceAddress& place,
+                  const std::string& unknowns) {
+    const InstanceAddress pattern = with_any_keys(place);
+    const bool is_first = seen_.insert(pattern).second;
+    if (is_first) note_skipped_files(module, place);
+    for (const BlockView& block : module.module.merged().blocks()) {
+      const grammar::BlockType* row = &block.row();
+      if (row == &grammar::module_block || row == &grammar::resource_block ||
+          row == &grammar::data_block) {
+        add_block(module, block, place, unknowns);
+      } else if (is_first) {
+        add_statement(block, pattern);
+      }
+    }
+  }
+
+  void add_statement(const BlockView& block, const InstanceAddress& module) {
+    const auto end = [&](std::string_view name) {
+      return InstanceAddress::parse(text_in(block.get(name)));
+    };
+    const auto absolute = [&](InstanceAddress address) {
+      address.steps.insert(address.steps.begin(), module.steps.begin(), module.steps.end());
+      return address;
+    };
+    if (&block.row() == &grammar::moved_block) {
+      const auto from = end("from");
+      const auto to = end("to");
+      if (from && to) declarations_.moves.push_back(MoveStatement::written(*from, *to, module));
+    } else if (&block.row() == &grammar::removed_block) {
+      const bool destroys = block.block("lifecycle").get("destroy").try_as<bool>().value_or(true);
+      if (const auto from = end("from"))
+        (destroys ? declarations_.removed : declarations_.forgotten)
+            .add(absolute(with_any_keys(*from)));
+    } else if (&block.row() == &grammar::import_block) {
+      if (const auto to = end("to")) declarations_.imported.add(absolute(*to));
+    }
+  }
+
+  void add_block(ModuleInstance& module, const BlockView& block, InstanceAddress place,
+                 std::string unknowns) {
+    const bool is_call = &block.row() == &grammar::module_block;
+    place.steps.push_back({address_in(module, block).substr(module.prefix.size())});
+    if (&block.row() == &grammar::resource_block && !block.get("for_each"))
+      declarations_.is_counted.emplace(place.without_keys(), block.get("count").exists());
+    const InstanceList& list = instances(module, block);
+    const auto* const called = is_call ? children(module, block) : nullptr;
+    const std::string repetition =
+        !list.is_known || list.all.empty() ? repetition_of(module, block) : "";
+    if (!list.is_known) unknowns += repetition;
+    const std::vector<Instance> none = {{std::string(absent_key)}};
+    std::size_t index = 0;
+    for (const Instance& instance : list.all.empty() ? none : list.all) {
+      place.steps.back().key = instance.key;
+      declarations_.instances.add(place);
+      if (called == nullptr) {
+        Scope scope(*this, module, instance);
+        add_item(block, scope, place, unknowns).content += repetition;
+      } else if (!list.all.empty()) {
+        add_module(*(*called)[index++], place, unknowns);
+      }
+    }
+  }
+
+  std::string repetition_of(ModuleInstance& module, const BlockView& block) {
+    Scope scope(*this, module);
+    return joined({text_of_value(value_of(block.get("count"), scope)), "\x03",
+                   text_of_value(value_of(block.get("for_each"), scope)), "\x03",
+                   text_of_value(value_of(block.block("lifecycle").get("enabled"), scope))});
+  }
+
+  InventoryItem& add_item(const BlockView& block, Scope& scope, const InstanceAddress& place,
+                          const std::string& unknowns) {
+    const bool is_call = place.is_module();
+    InventoryItem item{
+        place,
+        place.text(),
+        joined({block.type(), " ", is_call ? text_in(block.get("source")) : block.label(0)}),
+        std::string(block.label(block.label_count() - 1)),
+        content_of(block, scope),
+        &block.row() != &grammar::data_block,
+        unknowns};
+    if (is_call) item.unknowns += text_in(block.get("version"));
+    if (item.kind == "resource terraform_data" && !block.block("lifecycle").get("ignore_changes")) {
+      const EvaluatedValue trigger = value_of(block.get("triggers_replace"), scope);
+      if (!has_mark(trigger.deep_marks(), ValueSymbol::mark)) item.trigger = text_of_value(trigger);
+    }
+    if (is_call || has_key(place, unknown_key)) {
+      InstanceAddress pattern = place;
+      for (InstanceAddress::Step& step : pattern.steps)
+        if (step.key == unknown_key) step.key = any_key;
+      (is_call ? declarations_.unread : declarations_.unknown).add(pattern);
+    }
+    return items_.emplace_back(std::move(item));
+  }
+
+  void note_skipped_files(const ModuleInstance& module, const InstanceAddress& place) {
+    const std::optional<Target>& target =
+        place.steps.empty() ? root_target_ : module.module.target();
+    if (module.module.folder().empty() || (target && target->product == Product::opentofu)) return;
+    system::for_each_entry(module.module.folder(), [&](std::string_view name) {
+      const FileName file(name);
+      if (!file.is_configuration() || !file.suffixes->is_opentofu || name.starts_with('.')) return;
+      skipped_.insert(
+          joined({name, place.steps.empty() ? "" : " in ", place.without_keys().text()}));
+    });
+  }
+
+  std::vector<InventoryItem> items_{};
+  DeclaredAddresses declarations_{};
+  /// What the root's files were loaded for. Modules are loaded for the target of the comparison.
+  std::optional<Target> root_target_{};
+  std::set<InstanceAddress> seen_{};
+  std::set<std::string> skipped_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

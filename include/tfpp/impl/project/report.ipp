@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/base/output.hpp>
+#include <tfpp/project/report.hpp>
+
+#include <string>
+#include <string_view>
+
+namespace tfpp {
+inline namespace v1 {
+
+TFPP_INLINE std::string SaveReport::text() const {
+  std::string out;
+  const auto add = [&](std::string_view before, std::string_view path, std::string_view after) {
+    out += detail::joined({before, detail::text::printable(path), after});
+  };
+  for (const std::string& path : written) add("write  ", path, "\n");
+  for (const std::string& path : removed) add("remove ", path, "\n");
+  for (const std::string& path : skipped) add("skip   ", path, " (a state is not copied)\n");
+  for (const auto& [root, found] : moves)
+    add("moves in ", root, detail::joined({":\n", found.text()}));
+  return out + detail::joined({std::to_string(written.size()), " written, ",
+                               std::to_string(unchanged.size()), " unchanged, ",
+                               std::to_string(removed.size()), " removed\n"});
+}
+
+}  // namespace v1
+}  // namespace tfpp

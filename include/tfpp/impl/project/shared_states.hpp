@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/project/state_location.hpp>
+
+#include <cstddef>
+#include <map>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Two roots that have one state, or may have. Applying one destroys the other's resources.
+struct SharedState {
+  const StateLocation* first = nullptr;
+  const StateLocation* second = nullptr;
+  bool is_certain = false;
+
+  /// Names the roots and the settings. The values may hold secrets, so they are left out.
+  [[nodiscard]] std::string text() const {
+    std::set<std::string_view> names;
+    for (const StateLocation* location : {first, second})
+      for (const StateLocation::Part& part : location->parts())
+        if (is_certain || !part.is_known) names.insert(part.name);
+    std::string settings;
+    for (const std::string_view name : names) settings.append(settings.empty() ? "" : ", ") += name;
+    const RootBackend& a = first->backend();
+    const RootBackend& b = second->backend();
+    const std::string roots = joined({"roots ", a.root().path, " (", to_text(a.where()), ") and ",
+                                      b.root().path, " (", to_text(b.where()), ")"});
+    if (is_certain) {
+      return joined({roots, " have the same state, so applying one destroys the resources of the ",
+                     "other; give each its own location (", a.type(), " backend: ", settings, ")"});
+    }
+    return joined({roots, " may have the same state, because not all of its location is known (",
+                   a.type(), " backend: ", settings,
+                   "); set that to literal values in both roots"});
+  }
+};
+
+/// Finds the roots whose state is not certainly their own, in O(n log n).
+class SharedStates {
+ public:
+  explicit SharedStates(std::vector<StateLocation> locations) : locations_(std::move(locations)) {
+    std::map<std::string, const StateLocation*> seen;
+    // For each backend, the locations by the set of their unknown parts.
+    std::map<std::string_view, std::map<unsigned, Group>> groups;
+    for (const StateLocation& location : locations_) {
+      unsigned unknown = 0;
+      bool is_comparable = true;
+      for (std::size_t i = 0; i < location.parts().size(); ++i) {
+        unknown |= location.parts()[i].is_known ? 0U : 1U << i;
+        is_comparable = is_comparable && location.parts()[i].is_comparable;
+      }
+      groups[location.backend().type()][unknown].push_back(&location);
+      if (!is_comparable) continue;
+      const auto [other, is_new] = seen.try_emplace(key_of(location, 0), &location);
+      if (!is_new) add(other->second, &location, true);
+    }
+    for (const auto& [type, by_unknown] : groups)
+      for (const auto& [mine, group] : by_unknown)
+        for (const auto& [theirs, others] : by_unknown)
+          if ((mine | theirs) != 0) compare(group, others, mine | theirs);
+  }
+  SharedStates(const SharedStates&) = delete;
+  SharedStates& operator=(const SharedStates&) = delete;
+
+  /// Returns at most one earlier rival for each root. The certain ones come first.
+  [[nodiscard]] const std::vector<SharedState>& found() const noexcept { return found_; }
+
+ private:
+  using Group = std::vector<const StateLocation*>;
+
+  static std::string key_of(const StateLocation& location, unsigned ignored) {
+    std::string key(location.backend().type());
+    for (const StateLocation::Part& part : location.parts()) {
+      if ((ignored & 1U) == 0) key.append(1, '\0').append(part.is_known ? "=" : "?") += part.text;
+      ignored >>= 1U;
+    }
+    return key;
+  }
+
+  void compare(const Group& group, const Group& others, unsigned ignored) {
+    std::map<std::string, const StateLocation*> earliest;
+    for (const StateLocation* other : others) earliest.try_emplace(key_of(*other, ignored), other);
+    for (const StateLocation* location : group) {
+      const auto other = earliest.find(key_of(*location, ignored));
+      if (other != earliest.end() && other->second < location) add(other->second, location, false);
+    }
+  }
+
+  void add(const StateLocation* first, const StateLocation* second, bool is_certain) {
+    if (reported_.insert(second).second) found_.push_back({first, second, is_certain});
+  }
+
+  std::vector<StateLocation> locations_;
+  std::set<const StateLocation*> reported_{};
+  std::vector<SharedState> found_{};
+};
+
+/// Returns the locations that the backends have by their own settings.
+/// @param folder The project's folder, or empty.
+inline std::vector<StateLocation> locations_of(const std::vector<RootBackend>& backends,
+                                               const std::string& folder) {
+  std::vector<StateLocation> locations;
+  locations.reserve(backends.size());
+  for (const RootBackend& backend : backends)
+    locations.emplace_back(BackendSettings(backend), StateContext{folder});
+  return locations;
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

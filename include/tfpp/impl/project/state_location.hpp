@@ -1,0 +1,203 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/grammar/backend_settings.hpp>
+#include <tfpp/impl/base/filesystem_path.hpp>
+#include <tfpp/impl/project/connection_text.hpp>
+#include <tfpp/impl/project/real_path.hpp>
+#include <tfpp/impl/project/root_backend.hpp>
+
+#include <algorithm>
+#include <cstddef>
+#include <filesystem>
+#include <functional>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// The settings of a root's backend as text, under names such as `workspaces.name`.
+class BackendSettings {
+ public:
+  /// @param backend Must outlive this object.
+  explicit BackendSettings(const RootBackend& backend) : backend_(&backend) {
+    override_with(backend.block());
+  }
+
+  [[nodiscard]] const RootBackend& backend() const noexcept { return *backend_; }
+  /// An expression has no text.
+  [[nodiscard]] const std::map<std::string, std::optional<std::string>, std::less<>>& values()
+      const noexcept {
+    return values_;
+  }
+
+  /// Replaces the settings that `body` has, as a file for `-backend-config` does.
+  void override_with(const BlockView& body, const std::string& prefix = {}) {
+    for (const ArgumentView& setting : body.arguments()) {
+      erase(joined({prefix, setting.name}));
+      add(joined({prefix, setting.name}), setting.value);
+    }
+    for (const BlockView& nested : body.blocks()) {
+      erase(joined({prefix, nested.type()}));
+      override_with(nested, joined({prefix, nested.type(), "."}));
+    }
+  }
+  void override_with(const std::string& name, const std::string& value) {
+    erase(name);
+    if (!value.empty()) values_[name] = value;
+  }
+
+ private:
+  void erase(const std::string& name) {
+    values_.erase(name);
+    values_.erase(values_.lower_bound(name + '.'), values_.lower_bound(name + '/'));
+  }
+
+  void add(const std::string& name, const ValueReader& value) {
+    if (value.is_object()) {
+      for (const ObjectMember& member : value.members())
+        add(joined({name, ".", member.name}), member.value);
+    } else if (value.is_list() && value[0].is_object()) {
+      add(name, value[0]);
+    } else if (backend_->is_expression(value) || (value && holds_expression(value.node()))) {
+      values_[name] = std::nullopt;
+    } else if (!value.is_null()) {
+      override_with(name, value.is_string() ? value.as_string() : value.json());
+    }
+  }
+
+  const RootBackend* backend_;
+  std::map<std::string, std::optional<std::string>, std::less<>> values_{};
+};
+
+/// What is known about the place where Terraform runs.
+struct StateContext {
+  /// The project's folder, or empty.
+  std::string folder{};
+  /// The selected workspace, or empty.
+  std::string workspace{};
+  /// Returns an environment variable, or an empty string. Null if the environment is unknown.
+  std::function<std::string(std::string_view)> variable{};
+};
+
+/// Where a root keeps its state. Different spellings of one place give equal parts.
+class StateLocation {
+ public:
+  struct Part {
+    std::string_view name{};
+    std::string text{};
+    /// If not, the part may be the same as any other.
+    bool is_known = true;
+    /// Whether equal texts mean the same thing.
+    bool is_comparable = true;
+
+    friend bool operator==(const Part&, const Part&) = default;
+  };
+
+  StateLocation(const BackendSettings& settings, const StateContext& context)
+      : backend_(&settings.backend()) {
+    const std::string_view type = backend_->type();
+    for (const grammar::LocationSetting& row : grammar::location_settings)
+      if (row.backend == type) parts_.push_back(part_of(row, settings, context));
+    if (parts_.empty()) parts_.push_back(all_of(settings));
+    if (type == "local") locate_file(settings, context);
+    if (type == "remote") select_workspace(settings, context);
+    if (type == "cos" || type == "oss") join_prefix_and_key();
+    for (Part& part : parts_)
+      if (part.is_known) part.text = normalized(part.name, part.text);
+  }
+
+  [[nodiscard]] const RootBackend& backend() const noexcept { return *backend_; }
+  /// All locations of one type of backend have the same number of parts.
+  [[nodiscard]] const std::vector<Part>& parts() const noexcept { return parts_; }
+
+ private:
+  static Part part_of(const grammar::LocationSetting& row, const BackendSettings& settings,
+                      const StateContext& context) {
+    const auto& values = settings.values();
+    for (std::string_view names = row.names; !names.empty();) {
+      const std::string_view name = grammar::take_word(names);
+      const auto found = values.find(name);
+      if (found != values.end() && found->second) return {name, *found->second};
+      // An expression may also stand for the object that contains the setting.
+      if (values.contains(name.substr(0, name.find('.'))) || found != values.end())
+        return {name, {}, false, false};
+    }
+    const std::string_view name = row.names.substr(0, row.names.find(' '));
+    if (context.variable && !row.variable.empty())
+      if (std::string text = context.variable(row.variable); !text.empty()) return {name, text};
+    if (row.unset == grammar::Unset::fallback) return {name, std::string(row.fallback)};
+    return {name, {}, false, row.unset == grammar::Unset::ambient};
+  }
+
+  /// Any setting of an unknown backend or of a state store may be the one that locates the state.
+  static Part all_of(const BackendSettings& settings) {
+    Part part{"settings", std::string(settings.backend().block().label(0)), false};
+    for (const auto& [name, value] : settings.values()) {
+      part.text += joined({"\n", name, "=", value.value_or("")});
+      part.is_comparable = part.is_comparable && value.has_value();
+    }
+    return part;
+  }
+
+  void locate_file(const BackendSettings& settings, const StateContext& context) {
+    Part& part = parts_[0];
+    if (!context.workspace.empty() && context.workspace != "default") {
+      part = part_of({"local", "workspace_dir", grammar::Unset::fallback, "terraform.tfstate.d"},
+                     settings, context);
+      part.text += joined({"/", context.workspace, "/terraform.tfstate"});
+    }
+    const std::filesystem::path path = filesystem_path(context.folder) /
+                                       filesystem_path(backend_->root().path) /
+                                       filesystem_path(part.text);
+    // Some file systems ignore case.
+    part.text =
+        folded_path(PathText(context.folder.empty() ? path.lexically_normal() : real_path(path)));
+  }
+
+  void select_workspace(const BackendSettings& settings, const StateContext& context) {
+    Part& part = parts_.back();
+    if (part.name == "workspaces.prefix") {
+      part.text += context.workspace.empty() ? "*" : context.workspace;
+    } else if (!context.workspace.empty() && !settings.values().contains(part.name)) {
+      part = {part.name, context.workspace};
+    }
+  }
+
+  void join_prefix_and_key() {
+    const Part key = parts_.back();
+    parts_.pop_back();
+    Part& prefix = parts_.back();
+    const bool is_known = prefix.is_known && key.is_known;
+    prefix = {"prefix and key", joined({prefix.text, "/", key.text}), is_known, is_known};
+  }
+
+  [[nodiscard]] std::string normalized(std::string_view name, const std::string& text) const {
+    const std::string_view type = backend_->type();
+    if (name == "conn_str") return PostgresConnection(text).place();
+    if (name.starts_with("endpoint") || grammar::has_word("address host hostname", name)) {
+      const std::string place = UrlParts(text).place();
+      // A bucket has the same name at all endpoints of AWS.
+      return type == "s3" && place.ends_with(".amazonaws.com") ? std::string() : place;
+    }
+    if (type == "remote" || name == "environment") return in_lowercase(text);
+    if (type == "local" || !(name.starts_with("prefix") || name == "key" || name == "path"))
+      return text;
+    std::string path = PathText(filesystem_path("./" + text + '/').lexically_normal());
+    if (path == "./") path = ".";
+    return path;
+  }
+
+  const RootBackend* backend_;
+  std::vector<Part> parts_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/error.hpp>
+#include <tfpp/impl/base/replacement_file.hpp>
+#include <tfpp/impl/document/write/json_value_writer.hpp>
+#include <tfpp/impl/project/terraform/backend_settings_file.hpp>
+#include <tfpp/save.hpp>
+#include <tfpp/terraform/options.hpp>
+#include <tfpp/value.hpp>
+
+#include <filesystem>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Writes a value without escaping template markers in its strings.
+class LiteralWriter : JsonValueWriter {
+ public:
+  explicit LiteralWriter(Output& out) : JsonValueWriter(out, {.layout = Layout::compact}) {}
+  void write(const StoredValue& value) {
+    write_value(value.node(), read_node(value.node()), TextForm::literal);
+  }
+};
+
+inline void save_text(std::string_view content, const std::filesystem::path& file) {
+  ReplacementFile written(file.native());
+  written.write(content.data(), content.size());
+  written.commit();
+}
+
+/// Returns `path` as an argument. Prefixes `./` if the path looks like a flag.
+inline std::string path_operand(const std::filesystem::path& path) {
+  return path.native().starts_with('-') ? joined({"./", path.native()}) : path.native();
+}
+
+/// Writes input variables to a `.tfvars.json` file, where strings are literal.
+inline void save_variables(const Object& variables, const std::filesystem::path& file) {
+  if (variables.holds_expression())
+    throw Error("the variables option contains an expression; pass literal values instead");
+  StringOutput out(256);
+  LiteralWriter(out).write(variables);
+  save_text(out.take(), file);
+}
+
+/// Builds the argument list of a Terraform command.
+class CommandLine {
+ public:
+  explicit CommandLine(std::string command) : flags_{std::move(command), "-no-color"} {}
+
+  CommandLine& flag(std::string text) {
+    flags_.push_back(std::move(text));
+    return *this;
+  }
+  void flag_if(bool condition, std::string_view text) {
+    if (condition) flags_.emplace_back(text);
+  }
+  void paths(std::string_view flag, const std::vector<std::filesystem::path>& paths) {
+    for (const std::filesystem::path& path : paths) flags_.push_back(joined({flag, path.native()}));
+  }
+  /// Adds a path after all flags.
+  void last(const std::filesystem::path& path) { operands_.push_back(path_operand(path)); }
+
+  /// Adds the `-backend-config` flags. Inline settings are written to a file in `directory`.
+  void backend(const InitOptions& options, const std::filesystem::path& directory) {
+    std::vector<std::filesystem::path> files = options.backend_config_files;
+    if (!options.backend_config.empty()) {
+      files.push_back(directory / "backend_config.tfbackend");
+      save_text(backend_settings_text(options.backend_config), files.back());
+    }
+    for (const std::filesystem::path& file : files) {
+      if (file.native().find('=') == std::string::npos) continue;
+      fail({"init: the backend configuration path ", text::printable(file.native()),
+            " contains =, so Terraform would read it as key=value; ",
+            file.parent_path() == directory ? "change TMPDIR" : "rename the file"});
+    }
+    paths("-backend-config=", files);
+  }
+
+  /// Adds the `-var-file` flags. Inline values are written to a file in `directory`.
+  template <class Options>
+  void variables(const Options& options, const std::filesystem::path& directory) {
+    paths("-var-file=", options.variable_files);
+    if (options.variables.size() == 0) return;
+    const std::filesystem::path file = directory / "variables.tfvars.json";
+    save_variables(options.variables, file);
+    paths("-var-file=", {file});
+  }
+
+  /// Adds the flags that `plan` and `apply` share.
+  template <class Options>
+  void planning(const Options& options, const std::filesystem::path& directory) {
+    variables(options, directory);
+    for (const std::string& address : options.targets) flag(joined({"-target=", address}));
+    for (const std::string& address : options.exclude) flag(joined({"-exclude=", address}));
+    for (const std::string& address : options.replace) flag(joined({"-replace=", address}));
+    flag_if(options.destroy, "-destroy");
+    flag_if(!options.refresh, "-refresh=false");
+    flag_if(options.refresh_only, "-refresh-only");
+  }
+
+  [[nodiscard]] std::vector<std::string> take() const {
+    std::vector<std::string> all = flags_;
+    all.insert(all.end(), operands_.begin(), operands_.end());
+    return all;
+  }
+
+ private:
+  std::vector<std::string> flags_;
+  std::vector<std::string> operands_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/project/apply_setup.hpp>
+#include <tfpp/impl/project/paths.hpp>
+#include <tfpp/terraform/project.hpp>
+
+#include <algorithm>
+#include <cstdlib>
+#include <filesystem>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Returns the value that a command gets for an environment variable, or an empty string.
+inline std::string variable_in(const RunOptions& options, std::string_view name) {
+  const auto own = std::find_if(options.environment.rbegin(), options.environment.rend(),
+                                [&](const EnvironmentVariable& each) { return each.name == name; });
+  if (own != options.environment.rend()) return own->value.value_or("");
+  // NOLINTNEXTLINE(concurrency-mt-unsafe)
+  const char* const inherited = std::getenv(std::string(name).c_str());
+  return options.inherit_environment && inherited != nullptr ? inherited : "";
+}
+
+/// Returns `options` without the inherited variables that would redirect every root.
+inline ProjectApplyOptions without_redirection(ProjectApplyOptions options) {
+  const std::string workspace = variable_in(options.apply.run, "TF_WORKSPACE");
+  for (RunOptions* run : {&options.init.run, &options.apply.run}) {
+    for (const char* name :
+         {"TF_WORKSPACE", "TF_DATA_DIR", "TF_CLI_ARGS", "TF_CLI_ARGS_init", "TF_CLI_ARGS_apply"}) {
+      if (std::none_of(run->environment.begin(), run->environment.end(),
+                       [&](const EnvironmentVariable& each) { return each.name == name; }))
+        run->environment.push_back({name, std::nullopt});
+    }
+  }
+  if (workspace == "default") options.apply.run.environment.push_back({"TF_WORKSPACE", workspace});
+  // Applying to the default workspace instead could be just as wrong.
+  if (workspace != variable_in(options.apply.run, "TF_WORKSPACE")) {
+    throw Error(
+        "cannot apply the project: the inherited variable TF_WORKSPACE selects a workspace; unset "
+        "it, or set it in RunOptions::environment");
+  }
+  return options;
+}
+
+/// @param options Must outlive the result.
+inline ApplySetup apply_setup(const std::string& folder, const ProjectApplyOptions& options) {
+  ApplySetup setup{folder.empty() ? "." : folder};
+  for (const std::filesystem::path& file : options.init.backend_config_files)
+    setup.backend_config.emplace_back("", file.native());
+  setup.backend_config.insert(setup.backend_config.end(), options.init.backend_config.begin(),
+                              options.init.backend_config.end());
+  setup.arguments = options.init.run.arguments;
+  setup.arguments.insert(setup.arguments.end(), options.apply.run.arguments.begin(),
+                         options.apply.run.arguments.end());
+  setup.variable = [&options](std::string_view name) {
+    std::string value = variable_in(options.apply.run, name);
+    if (name.starts_with("TF_CLI_ARGS")) value += variable_in(options.init.run, name);
+    return value;
+  };
+  return setup;
+}
+
+TFPP_INLINE WorkingDirectory directory_of_root(const Project& project,
+                                               const TerraformProgram& program,
+                                               const std::string& folder, std::string_view root) {
+  if (std::none_of(project.roots().begin(), project.roots().end(),
+                   [&](const Root& each) { return each.path() == root; }))
+    fail({"the project has no root ", root});
+  WorkingDirectory directory(program, joined({folder, "/", root}));
+  for (auto& [path, document] : project.documents()) {
+    std::string file = relative_path(root, path);
+    if (file.starts_with("./")) file.erase(0, 2);
+    directory.track(file, std::move(document));
+  }
+  return directory;
+}
+
+TFPP_INLINE ProjectApplyResult apply_roots(const Project& project, const TerraformProgram& program,
+                                           const std::string& folder,
+                                           const ProjectApplyOptions& options) {
+  std::vector<std::string> order = project.in_order();
+  if (options.apply.destroy) std::reverse(order.begin(), order.end());
+  const ProjectApplyOptions own = without_redirection(options);
+  check_apply_setup(project, apply_setup(folder, own));
+  ProjectApplyResult result;
+  for (const std::string& root : order) {
+    if (!result) {
+      result.skipped.push_back(root);
+      continue;
+    }
+    if (options.on_root) options.on_root(root, result.roots.size() + 1, order.size());
+    const WorkingDirectory directory = directory_of_root(project, program, folder, root);
+    const InitResult init = directory.init(own.init);
+    result.roots.emplace_back(
+        root, init ? directory.apply(own.apply) : ApplyResult{.diagnostics = init.diagnostics});
+  }
+  return result;
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

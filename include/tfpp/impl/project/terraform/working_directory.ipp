@@ -1,0 +1,301 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/files/places/secret_excerpts.hpp>
+#include <tfpp/impl/project/plan/reader.hpp>
+#include <tfpp/impl/project/terraform/command_line.hpp>
+#include <tfpp/impl/project/terraform/environment.hpp>
+#include <tfpp/impl/project/terraform/events.hpp>
+#include <tfpp/impl/project/terraform/provider_directory.hpp>
+#include <tfpp/impl/project/terraform/verdicts.hpp>
+#include <tfpp/terraform/working_directory.hpp>
+
+#include <filesystem>
+#include <functional>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <system_error>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+
+TFPP_INLINE WorkingDirectory::WorkingDirectory(TerraformProgram program,
+                                               const std::filesystem::path& path)
+    : program_(std::move(program)), path_(std::filesystem::absolute(path)) {}
+
+TFPP_INLINE WorkingDirectory WorkingDirectory::in_scratch(TerraformProgram program,
+                                                          const TemporaryDirectory& scratch) {
+  WorkingDirectory directory(std::move(program), scratch.path());
+  directory.is_scratch_ = true;
+  return directory;
+}
+
+TFPP_INLINE bool WorkingDirectory::save(const std::string& file, const Document& document,
+                                        const SaveOptions& options) {
+  const bool has_changed = document.save((path_ / file).native(), options);
+  track(file, document);
+  return has_changed;
+}
+
+TFPP_INLINE InitResult WorkingDirectory::init(const InitOptions& options) const {
+  const TemporaryDirectory scratch;
+  detail::CommandLine line("init");
+  line.flag("-input=false");
+  line.flag_if(!options.backend, "-backend=false");
+  line.backend(options, scratch.path());
+  line.flag_if(options.upgrade, "-upgrade");
+  line.flag_if(options.reconfigure, "-reconfigure");
+  line.paths("-plugin-dir=", options.plugin_directories);
+
+  detail::CommandLine with_events = line;
+  with_events.flag("-json");
+  detail::EventLog log;
+  CommandOutput output = run(with_events, options.run, scratch, log, options.backend);
+  if (output.status != 0 && detail::rejects_json(log)) {
+    log = {};
+    output = run(line, options.run, scratch, log, options.backend);
+    log.diagnostics = detail::reasons_in(output);
+    if (output.status == 0) ++log.count;
+  }
+  InitResult result{output.status == 0};
+  return with_diagnostics(std::move(result), "init", std::move(output), log);
+}
+
+TFPP_INLINE ValidateResult WorkingDirectory::validate(const ValidateOptions& options) const {
+  CommandOutput output = call({"validate", "-json", "-no-color"}, quiet(options.run));
+  std::optional<boost::json::value> json = detail::read_json(detail::json_in(output.out));
+  if (!json || detail::member(*json, "valid").if_bool() == nullptr)
+    detail::fail_rejected(program_.name_of("validate"), std::move(output));
+  ValidateResult result;
+  result.diagnostics = located(detail::diagnostics_from(detail::member(*json, "diagnostics")));
+  result.valid = detail::true_member(*json, "valid") && !result.diagnostics.has_errors();
+  result.json = *std::move(json);
+  return result;
+}
+
+TFPP_INLINE Schemas WorkingDirectory::schemas(const RunOptions& options) const {
+  const std::vector<std::string> command{"providers", "schema", "-json", "-no-color"};
+  CommandOutput output = call(command, quiet(options));
+  if (output.status != 0 && detail::lacks_backend(output.err))
+    output = call_without_backend(command, options);
+  if (output.status != 0)
+    detail::fail_rejected(program_.name_of("providers schema"), std::move(output));
+  LoadedSchemas loaded = parse_schemas(detail::json_in(output.out));
+  if (!loaded) detail::fail_unreadable(program_.name_of("providers schema"), std::move(output));
+  Schemas result = *std::move(loaded);
+  const JsonValue selections = provider_selections(options);
+  for (const ObjectMember& selected : selections.members()) {
+    if (selected.value.is_string() && result.find_provider(selected.name) != nullptr)
+      result.set_version(selected.name, selected.value.as_string());
+  }
+  result.save_packed((path_ / packed_schemas_suffix).native());
+  return result;
+}
+
+TFPP_INLINE Plan WorkingDirectory::plan(const PlanOptions& options) const {
+  const TemporaryDirectory scratch;
+  const std::filesystem::path file = options.out.empty() ? scratch.path() / "plan" : options.out;
+  detail::CommandLine line("plan");
+  line.flag("-json").flag("-input=false").flag("-detailed-exitcode");
+  line.flag(detail::joined({"-out=", file.native()}));
+  if (!options.generate_config_out.empty())
+    line.flag(detail::joined({"-generate-config-out=", options.generate_config_out.native()}));
+  line.planning(options, scratch.path());
+  detail::EventLog log;
+  CommandOutput output = run(line, options.run, scratch, log, true);
+  const int status = output.status;
+  const bool is_saved = status == 0 || status == 2;
+  Plan result = with_diagnostics(Plan{.ok = is_saved}, "plan", std::move(output), log);
+  if (!result.ok) {
+    // After some errors, Terraform saves a plan that ignores the variables and can be applied.
+    std::error_code ignored;
+    if (is_saved && std::filesystem::is_regular_file(path_ / file, ignored))
+      std::filesystem::remove(path_ / file, ignored);
+    return result;
+  }
+  RunOptions show = options.run;
+  show.arguments.clear();  // The extra flags apply only to `plan`.
+  Plan plan = detail::plan_from(run_show(file, show, scratch.path()));
+  plan.has_changes = status == 2;
+  if (detail::is_targeted(options, result.diagnostics)) plan.is_complete = false;
+  result.diagnostics.add(std::move(plan.diagnostics));
+  plan.diagnostics = std::move(result.diagnostics);
+  return plan;
+}
+
+TFPP_INLINE Plan WorkingDirectory::show_plan(const std::filesystem::path& file,
+                                             const RunOptions& options) const {
+  return detail::plan_from(run_show(file, options));
+}
+
+TFPP_INLINE ApplyResult WorkingDirectory::apply(const ApplyOptions& options) const {
+  const TemporaryDirectory scratch;
+  detail::CommandLine line("apply");
+  line.flag("-json").flag("-input=false");
+  if (options.plan_file.empty()) line.flag("-auto-approve");
+  line.planning(options, scratch.path());
+  if (!options.plan_file.empty()) line.last(options.plan_file);
+  detail::EventLog log;
+  ApplyResult result;
+  CommandOutput output =
+      run(line, options.run, scratch, log, true,
+          [&](const boost::json::value& event) { detail::take_apply_event(result, event); });
+  result.ok = output.status == 0;
+  return with_diagnostics(std::move(result), "apply", std::move(output), log);
+}
+
+TFPP_INLINE ApplyResult WorkingDirectory::destroy(ApplyOptions options) const {
+  options.destroy = true;
+  return apply(options);
+}
+
+TFPP_INLINE OutputValues WorkingDirectory::output(const RunOptions& options) const {
+  require("output", redirections("output", true, options));
+  return detail::outputs_from(run_for_json({"output", "-json", "-no-color"}, options));
+}
+
+TFPP_INLINE State WorkingDirectory::show(const RunOptions& options) const {
+  require("show", redirections("show", true, detail::without_inherited_flags(options)));
+  return detail::state_from(run_show({}, options));
+}
+
+TFPP_INLINE TestResult WorkingDirectory::test(const TestOptions& options) const {
+  const TemporaryDirectory scratch;
+  detail::CommandLine line("test");
+  line.flag("-json").variables(options, scratch.path());
+  for (const std::string& file : options.filter) line.flag(detail::joined({"-filter=", file}));
+  if (!options.test_directory.empty())
+    line.flag(detail::joined({"-test-directory=", options.test_directory.native()}));
+  detail::EventLog log;
+  TestResult result;
+  detail::TestEvents events(result);
+  CommandOutput output = run(line, options.run, scratch, log, false,
+                             [&](const boost::json::value& event) { events.take(event); });
+  result.ok = output.status == 0 && result.failed == 0 && result.errored == 0;
+  for (TestFileResult& file : result.files) {
+    for (TestRunResult& entry : file.runs) entry.diagnostics = located(entry.diagnostics);
+  }
+  return with_diagnostics(std::move(result), "test", std::move(output), log);
+}
+
+TFPP_INLINE FormatResult WorkingDirectory::fmt(const FormatOptions& options) const {
+  detail::CommandLine line("fmt");
+  line.flag("-list=true");
+  line.flag_if(!options.write, "-write=false");
+  line.flag_if(options.recursive, "-recursive");
+  for (const std::filesystem::path& path : options.paths) line.last(path);
+  const CommandOutput output = call(line.take(), detail::without_inherited_flags(options.run));
+  FormatResult result;
+  if (const Diagnostics reasons = detail::reasons_in(output); reasons.has_errors())
+    result.diagnostics = located(reasons);
+  // With `-check`, status 3 says that files need formatting.
+  result.ok = (output.status == 0 || output.status == 3) && !result.diagnostics.has_errors();
+  if (!result.ok && !result.diagnostics.has_errors())
+    detail::fail_unreadable(program_.name_of("fmt"), output);
+  result.files = detail::formatted_files(output.out);
+  return result;
+}
+
+TFPP_INLINE CommandOutput WorkingDirectory::call(const std::vector<std::string>& arguments,
+                                                 const RunOptions& options,
+                                                 const std::filesystem::path& scratch) const {
+  std::vector<std::filesystem::path> removed;
+  if (!scratch.empty()) removed.push_back(scratch);
+  if (is_scratch_) removed.push_back(path_);
+  return program_.run_with_scratch(arguments, path_,
+                                   is_scratch_ ? detail::for_scratch_directory(options) : options,
+                                   std::move(removed));
+}
+
+TFPP_INLINE CommandOutput WorkingDirectory::call_without_backend(
+    const std::vector<std::string>& arguments, RunOptions options) const {
+  options.arguments.clear();
+  require("providers schema", detail::installation_errors(validate({options}).diagnostics));
+  const TemporaryDirectory scratch;
+  const RunOptions own = is_scratch_ ? detail::for_scratch_directory(options) : options;
+  detail::share_providers(scratch.path(), path_, detail::data_directory(path_, own),
+                          provider_selections(options));
+  options.environment.push_back({"TF_DATA_DIR", {}});
+  options.environment.push_back({"TF_WORKSPACE", {}});
+  return in_scratch(program_, scratch).call(arguments, quiet(std::move(options)));
+}
+
+TFPP_INLINE Diagnostics WorkingDirectory::redirections(std::string_view command, bool uses_state,
+                                                       const RunOptions& options) const {
+  return is_scratch_ ? Diagnostics() : detail::redirections(command, uses_state, path_, options);
+}
+
+TFPP_INLINE void WorkingDirectory::require(std::string_view command,
+                                           const Diagnostics& errors) const {
+  if (errors.empty()) return;
+  throw TerraformError(TerraformFailure::rejected,
+                       detail::joined({program_.name_of(command), ": ", located(errors).text()}));
+}
+
+TFPP_INLINE CommandOutput
+WorkingDirectory::run(const detail::CommandLine& line, RunOptions options,
+                      const TemporaryDirectory& scratch, detail::EventLog& log, bool uses_state,
+                      const std::function<void(const boost::json::value&)>& take) const {
+  const std::vector<std::string> arguments = line.take();
+  log.diagnostics = redirections(arguments.front(), uses_state, options);
+  if (!log.diagnostics.empty()) return {.status = 1};
+  const std::function<void(const ProgressEvent&)> listener = std::move(options.on_progress);
+  options.on_progress = [&](const ProgressEvent& event) {
+    if (!event.is_error_stream) {
+      log.take(event.json);
+      if (take) take(event.json);
+    }
+    if (listener) listener(event);
+  };
+  return call(arguments, options, scratch.path());
+}
+
+TFPP_INLINE Diagnostics WorkingDirectory::explained(std::string_view command, bool has_succeeded,
+                                                    CommandOutput output,
+                                                    detail::EventLog& log) const {
+  return located(detail::explained(program_.name_of(command), has_succeeded, std::move(output),
+                                   std::move(log)));
+}
+
+TFPP_INLINE JsonValue WorkingDirectory::run_for_json(const std::vector<std::string>& arguments,
+                                                     const RunOptions& options,
+                                                     const std::filesystem::path& scratch) const {
+  CommandOutput output = call(arguments, quiet(options), scratch);
+  if (output.status != 0)
+    detail::fail_rejected(program_.name_of(arguments.front()), std::move(output));
+  Diagnostics ignored;
+  JsonValue json = detail::parse_json_object(detail::json_in(output.out), {}, ignored);
+  if (!json) detail::fail_unreadable(program_.name_of(arguments.front()), std::move(output));
+  return json;
+}
+
+TFPP_INLINE JsonValue WorkingDirectory::run_show(const std::filesystem::path& file,
+                                                 const RunOptions& options,
+                                                 const std::filesystem::path& scratch) const {
+  std::vector<std::string> arguments{"show", "-json", "-no-color"};
+  if (!file.empty()) arguments.push_back(detail::path_operand(file));
+  return run_for_json(arguments, options, scratch);
+}
+
+TFPP_INLINE JsonValue WorkingDirectory::provider_selections(RunOptions options) const {
+  options.arguments.clear();
+  const JsonValue json = run_for_json({"version", "-json"}, options);
+  return json.share(json["provider_selections"]);
+}
+
+TFPP_INLINE RunOptions WorkingDirectory::quiet(RunOptions options) {
+  options.on_progress = nullptr;
+  return detail::without_inherited_flags(std::move(options));
+}
+
+TFPP_INLINE Diagnostics WorkingDirectory::located(const Diagnostics& diagnostics) const {
+  const Diagnostics hidden = detail::without_secret_excerpts(diagnostics, PathText(path_));
+  return detail::safe_to_print(detail::with_locations(hidden, documents_, path_));
+}
+
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: BSL-1.0
+// Reads, compares and prints documents.
+#include <tfpp/impl/base/separate.hpp>
+// The definitions:
+#include <tfpp/impl/document/view/access.ipp>
+#include <tfpp/impl/document/view/block_address.ipp>
+#include <tfpp/impl/document/view/block_finder.ipp>
+#include <tfpp/impl/document/view/block_view.ipp>
+#include <tfpp/impl/document/view/implied_providers.ipp>
+#include <tfpp/impl/document/view/path.ipp>
+#include <tfpp/impl/document/view/references.ipp>
+#include <tfpp/impl/document/view/text_role.ipp>
+#include <tfpp/impl/document/view/value_path.ipp>
+#include <tfpp/impl/document/view/value_reader.ipp>
+#include <tfpp/impl/document/view/walk.ipp>
+#include <tfpp/impl/document/write/ostream.ipp>
+#include <tfpp/impl/language/diagnostic/diagnostic.ipp>
+#include <tfpp/impl/language/diagnostic/json_secrets.ipp>
+#include <tfpp/impl/language/diagnostic/rules.ipp>
+#include <tfpp/impl/language/hcl/secret_defaults.ipp>
+#include <tfpp/impl/meaning/compare/body_parts.ipp>
+#include <tfpp/impl/meaning/compare/change.ipp>
+#include <tfpp/impl/meaning/compare/compare.ipp>
+#include <tfpp/impl/meaning/compare/diff.ipp>
+#include <tfpp/impl/meaning/compare/difference_recorder.ipp>

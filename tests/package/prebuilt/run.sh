@@ -1,0 +1,35 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: BSL-1.0
+# run.sh PREFIX: a project links the libraries that are installed there, unless its flags do not fit them.
+set -euo pipefail
+cd "$(dirname "${BASH_SOURCE[0]}")"
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+prefix=$1
+
+configure() { cmake -S . -B "$work/build" -G Ninja --fresh -DCMAKE_PREFIX_PATH="$prefix" "$@" | tee "$work/log"; }
+builds_tfpp() { [[ $(ninja -C "$work/build" -t commands core whole) == *share/tfpp/src/* ]]; }
+fail() { echo "$1" && exit 1; }
+
+configure -DCMAKE_BUILD_TYPE=Debug
+! builds_tfpp || fail 'the installed libraries were not used'
+! grep 'from source' "$work/log" || fail 'a build from source was announced'
+cmake --build "$work/build"
+for program in core whole small; do "$work/build/$program" | diff ../expected.tf.json -; done
+[[ $(nm -C "$work/build/whole") == *DocumentLoader* ]] || fail 'the loader has another name'
+[[ $(nm -C "$work/build/small") != *DocumentLoader* ]] || fail 'a program that only writes links the loader'
+
+# from_source REASON CMAKE-ARG...
+from_source() {
+  configure "${@:2}"
+  [[ $(grep -c "tfpp: building the library from source.* $1" "$work/log") == 1 ]] || fail "expected one line about $1"
+  builds_tfpp || fail "the installed libraries were used despite $1"
+}
+from_source __SANITIZE_ADDRESS__ '-DEARLY_OPTIONS=$<$<COMPILE_LANGUAGE:CXX>:-fsanitize=address>'
+from_source layout -DCMAKE_CXX_FLAGS=-fshort-enums
+from_source _GLIBCXX_DEBUG -DCMAKE_BUILD_TYPE=Debug -DCMAKE_CXX_FLAGS_DEBUG=-D_GLIBCXX_DEBUG
+from_source _GLIBCXX_USE_CXX11_ABI -DLATE_FLAGS=-D_GLIBCXX_USE_CXX11_ABI=0 -DCMAKE_UNITY_BUILD=ON
+cmake --build "$work/build" --target core
+"$work/build/core" | diff ../expected.tf.json -
+configure -DTFPP_BUILD_FROM_SOURCE=ON
+builds_tfpp || fail 'TFPP_BUILD_FROM_SOURCE was ignored'
