@@ -56,4 +56,17 @@ nav:
       - docs/limits.md
       - docs/performance.md
       - CHANGELOG.md
-  - Inside: [ARCHITECTURE.md, docs/architecture/tests.md, docs/test-data.md, CONTRIBUTING.md, docs/style.md, SECURITY.md]
+  - Inside:
+      - ARCHITECTURE.md
+      - docs/architecture/base.md
+      - docs/architecture/language.md
+      - docs/architecture/document.md
+      - docs/architecture/meaning.md
+      - docs/architecture/files.md
+      - docs/architecture/check.md
+      - docs/architecture/project.md
+      - docs/architecture/tests.md
+      - docs/test-data.md
+      - CONTRIBUTING.md
+      - docs/style.md
+      - SECURITY.md
