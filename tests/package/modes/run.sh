@@ -25,6 +25,6 @@ fails_with() { ! output=$(cd "$work" && "${compile[@]}" "${@:2}" -o app 2>&1) &&
 remedy=link_tfpp_compiled_or_include_tfpp_src_hpp
 fails_with $remedy main-separate.o other-separate.o
 fails_with $remedy main-inline.o other-separate.o
-fails_with $remedy -D_GLIBCXX_DEBUG -DTFPP_SEPARATE_COMPILATION "$PWD/../main.cpp" src.o
+fails_with $remedy -D_GLIBCXX_USE_CXX11_ABI=0 -DTFPP_SEPARATE_COMPILATION "$PWD/../main.cpp" src.o
 printf '#include <tfpp/%s.hpp>\n' tfpp src >"$work/late.cpp"
 fails_with 'Include <tfpp/src.hpp> first' -E late.cpp
