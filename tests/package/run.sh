@@ -38,10 +38,10 @@ try() {
 
 # Follows the README. The build must give no warnings and produce only installed files: the
 # libraries and the command line. Optimizing would take minutes; `.ci/run release` does that.
+# No other default gate compiles each source file on its own.
 builds_and_installs() {
   local log=$work/plain.log
-  { cmake -S "$source_dir" -B "$work/plain" -DCMAKE_BUILD_TYPE=Release -DCMAKE_CXX_FLAGS_RELEASE=-O0 \
-    -DCMAKE_UNITY_BUILD=ON &&
+  { cmake -S "$source_dir" -B "$work/plain" -DCMAKE_BUILD_TYPE=Release -DCMAKE_CXX_FLAGS_RELEASE=-O0 &&
     cmake --build "$work/plain" --parallel "$(nproc)" &&
     cmake --install "$work/plain" --prefix "$work/command"; } 2>&1 | tee "$log" || return
   ! grep -E 'warning:|tests/|examples/' "$log" || return
