@@ -215,7 +215,8 @@ class Sweep:
         calls = "".join(
             f'  try {{ n{copy.parent.name}::{copy.name.replace(".", "_")}().save("{copy.parent.name}{copy.name}"); }}'
             f' catch (const tfpp::Error& error) {{ std::puts(error.what()); }}\n' for _, copy, _ in batch)
-        write(folder / "main.cpp", "".join(f'#line 1 "{path}"\n{code}' for path, _, code in batch) + f"int main() {{\n{calls}}}\n")
+        write(folder / "main.cpp", "".join(f'#line 1 "{path}"\n{code}' for path, _, code in batch)
+              + f"#include <tfpp/write_hcl.hpp>\nint main() {{\n{calls}}}\n")
         result = run(self.options.compiler, "-std=c++20", "-Wall", "-Wextra", "-Wshadow", "-Werror",
                      "-Wno-deprecated-declarations", f"-I{ROOT}/include", f"-I{self.work}", "main.cpp", cwd=folder)
         if result.returncode != 0:
