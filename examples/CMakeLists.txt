@@ -46,6 +46,16 @@ foreach(name IN ITEMS project tour)
   target_link_libraries(${name} PRIVATE tfpp::compiled)
 endforeach()
 
+# The tour for `./dev demo`, with only the definitions that it calls, in two units for two cores.
+set(loading ../src/files/places.cpp ../src/load.cpp ../src/schema.cpp)
+set(checking ../src/check.cpp ../src/rewrite.cpp)
+add_executable(demo EXCLUDE_FROM_ALL tour.cpp ${loading} ${checking})
+target_compile_definitions(demo PRIVATE TFPP_SUBFOLDERS_ARE_COMPILED)
+target_link_libraries(demo PRIVATE tfpp::compiled_core tfpp::tfpp tfpp_developer_warnings)
+set_target_properties(demo PROPERTIES UNITY_BUILD ON UNITY_BUILD_MODE GROUP EXPORT_COMPILE_COMMANDS OFF)
+set_source_files_properties(${loading} PROPERTIES UNITY_GROUP loading)
+set_source_files_properties(${checking} PROPERTIES UNITY_GROUP checking)
+
 # These examples run Terraform themselves.
 tfpp_add_example(validated apply)
 target_link_libraries(validated PRIVATE tfpp::compiled tfpp_run_program)
