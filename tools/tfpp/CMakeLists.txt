@@ -22,7 +22,7 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_G
 endif()
 target_link_libraries(tfpp_command
   PRIVATE tfpp::compiled tfpp_generator_code tfpp_run_program tfpp_developer_warnings CLI11::CLI11)
-# The library does the work. Optimizing the code that parses options would double the build's time.
+# The library does the work. Optimizing the code that parses options would only slow the build.
 if(CMAKE_CXX_FLAGS_RELEASE MATCHES "-O3")
   target_compile_options(tfpp_command PRIVATE $<$<CONFIG:Release>:-Og>)
 endif()

@@ -33,7 +33,7 @@ inline bool is_legacy_type(const SyntaxNode& root) noexcept {
 /// Checks that an expression is a valid type constraint, and reports errors with Terraform's
 /// summaries. Recurses no deeper than the parser did.
 ///
-/// `Tree` is always `SyntaxTree`. The class is a template so that it is compiled only when used.
+/// `Tree` is always `SyntaxTree`.
 /// @see https://github.com/hashicorp/hcl/tree/main/ext/typeexpr
 template <class Tree>
 class TypeChecker {

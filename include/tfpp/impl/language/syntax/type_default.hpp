@@ -50,7 +50,7 @@ inline bool is_number_text(std::string_view text) noexcept {
 /// expression that needs evaluation (`1 + x`, `[for ...]`), only the result type of the outermost
 /// operation is checked.
 ///
-/// `Tree` is always `SyntaxTree`. The class is a template so that it is compiled only when used.
+/// `Tree` is always `SyntaxTree`.
 template <class Tree>
 class DefaultFit {
  public:

@@ -24,8 +24,8 @@ inline std::optional<std::string_view> constant_name(const ObjectMember& member)
   return name.empty() ? std::nullopt : std::optional(name);
 }
 
-/// Returns the member with a name, whether or not its key is marked. If there is none, the key and
-/// the value are absent.
+/// Returns the member called `name`, even if its key is written as a template. If there is none,
+/// the key and the value are absent.
 inline ObjectMember find_member(const ValueReader& object, std::string_view name) {
   if (!object.is_object()) return {};
   for (const ObjectMember& member : object.members())
