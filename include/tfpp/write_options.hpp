@@ -187,6 +187,8 @@ struct WriteOptions {
   /// Provider schemas that decide how arguments and nested blocks are spelled; see `conform`.
   SchemasOption schemas{};
   Form form = Form::concise;
+  /// In native syntax, breaks expressions and types that would pass this column. 0 breaks none.
+  unsigned line_width = 0;
 };
 
 /// Options for `Document::save`.
