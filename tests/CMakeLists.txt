@@ -251,6 +251,7 @@ tfpp_add_test(load RANDOM
   impl/language/diagnostic/printed_text.test.cpp
   impl/language/hcl/body_parser.test.cpp
   impl/language/hcl/comments.test.cpp
+  impl/language/hcl/line_breaker.test.cpp
   impl/language/hcl/secret_defaults.test.cpp
   impl/language/hcl/spacing.test.cpp
   load.test.cpp

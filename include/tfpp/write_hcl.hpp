@@ -35,6 +35,8 @@ std::string text_in_syntax(const Document& document, const WriteOptions& options
 ///     //   type = string
 ///     // }
 ///
+/// With `{.line_width = 100}`, long expressions and types are broken over lines.
+///
 /// `set` writes an argument and `block` writes a block. A document that was loaded from JSON needs
 /// `options.schemas` to tell them apart reliably; `assumptions` lists what is assumed without them.
 ///

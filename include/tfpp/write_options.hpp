@@ -187,7 +187,9 @@ struct WriteOptions {
   /// Provider schemas that decide how arguments and nested blocks are spelled; see `conform`.
   SchemasOption schemas{};
   Form form = Form::concise;
-  /// In native syntax, breaks expressions and types that would pass this column. 0 breaks none.
+  /// In native syntax, breaks the objects, tuples and `for` expressions of an expression or a type
+  /// over lines where it would pass this column. 0 breaks none. It has no effect on JSON.
+  /// @see docs/native-syntax.md
   unsigned line_width = 0;
 };
 

@@ -131,6 +131,17 @@ BOOST_AUTO_TEST_CASE(messages_name_flags_instead_of_cpp_options) {
   BOOST_TEST(!has(result.err, "Options::"));
 }
 
+BOOST_AUTO_TEST_CASE(hcl_breaks_long_lines_and_fmt_does_not) {
+  const std::string value = "f({ name = " + std::string(100, 'x') + " })";
+  const std::string flat = "locals {\n  a = " + value + "\n}\n";
+  const Sandbox box(
+      Files{{"a.tf.json", R"({"locals": {"a": "${)" + value + R"(}"}})"}, {"b.tf", flat}});
+  BOOST_TEST(has(box.run("tfpp hcl a.tf.json").out, "a = f({\n    name = x"));
+  BOOST_TEST(box.run("tfpp hcl a.tf.json --line-width 0").out == flat);
+  BOOST_TEST(box.run("tfpp hcl a.tf.json --line-width=-1").status == 2);
+  BOOST_TEST(box.run("tfpp fmt --check b.tf").status == 0);
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace command_output_tests

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: BSL-1.0
+#include "support/long_expressions.hpp"
 #include "support/process.hpp"
 #include "support/random_document.hpp"
 #include "support/random_module.hpp"
 #include "support/terraform.hpp"
 #include <tfpp/impl/language/hcl/text.hpp>
+#include <tfpp/load.hpp>
 #include <tfpp/tfpp.hpp>
 #include <tfpp/write_hcl.hpp>
 
@@ -50,6 +52,10 @@ BOOST_AUTO_TEST_CASE(terraform_fmt_leaves_random_documents_alone, *random_test()
     Parts parts;
     const RandomDocument built = any_document(random, parts);
     folder.write({{std::to_string(number) + ".tf", without_fmt_defects(native_text_of(built))}});
+    if (number % 4 != 0) continue;
+    folder.write({{std::to_string(number) + "_broken.tf",
+                   to_hcl(*load(file_of_long_expressions(random), {.name = "main.tf"}),
+                          {.line_width = random.between(1U, 120U)})}});
   }
   std::vector<std::string> environment = environment_without("TF_");
   environment.emplace_back("CHECKPOINT_DISABLE=1");

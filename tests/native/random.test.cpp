@@ -24,6 +24,7 @@ BOOST_AUTO_TEST_CASE(built_documents_mean_the_same_in_native_syntax, *random_tes
     Parts parts;
     RandomDocument built = any_document(random, parts);
     if (built.has_unknown_blocks || built.is_decided_by_target) continue;
+    if (number % 3 == 0) built.write.line_width = 10 + number % 91;
     const std::string text = native_text_of(built);
     if (text.empty()) continue;
     // A comment loses a final carriage return.

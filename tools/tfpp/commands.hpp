@@ -62,6 +62,8 @@ struct ConvertArguments {
   /// For C++: see `tfpp::CppOptions`.
   std::string classes{};
   std::string scope{};
+  /// For native syntax: see `tfpp::WriteOptions`.
+  unsigned line_width = 100;
 };
 /// Converts a file, or the files of a module, to `syntax`.
 [[nodiscard]] Exit convert(const ConvertArguments& arguments, tfpp::Syntax syntax);

@@ -101,7 +101,8 @@ Exit convert(const ConvertArguments& arguments, tfpp::Syntax syntax) {
     return converted(file,
                      {.target = input.target(),
                       .schemas = input.schemas(),
-                      .form = arguments.general ? tfpp::Form::general : tfpp::Form::concise},
+                      .form = arguments.general ? tfpp::Form::general : tfpp::Form::concise,
+                      .line_width = arguments.line_width},
                      syntax);
   };
   if (!input.is_directory()) return deliver(new_text(input.all().front()), arguments.output);

@@ -229,6 +229,8 @@ struct CommandLine {
     constexpr const char* output =
         "File to write instead of standard output, or directory for a directory";
     hcl = add_conversion("hcl", "Convert to native syntax", output);
+    hcl->add_option("--line-width", convert_arguments.line_width,
+                    "Break expressions that pass this column; 0 breaks none (default: 100)");
     json = add_conversion("json", "Convert to JSON syntax", output);
     json->add_flag("--general", convert_arguments.general,
                    "Alternate arrays and objects at every level");

@@ -41,6 +41,8 @@ class HclValueWriter {
     block_ = entered;
     margin_ = indentation;
   }
+  /// Sets the column at which the next value starts, if that is not its indentation.
+  void start_at(std::size_t column) noexcept { first_column_ = column; }
   [[nodiscard]] BlockRef block() const noexcept { return block_; }
   [[nodiscard]] std::size_t margin() const noexcept { return margin_; }
 
@@ -70,6 +72,8 @@ class HclValueWriter {
         if (value.is_expression() && !value.is_template() && !value.is_verbatim() &&
             !is_gated(reading) && text::is_short_dotted_name(value.text()))
           return put(value.text());
+        if (options_.line_width != 0 && room != Room::one_line)
+          return write_within_width(value, reading, room);
         return write_string(value, reading, room);
     }
   }
@@ -185,6 +189,9 @@ class HclValueWriter {
 
   void write_list(ValueRef list, grammar::Reading reading, Room room);
 
+  /// Returns whether a list that is not tall needs a line for each element because of the width.
+  bool is_too_wide(ValueRef list, grammar::Reading reading, Room room);
+
   void write_object(ValueRef object, grammar::Reading reading, Room room);
 
   /// Appends the members of an object to `members_` in output order.
@@ -209,6 +216,19 @@ class HclValueWriter {
   void write_quoted(std::string_view text, bool needs_escapes);
 
   void write_string(ValueRef value, grammar::Reading reading, Room room);
+
+  /// Like `write_string`, but breaks a long expression over lines.
+  void write_within_width(ValueRef value, grammar::Reading reading, Room room);
+
+  /// Returns the column at the end of the buffer.
+  /// @param counts_padding whether the spaces that align a final `=` count
+  [[nodiscard]] std::size_t current_column(bool counts_padding) const noexcept;
+
+  /// Returns whether an expression is written as it is, rather than printed from its syntax tree.
+  [[nodiscard]] bool keeps_layout(std::string_view expression) const;
+
+  /// Writes the expression that was just parsed.
+  void write_parsed(std::string_view source);
 
   /// Returns the reading for the target. Only a `raw` string with markers needs a target, because
   /// native syntax spells literals and expressions the same way in every version.
@@ -241,6 +261,7 @@ class HclValueWriter {
   /// The name of the current argument, for messages.
   std::string_view argument_{};
   std::size_t margin_ = 0;
+  std::size_t first_column_ = 0;
   bool needs_spacing_ = false;
   std::size_t depth_ = 0;
   PendingComments comments_{};

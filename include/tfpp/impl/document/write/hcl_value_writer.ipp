@@ -6,6 +6,7 @@
 #include <tfpp/impl/document/write/block_likeness.hpp>
 #include <tfpp/impl/document/write/hcl_value_writer.hpp>
 #include <tfpp/impl/document/write/sorted_members.hpp>
+#include <tfpp/impl/language/hcl/line_breaker.hpp>
 
 #include <cstddef>
 #include <string>
@@ -18,6 +19,7 @@ namespace detail {
 TFPP_INLINE std::string_view HclValueWriter::take() {
   const std::string_view text = out_.view();
   out_.truncate(0);
+  first_column_ = 0;
   if (!exchange_value(needs_spacing_, false)) return text;
   scratch_.clear();
   spacing_.format(text, scratch_);
@@ -159,7 +161,8 @@ TFPP_INLINE void HclValueWriter::open(char bracket, bool tall) {
     ValueRef list, grammar::Reading reading, Room room) {
   const bool tall = room != Room::one_line &&
                     (is_tall(list) ||
-                     (!comments_.rest.empty() && has_comment_within(list.elements().size() + 1)));
+                     (!comments_.rest.empty() && has_comment_within(list.elements().size() + 1)) ||
+                     (options_.line_width != 0 && is_too_wide(list, reading, room)));
   open('[', tall);
   bool is_first = true;
   for (const ValueRef element : list.elements()) {
@@ -174,6 +177,26 @@ TFPP_INLINE void HclValueWriter::open(char bracket, bool tall) {
     is_first = false;
   }
   close(']', tall);
+}
+
+[[gnu::noinline]] TFPP_INLINE bool HclValueWriter::is_too_wide(ValueRef list,
+                                                               grammar::Reading reading,
+                                                               Room room) {
+  if (list.empty()) return false;
+  // The padding depends on the sizes of the neighbors, which grow when their lines are broken. If
+  // it counted, the list could come out differently when it is loaded and written again.
+  const std::size_t around = current_column(false) + (room == Room::lines ? 1 : 0);
+  const std::size_t start = out_.view().size();
+  const PendingComments comments = comments_;
+  write_list(list, reading, Room::one_line);
+  const std::string_view flat = out_.view().substr(start);
+  const std::size_t width = column_count(flat);
+  const bool is_wide = has_line_break(flat) || (around + width > options_.line_width &&
+                                                !is_short_part(width, options_.line_width));
+  out_.truncate(start);
+  comments_ = comments;
+  needs_spacing_ = needs_spacing_ || is_wide;
+  return is_wide;
 }
 
 [[gnu::noinline, gnu::flatten]] TFPP_INLINE void HclValueWriter::write_object(
@@ -277,6 +300,44 @@ TFPP_INLINE void HclValueWriter::parenthesize_from(std::size_t start) {
   write_quoted(text, is_raw || value.needs_json_escape() || value.needs_template_escape());
 }
 
+[[gnu::noinline]] TFPP_INLINE void HclValueWriter::write_within_width(ValueRef value,
+                                                                      grammar::Reading reading,
+                                                                      Room room) {
+  const LinePlace place{options_.line_width, margin_, current_column(true),
+                        room == Room::lines ? 1U : 0U};
+  const std::size_t start = out_.view().size();
+  write_string(value, reading, room);
+  const std::string_view flat = out_.view().substr(start);
+  if (place.before + flat.size() + place.after <= place.limit || keeps_layout(flat)) return;
+  const std::string broken = LineBreaker(flat, place).take();
+  if (!has_line_break(broken)) return;
+  out_.truncate(start);
+  out_.append(broken);
+  needs_spacing_ = true;
+}
+
+TFPP_INLINE std::size_t HclValueWriter::current_column(bool counts_padding) const noexcept {
+  const std::size_t begin = out_.view().rfind('\n') + 1;
+  const std::string_view line = out_.view().substr(begin);
+  std::size_t column = column_count(line);
+  if (begin == 0) column += first_column_ == 0 ? margin_ : first_column_;
+  if (counts_padding || !line.ends_with(" = ")) return column;
+  const std::string_view name = line.substr(0, line.size() - 3);
+  return column - (name.size() - (name.find_last_not_of(' ') + 1));
+}
+
+TFPP_INLINE bool HclValueWriter::keeps_layout(std::string_view expression) const {
+  // Without a width, `/*` in a string counts too, so that the bytes of earlier releases stay.
+  return has_layout(expression) &&
+         (options_.line_width == 0 || has_line_break(expression) || has_comment(expression));
+}
+
+TFPP_INLINE void HclValueWriter::write_parsed(std::string_view source) {
+  if (keeps_layout(without_outer_space(source)))
+    return write_spaced(standalone_expression(source, tree_));
+  write_spaced(to_expr(tree_, false).view().text);
+}
+
 TFPP_INLINE grammar::Reading HclValueWriter::resolve(grammar::Reading reading,
                                                      ValueRef value) const {
   const std::string_view text = value.text();
@@ -306,12 +367,12 @@ TFPP_INLINE void HclValueWriter::write_expression(std::string_view text) {
   if (!text.empty() && dotted_name_end(text, 0) == text.size()) return put(text);
   parser_.read_expression(text);
   check_syntax(text);
-  write_spaced(standalone_expression(text, tree_));
+  write_parsed(text);
 }
 
 TFPP_INLINE void HclValueWriter::write_type(std::string_view text) {
   text = modern_type(without_outer_space(text));
-  if (text.find('{') != std::string_view::npos && !has_layout(text)) {
+  if (text.find('{') != std::string_view::npos && !keeps_layout(text)) {
     if (const ParsedType parsed = parse_type(text); parsed.ok())
       return write_spaced(parsed.type().text());
   }
@@ -328,8 +389,7 @@ TFPP_INLINE void HclValueWriter::write_template(ValueRef value, Room room) {
   check_syntax(text);
   if (is_interpolation(text)) {
     const std::size_t open = text[2] == '~' ? 3 : 2;
-    return write_spaced(standalone_expression(
-        text.substr(open, text.size() - open - (text.ends_with("~}") ? 2 : 1)), tree_));
+    return write_parsed(text.substr(open, text.size() - open - (text.ends_with("~}") ? 2 : 1)));
   }
   if (room == Room::rest_of_line && text.ends_with('\n') &&
       write_heredoc(to_expr(tree_, true).view().text))

@@ -46,6 +46,7 @@ class HclValueRewriter {
     const std::string_view next = editor_.text().substr(span.end, 2);
     const bool allows_heredoc = !is_element && (next.starts_with('\n') || next == "\r\n");
     writer_.enter(block, stays_flat ? 0 : editor_.indentation(span.begin).size());
+    writer_.start_at(span.begin - editor_.line_begin(span.begin));
     writer_.write_value(after, reading,
                         stays_flat       ? Room::one_line
                         : allows_heredoc ? Room::rest_of_line
