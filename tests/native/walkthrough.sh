@@ -16,5 +16,6 @@ g++ -std=c++20 -Wall -Wextra -Werror -I"$root/include" proxy.cpp -o proxy
 mkdir generated && (cd generated && ../proxy)
 "$tfpp" diff "$root/tests/native/module" generated
 
+"$root/tests/native/sweep.py" cpp "$tfpp" "$root/tests/native/objects"
 "$root/tests/native/sweep.py" cpp "$tfpp" "$root/examples/expected/aws_web_stack" \
   --schemas "$root/examples/typed/aws.json"

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/body.hpp>
 #include <tfpp/impl/document/tape/list_views.hpp>
 #include <tfpp/impl/document/write/assumed_blocks.hpp>
+#include <tfpp/impl/files/convert/cpp_classes.hpp>
+#include <tfpp/impl/files/convert/cpp_types.hpp>
 #include <tfpp/impl/files/convert/cpp_values.hpp>
 #include <tfpp/type.hpp>
 #include <tfpp/view/block_view.hpp>
@@ -14,60 +17,42 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 namespace tfpp {
 inline namespace v1 {
 namespace detail::cpp {
 
-/// A block class whose constructor takes the labels.
-struct UntypedClass {
-  const grammar::BlockType* row;
-  std::string_view name;
-  /// The arguments and nested blocks that have a setter of the same name.
-  std::string_view setters{};
-};
-inline constexpr UntypedClass untyped_classes[] = {
-    {&grammar::resource_block, "Resource",
-     "count for_each depends_on provider lifecycle provisioner connection"},
-    {&grammar::data_block, "Data", "count for_each depends_on provider lifecycle"},
-    {&grammar::ephemeral_block, "Ephemeral", "count for_each depends_on provider lifecycle"},
-    {&grammar::variable_block, "Variable",
-     "type default description sensitive nullable ephemeral validation"},
-    {&grammar::output_block, "Output",
-     "value description sensitive ephemeral depends_on precondition"},
-    {&grammar::module_block, "Module", "source version count for_each depends_on"},
-    {&grammar::provider_block, "Provider", "alias"},
-    {&grammar::locals_block, "Locals"},
-    {&grammar::terraform_block, "Terraform", "required_version"},
-    {&grammar::check_block, "Check", "assert"},
-    {&grammar::run_block, "Run", "assert"},
-    {&grammar::dynamic_block, "Dynamic", "for_each iterator labels content"},
-    {&grammar::resource_lifecycle_block, "Lifecycle",
-     "create_before_destroy prevent_destroy ignore_changes precondition postcondition"},
-    {&grammar::provisioner_block, "Provisioner", "connection"},
-    {&grammar::connection_block, "Connection", "type host"},
-};
-
 /// Translates blocks to chains of calls.
 class BlockTranslator {
  public:
-  explicit BlockTranslator(ValueTranslator translator) : values_(std::move(translator)) {}
+  explicit BlockTranslator(ValueTranslator translator) : values_(translator) {}
 
   [[nodiscard]] const ValueTranslator& values() const noexcept { return values_; }
 
   /// Returns an expression that builds a block with an untyped class.
   [[nodiscard]] std::string block(BlockRef at) const {
     const UntypedClass* own = class_of(at);
-    const std::string head =
-        own != nullptr ? called(own->name, labels_of(at))
-                       : called("Block", {literal(at.type()), bracketed("{", labels_of(at), "}")});
-    return with_items(head, at);
+    Pieces arguments = labels_of(at);
+    if (own == nullptr)
+      return with_items(called("Block", {literal(at.type()), bracketed("{", arguments, "}")}), at,
+                        own);
+    for (std::string_view names = own->leading; !names.empty();) {
+      const ArgumentRef each = at.items().argument(grammar::take_word(names));
+      arguments.push_back(values_.value(each.value(), each.reading()));
+    }
+    return with_items(called(own->name, arguments), at, own);
   }
 
   /// Returns the call that adds an item to `parent`, which is null for a file.
   [[nodiscard]] std::string item(BlockRef parent, ItemRef at) const {
-    if (at.as_block()) return nested(parent, at.as_block());
-    if (at.as_argument()) return argument(parent, at.as_argument());
+    return item(parent, parent ? class_of(parent) : nullptr, at);
+  }
+
+ private:
+  [[nodiscard]] std::string item(BlockRef parent, const UntypedClass* own, ItemRef at) const {
+    if (at.as_block()) return nested(own, at.as_block());
+    if (at.as_argument()) return argument(parent, own, at.as_argument());
     const CommentRef comment = at.as_comment();
     if (const ValueRef data = comment.value())
       return called(".comment_value",
@@ -75,17 +60,28 @@ class BlockTranslator {
     return called(".comment", {literal(comment.text())});
   }
 
- private:
-  static const UntypedClass* class_of(BlockRef block) {
-    const grammar::BlockType* row = &block.row();
-    if (row->name == grammar::provisioner_block.name) row = &grammar::provisioner_block;
-    const UntypedClass* found = std::ranges::find(untyped_classes, row, &UntypedClass::row);
-    return found == std::end(untyped_classes) ? nullptr : found;
+  /// Returns the class of a block, unless its constructor would reject or reorder the arguments.
+  [[nodiscard]] const UntypedClass* class_of(BlockRef at) const {
+    const UntypedClass* own = untyped_class(at.row());
+    if (own == nullptr || own->leading.empty()) return own;
+    std::vector<std::string_view> order;
+    for (const ItemRef each : at.items())
+      if (!each.as_comment()) order.push_back(each.name());
+    std::size_t position = 0;
+    for (std::string_view names = own->leading; !names.empty(); ++position) {
+      const std::string_view name = grammar::take_word(names);
+      const ArgumentRef each = at.items().argument(name);
+      if (!each || !is_set_unchanged(at.row(), name, each.value()) ||
+          (values_.keeps_spelling() && order[position] != name) ||
+          (own->row == &grammar::removed_block &&
+           each.value().text().find('[') != std::string_view::npos))
+        return nullptr;
+    }
+    return own;
   }
 
-  /// Returns the setter for an item of `parent`, or an empty string.
-  static std::string setter_of(BlockRef parent, std::string_view name) {
-    const UntypedClass* own = parent ? class_of(parent) : nullptr;
+  /// Returns the setter that a class has for an item, or an empty string.
+  static std::string setter_of(const UntypedClass* own, std::string_view name) {
     return own != nullptr && grammar::has_word(own->setters, name)
                ? '.' + NameScope().claim(std::string(name))
                : "";
@@ -98,11 +94,60 @@ class BlockTranslator {
   }
 
   /// Returns `head` followed by the calls that add the items of `block`.
-  [[nodiscard]] std::string with_items(const std::string& head, BlockRef block) const {
+  [[nodiscard]] std::string with_items(const std::string& head, BlockRef block,
+                                       const UntypedClass* own) const {
     ++depth_;
-    const Pieces own = calls(block);
+    const Pieces all =
+        &block.row() == &grammar::dynamic_block ? dynamic_calls(block, own) : calls(block, own);
     --depth_;
-    return depth_ > deepest_indented ? head + separated(own, "\n") : chained(head, own);
+    return depth_ > deepest_indented ? head + separated(all, "\n") : chained(head, all);
+  }
+
+  /// The iterator is in scope in `labels` and `content`, and must be named before the content.
+  [[nodiscard]] Pieces dynamic_calls(BlockRef block, const UntypedClass* own) const {
+    const ArgumentRef named = block.items().argument("iterator");
+    const std::string name(named ? named.value().text() : block.label(0));
+    std::vector<CodeScope::Binding>& open = values_.scope().bindings();
+    // For a lambda, the builder would rename or reject an iterator that hides another name.
+    bool takes_lambda = depth_ <= deepest_indented && !OpenIterator::shadows(name) &&
+                        values_.scope().binding(name) == nullptr;
+    std::vector<ItemRef> items;
+    for (const ItemRef at : block.items()) items.push_back(at);
+    const auto is_iterator = [](ItemRef at) { return at.as_argument() && at.name() == "iterator"; };
+    const auto content = std::ranges::find_if(items, [](ItemRef at) { return !!at.as_block(); });
+    if (const auto late = std::find_if(content, items.end(), is_iterator); late != items.end()) {
+      if (values_.keeps_spelling()) {
+        takes_lambda = false;
+      } else {
+        std::rotate(content, late, late + 1);
+      }
+    }
+    Pieces out;
+    for (const ItemRef at : items) {
+      const BlockRef body = at.as_block();
+      const bool is_inside = body || (at.as_argument() && at.name() == "labels");
+      if (is_inside) open.push_back({.name = name, .is_iterator = true});
+      out.push_back(body && takes_lambda ? content_of(body) : item(block, own, at));
+      if (is_inside) open.pop_back();
+    }
+    return out;
+  }
+
+  /// Returns the call that adds the content for the innermost iterator.
+  [[nodiscard]] std::string content_of(BlockRef block) const {
+    CodeScope& scope = values_.scope();
+    const std::size_t index = scope.bindings().size() - 1;
+    const std::string iterator = scope.parameter_for(scope.bindings().back().name);
+    scope.bindings().back().parameter = iterator;
+    const std::size_t mark = scope.mark();
+    ++depth_;
+    const Pieces all = calls(block, nullptr);
+    --depth_;
+    if (!scope.is_used(index, mark)) return called(".content", {chained("Body()", all)});
+    const std::string body = numbered("body", index + 1);
+    return called(".content",
+                  {lambda(scope.end_lambda(index, mark),
+                          {"Body& " + body, "const Iterator& " + iterator}, chained(body, all))});
   }
 
   /// Returns the call that adds a nested block.
@@ -111,20 +156,21 @@ class BlockTranslator {
                                      : called(setter, arguments);
   }
 
-  [[nodiscard]] Pieces calls(BlockRef block) const {
+  [[nodiscard]] Pieces calls(BlockRef block, const UntypedClass* type) const {
     Pieces out;
     std::map<std::string_view, int> uses;
     for (const ArgumentRef each : block.items().arguments()) ++uses[each.name()];
     for (const ItemRef at : block.items()) {
       const ArgumentRef own = at.as_argument();
+      if (own && type != nullptr && grammar::has_word(type->leading, own.name())) continue;
       const bool is_blocks =
           own && is_undecided(block, own) && (uses[own.name()] > 1 || repeats_key(own.value()));
       if (!is_blocks) {
-        out.push_back(item(block, at));
+        out.push_back(item(block, type, at));
         continue;
       }
       const BlockExpansion blocks(block, own);
-      for (const BlockRef each : blocks.items().blocks()) out.push_back(nested(block, each));
+      for (const BlockRef each : blocks.items().blocks()) out.push_back(nested(type, each));
     }
     return out;
   }
@@ -139,7 +185,7 @@ class BlockTranslator {
     return false;
   }
 
-  [[nodiscard]] std::string nested(BlockRef parent, BlockRef at) const {
+  [[nodiscard]] std::string nested(const UntypedClass* parent, BlockRef at) const {
     const std::string_view type = at.type();
     const grammar::BlockType& row = at.row();
     const std::string setter = setter_of(parent, type);
@@ -156,20 +202,23 @@ class BlockTranslator {
         return called(setter, {values_.value(first.value(), row.rest),
                                values_.value(second.value(), row.rest)});
     }
-    const std::string body = with_items("Body()", at);
-    if (&row == &grammar::dynamic_content_block) return adding(setter, {body});
+    const std::string body = with_items("Body()", at, nullptr);
+    if (!setter.empty() &&
+        (&row == &grammar::dynamic_content_block || &row == &grammar::config_block))
+      return adding(setter, {body});
     if (at.label_count() == 0) return adding(".block", {literal(type), body});
     return adding(".block", {literal(type), bracketed("{", labels_of(at), "}"), body});
   }
 
-  [[nodiscard]] std::string argument(BlockRef parent, ArgumentRef at) const {
+  [[nodiscard]] std::string argument(BlockRef parent, const UntypedClass* type,
+                                     ArgumentRef at) const {
     const std::string_view name = at.name();
     const ValueRef own = at.value();
     const grammar::Reading reading = at.reading();
     if (parent && !is_set_unchanged(parent.row(), name, own))
       return called(".set", {literal(name), called("raw", {ValueTranslator::json(own, reading)})});
-    const std::string setter = setter_of(parent, name);
-    const Pieces parameters = setter.empty() ? Pieces() : parameters_of(own, reading);
+    const std::string setter = setter_of(type, name);
+    const Pieces parameters = setter.empty() ? Pieces() : parameters_of(name, own, reading);
     return parameters.empty() ? called(".set", {literal(name), values_.value(own, reading)})
                               : called(setter, parameters);
   }
@@ -187,7 +236,8 @@ class BlockTranslator {
   }
 
   /// Returns what a named setter takes for a value, or nothing if its C++ type does not fit.
-  [[nodiscard]] Pieces parameters_of(ValueRef at, grammar::Reading reading) const {
+  [[nodiscard]] Pieces parameters_of(std::string_view name, ValueRef at,
+                                     grammar::Reading reading) const {
     using enum grammar::Reading;
     switch (reading) {
       case literal_string:
@@ -205,6 +255,14 @@ class BlockTranslator {
       }
       case traversal_list:
         return objects_of(at);
+      case keyword:
+      case keyword_list:
+        return enumerators_of(name, at);
+      case native_expression_list: {
+        Pieces out;
+        for (const ValueRef element : at.elements()) out.push_back(values_.value(element, reading));
+        return out;
+      }
       default:
         return {values_.value(at, reading)};
     }
@@ -213,9 +271,18 @@ class BlockTranslator {
   [[nodiscard]] Pieces type_of(std::string_view text) const {
     const ParsedType parsed = parse_type(text);
     if (!parsed.ok() || (values_.keeps_spelling() && parsed.type().text() != text)) return {};
-    if (grammar::is_complete_type(grammar::type_keyword(text)))
-      return {joined({"types::", NameScope().claim(std::string(text))})};
-    return {called("type", {source_literal(text)})};
+    if (has_comment(text)) return {called("type", {source_literal(text)})};
+    return {TypeTranslator(parsed.type(), values_.scope()).code()};
+  }
+
+  static Pieces enumerators_of(std::string_view name, ValueRef at) {
+    Pieces out;
+    const auto add = [&](ValueRef word) {
+      out.push_back(word.is_text() ? enumerator(name, word.text()) : "");
+    };
+    if (!at.is_list()) add(at);
+    for (const ValueRef element : at.elements()) add(element);
+    return std::ranges::count(out, "") == 0 ? out : Pieces();
   }
 
   [[nodiscard]] Pieces objects_of(ValueRef list) const {

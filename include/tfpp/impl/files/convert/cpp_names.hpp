@@ -112,6 +112,8 @@ class NameScope {
     return out;
   }
 
+  [[nodiscard]] bool has(std::string_view name) const { return used_.contains(name); }
+
  private:
   std::string_view reserved_;
   NameSet used_{};

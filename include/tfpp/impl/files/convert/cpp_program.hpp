@@ -18,8 +18,9 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail::cpp {
 
-/// Writes a C++ program with one function for each file. A block that others refer to becomes a
-/// named object. Objects that several files need are members of a struct, and so are the functions.
+/// Writes a C++ program with one function for each file. A block or local that others refer to
+/// becomes a named object. Objects that several files need are members of a struct, and so are the
+/// functions.
 class Program {
  public:
   Program(const std::vector<LoadedFile>& files, const Schemas* schemas, const std::string& library)
@@ -71,11 +72,12 @@ class Program {
     bool keeps_spelling = false;
   };
 
-  /// A top-level block.
+  /// A top-level block, or the reference to a local value.
   struct Unit {
     BlockView block{};
     const File* file = nullptr;
     std::string name{};
+    std::string local{};
     std::vector<Unit*> uses{};
     bool is_used = false;
     bool is_visited = false;
@@ -113,6 +115,7 @@ class Program {
         loaded.document.kind() == FileKind::configuration && !is_override_name(loaded.path);
     for (const BlockView& block : loaded.document.blocks()) {
       Unit& unit = units_.emplace_back(Unit{block, &file});
+      if (declares && &block.row() == &grammar::locals_block) add_locals(block, file);
       if (!declares || !has_reference(block.row())) continue;
       unit.name = names_.claim(
           snake_case(block.address()),
@@ -121,21 +124,36 @@ class Program {
     }
   }
 
+  void add_locals(const BlockView& block, const File& file) {
+    for (const ArgumentRef each : block.node().items().arguments()) {
+      const std::string address = joined({"local.", each.name()});
+      const std::string name = snake_case(address);
+      objects_.emplace(address,
+                       &locals_.emplace_back(
+                           Unit{.file = &file,
+                                .name = names_.claim(name, /*is_also_reserved=*/name == "local"),
+                                .local = std::string(each.name())}));
+    }
+  }
+
   static bool has_reference(const grammar::BlockType& row) noexcept {
     using namespace grammar;
     return &row == &resource_block || &row == &data_block || &row == &ephemeral_block ||
-           &row == &variable_block || &row == &module_block || &row == &provider_block;
+           &row == &variable_block || &row == &module_block || &row == &provider_block ||
+           &row == &action_block;
   }
 
   /// @param is_visible decides whether the code may name an object
   std::string translate(const Unit& unit, const std::function<bool(Unit&)>& is_visible) {
-    const BlockTranslator untyped(ValueTranslator(
+    if (!unit.local.empty()) return called("local", {literal(unit.local)});
+    CodeScope scope(
         [&](const std::string& address) {
           const auto found = objects_.find(address);
           return found != objects_.end() && is_visible(*found->second) ? &found->second->name
                                                                        : nullptr;
         },
-        unit.file->keeps_spelling));
+        names_);
+    const BlockTranslator untyped(ValueTranslator(scope, unit.file->keeps_spelling));
     std::optional<std::string> typed = typed_.block(unit.block, unit.file->schemas, untyped);
     return typed ? std::move(*typed) : untyped.block(unit.block.node());
   }
@@ -156,8 +174,9 @@ class Program {
         continue;
       }
       const std::string code = translate(unit);
-      out.push_back(joined({"const ", is_member ? code.substr(0, code.find('(')) : "auto", " ",
-                            unit.name, " = ", code, ";"}));
+      const std::string type = unit.local.empty() ? code.substr(0, code.find('(')) : "Expr";
+      out.push_back(
+          joined({"const ", is_member ? type : "auto", " ", unit.name, " = ", code, ";"}));
       unit.is_declared = true;
       open.pop_back();
     }
@@ -168,8 +187,8 @@ class Program {
     const FileClass& own = file_classes[static_cast<std::size_t>(document.kind())];
     headers_.insert(joined({"tfpp/", own.header, ".hpp"}));
     Pieces statements{joined({own.name, " doc;"})};
-    const BlockTranslator plain(
-        ValueTranslator([](const std::string&) { return nullptr; }, file.keeps_spelling));
+    CodeScope scope([](const std::string&) { return nullptr; }, names_);
+    const BlockTranslator plain(ValueTranslator(scope, file.keeps_spelling));
     const auto add_item = [&](ItemRef item) {
       statements.push_back(joined({"doc", plain.item({}, item), ";"}));
     };
@@ -232,8 +251,9 @@ class Program {
 
   std::deque<File> files_{};
   std::deque<Unit> units_{};
+  std::deque<Unit> locals_{};
   std::unordered_map<std::string, Unit*> objects_{};
-  NameScope names_{"template_expr"};
+  NameScope names_{compound_library_names};
   TypedClasses typed_;
   std::set<std::string> headers_{"tfpp/tfpp.hpp"};
 };

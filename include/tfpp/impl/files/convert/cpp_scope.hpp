@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/files/convert/cpp_text.hpp>
+
+#include <algorithm>
+#include <cstddef>
+#include <functional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail::cpp {
+
+/// The functions and constants with a `_` that a program names without a namespace.
+inline constexpr std::string_view compound_library_names = "for_list for_map template_expr to_expr";
+
+/// The C++ names that the code for one top-level block can use: the program's objects, and the
+/// parameters of the enclosing lambdas. It records their uses, because an unused parameter draws a
+/// warning and a used name must be captured.
+class CodeScope {
+ public:
+  /// Returns the C++ object for an address, or null if there is none in scope.
+  using FindObject = std::function<const std::string*(const std::string&)>;
+
+  /// The iterator of a dynamic block, or a variable of a `for` expression.
+  struct Binding {
+    std::string name{};
+    /// Empty for an iterator that no lambda receives.
+    std::string parameter{};
+    bool is_iterator = false;
+    /// Whether native syntax in a string names it.
+    bool is_in_text = false;
+  };
+
+  /// @param taken the names of the program's objects and functions; must outlive the scope
+  CodeScope(FindObject find, const NameScope& taken) : find_(std::move(find)), taken_(&taken) {}
+
+  [[nodiscard]] const std::string* object(std::string_view address) {
+    const std::string* found = find_(std::string(address));
+    if (found != nullptr) uses_.push_back(0);
+    return found;
+  }
+
+  /// Returns the innermost binding of `name`, or null.
+  [[nodiscard]] const Binding* binding(std::string_view name) const noexcept {
+    for (std::size_t i = bindings_.size(); i-- != 0;)
+      if (bindings_[i].name == name) return &bindings_[i];
+    return nullptr;
+  }
+  [[nodiscard]] std::vector<Binding>& bindings() noexcept { return bindings_; }
+
+  /// Returns the code for a binding.
+  std::string use(const Binding& own) {
+    if (own.parameter.empty()) return called("Iterator", {literal(own.name)});
+    uses_.push_back(static_cast<std::size_t>(&own - bindings_.data()) + 1);
+    return own.parameter;
+  }
+
+  /// Returns the number of uses so far. `forget` drops later ones, whose code is discarded.
+  [[nodiscard]] std::size_t mark() const noexcept { return uses_.size(); }
+  void forget(std::size_t since) { uses_.resize(since); }
+
+  /// Returns whether the binding at `index` was used after the mark `since`.
+  [[nodiscard]] bool is_used(std::size_t index, std::size_t since) const {
+    return std::find(after(since), uses_.end(), index + 1) != uses_.end();
+  }
+
+  /// Ends a lambda whose parameters are the bindings from `first` on, and returns its captures.
+  std::string_view end_lambda(std::size_t first, std::size_t since) {
+    std::set<std::size_t> outer(after(since), uses_.cend());
+    outer.erase(outer.upper_bound(first), outer.end());
+    forget(since);
+    uses_.insert(uses_.end(), outer.begin(), outer.end());
+    return outer.empty() ? "[]" : "[&]";
+  }
+
+  /// Returns a name for an iterator's parameter that hides no other name.
+  [[nodiscard]] std::string parameter_for(std::string_view iterator) const {
+    // The library's names, and the global variables of the C library.
+    constexpr std::string_view visible =
+        "call cond doc entry expand expr grouped local module number opentofu raw self terraform "
+        "tmpl type var where daylight environ optarg opterr optind optopt signgam timezone tzname";
+    const std::string name = snake_case(iterator);
+    const std::string stem = name.substr(0, name.find_last_not_of("0123456789") + 1);
+    const bool is_hiding =
+        is_reserved(name) || taken_->has(name) || grammar::has_word(visible, name) ||
+        grammar::has_word(compound_library_names, name) || grammar::has_word("body it k v", stem);
+    std::string out = is_hiding ? name + '_' : name;
+    for (int number = 2; taken_->has(out) || has_parameter(out); ++number)
+      out = joined({name, "_", std::to_string(number)});
+    return out;
+  }
+
+ private:
+  [[nodiscard]] std::vector<std::size_t>::const_iterator after(std::size_t since) const {
+    return uses_.begin() + static_cast<std::ptrdiff_t>(since);
+  }
+  [[nodiscard]] bool has_parameter(const std::string& name) const {
+    return std::ranges::find(bindings_, name, &Binding::parameter) != bindings_.end();
+  }
+
+  FindObject find_;
+  const NameScope* taken_;
+  std::vector<Binding> bindings_{};
+  /// 0 for an object, and 1 more than its index for a binding.
+  std::vector<std::size_t> uses_{};
+};
+
+/// Returns `name` for the first level of nesting, then `name2` and so on.
+inline std::string numbered(std::string_view name, std::size_t level) {
+  return joined({name, level == 1 ? "" : std::to_string(level)});
+}
+
+/// Returns a lambda with one statement.
+inline std::string lambda(std::string_view captures, const Pieces& parameters,
+                          std::string_view statement) {
+  const std::string head = joined({captures, "(", separated(parameters, ", "), ") {"});
+  if (head.size() + statement.size() < widest_piece - 16 && !has_line_break(statement))
+    return joined({head, " ", statement, "; }"});
+  return joined({head, indented(joined({"\n", statement}), 2), ";\n}"});
+}
+
+}  // namespace detail::cpp
+}  // namespace v1
+}  // namespace tfpp
