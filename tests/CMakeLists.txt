@@ -385,6 +385,7 @@ tfpp_add_test(project RANDOM
   scope.test.cpp
   source_map.test.cpp
   structs.test.cpp
+  structs/settings.test.cpp
   testing/blocks.test.cpp
   testing/diagnostics.test.cpp
   testing/golden.test.cpp

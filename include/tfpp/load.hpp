@@ -6,6 +6,7 @@
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/document.hpp>
 #include <tfpp/file_kind.hpp>
+#include <tfpp/load/loaded_value.hpp>
 #include <tfpp/save.hpp>
 #include <tfpp/write_hcl.hpp>
 #include <tfpp/write_options.hpp>
@@ -65,6 +66,17 @@ class Loaded {
   /// Accesses the document, even if loading reported errors.
   [[nodiscard]] Document* operator->() noexcept { return &document_; }
   [[nodiscard]] const Document* operator->() const noexcept { return &document_; }
+
+  /// Converts the loaded text with `options`, as `LoadedValue::as` does. The text is read as data,
+  /// so neither `diagnostics()` nor edits of the document affect the result.
+  ///
+  ///     load_file("teams.json").as<Settings>()
+  ///
+  /// @throws Error if the file could not be read or does not fit `T`.
+  template <class T, detail::Included = detail::StructsHeader>
+  [[nodiscard]] T as(const StructOptions& options = {}) const {
+    return detail::read_data_as<T>(detail::loaded_source(document_, diagnostics_), options);
+  }
 
   /// Prints the diagnostics, or `no diagnostics`.
   template <detail::TextStream Stream>

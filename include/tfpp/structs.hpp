@@ -14,6 +14,8 @@
 /// or any class with `BOOST_DESCRIBE_STRUCT`. A trailing underscore is dropped from names, so
 /// `default_` becomes `default`. A type's own `emit_value` takes precedence.
 ///
+/// With `tfpp/load.hpp`, `load_value("teams.json").as<Settings>()` reads a settings file.
+///
 /// Include this header before you first use such a type as a value. It needs Boost's headers.
 ///
 /// @see https://developer.hashicorp.com/terraform/language/expressions/type-constraints
@@ -31,6 +33,10 @@
 
 namespace tfpp {
 inline namespace v1 {
+
+namespace detail {
+struct StructsHeader {};
+}  // namespace detail
 
 /// Writes a struct as an object. Members that are empty optionals are omitted.
 ///
@@ -81,8 +87,8 @@ namespace types {
 ///     types::of<std::map<std::string, std::vector<int>>>()  // map(list(number))
 ///
 /// A member is optional if it is a `std::optional`, or if it has a default member initializer. An
-/// initializer such as `= 0` or `= false` cannot be detected, so write `std::optional<bool> on =
-/// false;` for that. A struct must not contain itself.
+/// initializer such as `= 0` or `= false` cannot be detected, so the struct lists such members:
+/// `static constexpr auto optional_members = {"tls"};`. A struct must not contain itself.
 /// @throws Error if a default is an expression, or if the only member of a struct is `for_`.
 template <class T>
 [[nodiscard]] Type of() {

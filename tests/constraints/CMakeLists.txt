@@ -30,6 +30,7 @@ tfpp_add_constraints(
   iteration.fail.cpp
   literals.fail.cpp
   ostream.fail.cpp
+  settings.fail.cpp
   templates.fail.cpp
   typed.fail.cpp
   values.fail.cpp

@@ -24,6 +24,7 @@ struct RewriteHeader;    ///< Completed by rewrite.hpp.
 struct SaveHeader;       ///< Completed by save.hpp.
 struct SchemaHeader;     ///< Completed by schema.hpp.
 struct SourceMapHeader;  ///< Completed by source_map.hpp.
+struct StructsHeader;    ///< Completed by structs.hpp.
 struct TerraformHeader;  ///< Completed by terraform.hpp.
 struct TypedHeader;      ///< Completed by expr/typed.hpp, which expr.hpp includes.
 
@@ -42,6 +43,7 @@ struct IncludeCheck : std::true_type {
   static_assert(!lacks<SaveHeader>, "include <tfpp/save.hpp> to save a document");
   static_assert(!lacks<SchemaHeader>, "include <tfpp/schema.hpp> to use provider schemas");
   static_assert(!lacks<SourceMapHeader>, "include <tfpp/source_map.hpp> to write a source map");
+  static_assert(!lacks<StructsHeader>, "include <tfpp/structs.hpp> to read a file with as<T>()");
   static_assert(!lacks<TerraformHeader>, "include <tfpp/terraform.hpp> to run Terraform");
   static_assert(!lacks<TypedHeader>, "include <tfpp/expr.hpp> to give an expression a type");
 };

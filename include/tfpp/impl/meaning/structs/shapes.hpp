@@ -11,6 +11,7 @@
 #include <string>
 #include <string_view>
 #include <type_traits>
+#include <vector>
 
 /// Maps C++ types to type constraints.
 namespace tfpp {
@@ -39,11 +40,49 @@ std::optional<Value> try_value(const M& member) {
   return std::nullopt;
 }
 
-/// Returns the default of a member, given its value in a default-constructed struct. C++ cannot
-/// tell `int n = 0;` from `int n;`, so only a value that differs from `M{}` counts.
-template <class M>
-std::optional<Value> default_of(const M& initial) {
+using MemberNames = std::vector<std::string_view>;
+
+inline bool has_name(const MemberNames& names, std::string_view name) noexcept {
+  for (const std::string_view each : names)
+    if (each == name) return true;
+  return false;
+}
+
+template <class T>
+const MemberNames& member_names() {
+  static const MemberNames all = [] {
+    MemberNames names;
+    for_each_field<T>([&](std::string_view name, const auto& /*get*/) { names.push_back(name); });
+    return names;
+  }();
+  return all;
+}
+
+/// Returns the names in `T::optional_members`, if `T` has that static member.
+template <class T>
+const MemberNames& listed_as_optional() {
+  static const MemberNames all = [] {
+    MemberNames names;
+    if constexpr (requires { static_cast<const void*>(&T::optional_members); }) {
+      for (const std::string_view name : T::optional_members) {
+        names.push_back(without_underscore(name));
+        if (!has_name(member_names<T>(), names.back()))
+          fail({"optional_members lists \"", name, "\", but the struct has no such member"});
+      }
+    }
+    return names;
+  }();
+  return all;
+}
+
+/// Returns the default of the member `name`, given its value in a default-constructed `T`. C++
+/// cannot tell `int n = 0;` from `int n;`, so a value that equals `M{}` counts only if `T` lists
+/// the member. Constant evaluation could tell, but not next to a `std::map`, nor, with clang, next
+/// to a `std::string`.
+template <class T, class M>
+std::optional<Value> default_of(std::string_view name, const M& initial) {
   std::optional<Value> value = try_value(initial);
+  if (has_name(listed_as_optional<T>(), name)) return value;
   if constexpr (std::default_initializable<M>) {
     const std::optional<Value> blank = try_value(M{});
     if (value && blank && to_native(*value) == to_native(*blank)) return std::nullopt;
@@ -56,8 +95,9 @@ template <class T, class F>
 void for_each_attribute(const F& f) {
   static_assert(std::default_initializable<T>, "the struct must be default-constructible");
   const T initial{};
-  for_each_field<T>(
-      [&](std::string_view name, const auto& get) { f(name, get, default_of(get(initial))); });
+  for_each_field<T>([&](std::string_view name, const auto& get) {
+    f(name, get, default_of<T>(name, get(initial)));
+  });
 }
 
 template <class T>

@@ -1,0 +1,236 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/text/json_string.hpp>
+#include <tfpp/impl/files/json/messages.hpp>
+#include <tfpp/impl/files/json/relaxed.hpp>
+#include <tfpp/impl/files/json/scanner.hpp>
+#include <tfpp/impl/files/load/data_text.hpp>
+#include <tfpp/impl/files/load/hcl_constants.hpp>
+#include <tfpp/impl/files/load/node_encoder.hpp>
+#include <tfpp/impl/files/load/reused_stack.hpp>
+#include <tfpp/impl/files/load/seen_names.hpp>
+#include <tfpp/impl/language/hcl/body_parser.hpp>
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Parses a settings file into one literal value. Unlike the loaders of documents, it records the
+/// place of every node, rejects every repeated key, and quotes no value in its messages.
+class DataParser {
+ public:
+  explicit DataParser(DataText& file) noexcept : file_(file), nodes_(file.tape()) {}
+
+  void parse_json() {
+    if (const std::size_t at = blank_comments_and_trailing_commas(file_.contents()); at != none)
+      return file_.report_syntax(at, "this comment is not closed; end it with */");
+    if (!check_encoding()) return;
+    const JsonScan scan = scan_json(file_.contents(), JsonRoot::any_value);
+    // Later errors in JSON mostly follow from the first.
+    if (!scan.problems.empty())
+      return file_.report_syntax(scan.problems[0].cause, explain(scan.problems[0]));
+    for (const JsonToken& token : scan.tokens) {
+      const bool opens =
+          token.type == JsonTokenType::object_begin || token.type == JsonTokenType::array_begin;
+      if (opens && open_.size() == max_depth) {
+        return file_.report_syntax(token.begin,
+                                   joined({"lists and objects are nested more than ",
+                                           std::to_string(max_depth), " deep; flatten the data"}));
+      }
+      append(token);
+    }
+  }
+
+  void parse_native() {
+    if (!check_encoding()) return;
+    file_.contents() += '\n';  // A heredoc ends only with its line.
+    open(Tag::object, 0);
+    BodyParser parser(*this);
+    parser.read_file(file_.contents());
+    close();
+    for (const SyntaxProblem& problem : parser.problems()) {
+      const Finding finding = native_syntax_finding(problem);
+      const bool may_quote = finding.detail.find_first_of("\"`") != none;
+      file_.report_syntax(problem.offset, may_quote
+                                              ? std::string(finding.summary)
+                                              : joined({finding.summary, ". ", finding.detail}));
+    }
+  }
+
+  // The events of `BodyParser`.
+
+  void argument(const HclArgument& item) {
+    if (blocks_ != 0) return;
+    append_key(item.name.in(file_.contents()), item.name.begin);
+    append(item, item.tree.root());
+  }
+  void open_block(const HclBlockHead& head) {
+    if (blocks_++ != 0) return;
+    append_key(head.type.in(file_.contents()), head.type.begin);
+    append_invalid(head.type.begin, "a settings file has no blocks; write name = { ... }");
+  }
+  void close_block(std::size_t /*end*/) noexcept { --blocks_; }
+
+ private:
+  static constexpr std::size_t none = std::string_view::npos;
+
+  struct Open {
+    std::size_t at = 0;
+    /// The depth of the deepest part so far.
+    std::uint16_t depth = 0;
+    SeenNames names{};
+  };
+
+  bool check_encoding() {
+    const std::size_t at = text::find_invalid_utf8(file_.contents());
+    if (at != none) file_.report_syntax(at, "the text is not UTF-8 or UTF-16; save it as UTF-8");
+    return at == none;
+  }
+
+  /// Replaces the scanner's details that quote a word of the text.
+  [[nodiscard]] std::string explain(const JsonProblem& problem) const {
+    const std::string_view summary = problem.summary;
+    if (summary == "Invalid JSON keyword")
+      return "expected true, false or null; put strings and keys in double quotes";
+    if (summary == "Invalid JSON number")
+      return "invalid number; write it like -12.5e3, or put it in double quotes";
+    const bool lacks_colon = summary == "Missing property value colon";
+    if (!lacks_colon && summary != "Missing attribute seperator comma")
+      return joined({summary, ". ", problem.detail});
+    const std::string stray = problem.cause < file_.contents().size()
+                                  ? remedy_for_stray(file_.contents(), problem.cause)
+                                  : std::string();
+    return joined({lacks_colon ? "expected a colon after the key"
+                               : "expected a comma or a closing bracket after the previous value",
+                   stray.empty() ? "" : ". ", stray});
+  }
+
+  void open(Tag tag, std::size_t offset) {
+    file_.place_next(offset);
+    Open& value = open_.push();
+    value.depth = 0;
+    if (tag == Tag::object) value.names.clear();
+    value.at = nodes_.open_value(tag, LoadedForm::literal);
+  }
+  void close() {
+    const auto depth = static_cast<std::uint16_t>(open_.top().depth + 1);
+    nodes_.close_value(open_.top().at, depth);
+    open_.pop();
+    if (!open_.empty()) note_depth(depth);
+  }
+  void note_depth(std::uint16_t depth) { open_.top().depth = std::max(open_.top().depth, depth); }
+
+  void append_key(std::string_view name, std::size_t offset) {
+    const std::size_t at = file_.tape().size();
+    file_.place_next(offset);
+    nodes_.string(name);
+    const SeenNames::Seen* first = open_.top().names.add(file_.tape(), at, SeenNames::mark_of(name),
+                                                         static_cast<TokenIndex>(offset));
+    if (first == nullptr || file_.is_full()) return;
+    file_.reject_last(joined(
+        {"duplicate key; the first is on line ", file_.line_of(first->token), "; keep only one"}));
+  }
+
+  void append_invalid(std::size_t offset, std::string_view problem) {
+    file_.place_next(offset);
+    file_.reject_last(problem);
+    nodes_.null(LoadedForm::literal);
+  }
+
+  void append(const JsonToken& token) {
+    using enum JsonTokenType;
+    if (token.type == object_end || token.type == array_end) return close();
+    if (token.type == object_begin) return open(Tag::object, token.begin);
+    if (token.type == array_begin) return open(Tag::list, token.begin);
+    const std::string_view word = TextSpan{token.begin, token.end}.in(file_.contents());
+    if (token.type == name) return append_key(decode_json_string(word), token.begin);
+    file_.place_next(token.begin);
+    if (token.type == string) {
+      nodes_.string(decode_json_string(word));
+    } else if (token.type == number) {
+      nodes_.number(word, LoadedForm::literal);
+    } else if (word == "null") {
+      nodes_.null(LoadedForm::literal);
+    } else {
+      nodes_.boolean(word == "true", LoadedForm::literal);
+    }
+  }
+
+  void append(const HclArgument& item, const SyntaxNode& node) {
+    const TextSpan span = item.extent(node).inner;
+    const bool has_keys = node.kind() == SyntaxKind::object;
+    if (!has_keys && node.kind() != SyntaxKind::tuple) return append_constant(node, span);
+    open(has_keys ? Tag::object : Tag::list, span.begin);
+    for (SyntaxNode::Iterator child = node.begin(); child != node.end(); ++child) {
+      if (has_keys) {
+        const SyntaxNode key = *child;
+        ++child;
+        if (!append_native_key(key, item.extent(key).inner)) continue;
+      }
+      append(item, *child);
+    }
+    close();
+  }
+
+  bool append_native_key(const SyntaxNode& key, TextSpan span) {
+    if (key.kind() == SyntaxKind::text) {
+      append_key(key.text(), span.begin);
+      return true;
+    }
+    // The template converts the key to a string.
+    const std::optional<Value> name =
+        compute(joined({"\" ${~", span.in(file_.contents()), "\n}\""}));
+    if (name) {
+      append_key(name->node().text(), span.begin);
+    } else {
+      file_.report_syntax(span.begin,
+                          "a key must be a name or a constant; put it in double quotes");
+    }
+    return name.has_value();
+  }
+
+  void append_constant(const SyntaxNode& node, TextSpan span) {
+    const SyntaxKind kind =
+        node.op() == SyntaxOperator::negate && (*node.begin()).kind() == SyntaxKind::number
+            ? SyntaxKind::number
+            : node.kind();
+    const bool is_literal = kind == SyntaxKind::null || kind == SyntaxKind::boolean ||
+                            kind == SyntaxKind::number || kind == SyntaxKind::text;
+    const std::optional<Value> value = is_literal
+                                           ? std::optional<Value>(Value(LiteralSyntax{node}))
+                                           : compute(joined({span.in(file_.contents()), "\n"}));
+    if (!value) {
+      return append_invalid(span.begin,
+                            "expected an exact constant, without references and function calls; "
+                            "put a string in double quotes, and write a literal ${ as $${");
+    }
+    file_.place_next(span.begin);
+    file_.tape().append(value->node());
+    note_depth(value->node().depth());
+  }
+
+  std::optional<Value> compute(std::string_view source) {
+    std::vector<EvaluationProblem> problems;
+    return compute_constant(source, budget_, problems);
+  }
+
+  DataText& file_;
+  NodeEncoder nodes_;
+  ReusedStack<Open> open_{};
+  /// The number of open blocks.
+  std::size_t blocks_ = 0;
+  EvaluationBudget budget_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/base/read_file.hpp>
+#include <tfpp/impl/files/load/data_parser.hpp>
+#include <tfpp/load/loaded_value.hpp>
+
+#include <string>
+#include <utility>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+TFPP_INLINE void read_data(const Source& source, const StructOptions& options,
+                           FunctionRef<void(DataFile&)> read) {
+  DataText file(source.name, source.text, options.ignore_unknown_keys);
+  if (source.syntax == Syntax::native) {
+    DataParser(file).parse_native();
+  } else {
+    DataParser(file).parse_json();
+  }
+  if (file.has_value()) read(file);
+  file.throw_problems();
+}
+
+TFPP_INLINE const Source& loaded_source(const Document& document, const Diagnostics& diagnostics) {
+  const Source& source = DocumentAccess::source(document);
+  if (source.is_loaded) return source;
+  if (diagnostics.empty()) fail({"as() needs a text from load, load_file or load_value"});
+  fail({diagnostics[0].range.file, ": ", diagnostics[0].detail});
+}
+
+}  // namespace detail
+
+TFPP_INLINE LoadedValue load_value(const PathText& path) {
+  int error = 0;
+  std::string text = detail::read_file(path, error, detail::Content::text);
+  if (error != 0)
+    detail::fail({path, ": the file cannot be read: ", detail::read_error_text(error)});
+  return LoadedValue({.name = path, .text = std::move(text), .syntax = file_syntax(path)});
+}
+
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/diagnostic.hpp>
+#include <tfpp/document.hpp>
+#include <tfpp/impl/base/function_ref.hpp>
+#include <tfpp/impl/base/included.hpp>
+#include <tfpp/save.hpp>
+
+#include <utility>
+
+namespace tfpp {
+inline namespace v1 {
+
+/// Options for reading a settings file into C++ types.
+///
+///     load_value("teams.json").as<Settings>({.ignore_unknown_keys = true})
+struct StructOptions {
+  /// Whether to skip a key that names no member of its struct. By default, it is an error.
+  bool ignore_unknown_keys = false;
+};
+
+namespace detail {
+
+class DataFile;
+/// Reads a `DataFile` into its member `value`. Defined by structs.hpp.
+template <class T>
+struct DataTarget;
+
+/// Parses `source`, calls `read` unless the syntax is invalid, and throws all problems.
+void read_data(const Source& source, const StructOptions& options,
+               FunctionRef<void(DataFile&)> read);
+/// Returns the text of a document, or throws the reason why there is none.
+const Source& loaded_source(const Document& document, const Diagnostics& diagnostics);
+
+template <class T>
+T read_data_as(const Source& source, const StructOptions& options) {
+  DataTarget<T> target;
+  read_data(source, options, target);
+  return std::move(*target.value);
+}
+
+}  // namespace detail
+
+/// The contents of a settings file, from `load_value`.
+class LoadedValue {
+ public:
+  /// Internal. Keeps the text in `source`.
+  explicit LoadedValue(detail::Source source) noexcept : source_(std::move(source)) {}
+
+  /// Converts the file to a struct, container, enum or scalar, in linear time. It needs
+  /// `tfpp/structs.hpp`. Strings stay literal, and `options` can allow unknown keys.
+  ///
+  ///     load_value("teams.json").as<std::vector<Team>>()
+  ///
+  /// @throws Error with a line for each of up to 100 problems, such as
+  ///   `teams.json:12: teams[1].port: expected a number, but found a string`.
+  template <class T, detail::Included = detail::StructsHeader>
+  [[nodiscard]] T as(const StructOptions& options = {}) const {
+    return detail::read_data_as<T>(source_, options);
+  }
+
+ private:
+  detail::Source source_;
+};
+
+/// Reads the settings file at `path`. It is in native syntax if its name says so, as `prod.tfvars`
+/// does, and otherwise JSON, which may have comments and trailing commas. It may be UTF-8 or
+/// UTF-16.
+///
+///     const auto settings = load_value("teams.json").as<Settings>();
+///
+/// @throws Error if the file cannot be read. `LoadedValue::as` reports mistakes in the text.
+[[nodiscard]] LoadedValue load_value(const PathText& path);
+
+}  // namespace v1
+}  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/files/load/loaded_value.ipp>
+#endif
