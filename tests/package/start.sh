@@ -16,3 +16,8 @@ shown=$(cat ./*.hcl)
 [[ $(<log) == *"$shown"* ]] || { echo 'docs/start.md shows another configuration'; exit 1; }
 grep -q 'configuration.hpp:[0-9]*: error' log
 grep -q 'Did you mean "prefix"?' log
+grep -q 'configuration.hpp:[0-9]*: warning: .*reference-in-text' log
+
+cd infra
+build/generate main.tf
+[[ $(<main.tf) == "$shown" ]] || { echo 'main.tf is not what docs/start.md shows'; exit 1; }

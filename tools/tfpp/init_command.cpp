@@ -21,7 +21,7 @@ find_package(tfpp )";
 constexpr std::string_view project_end = R"( REQUIRED)
 add_executable(generate main.cpp)
 target_link_libraries(generate PRIVATE tfpp::compiled_core)
-target_precompile_headers(generate PRIVATE <tfpp/tfpp.hpp>)
+target_precompile_headers(generate PRIVATE <tfpp/tfpp.hpp> <tfpp/write_hcl.hpp>)
 
 find_package(Boost REQUIRED CONFIG COMPONENTS unit_test_framework)
 add_executable(tests configuration.test.cpp)
@@ -59,11 +59,15 @@ inline tfpp::Document configuration(const std::map<std::string, int>& ports) {
 
 constexpr std::string_view project_main = R"(#include "configuration.hpp"
 
+#include <tfpp/write_hcl.hpp>
+
 #include <iostream>
 
-int main() {
+int main(int argc, char** argv) {
+  // The name selects the syntax: main.tf.json is JSON, and main.tf is native syntax.
+  const char* const file = argc > 1 ? argv[1] : "main.tf.json";
   try {
-    configuration({{"api", 8080}, {"web", 8000}}).save("main.tf.json");
+    configuration({{"api", 8080}, {"web", 8000}}).save(file, {.write = {.line_width = 100}});
   } catch (const tfpp::Error& error) {
     std::cerr << error.what() << '\n';
     return 1;
@@ -81,7 +85,10 @@ constexpr std::string_view project_tests = R"(#define BOOST_TEST_MODULE infra
 using namespace tfpp::testing;
 
 BOOST_AUTO_TEST_CASE(the_configuration_is_valid) {
-  BOOST_TEST(checks_clean(configuration({{"api", 8080}})));
+  // Lint finds mistakes that Terraform accepts, such as "${var.env}" in a C++ string.
+  const tfpp::CheckOptions options{.lint = true,
+                                   .disabled = {"unused-data", "unused-local", "unused-variable"}};
+  BOOST_TEST(checks_clean(configuration({{"api", 8080}}), options));
 }
 
 BOOST_AUTO_TEST_CASE(a_service_gets_its_port) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/checked.hpp"
 #include <tfpp/impl/check/rules/likely_mistakes.hpp>
+#include <tfpp/tfpp.hpp>
 
 #include <boost/test/unit_test.hpp>
 
@@ -82,12 +83,12 @@ BOOST_AUTO_TEST_CASE(warns_about_strings_that_look_like_references) {
   };
   for (const std::string_view value :
        {"web-$${var.env}", "$${var.env}", "$${upper(var.env)}", "${var.env}-$${local.l}",
-        "terraform_data.x.id", "var.env", "local.l", "module.m.id"}) {
+        "terraform_data.x.id", "var.env", "local.l", "module.m.id", "$${var.other}"}) {
     BOOST_TEST_CONTEXT(value) { BOOST_TEST(input(value) == "reference-in-text"); }
   }
   for (const std::string_view value :
-       {"$${HOME}", "$${var.other}", "terraform_data.x", "terraform_data.z.id", "var.other",
-        "see var.env", "example.com", "$${a.b}", "${var.env}", "module.m"}) {
+       {"$${HOME}", "terraform_data.x", "terraform_data.z.id", "var.other", "see var.env",
+        "example.com", "$${a.b}", "${var.env}", "module.m"}) {
     BOOST_TEST_CONTEXT(value) { BOOST_TEST(input(value) == ""); }
   }
   BOOST_TEST(linted(R"({"variable":{"env":{"description":"var.env"}}})") == "");
@@ -98,6 +99,50 @@ BOOST_AUTO_TEST_CASE(warns_about_strings_that_look_like_references) {
   const Diagnostics found = tfpp::check(doc, {.lint = true, .disabled = {"unused-variable"}});
   BOOST_TEST_REQUIRE(found.size() == 1U);
   BOOST_TEST(found.begin()->rule == "reference-in-text");
+}
+
+std::string linted(const Document& doc) {
+  std::string out;
+  for (const Diagnostic& each : tfpp::check(doc, {.lint = true, .disabled = {"unused-variable"}}))
+    out += each.rule;
+  return out;
+}
+Resource with_input(const Value& input) {
+  return Resource("terraform_data", "a").set("input", input);
+}
+
+BOOST_AUTO_TEST_CASE(tells_terraform_interpolations_from_those_of_other_languages) {
+  for (const std::string_view text :
+       {"a-${var.undeclared}", "${local.x}", "${each.key}", "${each.value.port}", "${count.index}",
+        "${self.id}", "${path.module}/f", "${terraform.workspace}", "${terraform_data.a.id}",
+        "${terraform_data.undeclared.id}", "${ var.a[count.index] }", "${HOME}/${var.x}",
+        "${jsonencode({a = var.x})}", "${~ var.x ~}", "%{ if var.x }a%{ endif }",
+        "%{for x in var.xs}a%{endfor}"}) {
+    BOOST_TEST(linted(Document().add(with_input(text))) == "reference-in-text", text);
+  }
+  for (const std::string_view text :
+       {"${HOME}", "${aws:userid}", "${AWS::Region}", "${{ github.ref }}", "${path.sep}",
+        "${user.name}", "${user_data.a.b}", "${data.user.name}", "${module.exports}", "${x:-var.y}",
+        "${stageVariables.env}", "${self:custom.a}", "%{http_code}", "%{a.b}", "${var.x", "${}",
+        "${~}", "{var.x}"}) {
+    BOOST_TEST(linted(Document().add(with_input(text))) == "", text);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(finds_interpolations_wherever_text_can_stand) {
+  const std::string text = "a-${var.env}";
+  const auto with_env = [](const auto& block) {
+    return linted(Document().add(Variable("env"), block));
+  };
+  BOOST_TEST(with_env(with_input(fn::upper(text))) == "reference-in-text");
+  BOOST_TEST(with_env(with_input(fn::jsonencode({{"k", text}}))) == "reference-in-text");
+  BOOST_TEST(with_env(with_input(tmpl("{}{}", text, var("env")))) == "reference-in-text");
+  BOOST_TEST(with_env(with_input({{text, 1}})) == "reference-in-text");
+  BOOST_TEST(with_env(Variable("name").default_(text)) == "reference-in-text");
+  BOOST_TEST(with_env(Variable("name").description(text)) == "");
+  BOOST_TEST(with_env(with_input(text).comment("tfpp:ignore reference-in-text")) == "");
+  BOOST_TEST(with_env(with_input(1).comment(text)) == "");
+  BOOST_TEST(tfpp::check(Document().add(with_input(text))).empty());
 }
 
 BOOST_AUTO_TEST_SUITE_END()

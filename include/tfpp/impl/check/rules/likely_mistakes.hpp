@@ -5,6 +5,7 @@
 #include <tfpp/grammar/address_words.hpp>
 #include <tfpp/grammar/built_ins.hpp>
 #include <tfpp/impl/base/similar_names.hpp>
+#include <tfpp/impl/check/rules/reference_text.hpp>
 #include <tfpp/impl/check/rules/rule_check.hpp>
 #include <tfpp/impl/language/grammar/registry.hpp>
 #include <tfpp/impl/language/syntax/address/object_steps.hpp>
@@ -15,7 +16,6 @@
 #include <string_view>
 #include <unordered_map>
 #include <unordered_set>
-#include <vector>
 
 namespace tfpp {
 inline namespace v1 {
@@ -26,7 +26,7 @@ namespace detail {
 class LikelyMistakeCheck : public RuleCheck {
  public:
   /// Takes time linear in the number of blocks.
-  explicit LikelyMistakeCheck(const RuleContext& context) : RuleCheck(context) {
+  explicit LikelyMistakeCheck(const RuleContext& context) : RuleCheck(context), text_(context) {
     for (const BlockView& block : module_.merged().blocks()) {
       const grammar::BlockType& row = block.row();
       if (is_row_named(row, grammar::provider_block)) providers_.emplace(block.label(0));
@@ -45,22 +45,12 @@ class LikelyMistakeCheck : public RuleCheck {
       check_names(block);
   }
 
-  /// Checks a value. This covers plain strings, which are not visited as expressions.
-  void on_value(const ValuePosition& position) override {
-    const ValueReader& value = position.value;
-    if (position.is_key || !is_written_string(value) || role_at(position) != TextRole::data ||
-        !is_live(position.value.place().reading))
-      return;
-    const std::string_view words = text_in(value);
-    check_plain(part_of(value), words);
-    check_escaped(part_of(value), words);
-  }
+  void on_value(const ValuePosition& position) override { text_.on_value(position); }
 
   /// Checks an expression or a template.
   void on_expression(const CheckedExpression& expression) override {
-    if (expression.position.is_key) return;
-    check_whole_object(expression);
-    if (expression.role == TextRole::template_text) check_text(expression);
+    if (!expression.position.is_key) check_whole_object(expression);
+    text_.on_expression(expression);
   }
 
  private:
@@ -187,84 +177,7 @@ class LikelyMistakeCheck : public RuleCheck {
     return name == "arn";
   }
 
-  // Text that looks like a reference.
-
-  void check_text(const CheckedExpression& expression) {
-    const SyntaxNode root = expression.tree.root();
-    if (root.kind() == SyntaxKind::text) {
-      check_plain(expression.part(), root.text());
-      check_escaped(expression.part(), root.text());
-    } else if (root.kind() == SyntaxKind::template_text) {
-      for (const SyntaxNode part : root)
-        if (part.kind() == SyntaxKind::text) check_escaped(expression.part(part), part.text());
-    }
-  }
-
-  /// Warns if the whole string looks like a reference: `"aws_vpc.main.id"`.
-  void check_plain(const DocumentPart& part, std::string_view text) {
-    constexpr std::size_t longest = 256;
-    if (text.size() > longest || text.find('.') == std::string_view::npos ||
-        text.find_first_of(" \t\n/:${") != std::string_view::npos)
-      return;
-    const ParsedSyntax parsed = parse_expression(text);
-    if (!parsed.ok() || parsed.tree().root().kind() != SyntaxKind::reference) return;
-    const Reference reference = read_address(parsed.tree().root());
-    // The bare address of an object may well be intended as a string.
-    const bool is_value = reference.address.kind == AddressKind::variable ||
-                          reference.address.kind == AddressKind::local;
-    const bool has_more = reference.end < text.size();
-    if ((is_value || has_more) && is_declared(reference.address)) report_text(part, text);
-  }
-
-  /// Warns about an escaped interpolation such as `"web-$${var.env}"`. `text` is already unescaped.
-  void check_escaped(const DocumentPart& part, std::string_view text) {
-    for (std::size_t at = text.find("${"); at != std::string_view::npos;
-         at = text.find("${", at + 2)) {
-      const std::size_t end = text.find('}', at);
-      if (end == std::string_view::npos) return;
-      if (refers_to_declared(text.substr(at + 2, end - at - 2)))
-        return report_text(part, text.substr(at, end + 1 - at));
-    }
-  }
-  [[nodiscard]] bool refers_to_declared(std::string_view text) const {
-    if (text.find('.') == std::string_view::npos) return false;
-    const ParsedSyntax parsed = parse_expression(text);
-    if (!parsed.ok()) return false;
-    bool refers = false;
-    bool is_all_declared = true;
-    for_each_reference(parsed.tree(), {},
-                       [&](const SyntaxNode& node, const std::vector<std::string_view>&) {
-                         refers = true;
-                         if (!is_declared(read_address(node).address)) is_all_declared = false;
-                       });
-    return refers && is_all_declared;
-  }
-  void report_text(const DocumentPart& part, std::string_view words) {
-    problems_.add({rules::reference_in_text,
-                   joined({"\"", words,
-                           "\" is literal text, but it looks like a reference to an object in this "
-                           "module. To refer to the object, write ${...} with a single $; in C++, "
-                           "pass an expression or use tmpl(...)."})},
-                  part, Severity::warning);
-  }
-  [[nodiscard]] bool is_declared(const Address& address) const {
-    switch (address.kind) {
-      case AddressKind::variable:
-        return module_.find(grammar::variable_block.name, {address.name}).exists();
-      case AddressKind::local:
-        return module_.has_local(address.name);
-      case AddressKind::module:
-        return module_.find(grammar::module_block.name, {address.name}).exists();
-      case AddressKind::resource:
-      case AddressKind::data:
-      case AddressKind::ephemeral:
-        return module_.find(declaring_block(address.kind).name, {address.type, address.name})
-            .exists();
-      default:
-        return false;
-    }
-  }
-
+  ReferenceTextCheck text_;
   /// The local names of configured and required providers.
   std::unordered_set<std::string> providers_{};
   /// The number of blocks for each type prefix.

@@ -1,0 +1,195 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/expr/references.hpp>
+#include <tfpp/grammar/address_words.hpp>
+#include <tfpp/grammar/built_ins.hpp>
+#include <tfpp/impl/check/rules/rule_check.hpp>
+#include <tfpp/impl/language/syntax/address/step_scanner.hpp>
+
+#include <cstddef>
+#include <string>
+#include <string_view>
+#include <unordered_set>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Warns about literal text that looks like a reference, such as the C++ string
+/// `"acme-${var.env}"`. `LikelyMistakeCheck` applies it.
+class ReferenceTextCheck : public RuleCheck {
+ public:
+  /// Takes time linear in the number of blocks.
+  explicit ReferenceTextCheck(const RuleContext& context) : RuleCheck(context) {
+    for (const BlockView& block : module_.merged().blocks()) {
+      if (is_row_named(block.row(), grammar::resource_block) ||
+          is_row_named(block.row(), grammar::data_block) ||
+          is_row_named(block.row(), grammar::provider_block))
+        providers_.emplace(grammar::implied_local_name(block.label(0)));
+    }
+  }
+
+  /// Checks plain strings, which are not visited as expressions.
+  void on_value(const ValuePosition& position) override {
+    const ValueReader& value = position.value;
+    if (!is_written_string(value) || role_at(position) != TextRole::data) return;
+    if (is_live(value.place().reading)) {
+      if (!position.is_key) check_plain(part_of(value), text_in(value));
+      check_escaped(part_of(value), text_in(value));
+    } else if (last_name(position.path) != "description") {
+      const std::string_view found = interpolation_in(text_in(value));
+      if (found.empty()) return;
+      report(part_of(value), found,
+             "Terraform takes this value as it stands; write the final text here.");
+    }
+  }
+
+  void on_expression(const CheckedExpression& expression) override {
+    const SyntaxNode root = expression.tree.root();
+    if (expression.role == TextRole::template_text && root.kind() == SyntaxKind::text) {
+      if (!expression.position.is_key) check_plain(expression.part(), root.text());
+      return check_escaped(expression.part(), root.text());
+    }
+    visit(root, [&](const SyntaxNode& node) {
+      if (node.kind() == SyntaxKind::text) check_escaped(expression.part(node), node.text());
+    });
+  }
+
+ private:
+  static constexpr std::size_t longest = 256;
+  static constexpr std::string_view use_expression =
+      "To refer to the object, write ${...} with a single $; in C++, pass an expression or use "
+      "tmpl(...).";
+
+  /// Warns if the whole string looks like a reference: `"aws_vpc.main.id"`.
+  void check_plain(const DocumentPart& part, std::string_view text) {
+    if (text.size() > longest || text.find('.') == std::string_view::npos ||
+        text.find_first_of(" \t\n/:${") != std::string_view::npos)
+      return;
+    const ParsedSyntax parsed = parse_expression(text);
+    if (!parsed.ok() || parsed.tree().root().kind() != SyntaxKind::reference) return;
+    const Reference reference = read_address(parsed.tree().root());
+    // The bare address of an object may well be intended as a string.
+    const bool is_value = reference.address.kind == AddressKind::variable ||
+                          reference.address.kind == AddressKind::local;
+    const bool has_more = reference.end < text.size();
+    if ((is_value || has_more) && is_declared(reference.address))
+      report(part, text, use_expression);
+  }
+
+  /// Warns about an escaped interpolation such as `"web-$${var.env}"`. `text` is already unescaped.
+  void check_escaped(const DocumentPart& part, std::string_view text) {
+    const std::string_view found = interpolation_in(text);
+    if (!found.empty()) report(part, found, use_expression);
+  }
+
+  /// Returns the first `${...}` or `%{if ...}` that seems to be meant for Terraform, if any.
+  [[nodiscard]] std::string_view interpolation_in(std::string_view text) const {
+    for (std::size_t at = text.find('{', 1); at != std::string_view::npos;
+         at = text.find('{', at + 1)) {
+      const char sign = text[at - 1];
+      if (sign != '$' && sign != '%') continue;
+      const std::string_view braces = balanced(text.substr(at, 4 * longest));
+      if (braces.empty()) continue;
+      std::string_view inner = braces.substr(1, braces.size() - 2);
+      if (inner.starts_with('~')) inner.remove_prefix(1);
+      if (inner.ends_with('~')) inner.remove_suffix(1);
+      if (is_terraform(sign == '$' ? inner : operand_of(inner)))
+        return text.substr(at - 1, braces.size() + 1);
+    }
+    return {};
+  }
+
+  /// Returns `text` up to the brace that closes its first, or an empty string.
+  static std::string_view balanced(std::string_view text) noexcept {
+    std::size_t depth = 0;
+    for (std::size_t i = 0; i < text.size(); ++i) {
+      if (text[i] == '{') ++depth;
+      if (text[i] == '}' && --depth == 0) return text.substr(0, i + 1);
+    }
+    return {};
+  }
+
+  /// Returns the expression in `if EXPRESSION` or `for x in EXPRESSION`, or an empty string.
+  static std::string_view operand_of(std::string_view directive) noexcept {
+    while (directive.starts_with(' ')) directive.remove_prefix(1);
+    if (directive.starts_with("if ")) return directive.substr(3);
+    const std::size_t in = directive.find(" in ");
+    if (!directive.starts_with("for ") || in == std::string_view::npos) return {};
+    return directive.substr(in + 4);
+  }
+
+  /// Returns whether `text` is an expression with references, all of which are Terraform's.
+  [[nodiscard]] bool is_terraform(std::string_view text) const {
+    if (text.find('.') == std::string_view::npos) return false;
+    const ParsedSyntax parsed = parse_expression(text);
+    if (!parsed.ok()) return false;
+    bool refers = false;
+    bool has_foreign = false;
+    for_each_reference(parsed.tree(), {},
+                       [&](const SyntaxNode& node, const std::vector<std::string_view>&) {
+                         refers = true;
+                         if (!is_terraform(read_address(node).address)) has_foreign = true;
+                       });
+    return refers && !has_foreign;
+  }
+
+  /// Returns whether the address is declared, or has a form that other languages hardly use.
+  [[nodiscard]] bool is_terraform(const Address& address) const {
+    const std::string_view name = address.name;
+    switch (address.kind) {
+      case AddressKind::variable:
+      case AddressKind::local:
+      case AddressKind::self_:
+        return true;
+      case AddressKind::each:
+        return name == "key" || name == "value";
+      case AddressKind::count:
+        return name == "index";
+      case AddressKind::path:
+        return name == "module" || name == "root" || name == "cwd";
+      case AddressKind::terraform:
+        return name == "workspace";
+      default:
+        return is_declared(address) ||
+               (address.type.find('_') != std::string::npos &&
+                providers_.contains(std::string(grammar::implied_local_name(address.type))));
+    }
+  }
+
+  [[nodiscard]] bool is_declared(const Address& address) const {
+    switch (address.kind) {
+      case AddressKind::variable:
+        return module_.find(grammar::variable_block.name, {address.name}).exists();
+      case AddressKind::local:
+        return module_.has_local(address.name);
+      case AddressKind::module:
+        return module_.find(grammar::module_block.name, {address.name}).exists();
+      case AddressKind::resource:
+      case AddressKind::data:
+      case AddressKind::ephemeral:
+        return module_.find(declaring_block(address.kind).name, {address.type, address.name})
+            .exists();
+      default:
+        return false;
+    }
+  }
+
+  void report(const DocumentPart& part, std::string_view words, std::string_view remedy) {
+    problems_.add(
+        {rules::reference_in_text,
+         joined({"\"", words, "\" is literal text, but it looks like a reference. ", remedy,
+                 " If you mean the text, give the block the comment \"tfpp:ignore ",
+                 rules::reference_in_text.id, "\"."})},
+        part, Severity::warning);
+  }
+
+  /// The providers that the module's blocks belong to.
+  std::unordered_set<std::string> providers_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
