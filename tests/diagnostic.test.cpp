@@ -67,6 +67,27 @@ BOOST_AUTO_TEST_CASE(prints_all_fields) {
              "  main.tf.json:3:5: first declared here\n");
 }
 
+BOOST_AUTO_TEST_CASE(numbers_only_a_line_that_is_in_a_file) {
+  Diagnostic one = about("abc", 1, 3);
+  one.built_at = SourceRange{"main.cpp", {0, 7, 0}, {0, 7, 0}};
+  BOOST_TEST(one.text() ==
+             "main.tf.json:12:2: error: Wrong\n    12 | abc\n       |  ^^\n"
+             "  main.cpp:7: built here\n");
+  one.range.file.clear();
+  BOOST_TEST(one.text() == "main.cpp:7: error: Wrong\n    | abc\n    |  ^^\n");
+}
+
+BOOST_AUTO_TEST_CASE(a_negated_result_says_whether_it_has_errors) {
+  const auto result = [](Severity severity) {
+    Diagnostics found;
+    found.add(Diagnostic{.severity = severity});
+    return found;
+  };
+  BOOST_TEST((!result(Severity::error)) == true);
+  BOOST_TEST((!result(Severity::warning)) == false);
+  BOOST_TEST((!Diagnostics()) == false);
+}
+
 BOOST_AUTO_TEST_CASE(omits_empty_fields) {
   Diagnostic one;
   one.summary = "Nothing to do";

@@ -16,6 +16,7 @@
 #include <tfpp/diagnostic/finding.hpp>
 #include <tfpp/impl/base/text_stream.hpp>
 
+#include <concepts>
 #include <cstddef>
 #include <optional>
 #include <string>
@@ -96,7 +97,9 @@ struct Diagnostic {
   ///       count is negative; it must be 0 or more.
   ///
   /// If `built_at` is set, it is printed last, or as the main location if the text has no file
-  /// name. In the snippet, tabs become two spaces, control characters and invalid UTF-8 become
+  /// name. The snippet then has no line number, because its line is in no file.
+  ///
+  /// In the snippet, tabs become two spaces, control characters and invalid UTF-8 become
   /// U+FFFD, and long lines are trimmed around the range. Only the range's first line is
   /// underlined. Elsewhere, control characters and invalid UTF-8 are escaped, as in `\u001b`.
   [[nodiscard]] std::string text() const;
@@ -144,6 +147,19 @@ class Diagnostics {
 
   /// Returns whether any diagnostic is an error. Linear.
   [[nodiscard]] bool has_errors() const noexcept;
+  /// Returns `has_errors()`, for the result of a call. It discards the diagnostics, so keep the
+  /// result in a variable if you want to print them.
+  ///
+  ///     if (!check(doc)) return 1;
+  [[nodiscard]] bool operator!() const&& noexcept { return has_errors(); }
+  /// Does not compile, because `if (found)` could mean "is valid" or "has diagnostics".
+  template <std::same_as<bool> Bool>
+  explicit operator Bool() const noexcept {
+    static_assert(!std::same_as<Bool, bool>,
+                  "Diagnostics is not a condition; write has_errors(), or empty() to count "
+                  "warnings too");
+    return false;
+  }
   /// Returns the number of errors. Linear.
   [[nodiscard]] std::size_t error_count() const noexcept;
   /// Returns the number of warnings. Linear.

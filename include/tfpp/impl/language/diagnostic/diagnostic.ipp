@@ -102,7 +102,7 @@ TFPP_INLINE void append_lines(std::string& out, std::string_view text) {
 }
 
 /// Appends the first line of the snippet, with carets below the range.
-inline void append_snippet(std::string& out, const Diagnostic& diagnostic) {
+inline void append_snippet(std::string& out, const Diagnostic& diagnostic, bool is_numbered) {
   std::string_view line = diagnostic.snippet;
   line = line.substr(0, line.find('\n'));
   if (line.ends_with('\r')) line.remove_suffix(1);
@@ -110,9 +110,9 @@ inline void append_snippet(std::string& out, const Diagnostic& diagnostic) {
     return position.offset - std::min(position.offset, diagnostic.snippet_offset);
   };
   const ShownLine shown(line, in_line(diagnostic.range.start), in_line(diagnostic.range.end));
-  const std::string number = std::to_string(diagnostic.range.start.line);
-  (((out += "    ") += number) += " | ") += text::printable(shown.text());
-  (out += "\n    ").append(number.size(), ' ') += " | ";
+  const std::string number = is_numbered ? std::to_string(diagnostic.range.start.line) + ' ' : "";
+  (((out += "    ") += number) += "| ") += text::printable(shown.text());
+  (out += "\n    ").append(number.size(), ' ') += "| ";
   (out += shown.marks()) += '\n';
 }
 
@@ -196,7 +196,7 @@ TFPP_INLINE std::string Diagnostic::text() const {
   add(headline);
   if (!address.empty())
     add(std::string("  in ").append(address).append(path.empty() ? "" : ", ").append(path));
-  if (!snippet.empty()) detail::append_snippet(out, *this);
+  if (!snippet.empty()) detail::append_snippet(out, *this, !is_nameless);
   detail::append_lines(out, detail);
   const auto add_note = [&](const SourceRange& where, std::string_view note) {
     add(std::string("  ").append(detail::location_prefix(where)).append(note));
