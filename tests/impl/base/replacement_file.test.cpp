@@ -328,7 +328,8 @@ BOOST_AUTO_TEST_CASE(reports_an_unwritable_directory) {
 BOOST_AUTO_TEST_CASE(reports_a_missing_directory) {
   const ScratchDirectory folder;
   const std::string path = (folder.path() / "none/main.tf.json").string();
-  BOOST_TEST(rejects([&] { return sample().save(path); }, {"cannot create", path, "No such file"}));
+  BOOST_TEST(rejects([&] { return sample().save(path); },
+                     {"cannot create", path, "none/ does not exist", "create_directories"}));
   BOOST_TEST(rejects([&] { return sample().save(""); }, {"cannot", "any_name"}));
   BOOST_TEST(rejects([&] { return sample().save("", {.any_name = true}); }, {"cannot"}));
 }

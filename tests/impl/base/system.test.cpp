@@ -172,7 +172,7 @@ BOOST_AUTO_TEST_CASE(a_missing_directory_is_reported) {
   const Folder folder;
   BOOST_TEST(
       tfpp_test::rejects([&] { return sample().save(folder.path() / "none" / "main.tf.json"); },
-                         {"main.tf.json", "No such file"}));
+                         {"main.tf.json", "does not exist"}));
   BOOST_TEST(!tfpp::load_file(folder.path() / "none.tf.json"));
   BOOST_TEST(!tfpp::load_file(folder.path()));
 }

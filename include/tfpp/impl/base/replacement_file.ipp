@@ -73,7 +73,15 @@ TFPP_INLINE void ReplacementFile::create_temporary(const std::string& start) {
     if (errno != EEXIST) break;
   }
   temporary_.clear();
-  fail_file("create a temporary file for", path_, errno);
+  const int error = errno;
+  const std::string directory(path_, 0, system::name_offset(path_));
+  if (error == ENOENT && !directory.empty() &&
+      system::type_of(directory) == system::FileType::missing) {
+    fail(
+        {"cannot create ", path_, ": the directory ", directory,
+         " does not exist; create it first, for example with std::filesystem::create_directories"});
+  }
+  fail_file("create a temporary file for", path_, error);
 }
 
 TFPP_INLINE void ReplacementFile::overwrite_target() const {
