@@ -128,6 +128,9 @@ inline Verdict output_is(const Plan& plan, std::string_view name, const Matcher&
 /// Passes if `selector` finds no change in `plan` that matches all of `expected`.
 ///
 ///     BOOST_TEST(none(plan, destroys()));
+///
+/// It cannot tell if the type looks like a misspelling of one in the plan, unless a `*` precedes
+/// it.
 template <std::same_as<Expectation>... Expectations>
 Verdict none(const Plan& plan, const ChangeSelector& selector, const Expectations&... expected) {
   return detail::judge_changes(plan, selector, detail::Quantifier::none, 0, {expected...});

@@ -25,6 +25,9 @@ namespace testing {
 /// A name is an address with or without its prefix (`data.aws_ami.x`, `aws_ami.x`), or just its
 /// first label (`aws_ami`). In each part, `*` matches any string and `?` matches one byte. A name
 /// has no module path: in a directory, it selects resources in every called module.
+///
+/// `none` and a count of 0 cannot tell if the type looks misspelled. A `*` before the type turns
+/// that off: `resources("*acme_rules")`.
 class Selector {
  public:
   /// Selects the blocks that match `name`. Prefer functions such as `resources` and `blocks`.
@@ -48,6 +51,8 @@ class Selector {
   [[nodiscard]] bool enters_modules() const noexcept {
     return type_ == "resource" || type_ == "data" || type_ == "ephemeral" || type_ == "action";
   }
+  /// Internal: returns the block type, such as `resource`.
+  [[nodiscard]] const std::string& block_type() const noexcept { return type_; }
   /// Internal: returns why it can never select anything, or an empty string.
   [[nodiscard]] std::string problem() const;
   /// Internal: returns the name without its address prefix.

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/check/testing/misspelled_type.hpp>
 #include <tfpp/impl/project/predicates/change_search.hpp>
 #include <tfpp/predicates/plans.hpp>
 
@@ -63,6 +64,21 @@ inline std::string nothing_selected(const Plan& plan, const testing::ChangeSelec
                  others.empty() ? std::string(nothing) : first_few(others)});
 }
 
+/// Returns `passed`, unless the type in `pattern` seems to be misspelled.
+inline testing::Verdict confirm_absence(testing::Verdict passed, const Plan& plan,
+                                        std::string_view pattern) {
+  const std::optional<NamedType> named =
+      NamedType::from(SchemaKind::resource, type_in_pattern(pattern));
+  if (!named) return passed;
+  std::vector<std::string_view> present;
+  for (const ResourceChange& change : plan.changes)
+    if (!change.is_data) present.push_back(change.type);
+  for (const StateResource& resource : plan.prior_state.resources)
+    if (!resource.is_data) present.push_back(resource.type);
+  for (const std::string& address : plan.left_out) present.push_back(type_in_pattern(address));
+  return named->confirm(std::move(passed), present, nullptr);
+}
+
 TFPP_INLINE testing::Verdict judge_changes(const Plan& plan,
                                            const testing::ChangeSelector& selector,
                                            Quantifier quantifier, std::size_t count,
@@ -88,6 +104,10 @@ TFPP_INLINE testing::Verdict judge_changes(const Plan& plan,
     return quantifier == Quantifier::some ? search.some() : search.none();
   };
   testing::Verdict verdict = judge();
+  const bool expects_none =
+      quantifier == Quantifier::none || (quantifier == Quantifier::exactly && count == 0);
+  if (verdict && expects_none && !selector.selects_outputs)
+    return confirm_absence(std::move(verdict), plan, selector.pattern);
   if (!verdict.undecided() || !plan.ok) return verdict;
   return testing::Verdict::cannot_tell(verdict.message() + causes_text(objects, expected));
 }
