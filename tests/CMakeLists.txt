@@ -390,6 +390,7 @@ tfpp_add_test(project RANDOM
   testing/diagnostics.test.cpp
   testing/golden.test.cpp
   testing/matchers.test.cpp
+  testing/misspelled_type.test.cpp
   testing/references.test.cpp
   testing/round_trip.test.cpp
   testing/subject.test.cpp

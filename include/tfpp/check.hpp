@@ -29,8 +29,8 @@ inline namespace v1 {
 ///
 ///     main.cpp:12: error: Reference to undeclared input variable [undeclared-variable]
 ///       in aws_instance.web, ami
-///         7 |         "ami": "${var.imagee}",
-///           |                   ^^^^^^^^^^
+///         |         "ami": "${var.imagee}",
+///         |                   ^^^^^^^^^^
 ///       There is no variable "imagee" in the module. Did you mean "image"?
 ///
 /// The document is serialized and loaded again first. Load errors are listed first, and blocks

@@ -39,6 +39,7 @@ class BlockStreamHandle {
 /// only a few bytes per block name in the current group.
 ///
 ///     std::ofstream file("main.tf.json");
+///     file.exceptions(std::ios::failbit | std::ios::badbit);  // A missing directory, a full disk.
 ///     StreamWriter out([&](const char* data, std::size_t size) { file.write(data, size); });
 ///     for (const std::string& name : names) out.add(Resource("aws_instance", name));
 ///     out.finish();

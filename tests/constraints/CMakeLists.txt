@@ -24,6 +24,7 @@ add_test(NAME constraints/harness
 tfpp_add_constraints(
   blocks.fail.cpp
   compare.fail.cpp
+  diagnostics.fail.cpp
   expressions.fail.cpp
   files.fail.cpp
   includes.fail.cpp

@@ -73,6 +73,15 @@ BOOST_AUTO_TEST_CASE(each_kind_has_its_own_types) {
   BOOST_TEST(none(doc, resources("aws_subent")));
 }
 
+BOOST_AUTO_TEST_CASE(a_misspelled_block_type_cannot_tell) {
+  const Document doc = with_type("aws_vpc");
+  BOOST_TEST(none(doc, blocks("imports")).message() ==
+             "cannot tell, because there is no block type \"imports\"; did you mean import?");
+  for (const std::string_view type :
+       {"import", "moved", "removed", "locals", "local", "run", "variables"})
+    BOOST_TEST(none(doc, blocks(type)), type);
+}
+
 BOOST_AUTO_TEST_CASE(schemas_decide_for_their_providers) {
   const Schemas schemas = *parse_schemas(R"({"format_version": "1.0", "provider_schemas": {
     "registry.terraform.io/hashicorp/acme": {"resource_schemas": {

@@ -39,6 +39,8 @@ class BlockSearch {
   /// Hides each expected or found value for which `is_secret` returns true.
   void hide(std::function<bool(std::string_view)> is_secret) { is_secret_ = std::move(is_secret); }
 
+  [[nodiscard]] const std::vector<Candidate>& candidates() const noexcept { return candidates_; }
+
   [[nodiscard]] testing::Verdict some() const;
 
   [[nodiscard]] testing::Verdict all() const;

@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/base/glob.hpp>
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/base/similar_names.hpp>
 #include <tfpp/impl/check/testing/candidate.hpp>
 #include <tfpp/impl/check/testing/place.hpp>
 #include <tfpp/impl/document/view/block_address.hpp>
@@ -50,6 +51,13 @@ TFPP_INLINE bool Selector::selects(std::string_view block_type, std::string_view
 }
 
 TFPP_INLINE std::string Selector::problem() const {
+  detail::SimilarNames similar(type_);
+  for (const detail::FileRow& file : detail::file_rows)
+    for (const grammar::NestedBlock& nested : file.row->blocks) similar.consider(nested.type->name);
+  if (type_ != "local" && !similar.best().empty() && similar.best() != type_) {
+    return detail::joined({"cannot tell, because there is no block type \"", type_,
+                           "\"; did you mean ", similar.best(), "?"});
+  }
   if (!enters_modules() || parts_.size() < 3 || parts_.front() != "module") return {};
   return detail::joined({"cannot tell, because the name \"", name_,
                          "\" has a module path; omit it, and test the directory of that module"});
