@@ -1,7 +1,9 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: BSL-1.0
 # Compiles and runs each C++ block of a page that has an #include. A JSON or HCL block after it must
-# match the main.tf.json or main.tf that it writes, and a text block must match its output. If
+# match the main.tf.json or main.tf that it writes, and a text block must match its output, stdout
+# and stderr together. It must exit with 1 if that block shows "error:", and with 0 otherwise. A block
+# after a paragraph such as `teams.json`: is a file for the programs that follow. If
 # recorded schemas are available, Terraform must accept the modules that it writes.
 #   programs.test.sh PAGE COMPILER FLAG... -- LIBRARY...
 set -euo pipefail
@@ -32,17 +34,34 @@ validate() {
 }
 
 programs=0
-for program in [0-9]*.cpp; do
+mkdir files
+cp "$schemas" files
+for program in [0-9]*; do
+  number=${program%%.*}
+  if [[ -e $number.name ]]; then
+    [[ $program == *.name ]] || install -D -m 644 "$program" "files/$(<"$number.name")"
+    continue
+  fi
+  [[ $program == *.cpp ]] || continue
   grep -q '^#include' "$program" || continue
-  mkdir run
+  cp -r files run
   # The programs print their source file name.
   cp "$program" run/main.cpp
-  cp "$schemas" run
-  (cd run && "${compile[@]}" main.cpp -o main "${libraries[@]:1}" && ./main >printed)
-  next=$(printf '%02d' $((10#${program%.cpp} + 1)))
+  (cd run && "${compile[@]}" main.cpp -o main "${libraries[@]:1}")
+  status=0
+  (cd run && ./main >printed 2>&1) || status=$?
+  next=$(printf '%02d' $((10#$number + 1)))
+  [[ ! -e $next.name ]] || next=none
   for output in json:main.tf.json hcl:main.tf text:printed; do
     [[ ! -e $next.${output%:*} ]] || diff -u "$next.${output%:*}" "run/${output#*:}"
   done
+  expected=0
+  if grep -q 'error:' run/printed; then expected=1; fi
+  if ((status != expected)) || [[ $expected == 1 && ! -e $next.text ]]; then
+    cat run/printed
+    echo "block $number exits with $status; a program exits with 1 if and only if its text block shows error:"
+    exit 1
+  fi
   if [[ ${TFPP_TERRAFORM_OFFLINE:-} ]]; then
     for file in run/{,*/}main.tf{,.json}; do
       [[ ! -e $file ]] || validate "${file%/*}"
