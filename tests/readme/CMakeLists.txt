@@ -1,16 +1,16 @@
 # SPDX-License-Identifier: BSL-1.0
 set(compile ${CMAKE_CXX_COMPILER} -std=c++20 -Wall -Wextra -Werror
-  -I${PROJECT_SOURCE_DIR}/include -DTFPP_SEPARATE_COMPILATION -pthread ${tfpp_linker_flag}
-  -- $<TARGET_FILE:tfpp_run_program> $<TARGET_FILE:tfpp_compiled> $<TARGET_FILE:Boost::json>
+  -I${PROJECT_SOURCE_DIR}/include -DTFPP_SEPARATE_COMPILATION -pthread ${tfpp_linker_flag})
+set(link $<TARGET_FILE:tfpp_run_program> $<TARGET_FILE:tfpp_compiled> $<TARGET_FILE:Boost::json>
   $<TARGET_FILE:Boost::unit_test_framework>)
 if(TARGET tfpp_functions)
   get_property(libraries TARGET tfpp_functions PROPERTY TFPP_LIBRARIES)
-  list(APPEND compile -Wl,--whole-archive $<TARGET_FILE:tfpp_functions_archive> -Wl,--no-whole-archive ${libraries})
+  list(APPEND link -Wl,--whole-archive $<TARGET_FILE:tfpp_functions_archive> -Wl,--no-whole-archive ${libraries})
 endif()
 set(programs ${CMAKE_CURRENT_SOURCE_DIR}/programs.test.sh)
 
 # The label lets builds with other compilers skip these tests.
-add_test(NAME readme/programs COMMAND ${programs} ${PROJECT_SOURCE_DIR}/README.md ${compile})
+add_test(NAME readme/programs COMMAND ${programs} ${PROJECT_SOURCE_DIR}/README.md ${compile} -- ${link})
 add_test(NAME readme/predicates COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/predicates.test.sh)
 set_tests_properties(readme/programs readme/predicates PROPERTIES LABELS readme)
 if(TARGET tfpp_command)
@@ -19,14 +19,35 @@ if(TARGET tfpp_command)
   set_tests_properties(readme/commands PROPERTIES LABELS readme)
 endif()
 
+# Linked into the guides' programs; it writes out each document that they hold.
+add_library(tfpp_record_documents STATIC EXCLUDE_FROM_ALL record_documents.cpp)
+target_link_libraries(tfpp_record_documents PRIVATE tfpp::compiled tfpp_developer_warnings)
+set(recorder -Wl,--whole-archive $<TARGET_FILE:tfpp_record_documents> -Wl,--no-whole-archive)
+# The destructors and assignments of Document.
+foreach(member D1Ev D2Ev aSERKS1_ aSEOS1_)
+  list(APPEND recorder -Wl,--wrap=_ZN4tfpp2v18Document${member})
+endforeach()
+set(records ${CMAKE_CURRENT_BINARY_DIR}/records)
+
 # The guides take too long for `./dev test`. `.ci/run docs` runs them with `ctest -C docs`.
 file(GLOB pages CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/docs/*.md)
-# This page needs a project; package/generate/run.sh follows it.
-list(FILTER pages EXCLUDE REGEX "/typed-classes.md$")
+list(APPEND pages ${PROJECT_SOURCE_DIR}/README.md)
 foreach(page IN LISTS pages)
   file(STRINGS ${page} includes REGEX "^#include")
   cmake_path(GET page STEM name)
-  if(includes)
-    add_test(NAME docs/${name} CONFIGURATIONS docs COMMAND ${programs} ${page} ${compile})
+  # typed-classes.md needs a project; package/generate/run.sh follows it.
+  if(includes AND NOT name STREQUAL "typed-classes")
+    add_test(NAME docs/${name} CONFIGURATIONS docs COMMAND ${programs} ${page} ${compile} -- ${recorder} ${link})
+    set_tests_properties(docs/${name} PROPERTIES ENVIRONMENT TFPP_RECORDS=${records} FIXTURES_SETUP records)
   endif()
 endforeach()
+
+if(TARGET tfpp_command)
+  add_test(NAME docs/check_schemas CONFIGURATIONS docs
+    COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/check_schemas.py $<TARGET_FILE:tfpp_command> ${records} ${pages})
+  add_test(NAME docs/check_schemas/mistakes CONFIGURATIONS docs
+    COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/check_schemas.test.sh $<TARGET_FILE:tfpp_command>
+      ${compile} -- ${recorder} ${link})
+  set_tests_properties(docs/check_schemas PROPERTIES FIXTURES_REQUIRED records)
+  set_tests_properties(docs/check_schemas docs/check_schemas/mistakes PROPERTIES SKIP_RETURN_CODE 77)
+endif()

@@ -1,11 +1,13 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: BSL-1.0
-# Compiles and runs each C++ block of a page that has an #include. A JSON or HCL block after it must
-# match the main.tf.json or main.tf that it writes, and a text block must match its output, stdout
-# and stderr together. It must exit with 1 if that block shows "error:", and with 0 otherwise. A block
-# after a paragraph such as `teams.json`: is a file for the programs that follow. If
-# recorded schemas are available, Terraform must accept the modules that it writes.
+# Compiles and runs each C++ block of a page that has an #include.
 #   programs.test.sh PAGE COMPILER FLAG... -- LIBRARY...
+# - A JSON or HCL block after it must match the main.tf.json or main.tf that it writes.
+# - A text block after it must match its stdout and stderr together. It must exit with 1 if that
+#   block shows "error:", and with 0 otherwise.
+# - A block after a paragraph such as `teams.json`: is a file for the programs that follow.
+# - If recorded schemas are available, Terraform must accept the modules that it writes.
+# - If TFPP_RECORDS is set, its folder is kept as TFPP_RECORDS/PAGE/NUMBER for check_schemas.py.
 set -euo pipefail
 readme=$(realpath "$1")
 cd "$(dirname "${BASH_SOURCE[0]}")"
@@ -26,6 +28,9 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 split_fences "$readme" "$work"
 cd "$work"
+records=${TFPP_RECORDS:-$work/records}/$(basename "$readme" .md)
+rm -rf "$records"
+mkdir -p "$records"
 
 # validate DIRECTORY
 validate() {
@@ -49,7 +54,7 @@ for program in [0-9]*; do
   cp "$program" run/main.cpp
   (cd run && "${compile[@]}" main.cpp -o main "${libraries[@]:1}")
   status=0
-  (cd run && ./main >printed 2>&1) || status=$?
+  (cd run && TFPP_DOCUMENTS=$work/documents ./main >printed 2>&1) || status=$?
   next=$(printf '%02d' $((10#$number + 1)))
   [[ ! -e $next.name ]] || next=none
   for output in json:main.tf.json hcl:main.tf text:printed; do
@@ -67,7 +72,9 @@ for program in [0-9]*; do
       [[ ! -e $file ]] || validate "${file%/*}"
     done
   fi
-  rm -r run
+  rm run/main
+  [[ ! -e documents ]] || mv documents run/recorded-documents
+  mv run "$records/$number"
   programs=$((programs + 1))
 done
 printf '%s programs work as shown\n' "$programs"
