@@ -43,6 +43,22 @@ struct Source {
 
 struct DocumentAccess;
 
+/// Calls `add` with `part`, or with each element if it is a range.
+template <class Part, class Add>
+void for_each_part(const Part& part, const Add& add) {
+  if constexpr (AnyBlock<Part> || std::derived_from<Part, Document>) {
+    add(part);
+  } else if constexpr (BlockRange<Part> || requires {
+                         requires Range<Part> && std::derived_from<ElementOf<Part>, Document>;
+                       }) {
+    for (const auto& element : part) add(element);
+  } else {
+    static_assert(AnyBlock<Part>,
+                  "expected a block, such as a Resource, or a range of blocks, or a Document; use "
+                  "*loaded for a loaded file, and .block(type, body) to add a Body to a block");
+  }
+}
+
 }  // namespace detail
 
 /// A Terraform file: an ordered list of blocks, plus file-level comments.
@@ -81,17 +97,18 @@ class Document : public detail::Printable {
     return *this;
   }
 
-  /// Adds copies of all blocks in a range. Fails like the overload above.
+  /// Adds copies of `parts`: documents, blocks, and ranges of either. A document brings its
+  /// comments, and its blocks keep their C++ lines.
   ///
   ///     doc.add(std::vector{Variable("a"), Variable("b")})  // {"variable": {"a": {}, "b": {}}}
-  template <class R>
-  requires(!detail::AnyBlock<R>) Document& add(const R& blocks) TFPP_LIFETIMEBOUND {
-    static_assert(detail::BlockRange<R>,
-                  "expected a block, such as a Resource, or a range of blocks; use .add(a, b) to "
-                  "add several blocks, and .block(type, body) to add a Body to a block");
-    if constexpr (detail::BlockRange<R>) {
-      for (const auto& block : blocks) add_block(block);
-    }
+  ///     doc.add(network(), Output("id").value(1))           // network() returns a Document
+  ///
+  /// @throws Error like the overload above, or if a document is another kind of file. A document is
+  ///   added completely or not at all.
+  template <class... Parts>
+  requires(!(detail::AnyBlock<Parts> &&
+             ...)) Document& add(const Parts&... parts) TFPP_LIFETIMEBOUND {
+    (detail::for_each_part(parts, [this](const auto& part) { this->add_part(part); }), ...);
     return *this;
   }
 
@@ -217,6 +234,13 @@ class Document : public detail::Printable {
   friend struct detail::DocumentAccess;
 
   void add_block(const detail::BodyStore& block);
+  void add_part(const detail::BodyStore& block) { add_block(block); }
+  void add_part(const Document& other);
+
+  /// Throws if the blocks of `other` cannot be added.
+  void check_addition(const Document& other) const;
+  /// Adds the comments of `other`, and passes its blocks to `add_one`.
+  void append(const Document& other, detail::FunctionRef<void(const detail::BodyStore&)> add_one);
 
   [[noreturn]] void fail_collision(const detail::Collision& collision,
                                    const std::source_location& where) const;
@@ -258,6 +282,13 @@ struct DocumentAccess {
   static const BodyStore& header(const Document& document) noexcept { return document.header_; }
   /// Returns the number of tape bytes left over from replaced blocks.
   static std::size_t& unused(Document& document) noexcept { return document.unused_; }
+  static void check_addition(const Document& document, const Document& other) {
+    document.check_addition(other);
+  }
+  static void append(Document& document, const Document& other,
+                     FunctionRef<void(const BodyStore&)> add_one) {
+    document.append(other, add_one);
+  }
   /// Throws an `Error` that describes `collision`. The later block was created at `where`.
   [[noreturn]] static void fail_collision(const Document& document, const Collision& collision,
                                           const std::source_location& where) {

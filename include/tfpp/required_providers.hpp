@@ -3,6 +3,7 @@
 
 #include <tfpp/blocks/terraform.hpp>
 #include <tfpp/edit.hpp>
+#include <tfpp/impl/document/model/holder.hpp>
 #include <tfpp/implied_providers.hpp>
 
 #include <initializer_list>
@@ -20,6 +21,31 @@ struct KnownProvider {
   std::string_view version{};
 };
 
+/// Refers to a `Document`, a `Root`, a `LocalModule` or a `Project` that a function changes. Use it
+/// only as a parameter type: it does not copy its argument.
+class DocumentsRef {
+ public:
+  // NOLINTBEGIN(google-explicit-constructor): implicit conversion is this type's purpose.
+  DocumentsRef(Document& document) noexcept : target_(&document) {}
+  template <detail::Holder H>
+  DocumentsRef(H& holder) noexcept
+      : target_(&holder), edit_([](void* target, detail::ModuleEdit edit) {
+          static_cast<H*>(target)->edit_modules(edit);
+        }) {}
+  // NOLINTEND(google-explicit-constructor)
+
+  /// Internal. Returns the document, or null if it refers to a holder.
+  [[nodiscard]] Document* document() const noexcept {
+    return edit_ == nullptr ? static_cast<Document*>(target_) : nullptr;
+  }
+  /// Internal. Calls `edit` for each module of the holder.
+  void edit(detail::ModuleEdit edit) const { edit_(target_, edit); }
+
+ private:
+  void* target_;
+  void (*edit_)(void*, detail::ModuleEdit) = nullptr;
+};
+
 /// Adds a `required_providers` entry for each of the `known` providers that `document` uses but
 /// does not declare. Each generated library wraps this function with its own providers.
 ///
@@ -34,6 +60,11 @@ struct KnownProvider {
 ///   document is then unchanged.
 /// @see https://developer.hashicorp.com/terraform/language/providers/requirements
 void require_used_providers(Document& document, std::initializer_list<KnownProvider> known,
+                            std::source_location where = std::source_location::current());
+/// Like the overload above, for a root, a local module, or each folder of a project. A use or a
+/// declaration in any file of a folder counts, and the file that has the block gets the entries.
+/// Also throws if a copied file does not load.
+void require_used_providers(DocumentsRef documents, std::initializer_list<KnownProvider> known,
                             std::source_location where = std::source_location::current());
 
 }  // namespace v1

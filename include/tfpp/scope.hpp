@@ -3,6 +3,7 @@
 
 #include <tfpp/edit.hpp>
 
+#include <concepts>
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -31,6 +32,13 @@ class Scope {
   /// Creates a scope that adds blocks to `document`, with `name` and an underscore as the prefix.
   /// @throws Error if `name` is not an identifier.
   Scope(Document& document, std::string_view name) : Scope(document, nullptr, name) {}
+  /// Creates a scope that adds blocks to `main.tf.json` of `folder`, a `Root` or a `LocalModule`.
+  /// @throws Error if `name` is not an identifier.
+  template <class Folder>
+  requires requires(Folder& folder) {
+    { folder.document() } -> std::same_as<Document&>;
+  }
+  Scope(Folder& folder, std::string_view name) : Scope(folder.document(), nullptr, name) {}
   /// Creates a scope inside `parent`: `Scope(blue, "db")` turns `main` into `blue_db_main`.
   /// @throws Error if `name` is not an identifier.
   Scope(Scope& parent, std::string_view name) : Scope(parent.document_, &parent, name) {}
@@ -50,6 +58,13 @@ class Scope {
   /// Adds several blocks, and fails like the overload above.
   template <detail::AnyBlock... Blocks>
   requires(sizeof...(Blocks) > 1) void add(const Blocks&... blocks) { (add_block(blocks), ...); }
+  /// Adds `parts`: documents, blocks, and ranges of either. Fails like `Document::add`.
+  ///
+  ///     blue.add(server());  // server() returns a Document
+  template <class... Parts>
+  requires(!(detail::AnyBlock<Parts> && ...)) void add(const Parts&... parts) {
+    (detail::for_each_part(parts, [this](const auto& part) { this->add_part(part); }), ...);
+  }
 
   /// Returns a name with this scope's prefix: `blue.name("web")` is `blue_web`.
   [[nodiscard]] std::string name(std::string_view local_name) const;
@@ -66,6 +81,8 @@ class Scope {
   [[nodiscard]] const std::string* find(const Address& address) const;
 
   detail::BodyStore add_block(const detail::BodyStore& block);
+  void add_part(const detail::BodyStore& block) { add_block(block); }
+  void add_part(const Document& part);
 
   [[nodiscard]] detail::BodyStore with_prefix(const detail::BodyStore& block) const;
 

@@ -127,12 +127,13 @@ void add_requirements(Library& library, const std::vector<Selection>& selections
   code.line({"namespace ", library.root().scope, " {"});
   code.blank();
   code.comment(
-      "Adds each of these providers to `required_providers` if the document uses it and does not "
-      "declare it.");
+      "Adds each of these providers to `required_providers` where a document, a root, a local "
+      "module or a folder of a project uses it and does not declare it.");
   code.open(
-      {"inline void require_used_providers(\n    tfpp::Document& document, std::source_location "
+      {"inline void require_used_providers(\n    tfpp::DocumentsRef documents, "
+       "std::source_location "
        "where = std::source_location::current()) {"});
-  code.open({"tfpp::require_used_providers(document, {"});
+  code.open({"tfpp::require_used_providers(documents, {"});
   for (const Selection& each : selections)
     code.line({"{", string_literal(each.provider.name()), ", ",
                string_literal(each.provider.source()), ", ",

@@ -89,9 +89,9 @@ void f() { Document().add(1); }
 #elif defined(CASE_body_in_a_document)
 // expect-first-error: expected a block.* to add a Body to a block
 void f() { Document().add(Body()); }
-#elif defined(CASE_document_in_a_document)
+#elif defined(CASE_texts_in_a_document)
 // expect-first-error: expected a block, such as a Resource, or a range of blocks
-void f() { Document().add(Document()); }
+void f() { Document().add(Document(), std::vector<std::string>()); }
 #elif defined(CASE_no_block_in_a_document)
 // expect-error: no matching (member )?function|constraints not satisfied
 void f() { Document().add(); }

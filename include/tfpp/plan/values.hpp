@@ -61,6 +61,9 @@ bool marks_any(const ValueReader& mask);
 /// Names an object in a message: `a.b`, or `a.b (deposed object 1f2e3d4c)`.
 std::string object_name(std::string_view address, std::string_view deposed);
 
+/// Returns ` in prod` for that root, or an empty string for none.
+std::string in_root(std::string_view root);
+
 /// Returns a summary line followed by the diagnostics.
 std::string result_text(std::string_view line, const Diagnostics& diagnostics);
 
@@ -110,6 +113,8 @@ struct ResourceChange {
   bool is_import = false;
   /// Whether a replacement removes the old object from the state instead of destroying it.
   bool forgets_old = false;
+  /// In the plan of a whole project, the path of the root. Otherwise empty.
+  std::string root{};
 };
 
 namespace detail {
@@ -133,13 +138,15 @@ struct OutputChange {
   JsonValue after{};
   /// Has the shape of the value, with `true` for each part that is unknown until apply.
   JsonValue after_unknown{};
+  /// In the plan of a whole project, the path of the root. Otherwise empty.
+  std::string root{};
 };
 
 /// Prints, for example, `output.ip: update`.
 template <detail::TextStream Stream>
 Stream& operator<<(Stream& stream, const OutputChange& change) {
-  return detail::write_text(stream,
-                            detail::joined({"output.", detail::text::printable(change.name), ": "}))
+  return detail::write_text(stream, detail::joined({"output.", detail::text::printable(change.name),
+                                                    detail::in_root(change.root), ": "}))
          << change.action;
 }
 
@@ -256,7 +263,8 @@ struct Plan {
   explicit operator bool() const noexcept { return ok; }
 
   /// Returns the change of the current object at `address`, or null: `plan.find("a.b")`. Linear.
-  [[nodiscard]] const ResourceChange* find(std::string_view address) const noexcept;
+  /// @throws Error if several roots of a project have that address.
+  [[nodiscard]] const ResourceChange* find(std::string_view address) const;
 };
 
 namespace detail {

@@ -5,20 +5,24 @@
 #include <tfpp/blocks/output.hpp>
 #include <tfpp/blocks/terraform.hpp>
 #include <tfpp/impl/base/opaque.hpp>
+#include <tfpp/impl/document/model/holder.hpp>
 #include <tfpp/save.hpp>
 #include <tfpp/test_file.hpp>
 #include <tfpp/variable_values.hpp>
 
+#include <cstddef>
 #include <initializer_list>
 #include <source_location>
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 namespace tfpp {
 inline namespace v1 {
 
 class LocalModule;
+class Project;
 
 namespace detail {
 
@@ -47,19 +51,48 @@ class FolderBuilder {
   Opaque content_;
 };
 
+void edit_folders(const std::vector<FolderContent*>& folders, ModuleEdit edit);
+void present_folder(const FolderContent& folder, HeldFiles& files);
+
+/// Calls `edit` for each file, and returns the sum of its results, the numbers of edited blocks.
+std::size_t edit_files(std::vector<EditedFile>& files, FunctionRef<std::size_t(Document&)> edit);
+
 }  // namespace detail
+
+/// The edits that roots, local modules and projects share with `Document`.
+template <class Derived>
+class FolderEdits {
+ public:
+  /// Calls `edit(B&)` for each block that matches `pattern`, in all configuration files, and
+  /// returns their number; see `Document::for_each`. Requires <tfpp/edit.hpp>. A copied file keeps
+  /// its formatting, and its source is not touched.
+  ///
+  ///     project.for_each<Resource>("aws_*", [](Resource& r) { r.merge("tags", {{"Team", "web"}}); });
+  ///
+  /// @throws Error like `Document::for_each`, if a copied file does not load, or if an override
+  ///   file has a matching block. Nothing is then changed.
+  template <class B, class F, detail::Included = detail::EditHeader>
+  std::size_t for_each(std::string_view pattern, F&& edit) {
+    std::size_t count = 0;
+    static_cast<Derived&>(*this).edit_modules([&](std::vector<detail::EditedFile>& files) {
+      count += detail::edit_files(
+          files, [&](auto& document) { return document.template for_each<B>(pattern, edit); });
+    });
+    return count;
+  }
+};
 
 /// The functions that roots and local modules share. File names are relative to the folder and use
 /// `/` on every system. A name that is absolute, contains `..` or is already taken throws `Error`.
 ///
 ///     app.file("templates/motd.tftpl", "Hello, ${name}!\n").copy("policies", "src/policies");
 template <class Derived>
-class ProjectFolder {
+class ProjectFolder : public FolderEdits<Derived> {
  public:
   /// Returns the folder's path within the project, such as `modules/network`.
   [[nodiscard]] const std::string& path() const noexcept { return builder_.path(); }
 
-  /// Adds blocks to `main.tf.json`, and fails like `Document::add`.
+  /// Adds blocks, documents and ranges of them to `main.tf.json`, and fails like `Document::add`.
   ///
   ///     network.add(vpc, Output("vpc_id").value(vpc.attr("id")));
   template <class... Blocks>
@@ -117,6 +150,9 @@ class ProjectFolder {
 
   /// Internal. Returns everything that has been added to the folder.
   [[nodiscard]] const detail::FolderContent& content() const noexcept { return builder_.content(); }
+  /// Internal. These make it a `detail::Holder`.
+  void edit_modules(detail::ModuleEdit edit) { detail::edit_folders({&own_content()}, edit); }
+  void present(detail::HeldFiles& files) const { detail::present_folder(content(), files); }
 
  protected:
   ProjectFolder(std::string_view path, const std::source_location& where) : builder_(path, where) {}
@@ -124,6 +160,8 @@ class ProjectFolder {
   [[nodiscard]] detail::FolderContent& own_content() { return builder_.content(); }
 
  private:
+  friend class Project;
+
   Derived& self() noexcept TFPP_LIFETIMEBOUND { return static_cast<Derived&>(*this); }
 
   detail::FolderBuilder builder_;
@@ -180,6 +218,20 @@ class Root : public ProjectFolder<Root> {
                 const std::source_location& where = std::source_location::current())
       TFPP_LIFETIMEBOUND {
     return add(Terraform(where).backend(type, settings, where));
+  }
+  Root& backend(std::string_view type, const Body& settings,
+                const std::source_location& where = std::source_location::current())
+      TFPP_LIFETIMEBOUND {
+    return add(Terraform(where).backend(type, settings, where));
+  }
+
+  /// Like the overloads above, but takes typed `settings` from <tfpp/built_in.hpp>.
+  ///
+  ///     app.backend(built_in::backend::Local().path("app.tfstate"));
+  template <detail::GeneratedFrom<Body> Settings>
+  Root& backend(const Settings& settings, const std::source_location& where =
+                                              std::source_location::current()) TFPP_LIFETIMEBOUND {
+    return add(Terraform(where).backend(settings, where));
   }
 
   /// Adds `terraform.tfvars.json`, which Terraform loads automatically.

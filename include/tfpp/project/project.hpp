@@ -30,7 +30,7 @@ class Verdict;
 ///
 ///     Project project;
 ///     project.add(network, app).save("infra");
-class Project {
+class Project : public FolderEdits<Project> {
  public:
   /// Creates a project without folders.
   Project();
@@ -120,6 +120,9 @@ class Project {
 
   /// Internal. Returns the files that belong to no root.
   [[nodiscard]] const detail::FolderContent& own_files() const noexcept { return own_.content(); }
+  /// Internal. These make it a `detail::Holder`.
+  void edit_modules(detail::ModuleEdit edit);
+  void present(detail::HeldFiles& files) const;
 
  private:
   void add_folder(const Root& root);
@@ -144,6 +147,23 @@ class Project {
 /// @throws Error if the project cannot be saved, or if the options name an unknown rule.
 [[nodiscard]] Diagnostics check(const Project& project, const CheckOptions& options = {});
 
+/// The plans of a project's roots, by path. It converts to one `Plan` with the changes of all
+/// roots.
+///
+///     const Plan dev = plan_offline(project).at("dev");
+///     const Plan all = plan_offline(project);
+class ProjectPlans : public std::map<std::string, Plan> {
+ public:
+  using std::map<std::string, Plan>::operator=;
+
+  /// Returns true if there are roots, and the plan of each succeeded.
+  explicit operator bool() const noexcept;
+
+  /// Returns the plans together. Each change has its `root`. The result has no `json`, and fails if
+  /// any plan failed or there is no root.
+  operator Plan() const;  // NOLINT(google-explicit-constructor): the predicates take a Plan
+};
+
 /// Plans each root without Terraform; see `plan_offline` in <tfpp/plan.hpp>. Returns the plans by
 /// path. A root gets the known outputs of the roots that it reads. Each variable and each mock in
 /// `options` must fit at least one root.
@@ -151,8 +171,30 @@ class Project {
 ///     creates(plan_offline(project, {.schemas = &schemas}).at("network"), "aws_vpc.main")
 ///
 /// @throws Error if the project cannot be saved, or if `options.variables` contains an expression.
-[[nodiscard]] std::map<std::string, Plan> plan_offline(const Project& project,
-                                                       const OfflineOptions& options = {});
+[[nodiscard]] ProjectPlans plan_offline(const Project& project, const OfflineOptions& options = {});
+
+namespace detail {
+
+Diagnostics check_alone(const FolderContent& folder, const CheckOptions& options);
+Plan plan_alone(const FolderContent& folder, const OfflineOptions& options);
+
+}  // namespace detail
+
+/// Checks a `Root` or a `LocalModule` by itself, and fails like `check` for a project. Each folder
+/// that it calls or reads gets the warning `unchecked-folder`, because only a project has them.
+template <class Derived>
+[[nodiscard]] Diagnostics check(const ProjectFolder<Derived>& folder,
+                                const CheckOptions& options = {}) {
+  return detail::check_alone(folder.content(), options);
+}
+
+/// Plans a `Root` or a `LocalModule` by itself, and fails like the overload for a project. The
+/// local modules that it calls are left out, and the outputs of other roots are unknown.
+template <class Derived>
+[[nodiscard]] Plan plan_offline(const ProjectFolder<Derived>& folder,
+                                const OfflineOptions& options = {}) {
+  return detail::plan_alone(folder.content(), options);
+}
 
 }  // namespace v1
 }  // namespace tfpp

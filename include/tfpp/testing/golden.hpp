@@ -18,6 +18,8 @@ namespace testing {
 ///
 /// Set `TFPP_UPDATE_GOLDEN=1` in the environment to write the file and its parent directories
 /// instead. Updating is disabled when `CI` is set. The values `0` and `false` count as unset.
+///
+/// A project, root or local module must consist of one document; see `Project::is_current`.
 Verdict matches_golden(const Subject& subject, const std::filesystem::path& path,
                        const WriteOptions& options = {});
 

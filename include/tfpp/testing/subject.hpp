@@ -1,17 +1,23 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/document/model/holder.hpp>
 #include <tfpp/load_directory.hpp>
 #include <tfpp/testing/verdict.hpp>
 
 #include <concepts>
 #include <filesystem>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
 
 namespace tfpp {
 inline namespace v1 {
+
+namespace detail {
+class HeldSubject;
+}  // namespace detail
 
 namespace testing {
 
@@ -21,6 +27,7 @@ namespace testing {
 ///     has_resource(load(text), ...)                               JSON text
 ///     has_resource(std::filesystem::path("main.tf.json"), ...)    a file
 ///     has_resource(std::filesystem::path("modules/net"), ...)     a directory, as a module
+///     has_resource(project, ...)                                  a project, root or local module
 ///
 /// Passing a string does not compile, because it could be either a path or JSON. A subject that
 /// fails to load, or has a file that was not read, fails every predicate except `has_diagnostic`,
@@ -33,6 +40,9 @@ class Subject {
   Subject(const LoadedDirectory& directory);
   template <std::same_as<std::filesystem::path> Path>
   Subject(const Path& path) : Subject(OnDisk(), PathText(path)) {}
+  template <detail::Holder H>
+  Subject(const H& holder)
+      : Subject(Held(), [&](detail::HeldFiles& files) { holder.present(files); }) {}
   /// A string is ambiguous: pass `load(text)` or `std::filesystem::path(text)`.
   template <detail::TextLike Text>
   Subject(const Text& text) = delete;
@@ -44,11 +54,15 @@ class Subject {
 
   /// Returns why the subject is not completely loaded, or an empty string.
   [[nodiscard]] const std::string& problem() const noexcept { return problem_; }
-  /// Returns the document, which may be incomplete after a load error.
+  /// Returns the document, which may be incomplete after a load error. For a project, it has the
+  /// blocks of all folders under test.
   [[nodiscard]] const Document& document() const noexcept { return *document_; }
 
   /// Internal: returns the directory, or null if the subject is a document or a file.
   [[nodiscard]] const LoadedDirectory* directory() const noexcept { return directory_; }
+
+  /// Internal: returns the files of a project, root or local module, or null.
+  [[nodiscard]] const detail::HeldSubject* held() const noexcept { return held_.get(); }
 
   /// Calls `visitor` with the underlying `Document`, `Loaded` or `LoadedDirectory`.
   template <class Visitor>
@@ -60,6 +74,8 @@ class Subject {
  private:
   struct OnDisk {};
   Subject(OnDisk tag, const PathText& name);
+  struct Held {};
+  Subject(Held tag, detail::FunctionRef<void(detail::HeldFiles&)> present);
 
   void bind(const Loaded& loaded, std::string_view name);
   void bind(const LoadedDirectory& directory, std::string_view name);
@@ -71,6 +87,7 @@ class Subject {
   const LoadedDirectory* directory_ = nullptr;
   const Document* document_ = nullptr;
   std::string problem_{};
+  std::shared_ptr<const detail::HeldSubject> held_{};
 };
 
 }  // namespace testing

@@ -87,10 +87,19 @@ class Assembly {
     add_requested_outputs(roots);
   }
 
+  /// Assembles a folder without those that it calls and reads.
+  explicit Assembly(const FolderContent& folder) {
+    for (const FolderLink& call : folder.calls) modules_.insert(call.path);
+    add_folder(folder);
+  }
+
   [[nodiscard]] const std::vector<std::string>& order() const noexcept { return order_; }
   [[nodiscard]] const std::map<std::string, Document, std::less<>>& documents() const noexcept {
     return documents_;
   }
+
+  /// Returns the files that are not documents.
+  [[nodiscard]] const FileContents& files() const noexcept { return files_; }
 
   /// Returns the backend of each root, if there are several.
   [[nodiscard]] const std::vector<RootBackend>& backends() const noexcept { return backends_; }
@@ -217,8 +226,8 @@ class Assembly {
     return false;
   }
 
-  std::vector<std::string> order_;
-  std::optional<Target> target_;
+  std::vector<std::string> order_{};
+  std::optional<Target> target_{};
   std::vector<RootBackend> backends_{};
   std::map<std::string_view, const RootBackend*> roots_{};
   std::map<const RootBackend*, std::vector<std::string>> omitted_{};

@@ -4,12 +4,16 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/project/apply_check.hpp>
 #include <tfpp/impl/project/apply_setup.hpp>
+#include <tfpp/impl/project/combined_plan.hpp>
+#include <tfpp/impl/project/folder_edit.hpp>
+#include <tfpp/impl/project/lone_folder.hpp>
 #include <tfpp/impl/project/move_recorder.hpp>
 #include <tfpp/impl/project/paths.hpp>
 #include <tfpp/impl/project/plan/offline_session.hpp>
 #include <tfpp/impl/project/project_check.hpp>
 #include <tfpp/project/project.hpp>
 
+#include <cstddef>
 #include <map>
 #include <optional>
 #include <set>
@@ -80,7 +84,75 @@ inline std::vector<std::string> skipped_states_of(const Project& project) {
   return {paths.begin(), paths.end()};
 }
 
+TFPP_INLINE void edit_folders(const std::vector<FolderContent*>& folders, ModuleEdit edit) {
+  std::vector<FolderEdit> edits;
+  edits.reserve(folders.size());
+  for (FolderContent* folder : folders) edits.emplace_back(*folder, edit);
+  for (FolderEdit& each : edits) each.commit();
+}
+
+TFPP_INLINE std::size_t edit_files(std::vector<EditedFile>& files,
+                                   FunctionRef<std::size_t(Document&)> edit) {
+  std::size_t total = 0;
+  for (EditedFile& file : files) {
+    const std::size_t count = edit(file.document);
+    if (count != 0 && file.is_override) {
+      fail({"cannot edit the blocks of a folder whose override file ", file.name,
+            " has a matching block, because one would undo the edit of the other; call for_each "
+            "on document(name) for each file"});
+    }
+    file.has_changed = count != 0;
+    total += count;
+  }
+  return total;
+}
+
+inline void present_assembly(const Assembly& assembly, HeldFiles& files) {
+  files.documents = assembly.documents();
+  for (const auto& [path, file] : assembly.files()) files.texts.emplace(path, file.text);
+}
+
+TFPP_INLINE void present_folder(const FolderContent& folder, HeldFiles& files) {
+  files.check = [&folder](const CheckOptions& options) { return check_alone(folder, options); };
+  files.folders = {folder.path};
+  for (const FolderLink& read : folder.reads)
+    files.missing_states.push_back(remote_state_name(read.path));
+  present_assembly(Assembly(folder), files);
+}
+
+TFPP_INLINE Diagnostics check_alone(const FolderContent& folder, const CheckOptions& options) {
+  return LoneFolder(folder, {.target = options.target}).checked(options);
+}
+
+TFPP_INLINE Plan plan_alone(const FolderContent& folder, const OfflineOptions& options) {
+  return LoneFolder(folder, {.target = options.target}).planned(options);
+}
+
 }  // namespace detail
+
+TFPP_INLINE void Project::edit_modules(detail::ModuleEdit edit) {
+  std::vector<detail::FolderContent*> folders;
+  folders.reserve(roots_.size() + modules_.size());
+  for (Root& root : roots_) folders.push_back(&root.own_content());
+  for (LocalModule& module : modules_) folders.push_back(&module.own_content());
+  detail::edit_folders(folders, edit);
+}
+
+TFPP_INLINE void Project::present(detail::HeldFiles& files) const {
+  files.check = [this](const CheckOptions& options) { return check(*this, options); };
+  for (const Root& root : roots_) files.folders.push_back(root.path());
+  if (roots_.empty())
+    for (const LocalModule& module : modules_) files.folders.push_back(module.path());
+  detail::present_assembly(detail::assembly_of(*this), files);
+}
+
+TFPP_INLINE ProjectPlans::operator bool() const noexcept {
+  for (const auto& entry : *this)
+    if (!entry.second) return false;
+  return !empty();
+}
+
+TFPP_INLINE ProjectPlans::operator Plan() const { return detail::combined_plan(*this); }
 
 TFPP_INLINE std::vector<std::string> Project::in_order() const {
   return detail::root_order(roots_);
@@ -123,14 +195,13 @@ TFPP_INLINE Diagnostics check(const Project& project, const CheckOptions& option
                                project.roots(), project.modules(), options);
 }
 
-TFPP_INLINE std::map<std::string, Plan> plan_offline(const Project& project,
-                                                     const OfflineOptions& options) {
+TFPP_INLINE ProjectPlans plan_offline(const Project& project, const OfflineOptions& options) {
   const detail::Assembly assembly = detail::assembly_of(project, options.target);
   detail::Staging staging(assembly, {.target = options.target});
   std::map<std::string_view, const detail::FolderContent*> roots;
   for (const Root& root : project.roots()) roots.emplace(root.content().path, &root.content());
   detail::OfflineSession session(options, /*is_staged=*/true);
-  std::map<std::string, Plan> plans;
+  ProjectPlans plans;
   std::map<std::string, detail::Traced> states;
   for (const std::string& root : assembly.order()) {
     detail::RemoteStates read;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/check.hpp>
+#include <tfpp/impl/check/held_files.hpp>
 #include <tfpp/impl/check/module/module.hpp>
 #include <tfpp/impl/check/module/value_references.hpp>
 #include <tfpp/impl/check/rule_selection.hpp>
@@ -84,7 +85,8 @@ class ProjectRules {
 
   /// Lets `CheckOptions::disabled` and `CheckOptions::errors` name these rules.
   static void declare(CheckOptions& options) {
-    for (const char* id : {shared_state, unknown_location, omitted_credentials, uncopied_state})
+    for (const char* id : {shared_state, unknown_location, omitted_credentials, uncopied_state,
+                           unchecked_folder_rule})
       options.rules.push_back({id, [](const Document&, RuleReport&) {}});
   }
 
@@ -122,6 +124,23 @@ class ProjectRules {
                              " was left out, because states hold secrets. Move it out of the "
                              "source, or copy it by its own name."})},
           folder.path, folder.where);
+    }
+  }
+
+  /// Reports each folder that a lone `folder` calls or reads.
+  void check_links(const FolderContent& folder) {
+    std::set<std::string_view> seen;
+    for (const std::vector<FolderLink>* links : {&folder.calls, &folder.reads}) {
+      for (const FolderLink& link : *links) {
+        if (!seen.insert(link.path).second) continue;
+        add({.severity = Severity::warning,
+             .rule = unchecked_folder_rule,
+             .summary = "Use of another folder is not checked",
+             .detail = joined({folder.path,
+                               links == &folder.calls ? " calls the module " : " reads the root ",
+                               link.path, ". Add both to a Project, and check that."})},
+            folder.path, link.where);
+      }
     }
   }
 

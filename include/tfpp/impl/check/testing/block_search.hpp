@@ -62,6 +62,9 @@ class BlockSearch {
     std::vector<Outcome> undecided{};
   };
 
+  /// Selects in each folder of a project, root or local module, and in the modules that it calls.
+  void select_in(const HeldSubject& held, const testing::Selector& selector);
+
   void add(Outcomes& outcomes, const Candidate& candidate) const;
 
   [[nodiscard]] Outcomes compare_all() const;

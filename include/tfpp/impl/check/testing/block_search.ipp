@@ -4,6 +4,7 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/similar_names.hpp>
 #include <tfpp/impl/check/testing/block_search.hpp>
+#include <tfpp/impl/check/testing/module_tree.hpp>
 
 #include <algorithm>
 #include <cstddef>
@@ -22,8 +23,13 @@ TFPP_INLINE BlockSearch::BlockSearch(const testing::Subject& subject,
                                      std::vector<testing::Expectation> expected)
     : BlockSearch(selector.description(), subject.problem(), std::move(expected)) {
   if (problem_.empty()) problem_ = selector.problem();
-  if (problem_.empty()) candidates_ = selector.find(subject.document());
-  if (problem_.empty() && candidates_.empty()) nothing_found_ = suggest(subject, selector);
+  if (!problem_.empty()) return;
+  if (subject.held() != nullptr) {
+    select_in(*subject.held(), selector);
+  } else {
+    candidates_ = selector.find(subject.document());
+  }
+  if (candidates_.empty()) nothing_found_ = suggest(subject, selector);
 }
 
 TFPP_INLINE BlockSearch::BlockSearch(std::string description, std::string problem,
@@ -36,6 +42,28 @@ TFPP_INLINE BlockSearch::BlockSearch(std::string description, std::string proble
       nothing_found_(std::move(nothing_found)) {
   for (const testing::Expectation& expectation : expected_) {
     if (problem_.empty()) problem_ = expectation.error();
+  }
+}
+
+TFPP_INLINE void BlockSearch::select_in(const HeldSubject& held,
+                                        const testing::Selector& selector) {
+  for (const std::string& path : held.files().folders) {
+    const HeldSubject::Folder* const folder = held.find(path);
+    if (folder == nullptr) continue;
+    const std::size_t first = candidates_.size();
+    include(selector.find(*folder->directory));
+    if (selector.enters_modules()) {
+      const ModuleTree modules(folder->directory, &held);
+      include(modules.find(selector));
+      if (left_out_.empty()) left_out_ = modules.left_out();
+    }
+    for (std::size_t i = first; i < candidates_.size(); ++i)
+      candidates_[i].origin += HeldSubject::in_folder(folder->directory);
+  }
+  for (const std::string& name : held.files().missing_states) {
+    if (!selector.selects(grammar::data_block.name, "terraform_remote_state", name)) continue;
+    left_out_ = joined({"data.terraform_remote_state.", name,
+                        " was left out: add both roots to a Project, and test that"});
   }
 }
 

@@ -4,9 +4,11 @@
 #include <tfpp/check.hpp>
 #include <tfpp/impl/base/glob.hpp>
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/check/testing/held_subject.hpp>
 #include <tfpp/testing/diagnostics.hpp>
 
 #include <algorithm>
+#include <cstddef>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -17,6 +19,7 @@ inline namespace v1 {
 namespace detail {
 
 inline Diagnostics check_subject(const testing::Subject& subject, const CheckOptions& options) {
+  if (subject.held() != nullptr) return subject.held()->files().check(options);
   return subject.visit([&](const auto& what) { return check(what, options); });
 }
 
@@ -30,6 +33,13 @@ inline testing::Verdict failed_check(std::string_view message, const Diagnostics
 inline testing::Verdict is_clean(const Diagnostics& found) {
   if (found.empty()) return {true, "no diagnostics"};
   return failed_check("expected no diagnostics, found", found);
+}
+
+/// Returns how many diagnostics say that a lone root or module needs its project.
+inline std::size_t unchecked_folders(const Diagnostics& found) {
+  return static_cast<std::size_t>(
+      std::count_if(found.begin(), found.end(),
+                    [](const Diagnostic& one) { return one.rule == unchecked_folder_rule; }));
 }
 
 inline testing::Verdict has_found(const Diagnostics& found, std::string_view rule,
@@ -49,7 +59,13 @@ inline testing::Verdict has_found(const Diagnostics& found, std::string_view rul
 namespace testing {
 
 TFPP_INLINE Verdict checks_clean(const Subject& subject, const CheckOptions& options) {
-  return detail::is_clean(detail::check_subject(subject, options));
+  if (subject.held() != nullptr && subject.held()->reached().empty())
+    return Verdict::cannot_tell(subject.problem());
+  const Diagnostics found = detail::check_subject(subject, options);
+  if (found.empty() || detail::unchecked_folders(found) != found.size())
+    return detail::is_clean(found);
+  return Verdict::cannot_tell(
+      detail::failed_check("cannot tell without the project", found).message());
 }
 TFPP_INLINE Verdict checks_clean(const ModuleFiles& files, const CheckOptions& options) {
   return detail::is_clean(check(files, options));
@@ -57,8 +73,12 @@ TFPP_INLINE Verdict checks_clean(const ModuleFiles& files, const CheckOptions& o
 
 TFPP_INLINE Verdict has_diagnostic(const Subject& subject, std::string_view rule,
                                    std::string_view address, const CheckOptions& options) {
-  Verdict verdict = detail::has_found(detail::check_subject(subject, options), rule, address);
-  if (verdict || subject.problem().empty()) return verdict;
+  if (subject.held() != nullptr && subject.held()->reached().empty())
+    return Verdict::cannot_tell(subject.problem());
+  const Diagnostics found = detail::check_subject(subject, options);
+  Verdict verdict = detail::has_found(found, rule, address);
+  if (verdict || (subject.problem().empty() && detail::unchecked_folders(found) == 0))
+    return verdict;
   return Verdict::cannot_tell(verdict.message());
 }
 TFPP_INLINE Verdict has_diagnostic(const ModuleFiles& files, std::string_view rule,

@@ -6,6 +6,7 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/read_file.hpp>
 #include <tfpp/impl/base/text/line_diff.hpp>
+#include <tfpp/impl/check/testing/held_subject.hpp>
 #include <tfpp/impl/language/hcl/secret_defaults.hpp>
 #include <tfpp/save.hpp>
 #include <tfpp/testing/golden.hpp>
@@ -114,8 +115,19 @@ namespace testing {
 TFPP_INLINE Verdict matches_golden(const Subject& subject, const std::filesystem::path& path,
                                    const WriteOptions& options) {
   if (!subject.problem().empty()) return Verdict::cannot_tell(subject.problem());
+  const Document* document = &subject.document();
+  if (subject.held() != nullptr) {
+    const detail::HeldFiles& files = subject.held()->files();
+    if (files.documents.size() != 1 || !files.texts.empty() || !files.missing_states.empty()) {
+      return Verdict::cannot_tell(
+          "cannot tell, because a golden file holds one document and the subject has other files; "
+          "compare them all with project.is_current(folder), or pass root.document(name) or "
+          "project.documents().at(path)");
+    }
+    document = &files.documents.begin()->second;
+  }
   try {
-    return detail::GoldenFile(path).compare(subject.document(), options);
+    return detail::GoldenFile(path).compare(*document, options);
   } catch (const Error& error) {
     return {false, error.what()};
   }

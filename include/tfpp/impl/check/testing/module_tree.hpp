@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/check/module/folders.hpp>
 #include <tfpp/impl/check/testing/candidate.hpp>
+#include <tfpp/impl/check/testing/held_subject.hpp>
 #include <tfpp/testing/selector.hpp>
 #include <tfpp/testing/subject.hpp>
 
@@ -25,8 +26,10 @@ namespace detail {
 /// often it is called.
 class ModuleTree {
  public:
-  explicit ModuleTree(const LoadedDirectory& root)
-      : folders_(checked_module(root, target_of(root))) {
+  /// @param held has the modules; if it is null, they are read from the disk
+  explicit ModuleTree(const LoadedDirectory& root, const HeldSubject* held = nullptr)
+      : held_(held) {
+    if (held == nullptr) folders_.emplace(checked_module(root, target_of(root)));
     TreeNode& top = nodes_.emplace_back(TreeNode{.directory = &root, .calls = 1});
     visit(top, 0);
     // A module is finished before each of its callers.
@@ -61,6 +64,7 @@ class ModuleTree {
     std::string out = left_out_;
     if (left_out_count_ > most_shown)
       out += joined({"and ", std::to_string(left_out_count_ - most_shown), " more\n  "});
+    if (held_ != nullptr) return out += "to test only the blocks of one file, pass its document";
     return out += "to test only the directory's own blocks, pass *load_directory(path)";
   }
 
@@ -107,7 +111,11 @@ class ModuleTree {
       const std::string address = node.prefix + call.address();
       const std::string problem = follow(node, call, address, depth);
       if (!problem.empty() && left_out_count_++ < most_shown)
-        left_out_ += text::printable(joined({address, " was left out: ", problem})) + "\n  ";
+        left_out_ +=
+            text::printable(joined(
+                {address, held_ != nullptr ? HeldSubject::in_folder(*nodes_.front().directory) : "",
+                 " was left out: ", problem})) +
+            "\n  ";
     }
     node.is_finished = true;
     finished_.push_back(&node);
@@ -120,28 +128,36 @@ class ModuleTree {
     // The source is not shown, because a URL may hold credentials.
     if (caller.directory->path().empty() || !ModuleFolders::is_local(source))
       return "its source is not a local directory";
-    const std::string path = ModuleFolders::path_of(caller.directory->path(), source);
-    const ModuleFolder* const folder = folders_.find(path);
-    if (folder == nullptr) return joined({"there is no directory ", path});
+    const std::string& from = caller.directory->path();
+    const std::string path = held_ != nullptr ? HeldSubject::path_of(from, source)
+                                              : ModuleFolders::path_of(from, source);
+    const HeldSubject::Folder* const held = held_ != nullptr ? held_->find(path) : nullptr;
+    if (held_ != nullptr && held == nullptr)
+      return joined({path, " is not part of the subject; add both to a Project, and test that"});
+    const ModuleFolder* const read = held != nullptr ? nullptr : folders_->find(path);
+    if (held == nullptr && read == nullptr) return joined({"there is no directory ", path});
+    const LoadedDirectory* const folder = held != nullptr ? &held->directory : &read->directory();
     if (const auto known = known_.find(folder); known != known_.end()) {
       if (!known->second->is_finished) return "it calls itself";
       caller.children.push_back(known->second);
       return {};
     }
-    if (std::string problem = problem_of(*folder); !problem.empty()) return problem;
+    if (std::string problem = held != nullptr ? held->problem : problem_of(*read); !problem.empty())
+      return problem;
     if (depth == most_depth) return "modules are nested more than 100 deep";
-    TreeNode& child = nodes_.emplace_back(
-        TreeNode{.directory = &folder->directory(), .prefix = joined({address, "."})});
+    TreeNode& child =
+        nodes_.emplace_back(TreeNode{.directory = folder, .prefix = joined({address, "."})});
     known_.emplace(folder, &child);
     caller.children.push_back(&child);
     visit(child, depth + 1);
     return {};
   }
 
-  ModuleFolders folders_;
+  const HeldSubject* held_;
+  std::optional<ModuleFolders> folders_{};
   /// The root comes first.
   std::deque<TreeNode> nodes_;
-  std::unordered_map<const ModuleFolder*, TreeNode*> known_{};
+  std::unordered_map<const LoadedDirectory*, TreeNode*> known_{};
   std::vector<TreeNode*> finished_{};
   std::string left_out_{};
   std::size_t left_out_count_ = 0;

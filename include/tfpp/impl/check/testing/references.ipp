@@ -4,6 +4,7 @@
 #include <tfpp/access.hpp>
 #include <tfpp/impl/base/glob.hpp>
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/check/testing/held_subject.hpp>
 #include <tfpp/testing/references.hpp>
 
 #include <set>
@@ -22,17 +23,26 @@ TFPP_INLINE Verdict references(const Subject& subject, std::string_view from, st
   if (!subject.problem().empty()) return Verdict::cannot_tell(subject.problem());
   bool has_source = false;
   std::set<std::string> others;
-  for (const BlockView& block : subject.document().blocks()) {
-    if (!detail::matches_glob(from, block.address())) continue;
-    has_source = true;
-    std::vector<BlockReference> found;
-    detail::append_references(found, block);
-    for (const BlockReference& reference : found) {
-      if (detail::matches_glob(to, reference.to)) {
-        return {true,
-                joined({reference.from, " refers to ", reference.to, " in ", reference.path})};
+  std::vector<std::pair<const Document*, std::string>> modules;
+  if (subject.held() == nullptr) {
+    modules.emplace_back(&subject.document(), "");
+  } else {
+    for (const auto* folder : subject.held()->reached())
+      modules.emplace_back(&*folder->directory, detail::HeldSubject::in_folder(folder->directory));
+  }
+  for (const auto& [module, folder] : modules) {
+    for (const BlockView& block : module->blocks()) {
+      if (!detail::matches_glob(from, block.address())) continue;
+      has_source = true;
+      std::vector<BlockReference> found;
+      detail::append_references(found, block);
+      for (const BlockReference& reference : found) {
+        if (detail::matches_glob(to, reference.to)) {
+          return {true, joined({reference.from, folder, " refers to ", reference.to, " in ",
+                                reference.path})};
+        }
+        others.insert(reference.to + folder);
       }
-      others.insert(reference.to);
     }
   }
   if (!has_source) return {false, joined({"there is no ", from, " that could refer to ", to})};

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/check/testing/held_subject.hpp>
 #include <tfpp/testing/round_trip.hpp>
 #include <tfpp/verify.hpp>
 
@@ -11,19 +12,46 @@
 namespace tfpp {
 inline namespace v1 {
 
+namespace detail {
+
+/// @param name what messages call the document
+inline testing::Verdict round_trip_of(const Document& document, const std::string& name,
+                                      const WriteOptions& options) {
+  try {
+    const Verification verified = verify(document, options);
+    if (verified) return {true, joined({name, " round-trips"})};
+    std::string message = joined({name, " does not round-trip:\n", verified.text()});
+    message.pop_back();
+    return {false, std::move(message)};
+  } catch (const Error& error) {
+    return {false, joined({name, " cannot be written: ", error.what()})};
+  }
+}
+
+}  // namespace detail
+
 namespace testing {
 
 TFPP_INLINE Verdict round_trips(const Subject& subject, const WriteOptions& options) {
   if (!subject.problem().empty()) return Verdict::cannot_tell(subject.problem());
-  try {
-    const Verification verified = verify(subject.document(), options);
-    if (verified) return {true, "the document round-trips"};
-    std::string message = detail::joined({"the document does not round-trip:\n", verified.text()});
-    message.pop_back();
-    return {false, std::move(message)};
-  } catch (const Error& error) {
-    return {false, detail::joined({"the document cannot be written: ", error.what()})};
+  if (subject.held() == nullptr)
+    return detail::round_trip_of(subject.document(), "the document", options);
+  const detail::HeldFiles& files = subject.held()->files();
+  const auto judge = [&](const std::string& path, const Document& document) {
+    WriteOptions own = options;
+    own.override_file = own.override_file || detail::is_override_name(path);
+    return detail::round_trip_of(document, path, own);
+  };
+  for (const auto& [path, document] : files.documents)
+    if (Verdict verdict = judge(path, document); !verdict) return verdict;
+  for (const auto& [path, text] : files.texts) {
+    if (!subject.held()->is_read(path)) continue;
+    const Loaded loaded = load(text, {.name = path});
+    if (!loaded)
+      return {false, detail::joined({path, " does not load:\n", loaded.diagnostics().text()})};
+    if (Verdict verdict = judge(path, *loaded); !verdict) return verdict;
   }
+  return {true, "all documents round-trip"};
 }
 
 }  // namespace testing

@@ -3,8 +3,10 @@
 
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/system.hpp>
+#include <tfpp/impl/check/testing/held_subject.hpp>
 #include <tfpp/testing/subject.hpp>
 
+#include <memory>
 #include <string_view>
 
 namespace tfpp {
@@ -22,6 +24,12 @@ TFPP_INLINE Subject::Subject(OnDisk /*tag*/, const PathText& name) {
   } else {
     bind(own_text_.emplace(load_file(name)), name);
   }
+}
+
+TFPP_INLINE Subject::Subject(Held /*tag*/, detail::FunctionRef<void(detail::HeldFiles&)> present)
+    : held_(std::make_shared<const detail::HeldSubject>(present)) {
+  document_ = &held_->blocks();
+  problem_ = held_->problem();
 }
 
 TFPP_INLINE void Subject::bind(const Loaded& loaded, std::string_view name) {

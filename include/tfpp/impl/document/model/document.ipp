@@ -5,6 +5,7 @@
 #include <tfpp/impl/base/inline.hpp>
 
 #include <cstddef>
+#include <cstdint>
 #include <source_location>
 #include <string>
 #include <string_view>
@@ -46,6 +47,54 @@ TFPP_INLINE void Document::add_block(const detail::BodyStore& block) {
     tape_.truncate(at);
     throw;
   }
+}
+
+TFPP_INLINE void Document::add_part(const Document& other) {
+  if (&other == this) return add_part(Document(other));
+  check_addition(other);
+  append(other, [this](const detail::BodyStore& block) { add_block(block); });
+}
+
+TFPP_INLINE void Document::check_addition(const Document& other) const {
+  using namespace detail;
+  if (other.kind_ != kind_) {
+    fail({file_row(other.kind_).name, " cannot be added to ", file_row(kind_).name,
+          "; save it as a file of its own, in a root with file(name, document)"});
+  }
+  // A document that loaded with errors can conflict with itself.
+  Document alone(kind_);
+  for (const BlockTree::Entry& entry : other.tree_.entries()) {
+    const BlockRef block = block_of(other, entry);
+    declarations_.check(tree_, tape_, block, [&](const Collision& collision) {
+      fail_collision(collision, block.where());
+    });
+    alone.add_block(BodyStore::copy_of(block));
+  }
+}
+
+TFPP_INLINE void Document::append(const Document& other,
+                                  detail::FunctionRef<void(const detail::BodyStore&)> add_one) {
+  using namespace detail;
+  if (!other.header_.items().empty()) {
+    BodyStore combined = header_;
+    combined.add_items(other.header_);
+    header_.swap(combined);
+  }
+  const BlockTree& from = other.tree_;
+  std::uint32_t done = 0;
+  const auto add_until = [&](std::size_t end) {
+    for (; done < end && done < other.size(); ++done)
+      add_one(BodyStore::copy_of(block_of(other, done)));
+  };
+  for (std::uint32_t id = from.root().first_child; id != BlockTree::none;
+       id = from.group(id).next_sibling) {
+    if (!from.group(id).is_comment) continue;
+    add_until(from.group(id).blocks_before);
+    const std::size_t at = tape_.size();
+    tape_.append(other.tape_.cursor<CommentRef>(from.group(id).key));
+    tree_.add_comment(tape_, tape_.cursor<CommentRef>(at));
+  }
+  add_until(other.size());
 }
 
 TFPP_INLINE void Document::fail_collision(const detail::Collision& collision,

@@ -67,6 +67,20 @@ TFPP_INLINE detail::BodyStore Scope::add_block(const detail::BodyStore& block) {
   return result;
 }
 
+TFPP_INLINE void Scope::add_part(const Document& part) {
+  using detail::DocumentAccess;
+  if (&part == &document_) return add_part(Document(part));
+  Document renamed = DocumentAccess::make(part.kind());
+  for (const BlockView& block : part.blocks()) {
+    // An import is identified by its target, which has no prefix yet.
+    if (&block.row() != &grammar::import_block)
+      renamed.add(detail::typed_block<Block>(with_prefix(block.store())));
+  }
+  DocumentAccess::check_addition(document_, renamed);
+  DocumentAccess::append(document_, part,
+                         [this](const detail::BodyStore& block) { add_block(block); });
+}
+
 TFPP_INLINE detail::BodyStore Scope::with_prefix(const detail::BodyStore& block) const {
   const BlockView view(block);
   if (&block.row() == &grammar::locals_block) {

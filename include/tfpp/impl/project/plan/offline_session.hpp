@@ -32,6 +32,9 @@ class OfflineSession {
       inputs_.variables[variable.name] = variable.value;
   }
 
+  /// Leaves out the local modules that do not exist, with a warning, instead of failing.
+  void allow_missing_modules() noexcept { allows_missing_modules_ = true; }
+
   /// Checks and plans a root module.
   Plan plan(const LoadedDirectory& root, const RemoteStates& states = {}) {
     const Schemas* const schemas = schemas_for(*root);
@@ -110,6 +113,7 @@ class OfflineSession {
   [[nodiscard]] CheckOptions check_options(const Schemas* schemas) const {
     CheckOptions options{.target = options_.target, .schemas = schemas};
     options.disabled.emplace_back(rules::planned_value.id);
+    if (allows_missing_modules_) options.disabled.emplace_back(rules::unreadable_module.id);
     return options;
   }
 
@@ -167,6 +171,7 @@ class OfflineSession {
   /// The variables of the roots.
   std::set<std::string, std::less<>> declared_{};
   bool has_seen_all_ = true;
+  bool allows_missing_modules_ = false;
   /// Those of the last plan, unless it failed.
   std::optional<std::vector<std::pair<std::string, Traced>>> outputs_{};
 };

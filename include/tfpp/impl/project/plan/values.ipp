@@ -25,12 +25,16 @@ TFPP_INLINE std::string object_name(std::string_view address, std::string_view d
                                          : joined({address, " (deposed object ", deposed, ")"}));
 }
 
+TFPP_INLINE std::string in_root(std::string_view root) {
+  return root.empty() || root == "." ? std::string() : joined({" in ", root});
+}
+
 TFPP_INLINE std::string result_text(std::string_view line, const Diagnostics& diagnostics) {
   return joined({line, diagnostics.empty() ? "" : "\n", diagnostics.text()});
 }
 
 TFPP_INLINE std::string line_of(const ResourceChange& change) {
-  std::string out = object_name(change.address, change.deposed);
+  std::string out = object_name(change.address, change.deposed) + in_root(change.root);
   if (!change.previous_address.empty())
     out += joined({" (was ", text::printable(change.previous_address), ")"});
   const bool has_action =
@@ -49,11 +53,18 @@ TFPP_INLINE const StateResource* State::find(std::string_view address) const noe
   return nullptr;
 }
 
-TFPP_INLINE const ResourceChange* Plan::find(std::string_view address) const noexcept {
+TFPP_INLINE const ResourceChange* Plan::find(std::string_view address) const {
+  const ResourceChange* found = nullptr;
   for (const ResourceChange& change : changes) {
-    if (change.address == address && change.deposed.empty()) return &change;
+    if (change.address != address || !change.deposed.empty()) continue;
+    if (change.root.empty()) return &change;
+    if (found != nullptr) {
+      detail::fail({"the roots ", found->root, " and ", change.root, " both have ", address,
+                    "; choose one with plan_offline(project).at(root)"});
+    }
+    found = &change;
   }
-  return nullptr;
+  return found;
 }
 
 namespace detail {
@@ -74,8 +85,8 @@ TFPP_INLINE std::vector<std::string> lines_of(const Plan& plan, bool has_moves) 
     lines.push_back(text::printable(action) + ": invoke");
   for (const OutputChange& change : plan.outputs) {
     if (change.action != ChangeAction::no_op)
-      lines.push_back(
-          joined({"output.", text::printable(change.name), ": ", word_of(change.action)}));
+      lines.push_back(joined({"output.", text::printable(change.name), in_root(change.root), ": ",
+                              word_of(change.action)}));
   }
   return lines;
 }

@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/check/options.hpp>
+#include <tfpp/impl/document/model/holder.hpp>
+
+#include <functional>
+#include <map>
+#include <string>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// The rule about a folder that a lone root or module calls or reads.
+inline constexpr const char* unchecked_folder_rule = "unchecked-folder";
+
+/// The files of a `Holder`. Paths are relative to the project.
+struct HeldFiles {
+  /// The folders under test. The others count if one of these calls them.
+  std::vector<std::string> folders{};
+  std::map<std::string, Document, std::less<>> documents{};
+  /// The files that are not documents.
+  std::map<std::string, std::string, std::less<>> texts{};
+  /// The names of the `terraform_remote_state` blocks that only a project can write.
+  std::vector<std::string> missing_states{};
+  /// Checks the holder, which must still exist.
+  std::function<Diagnostics(const CheckOptions&)> check{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

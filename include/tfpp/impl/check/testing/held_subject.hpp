@@ -1,0 +1,171 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/edit/override.hpp>
+#include <tfpp/impl/check/held_files.hpp>
+#include <tfpp/impl/check/module/folders.hpp>
+#include <tfpp/load_directory.hpp>
+
+#include <algorithm>
+#include <cstddef>
+#include <map>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// The modules of a project, root or local module. They are combined in memory, so that their
+/// blocks keep their C++ lines.
+class HeldSubject {
+ public:
+  /// A directory, as Terraform would read it.
+  struct Folder {
+    LoadedDirectory directory;
+    /// Why some of its blocks may be missing, or an empty string.
+    std::string problem{};
+  };
+
+  explicit HeldSubject(FunctionRef<void(HeldFiles&)> present) {
+    try {
+      present(files_);
+    } catch (const Error& error) {
+      problem_ = joined({"cannot tell, because ", error.what()});
+      return;
+    }
+    for (const auto& entry : files_.documents) note_file(entry.first);
+    for (const auto& entry : files_.texts) note_file(entry.first);
+    for (const std::string& path : files_.folders) reach(path);
+    // The list grows while it is read.
+    for (std::size_t done = 0; done < reached_.size();) follow_calls(reached_[done++]->directory);
+    for (const std::string& path : files_.folders) {
+      const Folder* const folder = find(path);
+      if (folder != nullptr && problem_.empty() && !folder->problem.empty())
+        problem_ = joined({"cannot tell, because ", folder->problem});
+    }
+    if (reached_.empty()) problem_ = "cannot tell, because there are no Terraform files";
+  }
+  HeldSubject(const HeldSubject&) = delete;
+  HeldSubject& operator=(const HeldSubject&) = delete;
+  ~HeldSubject() = default;
+
+  [[nodiscard]] const HeldFiles& files() const noexcept { return files_; }
+  /// Returns why no predicate about blocks can tell, or an empty string.
+  [[nodiscard]] const std::string& problem() const noexcept { return problem_; }
+  /// Returns the folders under test and those that they call.
+  [[nodiscard]] const std::vector<const Folder*>& reached() const noexcept { return reached_; }
+  /// Returns the blocks of all these folders. Their addresses may repeat.
+  [[nodiscard]] const Document& blocks() const noexcept { return blocks_; }
+
+  /// Returns one of `reached()`, or null.
+  [[nodiscard]] const Folder* find(const std::string& path) const {
+    const auto found = folders_.find(path);
+    return found == folders_.end() ? nullptr : &found->second;
+  }
+
+  /// Returns whether `path` is a configuration file of one of `reached()`.
+  [[nodiscard]] bool is_read(const std::string& path) const {
+    const std::string folder = folder_of(path);
+    return folders_.contains(folder) && names_.at(folder).contains(path);
+  }
+
+  /// Returns the path in the project that a local `source` leads to.
+  static std::string path_of(const std::string& from, std::string_view source) {
+    std::string path = ModuleFolders::path_of(from, source);
+    std::replace(path.begin(), path.end(), '\\', '/');
+    if (path.ends_with('/')) path.pop_back();
+    return path;
+  }
+
+  /// Returns the directory of the file at `path`.
+  static std::string folder_of(const std::string& path) {
+    const std::size_t slash = path.rfind('/');
+    return slash == std::string::npos ? "." : path.substr(0, slash);
+  }
+
+  /// Returns ` in prod` for that folder, for a message.
+  static std::string in_folder(const LoadedDirectory& directory) {
+    return directory.path() == "." ? std::string() : joined({" in ", directory.path()});
+  }
+
+ private:
+  void note_file(const std::string& path) {
+    const std::string_view name = std::string_view(path).substr(path.rfind('/') + 1);
+    if (!name.starts_with('.') && FileName(name).is_configuration())
+      names_[folder_of(path)].insert(path);
+  }
+
+  void follow_calls(const LoadedDirectory& directory) {
+    for (const BlockView& call : directory->blocks(grammar::module_block.name)) {
+      const std::string source = call.get("source").try_as<std::string>().value_or("");
+      if (ModuleFolders::is_local(source)) reach(path_of(directory.path(), source));
+    }
+  }
+
+  void reach(const std::string& path) {
+    const auto names = names_.find(path);
+    if (names == names_.end() || folders_.contains(path)) return;
+    Document module;
+    std::string problem;
+    for (const bool overrides : {false, true}) {
+      for (const std::string& name : names->second) {
+        if (is_override_name(name) != overrides || !problem.empty()) continue;
+        problem = add_file(module, name, names->second);
+      }
+    }
+    Tape& tape = DocumentAccess::tape(blocks_);
+    for (const BlockTree::Entry& entry : module.tree().entries()) {
+      const std::size_t at = tape.size();
+      tape.append(block_of(module, entry));
+      DocumentAccess::tree(blocks_).add(tape, tape.cursor<BlockRef>(at), false, BlockTree::none);
+    }
+    Folder folder{{path, std::move(module), {}, {}}, std::move(problem)};
+    reached_.push_back(&folders_.emplace(path, std::move(folder)).first->second);
+  }
+
+  /// Adds the file at `path` to `module`, or returns why it cannot.
+  std::string add_file(Document& module, const std::string& path,
+                       const std::set<std::string>& others) const {
+    const FileName name(path);
+    const std::string rival = joined({name.stem, file_suffix(name.kind, name.syntax)});
+    if (rival != path && others.contains(rival))
+      return joined({"Terraform reads ", rival, ", and OpenTofu reads ", path, " instead"});
+    if (const auto built = files_.documents.find(path); built != files_.documents.end())
+      return combine(module, path, built->second);
+    const Loaded loaded = load(files_.texts.at(path), {.name = path});
+    if (loaded) return combine(module, path, *loaded);
+    std::string problem = joined({path, " does not load:\n", loaded.diagnostics().text()});
+    problem.pop_back();
+    return problem;
+  }
+
+  static std::string combine(Document& module, const std::string& path, const Document& file) {
+    const std::string start = joined({path, " does not fit the other files: "});
+    if (is_override_name(path)) {
+      const std::vector<OverrideProblem> problems = apply_override(module, file);
+      return problems.empty() ? std::string() : start + problems.front().detail;
+    }
+    try {
+      module.add(file);
+      return {};
+    } catch (const Error& error) {
+      return start + error.what();
+    }
+  }
+
+  HeldFiles files_{};
+  /// The paths of the configuration files in each directory.
+  std::map<std::string, std::set<std::string>> names_{};
+  std::map<std::string, Folder> folders_{};
+  std::vector<const Folder*> reached_{};
+  Document blocks_{};
+  std::string problem_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/project/plan/offline_session.hpp>
+#include <tfpp/impl/project/project_check.hpp>
+
+#include <algorithm>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Checks and plans a root or a local module outside a project.
+class LoneFolder {
+ public:
+  /// @param folder Must outlive this object.
+  LoneFolder(const FolderContent& folder, const WriteOptions& options)
+      : folder_(folder), assembly_(with_stand_ins(folder)), staging_(assembly_, options) {}
+  LoneFolder(const LoneFolder&) = delete;
+  LoneFolder& operator=(const LoneFolder&) = delete;
+  ~LoneFolder() = default;
+
+  [[nodiscard]] Diagnostics checked(CheckOptions options) {
+    ProjectRules::declare(options);
+    for (const char* id : {"undeclared-root-output", "null-root-output"})
+      options.rules.push_back({id, [](const Document&, RuleReport&) {}});
+    Diagnostics out;
+    const Diagnostics found = check(staging_.load_folder(folder_.path), options);
+    for (Diagnostic& diagnostic : staging_.located(found).with_notes()) {
+      // `init` cannot have run in the staged copy.
+      if (!diagnostic.violates(rules::uninstalled_module) && !misses_called_module(diagnostic))
+        out.add(std::move(diagnostic));
+    }
+    ProjectRules own;
+    own.check_copies(folder_);
+    own.check_links(folder_);
+    out.add(enabled(own.found(), options));
+    return out;
+  }
+
+  [[nodiscard]] Plan planned(const OfflineOptions& options) {
+    OfflineSession session(options, /*is_staged=*/true);
+    if (!folder_.calls.empty()) session.allow_missing_modules();
+    Plan plan = session.plan(staging_.load_folder(folder_.path));
+    plan.diagnostics = staging_.located(plan.diagnostics);
+    session.judge_options(plan);
+    return plan;
+  }
+
+ private:
+  /// Declares the data sources that a project would write, so that references to them are valid.
+  static Assembly with_stand_ins(const FolderContent& folder) {
+    Assembly assembly(folder);
+    Document states;
+    std::set<std::string_view> done;
+    for (const FolderLink& read : folder.reads) {
+      if (!done.insert(read.path).second) continue;
+      states.add(Data("terraform_remote_state", remote_state_name(read.path), read.where)
+                     .set("backend", "local", read.where));
+    }
+    if (!states.empty())
+      assembly.add_document(path_in(folder.path, remote_state_file), std::move(states));
+    return assembly;
+  }
+
+  [[nodiscard]] bool misses_called_module(const Diagnostic& diagnostic) const {
+    return diagnostic.violates(rules::unreadable_module) &&
+           std::any_of(folder_.calls.begin(), folder_.calls.end(), [&](const FolderLink& call) {
+             return diagnostic.detail.find(joined({"directory ", call.path, " for "})) !=
+                    std::string::npos;
+           });
+  }
+
+  const FolderContent& folder_;
+  Assembly assembly_;
+  Staging staging_;
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
