@@ -380,6 +380,7 @@ tfpp_add_test(project RANDOM
   plan/output_predicates.test.cpp
   plan/predicates.test.cpp
   plan/recorded.test.cpp
+  holders.test.cpp
   project.test.cpp
   refactor.test.cpp
   scope.test.cpp

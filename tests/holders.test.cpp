@@ -199,6 +199,19 @@ BOOST_AUTO_TEST_CASE(a_project_shows_its_roots_and_their_modules) {
   BOOST_TEST(none(Project().add(project.roots()[1]), resources()).undecided());
 }
 
+BOOST_AUTO_TEST_CASE(addresses_are_compared_in_called_modules) {
+  const auto version = [](std::string_view name) {
+    const LocalModule service = LocalModule("modules/service").add(item(name, 1));
+    Root root("app");
+    return Project().add(root.add(root.call("web", service)), service);
+  };
+  BOOST_TEST(keeps_addresses(version("a"), version("a")));
+  BOOST_TEST(says(keeps_addresses(version("a"), version("b")).message(),
+                  {"module.web.terraform_data.a would be destroyed"}));
+  BOOST_TEST(
+      says(keeps_addresses(version("a"), version("a").roots()[0]).message(), {"cannot tell"}));
+}
+
 BOOST_AUTO_TEST_CASE(a_lone_root_cannot_tell_about_other_folders) {
   const Root dev = shop().roots()[1];
   const Diagnostics found = check(dev);
@@ -213,6 +226,7 @@ BOOST_AUTO_TEST_CASE(a_lone_root_cannot_tell_about_other_folders) {
   const Plan plan = plan_offline(dev);
   BOOST_TEST(creates(plan, "terraform_data.own"));
   BOOST_TEST(count_is(plan, creates(), 1).undecided());
+  BOOST_TEST(says(plan.diagnostics.text(), {"module.web", "plan a Project"}));
 }
 
 BOOST_AUTO_TEST_CASE(the_plans_of_a_project_combine) {

@@ -3,9 +3,11 @@
 
 #include <tfpp/check/options.hpp>
 #include <tfpp/impl/document/model/holder.hpp>
+#include <tfpp/load/loaded_directory.hpp>
 
 #include <functional>
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -27,6 +29,8 @@ struct HeldFiles {
   std::vector<std::string> missing_states{};
   /// Checks the holder, which must still exist.
   std::function<Diagnostics(const CheckOptions&)> check{};
+  /// Loads the first of `folders` from a temporary copy, which lasts as long as this object.
+  std::function<LoadedDirectory(const std::optional<Target>&)> stage{};
 };
 
 }  // namespace detail

@@ -46,7 +46,13 @@ class LoneFolder {
     OfflineSession session(options, /*is_staged=*/true);
     if (!folder_.calls.empty()) session.allow_missing_modules();
     Plan plan = session.plan(staging_.load_folder(folder_.path));
-    plan.diagnostics = staging_.located(plan.diagnostics);
+    for (Diagnostic& diagnostic :
+         staging_.located(std::exchange(plan.diagnostics, {})).with_notes()) {
+      if (!folder_.calls.empty() && diagnostic.violates(rules::unplanned) &&
+          diagnostic.detail.find("Mocks::module") != std::string::npos)
+        diagnostic.detail += " For a LocalModule, plan a Project that has it.";
+      plan.diagnostics.add(std::move(diagnostic));
+    }
     session.judge_options(plan);
     return plan;
   }

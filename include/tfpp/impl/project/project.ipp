@@ -14,7 +14,9 @@
 #include <tfpp/project/project.hpp>
 
 #include <cstddef>
+#include <list>
 #include <map>
+#include <memory>
 #include <optional>
 #include <set>
 #include <source_location>
@@ -107,7 +109,17 @@ TFPP_INLINE std::size_t edit_files(std::vector<EditedFile>& files,
   return total;
 }
 
-inline void present_assembly(const Assembly& assembly, HeldFiles& files) {
+inline void present_assembly(Assembly assembled, HeldFiles& files) {
+  struct Copies {
+    Assembly assembly;
+    std::list<Staging> staged{};
+  };
+  const auto copies = std::make_shared<Copies>(Copies{std::move(assembled)});
+  const Assembly& assembly = copies->assembly;
+  files.stage = [copies, &files](const std::optional<Target>& target) {
+    return copies->staged.emplace_back(copies->assembly, WriteOptions{.target = target})
+        .load_folder(files.folders.front());
+  };
   files.documents = assembly.documents();
   for (const auto& [path, file] : assembly.files()) files.texts.emplace(path, file.text);
 }

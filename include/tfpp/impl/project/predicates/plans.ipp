@@ -30,8 +30,7 @@ inline std::vector<Candidate> selected_resources(const Plan& plan,
     const bool is_certain = has_action(change, selector.action);
     if (!is_certain && !may_have_action(change, selector.action)) continue;
     if (!pattern.selects(change.address, change.type)) continue;
-    candidates.push_back({object_name(change.address, change.deposed),
-                          {},
+    candidates.push_back({object_name(change.address, change.deposed), in_root(change.root),
                           objects.emplace_back(change).place(),
                           is_certain ? "" : "its action is not known"});
   }
@@ -44,8 +43,8 @@ inline std::vector<Candidate> selected_outputs(const Plan& plan, std::string_vie
   std::vector<Candidate> candidates;
   for (const OutputChange& output : plan.outputs) {
     if (output.action == ChangeAction::destroy || !matches_glob(pattern, output.name)) continue;
-    candidates.push_back(
-        {"output." + output.name, {}, objects.emplace_back(output, details[output.name]).place()});
+    candidates.push_back({"output." + output.name, in_root(output.root),
+                          objects.emplace_back(output, details[output.name]).place()});
   }
   return candidates;
 }
@@ -91,6 +90,9 @@ TFPP_INLINE testing::Verdict judge_changes(const Plan& plan,
   const std::string what = selector.selects_outputs
                                ? "output" + name
                                : joined({"resource", name, " to ", word_of(selector.action)});
+  // One name stands for one value, but each root of a project may have its own.
+  const bool has_namesakes = selector.selects_outputs && candidates.size() > 1 &&
+                             selector.pattern.find_first_of("*?") == std::string::npos;
   std::string nothing = candidates.empty() ? nothing_selected(plan, selector, what) : "";
   BlockSearch search(what, failure_of(plan), expected, std::move(candidates), std::move(nothing));
   search.leave_out(left_out_text(plan, selector));
@@ -108,6 +110,14 @@ TFPP_INLINE testing::Verdict judge_changes(const Plan& plan,
       quantifier == Quantifier::none || (quantifier == Quantifier::exactly && count == 0);
   if (verdict && expects_none && !selector.selects_outputs)
     return confirm_absence(std::move(verdict), plan, selector.pattern);
+  if (verdict && has_namesakes && quantifier == Quantifier::some) {
+    if (const testing::Verdict each = search.all(); !each) {
+      return testing::Verdict::cannot_tell(
+          joined({"cannot tell, because several roots have this output; choose one with "
+                  "plan_offline(project).at(root)\n",
+                  each.message()}));
+    }
+  }
   if (!verdict.undecided() || !plan.ok) return verdict;
   return testing::Verdict::cannot_tell(verdict.message() + causes_text(objects, expected));
 }

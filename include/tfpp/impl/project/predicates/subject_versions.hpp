@@ -4,14 +4,11 @@
 #include <tfpp/impl/check/testing/held_subject.hpp>
 #include <tfpp/impl/project/refactor/comparison.hpp>
 #include <tfpp/plan/offline.hpp>
-#include <tfpp/rewrite.hpp>
 #include <tfpp/testing/subject.hpp>
 
 #include <concepts>
 #include <optional>
-#include <string>
 #include <utility>
-#include <vector>
 
 /// Turns two subjects into the versions that the refactor layer compares.
 namespace tfpp {
@@ -35,7 +32,7 @@ inline std::optional<Target> loaded_target_of(const testing::Subject& before,
   return target ? target : before.visit(of);
 }
 
-/// Returns the only root of a holder, without the modules that it calls.
+/// Returns the only root of a holder.
 inline ComparedVersion version_of(const HeldSubject& held, const std::optional<Target>& target) {
   if (!held.problem().empty()) throw Error(held.problem());
   const HeldFiles& files = held.files();
@@ -44,26 +41,12 @@ inline ComparedVersion version_of(const HeldSubject& held, const std::optional<T
         "cannot compare several roots at once, because each has its own state; pass each of "
         "project.roots(), or save the project with ProjectOptions::moves");
   }
-  std::vector<ModuleText> texts;
+  LoadedDirectory root = files.stage(target);
+  // Without variable files, it uses those of the other version, which a user may keep by hand.
   bool has_values = false;
-  const auto is_compared = [&](const std::string& path) {
-    if (file_kind(path) != FileKind::variables ||
-        HeldSubject::folder_of(path) != files.folders.front())
-      return held.is_read(path) && HeldSubject::folder_of(path) == files.folders.front();
-    has_values = true;
-    return true;
-  };
-  const auto add = [&](const std::string& path, std::string text) {
-    texts.push_back({path.substr(path.rfind('/') + 1), file_kind(path), std::move(text)});
-  };
-  for (const auto& [path, document] : files.documents) {
-    if (!is_compared(path)) continue;
-    add(path, text_in_syntax(document, {.target = target, .override_file = is_override_name(path)},
-                             file_syntax(path)));
-  }
-  for (const auto& [path, text] : files.texts)
-    if (is_compared(path)) add(path, text);
-  return {load_module({}, std::move(texts), {.target = target}), has_values};
+  for (const LoadedFile& file : root.files())
+    has_values = has_values || file.document.kind() == FileKind::variables;
+  return {std::move(root), has_values};
 }
 
 inline ComparedVersion version_of(const testing::Subject& subject,
