@@ -17,5 +17,6 @@
 #include <tfpp/typed/argument.hpp>
 #include <tfpp/typed/block.hpp>
 #include <tfpp/typed/blocks_argument.hpp>
+#include <tfpp/typed/designators.hpp>
 #include <tfpp/typed/function.hpp>
 #include <tfpp/typed/reference.hpp>

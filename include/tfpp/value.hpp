@@ -11,6 +11,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <initializer_list>
+#include <string>
 #include <string_view>
 
 /// Owning value types: `Value`, `Literal`, `Object` and `List`.
@@ -120,6 +121,15 @@ class Value : public detail::StoredValue {
   Value(std::initializer_list<detail::NotAMember> /*parts*/) {
     detail::reject_braces<T>();
   }
+  /// @cond
+  // Explicit, so that `= {.name = x}` is an error; see designators.hpp.
+  explicit Value(const char* value) { encode(value); }
+  explicit Value(bool value) { encode(value); }
+  explicit Value(int value) { encode(value); }
+  explicit Value(double value) { encode(value); }
+  explicit Value(const std::string& value) { encode(value); }
+  explicit Value(const Expr& value) { encode(value); }
+  /// @endcond
 
  private:
   friend Value raw(const ValueView& value);
@@ -157,6 +167,14 @@ class Literal : public detail::StoredValue {
   Literal(std::initializer_list<detail::NotAMember> /*parts*/) {
     detail::reject_braces<T>();
   }
+  /// @cond
+  // Explicit, so that `= {.name = x}` is an error; see designators.hpp.
+  explicit Literal(const char* value) { encode(value); }
+  explicit Literal(bool value) { encode(value); }
+  explicit Literal(int value) { encode(value); }
+  explicit Literal(double value) { encode(value); }
+  explicit Literal(const std::string& value) { encode(value); }
+  /// @endcond
 
  private:
   void encode(const LiteralView& value);

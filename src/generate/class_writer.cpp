@@ -103,6 +103,8 @@ void ClassWriter::add_builders(Members& members, Role role) {
     if (item.is_read_only() || !contains_objects(item.type())) continue;
     member.alias = aliases.claim(pascal_case(item.name()));
     member.builder = builder_of(item);
+    if (const auto found = braces_.find(member.builder); found != braces_.end())
+      member.braces = found->second;
   }
 }
 
@@ -180,6 +182,8 @@ const std::string& ClassWriter::builder_of(SchemaItem item) {
   Members members = members_of(object);
   add_builders(members, role);
   name = claim_class(pascal_case(item.name()), members);
+  if (std::ranges::any_of(members, &Member::is_required))
+    write_braces(name, members, /*is_nested=*/true);
   code_.blank();
   code_.line({"template <class Lazy = void>"});
   code_.open({"struct ", name, role == Role::block ? " : tf::TypedBody<" : " : tf::NestedObject<",
@@ -189,6 +193,45 @@ const std::string& ClassWriter::builder_of(SchemaItem item) {
   write_setters(name, members, role);
   code_.close("};");
   return name;
+}
+
+/// Writes the struct that has a designator for each argument of the class `name`. It is a template
+/// of its own, so that a setter can name it without instantiating the class.
+void ClassWriter::write_braces(const std::string& name, const Members& members, bool is_nested) {
+  const std::string& braces = braces_[name] = classes_.claim(name + "Braces");
+  code_.blank();
+  code_.line({"template <class Base>"});
+  code_.open({"struct ", braces, " {"});
+  code_.line({"tf::ByName tfpp{};"});
+  std::string optional;
+  std::string required;
+  const auto flush = [&] {
+    if (!optional.empty()) code_.line({"tf::NotRequired ", optional, ";"});
+    optional.clear();
+  };
+  for (const Member& member : members) {
+    if (member.is_required) {
+      flush();
+      code_.line({"decltype(Base::Required::", member.name, ") ", member.name, ";"});
+      required.append(required.empty() ? "" : ", ").append(member.name);
+    } else if (!member.item.is_read_only()) {
+      if (optional.size() + member.name.size() > 76) flush();
+      optional.append(optional.empty() ? "" : ", ").append(member.name).append("{}");
+    }
+  }
+  flush();
+  if (is_nested)
+    code_.function("auto tfpp_required() const",
+                   joined({"return typename Base::Required{", required, "};"}));
+  code_.close("};");
+}
+
+/// Writes the constructor that explains an optional argument in braces. As a template, it yields to
+/// the real one.
+void ClassWriter::write_misuse(const std::string& name, bool is_named) {
+  code_.line({"TFPP_MISTAKE(TFPP_USE_SETTER, explicit ", name,
+              is_named ? "(std::string_view, " : "(", "const ", scope_, "::", braces_.at(name), "<",
+              name, ">&));"});
 }
 
 void ClassWriter::write_names(const Members& members) {
@@ -237,6 +280,45 @@ void ClassWriter::write_nested_constructors(const std::string& name, const Membe
   code_.close("}");
   code_.line({name, "() : ", name, "(Required{}) {}", omission_comment});
   code_.line({"explicit ", name, "(tf::Blank) {}"});
+  if (!std::ranges::all_of(members, &Member::is_required)) write_misuse(name, /*is_named=*/false);
+}
+
+/// Writes a setter, and its overload for the required arguments of a nested class in braces.
+/// @param start the declaration up to the opening parenthesis
+void ClassWriter::write_setter(const std::string& start, const Member& member,
+                               const std::string& parameter, bool has_key) {
+  const SchemaType type = member.item.type();
+  const bool takes_one_object =
+      has_key || type.kind() == Kind::object ||
+      (type.kind() != Kind::map && type.is_collection() && type.element().kind() == Kind::object);
+  const std::string head = has_key ? start + "std::string_view key, " : start;
+  const std::string store =
+      has_key ? "return tf::store(*this, key, value);" : "return tf::store(*this, value);";
+  const auto plain = [&](const std::string& type_of_value) {
+    code_.function(joined({head, type_of_value, " value) TFPP_LIFETIMEBOUND"}), store);
+  };
+  if (!takes_one_object || member.braces.empty()) return plain(parameter);
+  const auto overload = [&](const std::string& given, const std::string& value) {
+    code_.line({head, given, " given,"});
+    code_.open({"    tf::Location where = tf::Location::current()) TFPP_LIFETIMEBOUND {"});
+    code_.line({parameter, " value(", value, ", where);"});
+    code_.line({store});
+    code_.close("}");
+  };
+  if (member.item.is_block()) {
+    // Designators fit both overloads, and then the template yields.
+    code_.line({"template <class = void>"});
+    const bool has_flags = !parameter.ends_with(joined({" ", member.alias, ">"}));
+    plain(joined({std::string_view(parameter).substr(0, parameter.size() - 1),
+                  has_flags ? " | " : ", ", "tf::overloaded>"}));
+  } else {
+    // An `Argument` parameter would fail on any designator, even one meant for the last overload.
+    code_.line({"template <class Given_>"});
+    overload("const Given_&", "given");
+    overload("std::initializer_list<tfpp::MemberView>", "given");
+  }
+  overload(joined({"const ", scope_, "::", member.braces, "<", member.alias, ">&"}),
+           joined({member.alias, "(given.tfpp_required())"}));
 }
 
 /// @param getters the members of the base class that the setters must not hide
@@ -252,8 +334,7 @@ void ClassWriter::write_setters(const std::string& name, const Members& members,
       code_.line({name, "& ", member.name, "(tf::ReadOnly<names::", member.name, ">) const;"});
     } else {
       code_.comment(setter_comment(item, item.is_required() && role != Role::plain_object));
-      code_.function(joined({start, parameter_of(member), " value) TFPP_LIFETIMEBOUND"}),
-                     "return tf::store(*this, value);");
+      write_setter(start, member, parameter_of(member), /*has_key=*/false);
     }
     if (!member.alias.empty() && item.type().kind() == Kind::map &&
         item.type().element().kind() == Kind::object) {
@@ -263,8 +344,7 @@ void ClassWriter::write_setters(const std::string& name, const Members& members,
                         ", tf::required | tf::labeled | tf::single>"})
               : joined({"tf::Argument<names::", member.name, ", tf::Object<", member.alias, ">>"});
       code_.comment("Sets one entry of the map.");
-      code_.function(joined({start, "std::string_view key, ", entry, " value) TFPP_LIFETIMEBOUND"}),
-                     "return tf::store(*this, key, value);");
+      write_setter(start, member, entry, /*has_key=*/true);
     }
     if (inherited.contains(member.name)) code_.line({"using Base::", member.name, ";"});
   }
@@ -292,6 +372,7 @@ void ClassWriter::write_block_constructors(const std::string& name, const Member
                 is_named ? "(name, " : "(", "Required{}) {}", omission_comment});
   code_.line({name, "(tf::Blank, std::string_view", is_named ? " name" : "", ") : Base(", labels,
               "tf::Location()) {}"});
+  write_misuse(name, is_named);
 }
 
 std::string ClassWriter::write_block(const BlockClass& block) {
@@ -300,6 +381,7 @@ std::string ClassWriter::write_block(const BlockClass& block) {
   const Members getters = members_of(block.outputs.type(), block.kind.row);
   add_builders(members, role);
   std::string name = claim_class(block.name, members);
+  if (role != Role::backend) write_braces(name, members, /*is_nested=*/false);
   std::string base =
       joined({"tf::", block.kind.base, "<", name, "<Lazy>, tfpp::", block.kind.untyped});
   if (block.outputs) {

@@ -72,6 +72,8 @@ class ClassWriter {
     /// The name of the nested class and the template that it stands for, if there is one.
     std::string alias{};
     std::string builder{};
+    /// The template that lists the designators of the nested class, if it has required arguments.
+    std::string braces{};
   };
   using Members = std::vector<Member>;
 
@@ -85,6 +87,7 @@ class ClassWriter {
   std::string write_getters(std::string_view name, const Members& members, bool documents_all);
 
   void write_declarations(const Members& members);
+  void write_braces(const std::string& name, const Members& members, bool is_nested);
   void write_names(const Members& members);
   void write_nested_constructors(const std::string& name, const Members& members, Role role);
   void write_block_constructors(const std::string& name, const Members& members,
@@ -92,12 +95,17 @@ class ClassWriter {
   void write_stores(const Members& members);
   void write_setters(const std::string& name, const Members& members, Role role,
                      const Members& getters = {});
+  void write_setter(const std::string& start, const Member& member, const std::string& parameter,
+                    bool has_key);
+  void write_misuse(const std::string& name, bool is_named);
 
   Code& code_;
   std::string scope_;
   NameScope classes_{own_members};
   /// The classes written so far, by role, name and object type.
   std::map<std::tuple<Role, std::string_view, const void*>, std::string> written_{};
+  /// For each class that has a constructor of its own, the template that lists its designators.
+  std::map<std::string, std::string> braces_{};
 };
 
 }  // namespace tfpp_generate

@@ -103,6 +103,20 @@ BOOST_AUTO_TEST_CASE(count_and_for_each_are_mutually_exclusive) {
              R"({"for_each":"${var.x}"})");
 }
 
+BOOST_AUTO_TEST_CASE(a_splat_refers_to_all_instances) {
+  BOOST_TEST(to_native(Resource("a", "b").count(2).splat().attr("id")) == "a.b[*].id");
+  BOOST_TEST(to_native(Data("a", "b").splat("id")) == "data.a.b[*].id");
+  BOOST_TEST(to_native(Module("m").count(2).splat("id")) == "module.m[*].id");
+  BOOST_TEST(to_native(Variable("v").splat("id")) == "var.v[*].id");
+}
+
+BOOST_AUTO_TEST_CASE(a_splat_takes_the_values_of_for_each) {
+  BOOST_TEST(to_native(Resource("a", "b").for_each(var("m")).splat("id")) == "values(a.b)[*].id");
+  BOOST_TEST(to_native(Ephemeral("a", "b").set("for_each", var("m")).splat()) ==
+             "values(ephemeral.a.b)[*]");
+  BOOST_TEST(to_native(Module("m").for_each(var("m")).splat("id")) == "values(module.m)[*].id");
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE(depends_on)

@@ -40,25 +40,25 @@ Literal literal = x;
 // expect-first-error: Terraform reads this literally
 auto type = types::optional(types::number, x);
 #elif defined(CASE_string)
-// expect-error: deleted function
+// expect-first-error: only Terraform knows.*tmpl
 std::string text = x;
 #elif defined(CASE_string_constructor)
-// expect-error: ambiguous|deleted (function|constructor)
+// expect-error: ambiguous|deleted (function|constructor)|only Terraform knows
 std::string text(x);
 #elif defined(CASE_string_view)
-// expect-error: deleted function
+// expect-first-error: only Terraform knows.*tmpl
 std::string_view text = x;
 #elif defined(CASE_append)
-// expect-error: ambiguous|deleted function|no viable|no match
+// expect-error: ambiguous|only Terraform knows|no viable|no match
 void f(std::string& text) { text += x; }
 #elif defined(CASE_stream)
 // expect-first-error: include <tfpp/ostream.hpp> to print
 void f() { std::cout << x; }
 #elif defined(CASE_bool)
-// expect-error: deleted function
+// expect-first-error: only Terraform knows.*cond
 bool truth = static_cast<bool>(x);
 #elif defined(CASE_if)
-// expect-error: deleted function
+// expect-first-error: only Terraform knows.*cond
 void f() {
   if (x == "a") return;
 }
@@ -69,10 +69,10 @@ Expr none;
 // expect-error: conversion from|no viable conversion
 Expr from_text = "var.x";
 #elif defined(CASE_description)
-// expect-error: deleted function
+// expect-first-error: only Terraform knows.*tmpl
 void f() { Variable("y").description(x); }
 #elif defined(CASE_comment)
-// expect-error: deleted function
+// expect-first-error: only Terraform knows.*tmpl
 void f() { Resource("a", "b").comment(x); }
 #elif defined(CASE_two_plain_operands)
 // expect-error: no match for|invalid operands

@@ -307,3 +307,109 @@ void f(Server& s) { s.flavor("x"); }
 // expect-first-error: Legacy.* is deprecated
 void f() { shapes::Legacy("a", {.rules = List{}}); }
 #endif
+
+#ifdef CASE_optional_in_constructor
+// expect-first-error: pass each optional one to its setter
+void f() { Server("a", {.flavor = "x", .name = "n"}); }
+#endif
+
+#ifdef CASE_optional_out_of_order
+// expect-first-error: pass each optional one to its setter
+void f() { Server("a", {.name = "n", .flavor = "x"}); }
+#endif
+
+#ifdef CASE_optional_alone
+// expect-first-error: pass each optional one to its setter
+void f() { Server("a", {.size = 1}); }
+#endif
+
+#ifdef CASE_optional_map_in_constructor
+// expect-first-error: pass each optional one to its setter
+void f() { Server("a", {.name = "n", .tags = {{"a", "b"}}}); }
+#endif
+
+#ifdef CASE_nothing_is_required
+// expect-first-error: pass each optional one to its setter
+void f() { Gateway("a", {.main = nullptr}); }
+#endif
+
+#ifdef CASE_optional_in_provider
+// expect-first-error: pass each optional one to its setter
+void f() { shapes::Provider({.region = "r", .token = "t"}); }
+#endif
+
+#ifdef CASE_optional_in_module
+// expect-first-error: pass each optional one to its setter
+void f() { network::Module("a", {.cidr = "c", .max_size = 1, .owner = "o"}); }
+#endif
+
+#ifdef CASE_optional_in_nested_constructor
+// expect-first-error: pass each optional one to its setter
+void f() { Gateway::Main({.label = "x", .port = 1}); }
+#endif
+
+#ifdef CASE_optional_in_setter
+// expect-first-error: pass each optional one to its setter
+void f() { Gateway("a").main({.label = "x", .port = 1}); }
+#endif
+
+// Newer compilers reject these designators themselves, in their own words.
+#ifdef CASE_designator_for_text
+// expect-first-error: pass the nested class|non-aggregate|no matching|cannot convert|could not convert
+void f(Server& s) { s.name({.name = "x"}); }
+#endif
+
+#ifdef CASE_designator_for_number
+// expect-first-error: pass the nested class|non-aggregate|no matching|cannot convert|could not convert
+void f(Server& s) { s.size({.size = 1}); }
+#endif
+
+#ifdef CASE_designators_for_map
+// expect-first-error: pass the nested class|non-aggregate|no matching|cannot convert|could not convert
+void f(Server& s) { s.tags({.a = "x", .b = "y"}); }
+#endif
+
+#ifdef CASE_designator_with_braces
+// expect-first-error: pass the nested class|non-aggregate|no matching|cannot convert|could not convert|ambiguous
+void f(Server& s) { s.tags({.a = {{"k", "v"}}}); }
+#endif
+
+#ifdef CASE_designator_for_optional_block
+// expect-first-error: pass the nested class|non-aggregate|no matching|cannot convert|could not convert
+void f(Server& s) { s.boot({.size = 1}); }
+#endif
+
+#ifdef CASE_misspelled_designator_in_attribute
+// expect-first-error: no matching|cannot convert|could not convert|prot
+void f(Gateway& g) { g.main({.prot = var("p")}); }
+#endif
+
+#ifdef CASE_misspelled_designator
+// expect-first-error: pass the nested class|non-aggregate|no matching|cannot convert|could not convert|variadic|sise
+void f(Server& s) { s.disk({.sise = 1}); }
+#endif
+
+#ifdef CASE_designator_in_constructor
+// expect-first-error: pass the nested class|non-aggregate|no matching|cannot convert|could not convert
+void f(Server& s) { s = Server("a", {.name = {.text = "x"}}); }
+#endif
+
+#ifdef CASE_designator_in_required_block
+// expect-first-error: pass the nested class|non-aggregate|no matching|cannot convert|could not convert
+void f(Server& s) { s.depends_on(Cluster("a", {.leader = {.size = 1}, .node = Cluster::Node()})); }
+#endif
+
+#ifdef CASE_designator_for_backend
+// expect-first-error: pass the nested class|non-aggregate|no matching|cannot convert|could not convert
+void f() { built_in::backend::S3().bucket({.name = "x"}); }
+#endif
+
+#ifdef CASE_designator_for_module
+// expect-first-error: pass the nested class|non-aggregate|no matching|cannot convert|could not convert
+void f() { network::Module("a", {.cidr = {.a = "c"}, .owner = "o"}); }
+#endif
+
+#ifdef CASE_reference_as_string
+// expect-first-error: tmpl
+void f(Server& s) { const std::string id = s.id(); }
+#endif

@@ -12,6 +12,6 @@ using namespace tfpp;
 // expect-first-error: an expression cannot be streamed into a string: use tmpl
 void f() { std::ostringstream() << var("x"); }
 #elif defined(CASE_as_text)
-// expect-error: deleted function|conversion function from .* invokes a deleted|deleted
+// expect-first-error: only Terraform knows.*tmpl
 std::string text = var("x");
 #endif

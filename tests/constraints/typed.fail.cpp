@@ -237,7 +237,7 @@ Ref<types::number> other = flag;
 // expect-error: conversion from|no viable conversion
 Ref<types::number> other = var("x");
 #elif defined(CASE_text_becomes_a_string)
-// expect-error: deleted function
+// expect-first-error: only Terraform knows.*tmpl
 std::string other = label;
 #elif defined(CASE_typed_default)
 // expect-first-error: Terraform reads this literally

@@ -98,6 +98,20 @@ BOOST_AUTO_TEST_CASE(dynamic_objects_are_for_expressions) {
              R"("main":"${one([for k, v in var.p : { port = v }])}")");
 }
 
+BOOST_AUTO_TEST_CASE(a_setter_takes_the_required_attributes_in_braces) {
+  BOOST_TEST(body_of(Gateway("a")
+                         .main({.port = 1})
+                         .listeners({.port = 2})
+                         .listeners({.port = 3})
+                         .named("x", {.port = 4})) ==
+             R"("main":{"port":1},"listeners":[{"port":2},{"port":3}],"named":{"x":{"port":4}})");
+}
+
+BOOST_AUTO_TEST_CASE(braces_without_designators_are_an_object) {
+  BOOST_TEST(body_of(Gateway("a").main({{"port", 1}}).named({}).named("x", {{"port", 2}})) ==
+             R"("main":{"port":1},"named":{"x":{"port":2}})");
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace typed_argument_tests

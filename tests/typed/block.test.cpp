@@ -38,6 +38,11 @@ BOOST_AUTO_TEST_CASE(meta_arguments_keep_the_generated_class) {
              R"({"provider":{"shapes":{"region":"w","alias":"west","token":"t"}}})");
 }
 
+BOOST_AUTO_TEST_CASE(a_splat_takes_an_attribute_by_name_too) {
+  const Server web = server().for_each(var("m"));
+  BOOST_TEST(to_native(web.splat("id")) == to_native(web.splat().id()));
+}
+
 BOOST_AUTO_TEST_CASE(classes_with_required_arguments_fit_into_containers) {
   const std::pair<Server::Disk, std::optional<Server>> both{Server::Disk({.size = 1}), server()};
   BOOST_TEST(body_of(Server(*both.second).disk(both.first)) == R"("name":"n","disk":{"size":1})");

@@ -76,6 +76,17 @@ BOOST_AUTO_TEST_CASE(setters_work_on_blocks_that_were_loaded_without_schemas) {
       R"("boot":{"size":1},"disk":[{"size":1},{"size":2}],"setting":{"x":{"value":3},"y":{}})");
 }
 
+BOOST_AUTO_TEST_CASE(a_setter_takes_the_required_arguments_in_braces) {
+  BOOST_TEST(body_of(server().disk({.size = 1}).disk({.size = var("n")})) ==
+             R"("name":"n","disk":[{"size":1},{"size":"${var.n}"}])");
+}
+
+BOOST_AUTO_TEST_CASE(braces_without_designators_are_a_list_of_blocks) {
+  const Server::Disk one({.size = 1});
+  BOOST_TEST(body_of(server().disk({one}).disk({one, Server::Disk({2})})) ==
+             R"("name":"n","disk":[{"size":1},{"size":1},{"size":2}])");
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace typed_blocks_argument_tests

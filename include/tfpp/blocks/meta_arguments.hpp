@@ -51,6 +51,12 @@ ProviderReference provider_reference(const T& provider) {
   }
 }
 
+/// Returns the splat over all instances of `block`, to which `reference` refers. With `for_each`
+/// they form a map, which `[*]` would treat as a single object.
+inline Expr all_instances(const BodyStore& block, const Expr& reference) {
+  return (block.find_value("for_each") ? Expr(fn::values(reference)) : reference).splat();
+}
+
 }  // namespace detail
 
 /// Adds `count` and `for_each`, which create multiple instances of a block.

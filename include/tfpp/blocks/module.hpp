@@ -111,6 +111,18 @@ class Module : public FluentBody<Module>,
   ///
   ///     net["blue"]  // module.net["blue"]
   [[nodiscard]] Expr operator[](const ValueView& key) const { return ref()[key]; }
+
+  /// Returns a reference to all instances. Set `for_each` before calling this.
+  ///
+  ///     net.splat()  // module.net[*]; with for_each, values(module.net)[*]
+  [[nodiscard]] Expr splat() const { return detail::all_instances(*this, ref()); }
+
+  /// Returns a reference to the output `name` of all instances.
+  ///
+  ///     net.splat("vpc_id")  // module.net[*].vpc_id
+  ///
+  /// @throws Error if `name` is not an identifier.
+  [[nodiscard]] Expr splat(std::string_view name) const { return splat().attr(name); }
 };
 
 }  // namespace v1

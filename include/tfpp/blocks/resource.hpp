@@ -54,6 +54,18 @@ class ProviderObject : public FluentBody<Derived>,
   ///     web["blue"]  // aws_instance.web["blue"]
   [[nodiscard]] Expr operator[](const ValueView& key) const { return ref()[key]; }
 
+  /// Returns a reference to all instances. Set `for_each` before calling this.
+  ///
+  ///     web.splat()  // aws_instance.web[*]; with for_each, values(aws_instance.web)[*]
+  [[nodiscard]] Expr splat() const { return detail::all_instances(*this, ref()); }
+
+  /// Returns a reference to the attribute `name` of all instances.
+  ///
+  ///     web.splat("id")  // aws_instance.web[*].id
+  ///
+  /// @throws Error if `name` is not an identifier.
+  [[nodiscard]] Expr splat(std::string_view name) const { return splat().attr(name); }
+
   /// Adds the `lifecycle` block.
   ///
   ///     .lifecycle(Lifecycle().prevent_destroy(true))  // "lifecycle": {"prevent_destroy": true}

@@ -111,6 +111,12 @@ class Variable : public FluentBody<Variable> {
   ///
   ///     Variable("zones")[0]  // var.zones[0]
   [[nodiscard]] Expr operator[](const ValueView& key) const { return ref()[key]; }
+
+  /// Returns a reference to all elements of a list or set, or to their attribute `name`.
+  ///
+  ///     hosts.splat("ip")  // var.hosts[*].ip
+  [[nodiscard]] Expr splat(std::string_view name) const { return ref().splat(name); }
+  [[nodiscard]] Expr splat() const { return ref().splat(); }
 };
 
 }  // namespace v1

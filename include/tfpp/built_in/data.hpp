@@ -42,6 +42,12 @@ struct Store : tf::TypedBody<Store<Lazy>> {
   }
 };
 
+template <class Base>
+struct DataBraces {
+  tf::ByName tfpp{};
+  tf::NotRequired input{}, store{}, triggers_replace{};
+};
+
 template <class Base = tf::ObjectRef<>>
 struct StoreAttributes : Base {
   using Base::Base;
@@ -87,6 +93,7 @@ struct Data
       : Base(tfpp_type, name, where) {
   }
   Data(tf::Blank, std::string_view name) : Base(tfpp_type, name, tf::Location()) {}
+  TFPP_MISTAKE(TFPP_USE_SETTER, explicit Data(std::string_view, const data::DataBraces<Data>&));
 
   Data& id(tf::ReadOnly<names::id>) const;
   using Base::id;

@@ -9,6 +9,11 @@
 namespace tfpp::inline v1::built_in::generated::provider {
 namespace tf = ::tfpp::typed;
 
+template <class Base>
+struct ProviderBraces {
+  tf::ByName tfpp{};
+};
+
 template <class Lazy = void>
 struct Provider
     : tf::ProviderBlock<Provider<Lazy>, tfpp::Provider> {
@@ -20,6 +25,7 @@ struct Provider
       : Base(tfpp_type, where) {
   }
   Provider(tf::Blank, std::string_view) : Base(tfpp_type, tf::Location()) {}
+  TFPP_MISTAKE(TFPP_USE_SETTER, explicit Provider(const provider::ProviderBraces<Provider>&));
 };
 
 }  // namespace tfpp::inline v1::built_in::generated::provider

@@ -15,6 +15,7 @@
 #include <tfpp/fwd.hpp>
 #include <tfpp/impl/base/included.hpp>
 #include <tfpp/impl/base/text/short_text.hpp>
+#include <tfpp/impl/document/expr/mistake.hpp>
 #include <tfpp/syntax/precedence.hpp>
 
 #include <concepts>
@@ -301,10 +302,22 @@ class Expr : public detail::ExpressionOperators {
   ///     -var("a")   // -var.a
   [[nodiscard]] friend Expr operator-(const Expr& operand) { return detail::unary("-", operand); }
 
-  // Deleted: the value of an expression is not known until Terraform evaluates it.
-  operator std::string() const = delete;       // NOLINT(google-explicit-constructor)
-  operator std::string_view() const = delete;  // NOLINT(google-explicit-constructor)
-  explicit operator bool() const = delete;
+  /// @cond
+  // NOLINTBEGIN(google-explicit-constructor)
+  TFPP_MISTAKE(
+      "only Terraform knows this value; keep it as an Expr (auto), and build strings with "
+      "tmpl(...)",
+      operator std::string() const);
+  TFPP_MISTAKE(
+      "only Terraform knows this value, but this needs literal text; where an expression is "
+      "allowed, build it with tmpl(...)",
+      operator std::string_view() const);
+  // NOLINTEND(google-explicit-constructor)
+  TFPP_MISTAKE(
+      "only Terraform knows this value; choose with cond(test, yes, no), or compare two "
+      "expressions with same(a, b)",
+      explicit operator bool() const);
+  /// @endcond
 
  private:
   friend struct detail::ExprWriter;

@@ -5,6 +5,7 @@
 
 #include <tfpp/base/path_text.hpp>
 #include <tfpp/impl/base/plain_array.hpp>
+#include <tfpp/impl/document/expr/designators.hpp>
 #include <tfpp/impl/document/expr/rejected_value.hpp>
 #include <tfpp/impl/language/grammar/listed_names.hpp>
 
@@ -116,7 +117,8 @@ class BasicView {
   // A single template handles all other types, because overload resolution dominates the compile
   // time of a call.
   template <class T>
-  requires(!std::derived_from<T, BasicView>) BasicView(const T& value TFPP_LIFETIMEBOUND) {
+  requires detail::ViewedByTemplate<T, BasicView, Expressions> BasicView(
+      const T& value TFPP_LIFETIMEBOUND) {
     if constexpr (std::same_as<T, bool>) {
       kind_ = Kind::boolean;
       boolean_ = value;
@@ -171,7 +173,12 @@ class BasicView {
       detail::reject_value<T, Expressions>();
     }
   }
+  /// @cond
+  BasicView(const Expr& value) noexcept requires detail::HasPlainConstructor<Expressions>
+      : kind_(Kind::expression), expr_(&value) {}
   // NOLINTEND(google-explicit-constructor)
+  TFPP_TWINS(BasicView, detail::HasPlainConstructor<Expressions>)
+  /// @endcond
 
   /// Returns whether the source is an empty optional. An absent value is different from null.
   [[nodiscard]] bool is_absent() const noexcept { return kind_ == Kind::absent; }

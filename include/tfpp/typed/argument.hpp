@@ -12,6 +12,7 @@
 #include <initializer_list>
 #include <optional>
 #include <string_view>
+#include <type_traits>
 
 /// The parameter types of generated setters for arguments.
 ///
@@ -56,6 +57,19 @@ class PendingArgument {
   Effect effect_ = Effect::replace;
 };
 
+/// Fails to compile for `{.name = x}`, where `x` is a `V`.
+template <class V>
+struct DroppedDesignator : std::false_type {
+  static_assert(is_value<V>, TFPP_NOT_IN_BRACES);
+};
+
+/// Fails to compile for designators, which clang 16 passes on as arguments of the type `void`. It
+/// has no `type`, so a constructor that asks for one is never selected.
+template <class... V>
+struct VoidDesignators {
+  static_assert(!(std::is_void_v<V> || ...), TFPP_NOT_IN_BRACES);
+};
+
 /// A C++ type that may stand for "not set".
 template <class V>
 concept MayBeAbsent = std::same_as<V, std::nullopt_t> ||(OptionalLike<V> && !EmitsValue<V>);
@@ -93,8 +107,11 @@ class Argument : public detail::PendingArgument {
   // NOLINTBEGIN(google-explicit-constructor): implicit conversion is the purpose of this type.
   template <class V>
   Argument(const V& value, Location where = Location::current()) : PendingArgument(Name, where) {
-    if constexpr (is_required && (detail::MayBeAbsent<V> ||
-                                  (std::same_as<V, std::nullptr_t> && (Flags & nullable) == 0))) {
+    if constexpr (std::same_as<V, Argument>) {
+      *this = value;
+    } else if constexpr (is_required &&
+                         (detail::MayBeAbsent<V> ||
+                          (std::same_as<V, std::nullptr_t> && (Flags & nullable) == 0))) {
       not_nullable<Name>();
     } else if constexpr (detail::BuiltType<T>) {
       take_objects<typename T::Builder>(value, where);
@@ -121,7 +138,16 @@ class Argument : public detail::PendingArgument {
       take_value(tfpp::Object());
     }
   }
+  /// @cond
+  TFPP_MISTAKE(TFPP_NOT_IN_BRACES, Argument(...));
   // NOLINTEND(google-explicit-constructor)
+  // Conversions skip an explicit constructor, so only a dropped designator tests this constraint.
+  template <class V = detail::NotAMember>
+  requires(detail::drops_designators() && !std::derived_from<V, Argument> &&
+           detail::DroppedDesignator<V>::value) explicit Argument(const V& value);
+  template <class... V, class = typename detail::VoidDesignators<V...>::type>
+  explicit Argument(const V&... values);
+  /// @endcond
 
  private:
   static constexpr bool is_required = (Flags & required) != 0;

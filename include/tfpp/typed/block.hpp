@@ -62,10 +62,8 @@ class ReferableBlock : public RepeatedBlock<Derived, Untyped> {
   /// Refers to all instances.
   ///
   ///     web.splat().id()  // aws_instance.web[*].id; with for_each, values(aws_instance.web)[*].id
-  [[nodiscard]] auto splat() const {
-    const bool is_map = static_cast<bool>(this->find_value("for_each"));
-    return RefTo<Attributes<R>, 1>((is_map ? Expr(fn::values(this->ref())) : this->ref()).splat());
-  }
+  [[nodiscard]] auto splat() const { return RefTo<Attributes<R>, 1>(Untyped::splat()); }
+  using Untyped::splat;
 
   /// Declares dependencies that no reference shows; see `WithDependsOn::depends_on`.
   template <class... Objects>

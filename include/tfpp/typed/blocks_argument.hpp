@@ -93,6 +93,12 @@ class Blocks : public detail::PendingBlocks {
       take_blocks(C(), where);
     }
   }
+  /// @cond
+  TFPP_MISTAKE(TFPP_NOT_IN_BRACES, Blocks(...));
+  template <class... V, class = typename detail::VoidDesignators<
+                            std::conditional_t<(Flags & overloaded) != 0, int, V>...>::type>
+  explicit Blocks(const V&... values);
+  /// @endcond
   // NOLINTEND(google-explicit-constructor)
 
  private:
@@ -103,6 +109,8 @@ class Blocks : public detail::PendingBlocks {
     if constexpr (std::derived_from<V, C>) {
       if constexpr (has(labeled) && !has(single)) needs_key<Name>();
       take(blocks);
+    } else if constexpr (std::same_as<V, Blocks<Name, C, Flags & ~overloaded>>) {
+      PendingBlocks::operator=(blocks);  // A member of `Required`.
     } else if constexpr (std::invocable<const V&, C&>) {
       take_blocks(detail::filled<Name, C>(where, blocks), where);
     } else if constexpr (detail::is_dynamic_blocks<V>) {

@@ -18,7 +18,7 @@ auto variadic(const V& argument) {
   if constexpr (detail::is_expansion<V>) {
     return argument;
   } else {
-    return Parameter(argument).value();
+    return Parameter(argument, Location::current()).value();
   }
 }
 

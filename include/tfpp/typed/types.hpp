@@ -10,6 +10,14 @@
 #include <type_traits>
 #include <utility>
 
+/// Internal. The remedy for an optional argument in braces.
+#define TFPP_USE_SETTER \
+  "only required arguments go in braces; pass each optional one to its setter: Class(...).name(x)"
+/// Internal. The remedy for designators where a typed argument or nested block is expected.
+#define TFPP_NOT_IN_BRACES                                       \
+  "these braces do not work here; pass the nested class, as in " \
+  "Nested({.required = x}).optional(y); for a map, write {{key, value}}"
+
 /// The types of a schema as C++ types, and the test of whether a C++ value fits them.
 ///
 /// @see https://developer.hashicorp.com/terraform/language/expressions/types#type-conversion
@@ -91,9 +99,10 @@ struct Attributes {
 /// What a schema says about an argument or a nested block, apart from its type.
 enum Flag : unsigned {
   required = 1U << 0,
-  nullable = 1U << 1,  ///< A required argument may be null.
-  single = 1U << 2,    ///< There is at most one block.
-  labeled = 1U << 3,   ///< The blocks form a map, so each has a key.
+  nullable = 1U << 1,    ///< A required argument may be null.
+  single = 1U << 2,      ///< There is at most one block.
+  labeled = 1U << 3,     ///< The blocks form a map, so each has a key.
+  overloaded = 1U << 4,  ///< Another overload of the setter takes designators.
 };
 
 // The message of a static_assert cannot contain a template argument. An unavailable function puts
@@ -112,7 +121,8 @@ template <const char* Name>
 __attribute__((unavailable("this attribute is read-only and cannot be set"))) void read_only();
 template <const char* Name, class Expected, class Found>
 __attribute__((unavailable(
-    "expected the nested class, a function that fills it, or dynamic_blocks(...)"))) void
+    "expected the nested class, a function that fills it, or dynamic_blocks(...); in place of bare "
+    "designators, pass the nested class, as in Nested({.required = x}).optional(y)"))) void
 not_a_block();
 template <const char* Name>
 __attribute__((unavailable("at most one such block is allowed"))) void too_many();
@@ -122,6 +132,8 @@ needs_key();
 template <const char* Name>
 __attribute__((unavailable("take the parameter by reference: [](auto& block) { ... }"))) void
 fills_a_copy();
+template <class Found>
+__attribute__((unavailable(TFPP_USE_SETTER))) void use_setter();
 /// @endcond
 
 }  // namespace typed

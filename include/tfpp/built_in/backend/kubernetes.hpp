@@ -9,6 +9,16 @@
 namespace tfpp::inline v1::built_in::backend::generated::kubernetes {
 namespace tf = ::tfpp::typed;
 
+template <class Base>
+struct ExecBraces {
+  tf::ByName tfpp{};
+  decltype(Base::Required::api_version) api_version;
+  tf::NotRequired args{};
+  decltype(Base::Required::command) command;
+  tf::NotRequired env{};
+  auto tfpp_required() const { return typename Base::Required{api_version, command}; }
+};
+
 template <class Lazy = void>
 struct Exec : tf::NestedObject<Exec<Lazy>> {
   struct names {
@@ -30,6 +40,7 @@ struct Exec : tf::NestedObject<Exec<Lazy>> {
   }
   Exec() : Exec(Required{}) {}  // Reports what is missing.
   explicit Exec(tf::Blank) {}
+  TFPP_MISTAKE(TFPP_USE_SETTER, explicit Exec(const kubernetes::ExecBraces<Exec>&));
 
   /// The version of the credential format that the program prints.
   /// Required.
@@ -132,7 +143,20 @@ struct Kubernetes
   }
 
   /// A program that supplies the credentials.
-  Kubernetes& exec(tf::Argument<names::exec, tf::Object<Exec>> value) TFPP_LIFETIMEBOUND {
+  template <class Given_>
+  Kubernetes& exec(const Given_& given,
+      tf::Location where = tf::Location::current()) TFPP_LIFETIMEBOUND {
+    tf::Argument<names::exec, tf::Object<Exec>> value(given, where);
+    return tf::store(*this, value);
+  }
+  Kubernetes& exec(std::initializer_list<tfpp::MemberView> given,
+      tf::Location where = tf::Location::current()) TFPP_LIFETIMEBOUND {
+    tf::Argument<names::exec, tf::Object<Exec>> value(given, where);
+    return tf::store(*this, value);
+  }
+  Kubernetes& exec(const kubernetes::ExecBraces<Exec>& given,
+      tf::Location where = tf::Location::current()) TFPP_LIFETIMEBOUND {
+    tf::Argument<names::exec, tf::Object<Exec>> value(Exec(given.tfpp_required()), where);
     return tf::store(*this, value);
   }
 

@@ -9,6 +9,15 @@
 namespace tfpp::inline v1::built_in::backend::generated::s3 {
 namespace tf = ::tfpp::typed;
 
+template <class Base>
+struct AssumeRoleBraces {
+  tf::ByName tfpp{};
+  tf::NotRequired duration{}, external_id{}, policy{}, policy_arns{};
+  decltype(Base::Required::role_arn) role_arn;
+  tf::NotRequired session_name{}, source_identity{}, tags{}, transitive_tag_keys{};
+  auto tfpp_required() const { return typename Base::Required{role_arn}; }
+};
+
 template <class Lazy = void>
 struct AssumeRole : tf::NestedObject<AssumeRole<Lazy>> {
   struct names {
@@ -33,6 +42,7 @@ struct AssumeRole : tf::NestedObject<AssumeRole<Lazy>> {
   }
   AssumeRole() : AssumeRole(Required{}) {}  // Reports what is missing.
   explicit AssumeRole(tf::Blank) {}
+  TFPP_MISTAKE(TFPP_USE_SETTER, explicit AssumeRole(const s3::AssumeRoleBraces<AssumeRole>&));
 
   /// How long the session lasts, from 15m to 12h.
   AssumeRole& duration(tf::Argument<names::duration, tf::String> value) TFPP_LIFETIMEBOUND {
@@ -85,6 +95,15 @@ struct AssumeRole : tf::NestedObject<AssumeRole<Lazy>> {
   }
 };
 
+template <class Base>
+struct AssumeRoleWithWebIdentityBraces {
+  tf::ByName tfpp{};
+  tf::NotRequired duration{}, policy{}, policy_arns{};
+  decltype(Base::Required::role_arn) role_arn;
+  tf::NotRequired session_name{}, web_identity_token{}, web_identity_token_file{};
+  auto tfpp_required() const { return typename Base::Required{role_arn}; }
+};
+
 template <class Lazy = void>
 struct AssumeRoleWithWebIdentity : tf::NestedObject<AssumeRoleWithWebIdentity<Lazy>> {
   struct names {
@@ -107,6 +126,7 @@ struct AssumeRoleWithWebIdentity : tf::NestedObject<AssumeRoleWithWebIdentity<La
   }
   AssumeRoleWithWebIdentity() : AssumeRoleWithWebIdentity(Required{}) {}  // Reports what is missing.
   explicit AssumeRoleWithWebIdentity(tf::Blank) {}
+  TFPP_MISTAKE(TFPP_USE_SETTER, explicit AssumeRoleWithWebIdentity(const s3::AssumeRoleWithWebIdentityBraces<AssumeRoleWithWebIdentity>&));
 
   /// How long the session lasts, from 15m to 12h.
   AssumeRoleWithWebIdentity& duration(
@@ -274,8 +294,20 @@ struct S3
   }
 
   /// An IAM role to assume for access to the state.
-  S3& assume_role(
-      tf::Argument<names::assume_role, tf::Object<AssumeRole>> value) TFPP_LIFETIMEBOUND {
+  template <class Given_>
+  S3& assume_role(const Given_& given,
+      tf::Location where = tf::Location::current()) TFPP_LIFETIMEBOUND {
+    tf::Argument<names::assume_role, tf::Object<AssumeRole>> value(given, where);
+    return tf::store(*this, value);
+  }
+  S3& assume_role(std::initializer_list<tfpp::MemberView> given,
+      tf::Location where = tf::Location::current()) TFPP_LIFETIMEBOUND {
+    tf::Argument<names::assume_role, tf::Object<AssumeRole>> value(given, where);
+    return tf::store(*this, value);
+  }
+  S3& assume_role(const s3::AssumeRoleBraces<AssumeRole>& given,
+      tf::Location where = tf::Location::current()) TFPP_LIFETIMEBOUND {
+    tf::Argument<names::assume_role, tf::Object<AssumeRole>> value(AssumeRole(given.tfpp_required()), where);
     return tf::store(*this, value);
   }
 
@@ -310,8 +342,20 @@ struct S3
   }
 
   /// An IAM role to assume with an identity provider's token.
-  S3& assume_role_with_web_identity(
-      tf::Argument<names::assume_role_with_web_identity, tf::Object<AssumeRoleWithWebIdentity>> value) TFPP_LIFETIMEBOUND {
+  template <class Given_>
+  S3& assume_role_with_web_identity(const Given_& given,
+      tf::Location where = tf::Location::current()) TFPP_LIFETIMEBOUND {
+    tf::Argument<names::assume_role_with_web_identity, tf::Object<AssumeRoleWithWebIdentity>> value(given, where);
+    return tf::store(*this, value);
+  }
+  S3& assume_role_with_web_identity(std::initializer_list<tfpp::MemberView> given,
+      tf::Location where = tf::Location::current()) TFPP_LIFETIMEBOUND {
+    tf::Argument<names::assume_role_with_web_identity, tf::Object<AssumeRoleWithWebIdentity>> value(given, where);
+    return tf::store(*this, value);
+  }
+  S3& assume_role_with_web_identity(const s3::AssumeRoleWithWebIdentityBraces<AssumeRoleWithWebIdentity>& given,
+      tf::Location where = tf::Location::current()) TFPP_LIFETIMEBOUND {
+    tf::Argument<names::assume_role_with_web_identity, tf::Object<AssumeRoleWithWebIdentity>> value(AssumeRoleWithWebIdentity(given.tfpp_required()), where);
     return tf::store(*this, value);
   }
 

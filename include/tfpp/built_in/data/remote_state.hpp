@@ -9,6 +9,13 @@
 namespace tfpp::inline v1::built_in::data::generated::remote_state {
 namespace tf = ::tfpp::typed;
 
+template <class Base>
+struct RemoteStateBraces {
+  tf::ByName tfpp{};
+  decltype(Base::Required::backend) backend;
+  tf::NotRequired config{}, defaults{}, workspace{};
+};
+
 template <class Base = tf::ObjectRef<>>
 struct RemoteStateAttributes : Base {
   using Base::Base;
@@ -45,6 +52,7 @@ struct RemoteState
   }
   explicit RemoteState(std::string_view name) : RemoteState(name, Required{}) {}  // Reports what is missing.
   RemoteState(tf::Blank, std::string_view name) : Base(tfpp_type, name, tf::Location()) {}
+  TFPP_MISTAKE(TFPP_USE_SETTER, explicit RemoteState(std::string_view, const remote_state::RemoteStateBraces<RemoteState>&));
 
   /// Required.
   RemoteState& backend(

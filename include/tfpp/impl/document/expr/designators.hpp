@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <concepts>
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <string_view>
+
+/// Rejects `{.name = x}` where a value is expected. Before version 14, g++ may drop the designator
+/// and pass `x` to the constructor, if the class has a list constructor.
+namespace tfpp {
+inline namespace v1 {
+
+class Expr;
+class Object;
+template <int Nesting>
+class List;
+
+namespace detail {
+
+/// Returns whether the compiler may drop designators. An error that quotes a constraint with this
+/// call shows the remedy.
+consteval bool drops_designators(const char* /*remedy*/ = "") {
+#if defined(__GNUC__) && !defined(__clang__) && __GNUC__ < 14
+  return true;
+#else
+  return false;
+#endif
+}
+
+/// Holds if a view takes expressions with a plain constructor. As a concept, it lets the twin be
+/// more constrained.
+template <bool Expressions>
+concept HasPlainConstructor = Expressions && drops_designators();
+
+/// A type for the constructor template of `View`. Expressions are left to a plain constructor,
+/// if there is one, so that its twin catches every `Ref`.
+template <class T, class View, bool Expressions>
+concept ViewedByTemplate = !std::derived_from<T, View> &&
+                           !(HasPlainConstructor<Expressions> && std::derived_from<T, Expr>);
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
+
+/// Internal. Defines an explicit twin of a converting constructor of the class template `Class`.
+/// Conversions do not see it and parentheses may call it, but braces that select it are an error.
+/// It cannot be a template, which g++ 12 would overlook. The tag gives it a symbol of its own.
+#define TFPP_TWIN(Class, Parameter, ...)                                                 \
+  [[gnu::abi_tag("twin"), gnu::always_inline]] explicit Class(Parameter value) requires( \
+      __VA_OPT__(__VA_ARGS__ &&)                                                         \
+          detail::drops_designators("write {{key, value}}, not {.key = value}"))         \
+      : Class(converted<Parameter>(value)) {}
+
+/// Internal. Defines the twins for the usual types of values.
+/// @param for_expressions a further constraint on the twin for `Expr`
+#define TFPP_TWINS(Class, for_expressions)                                \
+  template <class Parameter>                                              \
+  [[gnu::always_inline]] static Class converted(const Parameter& value) { \
+    return value;                                                         \
+  }                                                                       \
+  TFPP_TWIN(Class, std::nullptr_t)                                        \
+  TFPP_TWIN(Class, std::nullopt_t)                                        \
+  TFPP_TWIN(Class, const char*)                                           \
+  TFPP_TWIN(Class, const bool&)                                           \
+  TFPP_TWIN(Class, const int&)                                            \
+  TFPP_TWIN(Class, const unsigned&)                                       \
+  TFPP_TWIN(Class, const long&)                                           \
+  TFPP_TWIN(Class, const unsigned long&)                                  \
+  TFPP_TWIN(Class, const double&)                                         \
+  TFPP_TWIN(Class, const std::string&)                                    \
+  TFPP_TWIN(Class, const std::string_view&)                               \
+  TFPP_TWIN(Class, const Expr&, for_expressions)                          \
+  TFPP_TWIN(Class, const Object&)                                         \
+  TFPP_TWIN(Class, const List<0>&)
