@@ -2,12 +2,15 @@
 # Each example is a single-file program. Its exact output is in examples/expected/NAME.
 find_package(Boost 1.81 REQUIRED CONFIG COMPONENTS unit_test_framework)
 
-# tfpp_add_example(NAME JUDGE... [ARGUMENTS ARG...]): adds the program and two tests. JUDGE is the
+# tfpp_add_example(NAME JUDGE... [SOURCE FILE] [ARGUMENTS ARG...]): adds the program and two tests. JUDGE is the
 # check.sh mode that runs Terraform on the output. The program receives the output directory,
-# followed by ARGUMENTS.
+# followed by ARGUMENTS. SOURCE is NAME.cpp by default.
 function(tfpp_add_example name)
-  cmake_parse_arguments(PARSE_ARGV 1 example "" "" "ARGUMENTS")
-  add_executable(${name} ${name}.cpp)
+  cmake_parse_arguments(PARSE_ARGV 1 example "" "SOURCE" "ARGUMENTS")
+  if(NOT example_SOURCE)
+    set(example_SOURCE ${name}.cpp)
+  endif()
+  add_executable(${name} ${example_SOURCE})
   # Link only the core: writing configurations does not need Boost.
   target_link_libraries(${name} PRIVATE tfpp::compiled_core tfpp_developer_warnings)
 
@@ -25,26 +28,18 @@ tfpp_add_example(loops apply)
 tfpp_add_example(json_nested_blocks validate)
 tfpp_add_example(json_comments apply)
 tfpp_add_example(json_block_types validate)
-tfpp_add_example(module_with_tests test)
-tfpp_add_example(aws_web_stack plan aws-v6-popular__assembled.json)
 tfpp_add_example(streaming apply ARGUMENTS 3)
 
-find_library(CSV_LIBRARY csv)
-if(CSV_LIBRARY)
-  tfpp_add_example(csv_to_resources apply ARGUMENTS ${CMAKE_CURRENT_SOURCE_DIR}/data)
-  target_link_libraries(csv_to_resources PRIVATE ${CSV_LIBRARY})
-  add_test(NAME examples/csv_to_resources/forms
-    COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/csv_to_resources.test.sh $<TARGET_FILE:csv_to_resources>)
-else()
-  add_test(NAME examples/csv_to_resources COMMAND ${CMAKE_COMMAND} -E echo "install libcsv-dev")
-  set_tests_properties(examples/csv_to_resources PROPERTIES SKIP_REGULAR_EXPRESSION "^install ")
-endif()
-
 # These examples also load and check.
-foreach(name IN ITEMS project tour)
-  tfpp_add_example(${name} apply)
-  target_link_libraries(${name} PRIVATE tfpp::compiled)
-endforeach()
+set(aws_schemas aws-v6-popular__assembled.json)
+tfpp_generate(infra SCHEMA typed/aws.json VERSION "~> 6.0")
+tfpp_add_example(aws_web_stack schemas ${aws_schemas} SOURCE typed/aws_web_stack.cpp)
+target_link_libraries(aws_web_stack PRIVATE infra tfpp::compiled)
+tfpp_add_example(emitter apply SOURCE emitter/emitter.cpp
+  ARGUMENTS ${CMAKE_CURRENT_SOURCE_DIR}/emitter/teams.json)
+target_link_libraries(emitter PRIVATE tfpp::compiled)
+tfpp_add_example(tour schemas ${aws_schemas} ARGUMENTS ${CMAKE_CURRENT_SOURCE_DIR}/typed/aws.json)
+target_link_libraries(tour PRIVATE tfpp::compiled)
 
 # The tour for `./dev demo`, with only the definitions that it calls, in two units for two cores.
 set(loading ../src/files/places.cpp ../src/load.cpp ../src/schema.cpp)
@@ -59,10 +54,8 @@ set_source_files_properties(${checking} PROPERTIES UNITY_GROUP checking)
 # These examples run Terraform themselves.
 tfpp_add_example(validated apply)
 target_link_libraries(validated PRIVATE tfpp::compiled tfpp_run_program)
-tfpp_add_example(tests_run test)
-target_link_libraries(tests_run PRIVATE tfpp::compiled tfpp_run_program)
-
-add_subdirectory(typed)
+tfpp_add_example(module_with_tests test)
+target_link_libraries(module_with_tests PRIVATE tfpp::compiled tfpp_run_program)
 
 # Shows how to unit-test generated configurations.
 add_executable(unit_tested unit_tested/network.test.cpp)

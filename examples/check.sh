@@ -10,8 +10,8 @@
 #     validate      `terraform validate` succeeds without warnings
 #     apply         validate and apply succeed, and the outputs equal examples/expected/NAME.outputs
 #     test          validate and `terraform test` succeed
-#     plan SCHEMAS  validate and plan succeed with recorded provider schemas, using
-#                   `$TFPP_TERRAFORM_OFFLINE -schemas $TFPP_SCHEMAS/SCHEMAS COMMAND...`
+#     schemas FILE  validate succeeds in each root with recorded provider schemas, using
+#                   `$TFPP_TERRAFORM_OFFLINE -schemas $TFPP_SCHEMAS/FILE COMMAND...`
 #
 # TFPP_TERRAFORM names Terraform or OpenTofu; the default is the `terraform` on PATH.
 # TFPP_UPDATE_GOLDEN=1 rewrites the expected files. The script exits with 77 (skipped) if Terraform
@@ -20,7 +20,7 @@ set -euo pipefail
 expected=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)/expected
 mode=$1
 shift
-if [[ $mode == plan ]]; then
+if [[ $mode == schemas ]]; then
   schemas=$1
   shift
 fi
@@ -58,7 +58,7 @@ skip() {
 }
 
 terraform=("${TFPP_TERRAFORM:-terraform}")
-if [[ $mode == plan ]]; then
+if [[ $mode == schemas ]]; then
   [[ -n ${TFPP_TERRAFORM_OFFLINE:-} ]] ||
     skip 'set TFPP_TERRAFORM_OFFLINE and TFPP_SCHEMAS to recorded provider schemas (docs/test-data.md)'
   terraform=("$TFPP_TERRAFORM_OFFLINE" -schemas "$TFPP_SCHEMAS/$schemas")
@@ -76,16 +76,23 @@ unset "${!TF_@}"
 export TF_CLI_CONFIG_FILE=$work/empty.tfrc TF_IN_AUTOMATION=1 CHECKPOINT_DISABLE=1
 cd "$work/out"
 
-# Install local modules first. The providers need no installation.
-"${terraform[@]}" get -no-color >/dev/null
-verdict=$("${terraform[@]}" validate -no-color 2>&1) || { printf '%s\n' "$verdict"; exit 1; }
-# Using recorded schemas always causes a warning.
-if [[ $mode != plan && $verdict == *Warning:* ]]; then
-  printf '%s\n' "$verdict"
-  exit 1
-fi
+# validate ROOT: installs its local modules first. The providers need no installation.
+validate() (
+  cd "$1"
+  "${terraform[@]}" get -no-color >/dev/null
+  verdict=$("${terraform[@]}" validate -no-color 2>&1) || { printf '%s\n' "$verdict"; exit 1; }
+  # Using recorded schemas always causes a warning.
+  if [[ $mode != schemas && $verdict == *Warning:* ]]; then
+    printf '%s\n' "$verdict"
+    exit 1
+  fi
+)
+
+# An example writes one root, or a directory for each environment.
+roots=(main.tf.json)
+[[ -e main.tf.json ]] || roots=(*/main.tf.json)
+for root in "${roots[@]}"; do validate "$(dirname "$root")"; done
 case $mode in
-  plan) "${terraform[@]}" plan -no-color -input=false ;;
   test) "${terraform[@]}" test -no-color ;;
   apply)
     "${terraform[@]}" apply -no-color -input=false -auto-approve >"$work/log" || {

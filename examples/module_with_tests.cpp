@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
-// Writes a module, its Terraform test file, and variable values for production.
+// Writes a module, its Terraform test file, and variable values for production. If Terraform is
+// installed, runs the tests and reports each run.
 //
 //     module_with_tests [OUTDIR]     writes OUTDIR/main.tf.json, OUTDIR/main.tftest.json and
-//                                    OUTDIR/production.tfvars.json; then: terraform test
+//                                    OUTDIR/production.tfvars.json
+#include <tfpp/terraform.hpp>
 #include <tfpp/test_file.hpp>
 #include <tfpp/tfpp.hpp>
 #include <tfpp/variable_values.hpp>
@@ -55,6 +57,26 @@ TestFile tests() {
   return file;
 }
 
+/// Runs `terraform test` in a temporary directory, to keep Terraform's files out of the output.
+bool tests_pass(const TerraformProgram& program) {
+  const TemporaryDirectory trial;
+  WorkingDirectory directory(program, trial.path());
+  directory.save("main.tf.json", configuration());
+  directory.save("main.tftest.json", tests());
+  if (const InitResult init = directory.init(); !init) {
+    std::cerr << init.diagnostics;
+    return false;
+  }
+
+  const TestResult result = directory.test();
+  for (const TestFileResult& file : result.files) {
+    for (const TestRunResult& run : file.runs)
+      std::cout << file.path << ": " << run.name << ' ' << run.status << '\n' << run.diagnostics;
+  }
+  std::cout << result.passed << " passed, " << result.failed + result.errored << " failed\n";
+  return result.ok;
+}
+
 }  // namespace
 
 int main(int argc, char** argv) {
@@ -63,6 +85,9 @@ int main(int argc, char** argv) {
     configuration().save(directory + "/main.tf.json");
     tests().save(directory + "/main.tftest.json");
     VariableValues({{"env", "prod"}}).save(directory + "/production.tfvars.json");
+
+    if (const auto program = find_terraform()) return tests_pass(*program) ? 0 : 1;
+    std::cout << "Terraform is not installed; skipping the tests\n";
   } catch (const Error& error) {
     std::cerr << error.what() << '\n';
     return 1;

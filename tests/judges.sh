@@ -38,9 +38,10 @@ judge_with() {
     return
   fi
   echo "Runner and examples with $1"
-  # aws_web_stack is judged by the program that replays provider schemas, whatever TFPP_TERRAFORM says.
+  # aws_web_stack and tour are judged by the program that replays provider schemas, whatever TFPP_TERRAFORM says.
   TFPP_TERRAFORM=$2 "$root/tools/counted_ctest.py" --test-dir "$build" --output-on-failure --no-tests=error \
-    --parallel "$(getconf _NPROCESSORS_ONLN)" -R '^(functions|runner)_judged$|^examples/.*/terraform$' -E aws_web_stack || status=1
+    --parallel "$(getconf _NPROCESSORS_ONLN)" -R '^(functions|runner)_judged$|^examples/.*/terraform$' \
+    -E '^examples/(aws_web_stack|tour)/' || status=1
   verify_recording "$@"
 }
 

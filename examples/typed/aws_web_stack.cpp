@@ -1,174 +1,134 @@
 // SPDX-License-Identifier: BSL-1.0
-// ../aws_web_stack.cpp with generated classes; it writes the same bytes. aws.json describes the few
-// parts of the AWS provider that it uses, so that it builds offline.
+// Generates infrastructure: web servers on AWS, with a root for each environment and a local module
+// that they share. The compiler checks the arguments, because the classes in `infra` are generated
+// from the provider's schema. aws.json is an excerpt of that schema. In your CMakeLists.txt:
 //
-//     aws_web_stack [OUTDIR]     writes OUTDIR/main.tf.json and OUTDIR/modules/alarm/main.tf.json
-#include <alarm_module/module.hpp>
+//     tfpp_generate(infra SCHEMA aws.json VERSION "~> 6.0")
+//     target_link_libraries(aws_web_stack PRIVATE infra tfpp::compiled)
+//
+//     aws_web_stack [OUTDIR]     writes OUTDIR/dev, OUTDIR/prod and OUTDIR/modules/network
+#include <tfpp/built_in.hpp>
+#include <tfpp/project.hpp>
+
 #include <infra/aws.hpp>
 #include <infra/providers.hpp>
 
-#include <filesystem>
+#include <iostream>
 #include <string>
+#include <vector>
 
 using namespace tfpp;
 namespace aws = infra::aws;
 
 namespace {
 
-/// Returns the tags that all resources share.
-Object tags(const Expr& name) {
-  return Object{{"Name", name}, {"env", var("env")}, {"owner", "web"}};
-}
-
-struct Network {
-  aws::Subnet subnet;
-  aws::SecurityGroup group;
+/// What differs between environments. C++ decides it, so the files contain no conditions.
+struct Environment {
+  std::string name;
+  std::string cidr;
+  std::vector<std::string> zones;
+  int servers = 1;
+  std::string instance_type = "t3.micro";
 };
 
-Network add_network(Document& doc) {
-  const auto vpc = aws::Vpc("main")
-                       .cidr_block("10.20.0.0/16")
-                       .enable_dns_hostnames(true)
-                       .tags(tags(tmpl("{}-main", var("env"))));
-  const auto subnet = aws::Subnet("web", {.vpc_id = vpc.id()})
-                          .for_each({{"a", 0}, {"b", 1}})
-                          .cidr_block(fn::cidrsubnet(vpc.cidr_block(), 8, each::value))
-                          .availability_zone(tmpl("{}{}", var("region"), each::key))
-                          .tags(tags(tmpl("{}-web-{}", var("env"), each::key)));
-  const auto group = aws::SecurityGroup("web").name_prefix("web-").vpc_id(vpc.id()).lifecycle(
-      Lifecycle().create_before_destroy(true));
-  doc.add(vpc, subnet, group);
-  // The ports are known in C++, so a plain loop is enough.
+/// Returns the blocks of a module: a VPC with one subnet in each zone.
+Document network() {
+  const auto cidr = Variable("cidr").type(types::string);
+  const auto zones = Variable("zones").type(types::list(types::string));
+  const auto vpc = aws::Vpc("main").cidr_block(cidr).enable_dns_hostnames(true);
+  // Required arguments go to the constructor, and optional ones have setters. Without a value,
+  // `vpc.id()` is a reference.
+  const auto subnet = aws::Subnet("private", {.vpc_id = vpc.id()})
+                          .count(fn::length(zones))
+                          .availability_zone(zones.ref()[count::index])
+                          .cidr_block(fn::cidrsubnet(cidr, 8, count::index));
+  return Document().add(cidr, zones, vpc, subnet, Output("vpc_id").value(vpc.id()),
+                        Output("subnet_ids").value(subnet.splat().id()));
+}
+
+/// Returns the servers of one environment, in the network that `net` creates.
+Document web_servers(const Environment& env, const Module& net) {
+  Document doc;
+  const auto group = aws::SecurityGroup("web").name_prefix("web-").vpc_id(net.attr("vpc_id"));
+  doc.add(group);
   for (const int port : {80, 443}) {
     doc.add(
         aws::VpcSecurityGroupIngressRule("port_" + std::to_string(port),
                                          {.ip_protocol = "tcp", .security_group_id = group.id()})
-            .cidr_ipv4("0.0.0.0/0")
+            .cidr_ipv4(env.cidr)
             .from_port(port)
             .to_port(port));
   }
-  return {subnet, group};
-}
 
-/// IAM policy variables use `${...}` too. tfpp escapes them so that they reach AWS unchanged.
-aws::IamInstanceProfile add_permissions(Document& doc) {
-  using Statement = aws::data::IamPolicyDocument::Statement;
-  const auto trust = aws::data::IamPolicyDocument("trust").statement(
-      Statement()
-          .actions(List{"sts:AssumeRole"})
-          .principals(
-              Statement::Principals({.identifiers = List{"ec2.amazonaws.com"}, .type = "Service"}))
-          .condition(Statement::Condition({.test = "StringEquals",
-                                           .values = List{"${aws:PrincipalTag/owner}"},
-                                           .variable = "aws:ResourceTag/owner"})));
-  const auto role = aws::IamRole("web", {.assume_role_policy = trust.json()}).name_prefix("web-");
-  const Object statement{{"Effect", "Allow"},
-                         {"Action", List{"s3:GetObject", "s3:PutObject"}},
-                         {"Resource", "arn:aws:s3:::homes/${aws:username}/*"}};
-  const auto own_files = aws::IamRolePolicy(
-      "own_files",
-      {.policy = fn::jsonencode({{"Version", "2012-10-17"}, {"Statement", List{statement}}}),
-       .role = role.id()});
-  auto profile = aws::IamInstanceProfile("web").role(role.name());
-  doc.add(trust, role, own_files, profile);
-  return profile;
-}
-
-aws::Instance add_machines(Document& doc, const Network& network,
-                           const aws::IamInstanceProfile& profile) {
+  // A nested block takes a function that fills it, or its class.
   const auto image =
       aws::data::Ami("debian")
           .most_recent(true)
           .owners(List{"136693071363"})
-          .filter([](auto& filter) { filter.name("name").values(List{"debian-12-*"}); });
-  auto web =
+          .filter([](auto& filter) { filter.name("name").values(List{"debian-12-amd64-*"}); });
+  const auto web =
       aws::Instance("web")
-          .comment("One instance per subnet; each serves its host name.")
-          .for_each(network.subnet)
+          .comment("Spread evenly over the zones.")
+          .count(env.servers)
           .ami(image.id())
-          .instance_type(cond(var("env") == "prod", "m7i.large", "t3.micro"))
-          .subnet_id(aws::Subnet::Reference(each::value).id())
-          .vpc_security_group_ids(List{network.group.id()})
-          .iam_instance_profile(profile.name())
-          .user_data(R"(#!/bin/sh
-apt-get install -y nginx
-echo "I am ${HOSTNAME}, at ${ADDRESS:-nowhere}" >/var/www/html/index.html
-)")
-          .tags(tags(tmpl("{}-web-{}", var("env"), each::key)))
+          .instance_type(env.instance_type)
+          .subnet_id(fn::element(net.attr("subnet_ids"), count::index))
+          .vpc_security_group_ids(List{group.id()})
+          // A C++ string is literal, so the shell gets this `${...}`. `tmpl` inserts expressions.
+          .user_data("#!/bin/bash\necho \"I am ${HOSTNAME}\" >/etc/motd\n")
+          .tags({{"Name", tmpl("{}-web-{}", env.name, count::index)}})
           .root_block_device(aws::Instance::RootBlockDevice().volume_type("gp3").encrypted(true))
-          .ebs_block_device(dynamic_blocks(
-              var("disks"),
-              [](auto& body, const Iterator& disk) {
-                body.comment("Outlives the machine.")
-                    .device_name(disk.key)
-                    .volume_size(disk.value)
-                    .delete_on_termination(false);
-              },
-              "disk"))
-          .lifecycle(
-              Lifecycle().create_before_destroy(true).ignore_changes({aws::Instance::names::ami}));
-  doc.add(image, web);
-  return web;
-}
-
-Document stack() {
-  Document doc;
-  doc.comment("Generated by aws_web_stack.cpp; edit that instead.");
-  const auto audit = aws::Provider().alias("audit").region("eu-west-1");
-  doc.add(Terraform().required_version(">= 1.5"), aws::Provider().region(var("region")), audit);
-  doc.add(Variable("region").type(types::string).default_("eu-central-1"),
-          Variable("env").type(types::string).default_("dev"),
-          Variable("disks")
-              .description("Size in GiB of each additional disk, by device name.")
-              .type(types::map(types::number))
-              .default_({{"/dev/sdf", 100}}));
-
-  const Network network = add_network(doc);
-  const auto profile = add_permissions(doc);
-  const auto web = add_machines(doc, network, profile);
-  const auto alarm =
-      alarm_module::Module(
-          "alarm", {.instance = aws::Instance::Reference(each::value).id(), .threshold = 90})
-          .for_each(web)
-          .providers({{"aws", ProviderReference("aws")}});
-  const auto logs = aws::S3Bucket("logs")
-                        .comment("Kept in the auditors' region.")
-                        .provider(audit)
-                        .bucket_prefix("web-logs-");
-  doc.add(alarm, logs);
-  doc.add(
-      Output("addresses")
-          .description("Private address of each machine.")
-          .value(expr("{ for zone, machine in aws_instance.web : zone => machine.private_ip }")),
-      Output("alarms").value(alarm.splat().arn()), Output("logs").value(logs.bucket()));
-  infra::require_used_providers(doc);
+          .lifecycle(Lifecycle().ignore_changes({aws::Instance::names::ami}));
+  doc.add(image, web, Output("addresses").value(web.splat().private_ip()));
   return doc;
 }
 
-Document alarm_files() {
-  const auto instance = Variable("instance").type(types::string);
-  const auto threshold = Variable("threshold").type(types::number);
-  const auto cpu = aws::CloudwatchMetricAlarm(
-                       "cpu", {.alarm_name = tmpl("{}: CPU above {} %", instance, threshold)})
-                       .comparison_operator("GreaterThanThreshold")
-                       .evaluation_periods(2)
-                       .namespace_("AWS/EC2")
-                       .metric_name("CPUUtilization")
-                       .statistic("Average")
-                       .period(300)
-                       .threshold(threshold)
-                       .dimensions({{"InstanceId", instance}});
-  Document doc;
-  doc.add(Terraform().required_provider("aws", {.source = "hashicorp/aws"}));
-  doc.add(instance, threshold, cpu, Output("arn").value(cpu.arn()));
-  return doc;
+Project infrastructure(const std::vector<Environment>& environments) {
+  LocalModule network_module("modules/network");
+  network_module.add(network());
+
+  Project project;
+  project.add(network_module);
+  for (const Environment& env : environments) {
+    // Each root is a directory with a state of its own.
+    Root root(env.name);
+    root.backend(built_in::backend::S3()
+                     .bucket("acme-states")
+                     .key(env.name + ".tfstate")
+                     .region("eu-west-1"));
+    const Module net =
+        root.call("network", network_module).set("cidr", env.cidr).set("zones", env.zones);
+    root.add(aws::Provider().region("eu-west-1"), net);
+    root.add(web_servers(env, net));
+    project.add(root);
+  }
+  // Adds `required_providers`, with the version that the classes were generated for.
+  infra::require_used_providers(project);
+  return project;
 }
 
 }  // namespace
 
 int main(int argc, char** argv) {
-  const std::string directory = argc > 1 ? argv[1] : ".";
-  stack().save(directory + "/main.tf.json");
-  std::filesystem::create_directories(directory + "/modules/alarm");
-  alarm_files().save(directory + "/modules/alarm/main.tf.json");
+  try {
+    const Project project = infrastructure({
+        {.name = "dev", .cidr = "10.1.0.0/16", .zones = {"eu-west-1a"}},
+        {.name = "prod",
+         .cidr = "10.2.0.0/16",
+         .zones = {"eu-west-1a", "eu-west-1b"},
+         .servers = 4,
+         .instance_type = "m7i.large"},
+    });
+
+    // Finds wrong references, wrong module calls and shared states, each at its C++ line.
+    const Diagnostics found = check(project);
+    std::cerr << found;
+    if (found.has_errors()) return 1;
+
+    // Also removes the files of an environment that is gone.
+    std::cout << project.save(argc > 1 ? argv[1] : ".");
+  } catch (const Error& error) {
+    std::cerr << error.what() << '\n';
+    return 1;
+  }
 }

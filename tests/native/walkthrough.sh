@@ -17,5 +17,6 @@ mkdir generated && (cd generated && ../proxy)
 "$tfpp" diff "$root/tests/native/module" generated
 
 "$root/tests/native/sweep.py" cpp "$tfpp" "$root/tests/native/objects"
-"$root/tests/native/sweep.py" cpp "$tfpp" "$root/examples/expected/aws_web_stack" \
+# The stack of 0.1 also has dynamic blocks, policies and a provider alias.
+"$root/tests/native/sweep.py" cpp "$tfpp" "$root"/{,tests/compat/0.1/}examples/expected/aws_web_stack \
   --schemas "$root/examples/typed/aws.json"

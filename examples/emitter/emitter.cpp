@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: BSL-1.0
+// Emits a configuration from a settings file: one module call for each service of each team. It
+// uses only Terraform's built-in provider, so `terraform init && terraform apply` works offline.
+// Link `tfpp::compiled`.
+//
+//     emitter [OUTDIR [SETTINGS]]     writes OUTDIR/main.tf.json and OUTDIR/modules/service
+#include <tfpp/load.hpp>
+#include <tfpp/project.hpp>
+#include <tfpp/structs.hpp>
+#include <tfpp/tfpp.hpp>
+
+#include <iostream>
+#include <map>
+#include <string>
+#include <vector>
+
+using namespace tfpp;
+
+// These types are the format of the settings file. A member is required unless it has a default or
+// is a std::optional.
+enum class Tier { frontend, backend };
+
+struct Service {
+  std::string name;
+  Tier tier;
+  int port = 80;
+  int replicas = 1;
+  std::string command = "serve";
+};
+
+struct Team {
+  std::string owner;
+  std::vector<Service> services;
+};
+
+struct Settings {
+  std::string domain;
+  std::map<std::string, Team> teams;
+};
+
+namespace {
+
+LocalModule service_module() {
+  // The struct also gives the variable its type and its defaults.
+  const auto service = Variable("service").type(types::of<Service>());
+  const auto host = Variable("host").type(types::string);
+  const auto replica = Resource("terraform_data", "replica")
+                           .comment("Stands in for a container or a machine.")
+                           .count(service.attr("replicas"))
+                           .set("input", service.attr("command"));
+  LocalModule module("modules/service");
+  module.add(service, host, replica);
+  module.add(Output("address").value(tmpl("{}:{}", host, service.attr("port"))),
+             Output("commands").value(replica.splat().attr("output")));
+  return module;
+}
+
+Project configuration(const Settings& settings) {
+  const LocalModule module = service_module();
+  Root root(".");
+  for (const auto& [team_name, team] : settings.teams) {
+    for (const Service& service : team.services) {
+      const std::string name = team_name + "-" + service.name;
+      const std::string domain = service.tier == Tier::frontend ? settings.domain : "internal";
+      // A struct is a value. Its strings stay literal, so a `${` in the data is not evaluated.
+      const Module call = root.call(name, module)
+                              .comment("Owned by " + team.owner + ".")
+                              .set("service", service)
+                              .set("host", tmpl("{}.{}", service.name, domain));
+      root.add(call, Output(name).value(call));
+    }
+  }
+  return Project().add(module, root);
+}
+
+}  // namespace
+
+int main(int argc, char** argv) {
+  try {
+    // The error lists every misspelled key, missing member and wrong type, each with its line.
+    const auto settings = load_value(argc > 2 ? argv[2] : "teams.json").as<Settings>();
+    const Project project = configuration(settings);
+
+    const Diagnostics found = check(project);
+    std::cerr << found;
+    if (found.has_errors()) return 1;
+
+    // If you rename a team in the settings, this adds `moved` blocks, so that nothing is replaced.
+    std::cout << project.save(argc > 1 ? argv[1] : ".", {.moves = MoveHistory{}});
+  } catch (const Error& error) {
+    std::cerr << error.what() << '\n';
+    return 1;
+  }
+}

@@ -1,3 +1,0 @@
-output "address" {
-  value = terraform_data.server.output
-}
