@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 // Loops that Terraform evaluates, for values that C++ does not know, such as variables. (For plain
-// C++ loops, see csv_to_resources.cpp.) A lambda transforms each element; its parameters become the
+// C++ loops, see emitter/emitter.cpp.) A lambda transforms each element; its parameters become the
 // variables of the `for` expression.
 // https://developer.hashicorp.com/terraform/language/expressions/for
 // https://developer.hashicorp.com/terraform/language/expressions/strings#directives

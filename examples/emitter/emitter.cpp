@@ -26,6 +26,9 @@ struct Service {
   int port = 80;
   int replicas = 1;
   std::string command = "serve";
+  bool tls = false;
+  // C++ cannot tell `= false`, `= 0` or `{}` from no default, so such members are listed.
+  static constexpr auto optional_members = {"tls"};
 };
 
 struct Team {
@@ -48,9 +51,10 @@ LocalModule service_module() {
                            .comment("Stands in for a container or a machine.")
                            .count(service.attr("replicas"))
                            .set("input", service.attr("command"));
+  const Expr scheme = cond(service.attr("tls"), "https", "http");
   LocalModule module("modules/service");
   module.add(service, host, replica);
-  module.add(Output("address").value(tmpl("{}:{}", host, service.attr("port"))),
+  module.add(Output("url").value(tmpl("{}://{}:{}", scheme, host, service.attr("port"))),
              Output("commands").value(replica.splat().attr("output")));
   return module;
 }
