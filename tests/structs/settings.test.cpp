@@ -189,6 +189,24 @@ BOOST_AUTO_TEST_CASE(depth_and_problems_are_bounded) {
       2000);
 }
 
+struct FreeForm {
+  Value first = nullptr;
+  std::optional<Value> maybe{};
+  Value last = nullptr;
+  int port = 80;
+};
+
+BOOST_AUTO_TEST_CASE(a_member_may_hold_any_value) {
+  const auto found = read<FreeForm>(R"({"first": [1], "last": {"a": "b"}})");
+  BOOST_TEST(Document().add(Locals({{"a", found}})).local("a").json() ==
+             R"({"first":[1],"last":{"a":"b"},"port":80})");
+  BOOST_TEST(variables_of<FreeForm>().size() == 4U);
+}
+
+BOOST_AUTO_TEST_CASE(a_file_in_another_format_is_said_to_need_json) {
+  BOOST_TEST(says(problems("name: a", "s.yaml"), {"s.yaml:1: ", "must be JSON"}));
+}
+
 struct Misspelled {
   bool tls = false;
   static constexpr auto optional_members = {"tsl"};

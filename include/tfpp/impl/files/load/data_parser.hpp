@@ -36,8 +36,12 @@ class DataParser {
     if (!check_encoding()) return;
     const JsonScan scan = scan_json(file_.contents(), JsonRoot::any_value);
     // Later errors in JSON mostly follow from the first.
-    if (!scan.problems.empty())
-      return file_.report_syntax(scan.problems[0].cause, explain(scan.problems[0]));
+    if (!scan.problems.empty()) {
+      const bool says_json = file_.name().ends_with(".json");
+      return file_.report_syntax(scan.problems[0].cause,
+                                 joined({says_json ? "" : "a file with this name must be JSON: ",
+                                         explain(scan.problems[0])}));
+    }
     for (const JsonToken& token : scan.tokens) {
       const bool opens =
           token.type == JsonTokenType::object_begin || token.type == JsonTokenType::array_begin;

@@ -35,6 +35,7 @@ class DataText final : public DataFile {
       if (utf8[at] != '\r' || utf8.substr(at + 1, 1) != "\n") text_ += utf8[at];
   }
 
+  [[nodiscard]] const std::string& name() const noexcept { return name_; }
   [[nodiscard]] std::string& contents() noexcept { return text_; }
   [[nodiscard]] Tape& tape() noexcept { return tape_; }
 

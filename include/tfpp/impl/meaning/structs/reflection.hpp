@@ -49,10 +49,12 @@ constexpr std::string_view last_name_in(std::string_view signature) noexcept {
 
 inline constexpr std::size_t most_members = 100;
 
+/// Converts to any member. `const&&` beats a constructor from `const T&`, such as that of `Value`,
+/// and loses to one from `T&&`, such as that of `std::optional`, so neither is ambiguous.
 template <std::size_t>
 struct AnyMember {
   template <class T>
-  operator T() const&;  // NOLINT(google-explicit-constructor)
+  operator T() const&&;  // NOLINT(google-explicit-constructor)
 };
 
 template <class T, std::size_t... Indexes>
@@ -129,6 +131,8 @@ void for_each_field(const F& f) {
           [](auto& object) -> auto& { return object.*Member::pointer; });
     });
   } else {
+    static_assert(member_count<T>() != 0,
+                  "the members of this struct cannot be found; use BOOST_DESCRIBE_STRUCT");
     using Indexes = boost::mp11::mp_iota_c<member_count<T>()>;
     boost::mp11::mp_for_each<Indexes>([&]<class Index>(Index /*index*/) {
       static const std::string_view name = member_name<T, Index::value>();

@@ -64,6 +64,8 @@ const MemberNames& listed_as_optional() {
   static const MemberNames all = [] {
     MemberNames names;
     if constexpr (requires { static_cast<const void*>(&T::optional_members); }) {
+      static_assert(!TextLike<std::remove_cv_t<decltype(T::optional_members)>>,
+                    "optional_members is a list, even of one name; put braces around it");
       for (const std::string_view name : T::optional_members) {
         names.push_back(without_underscore(name));
         if (!has_name(member_names<T>(), names.back()))
@@ -141,9 +143,10 @@ std::string type_text_of() {
     constexpr bool is_set = requires { typename T::key_type; };
     return joined({is_set ? "set(" : "list(", type_text_of<ElementOf<T>>(), ")"});
   } else {
-    static_assert(PlainStruct<T>,
-                  "this type has no type constraint: use bool, numbers, strings, enums, optionals, "
-                  "containers, Value and plain structs of these");
+    static_assert(
+        PlainStruct<T>,
+        "this type has no type constraint: use bool, numbers, strings, enums, optionals, "
+        "containers, Value and plain structs of these; a map needs string or integer keys");
     if constexpr (PlainStruct<T>) return object_type_text<T>();
   }
 }
