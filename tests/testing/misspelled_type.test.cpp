@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
+#include "support/scratch_directory.hpp"
 #include <tfpp/plan.hpp>
 #include <tfpp/schema.hpp>
 #include <tfpp/testing.hpp>
@@ -96,6 +97,13 @@ BOOST_AUTO_TEST_CASE(schemas_decide_for_their_providers) {
   BOOST_TEST(none(doc, resources("other_nonsense")));
   BOOST_TEST(none(doc, resources("other_thnig")).undecided());
   BOOST_TEST(none(conform(with_type("acme_rule"), schemas), resources("acme_gatway")).undecided());
+
+  const tfpp_test::ScratchDirectory directory;
+  directory.write({{"main.tf", R"(module "m" { source = "./m" })"},
+                   {"m/main.tf", R"(resource "acme_rule" "a" {})"}});
+  const LoadedDirectory caller = load_directory(directory.path(), {.schemas = &schemas});
+  BOOST_TEST(has_resource(caller, "acme_rule"));
+  BOOST_TEST(none(caller, resources("acme_nonsense")).undecided());
 }
 
 BOOST_AUTO_TEST_CASE(a_plan_offers_its_types_whatever_their_action) {

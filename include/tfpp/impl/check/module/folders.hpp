@@ -111,12 +111,13 @@ struct LoadedFolders {
 /// installed modules: `init` installs these for each of its calls, so each call gets its own copy.
 class ModuleFolders {
  public:
-  /// Loads with the target and the schemas of `root`.
+  /// Loads with the target and the schemas of `root`, which must outlive this object.
   /// @param loaded what was loaded for the same directory, target and schemas
   explicit ModuleFolders(const CheckedModule& root, LoadedFolders loaded = {})
       : options_{.target = root.target(), .schemas = root.schemas().supplied()},
         root_folder_(root.folder()),
         loaded_(std::move(loaded)) {}
+  explicit ModuleFolders(const CheckedModule&& root, LoadedFolders loaded = {}) = delete;
 
   [[nodiscard]] LoadedFolders take() && { return std::move(loaded_); }
 

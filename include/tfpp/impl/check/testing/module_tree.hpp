@@ -29,7 +29,7 @@ class ModuleTree {
   /// @param held has the modules; if it is null, they are read from the disk
   explicit ModuleTree(const LoadedDirectory& root, const HeldSubject* held = nullptr)
       : held_(held) {
-    if (held == nullptr) folders_.emplace(checked_module(root, target_of(root)));
+    if (held == nullptr) folders_.emplace(root_.emplace(checked_module(root, target_of(root))));
     TreeNode& top = nodes_.emplace_back(TreeNode{.directory = &root, .calls = 1});
     visit(top, 0);
     // A module is finished before each of its callers.
@@ -154,6 +154,7 @@ class ModuleTree {
   }
 
   const HeldSubject* held_;
+  std::optional<CheckedModule> root_{};
   std::optional<ModuleFolders> folders_{};
   /// The root comes first.
   std::deque<TreeNode> nodes_;
