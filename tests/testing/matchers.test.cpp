@@ -131,7 +131,9 @@ BOOST_AUTO_TEST_CASE(regex_searches_text) {
   BOOST_TEST(both(var("env"), regex(R"(^\$\{var\.env\}$)")) == "");
   BOOST_TEST(both("app", regex("^web")) == R"(v: expected a string matching /^web/, found "app")");
   BOOST_TEST(both(1, regex("1")) == "v: expected a string matching /1/, found 1");
-  BOOST_TEST(both(List{"a"}, regex("a")) == R"(v: expected a string matching /a/, found ["a"])");
+  BOOST_TEST(
+      both(List{"a"}, regex("a")) ==
+      R"(v: expected a string matching /a/, found ["a"] (to test its elements, use contains))");
 }
 
 BOOST_AUTO_TEST_CASE(regex_takes_any_pattern_and_text_without_throwing) {
@@ -190,7 +192,8 @@ BOOST_AUTO_TEST_CASE(lists_are_matched_as_a_whole_or_in_parts) {
   BOOST_TEST(both(list, contains_in_order("b", "b")) == "");
   BOOST_TEST(both(list, contains_in_order("c", "a")) ==
              R"(v: expected a later element "a", found ["a","b","c","b"])");
-  BOOST_TEST(both(1, contains(1)) == "v: expected a list containing 1, found 1");
+  BOOST_TEST(both(1, contains(1)) ==
+             "v: expected a list containing 1, found 1 (it is not a list; omit contains)");
   BOOST_TEST(both(1, contains_in_order(1, 2)) ==
              "v: expected a list containing the subsequence 1, 2, found 1");
   BOOST_TEST(both(1, elements(1)) == "v: expected a list of 1, found 1");

@@ -40,6 +40,22 @@ std::string matches(const std::string& body, const Expectation& expected) {
 
 BOOST_AUTO_TEST_SUITE(undecided_predicates)
 
+BOOST_AUTO_TEST_CASE(a_matcher_that_confuses_a_list_with_its_element_cannot_tell) {
+  const Expectation open = with("rule", superset({{"from", contains("all")}}));
+  const auto rules = [](const std::string& second) {
+    return "rule {\nfrom = [\"a\"]\n}\nrule {\nfrom = [" + second + "]\n}";
+  };
+  BOOST_TEST(matches(rules("\"all\""), open) == "?");
+  BOOST_TEST(matches(rules("var.v"), open) == "?");
+  BOOST_TEST(matches(rules("\"b\""), open) == "no");
+  BOOST_TEST(matches(R"(v = ["a", "b"])", with("v", "b")) == "?");
+  BOOST_TEST(matches(R"(v = ["a", "b"])", with("v", regex("^b"))) == "?");
+  BOOST_TEST(matches(R"(v = ["a", "b"])", with("v", "c")) == "no");
+  BOOST_TEST(matches(R"(v = ["a", "b"])", with("v", elements("a"))) == "no");
+  BOOST_TEST(matches(R"(v = "a")", with("v", contains("a"))) == "?");
+  BOOST_TEST(matches(R"(v = "a")", with("v", contains("b"))) == "no");
+}
+
 BOOST_AUTO_TEST_CASE(an_expression_may_have_any_value) {
   for (const Matcher& matcher :
        {Matcher("x"), Matcher(true), Matcher(List{1}), regex("^0"), close_to(1, 1), contains("x"),

@@ -28,7 +28,10 @@ class ListRule final : public MatcherRule {
       : kind_(kind), expected_(std::move(elements)) {}
 
   void match(const Place& place, MatchRecord& record) const override {
-    if (!place.has_elements()) return record.reject(description(), place);
+    if (!place.has_elements()) {
+      if (!is_the_element(place, record)) return record.reject(description(), place);
+      return record.doubt(description(), place.text() + " (it is not a list; omit contains)");
+    }
     const std::vector<Place> found = place.elements();
     if (kind_ == Kind::exact && !place.doubt().empty()) return record.reject(description(), place);
     if (kind_ == Kind::exact) return match_exactly(found, record);
@@ -53,6 +56,14 @@ class ListRule final : public MatcherRule {
   }
 
  private:
+  /// Returns whether `place` is the one element that `contains` looks for, as `"Action": "*"` is.
+  [[nodiscard]] bool is_the_element(const Place& place, const MatchRecord& record) const {
+    if (kind_ != Kind::any_order || expected_.size() != 1 || place.is_unknown()) return false;
+    MatchRecord attempt = record.attempt();
+    expected_.front().match(place, attempt);
+    return attempt.matches();
+  }
+
   void match_exactly(const std::vector<Place>& found, MatchRecord& record) const {
     for (std::size_t i = 0; i < expected_.size() || i < found.size(); ++i) {
       record.in(i, [&] {

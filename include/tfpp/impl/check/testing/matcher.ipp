@@ -11,6 +11,24 @@
 
 namespace tfpp {
 inline namespace v1 {
+namespace detail {
+
+/// Returns whether `rule`, which gave `result`, was probably meant for one element of `list`.
+inline bool fits_an_element(const Shared<MatcherRule>& rule, const Place& list,
+                            const MatchRecord& result) {
+  if (!result.differs() || result.mismatches().front().path != result.path() ||
+      !list.has_elements() || list.has_members())
+    return false;
+  for (const Place& element : list.elements()) {
+    MatchRecord attempt = result.attempt();
+    rule->match(element, attempt);
+    if (attempt.matches() || (element.has_members() && !attempt.differs())) return true;
+  }
+  return false;
+}
+
+}  // namespace detail
+
 namespace testing {
 
 TFPP_INLINE Matcher Matcher::invalid(std::string error) {
@@ -31,7 +49,14 @@ TFPP_INLINE void Matcher::match(const detail::Place& place, detail::MatchRecord&
   if (rule_->expects_nothing()) return record.fail(description(), place.text());
   record.examine(
       place, [&] { return description(); },
-      [&](detail::MatchRecord& own) { rule_->match(place, own); });
+      [&](detail::MatchRecord& own) {
+        detail::MatchRecord whole = own.attempt();
+        rule_->match(place, whole);
+        // Otherwise a guard with `none` would pass as soon as there is a second element.
+        if (detail::fits_an_element(rule_, place, whole))
+          return own.doubt(description(), place.text() + " (to test its elements, use contains)");
+        own.take(std::move(whole));
+      });
 }
 
 TFPP_INLINE Matcher& Matcher::inherit_error(const Matcher& part) {
