@@ -229,6 +229,13 @@ BOOST_AUTO_TEST_CASE(a_lone_root_cannot_tell_about_other_folders) {
   BOOST_TEST(says(plan.diagnostics.text(), {"module.web", "plan a Project"}));
 }
 
+BOOST_AUTO_TEST_CASE(a_constant_root_gives_only_the_documents_that_it_has) {
+  const Root root = Root("dev").add(Variable("v"));
+  BOOST_TEST(has_variable(root.document(), "v"));
+  BOOST_TEST(
+      rejects([&] { return root.document("main.tf"); }, {"no document main.tf;", "main.tf.json"}));
+}
+
 BOOST_AUTO_TEST_CASE(the_plans_of_a_project_combine) {
   const Project project = shop();
   const Plan plan = plan_offline(project);

@@ -39,6 +39,7 @@ class FolderBuilder {
   [[nodiscard]] const std::string& path() const noexcept;
 
   Document& document(std::string_view name);
+  [[nodiscard]] const Document& existing_document(std::string_view name) const;
   Document& insert(std::string_view name, Document added);
   void add_file(std::string_view name, std::string_view text);
   /// @param withheld The permissions that the directories above `source` deny.
@@ -109,6 +110,12 @@ class ProjectFolder : public FolderEdits<Derived> {
   /// @throws Error if Terraform would not read a file with this name.
   Document& document(std::string_view name = "main.tf.json") TFPP_LIFETIMEBOUND {
     return builder_.document(name);
+  }
+  /// Returns the document `name` of a constant folder.
+  /// @throws Error if the folder has no such document.
+  [[nodiscard]] const Document& document(std::string_view name = "main.tf.json") const
+      TFPP_LIFETIMEBOUND {
+    return builder_.existing_document(name);
   }
 
   /// Adds a `document` of any kind as the file `name`.

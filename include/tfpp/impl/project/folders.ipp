@@ -35,6 +35,15 @@ TFPP_INLINE Document& FolderBuilder::document(std::string_view name) {
   return insert(name, DocumentAccess::make(file_kind(name)));
 }
 
+TFPP_INLINE const Document& FolderBuilder::existing_document(std::string_view name) const {
+  const auto& documents = content().documents;
+  if (const auto found = documents.find(name); found != documents.end()) return found->second;
+  std::string names;
+  for (const auto& entry : documents) names += joined({names.empty() ? "" : ", ", entry.first});
+  fail({"the folder ", path(), " has no document ", name, "; it has ",
+        names.empty() ? "none" : names});
+}
+
 TFPP_INLINE void FolderBuilder::add_file(std::string_view name, std::string_view text) {
   content().files.emplace(new_name(name), FileContent{std::string(text)});
 }
