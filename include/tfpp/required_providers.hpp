@@ -23,9 +23,12 @@ struct KnownProvider {
 
 /// Refers to a `Document`, a `Root`, a `LocalModule` or a `Project` that a function changes. Use it
 /// only as a parameter type: it does not copy its argument.
+///
+///     void declare(DocumentsRef all) { require_used_providers(all, {{"aws", "hashicorp/aws"}}); }
 class DocumentsRef {
  public:
   // NOLINTBEGIN(google-explicit-constructor): implicit conversion is this type's purpose.
+  /// Refers to `document`, or to a `holder` of documents: `DocumentsRef(project)`.
   DocumentsRef(Document& document) noexcept : target_(&document) {}
   template <detail::Holder H>
   DocumentsRef(H& holder) noexcept
@@ -61,9 +64,9 @@ class DocumentsRef {
 /// @see https://developer.hashicorp.com/terraform/language/providers/requirements
 void require_used_providers(Document& document, std::initializer_list<KnownProvider> known,
                             std::source_location where = std::source_location::current());
-/// Like the overload above, for a root, a local module, or each folder of a project. A use or a
-/// declaration in any file of a folder counts, and the file that has the block gets the entries.
-/// Also throws if a copied file does not load.
+/// Like the overload above, for the `documents` of a root, a local module, or each folder of a
+/// project. A use or a declaration in any file of a folder counts, and the file that has the block
+/// gets the entries. Also throws if a copied file does not load.
 void require_used_providers(DocumentsRef documents, std::initializer_list<KnownProvider> known,
                             std::source_location where = std::source_location::current());
 

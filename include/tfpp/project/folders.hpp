@@ -157,8 +157,9 @@ class ProjectFolder : public FolderEdits<Derived> {
 
   /// Internal. Returns everything that has been added to the folder.
   [[nodiscard]] const detail::FolderContent& content() const noexcept { return builder_.content(); }
-  /// Internal. These make it a `detail::Holder`.
+  /// Internal. Edits the files of each module; see `detail::Holder`.
   void edit_modules(detail::ModuleEdit edit) { detail::edit_folders({&own_content()}, edit); }
+  /// Internal. Describes all files; see `detail::Holder`.
   void present(detail::HeldFiles& files) const { detail::present_folder(content(), files); }
 
  protected:

@@ -120,8 +120,9 @@ class Project : public FolderEdits<Project> {
 
   /// Internal. Returns the files that belong to no root.
   [[nodiscard]] const detail::FolderContent& own_files() const noexcept { return own_.content(); }
-  /// Internal. These make it a `detail::Holder`.
+  /// Internal. Edits the files of each module; see `detail::Holder`.
   void edit_modules(detail::ModuleEdit edit);
+  /// Internal. Describes all files; see `detail::Holder`.
   void present(detail::HeldFiles& files) const;
 
  private:
