@@ -5,6 +5,7 @@
 #include <tfpp/grammar/address_words.hpp>
 #include <tfpp/grammar/built_ins.hpp>
 #include <tfpp/impl/check/rules/rule_check.hpp>
+#include <tfpp/impl/language/grammar/readings.hpp>
 #include <tfpp/impl/language/syntax/address/step_scanner.hpp>
 
 #include <cstddef>
@@ -38,7 +39,7 @@ class ReferenceTextCheck : public RuleCheck {
     if (is_live(value.place().reading)) {
       if (!position.is_key) check_plain(part_of(value), text_in(value));
       check_escaped(part_of(value), text_in(value));
-    } else if (last_name(position.path) != "description") {
+    } else if (!is_gated(value.place().reading) && last_name(position.path) != "description") {
       const std::string_view found = interpolation_in(text_in(value));
       if (found.empty()) return;
       report(part_of(value), found,
