@@ -42,11 +42,12 @@ tfpp_add_example(tour schemas ${aws_schemas} ARGUMENTS ${CMAKE_CURRENT_SOURCE_DI
 target_link_libraries(tour PRIVATE tfpp::compiled)
 
 # The tour for `./dev demo`, with only the definitions that it calls, in two units for two cores.
-set(loading ../src/files/places.cpp ../src/load.cpp ../src/schema.cpp)
-set(checking ../src/check.cpp ../src/rewrite.cpp)
+set(loading ../src/files/places.cpp ../src/load.cpp ../src/rewrite.cpp ../src/schema.cpp)
+set(checking ../src/check.cpp)
 add_executable(demo EXCLUDE_FROM_ALL tour.cpp ${loading} ${checking})
 target_compile_definitions(demo PRIVATE TFPP_SUBFOLDERS_ARE_COMPILED)
-target_link_libraries(demo PRIVATE tfpp::compiled_core tfpp::tfpp tfpp_developer_warnings)
+# Warnings would slow the build, and other targets compile the same files with them.
+target_link_libraries(demo PRIVATE tfpp::compiled_core tfpp::tfpp)
 set_target_properties(demo PROPERTIES UNITY_BUILD ON UNITY_BUILD_MODE GROUP EXPORT_COMPILE_COMMANDS OFF)
 set_source_files_properties(${loading} PROPERTIES UNITY_GROUP loading)
 set_source_files_properties(${checking} PROPERTIES UNITY_GROUP checking)
