@@ -30,7 +30,7 @@ struct DataTarget;
 /// Parses `source`, calls `read` unless the syntax is invalid, and throws all problems.
 void read_data(const Source& source, const StructOptions& options,
                FunctionRef<void(DataFile&)> read);
-/// Returns the text of a document, or throws the reason why there is none.
+/// Returns the text that a document was loaded from. Throws `Error` if it could not be read.
 const Source& loaded_source(const Document& document, const Diagnostics& diagnostics);
 
 template <class T>

@@ -24,7 +24,7 @@ inline constexpr std::string_view compound_library_names = "for_list for_map tem
 /// warning and a used name must be captured.
 class CodeScope {
  public:
-  /// Returns the C++ object for an address, or null if there is none in scope.
+  /// Returns the name of the C++ object for an address, or null if that object is out of scope.
   using FindObject = std::function<const std::string*(const std::string&)>;
 
   /// The iterator of a dynamic block, or a variable of a `for` expression.

@@ -24,7 +24,7 @@ class DataFile {
   virtual void report(ValueRef node, std::string_view problem) = 0;
   /// Reports the keys of `object` that are not among the `members` of its struct.
   virtual void check_keys(ValueRef object, const Names& members) = 0;
-  /// Returns the message for a string that is none of `names`. It does not quote the string.
+  /// Returns the message for when `found` is not in `names`. The message does not quote `found`.
   [[nodiscard]] virtual std::string expected_one_of(const Names& names,
                                                     std::string_view found) const = 0;
 
