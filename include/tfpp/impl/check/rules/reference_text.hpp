@@ -146,11 +146,11 @@ class ReferenceTextCheck : public RuleCheck {
       case AddressKind::self_:
         return true;
       case AddressKind::each:
-        return name == "key" || name == "value";
+        return has_built_in_attribute("each", name);
       case AddressKind::count:
-        return name == "index";
+        return has_built_in_attribute("count", name);
       case AddressKind::path:
-        return name == "module" || name == "root" || name == "cwd";
+        return has_built_in_attribute("path", name);
       case AddressKind::terraform:
         return name == "workspace";
       default:
