@@ -85,7 +85,7 @@ inline void measure_schema_reading(const Settings& settings, const std::string& 
 inline tfpp::Document valid_workload(const tfpp::Schemas& schemas) {
   const tfpp::Document original = build_tfpp(usual_n);
   tfpp::Document document = tfpp::conform(original, schemas);
-  for (const tfpp::BlockView instance : original.resources("aws_instance"))
+  for (const tfpp::BlockView& instance : original.resources("aws_instance"))
     document.edit<tfpp::Resource>(instance.address(),
                                   [](tfpp::Resource& web) { web.erase("cpu_core_count"); });
   // A new document does not remember the schemas.

@@ -228,6 +228,11 @@ tfpp_add_test(edit RANDOM
   query_file.test.cpp
   test_file.test.cpp
   variable_values.test.cpp)
+tfpp_add_test(laws RANDOM
+  edit/callbacks.test.cpp
+  edit/nested.test.cpp
+  laws/calls.test.cpp
+  laws/views.test.cpp)
 tfpp_add_test(load RANDOM
   convert.test.cpp
   diagnostic.test.cpp

@@ -237,12 +237,12 @@ BOOST_AUTO_TEST_CASE(reports_a_document_that_cannot_be_written) {
 
 BOOST_AUTO_TEST_CASE(custom_rules_see_each_file_and_can_report_any_location) {
   const CheckRule tagged{"tagged", [](const Document& doc, RuleReport& report) {
-                           for (const BlockView block : doc.resources("aws_*"))
+                           for (const BlockView& block : doc.resources("aws_*"))
                              if (!block.get("tags"))
                                report.error(block, "Resource without tags", "Set its tags.");
                          }};
   const CheckRule quiet{"quiet", [](const Document& doc, RuleReport& report) {
-                          for (const BlockView block : doc.resources("*"))
+                          for (const BlockView& block : doc.resources("*"))
                             report.warning(block.get("x"), "An x");
                         }};
   const CheckOptions options{.rules = {tagged, quiet}};

@@ -13,7 +13,7 @@
 
 /// Reads documents: finds blocks, iterates over values and lists references.
 ///
-///     for (const BlockView web : doc.resources("aws_*", "web*"))
+///     for (const BlockView& web : doc.resources("aws_*", "web*"))
 ///       std::cout << web.address() << ": " << web.get("ami").value_or("none") << '\n';
 ///     doc.at("aws_instance.web").block("lifecycle").get("prevent_destroy").value_or(false);
 ///
@@ -31,7 +31,8 @@
 ///
 /// If several blocks share an address, as `locals` and `terraform` blocks do, a lookup returns the
 /// first. Functions that return several results take linear time and preserve the document's order.
-/// Modifying a document invalidates all its views.
+/// A view keeps showing what it showed when it was taken, so loops and visitors may change the
+/// document.
 ///
 /// @see https://developer.hashicorp.com/terraform/cli/state/resource-addressing
 namespace tfpp {
@@ -78,7 +79,7 @@ std::vector<BlockView> Document::blocks() const {
 
 /// Returns the top-level blocks of one type.
 ///
-///     for (const BlockView moved : doc.blocks("moved")) std::cout << moved.get("to");
+///     for (const BlockView& moved : doc.blocks("moved")) std::cout << moved.get("to");
 template <detail::Included>
 std::vector<BlockView> Document::blocks(std::string_view type) const {
   return detail::blocks_of_type(*this, type);
@@ -196,10 +197,10 @@ std::vector<std::string> Document::comments() const {
 ///     });
 template <class Visitor, detail::Included>
 void Document::for_each_value(Visitor&& visitor) const {
-  for (const BlockView& block : blocks())
-    detail::walk_block(block.node(), [&](const ValuePosition& position) {
-      if (!position.is_key) visitor(position);
-    });
+  const auto visit = [&](const ValuePosition& position) {
+    if (!position.is_key) visitor(position);
+  };
+  for (const BlockView& block : blocks()) detail::walk_block(block.node(), visit, block.owner());
 }
 
 /// Calls `visitor(const ExpressionPosition&)` for every expression, including those in object keys,
@@ -210,12 +211,11 @@ void Document::for_each_value(Visitor&& visitor) const {
 ///     });
 template <class Visitor, detail::Included>
 void Document::for_each_expression(Visitor&& visitor) const {
-  for (const BlockView& block : blocks()) {
-    detail::walk_block(block.node(), [&](const ValuePosition& position) {
-      if (const auto expression = detail::expression_at(position))
-        visitor(ExpressionPosition{position, *expression});
-    });
-  }
+  const auto visit = [&](const ValuePosition& position) {
+    if (const auto expression = detail::expression_at(position))
+      visitor(ExpressionPosition{position, *expression});
+  };
+  for (const BlockView& block : blocks()) detail::walk_block(block.node(), visit, block.owner());
 }
 
 /// Returns every reference from a block to an object in the module.

@@ -352,9 +352,12 @@ Derived& FluentBody<Derived>::block(const Name& type,
                                     const std::source_location& where) {
   static_assert(!detail::takes_copy<F, Body>(),
                 "take the body by reference: [](Body& body) { ... }");
-  Body body;
-  fill(body);
-  return block(type, labels, body, where);
+  change_or_restore([&] {
+    Body body;
+    fill(body);
+    block(type, labels, body, where);
+  });
+  return self();
 }
 
 template <class Derived>
@@ -367,7 +370,9 @@ Derived& FluentBody<Derived>::block(const Name& type,
                 "expected the body of a nested block: {{\"key\", value}}, a Body, an Object, a "
                 "map, or a function [](Body& body) { ... }; use .set(...) for a single value");
   if constexpr (detail::Bodies<X>) {
-    for (const Body& body : bodies) block(type, labels, body, where);
+    add_blocks(type, {labels.begin(), labels.size()}, where, [&bodies](detail::BodySink add) {
+      for (const Body& body : bodies) add(body);
+    });
   } else if constexpr (detail::BlockObjects<X>) {
     const Value value(bodies);
     add_blocks(type, {labels.begin(), labels.size()}, value.node(), where);
@@ -392,9 +397,12 @@ template <detail::BodyFunction F>
 Derived& FluentBody<Derived>::block_in_list(const Name& name, const F& fill) {
   static_assert(!detail::takes_copy<F, Body>(),
                 "take the body by reference: [](Body& body) { ... }");
-  Body body;
-  fill(body);
-  return block_in_list(name, body);
+  change_or_restore([&] {
+    Body body;
+    fill(body);
+    block_in_list(name, body);
+  });
+  return self();
 }
 
 namespace detail {
@@ -502,22 +510,19 @@ class Dynamic : public FluentBody<Dynamic> {
     static_assert(takes_iterator ? !detail::takes_copy<F, Body, const Iterator&>()
                                  : detail::BodyFunction<F> && !detail::takes_copy<F, Body>(),
                   "take the body by reference: [](Body& body, const Iterator& it) { ... }");
-    const std::string name = choose_iterator();
-    Body body;
-    {
-      const detail::OpenIterator open(name);
+    fill_content(where, [&fill](Body& body, [[maybe_unused]] const Iterator& element) {
       if constexpr (takes_iterator) {
-        fill(body, Iterator(name));
+        fill(body, element);
       } else if constexpr (detail::BodyFunction<F>) {
         fill(body);
       }
-    }
-    block("content", body, where);
-    note_named_iterator();
+    });
     return *this;
   }
 
  private:
+  void fill_content(const std::source_location& where,
+                    detail::FunctionRef<void(Body&, const Iterator&)> fill);
   /// Returns the iterator's name. Sets the `iterator` argument if the default would shadow a name.
   std::string choose_iterator();
   void check_iterator(const ValueView& name) const;

@@ -6,6 +6,7 @@
 #include <tfpp/file_kind.hpp>
 #include <tfpp/impl/base/included.hpp>
 #include <tfpp/impl/base/opaque.hpp>
+#include <tfpp/impl/base/watch.hpp>
 #include <tfpp/impl/document/model/declarations.hpp>
 #include <tfpp/write_options.hpp>
 
@@ -141,8 +142,7 @@ class Document : public detail::Printable {
   bool save(const PathText& path, const SaveOptions& options = {}) const;
 
   /// @name Reading
-  /// These functions require <tfpp/access.hpp> and are documented there. The views that they return
-  /// are valid until the document changes.
+  /// These functions require <tfpp/access.hpp> and are documented there.
   /// @{
   template <detail::Included = detail::AccessHeader>
   [[nodiscard]] std::vector<BlockView> blocks() const;
@@ -252,6 +252,8 @@ class Document : public detail::Printable {
   detail::Source source_{};
   /// The number of tape bytes left over from replaced blocks.
   std::size_t unused_ = 0;
+  /// The `Checkpoint` of each edit in progress.
+  detail::Watched checkpoints_{};
   FileKind kind_ = FileKind::configuration;
 };
 
@@ -282,6 +284,7 @@ struct DocumentAccess {
   static const BodyStore& header(const Document& document) noexcept { return document.header_; }
   /// Returns the number of tape bytes left over from replaced blocks.
   static std::size_t& unused(Document& document) noexcept { return document.unused_; }
+  static Watched& checkpoints(Document& document) noexcept { return document.checkpoints_; }
   static void check_addition(const Document& document, const Document& other) {
     document.check_addition(other);
   }

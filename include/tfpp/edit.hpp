@@ -9,6 +9,7 @@
 #include <tfpp/edit/nested.hpp>
 #include <tfpp/edit/rename_options.hpp>
 #include <tfpp/impl/base/function_ref.hpp>
+#include <tfpp/impl/document/model/holder.hpp>
 #include <tfpp/impl/meaning/edit/block_pattern.hpp>
 
 #include <concepts>
@@ -25,7 +26,7 @@
 ///
 /// In: a document, an address (see <tfpp/access.hpp>) and a change. Out: the modified document,
 /// with its blocks and comments in the same order and everything else untouched. If a function
-/// throws, the document is unchanged. Every edit invalidates the document's views.
+/// throws, the document is unchanged. That includes what its callback did to the document.
 ///
 /// This layer knows nothing about source text; <tfpp/rewrite.hpp> preserves a file's formatting.
 ///
@@ -37,24 +38,39 @@ namespace detail {
 
 struct EditHeader {};  // See base/included.hpp.
 
-/// A block of a document that `edit` is about to replace.
-class EditedBlock {
- public:
-  EditedBlock(Document& document, std::string_view address);
-
-  [[nodiscard]] BlockView view() const;
-
-  void replace(const BodyStore& block) const;
-
- private:
-  Document& document_;
-  std::uint32_t entry_;
-};
-
+/// Returns the edited copy of a block.
+using BlockEdit = FunctionRef<BodyStore(const BlockView&)>;
 using BlockCondition = FunctionRef<bool(const BlockView&)>;
 
+void edit_at(Document& document, std::string_view address, BlockEdit edit);
+
 std::size_t edit_each(Document& document, BlockCondition is_wanted, std::string_view pattern,
-                      FunctionRef<void(Document&, std::string_view)> edit);
+                      BlockEdit edit);
+std::size_t edit_each(EditedModules& modules, BlockCondition is_wanted, std::string_view pattern,
+                      BlockEdit edit);
+
+/// Makes a `BlockEdit` of the program's function for the class `B`.
+template <class B, class F>
+struct TypedEdit {
+  static_assert(std::invocable<F&, B&>,
+                "edit expects a function that takes the block: [](Resource& r) {...}");
+  static_assert(!takes_copy<std::remove_reference_t<F>, B>(),
+                "take the block by reference: [](Resource& r) {...}");
+
+  BodyStore operator()(const BlockView& block) const {
+    auto edited = block.copy<B>();
+    edit(edited);
+    return static_cast<BodyStore&&>(edited);
+  }
+
+  template <class Documents>
+  std::size_t for_each(Documents& documents, std::string_view pattern) const {
+    const auto is_wanted = [](const BlockView& block) { return is_of_class<B>(block); };
+    return edit_each(documents, is_wanted, pattern, *this);
+  }
+
+  F& edit;
+};
 
 void erase_at(Document& document, std::string_view address);
 
@@ -76,19 +92,14 @@ bool replace_namesake(Document& document, const BodyStore& block);
 /// The block keeps its position and its source locations. Takes amortized time linear in the size
 /// of the block, regardless of the size of the document.
 ///
-/// @param edit must not access the document or change the block's type or labels
-/// @throws Error if there is no such block, if its type does not match `B`, or if the result
-///   conflicts with another block. Exceptions from `edit` propagate.
+/// @param edit gets a copy, which replaces the block afterward. It may read and change the
+/// document.
+/// @throws Error if there is no such block, if its type does not match `B`, if `edit` changes the
+///   labels, or if the result conflicts with another block. Also if `edit` changes the block both
+///   through its parameter and through the document. Exceptions from `edit` propagate.
 template <class B, class F, detail::Included>
 Document& Document::edit(std::string_view address, F&& edit) {
-  static_assert(std::invocable<F, B&>,
-                "edit expects a function that takes the block: [](Resource& r) {...}");
-  static_assert(!detail::takes_copy<std::remove_reference_t<F>, B>(),
-                "take the block by reference: [](Resource& r) {...}");
-  const detail::EditedBlock before(*this, address);
-  auto edited = before.view().copy<B>();
-  edit(edited);
-  before.replace(edited);
+  detail::edit_at(*this, address, detail::TypedEdit<B, F>{edit});
   return *this;
 }
 
@@ -97,6 +108,9 @@ Document& Document::edit(std::string_view address, F&& edit) {
 ///
 ///     doc.for_each<Resource>("aws_*", [](Resource& r) { r.merge("tags", {{"Team", "web"}}); });
 ///
+/// `edit` may add, edit, rename and erase blocks. The blocks that matched at the start are visited
+/// in their current state, unless they have been erased by then.
+///
 /// @tparam B `Resource`, `Data`, `Ephemeral`, `Module`, `Variable`, `Output`, `Provider`, or a
 ///   class derived from one
 /// @param pattern the labels, separated by dots: `aws_*`, `aws_instance.web_?`. `*` matches any
@@ -104,11 +118,7 @@ Document& Document::edit(std::string_view address, F&& edit) {
 /// @throws Error as `edit` does. The document is then unchanged.
 template <class B, class F, detail::Included>
 std::size_t Document::for_each(std::string_view pattern, F&& edit) {
-  const auto is_wanted = [](const BlockView& block) { return detail::is_of_class<B>(block); };
-  const auto edit_one = [&edit](Document& document, std::string_view address) {
-    document.edit<B>(address, edit);
-  };
-  return detail::edit_each(*this, is_wanted, pattern, edit_one);
+  return detail::TypedEdit<B, F>{edit}.for_each(*this, pattern);
 }
 
 /// Removes the block at `address`, but not the references to it (see `references_to`). Takes time
@@ -125,7 +135,7 @@ Document& Document::erase(std::string_view address) {
 }
 
 /// Removes the blocks for which `condition(BlockView)` is true and returns their number. Takes
-/// linear time. Exceptions from `condition` propagate.
+/// linear time. `condition` may change the document, as in `for_each`. Its exceptions propagate.
 ///
 ///     doc.erase_if([](const BlockView& block) { return block.type() == "output"; });
 template <class Condition, detail::Included>

@@ -41,7 +41,7 @@ class DocumentsRef {
   [[nodiscard]] Document* document() const noexcept {
     return edit_ == nullptr ? static_cast<Document*>(target_) : nullptr;
   }
-  /// Internal. Calls `edit` for each module of the holder.
+  /// Internal. Calls `edit` with the modules of the holder.
   void edit(detail::ModuleEdit edit) const { edit_(target_, edit); }
 
  private:

@@ -2,11 +2,14 @@
 // Runs Terraform on edited documents. Renaming an object must not change any value.
 #include "support/terraform.hpp"
 #include <tfpp/edit.hpp>
+#include <tfpp/load.hpp>
+#include <tfpp/temporary_directory.hpp>
 #include <tfpp/tfpp.hpp>
 
 #include <boost/json/serialize.hpp>
 #include <boost/test/unit_test.hpp>
 
+#include <filesystem>
 #include <map>
 #include <string>
 #include <string_view>
@@ -80,6 +83,21 @@ BOOST_AUTO_TEST_CASE(edited_documents_are_valid) {
   move_block(doc, "module.child", moved);
   doc.erase("output.all");
   const Verdict verdict = TerraformJudge::validate({{"main.tf.json", to_json(doc)}});
+  BOOST_TEST(verdict.valid, verdict);
+}
+
+BOOST_AUTO_TEST_CASE(companions_added_inside_for_each_are_saved_and_valid) {
+  Document doc = *load(to_json(sample().erase("module.child").erase("output.all")));
+  const std::size_t count = doc.for_each<Resource>("*", [&](Resource& r) {
+    doc.add(Resource("terraform_data", std::string(r.label(1)) + "_companion").set("input", r));
+  });
+  const TemporaryDirectory folder;
+  const std::string path = (std::filesystem::path(folder.path()) / "main.tf.json").string();
+  doc.save(path);
+  const Loaded saved = load_file(path);
+  BOOST_TEST(count > 1U);
+  BOOST_TEST(saved->resources().size() == 2 * count);
+  const Verdict verdict = TerraformJudge::validate({{"main.tf.json", to_json(*saved)}});
   BOOST_TEST(verdict.valid, verdict);
 }
 

@@ -48,7 +48,7 @@ Failure find_fault(const RandomDocument& random) {
   }
   if (const std::string again = tfpp::to_json(*loaded, random.write); again != text)
     return {"other bytes", again};
-  for (const tfpp::BlockView block : loaded->blocks()) {
+  for (const tfpp::BlockView& block : loaded->blocks()) {
     try {
       if (loaded->at(block.address()).address() == block.address()) continue;
     } catch (const tfpp::Error&) {

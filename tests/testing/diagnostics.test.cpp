@@ -78,7 +78,7 @@ BOOST_AUTO_TEST_CASE(a_diagnostic_is_found_by_rule_and_address) {
 
 BOOST_AUTO_TEST_CASE(custom_rules_are_applied) {
   const CheckRule named{"named", [](const Document& doc, RuleReport& report) {
-                          for (const BlockView output : doc.outputs())
+                          for (const BlockView& output : doc.outputs())
                             if (!output.get("description"))
                               report.warning(output, "Output without description");
                         }};

@@ -70,7 +70,7 @@ class RuleReport {
 /// A custom rule, for requirements that go beyond Terraform's. Pass it in `CheckOptions::rules`.
 ///
 ///     const CheckRule tagged{"tagged", [](const Document& doc, RuleReport& report) {
-///       for (const BlockView block : doc.resources("aws_*"))
+///       for (const BlockView& block : doc.resources("aws_*"))
 ///         if (!block.get("tags")) report.error(block, "Resource without tags", "Set its tags.");
 ///     }};
 struct CheckRule {

@@ -30,7 +30,7 @@ std::optional<std::string> set_inside(BodyStore& body, std::string_view path,
 ///     r.set_in("rule[0].ports", List{80});
 ///
 /// @throws Error if the path is malformed, or leads through an expression, a nested block or a
-///   missing list element.
+///   missing list element. Also if a digit after a dot could be an index, as in `rules.0.id`.
 template <class Derived>
 template <detail::Included>
 Derived& FluentBody<Derived>::set_in(std::string_view path, const ValueView& value) {

@@ -15,14 +15,18 @@ namespace detail {
 
 using BodyEdit = FunctionRef<void(Body&)>;
 
+/// Throws that one cannot do `action` if `type` names static or `dynamic` blocks of `block`, and
+/// not one argument.
+void reject_nested(const BodyStore& block, std::string_view type, std::string_view action);
+
 void erase_nested(BodyStore& block, std::string_view type);
 
 void edit_nested(BodyStore& block, std::string_view type, BodyEdit edit);
 
 }  // namespace detail
 
-/// Removes any nested blocks of one type, including those that a loaded document stores as an
-/// argument (see `BlockView::blocks`). Takes linear time.
+/// Removes any nested blocks of one type, including `dynamic` blocks that generate them and those
+/// that are stored as an argument (see `BlockView::blocks`). Takes linear time.
 ///
 ///     doc.edit<Resource>("aws_instance.web", [](Resource& r) { r.erase_blocks("timeouts"); });
 template <class Derived>
@@ -33,13 +37,15 @@ Derived& FluentBody<Derived>::erase_blocks(std::string_view type) {
 }
 
 /// Calls `edit(Body&)` for each nested block of one type, including those that a loaded document
-/// stores as an argument. The blocks keep their positions, labels and source locations. Takes
-/// linear time.
+/// stores as an argument, and for the `content` of each `dynamic` block of that type. The blocks
+/// keep their positions, labels and source locations. `edit` may change the enclosing block; blocks
+/// that it adds are not visited. Takes linear time.
 ///
 ///     r.edit_blocks("ebs_block_device", [](Body& disk) { disk.set("encrypted", true); });
 ///
-/// @throws Error if an edited block is invalid. Exceptions from `edit` propagate. In both cases the
-///   enclosing block is unchanged.
+/// @throws Error if an edited block is invalid, if `edit` also changes or erases it through the
+///   enclosing block, or if an expression supplies the blocks. Exceptions from `edit` propagate.
+///   The enclosing block is then unchanged.
 template <class Derived>
 template <detail::BodyFunction F, detail::Included>
 Derived& FluentBody<Derived>::edit_blocks(std::string_view type, const F& edit) {

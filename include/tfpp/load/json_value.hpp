@@ -2,7 +2,6 @@
 #pragma once
 
 #include <tfpp/access.hpp>
-#include <tfpp/impl/base/shared.hpp>
 #include <tfpp/load.hpp>
 
 #include <string>
@@ -16,8 +15,8 @@
 namespace tfpp {
 inline namespace v1 {
 
-/// A value from Terraform's JSON output. It has all functions of `ValueReader`, but owns its data,
-/// and copies share it. Numbers keep every digit, and strings are never templates.
+/// A value from Terraform's JSON output. It has all functions of `ValueReader`, and copies share
+/// its data. Numbers keep every digit, and strings are never templates.
 ///
 ///     change.after["tags"]["Name"].as_string()   // "web"
 ///     change.after["size"].as_number_text()      // 123456789012345678901234567890
@@ -34,18 +33,15 @@ class JsonValue : public ValueReader
   /// @throws Error if `value` contains an expression.
   explicit JsonValue(const LiteralView& value);
 
-  /// Returns a part of this value, such as `(*this)["tags"]`, that keeps the data alive.
+  /// Returns a part of this value, such as `(*this)["tags"]`, as a `JsonValue`.
   /// @param name What error messages call the part. It must be a literal or a key in this value.
   [[nodiscard]] JsonValue share(const ValueReader& part, std::string_view name = {}) const {
-    return {owner_, part.node(), name};
+    return {part.node(), name, part.place().owner};
   }
 
  private:
-  explicit JsonValue(const detail::Shared<Literal>& owner) : JsonValue(owner, owner->node(), {}) {}
-  JsonValue(detail::Shared<Literal> owner, detail::ValueRef at, std::string_view name)
-      : ValueReader(at, {{}, name, grammar::Reading::literal_data}), owner_(std::move(owner)) {}
-
-  detail::Shared<Literal> owner_{};
+  JsonValue(detail::ValueRef at, std::string_view name, const detail::TapeShare& owner)
+      : ValueReader(at, {{}, name, grammar::Reading::literal_data, false, owner}) {}
 };
 
 namespace detail {

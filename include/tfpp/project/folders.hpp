@@ -55,9 +55,6 @@ class FolderBuilder {
 void edit_folders(const std::vector<FolderContent*>& folders, ModuleEdit edit);
 void present_folder(const FolderContent& folder, HeldFiles& files);
 
-/// Calls `edit` for each file, and returns the sum of its results, the numbers of edited blocks.
-std::size_t edit_files(std::vector<EditedFile>& files, FunctionRef<std::size_t(Document&)> edit);
-
 }  // namespace detail
 
 /// The edits that roots, local modules and projects share with `Document`.
@@ -75,9 +72,8 @@ class FolderEdits {
   template <class B, class F, detail::Included = detail::EditHeader>
   std::size_t for_each(std::string_view pattern, F&& edit) {
     std::size_t count = 0;
-    static_cast<Derived&>(*this).edit_modules([&](std::vector<detail::EditedFile>& files) {
-      count += detail::edit_files(
-          files, [&](auto& document) { return document.template for_each<B>(pattern, edit); });
+    static_cast<Derived&>(*this).edit_modules([&](detail::EditedModules& modules) {
+      count = detail::TypedEdit<B, F>{edit}.for_each(modules, pattern);
     });
     return count;
   }
@@ -91,7 +87,9 @@ template <class Derived>
 class ProjectFolder : public FolderEdits<Derived> {
  public:
   /// Returns the folder's path within the project, such as `modules/network`.
-  [[nodiscard]] const std::string& path() const noexcept { return builder_.path(); }
+  [[nodiscard]] const std::string& path() const noexcept TFPP_LIFETIMEBOUND {
+    return builder_.path();
+  }
 
   /// Adds blocks, documents and ranges of them to `main.tf.json`, and fails like `Document::add`.
   ///

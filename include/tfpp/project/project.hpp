@@ -65,9 +65,13 @@ class Project : public FolderEdits<Project> {
   Project& copy(std::string_view path, const PathText& source) TFPP_LIFETIMEBOUND;
 
   /// Returns the roots in the order in which they were added.
-  [[nodiscard]] const std::vector<Root>& roots() const noexcept { return roots_; }
+  [[nodiscard]] const std::vector<Root>& roots() const noexcept TFPP_LIFETIMEBOUND {
+    return roots_;
+  }
   /// Returns the local modules in the order in which they were added.
-  [[nodiscard]] const std::vector<LocalModule>& modules() const noexcept { return modules_; }
+  [[nodiscard]] const std::vector<LocalModule>& modules() const noexcept TFPP_LIFETIMEBOUND {
+    return modules_;
+  }
 
   /// Returns the paths of the roots, each after those that it reads: `{"network", "app"}`.
   /// @throws Error if roots read each other in a cycle, with the C++ line of each read, or if a
@@ -135,6 +139,7 @@ class Project : public FolderEdits<Project> {
   LocalModule own_;
   /// Where each folder was created, by path.
   detail::Opaque origins_{};
+  detail::Watched edits_{};
 };
 
 /// Checks all roots and modules. Diagnostics have the file's path in the project and the C++ line.

@@ -15,9 +15,9 @@
 
 /// The view layer: read-only access to blocks and values.
 ///
-/// In: a document or a standalone block, either built or loaded. Out: non-owning views of its
+/// In: a document or a standalone block, either built or loaded. Out: views of its
 /// blocks (`BlockView`) and values (`ValueReader`), their addresses and paths, and the references
-/// between them. A view is a pointer into the tape, so creating one copies nothing.
+/// between them. A view shares the tape's buffer, so creating one copies nothing.
 ///
 /// This layer never modifies a document or evaluates an expression. It knows nothing about source
 /// text or provider schemas.
@@ -36,13 +36,14 @@ struct ArgumentView {
   ValueReader value{};
 };
 
-/// A non-owning view of a top-level, nested or standalone block.
+/// A view of a top-level, nested or standalone block.
 ///
-/// A view is valid until its document or block is modified or destroyed; use `copy` to keep the
-/// contents longer. A failed lookup returns an *absent* view, which converts to `false` and acts
-/// like an empty block, so lookups can be chained.
+/// A view shows the block as it was when the view was taken, even after its document changes or is
+/// gone. A `std::string_view` from it is valid at least as long as the view. A failed lookup
+/// returns an *absent* view, which converts to `false` and acts like an empty block, so lookups can
+/// be chained.
 ///
-///     for (const BlockView web : doc.resources("aws_*"))
+///     for (const BlockView& web : doc.resources("aws_*"))
 ///       std::cout << web.address() << " " << web.get("ami").value_or("none") << '\n';
 ///
 /// Only the provider's schema says whether `"ebs_block_device": {...}` is an argument or a nested
@@ -52,9 +53,9 @@ struct ArgumentView {
 class BlockView {
  public:
   BlockView() = default;
-  /// Internal. Views a stored block.
-  explicit BlockView(detail::BlockRef block) noexcept
-      : node_(block), items_(block.items()), row_(&block.row()) {}
+  /// Internal. Views a stored block. Without an `owner`, the view is valid until the tape changes.
+  explicit BlockView(detail::BlockRef block, const detail::TapeShare& owner = {}) noexcept
+      : node_(block), items_(block.items()), row_(&block.row()), owner_(owner) {}
   TFPP_DEPRECATED("Document::at") explicit BlockView(const char* block) noexcept;
   /// Views a block or body that is not part of a document.
   BlockView(const detail::BodyStore& body) noexcept;  // NOLINT(google-explicit-constructor)
@@ -115,7 +116,7 @@ class BlockView {
   /// In a body defined by a provider or backend, an argument of that name also counts if its value
   /// is an object or a list of objects. Each object is then viewed as a block.
   ///
-  ///     for (const BlockView disk : web.blocks("ebs_block_device")) std::cout << disk.get("iops");
+  ///     for (const BlockView& disk : web.blocks("ebs_block_device")) std::cout << disk.get("iops");
   [[nodiscard]] std::vector<BlockView> blocks(std::string_view type) const;
   /// Returns the first element of `blocks(type)`, or an absent view.
   ///
@@ -138,17 +139,21 @@ class BlockView {
 
   /// Internal. Returns an untyped copy of the block.
   [[nodiscard]] detail::BodyStore store() const;
-  /// Internal. Returns the block, or a null cursor if the view has no block head.
+  /// Internal. Returns the block, or a null cursor if the view has no block head. A standalone
+  /// block grows in place, so read its items through `items`.
   [[nodiscard]] detail::BlockRef node() const noexcept { return node_.as_block(); }
   /// Internal. Returns the items. An object viewed as a block has none.
   [[nodiscard]] detail::Items items() const noexcept { return items_; }
+  /// Internal. Returns what keeps the block alive.
+  [[nodiscard]] const detail::TapeShare& owner() const noexcept { return owner_; }
   /// Internal. Calls `f` with the name and the value of each argument.
   template <class F>
   void for_each_argument(const F& f) const {
     for (const detail::ArgumentRef argument : items_.arguments())
-      f(argument.name(), ValueReader(argument.value(), detail::place_of(node(), argument)));
+      f(argument.name(), ValueReader(argument.value(), detail::place_of(node(), argument, owner_)));
     for_each_member([&](std::string_view name, detail::ValueRef value) {
-      if (name != detail::comment_property) f(name, ValueReader(value, {{}, name, row_->rest}));
+      if (name != detail::comment_property)
+        f(name, ValueReader(value, {{}, name, row_->rest, false, owner_}));
     });
   }
 
@@ -168,6 +173,11 @@ class BlockView {
   void append_bodies(std::vector<BlockView>& out, std::string_view name,
                      detail::ValueRef value) const;
 
+  /// Views `value` as a nested block. Throws `Error` if it cannot be one.
+  [[nodiscard]] BlockView as_body(detail::ValueRef value, std::string_view name) const;
+  /// Adds the `dynamic` blocks that `value`, the member of that name, stands for.
+  void add_generators(detail::BodyStore& body, detail::ValueRef value) const;
+
   /// A block or a value. It is null for a plain body.
   detail::NodeRef node_{};
   detail::Items items_{};
@@ -175,22 +185,22 @@ class BlockView {
   const grammar::BlockType* row_ = nullptr;
   /// The type of a value that is viewed as a block.
   std::string_view name_{};
+  detail::TapeShare owner_{};
 };
 
 namespace detail {
 
 template <Included>
 BlockView BodyStore::view() const noexcept {
-  storage_.note_read();
   return {*this};
 }
 
 template <Included>
 ValueReader BodyStore::get(std::string_view name) const {
-  storage_.note_read();
+  tape().lend();
   const ArgumentRef argument = storage_.argument(Name(name).key());
   if (!argument) return {};
-  return {argument.value(), {node(), argument.name(), argument.reading()}};
+  return {argument.value(), {node(), argument.name(), argument.reading(), false, tape().share()}};
 }
 
 template <Included>

@@ -37,6 +37,8 @@ struct ValuePlace {
   grammar::Reading reading = grammar::Reading::expression;
   /// Whether a schema rules out that the argument represents nested blocks.
   bool is_data = false;
+  /// Keeps the value alive. It is empty in readers that the library does not hand to users.
+  TapeShare owner{};
 
   /// Returns the special meaning that the language gives the argument.
   [[nodiscard]] grammar::Role role() const {
@@ -44,8 +46,9 @@ struct ValuePlace {
   }
 };
 
-inline ValuePlace place_of(BlockRef block, ArgumentRef argument) noexcept {
-  return {block, argument.name(), argument.reading(), argument.is_never_blocks()};
+inline ValuePlace place_of(BlockRef block, ArgumentRef argument,
+                           const TapeShare& owner = {}) noexcept {
+  return {block, argument.name(), argument.reading(), argument.is_never_blocks(), owner};
 }
 
 /// A container with string keys, such as `std::map`.
@@ -61,7 +64,7 @@ concept GrowingList = requires(T list, typename T::value_type element) {
 
 }  // namespace detail
 
-/// A non-owning view of a value. It is valid until its block or document is modified or destroyed.
+/// A view of a value. It keeps showing that value after its block or document changes or is gone.
 ///
 ///     const ValueReader ami = doc.at("aws_instance.web").get("ami");
 ///     if (ami) std::cout << ami.as_string();
@@ -208,7 +211,7 @@ class ValueReader {
     return (*this)[static_cast<std::size_t>(index)];
   }
 
-  /// Returns a copy that can outlive the document.
+  /// Returns a copy, which does not keep the document's memory in use.
   /// @throws Error if the value is absent.
   [[nodiscard]] Value to_value() const;
 

@@ -16,7 +16,8 @@
 namespace tfpp {
 inline namespace v1 {
 
-/// A value and its position, as passed to a visitor. It is valid only during the call.
+/// A value and its position, as passed to a visitor. `block` and `value` may be kept; the path and
+/// the spans are valid only during the call.
 struct ValuePosition {
   /// The enclosing top-level block.
   BlockView block{};
@@ -32,7 +33,7 @@ struct ValuePosition {
   std::span<const BlockView> nested{};
 };
 
-/// An expression and its position, as passed to a visitor. It is valid only during the call.
+/// An expression and its position, as passed to a visitor.
 struct ExpressionPosition {
   ValuePosition position{};
   Expr expression;
@@ -60,9 +61,9 @@ inline bool sees_iterator(BlockRef parent, ArgumentRef argument) {
 template <class Visitor, class Path = ValuePath>
 class BlockWalk {
  public:
-  BlockWalk(BlockRef block, Visitor& visitor) : block_(block), visitor_(visitor) {}
+  BlockWalk(const BlockView& block, Visitor& visitor) : block_(block), visitor_(visitor) {}
 
-  void walk() { walk_items(block_); }
+  void walk() { walk_items(block_.node()); }
 
  private:
   void walk_items(BlockRef block) {
@@ -75,7 +76,7 @@ class BlockWalk {
         path_.append_block(block.row(), nested, numbers);
         const bool iterates = sees_iterator(block, nested);
         if (iterates) names_.push_back(iterator_of(block));
-        nested_.emplace_back(nested);
+        nested_.emplace_back(nested, block_.owner());
         walk_items(nested);
         nested_.pop_back();
         if (iterates) names_.pop_back();
@@ -91,7 +92,7 @@ class BlockWalk {
     path_.append_name(argument.name());
     const bool iterates = is_expression && sees_iterator(block, argument);
     if (iterates) names_.push_back(iterator_of(block));
-    walk_value(argument.value(), place_of(block, argument));
+    walk_value(argument.value(), place_of(block, argument, block_.owner()));
     if (iterates) names_.pop_back();
   }
 
@@ -141,11 +142,11 @@ class BlockWalk {
       const bool has_text = node.is_text() || node.is_expression();
       if (!has_text || role_of(node, place.reading, is_key) == TextRole::data) return;
     }
-    visitor_(ValuePosition{BlockView(block_), path_.text(), ValueReader(node, place), is_key,
-                           names_, nested_});
+    visitor_(
+        ValuePosition{block_, path_.text(), ValueReader(node, place), is_key, names_, nested_});
   }
 
-  BlockRef block_;
+  const BlockView& block_;
   Visitor& visitor_;
   Path path_{};
   std::vector<std::string_view> names_{};
@@ -154,14 +155,14 @@ class BlockWalk {
 
 /// Calls `visitor(const ValuePosition&)` with every value and key of a block.
 template <class Visitor>
-void walk_block(BlockRef block, Visitor&& visitor) {
-  BlockWalk<std::remove_reference_t<Visitor>>(block, visitor).walk();
+void walk_block(BlockRef block, Visitor&& visitor, const TapeShare& owner = {}) {
+  BlockWalk<std::remove_reference_t<Visitor>>(BlockView(block, owner), visitor).walk();
 }
 
 /// Like `walk_block`, but faster: leaves the path empty and skips values that are plain data.
 template <class Visitor>
 void walk_expressions(BlockRef block, Visitor&& visitor) {
-  BlockWalk<std::remove_reference_t<Visitor>, NoPath>(block, visitor).walk();
+  BlockWalk<std::remove_reference_t<Visitor>, NoPath>(BlockView(block), visitor).walk();
 }
 
 /// Returns the role of the value at `position`. Only strings and expressions can be more than data.

@@ -42,6 +42,8 @@ struct FolderContent {
   std::vector<std::pair<std::string, tfpp::Output>> requests{};
   /// The states that `copy` left out, by their source paths.
   std::vector<std::string> skipped_states{};
+  /// Each `FolderEdit` in progress.
+  Watched edits{};
 };
 
 /// Returns the name of the `terraform_remote_state` block for the root at `path`.

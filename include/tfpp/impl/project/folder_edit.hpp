@@ -2,11 +2,13 @@
 #pragma once
 
 #include <tfpp/impl/document/model/holder.hpp>
+#include <tfpp/impl/meaning/edit/checkpoint.hpp>
 #include <tfpp/impl/project/folder_content.hpp>
 #include <tfpp/impl/project/paths.hpp>
 #include <tfpp/load.hpp>
 #include <tfpp/rewrite.hpp>
 
+#include <map>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -16,32 +18,52 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// An edit of copies of a folder's configuration files, which takes effect in `commit`.
-class FolderEdit {
+/// An edit of a folder's configuration files. Documents change in place, where the program's
+/// callback sees and changes them too. Texts and a new main file change in `commit`.
+class FolderEdit : public Watch {
  public:
-  /// @throws Error if a copied file does not load. Exceptions from `edit` propagate.
-  FolderEdit(FolderContent& folder, ModuleEdit edit) : folder_(&folder) {
-    for (const auto& [name, document] : folder.documents)
-      if (is_configuration(name)) files_.push_back({name, document});
-    for (const auto& [name, file] : folder.files)
-      if (is_configuration(name)) files_.push_back({name, loaded(name, file.text), true});
-    if (!folder.documents.contains(main_file) && !folder.files.contains(main_file))
-      files_.push_back({std::string(main_file)});
-    for (EditedFile& file : files_) file.is_override = is_override_name(file.name);
-    edit(files_);
-    std::erase_if(files_, [](const EditedFile& file) { return !file.has_changed; });
-    for (const EditedFile& file : files_) {
-      if (!file.is_text) continue;
-      texts_.emplace_back(file.name, rewrite(folder.files.at(file.name).text, file.document,
-                                             {.name = path_in(folder.path, file.name)}));
+  /// Remembers the state to which `undo` returns.
+  explicit FolderEdit(FolderContent& folder) : Watch(folder.edits), folder_(&folder) {
+    for (auto& [name, document] : folder.documents) checkpoints_.try_emplace(name, document);
+    copy_all_but_documents(folder, before_);
+  }
+
+  /// @throws Error if a copied file does not load.
+  [[nodiscard]] std::vector<EditedFile> open() {
+    std::vector<EditedFile> files;
+    for (auto& [name, document] : folder_->documents)
+      if (is_configuration(name)) files.push_back({name, document, checkpoints_.at(name)});
+    for (const auto& [name, file] : folder_->files) {
+      if (!is_configuration(name)) continue;
+      FolderEdit& first = first_to_open(name);
+      if (&first == this) drafts_.emplace(name, loaded(name, file.text));
+      checkpoints_.try_emplace(name, first.drafts_.at(name));
+      files.push_back({name, first.drafts_.at(name), *this, true});
+    }
+    if (!folder_->documents.contains(main_file) && !folder_->files.contains(main_file))
+      files.push_back({std::string(main_file), new_main_, *this});
+    for (EditedFile& file : files) file.is_override = is_override_name(file.name);
+    return files;
+  }
+
+  void commit(const std::vector<EditedFile>& files) {
+    require_open(*this, "folder");
+    if (!new_main_.empty()) folder_->documents.emplace(main_file, new_main_);
+    for (const EditedFile& file : files) {
+      if (!file.has_changed || !file.is_text) continue;
+      folder_->files.at(file.name).text =
+          rewrite(first_to_open(file.name).before_.files.at(file.name).text, file.document,
+                  {.name = path_in(folder_->path, file.name)});
     }
   }
 
-  /// Assigns to the existing documents, so that references to them stay valid.
-  void commit() {
-    for (EditedFile& file : files_)
-      if (!file.is_text) folder_->documents[file.name] = std::move(file.document);
-    for (auto& [name, text] : texts_) folder_->files.at(name).text = std::move(text);
+  /// Undoes all changes. References to the documents that the folder had stay valid.
+  void undo() {
+    if (!is_open()) return;
+    for (auto& [name, checkpoint] : checkpoints_) checkpoint.restore();
+    std::erase_if(folder_->documents,
+                  [&](const auto& document) { return !checkpoints_.contains(document.first); });
+    copy_all_but_documents(before_, *folder_);
   }
 
  private:
@@ -61,9 +83,28 @@ class FolderEdit {
     return *std::move(file);
   }
 
+  /// Returns the edit that holds the draft of a text. Edits inside its callback share that draft.
+  [[nodiscard]] FolderEdit& first_to_open(const std::string& name) {
+    for (Watch* watch = outer(); watch != nullptr; watch = watch->outer())
+      if (auto* const edit = static_cast<FolderEdit*>(watch); edit->drafts_.contains(name))
+        return *edit;
+    return *this;
+  }
+
+  static void copy_all_but_documents(const FolderContent& from, FolderContent& to) {
+    to.files = from.files;
+    to.calls = from.calls;
+    to.reads = from.reads;
+    to.requests = from.requests;
+    to.skipped_states = from.skipped_states;
+  }
+
   FolderContent* folder_;
-  std::vector<EditedFile> files_{};
-  std::vector<std::pair<std::string, std::string>> texts_{};
+  FolderContent before_{};
+  /// The texts, loaded.
+  std::map<std::string, Document> drafts_{};
+  Document new_main_{};
+  std::map<std::string, Checkpoint> checkpoints_{};
 };
 
 }  // namespace detail

@@ -87,26 +87,17 @@ inline std::vector<std::string> skipped_states_of(const Project& project) {
 }
 
 TFPP_INLINE void edit_folders(const std::vector<FolderContent*>& folders, ModuleEdit edit) {
-  std::vector<FolderEdit> edits;
-  edits.reserve(folders.size());
-  for (FolderContent* folder : folders) edits.emplace_back(*folder, edit);
-  for (FolderEdit& each : edits) each.commit();
-}
-
-TFPP_INLINE std::size_t edit_files(std::vector<EditedFile>& files,
-                                   FunctionRef<std::size_t(Document&)> edit) {
-  std::size_t total = 0;
-  for (EditedFile& file : files) {
-    const std::size_t count = edit(file.document);
-    if (count != 0 && file.is_override) {
-      fail({"cannot edit the blocks of a folder whose override file ", file.name,
-            " has a matching block, because one would undo the edit of the other; call for_each "
-            "on document(name) for each file"});
-    }
-    file.has_changed = count != 0;
-    total += count;
+  std::list<FolderEdit> edits;
+  EditedModules modules;
+  for (FolderContent* folder : folders) modules.push_back(edits.emplace_back(*folder).open());
+  try {
+    edit(modules);
+    auto files = modules.begin();
+    for (FolderEdit& each : edits) each.commit(*files++);
+  } catch (...) {
+    for (FolderEdit& each : edits) each.undo();
+    throw;
   }
-  return total;
 }
 
 inline void present_assembly(Assembly assembled, HeldFiles& files) {
@@ -147,7 +138,22 @@ TFPP_INLINE void Project::edit_modules(detail::ModuleEdit edit) {
   folders.reserve(roots_.size() + modules_.size());
   for (Root& root : roots_) folders.push_back(&root.own_content());
   for (LocalModule& module : modules_) folders.push_back(&module.own_content());
-  detail::edit_folders(folders, edit);
+  // The program's callback may add folders and files.
+  const detail::Watch watch(edits_);
+  detail::FolderEdit own(own_.own_content());
+  const detail::Opaque origins = origins_;
+  const std::size_t root_count = roots_.size();
+  const std::size_t module_count = modules_.size();
+  try {
+    detail::edit_folders(folders, edit);
+  } catch (...) {
+    if (!watch.is_open()) throw;
+    own.undo();
+    origins_ = origins;
+    while (roots_.size() > root_count) roots_.pop_back();
+    while (modules_.size() > module_count) modules_.pop_back();
+    throw;
+  }
 }
 
 TFPP_INLINE void Project::present(detail::HeldFiles& files) const {

@@ -46,6 +46,9 @@ class BlockTree {
     /// The source token that opens the body (see `TokenIndex`), or `none` if the block was not
     /// loaded.
     std::uint32_t origin = none;
+    /// Identifies the block even after it is renamed or others are erased. Later blocks have higher
+    /// numbers.
+    std::size_t serial = 0;
   };
 
   [[nodiscard]] const Group& root() const noexcept { return group(0); }
@@ -87,7 +90,7 @@ class BlockTree {
     Group& leaf = groups_[at];
     if (unique && leaf.first_entry != none) return leaf.first_entry;
     const auto id = static_cast<std::uint32_t>(entries_.size());
-    entries_.push_back({base.offset_of(block), none, origin});
+    entries_.push_back({base.offset_of(block), none, origin, next_serial_++});
     if (leaf.first_entry == none) {
       leaf.first_entry = id;
     } else {
@@ -100,6 +103,12 @@ class BlockTree {
   /// Points `entry` at a new offset. The block there must have the same type and labels.
   void move_block(std::uint32_t entry, std::size_t block) noexcept {
     entries_[entry].block = block;
+  }
+
+  /// Makes this tree the successor of `old`, whose blocks had the entries `kept`.
+  void take_serials(const BlockTree& old, const PlainArray<Entry>& kept) noexcept {
+    for (std::size_t i = 0; i < kept.size(); ++i) entries_[i].serial = kept[i].serial;
+    next_serial_ = old.next_serial_;
   }
 
   /// Adds a comment between the groups of blocks.
@@ -215,6 +224,7 @@ class BlockTree {
   /// The path to the most recently added block.
   std::uint32_t recent_[1 + max_labels] = {};
   PlainArray<Entry> entries_{};
+  std::size_t next_serial_ = 0;
   OffsetIndex index_{};
 };
 

@@ -88,6 +88,21 @@ TFPP_INLINE Dynamic& Dynamic::set(const Name& name, const ValueView& value,
   return FluentBody::set(name, value, where);
 }
 
+TFPP_INLINE void Dynamic::fill_content(const std::source_location& where,
+                                       detail::FunctionRef<void(Body&, const Iterator&)> fill) {
+  change_or_restore([&] {
+    const std::string name = choose_iterator();
+    const detail::OpenIterator open(name);
+    Body body;
+    fill(body, Iterator(name));
+    const detail::ValueRef named = find_value("iterator");
+    if (name != (named ? named.text() : label(0)))
+      throw Error("the iterator was changed inside content(); call iterator() before content()");
+    block("content", body, where);
+    note_named_iterator();
+  });
+}
+
 TFPP_INLINE std::string Dynamic::choose_iterator() {
   const detail::ValueRef named = find_value("iterator");
   std::string name(named ? named.text() : label(0));

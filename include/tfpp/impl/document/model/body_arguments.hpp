@@ -22,6 +22,22 @@ inline const text::KeyText& name_of(const MemberView& argument) {
   fail_name_is_expression();
 }
 
+/// Returns whether encoding `value` is certain not to call the program, as `emit_value` and lazy
+/// ranges do. Such code may read or change the body, so it must not run in the middle of a change.
+inline bool is_inert(const ValueView& value) noexcept;
+
+inline bool are_inert(std::initializer_list<MemberView> members) noexcept {
+  for (const MemberView& member : members)
+    if (!is_inert(member.value)) return false;
+  return true;
+}
+
+inline bool is_inert(const ValueView& value) noexcept {
+  if (value.as_text() || value.as_expr() || value.as_stored()) return true;
+  if (const auto* const members = value.as_members()) return are_inert(*members);
+  return value.as_boolean() || value.as_natural() || value.is_absent();
+}
+
 /// Gives `existing` another value in its place.
 inline void replace_argument(BodyStorage& body, ArgumentRef existing, const Name& name,
                              const ValueView& value, std::source_location where = no_location) {
@@ -36,14 +52,17 @@ inline void replace_argument(BodyStorage& body, ArgumentRef existing, const Name
   body.move_last_to(place, last);
 }
 
-/// Adds, replaces or removes an argument. `value` must not point into the body.
+/// Adds, replaces or removes an argument. `value` must not use the body.
 inline void store_argument(BodyStorage& body, const Name& name, const ValueView& value,
                            std::source_location where) {
   const std::size_t at = body.tape().size();
   try {
-    if (const ArgumentRef existing = body.argument(name.key())) [[unlikely]]
-      return value.is_absent() ? body.erase(existing)
-                               : replace_argument(body, existing, name, value, where);
+    if (const ArgumentRef existing = body.argument(name.key())) [[unlikely]] {
+      if (value.is_absent()) return body.erase(existing);
+      const std::size_t place = body.tape().offset_of(existing);
+      replace_argument(body, existing, name, value, where);
+      return body.erase_namesakes(place);
+    }
     if (value.is_absent()) return;
     if (body.index().may_be_block(name.key()) && body.first_block(name.view()))
       fail_block_exists(name.view());
@@ -57,19 +76,22 @@ inline void store_argument(BodyStorage& body, const Name& name, const ValueView&
   }
 }
 
-/// Like `store_argument`, but copies `value` first, because it may point into the tape and the tape
-/// may move.
+/// Like `store_argument`, but encodes `value` before it touches the body.
 [[gnu::noinline]] inline void store_copy(BodyStorage& body, const Name& name,
                                          const ValueView& value, std::source_location where) {
   Value copy(nullptr);
-  change_or_undo(body, name.view(), [&] { copy = Value(value); });
+  try {
+    copy = Value(value);
+  } catch (...) {
+    undo(body, body.tape().size(), name.view());
+  }
   store_argument(body, name, copy, where);
 }
 
 /// The general path of `set_argument`.
 [[gnu::noinline]] inline void set_any_argument(BodyStorage& body, const Name& name,
                                                const ValueView& value, std::source_location where) {
-  if (body.is_read() && !value.is_absent()) [[unlikely]]
+  if (!is_inert(value)) [[unlikely]]
     return store_copy(body, name, value, where);
   store_argument(body, name, value, where);
 }
@@ -78,7 +100,7 @@ inline void store_argument(BodyStorage& body, const Name& name, const ValueView&
 /// saves 2 % of the instructions of building and writing.
 [[gnu::noinline]] inline void add_new_argument(BodyStorage& body, const Name& name,
                                                const ValueView& value, std::source_location where) {
-  if (body.is_read() || value.is_absent()) return set_any_argument(body, name, value, where);
+  if (value.is_absent() || !is_inert(value)) return set_any_argument(body, name, value, where);
   const std::size_t at = body.tape().size();
   try {
     append_usual_name(body.open_tape(), name.key(), where);
@@ -126,7 +148,7 @@ inline void extend_list(BodyStorage& body, const Name& name,
   const Expr* const only = elements.size() == 1 ? elements.begin()->as_expr() : nullptr;
   if (only == nullptr) return set(ExtendedList{{}, elements, check});
   if (check != nullptr) change_or_undo(body, name.view(), [&] { check(only->view().text); });
-  set(Elements{elements});
+  store_argument(body, name, Elements{elements}, no_location);
 }
 
 /// Wraps in `toset` the lists that a standalone body could not know to be `for_each` arguments.

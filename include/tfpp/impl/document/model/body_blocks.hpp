@@ -34,10 +34,26 @@ inline const grammar::BlockType& place_nested(const grammar::BlockType& parent, 
 /// @throws Error if the argument's value cannot represent blocks.
 inline bool extend_argument(BodyStorage& parent, const Name& type, Labels labels, Items items,
                             bool is_list = false) {
-  const ArgumentRef existing = parent.argument(type.key());
+  ArgumentRef existing = parent.argument(type.key());
   if (!existing) return false;
+  // Static blocks on both sides of a `dynamic` block are in two arguments of one name.
+  bool follows_generator = false;
+  for (const ItemRef item : parent.generates_blocks() ? parent.items().after(existing) : Items()) {
+    if (is_generator_of(item, type.view())) follows_generator = true;
+    if (!item.as_argument() || item.name() != type.view()) continue;
+    existing = item.as_argument();
+    follows_generator = false;
+  }
   const ValueRef value = existing.value();
   if (!value.is_null() && !may_be_blocks(value)) fail_argument_exists(type.view());
+  if (follows_generator && !is_list) {
+    const std::size_t at = parent.tape().size();
+    parent.commit_argument(
+        at, type.key(),
+        append_argument(parent.open_tape(), parent.row(), type.key(), type.is_listed(),
+                        ExtendedBlocks{{}, is_list, labels, {items}}, parent.items_offset()));
+    return true;
+  }
   // Copy the value, because growing the tape may move it.
   const Value before(Stored{value});
   replace_argument(parent, existing, type, ExtendedBlocks{before.node(), is_list, labels, {items}});
@@ -109,29 +125,34 @@ inline void nest_body(BodyStorage& parent, const Name& type, Labels labels, cons
                                               std::initializer_list<MemberView> arguments,
                                               const std::source_location& where) {
   BodyStorage body;
-  set_arguments(body, arguments);
-  if (parent.is_read()) return nest_body(parent, type, labels, body, where);
-  extend_argument(parent, type, labels, body.items());
+  try {
+    set_arguments(body, arguments);
+  } catch (...) {
+    undo(parent, parent.tape().size(), type.view());
+  }
+  nest_body(parent, type, labels, body, where);
 }
 
 /// Adds a nested block, encoding `arguments` directly onto the parent's tape.
 inline void nest_arguments(BodyStorage& parent, const Name& type, Labels labels,
                            std::initializer_list<MemberView> arguments,
                            const std::source_location& where) {
+  if (parent.argument(type.key())) [[unlikely]]
+    return nest_indirectly(parent, type, labels, arguments, where);
+  Tape& tape = parent.open_tape();
+  const std::size_t at = tape.size();
   change_or_undo(parent, type.view(), [&] {
-    if (parent.is_read()) [[unlikely]]
-      return nest_indirectly(parent, type, labels, arguments, where);
     const grammar::BlockType& row = place_nested(parent.row(), type, labels);
-    if (parent.argument(type.key())) [[unlikely]]
-      return nest_indirectly(parent, type, labels, arguments, where);
-    Tape& tape = parent.open_tape();
-    const std::size_t at = tape.size();
     append_block_head(tape, row, type.key(), labels, where);
     std::uint16_t depth = 0;
-    if (!takes_any_expression(row) || !append_simple_arguments(tape, arguments, depth))
+    if (!takes_any_expression(row) || !append_simple_arguments(tape, arguments, depth)) {
+      if (!are_inert(arguments)) return tape.truncate(at);
       depth = append_any_arguments(parent, row, arguments);
+    }
     finish_nested(parent, at, row, type, depth);
   });
+  if (tape.size() == at) [[unlikely]]
+    nest_indirectly(parent, type, labels, arguments, where);
 }
 
 /// Adds one nested block for `value`, an object, or for each object in a list.

@@ -86,18 +86,19 @@ class BodyStorage {
   void splice(std::size_t at, std::size_t removed, const Tape& added);
   /// Moves the uncommitted argument at offset `last` to the place of the one at `existing`.
   void move_last_to(std::size_t existing, std::size_t last);
-  /// Removes an argument together with its comments.
+  /// Removes an argument together with its comments and its later namesakes.
   void erase(ArgumentRef erased);
+  /// Removes the later arguments that have the name of the one at offset `at`. They stand for the
+  /// static blocks that follow a `dynamic` block.
+  void erase_namesakes(std::size_t at);
+  /// Replaces all items with `others`, which must be on another tape or shared.
+  void assign(Items others);
   /// Recomputes the links between the nested blocks.
   void relink();
 
   /// Whether some arguments may be read differently depending on the block that receives this body.
   [[nodiscard]] bool needs_validation() const noexcept { return needs_validation_; }
   void require_validation() noexcept { needs_validation_ = true; }
-  /// Whether views may exist, so that a new value may point into the tape.
-  [[nodiscard]] bool is_read() const noexcept { return is_read_; }
-  /// The store is atomic to allow concurrent readers.
-  void note_read() const noexcept { __atomic_store_n(&is_read_, true, __ATOMIC_RELAXED); }
 
   /// Makes every later change fail, by a row that allows nothing.
   void mark_moved_from() noexcept;
@@ -122,7 +123,6 @@ class BodyStorage {
   std::uint16_t depth_ = 0;
   bool generates_ = false;
   bool needs_validation_ = false;
-  mutable bool is_read_ = false;
   ArgumentIndex arguments_{};
 };
 

@@ -100,7 +100,15 @@ TFPP_INLINE void BodyStorage::move_last_to(std::size_t existing, std::size_t las
   splice(existing, tape_.cursor(existing).byte_size(), added);
 }
 
+TFPP_INLINE void BodyStorage::erase_namesakes(std::size_t at) {
+  const auto kept = tape_.cursor<ArgumentRef>(at);
+  if (const ArgumentRef later = items().after(kept).argument(kept.name())) erase(later);
+}
+
 TFPP_INLINE void BodyStorage::erase(ArgumentRef erased) {
+  const std::size_t at = tape_.offset_of(erased);
+  erase_namesakes(at);
+  erased = tape_.cursor<ArgumentRef>(at);
   std::size_t first = items_;
   for (const ItemRef item : items().before(erased))
     if (!is_comment_on(item, Attachment::next_argument))
@@ -108,6 +116,13 @@ TFPP_INLINE void BodyStorage::erase(ArgumentRef erased) {
   const ItemRef next = after_argument_comments(items(), erased);
   arguments_.remove();
   splice(first, (next ? tape_.offset_of(next) : tape_.size()) - first, Tape());
+}
+
+TFPP_INLINE void BodyStorage::assign(Items others) {
+  tape_.replace(items_, tape_.size() - items_, nullptr, 0);
+  arguments_ = {};
+  last_block_ = none;
+  append(others);
 }
 
 [[gnu::noinline]] TFPP_INLINE void BodyStorage::relink() {

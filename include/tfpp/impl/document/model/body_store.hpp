@@ -31,6 +31,9 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
+class BodyStore;
+using BodySink = FunctionRef<void(const BodyStore&)>;
+
 /// A body, or a block and its body, that the grammar accepts. All block classes derive from it.
 ///
 /// `BodyStorage` holds the items. The rules are in body_arguments.hpp and body_blocks.hpp, and the
@@ -56,6 +59,8 @@ class BodyStore : public ExpressionOperators {
   [[nodiscard]] static BodyStore copy_of(BlockRef block) {
     return copy_of(block.row(), block, block.items());
   }
+  /// @param head The block whose head to copy, or a null cursor for a plain body.
+  [[nodiscard]] static BodyStore copy_of(const grammar::BlockType& row, BlockRef head, Items items);
   /// Returns this block or body with other `items`, which are not validated.
   [[nodiscard]] BodyStore with_items(Items items) const { return copy_of(row(), node(), items); }
 
@@ -68,8 +73,9 @@ class BodyStore : public ExpressionOperators {
   [[nodiscard]] std::string describe() const;
   /// Returns a label for use in a reference. Throws `Error` if the block was moved from.
   [[nodiscard]] std::string_view referred_label(int index) const;
-  /// Returns the label at `index`, or an empty string if this is not a block.
-  [[nodiscard]] std::string_view label(int index) const noexcept;
+  /// Returns the label at `index`, or an empty string if this is not a block. Setters leave the
+  /// text in place.
+  [[nodiscard]] std::string_view label(int index) const noexcept TFPP_LIFETIMEBOUND;
   [[nodiscard]] std::source_location where() const noexcept;
 
   /// Returns the value of the argument called `name`, or a null cursor.
@@ -108,6 +114,10 @@ class BodyStore : public ExpressionOperators {
   void add_blocks(const Name& type, Labels labels, ValueRef value,
                   const std::source_location& where);
 
+  /// Adds one nested block for each body that `list` passes to its sink.
+  void add_blocks(const Name& type, Labels labels, const std::source_location& where,
+                  FunctionRef<void(BodySink)> list);
+
   /// Adds a copy of a separately built block.
   void add_block(const BodyStore& block);
 
@@ -120,6 +130,12 @@ class BodyStore : public ExpressionOperators {
 
   /// Appends already encoded arguments and comments without validating them.
   void append_items(Items items) { storage_.append(items); }
+
+  /// Replaces all items with `others`, which are not validated.
+  void replace_items(Items others);
+
+  /// Calls `change`, and restores this body if it throws.
+  void change_or_restore(FunctionRef<void()> change);
 
   /// Calls `edit` on the body of the first nested block of an unlabeled type. Adds the block if it
   /// does not exist.
@@ -150,9 +166,6 @@ class BodyStore : public ExpressionOperators {
   }
 
  private:
-  /// @param head The block whose head to copy, or a null cursor for a plain body.
-  static BodyStore copy_of(const grammar::BlockType& row, BlockRef head, Items items);
-
   BodyStorage storage_{};
 };
 

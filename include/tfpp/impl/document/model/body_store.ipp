@@ -53,11 +53,12 @@ TFPP_INLINE std::string BodyStore::describe() const { return describe_body(stora
 
 TFPP_INLINE std::string_view BodyStore::referred_label(int index) const {
   if (!is_block()) throw Error("cannot refer to a moved-from block");
-  return label(index);
+  return node().label(static_cast<std::size_t>(index));
 }
 
 TFPP_INLINE std::string_view BodyStore::label(int index) const noexcept {
-  return is_block() ? node().label(static_cast<std::size_t>(index)) : std::string_view();
+  return is_block() ? tape().lasting_head().label(static_cast<std::size_t>(index))
+                    : std::string_view();
 }
 
 TFPP_INLINE std::source_location BodyStore::where() const noexcept {
@@ -111,6 +112,7 @@ TFPP_INLINE void BodyStore::comment_value(const LiteralView& value) {
 
 TFPP_INLINE void BodyStore::add_block(const Name& type, Labels labels, const BodyStore& body,
                                       const std::source_location& where) {
+  if (&body == this) return add_block(type, labels, BodyStore(body), where);
   nest_body(storage_, type, labels, body.storage_, where);
 }
 
@@ -122,14 +124,29 @@ TFPP_INLINE void BodyStore::add_block(const Name& type, Labels labels,
 
 TFPP_INLINE void BodyStore::add_blocks(const Name& type, Labels labels, ValueRef value,
                                        const std::source_location& where) {
-  nest_objects(storage_, type, labels, value, where);
+  change_or_restore([&] { nest_objects(storage_, type, labels, value, where); });
+}
+
+TFPP_INLINE void BodyStore::add_blocks(const Name& type, Labels labels,
+                                       const std::source_location& where,
+                                       FunctionRef<void(BodySink)> list) {
+  // `change_or_restore` keeps these items alive.
+  const Items before = items();
+  change_or_restore([&] {
+    list([&](const BodyStore& body) {
+      if (&body == this) return add_block(type, labels, with_items(before), where);
+      add_block(type, labels, body, where);
+    });
+  });
 }
 
 TFPP_INLINE void BodyStore::add_block(const BodyStore& block) {
+  if (&block == this) return add_block(BodyStore(block));
   nest_block(storage_, block.storage_);
 }
 
 TFPP_INLINE void BodyStore::add_block_to_list(const Name& type, const BodyStore& body) {
+  if (&body == this) return add_block_to_list(type, BodyStore(body));
   if (!storage_.argument(type.key()))
     return set(type, ExtendedBlocks{{}, true, {}, {body.items()}});
   change_or_undo(storage_, type.view(),
@@ -138,6 +155,29 @@ TFPP_INLINE void BodyStore::add_block_to_list(const Name& type, const BodyStore&
 
 TFPP_INLINE void BodyStore::add_items(const BodyStore& body) {
   append_body(storage_, body.storage_);
+}
+
+TFPP_INLINE void BodyStore::replace_items(Items others) {
+  storage_.assign(others);
+  storage_.note_depth(depth_of(others));
+  storage_.require_validation();
+}
+
+TFPP_INLINE void BodyStore::change_or_restore(FunctionRef<void()> change) {
+  const TapeShare kept = tape().share();
+  const grammar::BlockType& own_row = row();
+  const BlockRef head = node();
+  const Items before = items();
+  try {
+    change();
+  } catch (...) {
+    if (head && is_block() && same_labels(head, node())) {
+      replace_items(before);
+    } else {
+      *this = copy_of(own_row, head, before);
+    }
+    throw;
+  }
 }
 
 TFPP_INLINE void BodyStore::edit_block(const Name& type, const std::source_location& where,

@@ -11,24 +11,31 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// A copy of a configuration file, for an edit.
+/// A configuration file that is being edited.
 struct EditedFile {
   std::string name{};
-  Document document{};
+  Document& document;
+  /// `document` may be used only while this is open.
+  const Watch& watch;
   /// Whether it is text that was copied or given as a string.
   bool is_text = false;
   bool is_override = false;
-  /// The edit sets this to have the holder keep `document`.
+  /// The edit must set this if it changes `document`.
   bool has_changed = false;
 };
 
-/// Edits the files of one module. They always include a `main.tf.json`, which may be new.
-using ModuleEdit = FunctionRef<void(std::vector<EditedFile>&)>;
+/// The files of each module. They always include a `main.tf.json`, which may be new.
+using EditedModules = std::vector<std::vector<EditedFile>>;
+using ModuleEdit = FunctionRef<void(EditedModules&)>;
+
+/// See edit.hpp.
+template <class B, class F>
+struct TypedEdit;
 
 /// See impl/check/held_files.hpp.
 struct HeldFiles;
 
-/// `edit_modules` calls the edit for each module, and changes nothing if one throws. `present`
+/// `edit_modules` calls the edit, and changes nothing if it throws. `present`
 /// describes all files for reading.
 template <class T>
 concept Holder = requires(T& holder, ModuleEdit edit, HeldFiles& files) {

@@ -67,6 +67,9 @@ class NodeRange {
   /// Returns the first node, or a null cursor.
   [[nodiscard]] Ref front() const noexcept { return empty() ? Ref() : *begin(); }
 
+  /// Returns whether both ranges are stored identically.
+  [[nodiscard]] bool is_copy_of(NodeRange other) const noexcept { return bytes() == other.bytes(); }
+
   [[nodiscard]] std::string_view bytes() const noexcept {
     return {first_, static_cast<std::size_t>(end_ - first_)};
   }

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/document/tape/tape_buffer.hpp>
+
 #include <cstddef>
-#include <cstdlib>
 
 namespace tfpp {
 inline namespace v1 {
@@ -21,7 +22,7 @@ class SpareBuffers {
    public:
     /// Caches `buffer`, or frees it if the stack is full.
     void put(Buffer buffer) noexcept {
-      if (count_ == room_ && !open()) return std::free(buffer.data);
+      if (count_ == room_ && !open()) return TapeBuffer::release(TapeBuffer::of(buffer.data));
       buffers_[count_++] = buffer;
     }
     /// Returns a cached buffer, or a null buffer if the stack is empty.
@@ -43,7 +44,7 @@ class SpareBuffers {
       return true;
     }
     void close() noexcept {
-      while (count_ != 0) std::free(buffers_[--count_].data);
+      while (count_ != 0) TapeBuffer::release(TapeBuffer::of(buffers_[--count_].data));
       room_ = 0;
     }
 

@@ -30,6 +30,9 @@ namespace detail {
 
 /// A growable byte buffer. Unlike `std::vector<char>`, it leaves new memory uninitialized and grows
 /// with `realloc`, which can move large buffers without copying them.
+///
+/// Views share the buffer. An append that fits stays in place, and a change that would move shared
+/// nodes goes to a new buffer.
 class Tape {
  public:
   Tape() = default;
@@ -44,8 +47,10 @@ class Tape {
     return *this;
   }
   ~Tape() {
-    if (capacity_ < SpareBuffers::smallest_value || capacity_ > SpareBuffers::largest) {
-      std::free(data_);
+    if (data_ == nullptr) return;
+    if (capacity_ < SpareBuffers::smallest_value || capacity_ > SpareBuffers::largest ||
+        !buffer()->is_private()) {
+      TapeBuffer::release(buffer());
     } else if (capacity_ < SpareBuffers::smallest_block) {
       SpareBuffers::of_thread().values.put({data_, capacity_});
     } else {
@@ -72,6 +77,19 @@ class Tape {
 
   [[nodiscard]] std::size_t size() const noexcept { return size_; }
   [[nodiscard]] bool empty() const noexcept { return size_ == 0; }
+
+  [[nodiscard]] TapeShare share() const noexcept { return TapeShare(buffer()); }
+  /// Records that users may hold a `std::string_view` into the tape. It then keeps the buffers that
+  /// it outgrows, so that such text can be an argument of the call that makes it grow.
+  void lend() const noexcept {
+    if (data_ != nullptr) buffer()->lend();
+  }
+  /// Returns the block at the start of the tape, with labels that last as long as the tape. Its
+  /// items may be out of date.
+  [[nodiscard]] BlockRef lasting_head() const noexcept {
+    lend();
+    return BlockRef(NodeBytes{buffer()->oldest()->data()});
+  }
 
   // Cursors. An offset, unlike a cursor, remains valid when the tape grows.
 
@@ -173,12 +191,16 @@ class Tape {
   /// Replaces the `removed` bytes at `offset` with `count` new bytes.
   void replace(std::size_t offset, std::size_t removed, const char* bytes, std::size_t count) {
     if (count > removed) reserve(count - removed);
+    if (data_ == nullptr) return;
+    if (buffer()->is_shared()) allocate(capacity_);
     std::memmove(data_ + offset + count, data_ + offset + removed, size_ - offset - removed);
     if (count != 0) std::memcpy(data_ + offset, bytes, count);
     size_ += count - removed;
   }
 
  private:
+  [[nodiscard]] TapeBuffer* buffer() const noexcept { return TapeBuffer::of(data_); }
+
   /// Like `reserve`, but updates `characters` if it points into this tape and the tape moves.
   char* reserve_for(std::size_t bytes, std::string_view& characters) {
     // No object is this large. Without the hint, g++ warns about sizes that wrap in `has_room`.
@@ -216,10 +238,17 @@ class Tape {
   }
 
   [[gnu::noinline]] void allocate(std::size_t capacity) {
-    void* data = std::realloc(data_, capacity);
-    if (data == nullptr) throw std::bad_alloc();
-    system::prefer_huge_pages(data, capacity);
-    data_ = static_cast<char*>(data);
+    TapeBuffer* const old = buffer();
+    const bool is_kept = old != nullptr && !old->is_private();
+    void* const memory = std::realloc(is_kept ? nullptr : old, sizeof(TapeBuffer) + capacity);
+    if (memory == nullptr) throw std::bad_alloc();
+    system::prefer_huge_pages(memory, capacity);
+    auto* const fresh = ::new (memory) TapeBuffer;
+    if (is_kept) {
+      std::memcpy(fresh->data(), data_, size_);
+      fresh->succeed(old, capacity > capacity_);
+    }
+    data_ = fresh->data();
     capacity_ = capacity;
   }
 

@@ -19,9 +19,10 @@ namespace detail {
 template <class Matches>
 std::vector<BlockView> blocks_where(const Document& document, const Matches& matches) {
   std::vector<BlockView> out;
+  const TapeShare owner = document.tape().share();
   for (const BlockTree::Entry& entry : document.tree().entries()) {
     const BlockRef block = block_of(document, entry);
-    if (matches(block)) out.emplace_back(block);
+    if (matches(block)) out.emplace_back(block, owner);
   }
   return out;
 }

@@ -37,7 +37,8 @@ struct BlockAddress {
   /// The name of the local value, unless the address is that of a whole block.
   std::optional<std::string> local{};
 
-  [[nodiscard]] static BlockAddress of(BlockRef block);
+  [[nodiscard]] static BlockAddress of(BlockRef block) { return of(block, block.items()); }
+  [[nodiscard]] static BlockAddress of(BlockRef block, Items items);
   [[nodiscard]] static BlockAddress of_local(std::string_view name);
   [[nodiscard]] static BlockAddress of_provider(std::string_view name, std::string_view alias);
   /// Parses the result of `text()`.
@@ -61,7 +62,7 @@ inline std::string_view alias_of(BlockRef block) noexcept {
 }
 
 /// Returns the `BlockAddress::identity` of a block.
-std::string identity_of(BlockRef block);
+std::string identity_of(const grammar::BlockType& row, Items items);
 
 }  // namespace detail
 }  // namespace v1

@@ -36,9 +36,12 @@ TFPP_INLINE const grammar::BlockType* find_top_level(std::string_view type) noex
   return nullptr;
 }
 
-TFPP_INLINE std::string_view argument_text_of(BlockRef block, std::string_view name) noexcept {
-  const ValueRef value = block.items().value(name);
+inline std::string_view scalar_text(ValueRef value) noexcept {
   return value && !value.is_compound() ? value.text() : std::string_view();
+}
+
+TFPP_INLINE std::string_view argument_text_of(BlockRef block, std::string_view name) noexcept {
+  return scalar_text(block.items().value(name));
 }
 
 /// Returns a reference in canonical form, or an empty string if it does not parse.
@@ -57,10 +60,9 @@ inline std::string canonical_reference(std::string_view reference) {
   return std::string(canonical.view());
 }
 
-TFPP_INLINE std::string identity_of(BlockRef block) {
-  const grammar::BlockType& row = block.row();
+TFPP_INLINE std::string identity_of(const grammar::BlockType& row, Items items) {
   if (row.identity.empty()) return {};
-  const std::string_view value = argument_text_of(block, row.identity);
+  const std::string_view value = scalar_text(items.value(row.identity));
   return row.labels.empty() ? canonical_reference(value) : std::string(value);
 }
 
@@ -90,8 +92,9 @@ inline std::vector<std::string> split_address(std::string_view address) {
   return names;
 }
 
-TFPP_INLINE BlockAddress BlockAddress::of(BlockRef block) {
-  BlockAddress address{.type = std::string(block.type()), .identity = identity_of(block)};
+TFPP_INLINE BlockAddress BlockAddress::of(BlockRef block, Items items) {
+  BlockAddress address{.type = std::string(block.type()),
+                       .identity = identity_of(block.row(), items)};
   address.labels.reserve(block.label_count());
   for (const ValueRef label : block.labels()) address.labels.emplace_back(label.text());
   return address;

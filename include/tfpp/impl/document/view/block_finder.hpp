@@ -39,7 +39,8 @@ class BlockFinder {
   [[nodiscard]] BlockRef block(std::uint32_t entry) const { return block_of(document_, entry); }
   /// Returns a view of the entry's block, or an absent view for `BlockTree::none`.
   [[nodiscard]] BlockView view(std::uint32_t entry) const {
-    return entry == BlockTree::none ? BlockView() : BlockView(block(entry));
+    return entry == BlockTree::none ? BlockView()
+                                    : BlockView(block(entry), document_.tape().share());
   }
 
   /// Throws the error for a missing address and suggests a similar address. Takes linear time.

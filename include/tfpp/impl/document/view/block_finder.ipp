@@ -74,7 +74,7 @@ TFPP_INLINE std::uint32_t BlockFinder::find_in_tree(std::string_view type,
   const std::uint32_t first = tree_.group(at).first_entry;
   for (std::uint32_t entry = first; entry != BlockTree::none; entry = tree_.entry(entry).next) {
     const BlockRef node = block(entry);
-    if (has_labels(node, labels) && identity_of(node) == identity) return entry;
+    if (has_labels(node, labels) && identity_of(node.row(), node.items()) == identity) return entry;
   }
   return labels.empty() && identity.empty() ? first_entry_below(at) : BlockTree::none;
 }

@@ -18,11 +18,16 @@ namespace tfpp {
 inline namespace v1 {
 
 TFPP_INLINE BlockView::BlockView(const detail::BodyStore& body) noexcept
-    : node_(body.node()), items_(body.items()), row_(&body.row()) {}
+    : node_(body.node()), items_(body.items()), row_(&body.row()), owner_(body.tape().share()) {
+  body.tape().lend();
+}
 
 TFPP_INLINE BlockView::BlockView(detail::ValueRef value, std::string_view name,
                                  const BlockView& parent) noexcept
-    : node_(value), row_(grammar::unlisted_block(*parent.row_)), name_(name) {}
+    : node_(value),
+      row_(grammar::unlisted_block(*parent.row_)),
+      name_(name),
+      owner_(parent.owner_) {}
 
 TFPP_INLINE std::vector<std::string_view> BlockView::labels() const {
   std::vector<std::string_view> out;
@@ -35,7 +40,7 @@ TFPP_INLINE std::string_view BlockView::label(std::size_t index) const noexcept 
 }
 
 TFPP_INLINE std::string BlockView::address() const {
-  return node() ? detail::BlockAddress::of(node()).text() : std::string(type());
+  return node() ? detail::BlockAddress::of(node(), items_).text() : std::string(type());
 }
 
 TFPP_INLINE std::source_location BlockView::where() const noexcept {
@@ -44,7 +49,7 @@ TFPP_INLINE std::source_location BlockView::where() const noexcept {
 
 TFPP_INLINE ValueReader BlockView::get(std::string_view name) const {
   if (const detail::ArgumentRef argument = items_.argument(name))
-    return {argument.value(), detail::place_of(node(), argument)};
+    return {argument.value(), detail::place_of(node(), argument, owner_)};
   ValueReader found;
   if (!node_.as_value()) return found;
   for_each_argument([&](std::string_view argument, const ValueReader& value) {
@@ -63,7 +68,7 @@ TFPP_INLINE std::vector<ArgumentView> BlockView::arguments() const {
 
 TFPP_INLINE std::vector<BlockView> BlockView::blocks() const {
   std::vector<BlockView> out;
-  for (const detail::BlockRef nested : items_.blocks()) out.emplace_back(nested);
+  for (const detail::BlockRef nested : items_.blocks()) out.emplace_back(nested, owner_);
   return out;
 }
 
@@ -72,7 +77,7 @@ TFPP_INLINE BlockView BlockView::block(std::string_view type) const {
     // Only an argument of that name can stand for such blocks.
     const detail::ItemRef item = items_.find(type);
     if (!item) return {};
-    if (item.as_block()) return BlockView(item.as_block());
+    if (item.as_block()) return BlockView(item.as_block(), owner_);
   }
   const std::vector<BlockView> found = blocks(type);
   return found.empty() ? BlockView() : found.front();
@@ -107,7 +112,7 @@ TFPP_INLINE std::vector<BlockView> BlockView::blocks(std::string_view type) cons
   });
   for (ItemRef item = items_.find(type); item; item = items_.after(item).find(type)) {
     if (const BlockRef nested = item.as_block()) {
-      out.emplace_back(nested);
+      out.emplace_back(nested, owner_);
     } else if (const ArgumentRef argument = item.as_argument(); !argument.is_never_blocks()) {
       append_bodies(out, argument.name(), argument.value());
     }
@@ -145,23 +150,48 @@ TFPP_INLINE ValueReader BlockView::at(std::string_view name) const {
   detail::fail({message});
 }
 
-TFPP_INLINE detail::BodyStore BlockView::store() const {
+TFPP_INLINE BlockView BlockView::as_body(detail::ValueRef value, std::string_view name) const {
+  if (!detail::is_body_value(value))
+    detail::fail({name_, ", ", name, ": expected an object, as the body of a nested block"});
+  return {value, name, *this};
+}
+
+TFPP_INLINE void BlockView::add_generators(detail::BodyStore& body, detail::ValueRef value) const {
   using namespace detail;
-  if (node()) return BodyStore::copy_of(node());
-  Tape copied;
-  copied.append(items_);
-  for_each_member([&](std::string_view name, ValueRef value) {
-    if (name != comment_property) {
-      BodyStore single(*row_);
-      single.set(Name(name), Stored{value});
-      copied.append(single.items());
-    } else if (value.is_text()) {
-      append_comment(copied, value.text());
-    } else {
-      append_comment(copied, value);
+  as_body(value, "dynamic").for_each_member([&](std::string_view type, ValueRef generators) {
+    for (const ValueRef generator : generators.elements_or_self()) {
+      BodyStore block(grammar::dynamic_block, "dynamic", {&type, 1}, no_location);
+      as_body(generator, type).for_each_member([&](std::string_view name, ValueRef member) {
+        if (name == comment_property) return block.comment_value(Stored{member});
+        if (name != grammar::dynamic_content_block.name) return block.set(name, Stored{member});
+        for (const ValueRef content : member.elements_or_self())
+          block.add_block(name, {}, as_body(content, name).store(), no_location);
+      });
+      body.add_block(block);
     }
   });
-  return BodyStore(row()).with_items(copied.items());
+}
+
+TFPP_INLINE detail::BodyStore BlockView::store() const {
+  using namespace detail;
+  if (node()) return BodyStore::copy_of(row(), node(), items_);
+  BodyStore body = BodyStore(row()).with_items(items_);
+  for_each_member([&](std::string_view name, ValueRef value) {
+    if (name == comment_property) {
+      Tape comment;
+      value.is_text() ? append_comment(comment, value.text()) : append_comment(comment, value);
+      body.append_items(comment.items());
+    } else if (value.is_compound() && grammar::find_block(*row_, name) == &grammar::dynamic_block) {
+      add_generators(body, value);
+    } else if (!body.find_value(name)) {
+      body.set(name, Stored{value});
+    } else {
+      // A repeated name stands for more blocks.
+      for (const ValueRef more : value.elements_or_self())
+        body.add_block(name, {}, as_body(more, name).store(), no_location);
+    }
+  });
+  return body;
 }
 
 }  // namespace v1

@@ -27,6 +27,9 @@ struct PathStep {
   std::string name{};
   std::size_t index = 0;
   bool is_index = false;
+  /// Whether it is a digit or `*` after a dot, as in Terraform's older spelling of an index.
+  /// Longer numbers are usually keys, such as ports.
+  bool may_be_index = false;
 };
 
 /// Splits a path into steps. An empty path has no steps.

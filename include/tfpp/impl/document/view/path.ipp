@@ -45,7 +45,8 @@ inline PathStep read_path_step(std::string_view path, const TextStep& step) {
   if (step.kind == TextStep::Kind::name) {
     if (!step.is_delimited) fail_path(path, "expected a dot between names");
     if (step.text.empty()) fail_path(path, "a name is missing");
-    return {.name = std::string(step.text)};
+    const bool is_digit = step.text.size() == 1 && step.text[0] >= '0' && step.text[0] <= '9';
+    return {.name = std::string(step.text), .may_be_index = is_digit || step.text == "*"};
   }
   PathStep key{.is_index = !step.text.starts_with('"')};
   if (key.is_index) {

@@ -3,11 +3,11 @@
 
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/read_file.hpp>
+#include <tfpp/impl/document/tape/tape_encoder.hpp>
 #include <tfpp/impl/files/json/saved_output.hpp>
 #include <tfpp/impl/files/load/parse_value.hpp>
 #include <tfpp/load/json_value.hpp>
 
-#include <memory>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -15,8 +15,11 @@
 namespace tfpp {
 inline namespace v1 {
 
-TFPP_INLINE JsonValue::JsonValue(const LiteralView& value)
-    : JsonValue(detail::Shared<Literal>(std::make_shared<const Literal>(value))) {}
+TFPP_INLINE JsonValue::JsonValue(const LiteralView& value) {
+  detail::Tape tape;
+  detail::append_value(tape, detail::EncodeMode::literal, value);
+  *this = JsonValue(tape.cursor<detail::ValueRef>(), {}, tape.share());
+}
 
 namespace detail {
 

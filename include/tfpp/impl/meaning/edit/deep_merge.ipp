@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/edit/deep_merge.hpp>
+#include <tfpp/edit/nested.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/meaning/edit/marked_keys.hpp>
 #include <tfpp/impl/meaning/edit/merge_call.hpp>
@@ -150,6 +151,7 @@ TFPP_INLINE void merge_into(BodyStore& body, const Name& name, const ValueView& 
           is_text ? "a string" : name_of(side.kind()), "; expected an object"});
   }
   if (added.is_null()) return;
+  reject_nested(body, name.view(), "merge");
   const bool are_expressions = before.is_expr() && added.is_expr();
   body.set(name, are_expressions ? merge_expressions(before.as_expr(), added.as_expr())
                                  : deep_merge(before, added));

@@ -4,11 +4,12 @@
 #include <tfpp/access.hpp>
 #include <tfpp/document.hpp>
 #include <tfpp/impl/document/view/block_finder.hpp>
+#include <tfpp/impl/meaning/edit/checkpoint.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <string_view>
-#include <utility>
 
 namespace tfpp {
 inline namespace v1 {
@@ -29,6 +30,16 @@ class DocumentEditor {
     return entry;
   }
 
+  /// Returns the entry of the block with this `serial` number, or `BlockTree::none` if it is gone.
+  [[nodiscard]] std::uint32_t entry_of(std::size_t serial) const {
+    const auto& entries = document_.tree().entries();
+    const auto* const found =
+        std::partition_point(entries.begin(), entries.end(),
+                             [&](const BlockTree::Entry& entry) { return entry.serial < serial; });
+    if (found == entries.end() || found->serial != serial) return BlockTree::none;
+    return static_cast<std::uint32_t>(found - entries.begin());
+  }
+
   [[nodiscard]] BlockRef block(std::uint32_t entry) const { return block_of(document_, entry); }
 
   /// Replaces a block with another that has the same type and labels. Takes amortized time linear
@@ -38,7 +49,7 @@ class DocumentEditor {
   void replace(std::uint32_t entry, const BodyStore& block) {
     const grammar::BlockType& row = top_level_row(document_.kind(), block);
     Tape& tape = DocumentAccess::tape(document_);
-    BlockTree& tree = DocumentAccess::tree(document_);
+    const BlockTree& tree = document_.tree();
     const std::size_t before = tree.entry(entry).block;
     const std::size_t at = tape.size();
     try {
@@ -52,7 +63,7 @@ class DocumentEditor {
       tape.truncate(at);
       throw;
     }
-    tree.move_block(entry, at);
+    Checkpoint::move_block(document_, entry, at);
     std::size_t& unused = DocumentAccess::unused(document_);
     unused += tape.cursor(before).byte_size();
     if (unused > tape.size() / 2)
@@ -67,37 +78,19 @@ class DocumentEditor {
   /// unchanged.
   template <class Decide>
   void rebuild(const Decide& decide) {
-    Tape tape;
-    PlainArray<std::uint32_t> origins;
+    BlockSequence blocks;
+    Tape& tape = blocks.tape;
     const BlockTree& old = document_.tree();
     old.for_each([&](std::size_t comment) { tape.append(document_.tape().cursor(comment)); },
                  [&](std::uint32_t id) {
                    const Fate fate = decide(block(id), id, tape);
                    if (fate == Fate::kept) tape.append(block(id));
-                   if (fate != Fate::dropped) origins.push_back(old.entry(id).origin);
+                   if (fate != Fate::dropped) blocks.entries.push_back(old.entry(id));
                  });
-    enter_all(tape, origins);
+    Checkpoint::install(document_, blocks);
   }
 
  private:
-  /// Indexes the blocks and comments on `tape` and moves them into the document.
-  void enter_all(Tape& tape, const PlainArray<std::uint32_t>& origins) {
-    BlockTree tree;
-    Declarations declarations;
-    for (const ItemRef item : tape.items()) {
-      if (const CommentRef comment = item.as_comment()) {
-        tree.add_comment(tape, comment);
-      } else {
-        declarations.enter(tree, tape, item.as_block(), origins[tree.entries().size()],
-                           [](const Collision&) {});
-      }
-    }
-    DocumentAccess::tape(document_).swap(tape);
-    std::swap(DocumentAccess::tree(document_), tree);
-    std::swap(DocumentAccess::declarations(document_), declarations);
-    DocumentAccess::unused(document_) = 0;
-  }
-
   Document& document_;
 };
 

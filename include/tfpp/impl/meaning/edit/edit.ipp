@@ -6,6 +6,7 @@
 #include <tfpp/impl/meaning/edit/document_editor.hpp>
 #include <tfpp/impl/meaning/edit/rename.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <string>
@@ -17,36 +18,95 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-TFPP_INLINE EditedBlock::EditedBlock(Document& document, std::string_view address)
-    : document_(document), entry_(DocumentEditor(document).entry_at(address)) {}
+/// Blocks of one document, by `BlockTree::Entry::serial`.
+using Serials = std::vector<std::size_t>;
 
-TFPP_INLINE BlockView EditedBlock::view() const {
-  return BlockView(DocumentEditor(document_).block(entry_));
+/// Returns a view of a block, which is absent if the block has been erased.
+inline BlockView view_by_serial(Document& document, std::size_t serial) {
+  return BlockFinder(document).view(DocumentEditor(document).entry_of(serial));
 }
 
-TFPP_INLINE void EditedBlock::replace(const BodyStore& block) const {
-  const BlockRef before = view().node();
-  if (!block.is_block())
-    fail({describe_with_place(before), " was moved from during edit(); copy the block instead"});
-  if (!same_labels(before, block.node())) {
-    fail({describe_with_place(before),
-          " changed its type or labels during edit(); use rename() to rename a block, or "
-          "erase() and add() to replace it"});
+/// Returns false if the block has been erased before its turn.
+inline bool edit_by_serial(Document& document, const Watch& watch, std::size_t serial,
+                           BlockEdit edit) {
+  require_open(watch, "document");
+  const BlockView before = view_by_serial(document, serial);
+  if (!before) return false;
+  const BodyStore block = edit(before);
+  require_open(watch, "document");
+  const auto reject = [&](std::string_view why) {
+    fail({describe_with_place(before.node()), why});
+  };
+  if (!block.is_block()) reject(" was moved from during edit(); copy the block instead");
+  if (!same_labels(before.node(), block.node())) {
+    reject(
+        " changed its type or labels during edit(); use rename() to rename a block, or erase() and "
+        "add() to replace it");
   }
-  DocumentEditor(document_).replace(entry_, block);
+  DocumentEditor editor(document);
+  const std::uint32_t entry = editor.entry_of(serial);
+  if (entry != BlockTree::none && editor.block(entry).is_copy_of(before.node())) {
+    editor.replace(entry, block);
+  } else if (!block.node().is_copy_of(before.store().node())) {
+    reject(joined({entry == BlockTree::none ? " was erased from" : " was changed in",
+                   " the document while a callback was editing it, so one of the two changes would "
+                   "be lost; make the other change after the edit has returned"}));
+  }
+  return true;
+}
+
+inline std::size_t edit_all(Document& document, const Watch& watch, const Serials& serials,
+                            BlockEdit edit) {
+  std::size_t count = 0;
+  for (const std::size_t serial : serials)
+    if (edit_by_serial(document, watch, serial, edit)) ++count;
+  return count;
+}
+
+inline Serials matching_serials(const Document& document, BlockCondition is_wanted,
+                                std::string_view pattern) {
+  Serials serials;
+  for (const BlockTree::Entry& entry : document.tree().entries()) {
+    const BlockView block(block_of(document, entry));
+    if (is_wanted(block) && labels_match(block, pattern)) serials.push_back(entry.serial);
+  }
+  return serials;
+}
+
+TFPP_INLINE void edit_at(Document& document, std::string_view address, BlockEdit edit) {
+  const std::uint32_t entry = DocumentEditor(document).entry_at(address);
+  Checkpoint::change_or_restore(document, [&](const Watch& watch) {
+    edit_by_serial(document, watch, document.tree().entry(entry).serial, edit);
+  });
 }
 
 TFPP_INLINE std::size_t edit_each(Document& document, BlockCondition is_wanted,
-                                  std::string_view pattern,
-                                  FunctionRef<void(Document&, std::string_view)> edit) {
-  std::vector<std::string> addresses;
-  for (const BlockView& block : document.blocks()) {
-    if (is_wanted(block) && labels_match(block, pattern)) addresses.push_back(block.address());
+                                  std::string_view pattern, BlockEdit edit) {
+  return Checkpoint::change_or_restore(document, [&](const Watch& watch) {
+    return edit_all(document, watch, matching_serials(document, is_wanted, pattern), edit);
+  });
+}
+
+TFPP_INLINE std::size_t edit_each(EditedModules& modules, BlockCondition is_wanted,
+                                  std::string_view pattern, BlockEdit edit) {
+  std::vector<std::pair<EditedFile*, Serials>> matches;
+  for (std::vector<EditedFile>& files : modules) {
+    for (EditedFile& file : files) {
+      Serials serials = matching_serials(file.document, is_wanted, pattern);
+      if (serials.empty()) continue;
+      if (file.is_override) {
+        fail({"cannot edit the blocks of a folder whose override file ", file.name,
+              " has a matching block, because one would undo the edit of the other; call for_each "
+              "on document(name) for each file"});
+      }
+      file.has_changed = true;
+      matches.emplace_back(&file, std::move(serials));
+    }
   }
-  Document edited = document;
-  for (const std::string& address : addresses) edit(edited, address);
-  document = std::move(edited);
-  return addresses.size();
+  std::size_t count = 0;
+  for (const auto& [file, serials] : matches)
+    count += edit_all(file->document, file->watch, serials, edit);
+  return count;
 }
 
 TFPP_INLINE void erase_at(Document& document, std::string_view address) {
@@ -66,11 +126,22 @@ TFPP_INLINE void erase_at(Document& document, std::string_view address) {
 }
 
 TFPP_INLINE std::size_t erase_where(Document& document, BlockCondition condition) {
-  const std::size_t before = document.size();
-  DocumentEditor(document).rebuild([&](BlockRef block, std::uint32_t, Tape&) {
-    return condition(BlockView(block)) ? DocumentEditor::Fate::dropped : DocumentEditor::Fate::kept;
+  return Checkpoint::change_or_restore(document, [&](const Watch& watch) {
+    Serials erased;
+    const PlainArray<BlockTree::Entry> entries = document.tree().entries();
+    for (const BlockTree::Entry& entry : entries) {
+      const BlockView block = view_by_serial(document, entry.serial);
+      if (block && condition(block)) erased.push_back(entry.serial);
+      require_open(watch, "document");
+    }
+    const std::size_t before = document.size();
+    DocumentEditor(document).rebuild([&](BlockRef, std::uint32_t id, Tape&) {
+      return std::binary_search(erased.begin(), erased.end(), document.tree().entry(id).serial)
+                 ? DocumentEditor::Fate::dropped
+                 : DocumentEditor::Fate::kept;
+    });
+    return before - document.size();
   });
-  return before - document.size();
 }
 
 TFPP_INLINE void rename_in(Document& document, std::string_view from, std::string_view to,

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/edit/member.hpp>
+#include <tfpp/edit/nested.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/view/path.hpp>
 #include <tfpp/impl/meaning/edit/marked_keys.hpp>
@@ -32,10 +33,16 @@ class MemberSetter {
  private:
   [[nodiscard]] Value with_member(const ValueReader& before, std::size_t depth) const {
     const bool was_marked_empty = is_marked_empty(before);
+    const std::string& name = steps_[depth].name;
+    if (steps_[depth].may_be_index && !takes_number_as_key(before, depth)) {
+      fail({"cannot set ", path_, ": .", name,
+            " could be an index or a key; write an index into a "
+            "list as [0], and a key as [\"",
+            name, "\"]"});
+    }
     if (!before.is_null() && !before.is_object() && !was_marked_empty)
       fail_kind("an object", before);
     Object object = before.is_object() ? Object(before) : Object();
-    const std::string& name = steps_[depth].name;
     const ObjectMember member = find_member(before, name);
     if (is_last(depth)) {
       set_named(object, name, value_);
@@ -66,6 +73,14 @@ class MemberSetter {
     return list;
   }
 
+  /// An object with only names as keys may be a single block, which `disk.0.size` means to enter.
+  [[nodiscard]] bool takes_number_as_key(const ValueReader& before, std::size_t depth) const {
+    if (is_marked_empty(before)) return true;
+    for (const ObjectMember& member : before.members())
+      if (!text::is_identifier(member.name) && member.name != comment_property) return true;
+    return before.is_object() && (before.empty() || is_last(depth));
+  }
+
   [[nodiscard]] bool is_last(std::size_t depth) const noexcept {
     return depth + 1 == steps_.size();
   }
@@ -80,18 +95,6 @@ class MemberSetter {
   const ValueView& value_;
 };
 
-/// Returns the new value of the argument that `path` starts with.
-inline Value with_value_at(const BodyStore& body, std::string_view path,
-                           const std::vector<PathStep>& steps, const ValueView& value) {
-  const std::string& name = steps.front().name;
-  const ValueReader before = body.get(name);
-  if (!before && !body.blocks(name).empty()) {
-    fail({"cannot set ", path, ": ", name, " is a nested block; change it with edit_blocks(\"",
-          name, "\", [](Body& body) { ... })"});
-  }
-  return MemberSetter(path, steps, value).apply(before, 1);
-}
-
 TFPP_INLINE std::optional<std::string> set_inside(BodyStore& body, std::string_view path,
                                                   const ValueView& value) {
   const std::vector<PathStep> steps = read_path(path);
@@ -101,7 +104,10 @@ TFPP_INLINE std::optional<std::string> set_inside(BodyStore& body, std::string_v
   }
   const std::string& name = steps.front().name;
   if (steps.size() == 1) return name;
-  if (!value.is_absent() || body.get(name)) body.set(name, with_value_at(body, path, steps, value));
+  const ValueReader before = body.get(name);
+  reject_nested(body, name, joined({"set ", path}));
+  if (before || !value.is_absent())
+    body.set(name, MemberSetter(path, steps, value).apply(before, 1));
   return std::nullopt;
 }
 

@@ -4,75 +4,177 @@
 #include <tfpp/edit/nested.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/model/body_object.hpp>
-#include <tfpp/impl/meaning/edit/filter.hpp>
+#include <tfpp/impl/document/tape/tape_builder.hpp>
 
+#include <cstddef>
+#include <string>
 #include <string_view>
-#include <utility>
 #include <vector>
 
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Emits bodies as a list of JSON objects.
-struct BodyObjects {
-  const std::vector<Body>& bodies;
-  friend void emit_value(ValueSink& sink, const BodyObjects& list) {
-    sink.begin_list();
-    for (const Body& body : list.bodies) BodyObject{body.items()}.emit(sink, {}, true);
-    sink.end_list();
-  }
-};
-
-/// Returns a copy of `block` with `edit` applied to each nested block of one type.
-inline BodyStore with_edited_blocks(const BodyStore& block, std::string_view type, BodyEdit edit) {
-  Tape tape;
-  for (const ItemRef item : block.items()) {
-    if (!is_block_of(item, type)) {
-      tape.append(item);
-      continue;
-    }
-    const BlockView before(item.as_block());
-    const std::vector<std::string_view> labels = before.labels();
-    auto body = before.copy<Body>();
-    edit(body);
-    BodyStore single(block.row());
-    single.add_block(Name(type), {labels.data(), labels.size()}, body, before.where());
-    tape.append(single.items());
-  }
-  return block.with_items(tape.items());
+/// Returns the blocks of `type` that the argument `item` of `block` represents.
+inline std::vector<BlockView> blocks_in_argument(const BodyStore& block, ItemRef item,
+                                                 std::string_view type) {
+  if (!item.as_argument() || item.name() != type) return {};
+  const Items rest = block.items().from(item);
+  return BodyStore(block.row()).with_items(rest.before(rest.after(item).front())).blocks(type);
 }
 
-/// Applies `edit` to each body that an argument represents.
-inline void edit_bodies(BodyStore& block, std::string_view name, BodyEdit edit) {
-  const ValueReader value = block.get(name);
-  std::vector<Body> bodies;
-  for (const BlockView& before : block.blocks(name)) bodies.push_back(before.copy<Body>());
-  for (Body& body : bodies) edit(body);
-  if (value.is_object()) {
-    block.set(Name(name), BodyObject{bodies.front().items()});
-  } else {
-    block.set(Name(name), BodyObjects{bodies});
+/// Returns whether `item` is an argument that may supply blocks of `type` in another way than as
+/// plain objects, as `ingress = var.rules` does.
+inline bool may_hide_blocks(const BodyStore& block, ItemRef item, std::string_view type) {
+  const ArgumentRef argument = item.as_argument();
+  if (!argument || argument.name() != type || grammar::unlisted_block(block.row()) == nullptr ||
+      grammar::find_argument(block.row(), type) != nullptr)
+    return false;
+  for (const ValueRef part : argument.value().elements_or_self()) {
+    const ValueReader value(part, place_of(block.node(), argument));
+    if (value.is_expr() ? !value.as_expr().view().is_template
+                        : part.is_object() && argument.value().is_list())
+      return true;
   }
-}
-
-/// Returns whether `BlockView::blocks` reads the argument as nested blocks.
-inline bool represents_blocks(const BodyStore& block, std::string_view name) {
-  if (!block.get(name)) return false;
-  for (const BlockView& found : block.blocks(name))
-    if (!found.node()) return true;
   return false;
 }
 
+/// Copies the items of a block, and lets a function replace the bodies of one type of nested block.
+class BodyReplacer {
+ public:
+  /// Gets a copy of a body. Returns its replacement, or null.
+  using Replace = FunctionRef<const Body*(const Body&)>;
+
+  BodyReplacer(const BodyStore& block, std::string_view type, Replace replace) : replace_(replace) {
+    for (const ItemRef item : block.items()) {
+      if (is_block_of(item, type)) {
+        copy_block(block.row(), item.as_block());
+      } else if (is_generator_of(item, type)) {
+        copy_generator(item.as_block());
+      } else if (const auto bodies = blocks_in_argument(block, item, type); !bodies.empty()) {
+        copy_argument(item.as_argument(), bodies);
+      } else if (may_hide_blocks(block, item, type)) {
+        fail({block.describe(), ": cannot edit the blocks of ", type,
+              ", because it is an argument whose value is an expression or plain data; change it "
+              "with set or set_in"});
+      } else {
+        tape_.append(item);
+      }
+    }
+  }
+
+  [[nodiscard]] Items items() const noexcept { return tape_.items(); }
+
+ private:
+  /// Emits a body as the value of an argument, or as an element of that value.
+  struct BodyValue {
+    BodyObject body;
+    bool in_list;
+    friend void emit_value(ValueSink& sink, const BodyValue& value) {
+      value.body.emit(sink, {}, value.in_list);
+    }
+  };
+
+  void copy_block(const grammar::BlockType& parent, BlockRef nested) {
+    const Body* const body = replace_(BlockView(nested).copy<Body>());
+    if (body == nullptr) return tape_.append(nested);
+    BodyStore single(parent);
+    single.add_block(Name(nested.type()), LabelTexts(nested), *body, nested.where());
+    const std::size_t at = tape_.size();
+    tape_.append(single.items());
+    builder_.copy_flags(at, nested);
+  }
+
+  void copy_generator(BlockRef generator) {
+    const std::size_t at = builder_.open_like(generator);
+    for (const ItemRef item : generator.items()) {
+      if (is_block_of(item, grammar::dynamic_content_block.name)) {
+        copy_block(generator.row(), item.as_block());
+      } else {
+        tape_.append(item);
+      }
+    }
+    builder_.close_block(at);
+  }
+
+  void copy_argument(ArgumentRef argument, const std::vector<BlockView>& bodies) {
+    builder_.argument_like(argument);
+    const bool is_list = argument.value().is_list();
+    const std::size_t at = is_list ? builder_.open_list() : 0;
+    auto view = bodies.begin();
+    for (const ValueRef object : argument.value().elements_or_self()) {
+      if (const Body* const body = replace_((view++)->copy<Body>())) {
+        tape_.append(Value(BodyValue{{body->items()}, is_list}).node());
+      } else {
+        tape_.append(object);
+      }
+    }
+    if (is_list) builder_.close_value(at);
+  }
+
+  Replace replace_;
+  Tape tape_{};
+  TapeBuilder builder_{tape_};
+};
+
+/// Edits copies of the nested bodies, and puts them into `block` as it is by then, because `edit`
+/// may change it too. New bodies come last, so the others keep their numbers.
+inline void edit_copies(BodyStore& block, const std::string& type, BodyEdit edit) {
+  const auto is_same = [](const Body& a, const Body& b) { return a.items().is_copy_of(b.items()); };
+  std::vector<Body> before;
+  const BodyReplacer originals(block, type, [&](const Body& body) {
+    before.push_back(body);
+    return nullptr;
+  });
+  std::vector<Body> after = before;
+  std::size_t pending = 0;
+  for (std::size_t i = 0; i < after.size(); ++i) {
+    edit(after[i]);
+    if (!is_same(before[i], after[i])) ++pending;
+  }
+  if (pending == 0) return;
+  std::size_t next = 0;
+  const BodyReplacer edited(block, type, [&](const Body& body) -> const Body* {
+    const std::size_t i = next++;
+    if (i >= after.size() || is_same(before[i], after[i]) || !is_same(before[i], body))
+      return nullptr;
+    --pending;
+    return &after[i];
+  });
+  if (pending != 0) {
+    fail({block.describe(), ": a nested block \"", type,
+          "\" was changed or erased while a callback was editing it, so one of the two changes "
+          "would be lost; make the other change after edit_blocks has returned"});
+  }
+  block.replace_items(edited.items());
+}
+
+TFPP_INLINE void reject_nested(const BodyStore& block, std::string_view type,
+                               std::string_view action) {
+  const ArgumentRef argument = block.items().argument(type);
+  if (argument && !block.items().after(argument).argument(type)) return;
+  for (const ItemRef item : block.items()) {
+    if (!is_block_of(item, type) && !is_generator_of(item, type)) continue;
+    fail({"cannot ", action, ": ", type, " is a nested block; change it with edit_blocks(\"", type,
+          "\", [](Body& body) { ... })"});
+  }
+}
+
 TFPP_INLINE void erase_nested(BodyStore& block, std::string_view type) {
-  if (represents_blocks(block, type)) block.erase(Name(type));
-  block = without_blocks(block, type);
+  const std::string name(type);
+  if (const ArgumentRef argument = block.items().argument(name)) {
+    if (!blocks_in_argument(block, argument, name).empty() ||
+        may_hide_blocks(block, argument, name))
+      block.erase(name);
+  }
+  Tape kept;
+  for (const ItemRef item : block.items())
+    if (!is_block_of(item, name) && !is_generator_of(item, name)) kept.append(item);
+  block.replace_items(kept.items());
 }
 
 TFPP_INLINE void edit_nested(BodyStore& block, std::string_view type, BodyEdit edit) {
-  BodyStore edited = with_edited_blocks(block, type, edit);
-  if (represents_blocks(edited, type)) edit_bodies(edited, type, edit);
-  block = std::move(edited);
+  block.change_or_restore([&] { edit_copies(block, std::string(type), edit); });
 }
 
 }  // namespace detail

@@ -97,14 +97,16 @@ TFPP_INLINE void require_used_providers(DocumentsRef documents,
   using detail::EditedFile;
   if (Document* const document = documents.document())
     return require_used_providers(*document, known, where);
-  documents.edit([&](std::vector<EditedFile>& files) {
-    std::vector<int> ranks;
-    ranks.reserve(files.size());
-    for (const EditedFile& file : files) ranks.push_back(detail::rank_as_home(file));
-    EditedFile& home =
-        *(files.begin() + (std::max_element(ranks.begin(), ranks.end()) - ranks.begin()));
-    home.has_changed =
-        detail::declare_providers(home.document, detail::missing_providers(files), known, where);
+  documents.edit([&](detail::EditedModules& modules) {
+    for (std::vector<EditedFile>& files : modules) {
+      std::vector<int> ranks;
+      ranks.reserve(files.size());
+      for (const EditedFile& file : files) ranks.push_back(detail::rank_as_home(file));
+      EditedFile& home =
+          *(files.begin() + (std::max_element(ranks.begin(), ranks.end()) - ranks.begin()));
+      home.has_changed =
+          detail::declare_providers(home.document, detail::missing_providers(files), known, where);
+    }
   });
 }
 

@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/document.hpp>
+#include <tfpp/impl/base/watch.hpp>
+#include <tfpp/view/block_view.hpp>
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string_view>
+#include <utility>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// The blocks of a document and the comments between them, without indexes.
+struct BlockSequence {
+  Tape tape{};
+  /// The former entry of each block, for its origin and its serial number.
+  PlainArray<BlockTree::Entry> entries{};
+};
+
+/// Throws if the callback of an edit has ended the `watch` of its document, folder or project.
+inline void require_open(const Watch& watch, std::string_view what) {
+  if (watch.is_open()) return;
+  fail({"the ", what,
+        " was assigned to, moved from or destroyed while it was being edited; do that after the "
+        "edit has returned"});
+}
+
+/// A state to which a document can return if an edit throws.
+///
+/// Taking one costs constant time. Adding and replacing blocks only append to the tape, so the
+/// earlier blocks need no copy until the document is rebuilt, which takes linear time anyway.
+class Checkpoint : public Watch {
+ public:
+  explicit Checkpoint(Document& document)
+      : Watch(DocumentAccess::checkpoints(document)),
+        document_(document),
+        header_(DocumentAccess::header(document)),
+        block_count_(document.size()),
+        tape_size_(document.tape().size()) {}
+
+  /// Calls `change(const Checkpoint&)`, and restores `document` if it throws.
+  template <class Change>
+  static auto change_or_restore(Document& document, const Change& change) {
+    Checkpoint start(document);
+    try {
+      return change(start);
+    } catch (...) {
+      start.restore();
+      throw;
+    }
+  }
+
+  /// Undoes all changes, unless the document has been replaced. Call it at most once.
+  void restore() {
+    if (!is_open()) return;
+    DocumentAccess::header(document_).replace_items(header_.items());
+    if (!saved_ && document_.tape().size() == tape_size_) return;
+    save();
+    install(document_, *saved_);
+  }
+
+  // Apart from additions, these are the only changes to the blocks of a document.
+
+  /// Points `entry` at the block at `offset`.
+  static void move_block(Document& document, std::uint32_t entry, std::size_t offset) {
+    for_each_of(document, [&](Checkpoint& open) {
+      if (!open.saved_) open.moves_.push_back({entry, document.tree().entry(entry).block});
+    });
+    DocumentAccess::tree(document).move_block(entry, offset);
+  }
+
+  /// Indexes `blocks` and moves them into the document, in place of its own.
+  static void install(Document& document, BlockSequence& blocks) {
+    for_each_of(document, [](Checkpoint& open) { open.save(); });
+    BlockTree tree;
+    Declarations declarations;
+    for (const ItemRef item : blocks.tape.items()) {
+      if (const CommentRef comment = item.as_comment()) {
+        tree.add_comment(blocks.tape, comment);
+      } else {
+        declarations.enter(tree, blocks.tape, item.as_block(),
+                           blocks.entries[tree.entries().size()].origin, [](const Collision&) {});
+      }
+    }
+    tree.take_serials(document.tree(), blocks.entries);
+    DocumentAccess::tape(document).swap(blocks.tape);
+    std::swap(DocumentAccess::tree(document), tree);
+    std::swap(DocumentAccess::declarations(document), declarations);
+    DocumentAccess::unused(document) = 0;
+  }
+
+ private:
+  struct Move {
+    std::uint32_t entry;
+    std::size_t from;
+  };
+
+  template <class F>
+  static void for_each_of(Document& document, const F& f) {
+    for (Watch* open = DocumentAccess::checkpoints(document).innermost(); open != nullptr;
+         open = open->outer())
+      f(*static_cast<Checkpoint*>(open));
+  }
+
+  /// Copies the blocks that the document had at the checkpoint.
+  void save() {
+    if (saved_) return;
+    BlockSequence blocks;
+    for (std::uint32_t id = 0; id < block_count_; ++id)
+      blocks.entries.push_back(document_.tree().entry(id));
+    for (std::size_t i = moves_.size(); i-- > 0;)
+      if (moves_[i].entry < block_count_) blocks.entries[moves_[i].entry].block = moves_[i].from;
+    const Tape& tape = document_.tape();
+    document_.tree().for_each(
+        [&](std::size_t comment) {
+          if (comment < tape_size_) blocks.tape.append(tape.cursor(comment));
+        },
+        [&](std::uint32_t id) {
+          if (id < block_count_) blocks.tape.append(tape.cursor(blocks.entries[id].block));
+        });
+    saved_ = std::move(blocks);
+  }
+
+  Document& document_;
+  BlockView header_;
+  std::size_t block_count_;
+  std::size_t tape_size_;
+  PlainArray<Move> moves_{};
+  std::optional<BlockSequence> saved_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

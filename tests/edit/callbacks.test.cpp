@@ -1,0 +1,141 @@
+// SPDX-License-Identifier: BSL-1.0
+// Changes that a callback makes to the document, root or project that called it.
+#include "support/processor_time.hpp"
+#include <tfpp/edit.hpp>
+#include <tfpp/project.hpp>
+#include <tfpp/required_providers.hpp>
+#include <tfpp/rewrite.hpp>
+#include <tfpp/testing.hpp>
+#include <tfpp/tfpp.hpp>
+
+#include <boost/test/unit_test.hpp>
+
+#include <stdexcept>
+#include <string>
+#include <string_view>
+
+namespace edit_callbacks_tests {
+
+using namespace tfpp;
+
+Document two() { return Document().add(Resource("t_x", "a"), Resource("t_x", "b")); }
+
+auto says(std::string_view part) {
+  return [part](const Error& error) {
+    return std::string_view(error.what()).find(part) != std::string_view::npos;
+  };
+}
+
+BOOST_AUTO_TEST_SUITE(edit_callbacks)
+
+BOOST_AUTO_TEST_CASE(adding_and_editing_inside_for_each_is_linear) {
+  tfpp_test::hold_to_linear_time(
+      [](int count) {
+        Root root("app");
+        for (int i = 0; i < count; ++i) root.add(Resource("t_x", "r" + std::to_string(i)));
+        root.add(Locals().set("last", ""));
+        const std::size_t visited = root.for_each<Resource>("t_*", [&](Resource& r) {
+          root.add(Resource("t_companion", r.set("seen", true).label(1)));
+          root.document().edit<Locals>("local.last", [&](Locals& l) { l.set("last", r); });
+        });
+        BOOST_TEST(visited == static_cast<std::size_t>(count));
+        BOOST_TEST(root.document().size() == 2 * visited + 1);
+      },
+      60);
+}
+
+BOOST_AUTO_TEST_CASE(a_rename_conflicts_only_with_an_edit_of_a_block_that_it_changes) {
+  const std::string text = R"({"resource": {"t": {"a": {},
+    "near": {"x": "${t.aa.id}", "lifecycle": {"ignore_changes": ["a"]}}, "user": {"x": "${t.a.id}"}}}})";
+  Document doc = *load(text);
+  const auto edit = [&](Resource& r) {
+    r.set("y", 1);
+    doc.rename("t.a", "t.z");
+  };
+  BOOST_CHECK_EXCEPTION(doc.edit<Resource>("t.user", edit), Error, says("would be lost"));
+  BOOST_TEST(to_json(doc, {.layout = Layout::as_loaded}) == text);
+  doc.edit<Resource>("t.near", edit);
+  BOOST_TEST(doc.at("t.near").get("y").as_int() == 1);
+  BOOST_TEST(doc.references_to("t.z").size() == 1U);
+}
+
+BOOST_AUTO_TEST_CASE(replacing_what_is_being_edited_throws) {
+  Document doc = two();
+  BOOST_CHECK_EXCEPTION(doc.for_each<Resource>("*", [&](Resource&) { doc = Document(); }), Error,
+                        says("assigned to"));
+  Root root = Root("app").add(two());
+  Project project = Project().add(root);
+  BOOST_CHECK_EXCEPTION(root.for_each<Resource>("*", [&](Resource&) { root = Root("b"); }), Error,
+                        says("assigned to"));
+  BOOST_CHECK_EXCEPTION(project.for_each<Resource>("*", [&](Resource&) { project = Project(); }),
+                        Error, says("assigned to"));
+}
+
+BOOST_AUTO_TEST_CASE(a_root_keeps_new_files_and_visits_only_the_blocks_that_it_had) {
+  Root root("app");
+  root.file("a.tf", "resource \"t_x\" \"a\" {}\n").document("z.tf").add(Resource("t_x", "z"));
+  BOOST_TEST(root.for_each<Resource>("*", [&](Resource& r) {
+    root.add(Output(r.set("seen", true).label(1)).value(r));
+    root.document("z.tf").add(Resource("t_more", r.label(1)));
+    require_used_providers(root, {{"t", "acme/t"}});
+  }) == 2U);
+  BOOST_TEST(root.document().outputs().size() == 2U);
+  BOOST_TEST(root.document().blocks("terraform").size() == 1U);
+  BOOST_TEST(root.document("z.tf").resources().size() == 3U);
+  BOOST_TEST(testing::all(root, testing::resources("t_x"), testing::with("seen", true)));
+}
+
+BOOST_AUTO_TEST_CASE(nested_loops_over_a_copied_file_keep_both_edits) {
+  Root root("app");
+  root.file("a.tf", "resource \"t_x\" \"a\" {}\nresource \"t_y\" \"b\" {}\n");
+  root.for_each<Resource>("t_x", [&](Resource& outer) {
+    outer.set("seen", true);
+    root.for_each<Resource>("t_y", [](Resource& inner) { inner.set("seen", true); });
+  });
+  BOOST_TEST(testing::all(root, testing::resources(), testing::with("seen", true)));
+}
+
+BOOST_AUTO_TEST_CASE(a_project_keeps_what_a_callback_adds_unless_it_throws) {
+  Project project = Project().add(Root("app").add(two()));
+  bool throws = true;
+  const auto edit = [&](Resource& r) {
+    const std::string name(r.set("seen", true).label(1));
+    project.add(Root(name).add(two())).file(name + ".md", "");
+    if (throws && name == "b") throw std::runtime_error("stop");
+  };
+  BOOST_CHECK_THROW(project.for_each<Resource>("*", edit), std::runtime_error);
+  BOOST_TEST(project.roots().size() == 1U);
+  BOOST_TEST(to_json(project.roots()[0].document()) == to_json(two()));
+  throws = false;
+  BOOST_TEST(project.for_each<Resource>("*", edit) == 2U);
+  BOOST_TEST(project.roots().size() == 3U);
+  BOOST_TEST(project.roots()[0].document().at("t_x.b").get("seen").as_bool());
+}
+
+BOOST_AUTO_TEST_CASE(a_failed_edit_undoes_comments_and_added_documents) {
+  Document doc = two().comment("first");
+  const std::string before = to_json(doc);
+  const auto edit = [&](Resource&) {
+    doc.comment("second").add(
+        *load(R"({"locals": {"a": 1}, "//": "between", "variable": {"v": {}}})"));
+    doc.add(two());
+  };
+  BOOST_CHECK_EXCEPTION(doc.edit<Resource>("t_x.a", edit), Error, says("declared twice"));
+  BOOST_TEST(to_json(doc) == before);
+}
+
+BOOST_AUTO_TEST_CASE(visitors_may_change_the_document) {
+  Document doc = Document().add(Locals().set("a", List{var("a"), var("b"), var("c")}));
+  doc.for_each_expression([&](const ExpressionPosition& at) {
+    doc.add(Variable(to_native(at.expression).substr(4)).description(std::string(5000, 'x')));
+  });
+  BOOST_TEST(doc.variables().size() == 3U);
+  doc.for_each_value([&](const ValuePosition& at) {
+    if (at.path == "description") doc.erase(at.block.address());
+  });
+  BOOST_TEST(doc.size() == 1U);
+}
+
+BOOST_AUTO_TEST_SUITE_END()
+
+}  // namespace edit_callbacks_tests
