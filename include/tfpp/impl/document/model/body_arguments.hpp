@@ -32,10 +32,18 @@ inline bool are_inert(std::initializer_list<MemberView> members) noexcept {
   return true;
 }
 
-inline bool is_inert(const ValueView& value) noexcept {
-  if (value.as_text() || value.as_expr() || value.as_stored()) return true;
+[[gnu::noinline]] inline bool has_inert_parts(const ValueView& value) noexcept {
   if (const auto* const members = value.as_members()) return are_inert(*members);
-  return value.as_boolean() || value.as_natural() || value.is_absent();
+  const auto* const list = value.as_emitter<Elements>();
+  if (list == nullptr) return value.is_absent();
+  for (const ValueView& element : list->elements)
+    if (!is_inert(element)) return false;
+  return true;
+}
+
+inline bool is_inert(const ValueView& value) noexcept {
+  return value.as_text() || value.as_expr() || value.as_stored() || value.as_boolean() ||
+         value.as_natural() || has_inert_parts(value);
 }
 
 /// Gives `existing` another value in its place.

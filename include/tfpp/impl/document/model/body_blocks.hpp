@@ -141,18 +141,19 @@ inline void nest_arguments(BodyStorage& parent, const Name& type, Labels labels,
     return nest_indirectly(parent, type, labels, arguments, where);
   Tape& tape = parent.open_tape();
   const std::size_t at = tape.size();
-  change_or_undo(parent, type.view(), [&] {
+  try {
     const grammar::BlockType& row = place_nested(parent.row(), type, labels);
     append_block_head(tape, row, type.key(), labels, where);
     std::uint16_t depth = 0;
-    if (!takes_any_expression(row) || !append_simple_arguments(tape, arguments, depth)) {
-      if (!are_inert(arguments)) return tape.truncate(at);
-      depth = append_any_arguments(parent, row, arguments);
-    }
-    finish_nested(parent, at, row, type, depth);
-  });
-  if (tape.size() == at) [[unlikely]]
-    nest_indirectly(parent, type, labels, arguments, where);
+    if (takes_any_expression(row) && append_simple_arguments(tape, arguments, depth)) [[likely]]
+      return finish_nested(parent, at, row, type, depth);
+    if (are_inert(arguments))
+      return finish_nested(parent, at, row, type, append_any_arguments(parent, row, arguments));
+  } catch (...) {
+    undo(parent, at, type.view());
+  }
+  tape.truncate(at);
+  nest_indirectly(parent, type, labels, arguments, where);
 }
 
 /// Adds one nested block for `value`, an object, or for each object in a list.
