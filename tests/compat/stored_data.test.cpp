@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 // Opens the files in data/, which earlier releases wrote.
 #include "compat/data/configuration.hpp"
+#include "compat/data/fleet.hpp"
 #include "compat/data/project.hpp"
 #include "support/scratch_directory.hpp"
 #include <tfpp/access.hpp>
@@ -39,7 +40,22 @@ struct StoredProject : tfpp_test::ScratchDirectory {
     Document expected;
     for (std::size_t i = 1; i < names.size(); ++i)
       expected.add(Moved("terraform_data." + names[i - 1], "terraform_data." + names[i]));
-    const Loaded saved = load_file(path() / "app/moved.tf.json");
+    return differences(expected, "app/moved.tf.json");
+  }
+
+  /// Returns the same for both roots of `fleet`.
+  [[nodiscard]] std::string fleet_moves_other_than(const Texts& names) const {
+    const Expr worker = resource("terraform_data", "worker");
+    Document expected;
+    for (std::size_t i = 1; i < names.size(); ++i) {
+      expected.add(Moved("module." + names[i - 1], "module." + names[i]),
+                   Moved(worker[names[i - 1]], worker[names[i]]));
+    }
+    return moves_other_than(names) + differences(expected, "jobs/moved.tf.json");
+  }
+
+  [[nodiscard]] std::string differences(const Document& expected, const char* file) const {
+    const Loaded saved = load_file(path() / file);
     return equal(*saved, expected, {.comments = false}) ? "" : diff(expected, *saved).text();
   }
 };
@@ -80,6 +96,8 @@ BOOST_AUTO_TEST_CASE(source_maps_lead_to_the_lines) {
   }
   BOOST_TEST(origin_of("0.2/project", "app/main.tf.json", "port") ==
              "module.service project.hpp:21");
+  BOOST_TEST(origin_of("0.3/project", "jobs/main.tf.json", "source") ==
+             "module.third fleet.hpp:20");
 }
 
 BOOST_AUTO_TEST_CASE(packed_schemas_have_all_that_was_packed) {
@@ -134,6 +152,20 @@ BOOST_AUTO_TEST_CASE(recorded_moves_keep_their_versions) {
   stored_data::project("third").save(folder.path(),
                                      {.moves = MoveHistory{.version = 4, .drop_before = 3}});
   BOOST_TEST(folder.moves_other_than({"second", "third"}) == "");
+}
+
+BOOST_AUTO_TEST_CASE(moves_of_modules_and_instances_stay_in_their_roots) {
+  const StoredProject folder("0.3/project");
+  BOOST_TEST(stored_data::fleet("third").save(folder.path()).edited.empty());
+  BOOST_TEST(!folder.has("jobs/main.tf.json.map"));
+  BOOST_TEST(folder.fleet_moves_other_than({"first", "second", "third"}) == "");
+}
+
+BOOST_AUTO_TEST_CASE(moves_of_modules_and_instances_are_continued_and_dropped_by_version) {
+  const StoredProject folder("0.3/project");
+  stored_data::fleet("fourth").save(folder.path(),
+                                    {.moves = MoveHistory{.version = 4, .drop_before = 3}});
+  BOOST_TEST(folder.fleet_moves_other_than({"second", "third", "fourth"}) == "");
 }
 
 BOOST_AUTO_TEST_CASE(the_manifest_tells_which_file_was_edited) {

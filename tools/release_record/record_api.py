@@ -2,8 +2,9 @@
 # SPDX-License-Identifier: BSL-1.0
 """Prints the record of a release's C++ interface: a source file that compiles as long as that interface exists.
 
-Usage: tools/release_record/record_api.py TREE >api.cpp
+Usage: tools/release_record/record_api.py TREE [EARLIER_RECORD...] >api.cpp
 
+It leaves out the lines that the records of earlier releases have.
 It needs Doxygen and clang++-16. Standard error lists the declarations that are recorded by name only, or
 not at all; add to samples.py what they need.
 """
@@ -22,6 +23,8 @@ from claims import Claim
 from declarations import Declarations
 
 COMPILER = ["clang++-16", "-std=c++20", "-DTFPP_SEPARATE_COMPILATION", "-Werror=reorder-init-list"]
+# It declares nothing, and would compile the whole library.
+DEFINITIONS_HEADER = "tfpp/src.hpp"
 TITLE = """\
 // SPDX-License-Identifier: BSL-1.0
 // The public interface of one release, written by tools/release_record/record_api.py. Do not edit.
@@ -31,12 +34,14 @@ TITLE = """\
 
 def prelude(include: Path) -> str:
     headers = sorted([*include.glob("tfpp/*.hpp"), *include.glob("tfpp/blocks/*.hpp")])
+    headers = [each for each in headers if each != include / DEFINITIONS_HEADER]
     sources = "".join(each.read_text(encoding="utf-8") for each in headers)
     macros = set(re.findall(r"^#define (\w+)", sources, re.M)) - set(re.findall(r"^#undef (\w+)", sources, re.M))
     names = [each.relative_to(include).as_posix() for each in headers]
     names += ["boost/json/value.hpp", "concepts", "filesystem", "functional", "map", "ostream", "type_traits"]
     return "\n".join([TITLE, "".join(f"#include <{name}>\n" for name in names),
                       "".join(f"#ifndef {name}\n#error {name} is gone\n#endif\n" for name in sorted(macros)),
+                      f"#if !__has_include(<{DEFINITIONS_HEADER}>)\n#error {DEFINITIONS_HEADER} is gone\n#endif\n",
                       claims.DEFINITIONS, samples.DEFINITIONS])
 
 
@@ -84,16 +89,19 @@ class Judge:
 
 
 def main() -> None:
-    if len(sys.argv) != 2:
+    if len(sys.argv) < 2:
         sys.exit(__doc__)
     tree = Path(sys.argv[1]).resolve()
+    earlier = {line for name in sys.argv[2:] for line in Path(name).read_text(encoding="utf-8").splitlines()} - {""}
     with tempfile.TemporaryDirectory() as folder:
         wanted = [*claims.Claims(Declarations(tree, Path(folder))).all(), *rule_claims(tree / "include")]
+        wanted = [claim for claim in wanted if earlier.isdisjoint(claim.lines[:1])]
         chosen = Judge(tree / "include", Path(folder)).strongest(wanted)
     gaps = [f"{'by name only' if line else 'not recorded'}: {claim.subject}" for claim, line in zip(wanted, chosen)
-            if claim.subject and (not line or ("(" in claim.subject and line.startswith(("NAME", "MEMBER"))))]
+            if claim.subject and line not in earlier
+            and (not line or ("(" in claim.subject and line.startswith(("NAME", "MEMBER"))))]
     print(*dict.fromkeys(gaps), sep="\n", file=sys.stderr)
-    print(prelude(tree / "include"), *dict.fromkeys(filter(None, chosen)), sep="\n")
+    print(prelude(tree / "include"), *dict.fromkeys(line for line in chosen if line and line not in earlier), sep="\n")
 
 
 if __name__ == "__main__":

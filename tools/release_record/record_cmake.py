@@ -81,6 +81,10 @@ def facts(tree: Path, version: str, work: Path) -> Iterator[str]:
         uses[f"find_package{components}"] = f"find_package(tfpp {version} REQUIRED{components})"
     for number, (name, use) in enumerate(uses.items()):
         yield from (f"{name}: {fact}" for fact in consumer_facts(traced(use, work / str(number), prefix)))
+    # Its libraries may be missing, so the component is not required.
+    use = f"find_package(tfpp {version} QUIET COMPONENTS functions)\nset(has_component ${{tfpp_FOUND}})"
+    if ("set", ["has_component", "1"]) in traced(use, work / "functions", prefix):
+        yield "find_package COMPONENTS functions: found"
 
 
 def main() -> None:

@@ -28,15 +28,17 @@ BY_KIND = {
     "ProviderLike": ["tfpp::Provider"],
     "detail::BlockValues": ["std::vector<tfpp::Body>", "std::vector<Plain>", "Plain"],
     "detail::BodyFunction": ["std::function<void(tfpp::Body&)>"],
+    "detail::Holder": ["tfpp::Root"],
     "detail::TextStream": ["std::ostream"],
     "std::size_t": ["2"],
 }
 
 BY_NAME: dict[str, list[str]] = {
-    "A": BLOCKS, "B": BLOCKS, "Blocks": BLOCKS, "Folders": BLOCKS,
+    "A": BLOCKS, "B": BLOCKS, "Blocks": BLOCKS, "Folder": BLOCKS, "Folders": BLOCKS,
     "Actions": ["tfpp::Action"],
     "Arguments": ["tfpp::Expr"],
     "Condition": ["std::function<bool(tfpp::BlockView)>", "tfpp::Expr"],
+    "Derived": ["tfpp::Root"],
     "E": ["Choice"],
     "F": ["std::function<void(tfpp::Resource&)>", "std::function<void(tfpp::Body&, const tfpp::Iterator&)>"],
     "Files": ["std::map<std::string, tfpp::Document>"],

@@ -1,13 +1,14 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: BSL-1.0
-# Checks that what was written against release 0.2 still works; see docs/compatibility.md.
-#   release_0_2.sh BUILD_DIR [CHECK...]
+# Checks that what was written against a release since 0.2 still works; see docs/compatibility.md.
+#   release.sh VERSION BUILD_DIR [CHECK...]
 # BUILD_DIR is a build such as build/dev with the targets tfpp_compiled, tfpp_run_program and
 # tfpp_command up to date. Prints one line per check; the reasons for a failure go to standard error.
 set -uo pipefail
-build=$(realpath -e "${1:?usage: release_0_2.sh BUILD_DIR [CHECK...]}") || exit 2
+version=${1:-}
+build=$(realpath -e "${2:?usage: release.sh VERSION BUILD_DIR [CHECK...]}") || exit 2
 root=$(realpath "$(dirname "${BASH_SOURCE[0]}")/../..")
-frozen=$root/tests/compat/0.2
+frozen=$(realpath -e "$root/tests/compat/$version") || exit 2
 compiler=$(sed -n 's/^CMAKE_CXX_COMPILER:[A-Z]*=//p' "$build/CMakeCache.txt") || exit 2
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
@@ -29,8 +30,8 @@ still_there() {
   [[ ! -s $work/missing ]]
 }
 
-# programs_of UNIT: prints the names of the programs in that translation unit.
-programs_of() { sed -n 's|^#include "programs/\(.*\)\.cpp"$|\1|p' "$frozen/$1.cpp"; }
+# programs_of FILE: prints the names of the programs in that translation unit.
+programs_of() { sed -n 's|^#include "programs/\(.*\)\.cpp"$|\1|p' "$1"; }
 
 # build_unit UNIT FLAG...: warnings are off, because deprecating is allowed.
 build_unit() {
@@ -42,7 +43,7 @@ build_compiled() {
   build_unit compiled -DTFPP_SEPARATE_COMPILATION "$build"/libtfpp_{run_program,compiled}.a -lboost_json -pthread
 }
 
-# run_programs UNIT NAME...: each must write and print what 0.2 did. The manifest's format may change.
+# run_programs UNIT NAME...: each must write and print what the release did. The manifest's format may change.
 run_programs() {
   local name status=0
   (($# > 1)) || return 1
@@ -55,10 +56,11 @@ run_programs() {
   return "$status"
 }
 
+# A release has programs only for what it added, so those of the others count too.
 check_headers() {
-  local name
-  for name in $(programs_of core) $(programs_of compiled); do
-    cat "$frozen/programs/$name.cpp"
+  local unit name
+  for unit in "$root"/tests/compat/[0-9]*/*.cpp; do
+    for name in $(programs_of "$unit"); do cat "${unit%/*}/programs/$name.cpp"; done
   done >"$work/sources"
   grep '^#include <tfpp/' "$frozen/record/api.cpp" >"$work/headers"
   still_there "$work/headers" cat "$work/sources"
@@ -72,7 +74,8 @@ check_api() {
 
 check_cmake() {
   need pkg-config pkg-config || return
-  still_there "$frozen/record/cmake.txt" "$root/tools/release_record/record_cmake.py" "$root" 0.2
+  # Release 0.3 called itself 0.2, so its targets must come with a request for that version.
+  still_there "$frozen/record/cmake.txt" "$root/tools/release_record/record_cmake.py" "$root" "${version/#0.3/0.2}"
 }
 
 check_command() {
@@ -82,13 +85,13 @@ check_command() {
 
 check_core_programs() {
   local names
-  mapfile -t names < <(programs_of core)
+  mapfile -t names < <(programs_of "$frozen/core.cpp")
   build_unit core && run_programs core "${names[@]}"
 }
 
 check_compiled_programs() {
   local names
-  mapfile -t names < <(programs_of compiled | grep -vx running_terraform)
+  mapfile -t names < <(programs_of "$frozen/compiled.cpp" | grep -vx running_terraform)
   build_compiled && run_programs compiled "${names[@]}"
 }
 
@@ -101,17 +104,21 @@ check_terraform_program() {
   build_compiled && run_programs compiled running_terraform
 }
 
-checks=("${@:2}")
-((${#checks[@]})) || checks=(headers api cmake command core_programs compiled_programs terraform_program)
+checks=("${@:3}")
+if ((${#checks[@]} == 0)); then
+  checks=(headers api cmake command compiled_programs)
+  [[ ! -e $frozen/core.cpp ]] || checks+=(core_programs)
+  [[ ! -e $frozen/programs/running_terraform.cpp ]] || checks+=(terraform_program)
+fi
 ln -s "$frozen/inputs" "$work/inputs"
 failed=0
 for check in "${checks[@]}"; do
   "check_$check" >"$work/log" 2>&1
   case $? in
-    0) echo "0.2/$check: passed" ;;
-    "$skipped") echo "0.2/$check: skipped ($(<"$work/log"))" ;;
+    0) echo "$version/$check: passed" ;;
+    "$skipped") echo "$version/$check: skipped ($(<"$work/log"))" ;;
     *)
-      echo "0.2/$check: FAILED"
+      echo "$version/$check: FAILED"
       head -n 100 "$work/log" | sed 's/^/    /' >&2
       failed=1
       ;;

@@ -1,0 +1,2 @@
+teams = [{ name = "web", port = 8080 }]
+owner = "platform"
