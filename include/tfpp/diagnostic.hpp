@@ -14,6 +14,7 @@
 
 #include <tfpp/compat/macros.hpp>
 #include <tfpp/diagnostic/finding.hpp>
+#include <tfpp/impl/base/lifetime.hpp>
 #include <tfpp/impl/base/text_stream.hpp>
 
 #include <concepts>
@@ -133,15 +134,15 @@ class Diagnostics {
   /// Appends all diagnostics and notes from another list.
   void add(Diagnostics others);
 
-  [[nodiscard]] const_iterator begin() const noexcept { return list_.begin(); }
-  [[nodiscard]] const_iterator end() const noexcept { return list_.end(); }
+  [[nodiscard]] const_iterator begin() const noexcept TFPP_LIFETIMEBOUND { return list_.begin(); }
+  [[nodiscard]] const_iterator end() const noexcept TFPP_LIFETIMEBOUND { return list_.end(); }
   /// Returns the number of errors and warnings together.
   [[nodiscard]] std::size_t size() const noexcept { return list_.size(); }
   /// Returns true if there are neither errors nor warnings.
   [[nodiscard]] bool empty() const noexcept { return list_.empty(); }
   /// Returns a diagnostic by its position in the list.
   /// @pre `index < size()`
-  [[nodiscard]] const Diagnostic& operator[](std::size_t index) const noexcept {
+  [[nodiscard]] const Diagnostic& operator[](std::size_t index) const noexcept TFPP_LIFETIMEBOUND {
     return list_[index];
   }
 
@@ -168,7 +169,9 @@ class Diagnostics {
   /// Returns the notes, such as that a module call was not checked.
   ///
   ///     for (const Diagnostic& note : found.notes()) std::cerr << note;
-  [[nodiscard]] const std::vector<Diagnostic>& notes() const noexcept { return notes_; }
+  [[nodiscard]] const std::vector<Diagnostic>& notes() const noexcept TFPP_LIFETIMEBOUND {
+    return notes_;
+  }
   /// Returns the errors and warnings, followed by the notes. Linear.
   [[nodiscard]] std::vector<Diagnostic> with_notes() const;
 

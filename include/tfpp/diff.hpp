@@ -45,13 +45,17 @@ class Difference {
  public:
   explicit Difference(std::vector<Change> changes) : changes_(std::move(changes)) {}
 
-  [[nodiscard]] std::vector<Change>::const_iterator begin() const noexcept {
+  [[nodiscard]] std::vector<Change>::const_iterator begin() const noexcept TFPP_LIFETIMEBOUND {
     return changes_.begin();
   }
-  [[nodiscard]] std::vector<Change>::const_iterator end() const noexcept { return changes_.end(); }
+  [[nodiscard]] std::vector<Change>::const_iterator end() const noexcept TFPP_LIFETIMEBOUND {
+    return changes_.end();
+  }
   /// Returns a change by its position.
   /// @pre `i < size()`
-  [[nodiscard]] const Change& operator[](std::size_t i) const noexcept { return changes_[i]; }
+  [[nodiscard]] const Change& operator[](std::size_t i) const noexcept TFPP_LIFETIMEBOUND {
+    return changes_[i];
+  }
   /// Returns whether the documents are equal.
   [[nodiscard]] bool empty() const noexcept { return changes_.empty(); }
   /// Returns the number of changes.

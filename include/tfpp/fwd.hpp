@@ -1,15 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-/// Marks a parameter, or `*this`, that the return value refers to. Clang warns if the result
-/// outlives it.
-#if defined(__clang__)
-#define TFPP_LIFETIMEBOUND [[clang::lifetimebound]]
-#else
-#define TFPP_LIFETIMEBOUND
-#endif
+#include <tfpp/impl/base/lifetime.hpp>
 
-/// Forward declarations of tfpp's main types. This header includes nothing.
+/// Forward declarations of tfpp's main types. This header includes no standard header.
 namespace tfpp {
 inline namespace v1 {
 

@@ -42,14 +42,16 @@ class LoadedSchemas {
   [[nodiscard]] explicit operator bool() const noexcept { return !diagnostics_.has_errors(); }
 
   /// Returns one error for each file that is unreadable or invalid.
-  [[nodiscard]] const Diagnostics& diagnostics() const& noexcept { return diagnostics_; }
+  [[nodiscard]] const Diagnostics& diagnostics() const& noexcept TFPP_LIFETIMEBOUND {
+    return diagnostics_;
+  }
   [[nodiscard]] Diagnostics diagnostics() && noexcept { return std::move(diagnostics_); }
 
   /// Returns the schemas of the valid files.
-  [[nodiscard]] const Schemas& operator*() const& noexcept { return schemas_; }
+  [[nodiscard]] const Schemas& operator*() const& noexcept TFPP_LIFETIMEBOUND { return schemas_; }
   [[nodiscard]] Schemas operator*() && noexcept { return std::move(schemas_); }
   /// Accesses the schemas, even if loading reported errors.
-  [[nodiscard]] const Schemas* operator->() const noexcept { return &schemas_; }
+  [[nodiscard]] const Schemas* operator->() const noexcept TFPP_LIFETIMEBOUND { return &schemas_; }
 
   /// Prints the diagnostics, or `no diagnostics`.
   template <detail::TextStream Stream>

@@ -34,11 +34,12 @@ class SchemaDifference {
   [[nodiscard]] bool empty() const noexcept { return changes_.empty(); }
   /// Returns the number of changes, breaking or not.
   [[nodiscard]] std::size_t size() const noexcept { return changes_.size(); }
-  [[nodiscard]] auto begin() const noexcept { return changes_.begin(); }
-  [[nodiscard]] auto end() const noexcept { return changes_.end(); }
+  [[nodiscard]] auto begin() const noexcept TFPP_LIFETIMEBOUND { return changes_.begin(); }
+  [[nodiscard]] auto end() const noexcept TFPP_LIFETIMEBOUND { return changes_.end(); }
   /// Returns a change by its position.
   /// @pre `index < size()`
-  [[nodiscard]] const SchemaChange& operator[](std::size_t index) const noexcept {
+  [[nodiscard]] const SchemaChange& operator[](std::size_t index) const noexcept
+      TFPP_LIFETIMEBOUND {
     return changes_[index];
   }
 

@@ -66,7 +66,7 @@ class StreamWriter {
   /// @throws Error if the block's group is already closed, if a block with the same name was
   ///   already written, or if `to_json` would reject the block.
   template <detail::AnyBlock B>
-  StreamWriter& add(const B& added) {
+  StreamWriter& add(const B& added) TFPP_LIFETIMEBOUND {
     stream_.add(added);
     return *this;
   }

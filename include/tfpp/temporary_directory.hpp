@@ -3,6 +3,7 @@
 
 #include <tfpp/base/path_text.hpp>
 #include <tfpp/error.hpp>
+#include <tfpp/impl/base/lifetime.hpp>
 
 #include <filesystem>
 
@@ -24,7 +25,9 @@ class TemporaryDirectory {
   ~TemporaryDirectory();
 
   /// Returns the absolute path of the directory, which exists until this object is destroyed.
-  [[nodiscard]] const std::filesystem::path& path() const noexcept { return path_; }
+  [[nodiscard]] const std::filesystem::path& path() const noexcept TFPP_LIFETIMEBOUND {
+    return path_;
+  }
 
  private:
   std::filesystem::path path_{};

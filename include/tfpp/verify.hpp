@@ -28,10 +28,14 @@ class Verification {
     return !diagnostics_.has_errors() && differences_.empty();
   }
   /// Returns the problems found while loading the text.
-  [[nodiscard]] const Diagnostics& diagnostics() const& noexcept { return diagnostics_; }
+  [[nodiscard]] const Diagnostics& diagnostics() const& noexcept TFPP_LIFETIMEBOUND {
+    return diagnostics_;
+  }
   [[nodiscard]] Diagnostics diagnostics() && noexcept { return std::move(diagnostics_); }
   /// Returns the differences between the original document and the loaded one.
-  [[nodiscard]] const Difference& differences() const& noexcept { return differences_; }
+  [[nodiscard]] const Difference& differences() const& noexcept TFPP_LIFETIMEBOUND {
+    return differences_;
+  }
   [[nodiscard]] Difference differences() && noexcept { return std::move(differences_); }
 
   /// Returns a readable report of both, or an empty string if there is nothing to report.

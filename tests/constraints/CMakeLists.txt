@@ -48,3 +48,7 @@ endif()
 if(CMAKE_CXX_COMPILER_ID MATCHES Clang)
   tfpp_add_constraints(dangling.fail.cpp FLAGS -Werror=dangling)
 endif()
+
+# This one finds clang by itself, so it also runs in a build with g++.
+add_test(NAME constraints/lifetimes COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/lifetimes.sh -DTFPP_SEPARATE_COMPILATION)
+set_tests_properties(constraints/lifetimes PROPERTIES LABELS constraints SKIP_RETURN_CODE 77)

@@ -50,7 +50,9 @@ class ModuleFiles {
   // NOLINTEND(google-explicit-constructor)
 
   /// Returns the files in the order in which they were given.
-  [[nodiscard]] const std::vector<ModuleFile>& files() const noexcept { return files_; }
+  [[nodiscard]] const std::vector<ModuleFile>& files() const noexcept TFPP_LIFETIMEBOUND {
+    return files_;
+  }
 
  private:
   std::vector<ModuleFile> files_{};

@@ -4,6 +4,7 @@
 #include <tfpp/compat/macros.hpp>
 #include <tfpp/evaluate/number.hpp>
 #include <tfpp/evaluate/type.hpp>
+#include <tfpp/impl/base/lifetime.hpp>
 
 #include <cstddef>
 #include <cstdint>
@@ -107,7 +108,7 @@ class EvaluatedValue {
   static EvaluatedValue set(EvaluatedType element, std::vector<EvaluatedValue> elements);
 
   /// Returns the type, which null and unknown values have too.
-  [[nodiscard]] const EvaluatedType& type() const noexcept { return type_; }
+  [[nodiscard]] const EvaluatedType& type() const noexcept TFPP_LIFETIMEBOUND { return type_; }
   /// Returns the outermost kind of the type.
   [[nodiscard]] EvaluatedKind kind() const noexcept { return type_.kind(); }
   /// Null counts as known, and so does a list with unknown elements.
@@ -149,7 +150,7 @@ class EvaluatedValue {
   [[nodiscard]] bool as_bool() const;
   /// Returns the content of a number.
   /// @pre `has_content()`, and the type is a number.
-  [[nodiscard]] const EvaluatedNumber& as_number() const;
+  [[nodiscard]] const EvaluatedNumber& as_number() const TFPP_LIFETIMEBOUND;
   /// Returns the content of a string, as normalized UTF-8.
   /// @pre `has_content()`, and the type is a string.
   [[nodiscard]] const std::string& as_string() const;

@@ -114,7 +114,9 @@ class Mocks {
   Mocks& add(const Document& file) TFPP_LIFETIMEBOUND;
 
   /// Internal: returns the mocks in the order in which they were added.
-  [[nodiscard]] const std::vector<detail::Mock>& all() const noexcept { return all_; }
+  [[nodiscard]] const std::vector<detail::Mock>& all() const noexcept TFPP_LIFETIMEBOUND {
+    return all_;
+  }
 
  private:
   std::vector<detail::Mock> all_{};

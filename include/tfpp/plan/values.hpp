@@ -220,7 +220,8 @@ struct State {
   explicit operator bool() const noexcept { return !diagnostics.has_errors(); }
 
   /// Returns the current object at `address`, or null: `state.find("aws_instance.web")`. Linear.
-  [[nodiscard]] const StateResource* find(std::string_view address) const noexcept;
+  [[nodiscard]] const StateResource* find(std::string_view address) const noexcept
+      TFPP_LIFETIMEBOUND;
 };
 
 namespace detail {
@@ -264,7 +265,7 @@ struct Plan {
 
   /// Returns the change of the current object at `address`, or null: `plan.find("a.b")`. Linear.
   /// @throws Error if several roots of a project have that address.
-  [[nodiscard]] const ResourceChange* find(std::string_view address) const;
+  [[nodiscard]] const ResourceChange* find(std::string_view address) const TFPP_LIFETIMEBOUND;
 };
 
 namespace detail {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <tfpp/base/path_text.hpp>
+#include <tfpp/impl/base/lifetime.hpp>
 #include <tfpp/impl/base/shared.hpp>
 #include <tfpp/schema/item.hpp>
 #include <tfpp/schema/kind.hpp>
@@ -34,7 +35,7 @@ class ProviderSchema {
     return source().substr(source().rfind('/') + 1);
   }
   /// Returns the provider's version, or an empty string if it is unknown.
-  [[nodiscard]] const std::string& version() const noexcept { return version_; }
+  [[nodiscard]] const std::string& version() const noexcept TFPP_LIFETIMEBOUND { return version_; }
 
   /// Returns the schema of the `provider` block.
   [[nodiscard]] SchemaItem configuration() const noexcept {
@@ -68,13 +69,16 @@ class ProviderSchema {
 class Schemas {
  public:
   /// Returns the providers, sorted by source address.
-  [[nodiscard]] const std::vector<ProviderSchema>& providers() const noexcept { return providers_; }
+  [[nodiscard]] const std::vector<ProviderSchema>& providers() const noexcept TFPP_LIFETIMEBOUND {
+    return providers_;
+  }
 
   /// Returns the provider with this source address, or null. The default registries of Terraform
   /// and OpenTofu count as the same host. The pointer is valid until this object changes.
   ///
   ///     schemas.find_provider("registry.terraform.io/hashicorp/aws")->name();  // "aws"
-  [[nodiscard]] const ProviderSchema* find_provider(std::string_view source) const;
+  [[nodiscard]] const ProviderSchema* find_provider(std::string_view source) const
+      TFPP_LIFETIMEBOUND;
 
   /// Returns the schema with this `kind` and `name` from the first provider that has it, or an
   /// absent item.
@@ -93,9 +97,9 @@ class Schemas {
   /// Adds a provider. If it is already present, the newer version is kept. If the versions are
   /// equal or unknown, the schema with more resource types and data sources is kept, or else the
   /// first.
-  Schemas& add(const ProviderSchema& provider);
+  Schemas& add(const ProviderSchema& provider) TFPP_LIFETIMEBOUND;
   /// Adds every provider of `other`: `schemas.add(*load_schemas("google.json"))`.
-  Schemas& add(const Schemas& other);
+  Schemas& add(const Schemas& other) TFPP_LIFETIMEBOUND;
 
   /// Records the version of the provider `source`, which Terraform does not print with the schemas.
   /// `check` then reports a configuration that requires a different version.
@@ -103,7 +107,7 @@ class Schemas {
   ///     schemas.set_version("hashicorp/aws", "6.47.0");
   ///
   /// @throws Error if there is no such provider, or if `number` is not a version.
-  Schemas& set_version(std::string_view source, std::string_view number);
+  Schemas& set_version(std::string_view source, std::string_view number) TFPP_LIFETIMEBOUND;
 
   /// Saves the schemas in the packed format, which `load_packed` opens without parsing. Like
   /// `Document::save`, it replaces the file atomically and returns whether the file changed.

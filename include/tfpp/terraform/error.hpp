@@ -3,6 +3,7 @@
 
 #include <tfpp/compat/macros.hpp>
 #include <tfpp/error.hpp>
+#include <tfpp/impl/base/lifetime.hpp>
 #include <tfpp/impl/base/text_stream.hpp>
 
 #include <cstddef>
@@ -57,9 +58,9 @@ class TerraformError : public Error {
   /// Returns why the command produced no result.
   [[nodiscard]] TerraformFailure failure() const noexcept { return failure_; }
   /// Returns the standard output captured before the failure.
-  [[nodiscard]] const std::string& out() const noexcept { return out_; }
+  [[nodiscard]] const std::string& out() const noexcept TFPP_LIFETIMEBOUND { return out_; }
   /// Returns the standard error captured before the failure.
-  [[nodiscard]] const std::string& err() const noexcept { return err_; }
+  [[nodiscard]] const std::string& err() const noexcept TFPP_LIFETIMEBOUND { return err_; }
 
  private:
   TerraformFailure failure_;

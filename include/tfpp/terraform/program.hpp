@@ -65,7 +65,9 @@ class TerraformProgram {
                             std::vector<std::string> arguments = {});
 
   /// Returns the absolute path of the executable.
-  [[nodiscard]] const std::filesystem::path& path() const noexcept { return path_; }
+  [[nodiscard]] const std::filesystem::path& path() const noexcept TFPP_LIFETIMEBOUND {
+    return path_;
+  }
 
   /// Runs `terraform version` and returns the product and its version.
   /// @throws TerraformError if the program cannot be run, or is not Terraform or OpenTofu.

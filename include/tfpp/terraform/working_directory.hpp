@@ -51,9 +51,13 @@ class WorkingDirectory {
   static WorkingDirectory in_scratch(TerraformProgram program, const TemporaryDirectory& scratch);
 
   /// Returns the Terraform or OpenTofu that the commands run.
-  [[nodiscard]] const TerraformProgram& program() const noexcept { return program_; }
+  [[nodiscard]] const TerraformProgram& program() const noexcept TFPP_LIFETIMEBOUND {
+    return program_;
+  }
   /// Returns the absolute path of the directory.
-  [[nodiscard]] const std::filesystem::path& path() const noexcept { return path_; }
+  [[nodiscard]] const std::filesystem::path& path() const noexcept TFPP_LIFETIMEBOUND {
+    return path_;
+  }
 
   /// Saves `document` and keeps a copy, so that diagnostics about the file can name the block and
   /// the C++ line that built it.

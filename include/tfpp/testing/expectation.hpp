@@ -29,9 +29,11 @@ class Expectation {
   ~Expectation();
 
   /// Internal: the name in release 0.1.
-  TFPP_DEPRECATED("error") const std::string& fault() const noexcept { return error(); }
+  TFPP_DEPRECATED("error") const std::string& fault() const noexcept TFPP_LIFETIMEBOUND {
+    return error();
+  }
   /// Returns why the path or the matcher is invalid, or an empty string if both are valid.
-  [[nodiscard]] const std::string& error() const noexcept { return error_; }
+  [[nodiscard]] const std::string& error() const noexcept TFPP_LIFETIMEBOUND { return error_; }
 
   /// Internal: adds the mismatches in `block` to `record`.
   void match(const detail::Place& block, detail::MatchRecord& record) const;

@@ -82,9 +82,11 @@ class Matcher {
   static Matcher invalid(std::string error);
 
   /// Internal: the name in release 0.1.
-  TFPP_DEPRECATED("error") const std::string& fault() const noexcept { return error(); }
+  TFPP_DEPRECATED("error") const std::string& fault() const noexcept TFPP_LIFETIMEBOUND {
+    return error();
+  }
   /// Returns why the matcher is invalid (a malformed pattern, for example), or an empty string.
-  [[nodiscard]] const std::string& error() const noexcept { return error_; }
+  [[nodiscard]] const std::string& error() const noexcept TFPP_LIFETIMEBOUND { return error_; }
   /// Describes the expected value for failure messages.
   [[nodiscard]] std::string description() const {
     return rule_ == nullptr ? error_ : rule_->description();
@@ -93,7 +95,7 @@ class Matcher {
   /// Internal: adds the mismatches at `place` to `record`.
   void match(const detail::Place& place, detail::MatchRecord& record) const;
   /// Internal: marks this matcher as invalid if `part` is invalid.
-  Matcher& inherit_error(const Matcher& part);
+  Matcher& inherit_error(const Matcher& part) TFPP_LIFETIMEBOUND;
 
  private:
   static Matcher of_value(const ValueView& value);

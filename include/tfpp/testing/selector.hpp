@@ -52,7 +52,7 @@ class Selector {
     return type_ == "resource" || type_ == "data" || type_ == "ephemeral" || type_ == "action";
   }
   /// Internal: returns the block type, such as `resource`.
-  [[nodiscard]] const std::string& block_type() const noexcept { return type_; }
+  [[nodiscard]] const std::string& block_type() const noexcept TFPP_LIFETIMEBOUND { return type_; }
   /// Internal: returns why it can never select anything, or an empty string.
   [[nodiscard]] std::string problem() const;
   /// Internal: returns the name without its address prefix.

@@ -53,7 +53,7 @@ class Subject {
   ~Subject();
 
   /// Returns why the subject is not completely loaded, or an empty string.
-  [[nodiscard]] const std::string& problem() const noexcept { return problem_; }
+  [[nodiscard]] const std::string& problem() const noexcept TFPP_LIFETIMEBOUND { return problem_; }
   /// Returns the document, which may be incomplete after a load error. For a project, it has the
   /// blocks of all folders under test.
   [[nodiscard]] const Document& document() const noexcept { return *document_; }

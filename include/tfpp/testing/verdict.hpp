@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/lifetime.hpp>
 #include <tfpp/impl/base/text_stream.hpp>
 
 #include <concepts>
@@ -45,7 +46,7 @@ class [[nodiscard]] Verdict {
   /// left out or did not load, or an expectation is invalid.
   [[nodiscard]] bool undecided() const noexcept { return undecided_; }
   /// Returns the explanation. It can span several lines and has no trailing newline.
-  [[nodiscard]] const std::string& message() const noexcept { return message_; }
+  [[nodiscard]] const std::string& message() const noexcept TFPP_LIFETIMEBOUND { return message_; }
 
   /// Converts to the result type of a test framework, such as GoogleTest's, and keeps the message.
   template <detail::AssertionResult T>

@@ -59,7 +59,7 @@ TFPP_INLINE void Matcher::match(const detail::Place& place, detail::MatchRecord&
       });
 }
 
-TFPP_INLINE Matcher& Matcher::inherit_error(const Matcher& part) {
+TFPP_INLINE Matcher& Matcher::inherit_error(const Matcher& part) TFPP_LIFETIMEBOUND {
   if (error_.empty()) error_ = part.error_;
   return *this;
 }

@@ -17,7 +17,8 @@
 namespace tfpp {
 inline namespace v1 {
 
-TFPP_INLINE const ProviderSchema* Schemas::find_provider(std::string_view source) const {
+TFPP_INLINE const ProviderSchema* Schemas::find_provider(std::string_view source) const
+    TFPP_LIFETIMEBOUND {
   const std::string wanted = detail::ProviderSource::parse(source).short_text();
   const auto found = position_of(wanted);
   return found != providers_.end() && found->source() == wanted ? &*found : nullptr;
@@ -29,7 +30,7 @@ TFPP_INLINE SchemaItem Schemas::find(SchemaKind kind, std::string_view name) con
   return {};
 }
 
-TFPP_INLINE Schemas& Schemas::add(const ProviderSchema& provider) {
+TFPP_INLINE Schemas& Schemas::add(const ProviderSchema& provider) TFPP_LIFETIMEBOUND {
   const auto found = providers_.begin() + (position_of(provider.source()) - providers_.cbegin());
   if (found == providers_.end() || found->source() != provider.source()) {
     providers_.insert(found, provider);
@@ -39,12 +40,13 @@ TFPP_INLINE Schemas& Schemas::add(const ProviderSchema& provider) {
   return *this;
 }
 
-TFPP_INLINE Schemas& Schemas::add(const Schemas& other) {
+TFPP_INLINE Schemas& Schemas::add(const Schemas& other) TFPP_LIFETIMEBOUND {
   for (const ProviderSchema& provider : other.providers_) add(provider);
   return *this;
 }
 
-TFPP_INLINE Schemas& Schemas::set_version(std::string_view source, std::string_view number) {
+TFPP_INLINE Schemas& Schemas::set_version(std::string_view source,
+                                          std::string_view number) TFPP_LIFETIMEBOUND {
   const ProviderSchema* found = find_provider(source);
   if (found == nullptr)
     detail::fail(

@@ -25,7 +25,7 @@ TFPP_INLINE EvaluatedValue EvaluatedValue::count(std::size_t value) {
 
 TFPP_INLINE bool EvaluatedValue::as_bool() const { return std::get<bool>(data_); }
 
-TFPP_INLINE const EvaluatedNumber& EvaluatedValue::as_number() const {
+TFPP_INLINE const EvaluatedNumber& EvaluatedValue::as_number() const TFPP_LIFETIMEBOUND {
   return std::get<EvaluatedNumber>(data_);
 }
 

@@ -49,37 +49,38 @@ inline bool read_mocks(std::vector<Mock>& out, const BlockView& block, Mock mock
 }  // namespace detail
 
 TFPP_INLINE Mocks& Mocks::data(std::string_view pattern, const Object& attributes,
-                               std::source_location where) {
+                               std::source_location where) TFPP_LIFETIMEBOUND {
   all_.push_back({detail::Mock::Kind::data, std::string(pattern), attributes, nullptr, where});
   return *this;
 }
 
 TFPP_INLINE Mocks& Mocks::resource(std::string_view pattern, const Object& attributes,
-                                   std::source_location where) {
+                                   std::source_location where) TFPP_LIFETIMEBOUND {
   all_.push_back({detail::Mock::Kind::resource, std::string(pattern), attributes, nullptr, where});
   return *this;
 }
 
 TFPP_INLINE Mocks& Mocks::module(std::string_view pattern, const Object& outputs,
-                                 std::source_location where) {
+                                 std::source_location where) TFPP_LIFETIMEBOUND {
   all_.push_back({detail::Mock::Kind::module, std::string(pattern), outputs, nullptr, where});
   return *this;
 }
 
 TFPP_INLINE Mocks& Mocks::function(std::string_view name, const ValueView& result,
-                                   std::source_location where) {
+                                   std::source_location where) TFPP_LIFETIMEBOUND {
   all_.push_back({detail::Mock::Kind::function, std::string(name), Value(result), nullptr, where});
   return *this;
 }
 
 TFPP_INLINE Mocks& Mocks::function(std::string_view name, const List<>& arguments,
-                                   const ValueView& result, std::source_location where) {
+                                   const ValueView& result,
+                                   std::source_location where) TFPP_LIFETIMEBOUND {
   all_.push_back(
       {detail::Mock::Kind::function, std::string(name), Value(result), arguments, where});
   return *this;
 }
 
-TFPP_INLINE Mocks& Mocks::add(const BlockView& block) {
+TFPP_INLINE Mocks& Mocks::add(const BlockView& block) TFPP_LIFETIMEBOUND {
   if (!detail::read_mocks(all_, block)) {
     detail::fail({"cannot use a \"", block.type(),
                   "\" block in an offline plan; add a mock or an override of a provider, a "
@@ -88,7 +89,7 @@ TFPP_INLINE Mocks& Mocks::add(const BlockView& block) {
   return *this;
 }
 
-TFPP_INLINE Mocks& Mocks::add(const Document& file) {
+TFPP_INLINE Mocks& Mocks::add(const Document& file) TFPP_LIFETIMEBOUND {
   if (file.kind() != FileKind::test && file.kind() != FileKind::mock)
     throw Error("cannot take mocks from this document; it must be a test file or a mock file");
   // The overrides of the file win over those of its providers.
