@@ -56,16 +56,20 @@ class Loaded {
   /// Returns true if there are no errors. There may still be warnings.
   [[nodiscard]] explicit operator bool() const noexcept { return !diagnostics_.has_errors(); }
   /// Returns the errors and warnings in source order.
-  [[nodiscard]] const Diagnostics& diagnostics() const& noexcept { return diagnostics_; }
+  [[nodiscard]] const Diagnostics& diagnostics() const& noexcept TFPP_LIFETIMEBOUND {
+    return diagnostics_;
+  }
   [[nodiscard]] Diagnostics diagnostics() && noexcept { return std::move(diagnostics_); }
 
   /// Returns the document. After an error, it contains as much as could be read.
-  [[nodiscard]] Document& operator*() & noexcept { return document_; }
-  [[nodiscard]] const Document& operator*() const& noexcept { return document_; }
+  [[nodiscard]] Document& operator*() & noexcept TFPP_LIFETIMEBOUND { return document_; }
+  [[nodiscard]] const Document& operator*() const& noexcept TFPP_LIFETIMEBOUND { return document_; }
   [[nodiscard]] Document operator*() && noexcept { return std::move(document_); }
   /// Accesses the document, even if loading reported errors.
-  [[nodiscard]] Document* operator->() noexcept { return &document_; }
-  [[nodiscard]] const Document* operator->() const noexcept { return &document_; }
+  [[nodiscard]] Document* operator->() noexcept TFPP_LIFETIMEBOUND { return &document_; }
+  [[nodiscard]] const Document* operator->() const noexcept TFPP_LIFETIMEBOUND {
+    return &document_;
+  }
 
   /// Converts the loaded text with `options`, as `LoadedValue::as` does. The text is read as data,
   /// so neither `diagnostics()` nor edits of the document affect the result.

@@ -59,7 +59,7 @@ class Type : public detail::Printable {
   }
 
   /// Returns the type in Terraform's syntax.
-  [[nodiscard]] std::string_view text() const noexcept { return text_.view(); }
+  [[nodiscard]] std::string_view text() const noexcept TFPP_LIFETIMEBOUND { return text_.view(); }
 
   /// Returns whether two types are equal, ignoring the order of object attributes.
   ///
@@ -97,9 +97,11 @@ class ParsedType {
   /// Returns whether the source is a valid type constraint.
   [[nodiscard]] bool ok() const noexcept { return problems_.empty(); }
   /// Returns up to 20 errors, in source order.
-  [[nodiscard]] const std::vector<SyntaxProblem>& problems() const noexcept { return problems_; }
+  [[nodiscard]] const std::vector<SyntaxProblem>& problems() const noexcept TFPP_LIFETIMEBOUND {
+    return problems_;
+  }
   /// Returns the type, or `any` if there are errors.
-  [[nodiscard]] const Type& type() const noexcept { return type_; }
+  [[nodiscard]] const Type& type() const noexcept TFPP_LIFETIMEBOUND { return type_; }
 
  private:
   Type type_;
@@ -169,7 +171,7 @@ class Attribute {
   Attribute(const T& text) : Attribute(Type(text)) {}
   // NOLINTEND(google-explicit-constructor)
   /// Returns the attribute's type in native syntax, such as `optional(number)`.
-  [[nodiscard]] std::string_view text() const noexcept { return text_; }
+  [[nodiscard]] std::string_view text() const noexcept TFPP_LIFETIMEBOUND { return text_; }
 
  private:
   explicit Attribute(std::string text) : text_(std::move(text)) {}

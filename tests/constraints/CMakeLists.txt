@@ -52,3 +52,4 @@ endif()
 # This one finds clang by itself, so it also runs in a build with g++.
 add_test(NAME constraints/lifetimes COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/lifetimes.sh -DTFPP_SEPARATE_COMPILATION)
 set_tests_properties(constraints/lifetimes PROPERTIES LABELS constraints SKIP_RETURN_CODE 77)
+add_test(NAME constraints/repeated_marks COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/repeated_marks.py)

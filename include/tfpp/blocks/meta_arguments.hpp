@@ -22,7 +22,7 @@ class ProviderReference {
   /// @param alias The alias of the configuration, or empty for the default configuration.
   explicit ProviderReference(std::string_view local_name, std::string_view alias = {});
   /// Returns the reference in native syntax: `aws` or `aws.west`.
-  [[nodiscard]] std::string_view text() const noexcept { return text_; }
+  [[nodiscard]] std::string_view text() const noexcept TFPP_LIFETIMEBOUND { return text_; }
 
   /// Returns a reference to one instance of a configuration that uses `for_each` (OpenTofu 1.9;
   /// 1.11 in JSON).

@@ -41,21 +41,25 @@ class LoadedDirectory {
   /// Returns true if there are no errors. There may still be warnings.
   [[nodiscard]] explicit operator bool() const noexcept { return !diagnostics_.has_errors(); }
   /// Returns the errors and warnings, grouped by file.
-  [[nodiscard]] const Diagnostics& diagnostics() const& noexcept { return diagnostics_; }
+  [[nodiscard]] const Diagnostics& diagnostics() const& noexcept TFPP_LIFETIMEBOUND {
+    return diagnostics_;
+  }
   [[nodiscard]] Diagnostics diagnostics() && noexcept { return std::move(diagnostics_); }
 
   /// Returns the module as Terraform sees it: the blocks of all configuration files in file order,
   /// with overrides applied. File-level comments are omitted.
-  [[nodiscard]] const Document& operator*() const& noexcept { return module_; }
+  [[nodiscard]] const Document& operator*() const& noexcept TFPP_LIFETIMEBOUND { return module_; }
   [[nodiscard]] Document operator*() && noexcept { return std::move(module_); }
   /// Accesses the module that the files form, even if loading reported errors.
-  [[nodiscard]] const Document* operator->() const noexcept { return &module_; }
+  [[nodiscard]] const Document* operator->() const noexcept TFPP_LIFETIMEBOUND { return &module_; }
 
   /// Returns the path of the directory.
-  [[nodiscard]] const std::string& path() const noexcept { return path_; }
+  [[nodiscard]] const std::string& path() const noexcept TFPP_LIFETIMEBOUND { return path_; }
 
   /// Returns the individual files of all kinds in name order, followed by those in `tests`.
-  [[nodiscard]] const std::vector<LoadedFile>& files() const noexcept { return files_; }
+  [[nodiscard]] const std::vector<LoadedFile>& files() const noexcept TFPP_LIFETIMEBOUND {
+    return files_;
+  }
 
   /// Prints the diagnostics, or `no diagnostics`.
   template <detail::TextStream Stream>

@@ -3,6 +3,7 @@
 
 // The syntax tree of an expression, and the builder that the parser uses to fill it.
 
+#include <tfpp/impl/base/lifetime.hpp>
 #include <tfpp/impl/base/plain_array.hpp>
 #include <tfpp/impl/base/utf8.hpp>
 #include <tfpp/syntax/precedence.hpp>
@@ -255,7 +256,9 @@ class SyntaxTree {
   ///     syntax(expr("a + 1")).root().kind()   // SyntaxKind::binary
   ///
   /// @pre The source had no syntax errors.
-  [[nodiscard]] constexpr SyntaxNode root() const noexcept { return {*this, root_}; }
+  [[nodiscard]] constexpr SyntaxNode root() const noexcept TFPP_LIFETIMEBOUND {
+    return {*this, root_};
+  }
 
  private:
   friend class SyntaxNode;

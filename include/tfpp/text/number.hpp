@@ -4,6 +4,7 @@
 // Numbers as exact decimal text.
 
 #include <tfpp/error.hpp>
+#include <tfpp/impl/base/lifetime.hpp>
 
 #include <charconv>
 #include <concepts>
@@ -125,7 +126,7 @@ class Number {
   /// Returns the number as it was written.
   ///
   ///     number("1e400").text()   // "1e400"
-  [[nodiscard]] std::string_view text() const noexcept { return text_; }
+  [[nodiscard]] std::string_view text() const noexcept TFPP_LIFETIMEBOUND { return text_; }
   friend bool operator==(const Number&, const Number&) = default;
 
  private:
