@@ -45,8 +45,9 @@ template <detail::PlainStruct T>
 void emit_value(ValueSink& sink, const T& object) {
   sink.begin_object();
   detail::for_each_field<T>([&](std::string_view name, const auto& get) {
-    const ValueView value(get(object));
-    if (value.is_absent()) return;
+    const ValueView value = get(object);
+    if (value.is_absent() && !(sink.restores_defaults() && detail::has_optional_default<T>(get)))
+      return;
     sink.key(name);
     sink.value(value);
   });

@@ -62,7 +62,7 @@ class StoredValue : public Printable {
   /// (without quotes for a template). Returns an empty string for other kinds.
   ///
   ///     Value(var("n") + 1).text()  // var.n + 1
-  [[nodiscard]] std::string_view text() const noexcept;
+  [[nodiscard]] std::string_view text() const noexcept TFPP_LIFETIMEBOUND;
 
   /// Returns the number of list elements or object members, or 0 for other kinds. Takes linear
   /// time.

@@ -28,6 +28,7 @@ class VariableValues : public detail::ValuesFile<VariableValues, FileKind::varia
   ///
   ///     VariableValues::from(Config{.env = "prod"})  // {"env": "prod"}
   ///
+  /// An empty optional is omitted, unless its member has a default. It is then `null`.
   /// @throws Error if `members` is not an object, or if a name is not an identifier.
   [[nodiscard]] static VariableValues from(const LiteralView& members);
 

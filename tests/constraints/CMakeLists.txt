@@ -46,7 +46,10 @@ endif()
 
 # References to temporary blocks: only clang warns.
 if(CMAKE_CXX_COMPILER_ID MATCHES Clang)
-  tfpp_add_constraints(dangling.fail.cpp FLAGS -Werror=dangling)
+  tfpp_add_constraints(dangling.fail.cpp dangling_values.fail.cpp FLAGS -Werror=dangling)
+else()
+  # Only g++ can tell `NULL` from 0.
+  tfpp_add_constraints(null.fail.cpp FLAGS -Werror=conversion-null)
 endif()
 
 # This one finds clang by itself, so it also runs in a build with g++.

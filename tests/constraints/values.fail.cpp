@@ -2,6 +2,8 @@
 // Unsupported types never convert to a value by accident, and the first error says what to write.
 #include <tfpp/tfpp.hpp>
 
+#include <boost/uuid/uuid.hpp>
+
 #include <chrono>
 #include <iostream>
 #include <map>
@@ -29,6 +31,20 @@ const Provider aws("aws");
 #ifdef CASE_char
 // expect-first-error: a character is neither a string nor a number: write
 void f() { set('c'); }
+#elif defined(CASE_uuid)
+// expect-first-error: can be iterated, but is not a list: convert it to a string
+void f() { set(boost::uuids::uuid()); }
+#elif defined(CASE_range_of_itself)
+// expect-first-error: can be iterated, but is not a list
+struct Path { const Path* begin() const; const Path* end() const; };
+void f() { set(Path()); }
+#elif defined(CASE_wide_string)
+// expect-first-error: strings must be UTF-8 char strings
+void f() { set(std::wstring()); }
+#elif defined(CASE_more_than_a_pair)
+// expect-first-error: this type is not a value
+struct Three { std::string first, second, third; };
+void f() { set(std::vector<Three>()); }
 #elif defined(CASE_wide_char)
 // expect-first-error: a character is neither a string nor a number
 void f() { set(U'c'); }
@@ -126,7 +142,7 @@ void f() { static_cast<void>(types::list(std::string("string"))); }
 // expect-first-error: a string is not a type: write types::list
 void f() { static_cast<void>(types::object({{"a", "string"}})); }
 #elif defined(CASE_characters)
-// expect-first-error: a character is neither a string nor a number
+// expect-first-error: ranges of characters, to std::string
 void f() { set(std::vector<char>{'a'}); }
 #elif defined(CASE_pointers_in_a_range)
 // expect-first-error: a pointer is not a value

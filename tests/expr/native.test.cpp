@@ -73,7 +73,11 @@ BOOST_AUTO_TEST_CASE(the_outermost_operator_binds_as_it_is_printed) {
 }
 
 BOOST_AUTO_TEST_CASE(steps_after_expressions_keep_their_meaning) {
-  BOOST_TEST(read(to_native(expr("a.*.b")[0])) == "a[*].b[0]");
+  BOOST_TEST(read(to_native(expr("a.*.b")[0])) == "(a[*].b)[0]");
+  BOOST_TEST(to_native(expr("a.*.b").attr("c")[0]) == "(a[*].b.c)[0]");
+  BOOST_TEST(to_native(expr("(a[*].b)").attr("c")) == "(a[*].b).c");
+  BOOST_TEST(to_native(expr("a[*].b")[0]) == "a[*].b[0]");
+  BOOST_TEST(to_native(expr("(a[*].b)") == expr("a.*.b")) == "a[*].b == a[*].b");
 }
 
 BOOST_AUTO_TEST_CASE(parses_unquoted_templates) {

@@ -56,7 +56,8 @@ BOOST_AUTO_TEST_CASE(string_arguments_stay_literal) {
 }
 
 BOOST_AUTO_TEST_CASE(arguments_may_be_numbers_and_bools) {
-  BOOST_TEST(text_of(tmpl("{}|{}|{}|{}", -1, 2.5, true, number("1e400"))) == "-1|2.5|true|1e400");
+  BOOST_TEST(text_of(tmpl("{}|{}|{}|{}", -1, 2.5, true, number("1e3"))) == "-1|2.5|true|1000");
+  BOOST_TEST(text_of(tmpl("{}", number("1e999"))) == "${tostring(1e999)}");
   BOOST_CHECK_THROW(static_cast<void>(tmpl("{}", std::numeric_limits<double>::quiet_NaN())), Error);
 }
 

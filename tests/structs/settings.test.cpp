@@ -106,7 +106,7 @@ s.json:2: services[0].prot: unknown key; did you mean "port"?
 s.json:2: services[0].TLS: unknown key; did you mean "tls"?
 s.json:3: services[1]: the required attribute "name" is missing; add it, or make it optional in )"
       R"(the struct: static constexpr auto optional_members = {"tls", "tier", "tags", "name"};
-s.json:3: services[1].port: expected an integer from 0 to 65535, without a decimal point or exponent
+s.json:3: services[1].port: expected an integer from 0 to 65535
 s.json:3: services[1].tier: expected one of web, database; did you mean "database"?
 s.json:4: services[2].port: expected a number, but found a string
 s.json:4: services[2].zzz: unknown key; expected one of name, port, tls, tier, tags
@@ -115,7 +115,14 @@ s.json:5: services[2].tags["a b"]: expected a string, but found null
 s.json:5: services[3]: expected an object, but found a number)");
 }
 
+BOOST_AUTO_TEST_CASE(half_a_surrogate_pair_is_an_error) {
+  for (const char* text : {R"("\ud800")", R"({"\udc00": 1})", R"(["\n\ud800\u0041"])"})
+    BOOST_TEST(says(problems<Value>(text), {"s.json:1", "surrogate"}));
+  BOOST_TEST(read<std::string>(R"("\\ud800\ud83d\ude00\ufffd")") == "\\ud800\U0001F600\uFFFD");
+}
+
 BOOST_AUTO_TEST_CASE(numbers_and_sizes_must_fit) {
+  BOOST_TEST(read<Service>(R"({"name": "a", "port": 8.0e3})").port == 8000);
   BOOST_TEST(says(problems<float>("1e300"), {"s.json:1: ", "out of range"}));
   BOOST_TEST(says(problems<int>("1.5"), {"expected an integer"}));
   BOOST_TEST(says(problems<std::array<int, 2>>("[1, 2, 3]"), {"expected 2 elements"}));

@@ -9,6 +9,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <string>
 #include <string_view>
 
 namespace tfpp {
@@ -40,6 +41,14 @@ class SignificantDigits {
   std::int64_t point_ = 0;
   bool is_negative_;
 };
+
+/// Appends a number in plain decimal notation, as Terraform does when converting it to a string.
+/// Returns false and appends nothing if the exponent is too large to spell out.
+bool append_decimal(std::string& out, const SignificantDigits& number);
+
+/// Returns the string that Terraform converts `number` to. It is empty if the number is too long to
+/// spell out, or has so many digits that Terraform rounds it.
+std::string number_as_string(std::string_view number);
 
 }  // namespace detail
 

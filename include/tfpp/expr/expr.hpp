@@ -254,7 +254,9 @@ class Expr : public detail::ExpressionOperators {
   /// Returns a view of the source text. Assigning to or destroying the expression invalidates it.
   ///
   ///     tmpl("web-{}", var("env")).view().text   // web-${var.env}
-  [[nodiscard]] ExprView view() const noexcept { return {text_.view(), precedence_, is_template_}; }
+  [[nodiscard]] ExprView view() const noexcept TFPP_LIFETIMEBOUND {
+    return {text_.view(), precedence_, is_template_};
+  }
 
   /// Accesses the attribute `name`.
   ///

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/error.hpp>
+#include <tfpp/fwd.hpp>
 
 #include <cstddef>
 #include <cstdint>
@@ -45,7 +46,9 @@ struct KnownType {
   friend constexpr bool operator==(const KnownType&, const KnownType&) = default;
 
   /// Returns the spelling, such as `list(number)`.
-  [[nodiscard]] constexpr std::string_view text() const noexcept { return spelling; }
+  [[nodiscard]] constexpr std::string_view text() const noexcept TFPP_LIFETIMEBOUND {
+    return spelling;
+  }
 
   /// Returns the outermost keyword: `Word::list` for `list(number)`.
   [[nodiscard]] constexpr types::Word word() const noexcept {

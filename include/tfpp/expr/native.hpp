@@ -30,9 +30,11 @@ class ParsedSyntax {
   /// Returns whether the source has no syntax errors.
   [[nodiscard]] bool ok() const noexcept { return problems_.empty(); }
   /// Returns up to 20 syntax errors, in source order.
-  [[nodiscard]] const std::vector<SyntaxProblem>& problems() const noexcept { return problems_; }
+  [[nodiscard]] const std::vector<SyntaxProblem>& problems() const noexcept TFPP_LIFETIMEBOUND {
+    return problems_;
+  }
   /// Returns the tree. If there are errors, it contains as much as could be parsed.
-  [[nodiscard]] const SyntaxTree& tree() const& noexcept { return tree_; }
+  [[nodiscard]] const SyntaxTree& tree() const& noexcept TFPP_LIFETIMEBOUND { return tree_; }
   [[nodiscard]] SyntaxTree tree() && noexcept { return std::move(tree_); }
 
  private:

@@ -150,7 +150,12 @@ Expr replace_references(const Expr& e, Replacement&& replacement) {
   }
   if (done == 0) return e;
   out.append(view.text.substr(done));
-  return view.is_template ? template_expr(out) : expr(out);
+  if (view.is_template) return template_expr(out);
+  const Expr result = expr(out);
+  // Only the precedence shows that a splat is closed.
+  return view.precedence < result.view().precedence
+             ? Expr(ExprView{result.view().text, view.precedence})
+             : result;
 }
 
 }  // namespace detail

@@ -36,7 +36,7 @@ class Template {
   Template& plain(std::string_view text) TFPP_LIFETIMEBOUND;
 
   /// Appends a value. Strings, numbers and bools become literal text, expressions become `${...}`,
-  /// and templates are spliced in.
+  /// and templates are spliced in. Numbers are spelled as Terraform spells them: `1e3` is `1000`.
   ///
   ///     Template().interpolate(var("size")).interpolate("x").interpolate(2).expr()
   ///     // "${var.size}x2"
@@ -61,7 +61,7 @@ class Template {
     explicit Inserter(Template& target) : target_(target) {}
     void null() override { reject("null"); }
     void boolean(bool value) override { target_.literal(value ? "true" : "false"); }
-    void number(std::string_view digits) override { target_.text_ += digits; }
+    void number(std::string_view digits) override;
     void text(std::string_view value, bool verbatim) override;
     void expression(ExprView value) override;
     void begin_list() override { reject("a list"); }
@@ -113,17 +113,19 @@ class TemplateFormat {
   template <std::size_t N>
   consteval TemplateFormat(const char (&text)[N],  // NOLINT(google-explicit-constructor)
                            std::source_location where = std::source_location::current())
-      : parsed_{{text, N - 1}, where} {
+      : parsed_{{text, text::literal_size(text, N)}, where} {
+    const std::size_t size = parsed_.text.size();
     std::size_t found = 0;
-    for (std::size_t i = 0; i + 1 < N; ++i) {
+    for (std::size_t i = 0; i < size; ++i) {
       const auto byte = static_cast<unsigned char>(text[i]);
       parsed_.is_plain =
           parsed_.is_plain && byte >= 0x20 && byte < 0x80 && byte != '$' && byte != '%';
       if (text[i] != '{' && text[i] != '}') continue;
-      if (text[i] == '{' && text[i + 1] == '}') {
+      const char next = i + 1 < size ? text[i + 1] : '\0';
+      if (text[i] == '{' && next == '}') {
         ++found;
         if (N <= 64) parsed_.placeholders |= std::uint64_t{1} << i;
-      } else if (text[i + 1] == text[i]) {
+      } else if (next == text[i]) {
         parsed_.is_plain = false;
       } else {
         literal_brace_in_template_must_be_doubled();
@@ -156,7 +158,7 @@ template <class... Arguments>
 [[nodiscard]] Expr tmpl(detail::TemplateFormat<sizeof...(Arguments)> format,
                         const Arguments&... arguments) {
   (detail::check_template_operand<Arguments>(), ...);
-  const ValueView values[] = {ValueView(arguments)..., ValueView(nullptr)};
+  const ValueView values[] = {arguments..., ValueView(nullptr)};
   return detail::format_template(format.parsed(), values, sizeof...(Arguments));
 }
 

@@ -19,6 +19,12 @@ namespace detail {
 
 struct TypedHeader {};  // See base/included.hpp.
 
+/// Unlike `ValueView(value)`, skips the explicit twins, which lose the size of an array.
+template <class T>
+ValueView view_of(const T& value) {
+  return value;
+}
+
 /// Returns the type of `value.name`, or `any` if it is unknown or the step is invalid.
 constexpr KnownType attribute_type(KnownType of) noexcept {
   if (of.is(types::Word::splat)) return attribute_type(of.element()).inside("splat");
@@ -324,7 +330,7 @@ class Argument : public ValueView {
  public:
   // NOLINTBEGIN(google-explicit-constructor): implicit conversion is the purpose of this type.
   template <class V>
-  Argument(const V& value TFPP_LIFETIMEBOUND) : ValueView(value) {
+  Argument(const V& value TFPP_LIFETIMEBOUND) : ValueView(detail::view_of(value)) {
     detail::check_argument<V, T>();
   }
   Argument(std::initializer_list<MemberView> members TFPP_LIFETIMEBOUND) noexcept
@@ -380,7 +386,7 @@ requires((detail::Typed<Condition> || detail::Typed<Yes> ||
                 "results_have_no_common_type: both results of a conditional must convert to the "
                 "same type; use .as<types::any>() to skip this check");
   return Ref<detail::common_type(yes_type, no_type)>(
-      cond(ValueView(condition), ValueView(yes), ValueView(no)));
+      cond(ValueView(condition), detail::view_of(yes), detail::view_of(no)));
 }
 
 }  // namespace v1

@@ -55,9 +55,11 @@ class ValueSink {
   virtual void end_object() = 0;
   /// Copies a complete tape node and returns true, if this sink writes to a tape.
   virtual bool stored_node(const char* /*node*/) { return false; }
+  /// Internal. Returns whether an omitted member of a struct would get its default back.
+  [[nodiscard]] virtual bool restores_defaults() const noexcept { return false; }
 
   void key(std::string_view name) { key(name, false); }
-  void key(const char* name) { key(std::string_view(name), false); }
+  void key(const char* name) { key(detail::text::c_string(name), false); }
   /// Emits anything that converts to a value.
   void value(const ValueView& value);
 
@@ -67,6 +69,10 @@ class ValueSink {
 };
 
 namespace detail {
+
+[[noreturn]] inline void fail_repeated_key(std::string_view name) {
+  fail({"the object key \"", name, "\" appears twice; keys must be unique"});
+}
 
 /// A sink that ignores everything; derive from it to handle only some pieces.
 class IgnoringSink : public ValueSink {

@@ -33,7 +33,9 @@ class BasicKey {
   consteval BasicKey(const char (&literal)[N]) : text_(detail::literal_name(literal)) {}
   template <detail::TextLike T>
   requires(!std::same_as<T, Expr> && !std::is_array_v<T>) BasicKey(const T& name)
-      : text_(detail::text::KeyText::from_text(name)) {}
+      : text_(detail::text::KeyText::from_text(detail::text::checked_view(name))) {}
+  template <std::size_t N>
+  BasicKey(char (&buffer)[N]) : BasicKey(detail::text::c_string(buffer, N)) {}
   BasicKey(const Expr& name) requires Expressions
       : text_(detail::text::KeyText::from_text(name.view().text)),
         expr_(&name) {}
@@ -68,6 +70,18 @@ template <bool Expressions>
 struct BasicMember;
 
 namespace detail {
+template <class T>
+concept CopiedByView = __is_same(T, bool) || __is_same(T, float) || __is_same(T, double) ||
+                       __is_same(T, std::string_view) ||
+                       (!__is_class(T) && text::Integer<T> && sizeof(T) <= sizeof(long long));
+template <class T>
+inline constexpr bool is_char_array = false;
+template <std::size_t N>
+inline constexpr bool is_char_array<char[N]> = true;
+template <class T>
+concept ReferredByView =
+    !is_char_array<T> && !CopiedByView<T> && !__is_same(T, const char*) && !__is_same(T, char*);
+
 // Unlike `BasicView::emit`, these are no templates, so a user's file does not compile them.
 void emit_view(ValueSink& sink, const ValueView& value);
 void emit_view(ValueSink& sink, const LiteralView& value);
@@ -93,7 +107,8 @@ void emit_view(ValueSink& sink, const LiteralView& value);
 /// expressions and blocks at compile time, however deeply they are nested in braces.
 ///
 /// A view must not outlive its source; clang warns if it does. Use `Value` to store a value.
-/// @throws Error if constructed from a null `const char*` or a valueless variant.
+/// @throws Error if constructed from a null `char*`, a valueless variant, a result that holds an
+/// error, or an integer of more than 64 bits.
 /// @see https://developer.hashicorp.com/terraform/language/expressions/types
 template <bool Expressions>
 class BasicView {
@@ -105,7 +120,14 @@ class BasicView {
   // NOLINTBEGIN(google-explicit-constructor): implicit conversion is the purpose of this type.
   BasicView(std::nullptr_t) noexcept : kind_(Kind::null) {}
   BasicView(std::nullopt_t) noexcept : kind_(Kind::absent) {}
-  BasicView(const char* text TFPP_LIFETIMEBOUND) : kind_(Kind::text), text_(not_null(text)) {}
+  // With `volatile`, an array prefers the next constructor, which knows its size.
+  BasicView(const volatile char* text TFPP_LIFETIMEBOUND)
+      : kind_(Kind::text), text_(detail::text::c_string(const_cast<const char*>(text))) {}
+  template <class T>
+  requires detail::is_char_array<T> BasicView(const T& text TFPP_LIFETIMEBOUND)
+  noexcept : kind_(Kind::text), text_(detail::text::c_string(text, sizeof text)) {}
+  // Not a template, so that g++ warns about `NULL`, which no overload can tell from `0L`.
+  BasicView(const long& value) noexcept : BasicView(static_cast<long long>(value)) {}
   BasicView(std::initializer_list<BasicMember<Expressions>> members TFPP_LIFETIMEBOUND) noexcept
       : kind_(Kind::members), members_(members) {}
   /// Rejects braces that are not an object. This is a template so that `{}` selects the overload
@@ -114,11 +136,10 @@ class BasicView {
   BasicView(std::initializer_list<detail::NotAMember> /*parts*/) noexcept : kind_(Kind::null) {
     detail::reject_braces<T>();
   }
-  // A single template handles all other types, because overload resolution dominates the compile
-  // time of a call.
+  // These types are copied, so the view may outlive them.
   template <class T>
-  requires detail::ViewedByTemplate<T, BasicView, Expressions> BasicView(
-      const T& value TFPP_LIFETIMEBOUND) {
+  requires detail::CopiedByView<T> BasicView(const T& value)
+  noexcept {
     if constexpr (std::same_as<T, bool>) {
       kind_ = Kind::boolean;
       boolean_ = value;
@@ -139,7 +160,17 @@ class BasicView {
     } else if constexpr (std::same_as<T, double>) {
       kind_ = Kind::real64;
       real64_ = value;
-    } else if constexpr (Expressions && std::derived_from<T, Expr>) {
+    } else {
+      kind_ = Kind::text;
+      ::new (&text_) std::string_view(value);
+    }
+  }
+  // A single template handles all other types, because overload resolution dominates the compile
+  // time of a call.
+  template <class T>
+  requires detail::ReferredByView<T> && detail::ViewedByTemplate<T, BasicView, Expressions>
+  BasicView(const T& value TFPP_LIFETIMEBOUND) {
+    if constexpr (Expressions && std::derived_from<T, Expr>) {
       kind_ = Kind::expression;
       expr_ = &value;
       // NOLINTNEXTLINE(bugprone-branch-clone): an Expr must not reach the string branch.
@@ -147,11 +178,15 @@ class BasicView {
       detail::reject_value<T, Expressions>();
     } else if constexpr (detail::TextLike<T>) {
       kind_ = Kind::text;
-      ::new (&text_) std::string_view(value);
+      ::new (&text_) std::string_view(detail::text::checked_view(value));
     } else if constexpr (std::same_as<T, Number>) {
       kind_ = Kind::number;
       ::new (&text_) std::string_view(value.text());
     } else if constexpr (detail::OptionalLike<T> && !detail::EmitsValue<T>) {
+      if constexpr (detail::ResultLike<T>) {
+        if (!value.has_value())
+          throw Error("this result holds an error instead of a value; handle the error first");
+      }
       kind_ = value.has_value() ? Kind::other : Kind::absent;
       other_ = {&value, [](ValueSink& sink, const void* p) {
                   detail::emit_view(sink, BasicView(**static_cast<const T*>(p)));
@@ -169,6 +204,14 @@ class BasicView {
                          detail::text::Real<T> || detail::PathLike<T> || is_range<T>) {
       kind_ = Kind::other;
       other_ = {&value, &emit_other<T>};
+    } else if constexpr (detail::BitReference<T>) {
+      ::new (this) BasicView(static_cast<bool>(value));
+    } else if constexpr (detail::text::Integer<T>) {
+      if (value > T{UINT64_MAX} ||
+          (value < T{1} && value != static_cast<T>(static_cast<long long>(value))))
+        throw Error("this integer has more than 64 bits; pass its digits to number(\"...\")");
+      value < T{1} ? ::new (this) BasicView(static_cast<long long>(value))
+                   : ::new (this) BasicView(static_cast<unsigned long long>(value));
     } else {
       detail::reject_value<T, Expressions>();
     }
@@ -292,13 +335,6 @@ class BasicView {
     void (*emit)(ValueSink&, const void*);
   };
 
-  static std::string_view not_null(const char* text) {
-    if (text == nullptr) {
-      throw Error("a null `const char*` is not a string; pass nullptr itself to write null");
-    }
-    return text;
-  }
-
   template <class T>
   static void check_alternative(const T& variant) {
     if (variant.valueless_by_exception())
@@ -308,7 +344,8 @@ class BasicView {
   /// Blocks are iterable too, but must not become lists.
   template <class T>
   static constexpr bool is_range = detail::Range<T> &&
-                                   (Expressions || !detail::Referable<T>)&&!detail::BlockLike<T>;
+                                   (Expressions || !detail::Referable<T>)&&!detail::BlockLike<T> &&
+                                   !detail::OnlyIterable<T> && !detail::CharacterRange<T>;
 
   static void emit_literal(ValueSink& sink, const void* p) {
     detail::emit_view(sink, *static_cast<const LiteralView*>(p));
@@ -344,7 +381,10 @@ class BasicView {
         if constexpr (detail::IntegerKeyed<T>) {
           return a->first < b->first;
         } else if constexpr (detail::KeyedRange<T>) {
-          return std::string_view(a->first) < std::string_view(b->first);
+          return detail::text::checked_view(a->first) < detail::text::checked_view(b->first);
+        } else if constexpr (std::is_pointer_v<typename T::value_type> &&
+                             detail::TextLike<typename T::value_type>) {
+          return detail::text::c_string(*a) < detail::text::c_string(*b);
         } else {
           return *a < *b;
         }
@@ -365,7 +405,9 @@ class BasicView {
     } else {
       sink.begin_list();
       for (const auto& element : range) {
-        detail::emit_view(sink, BasicView(element));
+        // Parentheses would select the twin for pointers, which loses the size of an array.
+        const BasicView value = element;
+        detail::emit_view(sink, value);
       }
       sink.end_list();
     }
@@ -373,12 +415,12 @@ class BasicView {
 
   template <class Pair>
   static void emit_member(ValueSink& sink, const Pair& pair) {
-    const BasicView value(pair.second);
+    const BasicView value = pair.second;
     if (value.is_absent()) return;
     if constexpr (detail::text::Integer<std::remove_cvref_t<decltype(pair.first)>>) {
       sink.key(detail::text::NumberText(pair.first).view(), false);
     } else {
-      sink.key(std::string_view(pair.first), false);
+      sink.key(detail::text::checked_view(pair.first), false);
     }
     detail::emit_view(sink, value);
   }

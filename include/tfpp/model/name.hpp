@@ -40,7 +40,10 @@ class Name {
       : Name(detail::text::KeyText::from_text(name)) {}
   template <class T>
   requires std::same_as<T, const char*> || std::same_as<T, char*> Name(T name)  // NOLINT
-      : Name(std::string_view(name)) {}
+      : Name(detail::text::c_string(name)) {}
+  template <std::size_t N>
+  Name(char (&buffer)[N])  // NOLINT(google-explicit-constructor)
+      : Name(detail::text::c_string(buffer, N)) {}
   constexpr Name(const detail::text::KeyText& key) noexcept  // NOLINT(google-explicit-constructor)
       : key_(key) {}
 

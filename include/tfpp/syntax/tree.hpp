@@ -138,6 +138,8 @@ enum SyntaxFlags : std::uint8_t {
   dotted = 4,
   /// Written in parentheses, or alone in a template: `(a)`, `"${a}"`.
   enclosed = 8,
+  /// splat: written as `.*`, but printed as `[*]`.
+  was_dotted = 16,
 };
 
 struct SyntaxNodeData {
@@ -224,7 +226,7 @@ class SyntaxNode {
 
   /// Returns the flags that matter when nodes are compared.
   [[nodiscard]] constexpr std::uint8_t flags() const noexcept {
-    return static_cast<std::uint8_t>(data().flags & ~detail::enclosed);
+    return static_cast<std::uint8_t>(data().flags & ~(detail::enclosed | detail::was_dotted));
   }
   /// Internal. Returns whether the parser set `flag`.
   [[nodiscard]] constexpr bool has(detail::SyntaxFlags flag) const noexcept {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/base/path_text.hpp>
+#include <tfpp/error.hpp>
 #include <tfpp/impl/base/inline.hpp>
 
 #include <string>
@@ -15,7 +16,8 @@ TFPP_INLINE PathText::PathText(std::string text) noexcept : std::string(std::mov
 
 TFPP_INLINE PathText::PathText(std::string_view text) : std::string(text) {}
 
-TFPP_INLINE PathText::PathText(const char* text) : std::string(text) {}
+TFPP_INLINE PathText::PathText(const char* text)
+    : std::string(text != nullptr ? text : throw Error("a null `const char*` is not a path")) {}
 
 }  // namespace v1
 }  // namespace tfpp

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/error.hpp>
+#include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/text/escape.hpp>
 #include <tfpp/impl/base/text/identifier.hpp>
 
@@ -55,13 +57,43 @@ constexpr std::uint32_t hash(std::string_view text) noexcept {
   return static_cast<std::uint32_t>(value ^ value >> 29);
 }
 
+/// Returns the length of a constant array without its terminator and padding, if it has any.
+constexpr std::size_t literal_size(const char* array, std::size_t size) noexcept {
+  while (size != 0 && array[size - 1] == '\0') --size;
+  return size;
+}
+
+inline std::string_view c_string(const char* text) {
+  if (text == nullptr)
+    fail({"a null `const char*` is not a string; pass nullptr itself to write null"});
+  return text;
+}
+/// Returns the characters of an array up to its terminator, or all of them if it has none.
+/// Inlining makes the length of a literal a constant.
+TFPP_ALWAYS_INLINE inline std::string_view c_string(const char* array, std::size_t size) noexcept {
+  const auto* const end = static_cast<const char*>(std::memchr(array, 0, size));
+  return {array, end == nullptr ? size : static_cast<std::size_t>(end - array)};
+}
+
+/// Converts to a `std::string_view` without following a null pointer or reading past an array.
+template <class T>
+std::string_view checked_view(const T& text) {
+  if constexpr (__is_class(T) || __is_union(T)) {
+    return text;
+  } else if constexpr (std::extent_v<T> != 0) {
+    return c_string(text, sizeof text);
+  } else {
+    return c_string(text);
+  }
+}
+
 /// A parameter type for names and keys. A string literal is hashed and classified at compile time,
 /// and its characters are never copied.
 class KeyText {
  public:
   template <std::size_t N>
   static consteval KeyText from_literal(const char (&literal)[N]) {
-    KeyText key({literal, N - 1}, 0);
+    KeyText key({literal, literal_size(literal, N)}, 0);
     key.is_static_ = true;
     key.classify();
     return key;

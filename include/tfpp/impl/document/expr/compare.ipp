@@ -6,6 +6,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <string>
 #include <string_view>
 
 namespace tfpp {
@@ -42,6 +43,36 @@ TFPP_INLINE std::int64_t SignificantDigits::exponent(std::string_view text) noex
     if (c >= '0' && c <= '9' && value < 1'000'000'000'000) value = value * 10 + (c - '0');
   }
   return is_negative ? -value : value;
+}
+
+TFPP_INLINE bool append_decimal(std::string& out, const SignificantDigits& number) {
+  constexpr std::int64_t max_exponent = 512;
+  const std::string_view digits = number.digits();
+  const std::int64_t point = number.point();
+  if (point > max_exponent || point < -max_exponent) return false;
+  if (digits.empty()) {
+    out += '0';
+    return true;
+  }
+  if (number.is_negative()) out += '-';
+  const std::size_t whole = point > 0 ? static_cast<std::size_t>(point) : 0;
+  if (whole == 0) {
+    out.append("0.").append(static_cast<std::size_t>(-point), '0').append(digits);
+  } else if (whole >= digits.size()) {
+    out.append(digits).append(whole - digits.size(), '0');
+  } else {
+    out.append(digits.substr(0, whole)).append(".").append(digits.substr(whole));
+  }
+  return true;
+}
+
+TFPP_INLINE std::string number_as_string(std::string_view number) {
+  constexpr std::size_t exact_digits = 153;  // of Terraform's 512 bits
+  const SignificantDigits parts(number);
+  std::string out;
+  if (parts.digits().empty() && number.starts_with('-')) out += '-';
+  if (parts.digits().size() <= exact_digits) append_decimal(out, parts);
+  return out;
 }
 
 /// Returns whether two nodes are equal, ignoring their children.

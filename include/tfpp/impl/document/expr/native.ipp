@@ -68,7 +68,7 @@ TFPP_INLINE Expr to_expr(const SyntaxTree& tree, bool is_template) {
     return Expr::from_template(std::move(out));
   }
   printer.print();
-  return Expr::from_native(std::move(out), precedence_of(tree.root()));
+  return Expr::from_native(std::move(out), operand_precedence(tree.root()));
 }
 
 }  // namespace detail

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/expr/compare.hpp>
+#include <tfpp/expr/native.hpp>
 #include <tfpp/expr/value_view.hpp>
 #include <tfpp/impl/base/exchange.hpp>
 #include <tfpp/impl/language/syntax/native_text.hpp>
@@ -13,12 +15,76 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
+/// A loaded object that stands for a provider's block may repeat a key, and must stay printable.
+enum class RepeatedKeys : bool { reject, keep };
+
+/// The keys of the objects that are being printed. In native syntax, Terraform silently keeps only
+/// the last of two equal keys.
+class OpenKeys {
+ public:
+  void add(std::size_t depth, std::string_view name, bool is_computed = false) {
+    keys_.push_back({depth, names_.size(), name.size(), is_computed});
+    names_ += name;
+  }
+  /// A constant counts as the string that it converts to.
+  [[gnu::noinline]] void add(std::size_t depth, ExprView name) {
+    const ParsedSyntax parsed =
+        name.is_template ? parse_template(name.text) : parse_expression(name.text);
+    if (!parsed.ok()) return add(depth, name.text, true);
+    const SyntaxNode root = parsed.tree().root();
+    if (root.kind() == SyntaxKind::text || root.kind() == SyntaxKind::boolean)
+      return add(depth, root.text());
+    const Expr canonical = to_expr(parsed.tree(), false);
+    const std::string_view source = canonical.view().text;
+    const std::string spelled =
+        text::is_json_number(source) ? number_as_string(source) : std::string();
+    add(depth, spelled.empty() ? source : spelled, spelled.empty());
+  }
+
+  /// Checks and forgets the keys of the object at `depth`. Takes linear time on average.
+  void close(std::size_t depth) {
+    std::size_t first = keys_.size();
+    while (first != 0 && keys_[first - 1].depth == depth) --first;
+    // The keys double as the buckets of a hash table.
+    for (std::size_t i = first; i != keys_.size(); ++i) {
+      Key& key = keys_[i];
+      Key& bucket = keys_[first + text::hash(name_of(key)) % (keys_.size() - first)];
+      for (const Key* other = bucket.head; other != nullptr; other = other->next) {
+        if (other->is_computed == key.is_computed && name_of(*other) == name_of(key))
+          fail_repeated_key(name_of(key));
+      }
+      key.next = bucket.head;
+      bucket.head = &key;
+    }
+    keys_.truncate(first);
+  }
+
+ private:
+  struct Key {
+    std::size_t depth = 0;
+    std::size_t begin = 0;
+    std::size_t size = 0;
+    bool is_computed = false;
+    const Key* head = nullptr;
+    const Key* next = nullptr;
+  };
+
+  [[nodiscard]] std::string_view name_of(const Key& key) const {
+    return names_.view().substr(key.begin, key.size);
+  }
+
+  PlainArray<Key> keys_{};
+  text::ShortText names_{};
+};
+
 /// Prints a value in native syntax: `["a", { b = 1 }]`.
 class NativePrinter final : public ValueSink {
  public:
   /// Appends to `out`. A top-level expression is parenthesized if its precedence is below
   /// `minimum`.
-  NativePrinter(text::ShortText& out, Precedence minimum) : out_(out), minimum_(minimum) {}
+  NativePrinter(text::ShortText& out, Precedence minimum,
+                RepeatedKeys repeated = RepeatedKeys::reject)
+      : out_(out), minimum_(minimum), repeated_(repeated) {}
 
   /// Returns the precedence of the printed value.
   [[nodiscard]] Precedence precedence() const noexcept { return precedence_; }
@@ -55,6 +121,8 @@ class NativePrinter final : public ValueSink {
   using ValueSink::key;
   void key(std::string_view name, bool verbatim) override {
     begin_key();
+    verbatim ? keys_.add(depth_, ExprView{name, Precedence::primary, true})
+             : keys_.add(depth_, name);
     if (verbatim) {
       append_quoted_template(out_, name);
     } else if (text::is_bare_key(name)) {
@@ -66,6 +134,7 @@ class NativePrinter final : public ValueSink {
   }
   void key(ExprView name) override {
     begin_key();
+    keys_.add(depth_, name);
     if (name.is_template && text::is_bare_key(name.text)) {
       out_ += name.text;
     } else if (name.is_template) {
@@ -77,7 +146,10 @@ class NativePrinter final : public ValueSink {
     }
     end_key();
   }
-  void end_object() override { close(after_opening_ ? "}" : " }"); }
+  void end_object() override {
+    if (repeated_ == RepeatedKeys::reject) keys_.close(depth_);
+    close(after_opening_ ? "}" : " }");
+  }
 
  private:
   [[noreturn]] static void fail_emission() {
@@ -118,6 +190,8 @@ class NativePrinter final : public ValueSink {
 
   text::ShortText& out_;
   Precedence minimum_;
+  RepeatedKeys repeated_;
+  OpenKeys keys_{};
   std::size_t depth_ = 0;
   Precedence precedence_ = Precedence::primary;
   bool has_value_ = false;

@@ -33,7 +33,7 @@ TFPP_INLINE Expr unary(std::string_view op, const Expr& operand) {
 
 /// Returns whether `.name` or `[key]` can follow `e` directly. A number needs parentheses.
 inline bool takes_steps(const ExprView& e) noexcept {
-  const bool is_number = !e.text.empty() && e.text.front() >= '0' && e.text.front() <= '9';
+  const bool is_number = !e.text.empty() && e.text.front() >= '-' && e.text.front() <= '9';
   return e.precedence == Precedence::primary && !e.is_template && !is_number;
 }
 
@@ -60,7 +60,9 @@ TFPP_INLINE Expr cond(const ValueView& condition, const ValueView& yes, const Va
 
 TFPP_INLINE std::string to_native(const ValueView& value) {
   detail::text::ShortText out;
-  detail::append_operand(out, value, Precedence::conditional);
+  const auto repeated =
+      value.as_stored() != nullptr ? detail::RepeatedKeys::keep : detail::RepeatedKeys::reject;
+  detail::NativePrinter(out, Precedence::conditional, repeated).print(value);
   detail::text::scan(out.view());
   return std::string(out.view());
 }
@@ -85,7 +87,12 @@ TFPP_INLINE Expr Expr::attr(std::string_view name) const {
         {"\"", name, "\" is not an attribute name; use [\"", name, "\"] to look up a map key"});
   }
   Expr result(Precedence::primary);
-  detail::append_before_steps(result.text_, view());
+  if (precedence_ == detail::legacy_splat && !text_.view().starts_with('-') &&
+      !text_.view().starts_with('!')) [[unlikely]] {
+    result = *this;
+  } else {
+    detail::append_before_steps(result.text_, view());
+  }
   result.text_ += '.';
   result.text_ += name;
   return result;

@@ -55,10 +55,14 @@ TFPP_INLINE Expr rename(const Expr& e, const Address& from, const Address& to) {
 }
 
 TFPP_INLINE Expr substitute(const Expr& e, const Address& from, const Expr& value) {
-  std::string text;
-  detail::append_native(text, value.view().text, value.view().precedence, value.view().is_template,
-                        Precedence::primary);
   const SyntaxTree tree = syntax(value);
+  // The steps after a reference apply to its whole value, so they must not continue a splat.
+  const Precedence precedence = tree.root().kind() == SyntaxKind::number
+                                    ? Precedence::unary
+                                    : detail::operand_precedence(tree.root(), detail::closed_splat);
+  std::string text;
+  detail::append_native(text, value.view().text, precedence, value.view().is_template,
+                        Precedence::primary);
   std::vector<std::string> roots;
   for (const Reference& used : references(value)) {
     const std::string_view name = value.view().text.substr(used.begin);

@@ -86,6 +86,9 @@ concept Function = std::is_function_v<std::remove_pointer_t<T>> || requires {
 template <class T>
 using CharacterOf = std::remove_cv_t<std::remove_pointer_t<std::decay_t<T>>>;
 
+template <class T>
+concept CharacterRange = Range<T> && text::Character<ElementOf<T>>;
+
 template <class T, bool Expressions>
 void reject_value() {
   if constexpr (!Expressions && (std::derived_from<T, Expr> || Referable<T>)) {
@@ -104,10 +107,10 @@ void reject_value() {
     static_assert(is_value<T>,
                   "a character is neither a string nor a number: write \"c\" for a string, or "
                   "static_cast<int>(c) for its code");
-  } else if constexpr (text::Character<CharacterOf<T>>) {
+  } else if constexpr (text::Character<CharacterOf<T>> || CharacterRange<T>) {
     static_assert(is_value<T>,
                   "strings must be UTF-8 char strings: convert wchar_t, char8_t, char16_t and "
-                  "char32_t strings to std::string first");
+                  "char32_t strings, and ranges of characters, to std::string first");
   } else if constexpr (std::is_enum_v<T>) {
     static_assert(is_value<T>,
                   "an enum is not a value: include <tfpp/structs.hpp> to write its name, pass a "
@@ -136,6 +139,10 @@ void reject_value() {
     static_assert(is_value<T>,
                   "a body or a block without a reference is not a value: add it with .block(...); "
                   "for an object, write {{\"key\", value}}");
+  } else if constexpr (OnlyIterable<T>) {
+    static_assert(is_value<T>,
+                  "this type can be iterated, but is not a list: convert it to a string, or define "
+                  "emit_value(tfpp::ValueSink& sink, const T& t) in its namespace");
   } else if constexpr (NoncopyableRange<T>) {
     static_assert(is_value<T>,
                   "this view can be neither iterated as const nor copied: copy its elements into a "

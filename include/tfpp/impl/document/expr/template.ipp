@@ -8,11 +8,25 @@
 #include <cstddef>
 #include <cstdint>
 #include <source_location>
+#include <string>
 #include <string_view>
 #include <utility>
 
 namespace tfpp {
 inline namespace v1 {
+namespace detail {
+
+/// Returns whether a `~` at either end of a template could strip spaces from adjacent text.
+inline bool strips_neighbors(std::string_view text) noexcept {
+  if (text.find('~') == std::string_view::npos) return false;
+  text.remove_prefix(leading_space(text));
+  if (text.starts_with("${~") || text.starts_with("%{~")) return true;
+  const std::size_t last = text.rfind("~}");
+  return last != std::string_view::npos &&
+         last + 2 + leading_space(text.substr(last + 2)) == text.size();
+}
+
+}  // namespace detail
 
 TFPP_INLINE Template& Template::literal(std::string_view text) {
   const std::uint8_t needs = detail::text::scan(text);
@@ -34,8 +48,20 @@ TFPP_INLINE Template& Template::plain(std::string_view text) {
 
 TFPP_INLINE Template& Template::interpolate(const ValueView& value) {
   Inserter inserter(*this);
-  value.emit(inserter);
+  if (const unsigned long long* number = value.as_natural()) {
+    text_ += detail::text::NumberText(*number).view();
+  } else {
+    value.emit(inserter);
+  }
   return *this;
+}
+
+TFPP_INLINE void Template::Inserter::number(std::string_view digits) {
+  if (const std::string spelled = detail::number_as_string(digits); !spelled.empty()) {
+    target_.text_ += spelled;
+  } else {
+    expression({detail::joined({"tostring(", digits, ")"})});
+  }
 }
 
 TFPP_INLINE void Template::Inserter::text(std::string_view value, bool verbatim) {
@@ -70,6 +96,10 @@ TFPP_INLINE void Template::add_literal(std::string_view text, std::uint8_t needs
 }
 
 TFPP_INLINE void Template::insert_template(std::string_view text) {
+  if (detail::strips_neighbors(text)) {
+    if (const ParsedSyntax parsed = parse_template(text); parsed.ok())
+      return Inserter(*this).expression(detail::to_expr(parsed.tree(), false).view());
+  }
   if (text.starts_with("${") || text.starts_with("%{")) {
     prepare_for_marker(text.front());
   } else if (text.starts_with('{') && ends_with_marker_character()) {

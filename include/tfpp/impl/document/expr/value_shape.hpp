@@ -37,6 +37,20 @@ concept OptionalLike = requires(const T& t) {
   *t;
 };
 
+/// A type like `std::expected`. Without a value it has failed, and is not merely absent.
+template <class T>
+concept ResultLike = requires(const T& t) {
+  t.error();
+}
+|| requires(const T& t) { t.status(); };
+
+/// An element of a `std::vector<bool>` or `std::bitset`.
+template <class T>
+concept BitReference = requires(T& t) {
+  t.flip();
+}
+&&std::convertible_to<const T&, bool>;
+
 /// A type like `std::variant`. Its `visit` is found by argument-dependent lookup.
 template <class T>
 concept VariantLike = requires(const T& t) {
@@ -88,6 +102,13 @@ using ReadAs = std::conditional_t<ChangingRange<T>, T, const T>;
 template <class T>
 using ElementOf = std::remove_cvref_t<decltype(first_of(std::declval<ReadAs<T>&>()))>;
 
+/// A range whose elements are not its value: a UUID, a property tree, or a type that consists of
+/// itself, as the paths and JSON values of other libraries do.
+template <class T>
+concept OnlyIterable = Range<T> &&(
+    std::derived_from<ElementOf<T>, T> || requires(const T& t) { t.is_nil(); } ||
+    requires(const T& t) { t.get_child(""); });
+
 /// A map with integer keys, which are written as decimal strings.
 template <class T>
 concept IntegerKeyed = requires {
@@ -102,10 +123,32 @@ concept PairLike = requires(const T& pair) {
   pair.second;
 };
 
+struct AnyInitializer {
+  template <class T>
+  operator T() const&&;  // NOLINT(google-explicit-constructor)
+};
+
+/// Returns whether `T` has data other than `first` and `second`.
+template <class T>
+consteval bool has_third_member() {
+  using First = decltype(T::first);
+  using Second = decltype(T::second);
+  if constexpr (sizeof(T) > sizeof(std::pair<First, Second>)) {
+    return true;
+  } else if constexpr (std::is_aggregate_v<T> && !std::is_array_v<First> &&
+                       !std::is_array_v<Second>) {
+    // A small member may fit in the padding.
+    return requires { T{AnyInitializer(), AnyInitializer(), AnyInitializer()}; };
+  } else {
+    return false;
+  }
+}
+
 template <class T>
 concept KeyedRange = Range<T> && PairLike<ElementOf<T>> &&
-    (TextLike<std::remove_cvref_t<decltype(std::declval<ElementOf<T>>().first)>> ||
-     IntegerKeyed<T>);
+                     (requires { typename T::mapped_type; } || !has_third_member<ElementOf<T>>()) &&
+                     (TextLike<std::remove_cvref_t<decltype(std::declval<ElementOf<T>>().first)>> ||
+                      IntegerKeyed<T>);
 
 template <class T>
 using MappedOf = std::remove_cvref_t<decltype(std::declval<ElementOf<T>>().second)>;
@@ -128,7 +171,7 @@ consteval bool is_viewable() {
   if constexpr (std::derived_from<T, Expr>) {
     return Expressions;
   } else if constexpr (std::same_as<T, bool> || text::Integer<T> || text::Real<T> || TextLike<T> ||
-                       std::same_as<T, Number> || EmitsValue<T> || PathLike<T>) {
+                       std::same_as<T, Number> || EmitsValue<T> || PathLike<T> || BitReference<T>) {
     return true;
   } else if constexpr (Referable<T>) {
     return Expressions;
@@ -136,6 +179,8 @@ consteval bool is_viewable() {
     return is_viewable<std::remove_cvref_t<decltype(*std::declval<const T&>())>, Expressions>();
   } else if constexpr (VariantLike<T>) {
     return AlternativesAreViewable<T, Expressions>::value;
+  } else if constexpr (OnlyIterable<T>) {
+    return false;
   } else if constexpr (KeyedRange<T>) {
     return is_viewable<MappedOf<T>, Expressions>();
   } else if constexpr (Range<T>) {

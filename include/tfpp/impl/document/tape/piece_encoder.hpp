@@ -16,9 +16,17 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Returns whether two key or string nodes are equal. An expression never equals a plain string.
+/// Returns whether Terraform converts a key to exactly the text that is stored.
+[[gnu::noinline]] inline bool means_its_text(ValueRef key) noexcept {
+  const std::string_view text = key.text();
+  if (key.is_text()) return !key.is_verbatim() || !text::has_template_markers(text);
+  return text == "true" || text == "false" ||
+         (text::is_json_number(text) && text.find_first_of(".eE") == std::string_view::npos);
+}
+
+/// Returns whether two key or string nodes are equal.
 inline bool same_text(ValueRef a, ValueRef b) noexcept {
-  return a.has_form_of(b) && a.text() == b.text();
+  return a.text() == b.text() && (a.has_form_of(b) || (means_its_text(a) && means_its_text(b)));
 }
 
 /// Sorts keys or strings by text, breaking ties by tag.
@@ -197,7 +205,7 @@ class KeyCheck {
 
   [[gnu::noinline]] static void compare(const Tape& tape, std::size_t first, std::size_t at) {
     for (const MemberRef member : NodeRange<MemberRef>(tape.bytes_at(first), tape.bytes_at(at))) {
-      if (same_text(member.key, tape.cursor<ValueRef>(at))) fail(member.key.text());
+      if (same_text(member.key, tape.cursor<ValueRef>(at))) fail_repeated_key(member.key.text());
     }
   }
   [[gnu::noinline]] static void sort(const Tape& tape, std::size_t first) {
@@ -207,11 +215,8 @@ class KeyCheck {
       keys.push_back(member.key);
     sort_by_text(keys);
     for (std::size_t i = 1; i < keys.size(); ++i) {
-      if (same_text(keys[i - 1], keys[i])) fail(keys[i].text());
+      if (same_text(keys[i - 1], keys[i])) fail_repeated_key(keys[i].text());
     }
-  }
-  [[noreturn]] static void fail(std::string_view name) {
-    detail::fail({"the object key \"", name, "\" appears twice; keys must be unique"});
   }
 
   std::size_t first_key_;

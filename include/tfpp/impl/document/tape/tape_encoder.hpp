@@ -157,6 +157,9 @@ class TapeEncoder final : public ValueSink {
     return true;
   }
 
+  [[nodiscard]] bool restores_defaults() const noexcept override { return restores_defaults_; }
+  void set_restores_defaults() noexcept { restores_defaults_ = true; }
+
  private:
   struct Frame {
     std::size_t header;
@@ -229,6 +232,7 @@ class TapeEncoder final : public ValueSink {
   std::size_t outer_;
   std::size_t open_ = 0;
   bool has_value_ = false;
+  bool restores_defaults_ = false;
   Frame inline_frames_[inline_depth];
   Frame* frames_ = inline_frames_;
 };

@@ -99,9 +99,13 @@ namespace detail {
 
 TFPP_INLINE StoredList& StoredList::add(const ValueView& element) {
   if (tape_.empty()) begin();  // it was moved from
+  // The element may refer to this list, which must not move while it is read.
+  Tape single;
+  single.start_value();
+  const std::uint16_t depth = append_value(single, EncodeMode::any, element, 1);
   const std::size_t before = tape_.size();
   try {
-    const std::uint16_t depth = append_value(tape_, EncodeMode::any, element, 1);
+    tape_.append(single.cursor());
     const std::uint16_t before_depth = node().depth();
     const auto after_depth = static_cast<std::uint16_t>(depth + 1);
     finish_compound(tape_, 0, before_depth < after_depth ? after_depth : before_depth);

@@ -100,6 +100,18 @@ class DataParser {
     return at == none;
   }
 
+  void check_surrogates(std::string_view quoted, std::size_t offset) {
+    for (std::size_t at = 0; (at = quoted.find('\\', at)) != none;) {
+      const JsonCharacter character = read_json_character(quoted.substr(at));
+      if (character.is_replaced) {
+        return file_.report_syntax(offset + at,
+                                   "a \\u escape is half of a surrogate pair; add the other half, "
+                                   "or write the character itself");
+      }
+      at += character.size;
+    }
+  }
+
   /// Replaces the scanner's details that quote a word of the text.
   [[nodiscard]] std::string explain(const JsonProblem& problem) const {
     const std::string_view summary = problem.summary;
@@ -156,6 +168,7 @@ class DataParser {
     if (token.type == object_begin) return open(Tag::object, token.begin);
     if (token.type == array_begin) return open(Tag::list, token.begin);
     const std::string_view word = TextSpan{token.begin, token.end}.in(file_.contents());
+    if (token.type == name || token.type == string) check_surrogates(word, token.begin);
     if (token.type == name) return append_key(decode_json_string(word), token.begin);
     file_.place_next(token.begin);
     if (token.type == string) {

@@ -194,7 +194,9 @@ class HclValueLoader {
         !keeps_parentheses && node.kind() < SyntaxKind::call && has_line_break(source);
     if (may_be_open && !is_self_contained(source))
       return nodes_.expression(joined({"(\n", source, "\n)"}));
-    nodes_.expression(source, keeps_parentheses ? Precedence::primary : precedence_of(node));
+    // As in JSON, an index applies to the loaded value, and not to each element of a splat.
+    nodes_.expression(
+        source, keeps_parentheses ? Precedence::primary : operand_precedence(node, legacy_splat));
   }
 
   void append_template(const SyntaxNode& node, TextSpan span) {

@@ -82,7 +82,7 @@ Precedence append_template(Text& out, std::string_view text, Precedence minimum,
   SyntaxPrinter<Text> printer(out, tree);
   printer.print();
   if (in_parentheses) out += ')';
-  return in_parentheses ? Precedence::primary : own;
+  return in_parentheses ? Precedence::primary : operand_precedence(tree.root());
 }
 
 /// Appends an expression, in parentheses if its precedence is below `minimum`. Pass `primary` if

@@ -23,6 +23,28 @@ constexpr Precedence precedence_of(const SyntaxNode& node) noexcept {
   return has_operator ? precedence(node.op()) : Precedence::primary;
 }
 
+// `a[*].b`, `a.*.b` and `(a[*].b)` are printed alike, but differ once a step follows. A lowered
+// precedence records the difference. No valid operation gains parentheses from it, because
+// arithmetic does not apply to lists.
+
+/// An attribute continues the splat. Any other step applies to its result.
+inline constexpr Precedence legacy_splat = Precedence::unary;
+/// Every step applies to the result of the splat.
+inline constexpr Precedence closed_splat = Precedence::multiplicative;
+
+/// Like `precedence_of`, for an expression that may get more steps.
+/// @param open the result for a `[*]` that is not in parentheses
+constexpr Precedence operand_precedence(const SyntaxNode& node,
+                                        Precedence open = Precedence::primary) noexcept {
+  Precedence result = precedence_of(node);
+  for (const SyntaxNode step : node) {
+    if (step.kind() != SyntaxKind::splat || step.has(dotted)) continue;
+    if (node.has(enclosed)) return closed_splat;
+    result = step.has(was_dotted) ? legacy_splat : open;
+  }
+  return result;
+}
+
 /// Prints a tree in canonical form: on one line, spaced like `terraform fmt`, and with only the
 /// necessary parentheses. Takes linear time and does not recurse.
 ///

@@ -146,7 +146,7 @@ class StepParser {
         if (step.kind == SyntaxKind::index || step.kind == SyntaxKind::splat) in_splat = false;
       } else if (step.kind == SyntaxKind::splat) {
         in_splat = !past_brackets;
-        if (past_brackets) step.flags = 0;
+        if (past_brackets) step.flags = was_dotted;
       } else if (!in_splat) {
         step.flags = 0;
       }

@@ -10,33 +10,10 @@
 #include <string>
 #include <string_view>
 
-/// Canonical forms of version constraints and of numbers that are used as strings.
+/// Canonical forms of version constraints.
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
-
-/// Appends a number in plain decimal notation, as Terraform does when converting it to a string.
-/// Returns false and appends nothing if the exponent is too large to spell out.
-inline bool append_decimal(std::string& out, const SignificantDigits& number) {
-  constexpr std::int64_t max_exponent = 512;
-  const std::string_view digits = number.digits();
-  const std::int64_t point = number.point();
-  if (point > max_exponent || point < -max_exponent) return false;
-  if (digits.empty()) {
-    out += '0';
-    return true;
-  }
-  if (number.is_negative()) out += '-';
-  const std::size_t whole = point > 0 ? static_cast<std::size_t>(point) : 0;
-  if (whole == 0) {
-    out.append("0.").append(static_cast<std::size_t>(-point), '0').append(digits);
-  } else if (whole >= digits.size()) {
-    out.append(digits).append(whole - digits.size(), '0');
-  } else {
-    out.append(digits.substr(0, whole)).append(".").append(digits.substr(whole));
-  }
-  return true;
-}
 
 /// Combines version constraints. All their comparisons must hold, so order, spacing and repetition
 /// are irrelevant. The added strings must outlive this object.

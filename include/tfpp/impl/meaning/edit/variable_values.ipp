@@ -2,13 +2,18 @@
 #pragma once
 
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/document/tape/tape_encoder.hpp>
 #include <tfpp/variable_values.hpp>
 
 namespace tfpp {
 inline namespace v1 {
 
 TFPP_INLINE VariableValues VariableValues::from(const LiteralView& members) {
-  const Literal stored(members);
+  detail::Tape tape;
+  detail::TapeEncoder encoder(tape, detail::EncodeMode::literal);
+  encoder.set_restores_defaults();
+  encoder.encode(members);
+  const Literal stored(detail::Stored{tape.cursor<detail::ValueRef>()});
   if (stored.kind() != ValueKind::object)
     detail::fail(
         {"VariableValues::from: expected an object, but found ", detail::name_of(stored.kind())});

@@ -92,6 +92,18 @@ std::optional<Value> default_of(std::string_view name, const M& initial) {
   return value;
 }
 
+/// Returns whether the member that `get` selects is an optional whose default is not empty.
+template <class T, class Get>
+bool has_optional_default(const Get& get) {
+  if constexpr (OptionalLike<std::remove_cvref_t<decltype(get(std::declval<const T&>()))>>) {
+    if constexpr (std::default_initializable<T>) {
+      const T initial{};
+      return get(initial).has_value();
+    }
+  }
+  return false;
+}
+
 /// Calls `f(name, get, default_value)` for each member of `T`; see `for_each_field`.
 template <class T, class F>
 void for_each_attribute(const F& f) {

@@ -100,7 +100,7 @@ class StructReader {
         fail_at({"the number is out of range for its floating-point type"});
     } else if (!value.try_as<T>()) {
       fail_at({"expected an integer from ", std::to_string(Limits::min()), " to ",
-               std::to_string(Limits::max()), ", without a decimal point or exponent"});
+               std::to_string(Limits::max())});
     }
   }
 

@@ -1,0 +1,10 @@
+// SPDX-License-Identifier: BSL-1.0
+// `NULL` is the number 0, so g++ warns about it.
+#include <tfpp/value.hpp>
+
+const tfpp::Object zeros{{"a", 0}, {"b", 0L}, {"c", nullptr}};
+
+#ifdef CASE_null_macro
+// expect-first-error: NULL
+void f() { tfpp::Object().set("a", NULL); }
+#endif
