@@ -141,6 +141,7 @@ tfpp_add_test(expr RANDOM
   expr/call.test.cpp
   expr/canonical.test.cpp
   expr/compare.test.cpp
+  expr/conversions.test.cpp
   expr/directives.test.cpp
   expr/expr.test.cpp
   expr/functions.test.cpp
@@ -443,7 +444,8 @@ tfpp_add_test(expr_judged JUDGED RANDOM
   conformance/syntax_evaluation.test.cpp
   conformance/syntax_verdicts.test.cpp
   conformance/typed.test.cpp
-  conformance/types.test.cpp)
+  conformance/types.test.cpp
+  laws/composition.test.cpp)
 tfpp_add_test(files_judged JUDGED RANDOM
   conformance/editing.test.cpp
   conformance/json_scanner.test.cpp

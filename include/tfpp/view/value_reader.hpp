@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/expr/compare.hpp>
 #include <tfpp/grammar/type_keywords.hpp>
 #include <tfpp/impl/base/text_stream.hpp>
 #include <tfpp/impl/document/model/block_node.hpp>
@@ -125,7 +126,7 @@ class ValueReader {
   /// @throws Error if the value is not a number.
   [[nodiscard]] std::string_view as_number_text() const;
 
-  /// Returns an integer.
+  /// Returns a whole number, however it is spelled: `2.0` is 2, and `1e3` is 1000.
   ///
   ///     web.get("count").as_int();  // 3
   ///
@@ -204,7 +205,7 @@ class ValueReader {
   ///     web.get("tags")["Name"].as_string();  // "web"
   [[nodiscard]] ValueReader operator[](std::string_view name) const noexcept;
   [[nodiscard]] ValueReader operator[](const char* name) const noexcept {
-    return (*this)[std::string_view(name)];
+    return name == nullptr ? ValueReader() : (*this)[std::string_view(name)];
   }
   /// Disambiguates the literal 0, which also converts to `const char*`.
   [[nodiscard]] ValueReader operator[](int index) const noexcept {
@@ -261,9 +262,11 @@ class ValueReader {
   template <class T>
   [[nodiscard]] T as_integer() const {
     const std::string_view digits = as_number_text();
+    std::string plain;
+    detail::append_decimal(plain, detail::SignificantDigits(digits));
     T value{};
-    const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), value);
-    if (error != std::errc() || end != digits.data() + digits.size()) {
+    const auto [end, error] = std::from_chars(plain.data(), plain.data() + plain.size(), value);
+    if (error != std::errc() || end != plain.data() + plain.size()) {
       fail({"the number ", digits, " is not an integer from ",
             std::to_string(std::numeric_limits<T>::min()), " to ",
             std::to_string(std::numeric_limits<T>::max()), "; read it with as_number_text()"});

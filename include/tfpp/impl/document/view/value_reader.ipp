@@ -41,7 +41,10 @@ TFPP_INLINE std::string ValueReader::as_string() const {
   if (node.is_expression() && is_bare && !node.is_template()) return std::string(node.text());
   if (place_.reading == grammar::Reading::literal_string) {
     // Terraform converts numbers and bools to strings in this position.
-    if (node.tag() == Tag::number) return std::string(node.text());
+    if (node.tag() == Tag::number) {
+      if (std::string text = number_as_string(node.text()); !text.empty()) return text;
+      return std::string(node.text());
+    }
     if (node.tag() == Tag::boolean) return node.is_true() ? "true" : "false";
   }
   fail_kind("a string");
@@ -87,12 +90,12 @@ TFPP_INLINE Expr ValueReader::as_expr() const {
       return expr(node.text());
   }
   detail::text::ShortText out;
-  append_operand(out, ValueView(Stored{node_}), Precedence::conditional);
+  NativePrinter(out, Precedence::conditional, RepeatedKeys::keep).print(ValueView(Stored{node_}));
   return Expr::from_native(std::move(out), Precedence::primary);
 }
 
 TFPP_INLINE std::string ValueReader::value_or(const char* otherwise) const {
-  return value_or(std::string(otherwise));
+  return value_or(std::string(detail::text::c_string(otherwise)));
 }
 
 TFPP_INLINE Value ValueReader::to_value() const { return detail::Stored{existing()}; }
