@@ -361,7 +361,7 @@ void ClassWriter::write_block_constructors(const std::string& name, const Member
   const std::string leading = joined({is_named ? "std::string_view name, " : "",
                                       has_required ? "const Required& required, " : ""});
   code_.blank();
-  code_.line({deprecation_of(block.inputs), "explicit ", name, "("});
+  code_.line({deprecation_of(block.inputs), "[[nodiscard]] explicit ", name, "("});
   code_.line({"    ", leading, "tf::Location where = tf::Location::current())"});
   code_.open({"    : Base(", labels, "where) {"});
   for (const std::string& statement : block.preamble) code_.line({statement});

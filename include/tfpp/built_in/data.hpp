@@ -88,7 +88,7 @@ struct Data
     static constexpr char triggers_replace[] = "triggers_replace";
   };
 
-  explicit Data(
+  [[nodiscard]] explicit Data(
       std::string_view name, tf::Location where = tf::Location::current())
       : Base(tfpp_type, name, where) {
   }

@@ -20,7 +20,7 @@ struct Provider
   using Base = tf::ProviderBlock<Provider<Lazy>, tfpp::Provider>;
   static constexpr char tfpp_type[] = "terraform";
 
-  explicit Provider(
+  [[nodiscard]] explicit Provider(
       tf::Location where = tf::Location::current())
       : Base(tfpp_type, where) {
   }

@@ -45,7 +45,7 @@ struct RemoteState
     tf::Argument<names::backend, tf::String, tf::required> backend;
   };
 
-  explicit RemoteState(
+  [[nodiscard]] explicit RemoteState(
       std::string_view name, const Required& required, tf::Location where = tf::Location::current())
       : Base(tfpp_type, name, where) {
     tf::store(*this, required.backend);
