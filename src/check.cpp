@@ -2,6 +2,7 @@
 // Checks documents.
 #include <tfpp/impl/base/separate.hpp>
 // The definitions:
+#include <tfpp/impl/check/built_lint.ipp>
 #include <tfpp/impl/check/check.ipp>
 #include <tfpp/impl/check/minimum_version.ipp>
 #include <tfpp/impl/check/module/computed_sources.ipp>

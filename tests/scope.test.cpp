@@ -3,6 +3,7 @@
 #include <tfpp/check.hpp>
 #include <tfpp/scope.hpp>
 #include <tfpp/tfpp.hpp>
+#include <tfpp/write_hcl.hpp>
 
 #include <boost/test/unit_test.hpp>
 
@@ -81,6 +82,50 @@ BOOST_AUTO_TEST_CASE(a_collision_names_both_lines) {
   BOOST_TEST(tfpp_test::says(message, {line_of(first)}));
   BOOST_TEST(tfpp_test::says(message, {line_of(second)}));
   BOOST_TEST(rejects([&] { return Scope(doc, "a b").name("x"); }, {"not an identifier"}));
+}
+
+BOOST_AUTO_TEST_CASE(inner_and_outer_work_inside_other_expressions) {
+  Document doc;
+  Scope db(doc, "db");
+  const Variable name("name");
+  db.add(Output("o").value(fn::upper(tmpl("{}-{}", db.outer(name), db.inner(name)))));
+  db.add(name, Output("loop").value(for_list(
+                   db.outer(name), [&](const Expr& x) { return db.outer(x.attr("id")); })));
+  BOOST_TEST(to_native(doc.at("output.db_o").get("value").as_expr()) ==
+             R"x(upper("${var.name}-${var.db_name}"))x");
+  BOOST_TEST(to_json(doc).find("tfpp") == std::string::npos);
+  BOOST_TEST(to_native(db.resolve(db.outer(name) + name)) == "var.name + var.db_name");
+}
+
+BOOST_AUTO_TEST_CASE(a_marked_reference_is_never_written) {
+  Document doc;
+  const Scope db(doc, "db");
+  doc.add(Output("o").value(db.outer(var("name"))));
+  BOOST_TEST(rejects([&] { return to_json(doc); }, {"Scope::outer"}));
+  BOOST_TEST(rejects([&] { return to_hcl(doc); }, {"Scope::outer"}));
+}
+
+BOOST_AUTO_TEST_CASE(a_later_declaration_leaves_a_returned_reference_alone) {
+  Document doc;
+  Scope blue(doc, "blue");
+  const Variable added = blue.add(Variable("a"));
+  Scope db(blue, "db");
+  db.add(Output("o").value(added + var("a")));
+  db.add(Variable("a"));
+  BOOST_TEST(value_of(doc, "output.blue_db_o", "value") == R"("${var.blue_a + var.blue_db_a}")");
+}
+
+BOOST_AUTO_TEST_CASE(an_add_that_throws_changes_nothing) {
+  Document doc;
+  Scope db(doc, "db");
+  db.add(Variable("taken"), Output("o").value(var("a")));
+  const std::string before = to_json(doc);
+  BOOST_CHECK_THROW(db.add(Variable("a"), Variable("taken")), Error);
+  BOOST_TEST(to_json(doc) == before);
+  doc.erase("var.db_taken");
+  BOOST_TEST(rejects([&] { return db.add(Variable("a")); }, {"rearranged"}));
+  BOOST_TEST(doc.size() == 1U);
+  BOOST_TEST(to_native(db.resolve(var("a"))) == "var.a");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

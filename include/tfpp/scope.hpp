@@ -4,9 +4,9 @@
 #include <tfpp/edit.hpp>
 
 #include <concepts>
-#include <cstdint>
-#include <functional>
 #include <map>
+#include <memory>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -14,6 +14,11 @@
 /// Name prefixes that let a reusable component add its blocks to one document several times.
 namespace tfpp {
 inline namespace v1 {
+namespace detail {
+class ScopeAddition;
+struct ScopeMention;
+struct ScopeUse;
+}  // namespace detail
 
 /// Adds blocks to a document under prefixed names, so that a component can be used more than once.
 ///
@@ -24,9 +29,12 @@ inline namespace v1 {
 ///
 /// Resources, data sources, ephemeral resources, modules, variables, outputs, checks and local
 /// values get the prefix. A reference follows if the scope or an enclosing scope declares its name,
-/// before or after the reference is added. Other references stay as they are.
+/// before or after the reference is added. Other references stay as they are. If the name is also
+/// declared further out, the innermost declaration wins, and lint reports `ambiguous-reference`
+/// until `inner` or `outer` says which is meant.
 ///
-/// A scope refers to its document and its parent, which must outlive it.
+/// A scope refers to its document and its parent, which must outlive it. An `add` that throws
+/// changes nothing.
 class Scope {
  public:
   /// Creates a scope that adds blocks to `document`, with `name` and an underscore as the prefix.
@@ -57,62 +65,60 @@ class Scope {
   }
   /// Adds several blocks, and fails like the overload above.
   template <detail::AnyBlock... Blocks>
-  requires(sizeof...(Blocks) > 1) void add(const Blocks&... blocks) { (add_block(blocks), ...); }
+  requires(sizeof...(Blocks) > 1) void add(const Blocks&... blocks) {
+    add_part(detail::DocumentAccess::make(document_.kind()).add(blocks...));
+  }
   /// Adds `parts`: documents, blocks, and ranges of either. Fails like `Document::add`.
   ///
   ///     blue.add(server());  // server() returns a Document
   template <class... Parts>
   requires(!(detail::AnyBlock<Parts> && ...)) void add(const Parts&... parts) {
-    (detail::for_each_part(parts, [this](const auto& part) { this->add_part(part); }), ...);
+    add_part(detail::DocumentAccess::make(document_.kind()).add(parts...));
   }
 
   /// Returns a name with this scope's prefix: `blue.name("web")` is `blue_web`.
   [[nodiscard]] std::string name(std::string_view local_name) const;
 
-  /// Returns an expression from inside the scope as code outside it must write it.
+  /// Returns an expression from inside the scope as code outside it must write it. Add the blocks
+  /// that it refers to first.
   ///
   ///     blue.resolve(local("port"))  // local.blue_port
   [[nodiscard]] Expr resolve(const Expr& e) const;
 
+  /// Says that the references in `value` mean blocks outside this scope, even if the scope declares
+  /// the same names. Use the result in blocks for this scope or one inside it, or in `resolve`.
+  /// Anywhere else, writing the document throws `Error`.
+  ///
+  ///     db.add(Output("o").value(db.outer(var("name"))));  // var.name
+  [[nodiscard]] Expr outer(const ValueView& value) const { return marked(value, false); }
+  /// Like `outer`, but says that the references mean this scope's blocks, added earlier or later.
+  ///
+  ///     db.add(Variable("name"), Output("o").value(db.inner(var("name"))));  // var.db_name
+  [[nodiscard]] Expr inner(const ValueView& value) const { return marked(value, true); }
+
  private:
+  friend class detail::ScopeAddition;
+  friend struct detail::ScopeMention;
+
   Scope(Document& document, Scope* parent, std::string_view name);
 
-  /// Returns the prefixed address if this scope or an enclosing one declares `address`.
-  [[nodiscard]] const std::string* find(const Address& address) const;
-
   detail::BodyStore add_block(const detail::BodyStore& block);
-  void add_part(const detail::BodyStore& block) { add_block(block); }
   void add_part(const Document& part);
 
-  [[nodiscard]] detail::BodyStore with_prefix(const detail::BodyStore& block) const;
-
-  static std::vector<Address> declared_by(const detail::BodyStore& block);
-
-  /// Returns a copy in which `replacement(const Address&)`, unless null, replaces each reference.
-  static detail::BodyStore rewritten(
-      const detail::BodyStore& block,
-      const std::function<const std::string*(const Address&)>& replacement,
-      const std::vector<std::string_view>* labels = nullptr);
-
-  // Forward references. A block may use a name that its scope declares only later.
-
-  /// A block of the document, identified by its position and, as a safeguard, its labels.
-  struct Use {
-    std::uint32_t entry = 0;
-    std::string block{};
-  };
-
-  /// Records the use in each scope that could still declare the name.
-  void note_use(const Address& address, const Use& use);
-
-  void declare(const Address& address, std::string text);
+  [[nodiscard]] std::string mark(bool is_inner) const;
+  [[nodiscard]] Expr marked(const ValueView& value, bool is_inner) const;
+  [[nodiscard]] std::string prefixed(std::string address) const;
+  [[nodiscard]] detail::ScopeMention look_up(std::string address) const;
 
   Document& document_;
   Scope* parent_;
   std::string prefix_;
-  /// The prefixed address of each declared name.
-  std::map<Address, std::string> declared_{};
-  std::map<Address, std::vector<Use>> uses_{};
+  // The keys of these three are addresses without the prefix.
+  std::set<std::string> declared_{};
+  /// The blocks that refer to a name that this scope could still declare.
+  std::map<std::string, std::vector<std::shared_ptr<detail::ScopeUse>>> uses_{};
+  /// What `resolve` returned for such a name.
+  mutable std::map<std::string, std::string> resolved_{};
 };
 
 }  // namespace v1

@@ -31,6 +31,7 @@
 #include <tfpp/impl/document/blocks/meta_arguments.ipp>
 #include <tfpp/impl/document/blocks/mock_provider.ipp>
 #include <tfpp/impl/document/blocks/provider.ipp>
+#include <tfpp/impl/document/blocks/replacement.ipp>
 #include <tfpp/impl/document/blocks/run.ipp>
 #include <tfpp/impl/document/blocks/terraform.ipp>
 #include <tfpp/impl/document/blocks/variable.ipp>
@@ -130,6 +131,7 @@
 
 #ifndef TFPP_CORE_ONLY
 #include <tfpp/impl/base/temporary_directory.ipp>
+#include <tfpp/impl/check/built_lint.ipp>
 #include <tfpp/impl/check/check.ipp>
 #include <tfpp/impl/check/minimum_version.ipp>
 #include <tfpp/impl/check/module/computed_sources.ipp>

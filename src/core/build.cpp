@@ -9,6 +9,7 @@
 #include <tfpp/impl/document/blocks/lifecycle.ipp>
 #include <tfpp/impl/document/blocks/meta_arguments.ipp>
 #include <tfpp/impl/document/blocks/provider.ipp>
+#include <tfpp/impl/document/blocks/replacement.ipp>
 #include <tfpp/impl/document/blocks/terraform.ipp>
 #include <tfpp/impl/document/blocks/variable.ipp>
 #include <tfpp/impl/document/expr/call.ipp>

@@ -3,6 +3,7 @@
 
 #include <tfpp/blocks/meta_arguments.hpp>
 #include <tfpp/blocks/provisioner.hpp>
+#include <tfpp/impl/document/blocks/replacement.hpp>
 
 #include <source_location>
 
@@ -94,7 +95,7 @@ class Import : public FluentBody<Import>, public WithProvider<Import> {
   Import& identity(const ValueView& attributes,
                    std::source_location where = std::source_location::current())
       TFPP_LIFETIMEBOUND {
-    return set("identity", attributes, where);
+    return detail::with_collection(*this, "identity", attributes, where);
   }
 
   /// Imports one object per element. Unlike on a resource, a list is allowed (Terraform and

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/body.hpp>
+#include <tfpp/impl/document/blocks/replacement.hpp>
 
 #include <concepts>
 #include <cstddef>
@@ -143,6 +144,7 @@ class Lifecycle : public FluentBody<Lifecycle>, public WithPreconditions<Lifecyc
   }
 
   /// Sets the attributes whose changes Terraform ignores, as traversals relative to the resource.
+  /// A second call replaces them; lint reports a loss as `discarded-elements`.
   ///
   ///     .ignore_changes({"ami", "tags.Name"})  // "ignore_changes": ["ami", "tags.Name"]
   ///
@@ -154,7 +156,7 @@ class Lifecycle : public FluentBody<Lifecycle>, public WithPreconditions<Lifecyc
   Lifecycle& ignore_changes(const ValueView& attributes,
                             std::source_location where = std::source_location::current())
       TFPP_LIFETIMEBOUND {
-    return set("ignore_changes", attributes, where);
+    return detail::with_collection(*this, "ignore_changes", attributes, where);
   }
 
   /// Ignores changes to all attributes.

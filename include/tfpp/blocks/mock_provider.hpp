@@ -4,6 +4,7 @@
 #include <tfpp/blocks/meta_arguments.hpp>
 #include <tfpp/blocks/overrides.hpp>
 #include <tfpp/compat/macros.hpp>
+#include <tfpp/impl/document/blocks/replacement.hpp>
 
 #include <source_location>
 #include <string_view>
@@ -27,7 +28,7 @@ class MockResource : public FluentBody<MockResource>, public WithOverrideDuring<
   MockResource& defaults(const ValueView& attributes,
                          std::source_location where = std::source_location::current())
       TFPP_LIFETIMEBOUND {
-    return set("defaults", attributes, where);
+    return detail::with_collection(*this, "defaults", attributes, where);
   }
 };
 
@@ -44,7 +45,7 @@ class MockData : public FluentBody<MockData>, public WithOverrideDuring<MockData
   MockData& defaults(const ValueView& attributes,
                      std::source_location where = std::source_location::current())
       TFPP_LIFETIMEBOUND {
-    return set("defaults", attributes, where);
+    return detail::with_collection(*this, "defaults", attributes, where);
   }
 };
 
@@ -62,7 +63,7 @@ class MockEphemeral : public FluentBody<MockEphemeral>, public WithOverrideDurin
   MockEphemeral& defaults(const ValueView& attributes,
                           std::source_location where = std::source_location::current())
       TFPP_LIFETIMEBOUND {
-    return set("defaults", attributes, where);
+    return detail::with_collection(*this, "defaults", attributes, where);
   }
 };
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/blocks/meta_arguments.hpp>
+#include <tfpp/impl/document/blocks/replacement.hpp>
 
 #include <initializer_list>
 #include <source_location>
@@ -84,7 +85,8 @@ class Module : public FluentBody<Module>,
   ///
   /// @throws Error if a name is repeated.
   Module& providers(std::initializer_list<ProviderMapping> mappings) TFPP_LIFETIMEBOUND {
-    return set("providers", detail::ProviderMappings{mappings}, detail::no_location);
+    return detail::with_collection(*this, "providers", detail::ProviderMappings{mappings},
+                                   detail::no_location);
   }
 
   /// Adds the escape block `_`, for input variables whose names clash with meta-arguments.

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/body.hpp>
+#include <tfpp/impl/document/blocks/replacement.hpp>
 
 #include <cstdint>
 #include <source_location>
@@ -62,7 +63,7 @@ class OverrideResource : public FluentBody<OverrideResource>,
   OverrideResource& values(const ValueView& attributes,
                            std::source_location where = std::source_location::current())
       TFPP_LIFETIMEBOUND {
-    return set("values", attributes, where);
+    return detail::with_collection(*this, "values", attributes, where);
   }
 };
 
@@ -82,7 +83,7 @@ class OverrideData : public FluentBody<OverrideData>, public WithOverrideDuring<
   OverrideData& values(const ValueView& attributes,
                        std::source_location where = std::source_location::current())
       TFPP_LIFETIMEBOUND {
-    return set("values", attributes, where);
+    return detail::with_collection(*this, "values", attributes, where);
   }
 };
 
@@ -104,7 +105,7 @@ class OverrideEphemeral : public FluentBody<OverrideEphemeral>,
   OverrideEphemeral& values(const ValueView& attributes,
                             std::source_location where = std::source_location::current())
       TFPP_LIFETIMEBOUND {
-    return set("values", attributes, where);
+    return detail::with_collection(*this, "values", attributes, where);
   }
 };
 
@@ -127,7 +128,7 @@ class OverrideModule : public FluentBody<OverrideModule>,
   OverrideModule& outputs(const ValueView& outputs,
                           std::source_location where = std::source_location::current())
       TFPP_LIFETIMEBOUND {
-    return set("outputs", outputs, where);
+    return detail::with_collection(*this, "outputs", outputs, where);
   }
 };
 

@@ -6,6 +6,7 @@
 #include <tfpp/blocks/module.hpp>
 #include <tfpp/blocks/output.hpp>
 #include <tfpp/blocks/overrides.hpp>
+#include <tfpp/impl/document/blocks/replacement.hpp>
 
 #include <concepts>
 #include <cstdint>
@@ -191,7 +192,8 @@ class Run : public FluentBody<Run>, public WithOverrides<Run> {
   ///
   /// @throws Error if a name is repeated.
   Run& providers(std::initializer_list<ProviderMapping> mappings) TFPP_LIFETIMEBOUND {
-    return set("providers", detail::ProviderMappings{mappings}, detail::no_location);
+    return detail::with_collection(*this, "providers", detail::ProviderMappings{mappings},
+                                   detail::no_location);
   }
 
   /// Adds the `plan_options` block.

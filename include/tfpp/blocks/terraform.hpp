@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/body.hpp>
+#include <tfpp/impl/document/blocks/replacement.hpp>
 
 #include <initializer_list>
 #include <source_location>
@@ -157,7 +158,7 @@ class Terraform : public FluentBody<Terraform> {
   Terraform& experiments(const ValueView& names,
                          std::source_location where = std::source_location::current())
       TFPP_LIFETIMEBOUND {
-    return set("experiments", names, where);
+    return detail::with_collection(*this, "experiments", names, where);
   }
 
   /// Adds an `Encryption` block, which encrypts state and plans (OpenTofu 1.7).

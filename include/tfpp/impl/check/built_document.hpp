@@ -17,6 +17,17 @@ inline Diagnostic not_writable(const Error& error, const std::string& file) {
   return diagnostic;
 }
 
+/// Returns a warning that has a C++ line, but no position in `file`.
+inline Diagnostic built_warning(const Finding& finding, const std::string& file,
+                                const std::source_location& where) {
+  Diagnostic diagnostic = to_diagnostic(finding);
+  diagnostic.severity = Severity::warning;
+  diagnostic.range.file = file;
+  const SourcePosition line{0, where.line(), 0};
+  diagnostic.TFPP_RENAMED(built_at, made_at) = SourceRange{where.file_name(), line, line};
+  return diagnostic;
+}
+
 }  // namespace detail
 }  // namespace v1
 }  // namespace tfpp

@@ -87,6 +87,17 @@ class CheckDiagnostics {
     return out;
   }
 
+  /// Returns whether the block has a `tfpp:ignore RULE...` comment that names the rule.
+  bool is_silenced(BlockRef block, std::string_view rule) {
+    const auto [known, is_new] = silenced_.try_emplace(block);
+    std::vector<std::string>& rules = known->second;
+    if (is_new) {
+      for (const CommentRef comment : block.items().comments())
+        if (!comment.value()) add_ignored(comment.text(), rules);
+    }
+    return is_one_of(rules, rule);
+  }
+
  private:
   static constexpr std::size_t most = 1000;
 
@@ -124,16 +135,6 @@ class CheckDiagnostics {
     return out;
   }
 
-  /// Returns whether the block has a `tfpp:ignore RULE...` comment that names the rule.
-  bool is_silenced(BlockRef block, std::string_view rule) {
-    const auto [known, is_new] = silenced_.try_emplace(block);
-    std::vector<std::string>& rules = known->second;
-    if (is_new) {
-      for (const CommentRef comment : block.items().comments())
-        if (!comment.value()) add_ignored(comment.text(), rules);
-    }
-    return is_one_of(rules, rule);
-  }
   static void add_ignored(std::string_view comment, std::vector<std::string>& rules) {
     constexpr std::string_view mark = "tfpp:ignore";
     constexpr std::string_view separators = " \t,";

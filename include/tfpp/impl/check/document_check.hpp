@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/check/built_document.hpp>
+#include <tfpp/impl/check/built_lint.hpp>
 #include <tfpp/impl/check/configuration.hpp>
 #include <tfpp/impl/check/load_errors.hpp>
 #include <tfpp/impl/check/module/folders.hpp>
@@ -66,7 +67,10 @@ class DocumentCheck {
       found.add(
           enabled(errors.elsewhere(ConfigurationCheck(options, module).run({&*loaded})), options_));
     }
-    return with_lines(presented(found, *loaded, target_), *loaded);
+    found = with_lines(presented(found, *loaded, target_), *loaded);
+    if (options_.lint)
+      found.add(enabled(lint_built({{source_.name, &document_}}, *loaded), options_));
+    return found;
   }
 
   /// Adds the C++ line for each block that this program built.

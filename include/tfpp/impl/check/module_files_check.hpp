@@ -3,6 +3,7 @@
 
 #include <tfpp/check/module_files.hpp>
 #include <tfpp/impl/check/built_document.hpp>
+#include <tfpp/impl/check/built_lint.hpp>
 #include <tfpp/impl/check/directory_check.hpp>
 #include <tfpp/rewrite.hpp>
 
@@ -66,7 +67,9 @@ class ModuleFilesCheck {
     load.target = options_.target;
     const LoadedDirectory module =
         load_module(options_.TFPP_RENAMED(directory, folder), std::move(texts), load);
-    return with_lines(check_directory(module, options_), module);
+    Diagnostics found = with_lines(check_directory(module, options_), module);
+    if (options_.lint) found.add(enabled(lint_built(files_, *module), options_));
+    return found;
   }
 
  private:

@@ -39,6 +39,9 @@ class LoneFolder {
     own.check_copies(folder_);
     own.check_links(folder_);
     out.add(enabled(own.found(), options));
+    ProjectLint lint(assembly_, staging_);
+    if (options.lint) lint.check_folder(folder_);
+    out.add(enabled(lint.found(), options));
     return out;
   }
 

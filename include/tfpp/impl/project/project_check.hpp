@@ -9,6 +9,7 @@
 #include <tfpp/impl/language/syntax/address/reference_steps.hpp>
 #include <tfpp/impl/meaning/evaluate/certain_references.hpp>
 #include <tfpp/impl/project/null_outputs.hpp>
+#include <tfpp/impl/project/project_lint.hpp>
 #include <tfpp/impl/project/shared_states.hpp>
 #include <tfpp/impl/project/staging.hpp>
 
@@ -168,6 +169,16 @@ inline Diagnostics check_as_a_whole(const Assembly& assembly, const FolderConten
   return rules.found();
 }
 
+inline Diagnostics lint_project(ProjectLint lint, const std::vector<Root>& roots,
+                                const std::vector<LocalModule>& modules) {
+  for (const Root& root : roots) lint.check_folder(root.content());
+  for (const LocalModule& module : modules) lint.check_folder(module.content());
+  // A project without roots is a library of modules.
+  if (!roots.empty())
+    for (const LocalModule& module : modules) lint.check_called(module.content());
+  return lint.found();
+}
+
 /// Checks each root with the modules that it calls, and then the modules that no folder calls.
 inline Diagnostics check_project(const Assembly& assembly, const FolderContent& own_files,
                                  const std::vector<Root>& roots,
@@ -205,13 +216,16 @@ inline Diagnostics check_project(const Assembly& assembly, const FolderContent& 
   std::set<std::string> called;
   for (const Root& root : roots) {
     check_folder(loaded.at(root.path()), root.content());
-    for (const FolderLink& call : root.content().calls) called.insert(call.path);
+    for (const FolderLink& call : root.content().calls)
+      if (!called.contains(call.path) && is_added(root.content(), call)) called.insert(call.path);
   }
   for (const LocalModule& module : modules)
-    for (const FolderLink& call : module.content().calls) called.insert(call.path);
+    for (const FolderLink& call : module.content().calls)
+      if (!called.contains(call.path) && is_added(module.content(), call)) called.insert(call.path);
   for (const LocalModule& module : modules)
     if (!called.contains(module.path()))
       check_folder(staging.load_folder(module.path()), module.content());
+  if (options.lint) out.add(enabled(lint_project({assembly, staging}, roots, modules), options));
   return out;
 }
 

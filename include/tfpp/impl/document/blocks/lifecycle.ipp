@@ -20,7 +20,7 @@ TFPP_INLINE ActionTrigger& ActionTrigger::on_failure(ActionFailure reaction) {
 
 TFPP_INLINE Lifecycle& Lifecycle::ignore_changes(std::initializer_list<ValueView> attributes,
                                                  std::source_location where) {
-  return set("ignore_changes", detail::Elements{attributes}, where);
+  return detail::with_collection(*this, "ignore_changes", detail::Elements{attributes}, where);
 }
 
 TFPP_INLINE Lifecycle& Lifecycle::postcondition(const ValueView& condition,

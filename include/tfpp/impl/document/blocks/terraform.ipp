@@ -24,7 +24,9 @@ TFPP_INLINE Terraform& Terraform::required_provider(std::string_view local_name,
   if (!requirement.version.empty()) entry.set("version", requirement.version);
   if (requirement.configuration_aliases.size() != 0)
     entry.set("configuration_aliases", requirement.configuration_aliases);
-  edit_block("required_providers", where, [&](BodyStore& body) { body.set(local_name, entry); });
+  edit_block("required_providers", where, [&](BodyStore& body) {
+    detail::set_collection(body, local_name, entry, detail::no_location);
+  });
   return *this;
 }
 

@@ -108,6 +108,8 @@ class ValueRef : public NodeRef {
   [[nodiscard]] bool is_compound() const noexcept { return tag() >= Tag::list; }
   /// Returns whether the value came from `raw`, so that its template markers are never escaped.
   [[nodiscard]] bool is_verbatim() const noexcept { return has(ValueFlag::verbatim); }
+  /// Returns whether the value replaced a collection, and lacks some of its elements.
+  [[nodiscard]] bool discards() const noexcept { return has(ValueFlag::discards); }
   /// Returns true unless the value has characters, elements or members.
   [[nodiscard]] bool empty() const noexcept { return read_node(at_).size == 0; }
 
@@ -275,7 +277,11 @@ class BlockRef : public ItemRef {
   }
   [[nodiscard]] std::size_t label_count() const noexcept { return read_node(at_).aux; }
   [[nodiscard]] NodeRange<ValueRef> labels() const noexcept {
-    return {after_value(type_of_block(at_)), at_ + read_head(at_).items};
+    return {after_value(type_of_block(at_)), after_labels()};
+  }
+  /// Returns the `ScopeNotes` of a top-level block, as pairs of strings. They are never written.
+  [[nodiscard]] NodeRange<MemberRef> notes() const noexcept {
+    return {after_labels(), at_ + read_head(at_).items};
   }
   /// Returns the label at `index`, or an empty string if there is none.
   [[nodiscard]] std::string_view label(std::size_t index) const noexcept {
@@ -300,6 +306,16 @@ class BlockRef : public ItemRef {
   [[nodiscard]] bool is_in_array() const noexcept { return has(BlockFlag::in_array); }
   /// Returns whether the content of a `dynamic` block refers to its iterator by name.
   [[nodiscard]] bool names_iterator() const noexcept { return has(BlockFlag::names_iterator); }
+  /// Returns whether the block replaced another, and lacks some of its items.
+  [[nodiscard]] bool discards() const noexcept { return has(BlockFlag::discards); }
+
+ private:
+  [[nodiscard]] const char* after_labels() const noexcept {
+    if (!has(BlockFlag::has_notes)) return at_ + read_head(at_).items;
+    const char* word = type_of_block(at_);
+    for (std::size_t i = 0; i <= label_count(); ++i) word = after_value(word);
+    return word;
+  }
 };
 
 /// Consecutive items, such as the body of a block.

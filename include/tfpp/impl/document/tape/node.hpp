@@ -25,7 +25,7 @@
 ///     comment                    header, characters (a value node if it holds one)
 ///     argument                   header, characters of the name (or a pointer), C++ location if
 ///                                it has one, value node
-///     block                      header, BlockHead, text nodes for the type and labels, items
+///     block                      header, BlockHead, text nodes for the type, labels and notes, items
 ///
 /// A body is a sequence of items. An item is a comment, an argument or a block.
 namespace tfpp {
@@ -52,6 +52,8 @@ enum class Tag : std::uint8_t {
 struct ValueFlag {
   /// The value came from `raw`, so its template markers are never escaped.
   static constexpr std::uint8_t verbatim = 4;
+  /// The value replaced a collection, and lacks some of its elements.
+  static constexpr std::uint8_t discards = 64;
 };
 struct BooleanFlag {
   static constexpr std::uint8_t is_true = 32;
@@ -76,6 +78,10 @@ struct ArgumentFlag {
   static constexpr std::uint8_t never_blocks = 64;
 };
 struct BlockFlag {
+  /// Notes follow the labels.
+  static constexpr std::uint8_t has_notes = 4;
+  /// The block replaced another, and lacks some of its items.
+  static constexpr std::uint8_t discards = 16;
   /// The block is the content of a `dynamic` block and refers to its iterator by name.
   static constexpr std::uint8_t names_iterator = 32;
   /// The block has nested blocks of type `dynamic`.

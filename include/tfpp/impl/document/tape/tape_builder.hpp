@@ -29,7 +29,7 @@ class TapeBuilder {
   /// Appends a string or an expression that has the form of `model` and the characters `value`.
   void text_like(ValueRef model, std::string_view value) {
     Node node = read_node(model.first_byte());
-    node.flags &= ValueFlag::verbatim | ExpressionFlag::is_template;
+    node.flags &= ValueFlag::verbatim | ValueFlag::discards | ExpressionFlag::is_template;
     node.size = node_size(value.size());
     if (model.is_text() && !model.is_verbatim()) return tape_.append_scanned(node, value);
     tape_.append_scanned<text::json_escape>(node, value);
@@ -88,15 +88,22 @@ class TapeBuilder {
     set_next_of_block(tape_.bytes_at(at), 0);
     return at;
   }
-  /// Like the overload above, with the same number of other labels.
+  /// Like the overload above, with the same number of other labels and without notes.
   std::size_t open_like(BlockRef model, Labels labels) {
     const std::size_t at = append_between(model.first_byte(), model.labels().bytes().data());
     set_next_of_block(tape_.bytes_at(at), 0);
     append_labels(tape_, at, labels);
     return at;
   }
-  /// Gives the block at `at` the flags of `model`.
-  void copy_flags(std::size_t at, BlockRef model) noexcept {
+  /// Adds a note to the block at `at`, which must have no items yet.
+  void note(std::size_t at, std::string_view key, std::string_view value) {
+    const std::string_view texts[] = {key, value};
+    append_labels(tape_, at, texts);
+    add_flag(tape_.bytes_at(at), BlockFlag::has_notes);
+  }
+  /// Gives the block at `at`, which must have no items yet, the flags and notes of `model`.
+  void copy_flags(std::size_t at, BlockRef model) {
+    for (const auto [key, value] : model.notes()) note(at, key.text(), value.text());
     add_flag(tape_.bytes_at(at), read_node(model.first_byte()).flags);
   }
   void set_in_array(std::size_t at, bool is_in_array) noexcept {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/document/blocks/replacement.hpp>
 #include <tfpp/impl/document/tape/list_views.hpp>
 #include <tfpp/impl/document/typed/placement.hpp>
 #include <tfpp/typed/argument.hpp>
@@ -48,16 +49,27 @@ TFPP_INLINE void PendingArgument::take(const ValueView& value, Effect effect) {
 }
 
 TFPP_INLINE std::optional<Value> PendingArgument::result(ValueRef before) const {
-  if (effect_ == Effect::replace) return value_;
+  const auto marked_if = [](bool discards, Value value) {
+    if (!discards) return value;
+    Tape tape;
+    tape.append(value.node());
+    mark_discarding(tape, tape.cursor<ValueRef>());
+    return Value(Stored{tape.cursor<ValueRef>()});
+  };
+  if (effect_ == Effect::replace) {
+    if (!before || !value_) return value_;
+    return marked_if(loses_elements(before, value_->node()), *value_);
+  }
   const Tag tag = before ? before.tag() : Tag::null;
   const bool is_unset = tag == Tag::null;
   if (!is_unset && tag != (effect_ == Effect::append ? Tag::list : Tag::object))
     reject(
         "cannot add an element, because the argument is not a literal collection; set the whole "
         "value instead");
-  if (effect_ == Effect::set_entry)
-    return Value((is_unset ? Object() : Object(Stored{before})).set(key_, value_));
-  return Value(AppendedList{before, *value_});
+  if (effect_ == Effect::append)
+    return marked_if(before && before.discards(), AppendedList{before, *value_});
+  return marked_if(before && value_ && loses_elements(before.member(key_), value_->node()),
+                   (is_unset ? Object() : Object(Stored{before})).set(key_, value_));
 }
 
 }  // namespace detail

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/document/blocks/replacement.hpp>
 #include <tfpp/impl/document/model/body_object.hpp>
 #include <tfpp/impl/document/tape/list_views.hpp>
 #include <tfpp/impl/document/typed/placement.hpp>
@@ -46,6 +47,11 @@ TFPP_INLINE bool PendingBlocks::replaces(ItemRef item) const {
          item.as_block().label(0) == key_;
 }
 
+inline bool loses_items(BlockRef before, BlockRef after) {
+  return before.discards() || loses_elements(Value(BodyObject{before.items()}).node(),
+                                             Value(BodyObject{after.items()}).node());
+}
+
 TFPP_INLINE void PendingBlocks::replace_in(BodyStore& body) const {
   // A document that was loaded without schemas stores a map of blocks as an object.
   if (const ValueRef map = body.find_value(type_); has_key() && map && map.is_object()) {
@@ -60,7 +66,11 @@ TFPP_INLINE void PendingBlocks::replace_in(BodyStore& body) const {
     if (!replaces(item)) {
       tape.append(item);
     } else if (!std::exchange(is_placed, true)) {
+      const std::size_t at = tape.size();
       tape.append(added.items());
+      if (tape.size() != at && item.as_block() &&
+          loses_items(item.as_block(), tape.cursor<BlockRef>(at)))
+        mark_discarding(tape, tape.cursor<BlockRef>(at));
     }
   }
   if (!is_placed) return add_to(body);

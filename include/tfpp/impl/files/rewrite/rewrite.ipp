@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/document/write/scope_marks.hpp>
 #include <tfpp/impl/files/json/source_text.hpp>
 #include <tfpp/impl/files/load/summaries.hpp>
 #include <tfpp/impl/files/rewrite/document_rewriter.hpp>
@@ -48,6 +49,7 @@ TFPP_INLINE Formatted format_hcl(std::string_view text, const std::string& name)
 
 TFPP_INLINE std::string rewrite(std::string_view text, const Document& document,
                                 const LoadOptions& options) {
+  detail::check_unmarked(document);
   const detail::Source source{.name = options.name,
                               .text = std::string(text),
                               .target = options.target,

@@ -90,8 +90,8 @@ class Conformer {
     const SchemaItem schema = schemas_.of(parent, *body.row, property.name, labels[0], labels[1]);
     const std::size_t at =
         builder_.open_block(*body.row, property.name, {labels, body.label_count}, property.where);
-    append_items(*body.row, schema, properties_of(body));
     if (const BlockRef block = body.at.as_block()) builder_.copy_flags(at, block);
+    append_items(*body.row, schema, properties_of(body));
     if (body.row == &grammar::provider_nested_block && schema.is_block())
       builder_.set_in_array(at, schema.max_items() != 1 && schema.nesting() != NestingMode::map);
     builder_.close_block(at);

@@ -2,18 +2,39 @@
 #pragma once
 
 #include <tfpp/impl/document/tape/tape_builder.hpp>
+#include <tfpp/impl/document/view/block_address.hpp>
 #include <tfpp/view/walk.hpp>
 
 #include <cstddef>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 /// Copies blocks while replacing names and references in them.
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
+
+/// What a `Scope` tells lint about a block, as pairs of addresses:
+/// - `{a, b}`: the block refers to `a`, but the program may mean `b` if that is declared.
+/// - `{a, ""}`: the program knows the block as `a`, without the prefix.
+/// - `{"", b}`: `Scope::resolve` returned `b` for that name before the block was added.
+using ScopeNotes = std::set<std::pair<std::string, std::string>>;
+
+/// Returns the addresses by which expressions refer to what `block` declares.
+inline std::vector<std::string> declared_by(BlockRef block) {
+  std::vector<std::string> addresses;
+  if (&block.row() == &grammar::locals_block) {
+    for (const ArgumentRef local : block.items().arguments())
+      addresses.push_back(BlockAddress::of_local(local.name()).text());
+  } else if (const auto address = BlockAddress::of(block).reference()) {
+    addresses.push_back(address->text());
+  }
+  return addresses;
+}
 
 /// The names to replace while a block is copied.
 struct NewNames {
@@ -22,6 +43,8 @@ struct NewNames {
   /// The old and new name of one of the block's direct arguments.
   std::string_view argument{};
   std::string_view new_argument{};
+  /// The new notes, or null to treat the addresses in the old ones as references.
+  const ScopeNotes* notes = nullptr;
 };
 
 /// Copies blocks to another tape and replaces some of their strings and expressions. Everything
@@ -37,10 +60,7 @@ class BlockRewriter {
 
   /// Appends the rewritten copy of `block` to the tape.
   void write(BlockRef block, const NewNames& names = {}) {
-    const std::size_t at =
-        names.labels == nullptr
-            ? builder_.open_like(block)
-            : builder_.open_like(block, {names.labels->data(), names.labels->size()});
+    const std::size_t at = open(block, names);
     for (const ItemRef item : block.items()) {
       if (const BlockRef nested = item.as_block()) {
         const bool iterates = sees_iterator(block, nested);
@@ -57,6 +77,24 @@ class BlockRewriter {
   }
 
  private:
+  std::size_t open(BlockRef block, const NewNames& names) {
+    const LabelTexts labels(block);
+    const std::size_t at = builder_.open_like(
+        block, names.labels == nullptr ? Labels(labels)
+                                       : Labels{names.labels->data(), names.labels->size()});
+    if (names.notes != nullptr) {
+      for (const auto& [used, other] : *names.notes) builder_.note(at, used, other);
+      return at;
+    }
+    const auto replaced = [&](ValueRef address) {
+      return replace_(address.text(), TextRole::native, names_)
+          .value_or(std::string(address.text()));
+    };
+    for (const auto [used, other] : block.notes())
+      builder_.note(at, replaced(used), replaced(other));
+    return at;
+  }
+
   void write_argument(BlockRef block, ArgumentRef argument, const NewNames& names) {
     if (!names.argument.empty() && argument.name() == names.argument) {
       builder_.argument(names.new_argument, argument.reading());

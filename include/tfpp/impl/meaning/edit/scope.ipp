@@ -2,15 +2,18 @@
 #pragma once
 
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/document/write/scope_marks.hpp>
 #include <tfpp/impl/meaning/edit/document_editor.hpp>
 #include <tfpp/impl/meaning/edit/rewriter.hpp>
 #include <tfpp/scope.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
-#include <functional>
 #include <map>
+#include <memory>
 #include <optional>
+#include <set>
 #include <span>
 #include <string>
 #include <string_view>
@@ -19,13 +22,273 @@
 
 namespace tfpp {
 inline namespace v1 {
+namespace detail {
+
+/// One reference, and what it names so far. Scopes are identified by the length of their prefix,
+/// because an inner scope may be gone before an enclosing one declares the name. 0 is the document.
+struct ScopeMention {
+  /// The address as the program wrote it, and as the document has it.
+  std::string written{};
+  std::string text{};
+  /// The innermost scope that may declare the name, and the one that does.
+  std::size_t first = 0;
+  std::size_t owner = 0;
+  bool is_inner = false;
+  /// Whether a rename or an edit has since pointed the reference elsewhere.
+  bool is_redirected = false;
+
+  [[nodiscard]] bool may_move_to(const Scope& scope) const noexcept {
+    return owner < scope.prefix_.size() && scope.prefix_.size() <= first;
+  }
+};
+
+/// A block of the document, identified by its position and, as a safeguard, its description.
+struct ScopeUse {
+  std::uint32_t entry = 0;
+  std::string block{};
+  /// All its references, in order.
+  std::vector<ScopeMention> mentions{};
+};
+
+/// One call of `add`: `declare` all blocks, `bind` each, and `commit`. Without the last step, the
+/// scope and its document stay as they were.
+class ScopeAddition {
+ public:
+  explicit ScopeAddition(Scope& scope) : scope_(scope), editor_(scope.document_) {}
+  ScopeAddition(const ScopeAddition&) = delete;
+  ScopeAddition& operator=(const ScopeAddition&) = delete;
+  ~ScopeAddition() {
+    for (const std::string& address : names_) scope_.declared_.erase(address);
+  }
+
+  void declare(BlockRef block) {
+    if (!block) throw Error("cannot add a moved-from block");
+    for (const std::string& address : declared_by(block))
+      if (scope_.declared_.insert(address).second) names_.insert(address);
+  }
+
+  /// Returns `block` with the prefix in its own names and in its references.
+  BodyStore bind(const BodyStore& block) {
+    ScopeUse use;
+    const ScopeNotes old = notes_of(block.node());
+    ScopeNotes notes = old;
+    for (const std::string& address : addresses_in(block.node())) {
+      use.mentions.push_back(scope_.look_up(address));
+      note(notes, old, address, use.mentions.back());
+    }
+    for (const std::string& address : declared_by(block.node())) {
+      notes.emplace(address, "");
+      if (scope_.resolved_.contains(address)) notes.emplace("", scope_.resolved_.at(address));
+    }
+    BodyStore result = rewritten(with_prefix(block).node(), use.mentions, notes);
+    use.entry = static_cast<std::uint32_t>(scope_.document_.size() + added_.size());
+    use.block = description(result.node());
+    added_.push_back(std::make_shared<ScopeUse>(std::move(use)));
+    return result;
+  }
+
+  /// Updates the earlier references to the new names, and calls `add` to add the bound blocks.
+  void commit(FunctionRef<void()> add) {
+    std::vector<Update> updates;
+    std::set<const ScopeUse*> seen;
+    for (const std::string& address : names_)
+      for (const std::shared_ptr<ScopeUse>& use : scope_.uses_[address])
+        if (seen.insert(use.get()).second) plan_update(*use, updates);
+    std::size_t done = 0;
+    try {
+      for (; done < updates.size(); ++done)
+        editor_.replace(updates[done].use->entry, updates[done].after);
+      add();
+    } catch (...) {
+      while (done-- > 0) editor_.replace(updates[done].use->entry, updates[done].before);
+      throw;
+    }
+    for (Update& update : updates) update.use->mentions = std::move(update.mentions);
+    for (const std::string& address : std::exchange(names_, {})) scope_.uses_.erase(address);
+    for (const std::shared_ptr<ScopeUse>& use : added_)
+      for (const ScopeMention& mention : use->mentions)
+        for (Scope* scope = &scope_; scope != nullptr; scope = scope->parent_)
+          if (mention.may_move_to(*scope)) scope->uses_[mention.written].push_back(use);
+  }
+
+ private:
+  struct Update {
+    ScopeUse* use;
+    std::vector<ScopeMention> mentions;
+    BodyStore before;
+    BodyStore after;
+  };
+
+  [[nodiscard]] bool moves(const ScopeMention& mention) const {
+    return mention.may_move_to(scope_) && names_.contains(mention.written);
+  }
+
+  void plan_update(ScopeUse& use, std::vector<Update>& updates) const {
+    const auto moved = std::find_if(use.mentions.begin(), use.mentions.end(),
+                                    [this](const ScopeMention& mention) { return moves(mention); });
+    if (moved == use.mentions.end()) return;
+    if (use.entry >= scope_.document_.size() || description(editor_.block(use.entry)) != use.block)
+      fail_update(use, moved->text);
+    const BlockRef block = editor_.block(use.entry);
+    const ScopeNotes old = notes_of(block);
+    ScopeNotes notes = old;
+    std::vector<ScopeMention> mentions = current_mentions(use, block);
+    for (ScopeMention& mention : mentions) {
+      if (!moves(mention)) continue;
+      mention.owner = scope_.prefix_.size();
+      if (mention.is_redirected) {
+        notes.emplace(mention.text, scope_.prefixed(mention.written));
+        continue;
+      }
+      const std::string before = std::exchange(mention.text, scope_.prefixed(mention.written));
+      note(notes, old, before, mention);
+    }
+    updates.push_back(
+        {&use, mentions, BodyStore::copy_of(block), rewritten(block, mentions, notes)});
+  }
+
+  /// Matches the references that `block` has now, perhaps after edits, with those that it had.
+  static std::vector<ScopeMention> current_mentions(const ScopeUse& use, BlockRef block) {
+    struct Namesakes {
+      std::vector<const ScopeMention*> before{};
+      std::vector<std::size_t> now{};
+    };
+    std::map<std::string, Namesakes> by_text;
+    std::vector<ScopeMention> out;
+    for (const ScopeMention& mention : use.mentions)
+      by_text[mention.text].before.push_back(&mention);
+    for (const std::string& address : addresses_in(block)) {
+      by_text[address].now.push_back(out.size());
+      out.push_back({address, address});
+    }
+    for (const auto& [text, same] : by_text) {
+      const bool is_edited = same.before.size() != same.now.size();
+      for (std::size_t i = 0; i < same.now.size() && !same.before.empty(); ++i) {
+        out[same.now[i]] = *same.before[is_edited ? 0 : i];
+        if (is_edited) out[same.now[i]].is_inner = false;
+      }
+      for (const ScopeMention* mention : same.before) {
+        if (is_edited && !same.now.empty() &&
+            (mention->written != same.before[0]->written ||
+             mention->first != same.before[0]->first))
+          fail_update(use, text);
+        if (!same.now.empty() || out.size() != use.mentions.size()) continue;
+        ScopeMention& renamed = out[static_cast<std::size_t>(mention - use.mentions.data())];
+        if (renamed.first == 0)
+          renamed = {mention->written, renamed.text,      mention->first,
+                     mention->owner,   mention->is_inner, true};
+      }
+    }
+    return out;
+  }
+
+  [[noreturn]] static void fail_update(const ScopeUse& use, std::string_view address) {
+    fail({"cannot update the reference to ", address, " in ", use.block,
+          ": the document was rearranged; finish the scope before you edit, erase or "
+          "rename blocks"});
+  }
+
+  /// Notes what else a reference may mean, now that it has changed from `before`.
+  void note(ScopeNotes& notes, const ScopeNotes& old, const std::string& before,
+            const ScopeMention& mention) const {
+    if (mention.is_inner || mention.owner == 0) return;
+    std::vector<std::string> others{mention.written};
+    for (auto each = old.upper_bound({before, ""}); each != old.end() && each->first == before;
+         ++each)
+      others.push_back(each->second);
+    for (const std::string& other : others) {
+      notes.emplace(mention.text, other);
+      for (const Scope* scope = &scope_; scope != nullptr; scope = scope->parent_)
+        if (scope->prefix_.size() <= mention.owner)
+          notes.emplace(mention.text, scope->prefixed(other));
+    }
+    notes.erase({mention.text, mention.text});
+  }
+
+  static ScopeNotes notes_of(BlockRef block) {
+    ScopeNotes notes;
+    for (const auto [used, other] : block.notes()) notes.emplace(used.text(), other.text());
+    return notes;
+  }
+
+  static std::string description(BlockRef block) {
+    return block.label_count() == 0 ? describe_with_place(block) : describe_block(block);
+  }
+
+  [[nodiscard]] BodyStore with_prefix(const BodyStore& block) const {
+    const BlockView view(block);
+    if (&block.row() == &grammar::locals_block) {
+      Locals locals(block.where());
+      for (const std::string& comment : view.comments()) locals.comment(comment);
+      for (const ArgumentView& local : view.arguments())
+        locals.set(scope_.name(local.name), local.value,
+                   block.items().argument(local.name).where());
+      return locals;
+    }
+    if (view.label_count() == 0 || &block.row() == &grammar::provider_block) return block;
+    std::vector<std::string_view> labels = view.labels();
+    const std::string last = scope_.name(labels.back());
+    labels.back() = last;
+    return copy(block.node(), {&labels}, [](auto...) { return Text(); });
+  }
+
+  using Text = std::optional<std::string>;
+  using Replace = FunctionRef<Text(std::string_view, TextRole, std::span<const std::string_view>)>;
+
+  static BodyStore copy(BlockRef block, const NewNames& names, Replace replace) {
+    Tape tape;
+    BlockRewriter(tape, replace).write(block, names);
+    return BodyStore::copy_of(tape.cursor<BlockRef>());
+  }
+
+  /// Lists the references in the order in which `rewritten` finds them.
+  static std::vector<std::string> addresses_in(BlockRef block) {
+    std::vector<std::string> out;
+    const ScopeNotes none;
+    copy(block, {.notes = &none}, [&](auto... text) {
+      for (const Reference& used : references_in(text...)) out.push_back(used.address.text());
+      return Text();
+    });
+    return out;
+  }
+
+  [[nodiscard]] BodyStore rewritten(BlockRef block, const std::vector<ScopeMention>& mentions,
+                                    const ScopeNotes& notes) const {
+    std::size_t next = 0;
+    return copy(block, {.notes = &notes}, [&](std::string_view text, auto... context) {
+      std::string out;
+      std::size_t done = 0;
+      for (const Reference& used : references_in(text, context...)) {
+        const std::string& address = mentions.at(next++).text;
+        if (address == used.address.text()) continue;
+        out.append(text, done, used.begin - done).append(address);
+        done = used.end;
+      }
+      erase_marks(out.append(text.substr(done)));
+      return out == text ? Text() : Text(std::move(out));
+    });
+  }
+
+  /// Unmarks what only looked like a reference, such as the attribute of an iterator.
+  void erase_marks(std::string& text) const {
+    if (text.find(scope_mark) == std::string::npos) return;
+    for (const Scope* scope = &scope_; scope != nullptr; scope = scope->parent_)
+      for (const std::string& mark : {scope->mark(true), scope->mark(false)})
+        for (std::size_t at = 0; (at = text.find(mark, at)) != std::string::npos;)
+          text.erase(at, mark.size());
+  }
+
+  Scope& scope_;
+  DocumentEditor editor_;
+  /// The addresses that this call declares, without the prefix.
+  std::set<std::string> names_{};
+  std::vector<std::shared_ptr<ScopeUse>> added_{};
+};
+
+}  // namespace detail
 
 TFPP_INLINE std::string Scope::name(std::string_view local_name) const {
   return detail::joined({prefix_, local_name});
-}
-
-TFPP_INLINE Expr Scope::resolve(const Expr& e) const {
-  return detail::replace_references(e, [&](const Reference& used) { return find(used.address); });
 }
 
 TFPP_INLINE Scope::Scope(Document& document, Scope* parent, std::string_view name)
@@ -37,128 +300,68 @@ TFPP_INLINE Scope::Scope(Document& document, Scope* parent, std::string_view nam
     detail::fail({"\"", name, "\" cannot name a scope: it is not an identifier"});
 }
 
-TFPP_INLINE const std::string* Scope::find(const Address& address) const {
-  if (const auto found = declared_.find(address); found != declared_.end()) return &found->second;
-  return parent_ == nullptr ? nullptr : parent_->find(address);
+TFPP_INLINE std::string Scope::mark(bool is_inner) const {
+  return detail::joined({detail::scope_mark, prefix_, is_inner ? "_inner" : "_outer"});
+}
+
+TFPP_INLINE Expr Scope::marked(const ValueView& value, bool is_inner) const {
+  __atomic_store_n(&detail::has_scope_marks, true, __ATOMIC_RELAXED);
+  std::string text;
+  return detail::replace_references(to_expr(value), [&](const Reference& used) {
+    text = used.address.text() + mark(is_inner);
+    const bool is_marked = used.address.name.find(detail::scope_mark) != std::string::npos;
+    return used.address.kind > AddressKind::module || is_marked ? nullptr : &text;
+  });
+}
+
+TFPP_INLINE std::string Scope::prefixed(std::string address) const {
+  return address.insert(address.rfind('.') + 1, prefix_);
+}
+
+TFPP_INLINE detail::ScopeMention Scope::look_up(std::string address) const {
+  const Scope* first = this;
+  bool is_inner = false;
+  const std::size_t end = address.find(detail::scope_mark);
+  for (const Scope* scope = this; scope != nullptr && end < address.size();
+       scope = scope->parent_) {
+    is_inner = address.ends_with(scope->mark(true));
+    if (!is_inner && !address.ends_with(scope->mark(false))) continue;
+    first = is_inner ? scope : scope->parent_;
+    address.resize(end);
+  }
+  const Scope* owner = first;
+  while (owner != nullptr && !owner->declared_.contains(address)) owner = owner->parent_;
+  const auto id = [](const Scope* scope) { return scope == nullptr ? 0 : scope->prefix_.size(); };
+  return {address, owner == nullptr ? address : owner->prefixed(address), id(first), id(owner),
+          is_inner};
+}
+
+TFPP_INLINE Expr Scope::resolve(const Expr& e) const {
+  detail::ScopeMention found;
+  return detail::replace_references(e, [&](const Reference& used) {
+    found = look_up(used.address.text());
+    for (const Scope* scope = this; scope != nullptr; scope = scope->parent_)
+      if (found.may_move_to(*scope)) scope->resolved_.emplace(found.written, found.text);
+    return found.text == used.address.text() ? nullptr : &found.text;
+  });
 }
 
 TFPP_INLINE detail::BodyStore Scope::add_block(const detail::BodyStore& block) {
-  const detail::BodyStore renamed = with_prefix(block);
-  std::map<Address, std::string> own;
-  for (Address& address : declared_by(block)) {
-    Address prefixed = address;
-    prefixed.name = name(address.name);
-    own.emplace(std::move(address), prefixed.text());
-  }
-  std::vector<Address> unresolved;
-  detail::BodyStore result = rewritten(renamed, [&](const Address& address) {
-    const auto is_own = own.find(address);
-    const std::string* text = is_own != own.end() ? &is_own->second : find(address);
-    if (!declared_.contains(address)) unresolved.push_back(address);
-    return text;
-  });
-  document_.add(detail::typed_block<Block>(result));
-  const Use use{static_cast<std::uint32_t>(document_.size() - 1),
-                detail::describe_block(result.node())};
-  for (const Address& address : unresolved) {
-    if (!own.contains(address)) note_use(address, use);
-  }
-  for (auto& [address, text] : own) declare(address, std::move(text));
+  detail::ScopeAddition addition(*this);
+  addition.declare(block.node());
+  detail::BodyStore result = addition.bind(block);
+  addition.commit([&] { document_.add(detail::typed_block<Block>(result)); });
   return result;
 }
 
 TFPP_INLINE void Scope::add_part(const Document& part) {
-  using detail::DocumentAccess;
-  if (&part == &document_) return add_part(Document(part));
-  Document renamed = DocumentAccess::make(part.kind());
-  for (const BlockView& block : part.blocks()) {
-    // An import is identified by its target, which has no prefix yet.
-    if (&block.row() != &grammar::import_block)
-      renamed.add(detail::typed_block<Block>(with_prefix(block.store())));
-  }
-  DocumentAccess::check_addition(document_, renamed);
-  DocumentAccess::append(document_, part,
-                         [this](const detail::BodyStore& block) { add_block(block); });
-}
-
-TFPP_INLINE detail::BodyStore Scope::with_prefix(const detail::BodyStore& block) const {
-  const BlockView view(block);
-  if (&block.row() == &grammar::locals_block) {
-    Locals locals(block.where());
-    for (const std::string& comment : view.comments()) locals.comment(comment);
-    for (const ArgumentView& local : view.arguments())
-      locals.set(name(local.name), local.value, block.items().argument(local.name).where());
-    return locals;
-  }
-  if (!block.is_block() || view.label_count() == 0 || &block.row() == &grammar::provider_block)
-    return block;
-  std::vector<std::string_view> labels = view.labels();
-  const std::string last = name(labels.back());
-  labels.back() = last;
-  return rewritten(
-      block, [](const Address&) -> const std::string* { return nullptr; }, &labels);
-}
-
-TFPP_INLINE std::vector<Address> Scope::declared_by(const detail::BodyStore& block) {
-  std::vector<Address> addresses;
-  if (&block.row() == &grammar::locals_block) {
-    for (const ArgumentView& local : BlockView(block).arguments())
-      addresses.push_back({AddressKind::local, "", std::string(local.name)});
-  } else if (block.is_block()) {
-    if (auto address = detail::BlockAddress::of(block.node()).reference())
-      addresses.push_back(*std::move(address));
-  }
-  return addresses;
-}
-
-TFPP_INLINE detail::BodyStore Scope::rewritten(
-    const detail::BodyStore& block,
-    const std::function<const std::string*(const Address&)>& replacement,
-    const std::vector<std::string_view>* labels) {
-  if (!block.is_block()) throw Error("cannot add a moved-from block");
-  const auto replace = [&](std::string_view text, detail::TextRole role,
-                           std::span<const std::string_view> iterators) {
-    std::optional<std::string> out;
-    std::size_t done = 0;
-    for (const Reference& used : detail::references_in(text, role, iterators)) {
-      const std::string* const address = replacement(used.address);
-      if (address == nullptr) continue;
-      (out ? *out : out.emplace()).append(text, done, used.begin - done).append(*address);
-      done = used.end;
-    }
-    if (out) out->append(text.substr(done));
-    return out;
-  };
-  detail::Tape tape;
-  detail::BlockRewriter(tape, replace).write(block.node(), {labels});
-  return detail::BodyStore::copy_of(tape.cursor<detail::BlockRef>());
-}
-
-TFPP_INLINE void Scope::note_use(const Address& address, const Use& use) {
-  for (Scope* scope = this; scope != nullptr && !scope->declared_.contains(address);
-       scope = scope->parent_)
-    scope->uses_[address].push_back(use);
-}
-
-TFPP_INLINE void Scope::declare(const Address& address, std::string text) {
-  // Until now, the uses referred to the name in an enclosing scope, if there is one.
-  const std::string* const outer = find(address);
-  const std::string before = outer == nullptr ? address.text() : *outer;
-  const std::string& now = declared_.emplace(address, std::move(text)).first->second;
-  const auto uses = uses_.extract(address);
-  if (!uses) return;
-  detail::DocumentEditor editor(document_);
-  for (const Use& use : uses.mapped()) {
-    if (use.entry >= document_.size() ||
-        detail::describe_block(editor.block(use.entry)) != use.block)
-      detail::fail(
-          {"cannot update the reference to ", before, " in ", use.block,
-           ": the document was rearranged; finish the scope before you erase or rename blocks"});
-    editor.replace(use.entry,
-                   rewritten(BlockView(editor.block(use.entry)).store(), [&](const Address& used) {
-                     return used.text() == before ? &now : nullptr;
-                   }));
-  }
+  detail::ScopeAddition addition(*this);
+  for (const BlockView& block : part.blocks()) addition.declare(block.node());
+  Document bound = detail::DocumentAccess::make(part.kind());
+  detail::DocumentAccess::append(bound, part, [&](const detail::BodyStore& block) {
+    bound.add(detail::typed_block<Block>(addition.bind(block)));
+  });
+  addition.commit([&] { document_.add(bound); });
 }
 
 }  // namespace v1

@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/check/module_files.hpp>
+#include <tfpp/diagnostic.hpp>
+
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Applies the lint rules about how the program built the files of one module. They need facts that
+/// the written text does not have, so the findings have C++ lines only. Loaded blocks are skipped.
+/// @param module all files of the module, loaded and merged
+Diagnostics lint_built(const std::vector<ModuleFile>& files, const Document& module);
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/check/built_lint.ipp>
+#endif

@@ -1,0 +1,213 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/check/built_document.hpp>
+#include <tfpp/impl/check/built_lint.hpp>
+#include <tfpp/impl/check/diagnostics.hpp>
+#include <tfpp/impl/check/module/views.hpp>
+#include <tfpp/impl/files/places/built_lines.hpp>
+#include <tfpp/impl/language/syntax/address/step_scanner.hpp>
+#include <tfpp/impl/language/syntax/address/traversal.hpp>
+#include <tfpp/impl/meaning/edit/rewriter.hpp>
+
+#include <algorithm>
+#include <cstddef>
+#include <map>
+#include <set>
+#include <source_location>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+class BuiltLint {
+ public:
+  Diagnostics run(const std::vector<ModuleFile>& files, const Document& module) && {
+    for (const ModuleFile& file : files) declare(*file.document);
+    declare(module);
+    for (const ModuleFile& file : files) {
+      file_ = file.name;
+      for (const BlockView& block : file.document->blocks())
+        if (block.where().line() != 0) check_block(block);
+    }
+    return std::move(found_);
+  }
+
+ private:
+  void declare(const Document& document) {
+    for (const BlockView& block : document.blocks()) {
+      auto local = block.items().arguments().begin();
+      for (const std::string& address : declared_by(block.node())) {
+        const std::source_location own =
+            &block.row() == &grammar::locals_block ? (*local++).where() : no_location;
+        declared_.emplace(address, own.line() != 0 ? own : block.where());
+        printed_.insert(address);
+      }
+      for (const auto [written, other] : block.node().notes())
+        if (other.empty()) printed_.emplace(written.text());
+    }
+  }
+
+  void check_block(const BlockView& block) {
+    block_ = block.node();
+    rivals_.clear();
+    for (const auto [used, other] : block_.notes()) {
+      if (used.text() == other.text() || !declared_.contains(other.text())) continue;
+      rivals_.emplace(used.text(), other.text());
+      if (used.empty())
+        report(rules::ambiguous_reference, block_, {},
+               {"Scope::resolve returned ", with_line(other.text()), " before this block (",
+                to_text(block_.where()),
+                ") declared that name in the scope. Call resolve after add, or pass it "
+                "scope.outer(...)."});
+    }
+    check_nested(block_);
+    for_each_value_in(block, [this](const ValuePosition& position) { check_value(position); });
+  }
+
+  void check_nested(BlockRef block) {
+    if (block.discards()) report_discarded(block, block.type());
+    for (const BlockRef nested : block.items().blocks()) check_nested(nested);
+  }
+
+  void check_value(const ValuePosition& position) {
+    const ValueRef value = position.value.node();
+    if (value.discards()) report_discarded(value, position.path);
+    if (!holds_text(position.value)) return;
+    const TextRole role = role_at(position);
+    if (role == TextRole::data) return check_literal(position, value.text());
+    check_references(position, role);
+    if (value.is_expression() && has_stray_dollar(value.text()))
+      report(rules::stray_dollar, value, position.path,
+             {"The result has a literal $ before the inserted value. The placeholder of tmpl is "
+              "{}, not ${}."});
+    with_syntax_as(position.value, role, [&](const SyntaxTree& tree) {
+      visit(tree.root(), [&](const SyntaxNode& node) {
+        if (node.kind() == SyntaxKind::text) check_literal(position, node.text());
+      });
+    });
+  }
+
+  static bool has_stray_dollar(std::string_view text) noexcept {
+    // This is how a template keeps a literal dollar sign from escaping the next interpolation.
+    constexpr std::string_view dollar = R"(${"$"}${)";
+    for (std::size_t at = 0; (at = text.find(dollar, at)) != std::string_view::npos; ++at) {
+      const bool is_currency = at != 0 && text[at - 1] >= 'A' && text[at - 1] <= 'Z';
+      if (!is_currency) return true;
+    }
+    return false;
+  }
+
+  void check_references(const ValuePosition& position, TextRole role) {
+    if (rivals_.empty()) return;
+    const ValueRef value = position.value.node();
+    for (const Reference& used : references_in(value.text(), role, position.local_names)) {
+      const auto rival = rivals_.extract(used.address.text());
+      if (!rival || !declared_.contains(rival.key())) continue;
+      report(rules::ambiguous_reference, value, position.path,
+             {"This block refers to ", with_line(rival.key()), ", but the program may mean ",
+              with_line(rival.mapped()),
+              ". Write scope.inner(...) or scope.outer(...) around the reference."});
+    }
+  }
+
+  void check_literal(const ValuePosition& position, std::string_view text) {
+    const ValuePlace place = position.value.place();
+    // Prose may well name an object.
+    if (!is_live(place.reading) || place.name == "error_message" ||
+        position.path.ends_with("description"))
+      return;
+    for (std::size_t at = 0; at < text.size(); ++at) {
+      // `reference-in-text` covers interpolations, and strings that are nothing but a reference.
+      if (text.substr(at, 2) == "${" || text.substr(at, 2) == "%{")
+        at = std::min(text.find('}', at), text.size());
+      if (at != 0 && is_alphanumeric(text[at - 1])) continue;
+      const std::string_view found = reference_at(text.substr(at));
+      if (found.empty()) continue;
+      if (at == 0 && text == position.value.node().text() && declared_.contains(found) &&
+          traversal_shape(text).is_traversal &&
+          text.find_first_of("-_", found.size()) != found.size())
+        return;
+      return report(rules::streamed_reference, position.value.node(), position.path,
+                    {"\"", found,
+                     "\" is part of a literal string, so Terraform does not evaluate it. Build the "
+                     "string with tmpl(...), not with << or to_native."});
+    }
+  }
+
+  static bool is_alphanumeric(char c) noexcept {
+    return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
+  }
+
+  /// Returns the address that `text` starts with, if that is how a reference to a value is printed.
+  [[nodiscard]] std::string_view reference_at(std::string_view text) const {
+    for (std::size_t end = 1; end <= text.size(); ++end) {
+      if (end < text.size() && is_alphanumeric(text[end])) continue;
+      const std::string_view address = text.substr(0, end);
+      const auto next = printed_.lower_bound(address);
+      if (next == printed_.end() || !next->starts_with(address)) break;
+      if (*next != address) continue;
+      // The bare address of an object may well be meant as text.
+      const AddressKind kind = root_kind(first_name(address));
+      const bool is_object =
+          kind == AddressKind::unknown || kind == AddressKind::module || is_resource_mode(kind);
+      const std::string_view rest = text.substr(end);
+      if (!is_object || rest.starts_with('[') ||
+          (rest.size() > 1 && rest[0] == '.' && is_alphanumeric(rest[1])))
+        return address;
+    }
+    return {};
+  }
+
+  [[nodiscard]] std::string with_line(std::string_view address) const {
+    const std::source_location where = declared_.find(address)->second;
+    return joined({address, " (", where.line() == 0 ? "loaded" : to_text(where), ")"});
+  }
+
+  void report_discarded(NodeRef node, std::string_view path) {
+    report(rules::discarded_elements, node, path,
+           {"The setter replaced ", path,
+            ", so elements from an earlier call are lost. Pass them all in one call, or erase the "
+            "earlier ones first."});
+  }
+
+  void report(const Rule& rule, NodeRef node, std::string_view path,
+              std::initializer_list<std::string_view> detail) {
+    if (comments_.is_silenced(block_, rule.id)) return;
+    Diagnostic diagnostic = built_warning({rule, joined(detail)}, file_, line_of(block_, node, {}));
+    diagnostic.address = BlockView(block_).address();
+    diagnostic.path = path;
+    found_.add(std::move(diagnostic));
+  }
+
+  static std::source_location line_of(ItemRef item, NodeRef node, std::source_location line) {
+    if (where_built(item).line() != 0) line = where_built(item);
+    for (const ItemRef inner : item.as_block() ? item.as_block().items() : Items())
+      if (inner.contains(node)) return line_of(inner, node, line);
+    return line;
+  }
+
+  std::map<std::string, std::source_location, std::less<>> declared_{};
+  /// The addresses that the program can have printed, including those that a scope has prefixed.
+  std::set<std::string, std::less<>> printed_{"count.index", "each.key",  "each.value",
+                                              "path.module", "path.root", "terraform.workspace"};
+  CheckDiagnostics comments_{std::vector<const Document*>()};
+  Diagnostics found_{};
+  std::string file_{};
+  BlockRef block_{};
+  /// For addresses that the block may refer to, another that the program may mean.
+  std::map<std::string_view, std::string_view> rivals_{};
+};
+
+TFPP_INLINE Diagnostics lint_built(const std::vector<ModuleFile>& files, const Document& module) {
+  return BuiltLint().run(files, module);
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

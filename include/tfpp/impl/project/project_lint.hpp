@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/check/built_document.hpp>
+#include <tfpp/impl/check/built_lint.hpp>
+#include <tfpp/impl/project/staging.hpp>
+
+#include <filesystem>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Returns whether the block that `call` returned is in one of the folder's documents.
+inline bool is_added(const FolderContent& folder, const FolderLink& call) {
+  for (const auto& [name, document] : folder.documents) {
+    for (const BlockView& block : document.modules())
+      if (block.where().line() == call.where.line() &&
+          argument_text_of(block.node(), "source")
+              .starts_with(relative_path(folder.path, call.path)))
+        return true;
+  }
+  return false;
+}
+
+/// Applies the lint rules about how the program built roots and local modules.
+class ProjectLint {
+ public:
+  ProjectLint(const Assembly& assembly, const Staging& staging)
+      : assembly_(assembly), staging_(staging) {}
+
+  void check_folder(const FolderContent& folder) {
+    const LoadedDirectory loaded = staging_.load_folder(folder.path);
+    std::vector<ModuleFile> files;
+    for (const auto& [name, document] : folder.documents)
+      files.push_back({path_in(folder.path, name), &document});
+    const auto shared = assembly_.documents().find(path_in(folder.path, shared_outputs_file));
+    if (shared != assembly_.documents().end()) files.push_back({shared->first, &shared->second});
+    found_.add(lint_built(files, *loaded));
+    for (const FolderLink& call : folder.calls) {
+      called_.insert(call.path + '/');
+      if (is_added(folder, call)) continue;
+      found_.add(
+          built_warning({rules::uncalled_module,
+                         joined({"The block that calls ", call.path, " is not in ", folder.path,
+                                 ". Pass the result of call(...) to add(...)."})},
+                        folder.path, call.where));
+    }
+    for (const LoadedFile& file : loaded.files()) {
+      for (const BlockView& call : file.document.modules()) note_call(folder, call);
+      for (const BlockView& run : file.document.blocks(grammar::run_block.name))
+        for (const BlockView& call : run.blocks(grammar::module_block.name))
+          note_call(folder, call);
+    }
+  }
+
+  /// @pre `check_folder` has seen every folder.
+  void check_called(const FolderContent& module) {
+    const auto call = called_.lower_bound(module.path + '/');
+    if (call != called_.end() && call->starts_with(module.path + '/')) return;
+    found_.add(built_warning({rules::uncalled_module,
+                              joined({"Nothing in the project calls ", module.path,
+                                      ". Call it with root.add(root.call(...)), or remove it."})},
+                             module.path, module.where));
+  }
+
+  [[nodiscard]] const Diagnostics& found() const noexcept { return found_; }
+
+ private:
+  void note_call(const FolderContent& folder, const BlockView& call) {
+    const std::filesystem::path path =
+        joined({folder.path, "/", argument_text_of(call.node(), "source"), "/"});
+    const std::string normal = path.lexically_normal().generic_string();
+    if (argument_text_of(call.node(), "source").starts_with('.'))
+      called_.insert(normal == "." ? "./" : normal);
+  }
+
+  const Assembly& assembly_;
+  const Staging& staging_;
+  /// Paths within the project, each with a slash at its end.
+  std::set<std::string> called_{};
+  Diagnostics found_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

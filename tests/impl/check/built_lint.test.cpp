@@ -1,0 +1,147 @@
+// SPDX-License-Identifier: BSL-1.0
+#include "support/written.hpp"
+#include <tfpp/built_in.hpp>
+#include <tfpp/check.hpp>
+#include <tfpp/load.hpp>
+#include <tfpp/project.hpp>
+#include <tfpp/scope.hpp>
+#include <tfpp/tfpp.hpp>
+
+#include <boost/test/unit_test.hpp>
+
+#include <string>
+
+namespace built_lint_tests {
+
+using namespace tfpp;
+using tfpp_test::line_of;
+using tfpp_test::says;
+
+template <class Subject>
+std::string warnings(const Subject& subject, const Rule& rule) {
+  std::string out;
+  for (const Diagnostic& one : check(subject, {.lint = true}))
+    if (one.violates(rule)) out += one.text();
+  return out;
+}
+
+template <class B>
+bool discards(const B& block) {
+  return !warnings(Document().add(block), rules::discarded_elements).empty();
+}
+bool discards(const Lifecycle& lifecycle) {
+  return discards(Resource("t_r", "a").lifecycle(lifecycle));
+}
+
+Document with_value(const ValueView& value) {
+  return Document().add(Variable("env"), Resource("t_r", "a"), Output("o").value(value));
+}
+
+BOOST_AUTO_TEST_SUITE(built_lint)
+
+BOOST_AUTO_TEST_CASE(an_ambiguous_reference_names_both_lines_across_files) {
+  const Variable outside("name");
+  const Variable inside("name");
+  Root root("app");
+  Scope(root, "db").add(inside, Output("o").value(outside));
+  BOOST_TEST(warnings(root, rules::ambiguous_reference) == "");
+  root.document("other.tf").add(outside);
+  const ModuleFiles files{&root.document(), &root.document("other.tf")};
+  for (const std::string& text :
+       {warnings(root, rules::ambiguous_reference), warnings(files, rules::ambiguous_reference),
+        warnings(Project().add(root), rules::ambiguous_reference)})
+    BOOST_TEST(says(text, {line_of(inside), line_of(outside)}));
+  BOOST_TEST(check(root).text() == "");
+  root.for_each<Output>("*", [&](Output& output) { output.value(outside); });
+  BOOST_TEST(warnings(root, rules::ambiguous_reference) == "");
+}
+
+BOOST_AUTO_TEST_CASE(an_ambiguous_local_value_can_move_to_another_document) {
+  Document from;
+  Document to = Document().add(Variable("a"));
+  Scope(from, "db").add(Variable("a"), Locals{{"l", var("a")}});
+  move_block(from, "local.db_l", to);
+  BOOST_TEST(says(warnings(to.add(from), rules::ambiguous_reference), {"var.db_a"}));
+}
+
+BOOST_AUTO_TEST_CASE(reports_a_resolve_before_the_declaration) {
+  Document doc;
+  Scope db(doc, "db");
+  doc.add(Variable("a"), Output("o").value(db.resolve(var("a"))));
+  db.add(Variable("a"));
+  BOOST_TEST(says(warnings(doc, rules::ambiguous_reference), {"resolve"}));
+}
+
+BOOST_AUTO_TEST_CASE(reports_setters_that_lose_elements) {
+  const auto tags = [] { return Lifecycle().ignore_changes({"tags"}); };
+  BOOST_TEST(discards(tags().ignore_changes({"ami"})));
+  BOOST_TEST(discards(tags().ignore_changes({"ami"}).ignore_changes({"ami", "id"})));
+  BOOST_TEST(discards(Lifecycle().ignore_all_changes().ignore_changes({"ami"})));
+  BOOST_TEST(!discards(tags().ignore_changes({"ami", "tags"})));
+  BOOST_TEST(!discards(tags().ignore_all_changes()));
+  BOOST_TEST(!discards(tags().erase("ignore_changes").ignore_changes({"ami"})));
+  const ProviderReference west("aws", "west");
+  const auto call = [&] { return Module("m").source("a/b/c").providers({{"aws", west}}); };
+  BOOST_TEST(discards(call().providers({{"google", west}})));
+  BOOST_TEST(!discards(call().providers({{"aws", ProviderReference("aws", "east")}})));
+
+  Document loaded = *load(to_json(Document().add(call())));
+  loaded.edit<Module>("module.m", [&](Module& m) { m.providers({{"google", west}}); });
+  BOOST_TEST(!discards(loaded));
+}
+
+BOOST_AUTO_TEST_CASE(reports_typed_setters_that_lose_elements) {
+  const auto one = [] { return built_in::Data("a").input(List{"one"}); };
+  BOOST_TEST(discards(one().input(List{"two"})));
+  BOOST_TEST(discards(one().input(var("more"))));
+  BOOST_TEST(!discards(one().input(fn::concat(List{"one"}, var("more")))));
+  BOOST_TEST(!discards(built_in::Data("a").input(1).input(2)));
+  using Store = built_in::Data::Store;
+  BOOST_TEST(discards(one().store(Store().input(1)).store(Store().version(1))));
+  BOOST_TEST(!discards(one().store(Store().input(1)).store(Store().input(2))));
+  for (const Value& value :
+       {Value("${x}"), Value(1), Value(nullptr), Value(var("x")), Value(List{2})})
+    BOOST_TEST(to_json(Document().add(one().input(value))) ==
+               to_json(Document().add(built_in::Data("a").input(value))));
+}
+
+BOOST_AUTO_TEST_CASE(reports_a_dollar_before_a_placeholder) {
+  Document doc = with_value(fn::upper(tmpl("web-${}", var("env"))));
+  BOOST_TEST(warnings(doc, rules::stray_dollar) != "");
+  BOOST_TEST(warnings(with_value(tmpl("${}", var("env"))), rules::stray_dollar) != "");
+  BOOST_TEST(warnings(with_value(tmpl("$HOME/US${}$", var("env"))), rules::stray_dollar) == "");
+  BOOST_TEST(warnings(load(to_json(doc)), rules::stray_dollar) == "");
+  doc.edit<Output>("output.o", [](Output& o) { o.comment("tfpp:ignore stray-dollar"); });
+  BOOST_TEST(warnings(doc, rules::stray_dollar) == "");
+}
+
+BOOST_AUTO_TEST_CASE(reports_a_reference_inside_text) {
+  for (const char* text :
+       {"sync s3://t_r.a.id .", "web-var.env", "var.env-logs", "x t_r.a[0].id", "n each.key"}) {
+    Document scoped;
+    Scope(scoped, "db").add(with_value(fn::upper(text)));
+    BOOST_TEST(warnings(scoped, rules::streamed_reference) != "", text);
+    BOOST_TEST(warnings(with_value(text), rules::streamed_reference) != "", text);
+  }
+  for (const char* text :
+       {"see t_r.a.", "a var.envoy", "myvar.env", "x t_r.b.id", "var.env", "a ${var.env}", "${"})
+    BOOST_TEST(warnings(with_value(text), rules::streamed_reference) == "", text);
+}
+
+BOOST_AUTO_TEST_CASE(reports_a_module_that_nothing_calls) {
+  const auto net = LocalModule("modules/net").add(Resource("terraform_data", "a"));
+  Root app("app");
+  const auto found = [&] { return warnings(Project().add(app).add(net), rules::uncalled_module); };
+  BOOST_TEST(says(found(), {"Nothing in the project calls modules/net"}));
+  BOOST_TEST(warnings(Project().add(net), rules::uncalled_module) == "");
+  app.add(Module("plain").source("../modules/net/"));
+  BOOST_TEST(found() == "");
+  const Module call = app.call("net", net);
+  BOOST_TEST(says(found(), {line_of(call)}));
+  Scope(app, "blue").add(call);
+  BOOST_TEST(found() == "");
+}
+
+BOOST_AUTO_TEST_SUITE_END()
+
+}  // namespace built_lint_tests
