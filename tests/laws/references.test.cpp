@@ -88,8 +88,8 @@ class Program {
             (one.rule == "ambiguous-reference" || one.rule.starts_with("undeclared-")))
           is_reported = true;
       const bool holds = is_explicit_ ? is_right && !is_reported : is_right || is_reported;
-      BOOST_REQUIRE_MESSAGE(holds, user + " means " + meant.first + " and " + meant.second +
-                                       " in " + text + found.text());
+      BOOST_REQUIRE_MESSAGE(holds, user << " means " << meant.first << " and " << meant.second
+                                        << " in " << text << found.text());
       if (!is_right) ++wrong;
     }
     return wrong;

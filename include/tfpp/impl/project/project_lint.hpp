@@ -36,6 +36,7 @@ class ProjectLint {
   void check_folder(const FolderContent& folder) {
     const LoadedDirectory loaded = staging_.load_folder(folder.path);
     std::vector<ModuleFile> files;
+    files.reserve(folder.documents.size() + 1);
     for (const auto& [name, document] : folder.documents)
       files.push_back({path_in(folder.path, name), &document});
     const auto shared = assembly_.documents().find(path_in(folder.path, shared_outputs_file));
