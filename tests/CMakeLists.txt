@@ -387,6 +387,8 @@ tfpp_add_test(project RANDOM
   plan/predicates.test.cpp
   plan/recorded.test.cpp
   holders.test.cpp
+  impl/check/built_lint.test.cpp
+  laws/references.test.cpp
   project.test.cpp
   refactor.test.cpp
   scope.test.cpp

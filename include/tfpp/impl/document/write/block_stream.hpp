@@ -5,6 +5,7 @@
 #include <tfpp/impl/base/exchange.hpp>
 #include <tfpp/impl/document/write/json_writer.hpp>
 #include <tfpp/impl/document/write/key_of_block.hpp>
+#include <tfpp/impl/document/write/scope_marks.hpp>
 
 #include <cstddef>
 #include <cstdint>
@@ -74,6 +75,7 @@ class BlockStream {
   }
 
   void add(const BodyStore& block) {
+    if (block.is_block()) check_unmarked(block.node());
     start(block.describe());
     const grammar::BlockType& row = top_level_row(FileKind::configuration, block);
     current_.truncate(0);

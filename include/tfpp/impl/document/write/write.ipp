@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/write/json_writer.hpp>
+#include <tfpp/impl/document/write/scope_marks.hpp>
 #include <tfpp/write.hpp>
 
 #include <string>
@@ -32,6 +33,7 @@ TFPP_INLINE void write_json(Output& out, const Document& document, const WriteOp
     for_terraform.target = Target();
     return write_json(out, document, for_terraform);
   }
+  check_unmarked(document);
   options.schemas.with(document, [&](const Document& written) {
     if (write_as_loaded(out, written, options, Syntax::json)) return;
     JsonWriter writer(out, options);

@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/write/hcl_writer.hpp>
+#include <tfpp/impl/document/write/scope_marks.hpp>
 #include <tfpp/write_hcl.hpp>
 
 #include <string>
@@ -12,6 +13,7 @@ inline namespace v1 {
 namespace detail {
 
 TFPP_INLINE void write_hcl(Output& out, const Document& document, const WriteOptions& options) {
+  check_unmarked(document);
   // Native syntax has already said what is a block.
   const bool is_native = DocumentAccess::source(document).syntax == Syntax::native;
   (is_native ? SchemasOption() : options.schemas).with(document, [&](const Document& written) {

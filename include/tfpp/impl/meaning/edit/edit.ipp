@@ -168,7 +168,7 @@ TFPP_INLINE void move_block(Document& from, std::string_view address, Document& 
   if (&from == &to) return;
   if (const auto local = detail::BlockAddress::parse(address).local) {
     const std::string_view name = *local;
-    Locals single(block.where());
+    auto single = detail::typed_block<Locals>(block.store().with_items({}));
     single.set(name, detail::Stored{block.get(name).node()});
     to.add(single);
   } else {
