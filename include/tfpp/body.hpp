@@ -216,7 +216,9 @@ class FluentBody : public detail::BodyStore {
   Derived& dynamic(const Dynamic& blocks) TFPP_LIFETIMEBOUND;
 
   /// Internal: the name in release 0.1.
-  TFPP_DEPRECATED("erase") Derived& unset(const Name& name) { return erase(name); }
+  TFPP_DEPRECATED("erase") Derived& unset(const Name& name) TFPP_LIFETIMEBOUND {
+    return erase(name);
+  }
   /// Removes an argument. Does nothing if it is not set.
   ///
   ///     .set("a", 1).set("b", 2).erase("a")  // "b": 2

@@ -46,7 +46,8 @@ void write_json_chunks(ChunkWriter write, const Document& document, const WriteO
 ///     std::size_t total = 0;
 ///     write_chunks(doc, [&](const char*, std::size_t size) { total += size; });
 ///
-/// @throws Error in the same cases as `to_json`. Exceptions from `write` propagate.
+/// @throws Error in the same cases as `to_json`, or if `write` changes the document. Exceptions
+///   from `write` propagate.
 template <std::invocable<const char*, std::size_t> Write>
 void write_chunks(const Document& document, Write&& write, const WriteOptions& options = {}) {
   const auto pass_on = [&write](const char* data, std::size_t size) { write(data, size); };

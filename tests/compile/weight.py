@@ -25,7 +25,7 @@ UNWANTED = {"tfpp": ["algorithm", "filesystem", "functional", "map", "memory", "
             "project": ["algorithm", "filesystem", "memory", "ranges"]}
 # The kilobytes of code in the unoptimized object of a program in benchmarks/compile.
 COMPILED_CODE = {"quickstart": 15, "verify": 8, "unit_test": 32}
-HEADER_ONLY_CODE = {"quickstart": 335, "verify": 1030}
+HEADER_ONLY_CODE = {"quickstart": 345, "verify": 1030}
 # What a header-only program must not compile, because it does not call it.
 UNCALLED = {"quickstart": ["Loader", "Evaluator", "HclWriter"], "verify": ["HclLoader", "Evaluator", "DataParser"]}
 

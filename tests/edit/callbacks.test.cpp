@@ -136,6 +136,22 @@ BOOST_AUTO_TEST_CASE(visitors_may_change_the_document) {
   BOOST_TEST(doc.size() == 1U);
 }
 
+BOOST_AUTO_TEST_CASE(a_rule_may_change_the_checked_document) {
+  Document doc = two();
+  const CheckRule prune{"prune", [&](const Document& seen, RuleReport& report) {
+                          report.warning(seen.at("t_x.b"), "Erased");
+                          doc.erase("t_x.b");
+                        }};
+  BOOST_TEST(check(doc, {.rules = {prune}}).text().find("callbacks.test.cpp") != std::string::npos);
+  BOOST_TEST(doc.size() == 1U);
+}
+
+BOOST_AUTO_TEST_CASE(writing_stops_if_its_callback_changes_the_document) {
+  Document doc = two();
+  BOOST_CHECK_EXCEPTION(write_chunks(doc, [&](const char*, std::size_t) { doc.erase("t_x.b"); }),
+                        Error, says("being written"));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace edit_callbacks_tests

@@ -109,6 +109,7 @@ BOOST_AUTO_TEST_CASE(reports_a_dollar_before_a_placeholder) {
   Document doc = with_value(fn::upper(tmpl("web-${}", var("env"))));
   BOOST_TEST(warnings(doc, rules::stray_dollar) != "");
   BOOST_TEST(warnings(with_value(tmpl("${}", var("env"))), rules::stray_dollar) != "");
+  BOOST_TEST(warnings(with_value(tmpl("WEB${}", var("env"))), rules::stray_dollar) != "");
   BOOST_TEST(warnings(with_value(tmpl("$HOME/US${}$", var("env"))), rules::stray_dollar) == "");
   BOOST_TEST(warnings(load(to_json(doc)), rules::stray_dollar) == "");
   doc.edit<Output>("output.o", [](Output& o) { o.comment("tfpp:ignore stray-dollar"); });
@@ -140,6 +141,18 @@ BOOST_AUTO_TEST_CASE(reports_a_module_that_nothing_calls) {
   BOOST_TEST(says(found(), {line_of(call)}));
   Scope(app, "blue").add(call);
   BOOST_TEST(found() == "");
+}
+
+BOOST_AUTO_TEST_CASE(a_call_is_recognized_by_its_name_or_else_by_its_line) {
+  const auto net = LocalModule("net").add(Output("id").value(1));
+  Root app("app");
+  const auto call = [&](const char* name) { return app.call(name, net); };
+  const auto found = [&] { return warnings(Project().add(app, net), rules::uncalled_module); };
+  app.add(call("a"), call("b")).document().rename("module.b", "module.c");
+  app.add(Output("id").value(app.call("a", net).attr("id")));
+  BOOST_TEST(found() == "");
+  call("forgotten");
+  BOOST_TEST(found() != "");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -97,7 +97,10 @@ class BuiltLint {
     // This is how a template keeps a literal dollar sign from escaping the next interpolation.
     constexpr std::string_view dollar = R"(${"$"}${)";
     for (std::size_t at = 0; (at = text.find(dollar, at)) != std::string_view::npos; ++at) {
-      const bool is_currency = at != 0 && text[at - 1] >= 'A' && text[at - 1] <= 'Z';
+      // As in US$ and R$.
+      const std::size_t capitals =
+          at - (text.substr(0, at).find_last_not_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ") + 1);
+      const bool is_currency = capitals == 1 || capitals == 2;
       if (!is_currency) return true;
     }
     return false;
@@ -117,7 +120,7 @@ class BuiltLint {
   }
 
   void check_literal(const ValuePosition& position, std::string_view text) {
-    const ValuePlace place = position.value.place();
+    const ValuePlace& place = position.value.place();
     // Prose may well name an object.
     if (!is_live(place.reading) || place.name == "error_message" ||
         position.path.ends_with("description"))

@@ -40,6 +40,8 @@ TFPP_INLINE Diagnostics check(const ModuleFiles& files, const CheckOptions& opti
 
 TFPP_INLINE Diagnostics check(const Document& document, const CheckOptions& options) {
   detail::check_names(options);
+  // A custom rule may change the original.
+  if (!options.rules.empty()) return detail::DocumentCheck(Document(document), options).run();
   return detail::DocumentCheck(document, options).run();
 }
 

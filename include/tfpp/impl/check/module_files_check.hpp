@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <list>
 #include <string>
 #include <utility>
 #include <vector>
@@ -25,6 +26,8 @@ class ModuleFilesCheck {
     for (std::size_t i = 0; i < files_.size(); ++i) {
       ModuleFile& file = files_[i];
       if (file.document == nullptr) throw Error("check: one of the module's documents is null");
+      // A custom rule may change the original.
+      if (!options_.rules.empty()) file.document = &copies_.emplace_back(*file.document);
       const Source& source = DocumentAccess::source(*file.document);
       if (file.name.empty()) file.name = source.name;
       if (file.name.empty())
@@ -93,6 +96,7 @@ class ModuleFilesCheck {
   /// Sorted by name.
   std::vector<ModuleFile> files_;
   CheckOptions options_;
+  std::list<Document> copies_{};
 };
 
 }  // namespace detail

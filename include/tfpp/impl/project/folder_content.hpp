@@ -28,6 +28,8 @@ struct FileContent {
 struct FolderLink {
   std::string path{};
   std::source_location where{};
+  /// The name of the `module` block, for a call.
+  std::string name{};
 };
 
 /// What roots and local modules consist of. File names are relative to `path`.

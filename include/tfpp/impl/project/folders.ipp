@@ -52,7 +52,7 @@ TFPP_INLINE Module FolderBuilder::call(std::string_view name, const std::string&
                                        const std::source_location& from) {
   Module block(name, from);
   block.source(relative_path(path(), module), from);
-  content().calls.push_back({module, from});
+  content().calls.push_back({module, from, std::string(name)});
   return block;
 }
 
@@ -92,7 +92,7 @@ TFPP_INLINE Document& FolderBuilder::insert(std::string_view name, Document adde
 
 }  // namespace detail
 
-TFPP_INLINE Root& Root::test(std::string_view name, TestFile tests) {
+TFPP_INLINE Root& Root::test(std::string_view name, TestFile tests) TFPP_LIFETIMEBOUND {
   return file(detail::joined({"tests/", name, file_suffix_of_tests}), std::move(tests));
 }
 

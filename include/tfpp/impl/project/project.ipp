@@ -36,12 +36,14 @@ TFPP_INLINE Project& Project::operator=(const Project& other) = default;
 TFPP_INLINE Project& Project::operator=(Project&& other) noexcept = default;
 TFPP_INLINE Project::~Project() = default;
 
-TFPP_INLINE Project& Project::file(std::string_view path, std::string_view text) {
+TFPP_INLINE Project& Project::file(std::string_view path,
+                                   std::string_view text) TFPP_LIFETIMEBOUND {
   own_.file(path, text);
   return *this;
 }
 
-TFPP_INLINE Project& Project::copy(std::string_view path, const PathText& source) {
+TFPP_INLINE Project& Project::copy(std::string_view path,
+                                   const PathText& source) TFPP_LIFETIMEBOUND {
   own_.copy(path, source);
   return *this;
 }
@@ -209,8 +211,11 @@ TFPP_INLINE SaveReport Project::save(const PathText& folder, const ProjectOption
 }
 
 TFPP_INLINE Diagnostics check(const Project& project, const CheckOptions& options) {
-  return detail::check_project(detail::assembly_of(project, options.target), project.own_files(),
-                               project.roots(), project.modules(), options);
+  // A custom rule may change the original.
+  std::optional<Project> copy;
+  const Project& checked = options.rules.empty() ? project : copy.emplace(project);
+  return detail::check_project(detail::assembly_of(checked, options.target), checked.own_files(),
+                               checked.roots(), checked.modules(), options);
 }
 
 TFPP_INLINE ProjectPlans plan_offline(const Project& project, const OfflineOptions& options) {

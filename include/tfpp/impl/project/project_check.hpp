@@ -214,14 +214,14 @@ inline Diagnostics check_project(const Assembly& assembly, const FolderContent& 
     }
   };
   std::set<std::string> called;
+  const auto note_call = [&](const FolderLink& call, bool is_added) {
+    if (is_added) called.insert(call.path);
+  };
   for (const Root& root : roots) {
     check_folder(loaded.at(root.path()), root.content());
-    for (const FolderLink& call : root.content().calls)
-      if (!called.contains(call.path) && is_added(root.content(), call)) called.insert(call.path);
+    for_each_call(root.content(), note_call);
   }
-  for (const LocalModule& module : modules)
-    for (const FolderLink& call : module.content().calls)
-      if (!called.contains(call.path) && is_added(module.content(), call)) called.insert(call.path);
+  for (const LocalModule& module : modules) for_each_call(module.content(), note_call);
   for (const LocalModule& module : modules)
     if (!called.contains(module.path()))
       check_folder(staging.load_folder(module.path()), module.content());

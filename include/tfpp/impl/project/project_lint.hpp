@@ -6,25 +6,37 @@
 #include <tfpp/impl/project/staging.hpp>
 
 #include <filesystem>
+#include <map>
 #include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Returns whether the block that `call` returned is in one of the folder's documents.
-inline bool is_added(const FolderContent& folder, const FolderLink& call) {
+/// Calls `f(link, is_added)` for each `call` of the folder. Its block is recognized by its name or,
+/// after a scope or a rename, by its C++ line.
+template <class F>
+void for_each_call(const FolderContent& folder, const F& f) {
+  std::map<std::string_view, bool> has_block;
+  for (const FolderLink& call : folder.calls) has_block.emplace(call.name, false);
+  std::multiset<std::pair<unsigned, std::string_view>> renamed;
   for (const auto& [name, document] : folder.documents) {
-    for (const BlockView& block : document.modules())
-      if (block.where().line() == call.where.line() &&
-          argument_text_of(block.node(), "source")
-              .starts_with(relative_path(folder.path, call.path)))
-        return true;
+    for (const BlockView& block : document.modules()) {
+      if (const auto named = has_block.find(block.label(0)); named != has_block.end()) {
+        named->second = true;
+      } else {
+        renamed.emplace(block.where().line(), argument_text_of(block.node(), "source"));
+      }
+    }
   }
-  return false;
+  for (const FolderLink& call : folder.calls) {
+    const std::string source = relative_path(folder.path, call.path);
+    f(call, has_block.at(call.name) || renamed.extract({call.where.line(), source}));
+  }
 }
 
 /// Applies the lint rules about how the program built roots and local modules.
@@ -42,15 +54,15 @@ class ProjectLint {
     const auto shared = assembly_.documents().find(path_in(folder.path, shared_outputs_file));
     if (shared != assembly_.documents().end()) files.push_back({shared->first, &shared->second});
     found_.add(lint_built(files, *loaded));
-    for (const FolderLink& call : folder.calls) {
+    for_each_call(folder, [&](const FolderLink& call, bool is_added) {
+      if (is_added) return;
       called_.insert(call.path + '/');
-      if (is_added(folder, call)) continue;
       found_.add(
           built_warning({rules::uncalled_module,
                          joined({"The block that calls ", call.path, " is not in ", folder.path,
                                  ". Pass the result of call(...) to add(...)."})},
                         folder.path, call.where));
-    }
+    });
     for (const LoadedFile& file : loaded.files()) {
       for (const BlockView& call : file.document.modules()) note_call(folder, call);
       for (const BlockView& run : file.document.blocks(grammar::run_block.name))

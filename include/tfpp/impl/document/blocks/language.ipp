@@ -10,8 +10,8 @@
 namespace tfpp {
 inline namespace v1 {
 
-TFPP_INLINE Language& Language::compatible_with(std::string_view opentofu_versions,
-                                                const std::source_location& where) {
+TFPP_INLINE Language& Language::compatible_with(
+    std::string_view opentofu_versions, const std::source_location& where) TFPP_LIFETIMEBOUND {
   add_block("compatible_with", {}, {{"opentofu", opentofu_versions}}, where);
   return *this;
 }

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/expr/operators.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/blocks/replacement.hpp>
-#include <tfpp/impl/document/expr/native_printer.hpp>
 #include <tfpp/impl/document/tape/tape_encoder.hpp>
 
 #include <string_view>
@@ -25,10 +25,21 @@ inline bool covers(ValueRef whole, ValueRef part) {
 
 /// Returns whether an expression, such as a call of `concat`, spells out `part`.
 inline bool spells_out(ValueRef expression, ValueRef part) {
-  text::ShortText native;
-  append_operand(native, Stored{part}, Precedence::conditional);
   return expression.is_expression() &&
-         expression.text().find(native.view()) != std::string_view::npos;
+         expression.text().find(to_native(ValueView(Stored{part}))) != std::string_view::npos;
+}
+
+/// Moves `at` around `parts` to a match, and returns whether there is one. Starting at the last
+/// match makes the time linear for parts that keep their order.
+template <class Parts, class Matches>
+bool seek(const Parts& parts, typename Parts::Iterator& at, const Matches& matches) {
+  if (parts.empty()) return false;
+  const auto start = at;
+  while (!matches(*at)) {
+    if (++at == parts.end()) at = parts.begin();
+    if (at == start) return false;
+  }
+  return true;
 }
 
 TFPP_INLINE bool loses_elements(ValueRef before, ValueRef after) {
@@ -41,20 +52,18 @@ TFPP_INLINE bool loses_elements(ValueRef before, ValueRef after) {
     };
     return (is_collection(before) || is_collection(after)) && !spells_out(after, before);
   }
-  for (const auto [key, value] : before.members()) {
-    const ValueRef now = after.member(key.text());
-    if (now ? loses_elements(value, now) : !value.is_null() && !spells_out(after, value))
+  auto member = after.members().begin();
+  for (const MemberRef old : before.members()) {
+    const auto has_key = [&](MemberRef now) { return now.key.text() == old.key.text(); };
+    if (seek(after.members(), member, has_key)
+            ? loses_elements(old.value, (*member).value)
+            : !old.value.is_null() && !spells_out(after, old.value))
       return true;
   }
-  // Each search starts at the last match, so elements that keep their order take linear time.
-  const NodeRange<ValueRef> elements = after.elements();
-  const std::size_t count = elements.size();
-  auto next = elements.begin();
-  for (const ValueRef element : before.elements()) {
-    std::size_t tried = 0;
-    for (; tried < count && !covers(*next, element); ++tried)
-      if (++next == elements.end()) next = elements.begin();
-    if (tried == count && !spells_out(after, element)) return true;
+  auto element = after.elements().begin();
+  for (const ValueRef old : before.elements()) {
+    const auto keeps = [&](ValueRef now) { return covers(now, old); };
+    if (!seek(after.elements(), element, keeps) && !spells_out(after, old)) return true;
   }
   return false;
 }
@@ -78,7 +87,7 @@ TFPP_INLINE void mark_discarding(Tape& tape, NodeRef node) noexcept {
   Tape items;
   items.append(body.items());
   mark_discarding(items, items.items().value(name.view()));
-  body = body.with_items(items.items());
+  body.replace_items(items.items());
 }
 
 TFPP_INLINE void set_collection(BodyStore& body, const Name& name, const ValueView& value,

@@ -10,9 +10,9 @@
 namespace tfpp {
 inline namespace v1 {
 
-TFPP_INLINE Terraform& Terraform::required_provider(std::string_view local_name,
-                                                    const RequiredProvider& requirement,
-                                                    const std::source_location& where) {
+TFPP_INLINE Terraform& Terraform::required_provider(
+    std::string_view local_name, const RequiredProvider& requirement,
+    const std::source_location& where) TFPP_LIFETIMEBOUND {
   if (!requirement.source.empty() && !detail::text::may_be_provider_source(requirement.source)) {
     detail::fail({"required provider \"", local_name, "\" (", detail::to_text(where), "): \"",
                   requirement.source,

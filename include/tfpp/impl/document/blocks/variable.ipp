@@ -9,7 +9,7 @@
 namespace tfpp {
 inline namespace v1 {
 
-TFPP_INLINE Variable& Variable::default_(const LiteralView& value) {
+TFPP_INLINE Variable& Variable::default_(const LiteralView& value) TFPP_LIFETIMEBOUND {
   if (!value.is_absent()) return set("default", Literal(value), detail::no_location);
   erase("default");
   return *this;
@@ -17,7 +17,7 @@ TFPP_INLINE Variable& Variable::default_(const LiteralView& value) {
 
 TFPP_INLINE Variable& Variable::validation(const ValueView& condition,
                                            const ValueView& error_message,
-                                           const std::source_location& where) {
+                                           const std::source_location& where) TFPP_LIFETIMEBOUND {
   add_block("validation", {}, {{"condition", condition}, {"error_message", error_message}}, where);
   return *this;
 }

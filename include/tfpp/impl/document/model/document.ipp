@@ -21,12 +21,12 @@ TFPP_INLINE Document& Document::operator=(const Document& other) = default;
 TFPP_INLINE Document& Document::operator=(Document&& other) noexcept = default;
 TFPP_INLINE Document::~Document() = default;
 
-TFPP_INLINE Document& Document::comment(std::string_view text) {
+TFPP_INLINE Document& Document::comment(std::string_view text) TFPP_LIFETIMEBOUND {
   header_.comment(text);
   return *this;
 }
 
-TFPP_INLINE Document& Document::comment_value(const LiteralView& value) {
+TFPP_INLINE Document& Document::comment_value(const LiteralView& value) TFPP_LIFETIMEBOUND {
   header_.comment_value(value);
   return *this;
 }

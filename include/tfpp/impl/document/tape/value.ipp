@@ -26,7 +26,7 @@ TFPP_INLINE bool holds_expression(ValueRef value) noexcept {
   return value.is_expression();
 }
 
-TFPP_INLINE std::string_view StoredValue::text() const noexcept {
+TFPP_INLINE std::string_view StoredValue::text() const noexcept TFPP_LIFETIMEBOUND {
   const ValueKind k = kind();
   return k == ValueKind::text || k == ValueKind::number || k == ValueKind::expression
              ? node().text()
@@ -73,7 +73,8 @@ TFPP_INLINE Object::Object(std::initializer_list<MemberView> members) {
   detail::append_object(tape_, detail::EncodeMode::any, members);
 }
 
-TFPP_INLINE Object& Object::set(const BasicKey<true>& key, const ValueView& value) {
+TFPP_INLINE Object& Object::set(const BasicKey<true>& key,
+                                const ValueView& value) TFPP_LIFETIMEBOUND {
   using namespace detail;
   if (tape_.empty()) *this = Object();  // it was moved from
   Tape single;
@@ -97,7 +98,7 @@ TFPP_INLINE Object& Object::set(const BasicKey<true>& key, const ValueView& valu
 
 namespace detail {
 
-TFPP_INLINE StoredList& StoredList::add(const ValueView& element) {
+TFPP_INLINE StoredList& StoredList::add(const ValueView& element) TFPP_LIFETIMEBOUND {
   if (tape_.empty()) begin();  // it was moved from
   // The element may refer to this list, which must not move while it is read.
   Tape single;

@@ -74,7 +74,7 @@ TFPP_INLINE void PendingBlocks::replace_in(BodyStore& body) const {
     }
   }
   if (!is_placed) return add_to(body);
-  body = body.with_items(tape.items());
+  body.replace_items(tape.items());
 }
 
 }  // namespace detail

@@ -45,7 +45,16 @@ TFPP_INLINE void write_json(Output& out, const Document& document, const WriteOp
 
 TFPP_INLINE void write_json_chunks(ChunkWriter write, const Document& document,
                                    const WriteOptions& options) {
-  ChunkOutput out(write);
+  // The shares make any change other than an append move the tape.
+  const TapeShare shares[] = {document.tape().share(), document.header().share()};
+  const Items before[] = {document.tape().items(), document.header().items()};
+  const auto checked_write = [&](const char* data, std::size_t size) {
+    write(data, size);
+    if (document.tape().items().end() != before[0].end() ||
+        document.header().items().end() != before[1].end())
+      throw Error("the document was changed while it was being written; write a copy instead");
+  };
+  ChunkOutput out(checked_write);
   write_json(out, document, options);
   out.flush();
 }

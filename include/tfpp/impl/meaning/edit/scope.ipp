@@ -94,15 +94,10 @@ class ScopeAddition {
     for (const std::string& address : names_)
       for (const std::shared_ptr<ScopeUse>& use : scope_.uses_[address])
         if (seen.insert(use.get()).second) plan_update(*use, updates);
-    std::size_t done = 0;
-    try {
-      for (; done < updates.size(); ++done)
-        editor_.replace(updates[done].use->entry, updates[done].after);
+    Checkpoint::change_or_restore(scope_.document_, [&](const Watch&) {
+      for (const Update& update : updates) editor_.replace(update.use->entry, update.after);
       add();
-    } catch (...) {
-      while (done-- > 0) editor_.replace(updates[done].use->entry, updates[done].before);
-      throw;
-    }
+    });
     for (Update& update : updates) update.use->mentions = std::move(update.mentions);
     for (const std::string& address : std::exchange(names_, {})) scope_.uses_.erase(address);
     for (const std::shared_ptr<ScopeUse>& use : added_)
@@ -115,7 +110,6 @@ class ScopeAddition {
   struct Update {
     ScopeUse* use;
     std::vector<ScopeMention> mentions;
-    BodyStore before;
     BodyStore after;
   };
 
@@ -143,8 +137,7 @@ class ScopeAddition {
       const std::string before = std::exchange(mention.text, scope_.prefixed(mention.written));
       note(notes, old, before, mention);
     }
-    updates.push_back(
-        {&use, mentions, BodyStore::copy_of(block), rewritten(block, mentions, notes)});
+    updates.push_back({&use, mentions, rewritten(block, mentions, notes)});
   }
 
   /// Matches the references that `block` has now, perhaps after edits, with those that it had.
