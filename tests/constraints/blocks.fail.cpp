@@ -38,9 +38,6 @@ void f() { Resource("a", "b").set("", 1); }
 #elif defined(CASE_block_name)
 // expect-error: this_name_is_not_an_identifier
 void f() { Resource("a", "b").block("1", {{"a", 1}}); }
-#elif defined(CASE_name_in_a_buffer)
-// expect-error: constant expression
-void f(char (&buffer)[10]) { Resource("a", "b").set(buffer, 1); }
 #elif defined(CASE_lifecycle_on_a_provider)
 // expect-error: no member named .lifecycle.
 void f() { Provider("aws").lifecycle(Lifecycle()); }

@@ -135,7 +135,7 @@ BOOST_AUTO_TEST_CASE(a_tape_that_outlives_the_cache_of_its_thread_is_freed) {
     const auto is_cached = [] {
       Tape().start_block();
       const SpareBuffers::Buffer buffer = SpareBuffers::of_thread().blocks.take();
-      std::free(buffer.data);
+      TapeBuffer::release(TapeBuffer::of(buffer.data));
       return buffer.data != nullptr;
     };
     // Constructed before the cache is first used, so destroyed after it is closed.

@@ -70,14 +70,14 @@ concept ArrayOfElements = std::is_array_v<T> && !text::Character<std::remove_ext
 
 template <class T>
 concept ConstRange = requires(const T& t) {
-  t.begin();
+  *t.begin();
   t.end();
 };
 
 /// A view that cannot be iterated when const, such as `std::views::filter`. A copy is iterated.
 template <class T>
 concept ChangingRange = !ConstRange<T> && requires(T & t) {
-  t.begin();
+  *t.begin();
   t.end();
 }
 &&std::copy_constructible<T>;
