@@ -35,7 +35,8 @@ constexpr std::string_view without_example[] = {
     "not-writable",     "too-deep",           "too-many-problems",   "unplanned",
     "unreadable-file",  "unreadable-folder",  "failed-condition",    "invalid-mock",
     "missing-library",  "uninstalled-module", "ambiguous-reference", "discarded-elements",
-    "stray-dollar",     "streamed-reference", "uncalled-module"};
+    "stray-dollar",     "streamed-reference", "uncalled-module",     "shadowed-iterator",
+    "unprefixed-move"};
 
 /// An example from a page: the code blocks between a line that begins with `word` and a line that
 /// begins with `until`. A file name in backticks names the block below it; the default is

@@ -115,6 +115,15 @@ BOOST_AUTO_TEST_CASE(a_later_declaration_leaves_a_returned_reference_alone) {
   BOOST_TEST(value_of(doc, "output.blue_db_o", "value") == R"("${var.blue_a + var.blue_db_a}")");
 }
 
+BOOST_AUTO_TEST_CASE(a_forward_reference_survives_the_erasure_of_another_block) {
+  Document doc = Document().add(Variable("gone"));
+  Scope db(doc, "db");
+  db.add(Output("o").value(var("a")));
+  doc.erase("var.gone");
+  db.add(Variable("a"));
+  BOOST_TEST(doc.references_to("var.db_a").size() == 1U);
+}
+
 BOOST_AUTO_TEST_CASE(an_add_that_throws_changes_nothing) {
   Document doc;
   Scope db(doc, "db");
@@ -122,7 +131,7 @@ BOOST_AUTO_TEST_CASE(an_add_that_throws_changes_nothing) {
   const std::string before = to_json(doc);
   BOOST_CHECK_THROW(db.add(Variable("a"), Variable("taken")), Error);
   BOOST_TEST(to_json(doc) == before);
-  doc.erase("var.db_taken");
+  doc.erase("var.db_taken").rename("output.db_o", "output.other");
   BOOST_TEST(rejects([&] { return db.add(Variable("a")); }, {"rearranged"}));
   BOOST_TEST(doc.size() == 1U);
   BOOST_TEST(to_native(db.resolve(var("a"))) == "var.a");

@@ -219,7 +219,7 @@ class FluentBody : public detail::BodyStore {
   TFPP_DEPRECATED("erase") Derived& unset(const Name& name) TFPP_LIFETIMEBOUND {
     return erase(name);
   }
-  /// Removes an argument. Does nothing if it is not set.
+  /// Removes an argument. Does nothing if it is not set. For nested blocks, use `erase_blocks`.
   ///
   ///     .set("a", 1).set("b", 2).erase("a")  // "b": 2
   Derived& erase(const Name& name) TFPP_LIFETIMEBOUND {

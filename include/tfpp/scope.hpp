@@ -91,7 +91,7 @@ class Scope {
   ///
   ///     db.add(Output("o").value(db.outer(var("name"))));  // var.name
   [[nodiscard]] Expr outer(const ValueView& value) const { return marked(value, false); }
-  /// Like `outer`, but says that the references mean this scope's blocks, added earlier or later.
+  /// Like `outer`, but says that the references mean this scope's blocks. They all get the prefix.
   ///
   ///     db.add(Variable("name"), Output("o").value(db.inner(var("name"))));  // var.db_name
   [[nodiscard]] Expr inner(const ValueView& value) const { return marked(value, true); }

@@ -159,7 +159,13 @@ class Program {
     const std::optional<Expr> b = reference(place, second);
     if (!a || !b) return;
     const std::string id = "user" + std::to_string(users_.size());
-    add(place, Output(id).description(id).value(tmpl("{}-{}", *a, fn::upper(*b))).depends_on(*a));
+    const auto user =
+        Output(id).description(id).value(tmpl("{}-{}", *a, fn::upper(*b))).depends_on(*a);
+    if (place == 1 && random_.flip()) {
+      Scope(doc_, "x").add(user);  // The first scope, opened again.
+    } else {
+      add(place, user);
+    }
     users_[id] = {first.id, second.id};
   }
 
@@ -212,7 +218,7 @@ int wrong_references(bool is_explicit) {
   tfpp_test::Random random(is_explicit ? 1 : 2);
   int wrong = 0;
   int finished = 0;
-  for (int round = 0; round < 100; ++round) {
+  for (std::size_t round = 0; round < 100 * tfpp_test::test_rounds(); ++round) {
     Program program(random, is_explicit);
     try {
       program.run();
@@ -230,11 +236,12 @@ int wrong_references(bool is_explicit) {
 
 BOOST_AUTO_TEST_SUITE(reference_law)
 
-BOOST_AUTO_TEST_CASE(lint_reports_every_reference_that_a_scope_takes_over) {
+BOOST_AUTO_TEST_CASE(lint_reports_every_reference_that_a_scope_takes_over,
+                     *tfpp_test::random_test()) {
   BOOST_TEST(wrong_references(false) > 0);
 }
 
-BOOST_AUTO_TEST_CASE(inner_and_outer_are_always_right_and_silent) {
+BOOST_AUTO_TEST_CASE(inner_and_outer_are_always_right_and_silent, *tfpp_test::random_test()) {
   BOOST_TEST(wrong_references(true) == 0);
 }
 

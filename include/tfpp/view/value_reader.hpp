@@ -83,6 +83,7 @@ class ValueReader {
 
   ValueReader() = default;
   /// Internal. Views the value at `node`.
+  // NOLINTNEXTLINE(modernize-pass-by-value): moving a view copies it.
   ValueReader(detail::ValueRef node, const detail::ValuePlace& place) noexcept
       : node_(node), place_(place) {}
 
@@ -309,6 +310,7 @@ class ValueReader::Iterator {
  private:
   friend ValueReader;
   using Element = detail::NodeRange<detail::ValueRef>::Iterator;
+  // NOLINTNEXTLINE(modernize-pass-by-value): moving a view copies it.
   Iterator(Element element, const detail::ValuePlace& place) noexcept
       : element_(element), place_(place) {}
 

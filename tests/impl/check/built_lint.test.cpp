@@ -155,6 +155,40 @@ BOOST_AUTO_TEST_CASE(a_call_is_recognized_by_its_name_or_else_by_its_line) {
   BOOST_TEST(found() != "");
 }
 
+BOOST_AUTO_TEST_CASE(a_former_name_in_a_scope_needs_inner_or_outer) {
+  Document doc;
+  Scope db(doc, "db");
+  const Resource now("t_r", "now");
+  db.add(Moved(db.inner(resource("t_r", "a")), now), Removed(db.outer(resource("t_r", "b"))),
+         Removed("t_r.db_c"), Moved(now, now[0]));
+  db.add(now);
+  BOOST_TEST((doc.find("moved.t_r.db_a") && doc.find("removed.t_r.b")));
+  BOOST_TEST(warnings(doc, rules::unprefixed_move) == "");
+  db.add(Removed("t_r.gone"));
+  db.add(Document().add(Resource("t_r", "old")).rename("t_r.old", "t_r.new", {.moved = true}));
+  BOOST_TEST(says(warnings(doc, rules::unprefixed_move), {"t_r.gone", "t_r.old"}));
+}
+
+BOOST_AUTO_TEST_CASE(a_validation_means_its_own_variable) {
+  Document doc = Document().add(Variable("n"));
+  Scope(doc, "db").add(Variable("n").validation(var("n") > 0, "It must be positive."));
+  BOOST_TEST(warnings(doc, rules::ambiguous_reference) == "");
+}
+
+BOOST_AUTO_TEST_CASE(reports_an_iterator_that_braced_content_hides) {
+  const auto found = [](Dynamic inner, bool uses_outer) {
+    const auto fill = [&](Body& body, const Iterator& outer) {
+      body.dynamic(inner.for_each(outer.value).content({{"a", uses_outer ? outer.key : var("a")}}));
+    };
+    const auto block =
+        Resource("t_r", "a").dynamic(Dynamic("rule").for_each(var("a")).content(fill));
+    return warnings(Document().add(block), rules::shadowed_iterator);
+  };
+  BOOST_TEST(found(Dynamic("rule"), true) != "");
+  BOOST_TEST(found(Dynamic("rule"), false) == "");
+  BOOST_TEST(found(Dynamic("rule").iterator("inner"), true) == "");
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace built_lint_tests

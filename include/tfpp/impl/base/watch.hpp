@@ -14,6 +14,7 @@ class Watched {
   Watched() = default;
   Watched(const Watched& /*other*/) noexcept {}
   Watched(Watched&& other) noexcept { other.end_watches(); }
+  // NOLINTNEXTLINE(performance-unnecessary-value-param): moving into it ends the other's watches.
   Watched& operator=(Watched /*other*/) noexcept {
     end_watches();
     return *this;

@@ -57,6 +57,7 @@ class BuiltLint {
     block_ = block.node();
     rivals_.clear();
     for (const auto [used, other] : block_.notes()) {
+      if (used.text() == former_name_note) check_former_name(other.text());
       if (used.text() == other.text() || !declared_.contains(other.text())) continue;
       rivals_.emplace(used.text(), other.text());
       if (used.empty())
@@ -68,6 +69,35 @@ class BuiltLint {
     }
     check_nested(block_);
     for_each_value_in(block, [this](const ValuePosition& position) { check_value(position); });
+  }
+
+  void check_former_name(std::string_view address) {
+    for (const Reference& from :
+         references_in(argument_text_of(block_, "from"), TextRole::native, {})) {
+      if (from.address.text() != address) continue;
+      report(rules::unprefixed_move, block_, "from",
+             {"The scope does not declare ", address,
+              ", so it added no prefix. If the object was "
+              "in the scope, Terraform will destroy it; write scope.inner(...). Otherwise write "
+              "scope.outer(...)."});
+    }
+  }
+
+  /// Reports an iterator that hides one which the program has as an `Iterator`.
+  void check_iterators(const ValuePosition& position, std::string_view name) {
+    bool has_object = false;
+    BlockRef hiding;
+    for (const BlockView& nested : position.nested) {
+      if (&nested.row() != &grammar::dynamic_block || iterator_of(nested) != name) continue;
+      const BlockRef content = nested.items().block(grammar::dynamic_content_block.name);
+      if (!content || !content.contains(position.value.node())) continue;
+      hiding = has_object && !content.names_iterator() ? nested.node() : BlockRef();
+      has_object = has_object || content.names_iterator();
+    }
+    if (!hiding) return;
+    report(rules::shadowed_iterator, position.value.node(), position.path,
+           {"Two nested dynamic blocks have the iterator ", name, ", so this means the inner one (",
+            to_text(hiding.where()), "). Give it another name with iterator(...)."});
   }
 
   void check_nested(BlockRef block) {
@@ -82,6 +112,10 @@ class BuiltLint {
     const TextRole role = role_at(position);
     if (role == TextRole::data) return check_literal(position, value.text());
     check_references(position, role);
+    if (position.local_names.size() > 1) {
+      for (const Reference& used : references_in(value.text(), role, {}))
+        check_iterators(position, first_name(value.text().substr(used.begin)));
+    }
     if (value.is_expression() && has_stray_dollar(value.text()))
       report(rules::stray_dollar, value, position.path,
              {"The result has a literal $ before the inserted value. The placeholder of tmpl is "

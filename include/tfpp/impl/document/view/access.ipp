@@ -69,7 +69,7 @@ TFPP_INLINE BlockView find_by_address(const Document& document, std::string_view
 }
 
 TFPP_INLINE BlockView block_at_address(const Document& document, std::string_view address) {
-  const BlockView block = find_by_address(document, address);
+  BlockView block = find_by_address(document, address);
   if (!block) BlockFinder(document).fail_missing(address);
   return block;
 }

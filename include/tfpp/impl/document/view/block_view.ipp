@@ -140,7 +140,7 @@ TFPP_INLINE std::vector<std::string> BlockView::comments() const {
 }
 
 TFPP_INLINE ValueReader BlockView::at(std::string_view name) const {
-  if (const ValueReader value = get(name)) return value;
+  if (ValueReader value = get(name)) return value;
   std::string message = node() ? detail::describe_with_place(node()) : address();
   message.append(" has no argument \"").append(name).append("\"");
   detail::SimilarNames similar(name);

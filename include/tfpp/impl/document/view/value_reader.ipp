@@ -152,7 +152,7 @@ TFPP_INLINE ValueReader::Iterator& ValueReader::Iterator::operator++() noexcept 
 }
 
 TFPP_INLINE ValueReader::Iterator ValueReader::Iterator::operator++(int) noexcept {
-  const Iterator before = *this;
+  Iterator before = *this;
   ++*this;
   return before;
 }
@@ -177,7 +177,7 @@ TFPP_INLINE std::size_t ValueReader::size() const noexcept {
 }
 
 TFPP_INLINE ValueReader ValueReader::operator[](std::size_t index) const noexcept {
-  for (const ValueReader element : *this)
+  for (ValueReader element : *this)
     if (index-- == 0) return element;
   return {{}, place_};
 }

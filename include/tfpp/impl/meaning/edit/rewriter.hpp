@@ -22,7 +22,9 @@ namespace detail {
 /// - `{a, b}`: the block refers to `a`, but the program may mean `b` if that is declared.
 /// - `{a, ""}`: the program knows the block as `a`, without the prefix.
 /// - `{"", b}`: `Scope::resolve` returned `b` for that name before the block was added.
+/// - `{former_name_note, b}`: a `moved` or `removed` block names `b`, which got no prefix.
 using ScopeNotes = std::set<std::pair<std::string, std::string>>;
+inline constexpr std::string_view former_name_note = "from";
 
 /// Returns the addresses by which expressions refer to what `block` declares.
 inline std::vector<std::string> declared_by(BlockRef block) {

@@ -42,9 +42,9 @@ struct ScopeMention {
   }
 };
 
-/// A block of the document, identified by its position and, as a safeguard, its description.
+/// A block of the document, identified by its serial number and, as a safeguard, its description.
 struct ScopeUse {
-  std::uint32_t entry = 0;
+  std::size_t serial = 0;
   std::string block{};
   /// All its references, in order.
   std::vector<ScopeMention> mentions{};
@@ -73,15 +73,18 @@ class ScopeAddition {
     const ScopeNotes old = notes_of(block.node());
     ScopeNotes notes = old;
     for (const std::string& address : addresses_in(block.node())) {
-      use.mentions.push_back(scope_.look_up(address));
-      note(notes, old, address, use.mentions.back());
+      const ScopeMention& mention = use.mentions.emplace_back(scope_.look_up(address));
+      if (&block.row() == &grammar::moved_block || &block.row() == &grammar::removed_block)
+        note_former_name(mention, notes);
+      // A validation has to refer to its own variable.
+      if (&block.row() != &grammar::variable_block || address != block.view().address())
+        note(notes, old, address, mention);
     }
     for (const std::string& address : declared_by(block.node())) {
       notes.emplace(address, "");
       if (scope_.resolved_.contains(address)) notes.emplace("", scope_.resolved_.at(address));
     }
     BodyStore result = rewritten(with_prefix(block).node(), use.mentions, notes);
-    use.entry = static_cast<std::uint32_t>(scope_.document_.size() + added_.size());
     use.block = description(result.node());
     added_.push_back(std::make_shared<ScopeUse>(std::move(use)));
     return result;
@@ -95,9 +98,13 @@ class ScopeAddition {
       for (const std::shared_ptr<ScopeUse>& use : scope_.uses_[address])
         if (seen.insert(use.get()).second) plan_update(*use, updates);
     Checkpoint::change_or_restore(scope_.document_, [&](const Watch&) {
-      for (const Update& update : updates) editor_.replace(update.use->entry, update.after);
+      for (const Update& update : updates)
+        editor_.replace(editor_.entry_of(update.use->serial), update.after);
       add();
     });
+    auto entry = static_cast<std::uint32_t>(scope_.document_.size() - added_.size());
+    for (const std::shared_ptr<ScopeUse>& use : added_)
+      use->serial = scope_.document_.tree().entry(entry++).serial;
     for (Update& update : updates) update.use->mentions = std::move(update.mentions);
     for (const std::string& address : std::exchange(names_, {})) scope_.uses_.erase(address);
     for (const std::shared_ptr<ScopeUse>& use : added_)
@@ -121,9 +128,10 @@ class ScopeAddition {
     const auto moved = std::find_if(use.mentions.begin(), use.mentions.end(),
                                     [this](const ScopeMention& mention) { return moves(mention); });
     if (moved == use.mentions.end()) return;
-    if (use.entry >= scope_.document_.size() || description(editor_.block(use.entry)) != use.block)
+    const std::uint32_t entry = editor_.entry_of(use.serial);
+    if (entry == BlockTree::none || description(editor_.block(entry)) != use.block)
       fail_update(use, moved->text);
-    const BlockRef block = editor_.block(use.entry);
+    const BlockRef block = editor_.block(entry);
     const ScopeNotes old = notes_of(block);
     ScopeNotes notes = old;
     std::vector<ScopeMention> mentions = current_mentions(use, block);
@@ -178,12 +186,23 @@ class ScopeAddition {
   [[noreturn]] static void fail_update(const ScopeUse& use, std::string_view address) {
     fail({"cannot update the reference to ", address, " in ", use.block,
           ": the document was rearranged; finish the scope before you edit, erase or "
-          "rename blocks"});
+          "rename that block"});
+  }
+
+  /// A former name is declared nowhere, so only `inner` can say that it had the prefix.
+  void note_former_name(const ScopeMention& mention, ScopeNotes& notes) const {
+    if (mention.may_move_to(scope_) &&
+        !mention.text.substr(mention.text.rfind('.') + 1).starts_with(scope_.prefix_))
+      notes.emplace(former_name_note, mention.text);
   }
 
   /// Notes what else a reference may mean, now that it has changed from `before`.
   void note(ScopeNotes& notes, const ScopeNotes& old, const std::string& before,
             const ScopeMention& mention) const {
+    // Another `Scope` object with the same prefix may declare the name.
+    for (const Scope* scope = &scope_; scope != nullptr; scope = scope->parent_)
+      if (mention.may_move_to(*scope))
+        notes.emplace(mention.text, scope->prefixed(mention.written));
     if (mention.is_inner || mention.owner == 0) return;
     std::vector<std::string> others{mention.written};
     for (auto each = old.upper_bound({before, ""}); each != old.end() && each->first == before;
@@ -323,7 +342,8 @@ TFPP_INLINE detail::ScopeMention Scope::look_up(std::string address) const {
     address.resize(end);
   }
   const Scope* owner = first;
-  while (owner != nullptr && !owner->declared_.contains(address)) owner = owner->parent_;
+  while (!is_inner && owner != nullptr && !owner->declared_.contains(address))
+    owner = owner->parent_;
   const auto id = [](const Scope* scope) { return scope == nullptr ? 0 : scope->prefix_.size(); };
   return {address, owner == nullptr ? address : owner->prefixed(address), id(first), id(owner),
           is_inner};

@@ -115,7 +115,7 @@ inline std::string address_after(std::string_view prefix, const BlockView& block
 
 /// Returns the value that a module call gives to a variable, if any.
 inline ValueReader module_input(const BlockView& call, std::string_view name) {
-  const ValueReader escaped = call.block(grammar::argument_escape_block.name).get(name);
+  ValueReader escaped = call.block(grammar::argument_escape_block.name).get(name);
   if (escaped || grammar::find_argument(grammar::module_block, name) != nullptr) return escaped;
   return call.get(name);
 }

@@ -22,8 +22,8 @@ namespace detail {
 class PlanScope final : public EvaluationScope {
  public:
   /// Creates the scope of a block without instances, or that of `count` and `for_each`.
-  PlanScope(PlanContext& plan, PlannedModule& module, const PlanSite& site)
-      : plan_(plan), module_(module), site_(site) {}
+  PlanScope(PlanContext& plan, PlannedModule& module, PlanSite site)
+      : plan_(plan), module_(module), site_(std::move(site)) {}
   /// Creates the scope of an instance.
   PlanScope(PlanContext& plan, PlannedBlock& block, std::size_t index)
       : plan_(plan),

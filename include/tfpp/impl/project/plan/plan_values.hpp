@@ -73,8 +73,8 @@ inline Traced output_value(PlanContext& plan, PlannedModule& module, const Block
 /// An input variable in one instance of a module.
 class PlanVariable {
  public:
-  PlanVariable(PlanContext& plan, PlannedModule& module, const BlockView& block)
-      : plan_(plan), module_(module), block_(block) {}
+  PlanVariable(PlanContext& plan, PlannedModule& module, BlockView block)
+      : plan_(plan), module_(module), block_(std::move(block)) {}
 
   /// Returns the value, converted to the variable's type.
   [[nodiscard]] Traced value() const {
