@@ -219,11 +219,12 @@ class FluentBody : public detail::BodyStore {
   TFPP_DEPRECATED("erase") Derived& unset(const Name& name) TFPP_LIFETIMEBOUND {
     return erase(name);
   }
-  /// Removes an argument. Does nothing if it is not set. For nested blocks, use `erase_blocks`.
+  /// Removes the argument `name`, or the nested blocks of that type, which JSON spells alike. Does
+  /// nothing if there is neither.
   ///
   ///     .set("a", 1).set("b", 2).erase("a")  // "b": 2
   Derived& erase(const Name& name) TFPP_LIFETIMEBOUND {
-    BodyStore::erase(name);
+    BodyStore::erase_items(name.view());
     return self();
   }
 

@@ -65,7 +65,7 @@ struct TypedEdit {
 
   template <class Documents>
   std::size_t for_each(Documents& documents, std::string_view pattern) const {
-    const auto is_wanted = [](const BlockView& block) { return is_of_class<B>(block); };
+    const auto is_wanted = [&](const BlockView& block) { return is_of_class<B>(block, pattern); };
     return edit_each(documents, is_wanted, pattern, *this);
   }
 
@@ -112,7 +112,9 @@ Document& Document::edit(std::string_view address, F&& edit) TFPP_LIFETIMEBOUND 
 /// in their current state, unless they have been erased by then.
 ///
 /// @tparam B `Resource`, `Data`, `Ephemeral`, `Module`, `Variable`, `Output`, `Provider`, or a
-///   class derived from one
+///   class derived from one. A generated class selects its type, which `pattern` still starts
+///   with. A generated module class selects the calls of its source, or the one that `pattern`
+///   names.
 /// @param pattern the labels, separated by dots: `aws_*`, `aws_instance.web_?`. `*` matches any
 ///   string and `?` one byte. Omitted labels match anything.
 /// @throws Error as `edit` does. The document is then unchanged.

@@ -397,6 +397,8 @@ std::string ClassWriter::write_block(const BlockClass& block) {
   if (role != Role::backend) code_.line({"using Base = ", base, ">;"});
   if (!block.type.empty())
     code_.line({"static constexpr char tfpp_type[] = ", string_literal(block.type), ";"});
+  if (!block.source.empty())
+    code_.line({"static constexpr char tfpp_source[] = ", string_literal(block.source), ";"});
   write_declarations(members);
   if (role != Role::backend) write_block_constructors(name, members, block);
   write_setters(name, members, role, getters);

@@ -36,6 +36,8 @@ struct BlockClass {
   tfpp::SchemaItem outputs{};
   /// Statements that the constructor runs first.
   std::vector<std::string> preamble{};
+  /// The `source` of a module call.
+  std::string source{};
 };
 
 /// Writes the contents of one private namespace: a block class or a function, preceded by the

@@ -57,6 +57,7 @@ void add_module(Library& library, const tfpp::detail::ModuleInterface& module,
                    "",
                    module.inputs,
                    module.outputs};
+  block.source = source;
   block.preamble.push_back(joined({"this->source(", string_literal(source), ", where);"}));
   if (!options.version.empty())
     block.preamble.push_back(

@@ -44,6 +44,7 @@ std::vector<Operation> operations() {
       [](X x) { return cond(x, "yes", "no"); },
       [](X x) { return cond(local("no"), x, x); },
       [](X x) { return tmpl("a {} b", x); },
+      [](X x) { return tmpl("{}{}", x, local("n")); },
       [](X x) { return tmpl("${}{{%{}", x, x); },
       [](X x) { return Template().interpolate(x).interpolate(x).literal("\n").expr(); },
       [](X x) { return template_if(x, "yes", "no"); },

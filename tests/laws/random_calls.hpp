@@ -172,7 +172,7 @@ class RandomCalls {
         return add_part_of_itself(real, model, type);
       case 4:
         ++nested_changes_[{&model, type}];
-        real.erase_blocks(type);
+        one_in(2) ? real.erase(type) : real.erase_blocks(type);
         std::erase_if(model.blocks, [&](const PlainBody& block) { return block.type == type; });
         return;
       case 5:

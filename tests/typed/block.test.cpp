@@ -3,6 +3,7 @@
 #include "typed/bodies.hpp"
 #include <tfpp/edit.hpp>
 #include <tfpp/query_file.hpp>
+#include <tfpp/structs.hpp>
 #include <tfpp/testing.hpp>
 
 #include <network/module.hpp>
@@ -77,6 +78,20 @@ BOOST_AUTO_TEST_CASE(documents_are_edited_and_tested_through_the_class) {
   BOOST_TEST(!has_resource<Gateway>(doc, "a"));
   BOOST_TEST(rejects([&] { doc.edit<Gateway>("shapes_server.a", [](Gateway&) {}); },
                      {"shapes_server", "requested block type", "shapes_gateway"}));
+}
+
+// A generated class without required attributes is an aggregate.
+struct OnlyOptional : detail::TypedObject {};
+static_assert(std::is_aggregate_v<OnlyOptional> && !detail::PlainStruct<OnlyOptional>);
+
+BOOST_AUTO_TEST_CASE(for_each_with_a_module_class_visits_the_calls_of_that_module) {
+  Document doc;
+  doc.add(Module("a").source("./network"), Module("b").source("../network/"),
+          Module("other").source("./other"));
+  const auto resize = [](network::Module& call) { call.max_size(2); };
+  BOOST_TEST(doc.for_each<network::Module>("*", resize) == 2U);
+  BOOST_TEST(!doc.at("module.other").get("maxSize"));
+  BOOST_TEST(doc.for_each<network::Module>("other", resize) == 1U);
 }
 
 BOOST_AUTO_TEST_CASE(terraform_applies_a_typed_module_call, *tfpp_test::needs_terraform()) {

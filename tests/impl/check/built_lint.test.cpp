@@ -164,7 +164,7 @@ BOOST_AUTO_TEST_CASE(a_former_name_in_a_scope_needs_inner_or_outer) {
   db.add(now);
   BOOST_TEST((doc.find("moved.t_r.db_a") && doc.find("removed.t_r.b")));
   BOOST_TEST(warnings(doc, rules::unprefixed_move) == "");
-  db.add(Removed("t_r.gone"));
+  db.add(*load(R"({"removed": {"from": "t_r.gone"}})"));
   db.add(Document().add(Resource("t_r", "old")).rename("t_r.old", "t_r.new", {.moved = true}));
   BOOST_TEST(says(warnings(doc, rules::unprefixed_move), {"t_r.gone", "t_r.old"}));
 }

@@ -11,7 +11,7 @@ inline namespace v1 {
 namespace detail {
 
 /// Applies the lint rules about how the program built the files of one module. They need facts that
-/// the written text does not have, so the findings have C++ lines only. Loaded blocks are skipped.
+/// the written text does not have, so the findings have C++ lines only.
 /// @param module all files of the module, loaded and merged
 Diagnostics lint_built(const std::vector<ModuleFile>& files, const Document& module);
 

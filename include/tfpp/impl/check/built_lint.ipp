@@ -32,8 +32,13 @@ class BuiltLint {
     declare(module);
     for (const ModuleFile& file : files) {
       file_ = file.name;
-      for (const BlockView& block : file.document->blocks())
+      for (const BlockView& block : file.document->blocks()) {
+        block_ = block.node();
+        // A scope prefixes loaded blocks too.
+        for (const auto [kind, address] : block_.notes())
+          if (kind.text() == former_name_note) check_former_name(address.text());
         if (block.where().line() != 0) check_block(block);
+      }
     }
     return std::move(found_);
   }
@@ -54,10 +59,8 @@ class BuiltLint {
   }
 
   void check_block(const BlockView& block) {
-    block_ = block.node();
     rivals_.clear();
     for (const auto [used, other] : block_.notes()) {
-      if (used.text() == former_name_note) check_former_name(other.text());
       if (used.text() == other.text() || !declared_.contains(other.text())) continue;
       rivals_.emplace(used.text(), other.text());
       if (used.empty())

@@ -163,6 +163,15 @@ inline bool fill_simple_template(text::ShortText& out, std::string_view format,
   return true;
 }
 
+/// Keeps the result a string if all other parts of a template were empty. Terraform does not
+/// convert the value of an interpolation that stands alone.
+inline Expr as_string_template(Expr parts) {
+  const ParsedSyntax parsed = parse_template(parts.view().text);
+  const SyntaxKind kind = parsed.ok() ? parsed.tree().root().kind() : SyntaxKind::text;
+  if (kind == SyntaxKind::text || kind == SyntaxKind::template_text) return parts;
+  return Expr::from_template(text::ShortText(joined({"${\"\"}", parts.view().text})));
+}
+
 [[gnu::noinline]] inline Expr fill_template(std::string_view format, bool is_plain,
                                             const ValueView* values, std::source_location where) {
   Template out;
@@ -186,6 +195,7 @@ inline bool fill_simple_template(text::ShortText& out, std::string_view format,
     }
     start = at < format.size() ? at + 2 : at;
   }
+  if (count > 1 && format.size() == 2 * count) return as_string_template(std::move(out).expr());
   return std::move(out).expr();
 }
 

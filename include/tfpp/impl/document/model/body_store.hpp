@@ -91,6 +91,10 @@ class BodyStore : public ExpressionOperators {
   /// Removes an argument, if it is set.
   void erase(const Name& name);
 
+  /// Removes the static and `dynamic` blocks called `name`, and also an argument if
+  /// `with_argument`.
+  void erase_items(std::string_view name, bool with_argument = true);
+
   /// Appends `elements` to a list argument, flattening nested lists. If given, `check` validates
   /// the text of each reference and throws to reject it.
   void add_to_list(const Name& name, std::initializer_list<ValueView> elements,

@@ -83,6 +83,17 @@ TFPP_INLINE void BodyStore::erase(const Name& name) {
   if (const ArgumentRef argument = storage_.argument(name.key())) storage_.erase(argument);
 }
 
+TFPP_INLINE void BodyStore::erase_items(std::string_view name, bool with_argument) {
+  // The name may be a part of what is erased.
+  const std::string type(name);
+  if (with_argument) erase(type);
+  if (!storage_.generates_blocks() && !storage_.first_block(type)) return;
+  Tape kept;
+  for (const ItemRef item : items())
+    if (!is_block_of(item, type) && !is_generator_of(item, type)) kept.append(item);
+  replace_items(kept.items());
+}
+
 TFPP_INLINE void BodyStore::add_to_list(const Name& name, std::initializer_list<ValueView> elements,
                                         void (*check)(std::string_view)) {
   extend_list(storage_, name, elements, check);

@@ -44,7 +44,8 @@ inline constexpr std::string_view own_namespaces = "names std tf tfpp";
 
 /// Members that every generated class needs for itself.
 inline constexpr std::string_view own_members =
-    "as attr known_type ref splat untyped view tfpp_nulls tfpp_required tfpp_splats tfpp_type "
+    "as attr known_type ref splat untyped view tfpp_nulls tfpp_required tfpp_source tfpp_splats "
+    "tfpp_type "
     "Base Lazy Reference Required";
 
 using NameSet = std::set<std::string, std::less<>>;

@@ -27,13 +27,20 @@ consteval const grammar::BlockType* row_of_class() {
   return &grammar::provider_block;
 }
 
+/// Returns whether the source of `call` names the same module as `source`. It may be reached from
+/// another folder, or be another revision.
+bool calls_module(const BlockView& call, std::string_view source);
+
 template <class B>
-bool is_of_class(const BlockView& block) {
+bool is_of_class(const BlockView& block, [[maybe_unused]] std::string_view pattern) {
   static_assert(std::derived_from<B, Provider> || row_of_class<B>()->name != "provider",
                 "for_each visits resources, data sources, ephemeral resources, modules, variables, "
                 "outputs or providers: write for_each<Resource>(...)");
   if constexpr (requires { B::tfpp_type; } && !std::derived_from<B, Module>) {
     if (block.label(0) != B::tfpp_type) return false;
+  }
+  if constexpr (requires { B::tfpp_source; }) {
+    if (pattern != block.label(0) && !calls_module(block, B::tfpp_source)) return false;
   }
   return &block.row() == row_of_class<B>();
 }

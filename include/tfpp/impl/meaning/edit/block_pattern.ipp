@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/base/glob.hpp>
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/document/view/block_address.hpp>
 #include <tfpp/impl/meaning/edit/block_pattern.hpp>
 
 #include <cstddef>
@@ -11,6 +12,15 @@
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
+
+TFPP_INLINE bool calls_module(const BlockView& call, std::string_view source) {
+  const auto module_of = [](std::string_view text) {
+    text = text.substr(0, text.find('?'));
+    if (text.ends_with('/')) text.remove_suffix(1);
+    return text.starts_with('.') ? text.substr(text.rfind('/') + 1) : text;
+  };
+  return module_of(argument_text_of(call.node(), "source")) == module_of(source);
+}
 
 TFPP_INLINE bool labels_match(const BlockView& block, std::string_view pattern) {
   for (std::size_t label = 0; label < block.label_count(); ++label) {

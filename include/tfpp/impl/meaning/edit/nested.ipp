@@ -161,16 +161,9 @@ TFPP_INLINE void reject_nested(const BodyStore& block, std::string_view type,
 }
 
 TFPP_INLINE void erase_nested(BodyStore& block, std::string_view type) {
-  const std::string name(type);
-  if (const ArgumentRef argument = block.items().argument(name)) {
-    if (!blocks_in_argument(block, argument, name).empty() ||
-        may_hide_blocks(block, argument, name))
-      block.erase(name);
-  }
-  Tape kept;
-  for (const ItemRef item : block.items())
-    if (!is_block_of(item, name) && !is_generator_of(item, name)) kept.append(item);
-  block.replace_items(kept.items());
+  const ArgumentRef argument = block.items().argument(type);
+  block.erase_items(type, !blocks_in_argument(block, argument, type).empty() ||
+                              may_hide_blocks(block, argument, type));
 }
 
 TFPP_INLINE void edit_nested(BodyStore& block, std::string_view type, BodyEdit edit) {

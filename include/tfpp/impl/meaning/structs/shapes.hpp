@@ -18,12 +18,14 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
+class TypedObject;
+
 /// A struct whose members become attributes.
 template <class T>
-concept PlainStruct =
-    std::is_class_v<T> && !Range<T> && !TextLike<T> &&
-    (boost::describe::has_describe_members<T>::value ||
-     (std::is_aggregate_v<T> && !std::is_empty_v<T> && !OptionalLike<T> && !Referable<T>));
+concept PlainStruct = std::is_class_v<T> && !Range<T> && !TextLike<T> &&
+                      (boost::describe::has_describe_members<T>::value ||
+                       (std::is_aggregate_v<T> && !std::is_empty_v<T> && !OptionalLike<T> &&
+                        !Referable<T> && !std::is_base_of_v<TypedObject, T>));
 
 template <class T>
 inline constexpr bool is_std_optional = false;
