@@ -36,7 +36,7 @@ constexpr std::string_view without_example[] = {
     "unreadable-file",  "unreadable-folder",  "failed-condition",    "invalid-mock",
     "missing-library",  "uninstalled-module", "ambiguous-reference", "discarded-elements",
     "stray-dollar",     "streamed-reference", "uncalled-module",     "shadowed-iterator",
-    "unprefixed-move"};
+    "unprefixed-move",  "repeated-key"};
 
 /// An example from a page: the code blocks between a line that begins with `word` and a line that
 /// begins with `until`. A file name in backticks names the block below it; the default is

@@ -189,6 +189,13 @@ BOOST_AUTO_TEST_CASE(reports_an_iterator_that_braced_content_hides) {
   BOOST_TEST(found(Dynamic("rule").iterator("inner"), true) == "");
 }
 
+BOOST_AUTO_TEST_CASE(reports_a_repeated_key_in_parsed_syntax) {
+  for (const char* text : {R"(jsonencode({ a = 1, "a" = 2 }))", R"([{ 1.0 = 1, "1" = 2 }])"})
+    BOOST_TEST(warnings(with_value(expr(text)), rules::repeated_key) != "", text);
+  BOOST_TEST(warnings(with_value(expr(R"({ a = "a", b = { a = 1 } })")), rules::repeated_key) ==
+             "");
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace built_lint_tests

@@ -126,8 +126,24 @@ class BuiltLint {
     with_syntax_as(position.value, role, [&](const SyntaxTree& tree) {
       visit(tree.root(), [&](const SyntaxNode& node) {
         if (node.kind() == SyntaxKind::text) check_literal(position, node.text());
+        if (node.kind() == SyntaxKind::object) check_keys(position, node);
       });
     });
+  }
+
+  void check_keys(const ValuePosition& position, const SyntaxNode& object) {
+    std::set<std::string> keys;
+    std::size_t parts = 0;
+    for (const SyntaxNode key : object) {
+      // Keys and values alternate.
+      if (parts++ % 2 != 0) continue;
+      const bool is_number = key.kind() == SyntaxKind::number;
+      if (!is_number && key.kind() != SyntaxKind::text) continue;
+      if (keys.insert(is_number ? number_as_string(key.text()) : std::string(key.text())).second)
+        continue;
+      report(rules::repeated_key, position.value.node(), position.path,
+             {"Terraform keeps only the last value of \"", key.text(), "\". Remove the others."});
+    }
   }
 
   static bool has_stray_dollar(std::string_view text) noexcept {
