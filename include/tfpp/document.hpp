@@ -5,6 +5,7 @@
 #include <tfpp/body.hpp>
 #include <tfpp/file_kind.hpp>
 #include <tfpp/impl/base/included.hpp>
+#include <tfpp/impl/base/memo.hpp>
 #include <tfpp/impl/base/opaque.hpp>
 #include <tfpp/impl/base/watch.hpp>
 #include <tfpp/impl/document/model/declarations.hpp>
@@ -254,6 +255,7 @@ class Document : public detail::Printable {
   std::size_t unused_ = 0;
   /// The `Checkpoint` of each edit in progress.
   detail::Watched checkpoints_{};
+  detail::Memo memo_{};
   FileKind kind_ = FileKind::configuration;
 };
 
@@ -284,6 +286,8 @@ struct DocumentAccess {
   static const BodyStore& header(const Document& document) noexcept { return document.header_; }
   /// Returns the number of tape bytes left over from replaced blocks.
   static std::size_t& unused(Document& document) noexcept { return document.unused_; }
+  /// Returns the room for the predicates' index.
+  static const Memo& memo(const Document& document) noexcept { return document.memo_; }
   static Watched& checkpoints(Document& document) noexcept { return document.checkpoints_; }
   static void check_addition(const Document& document, const Document& other) {
     document.check_addition(other);

@@ -3,8 +3,10 @@
 
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/expr/operators.hpp>
+#include <tfpp/impl/base/memo.hpp>
 #include <tfpp/impl/base/printable.hpp>
 #include <tfpp/load/json_value.hpp>
+#include <tfpp/schema/schemas.hpp>
 
 #include <cstddef>
 #include <cstdint>
@@ -49,11 +51,15 @@ constexpr std::string_view word_of(ChangeAction action) noexcept {
 /// The member of a change in an offline plan that says that its type has no schema. It is a mask of
 /// the arguments that are certainly not blocks.
 inline constexpr std::string_view without_schema_member = "tfpp_without_schema";
-/// The member that lists the arguments that are not set, and for which the provider may have
-/// defaults.
+/// The member that lists the arguments and block types that are not set, at any depth, and for
+/// which the provider may have defaults.
 inline constexpr std::string_view defaults_member = "tfpp_may_have_defaults";
 /// The member that says why attributes are unknown, by their names.
 inline constexpr std::string_view causes_member = "tfpp_unknown_because";
+/// The member that lists the attributes with an unknown part that Terraform may know in its plan.
+inline constexpr std::string_view not_computed_member = "tfpp_not_computed";
+/// The member with a mask of the arguments that are not set, but unknown because they are computed.
+inline constexpr std::string_view unset_member = "tfpp_unset";
 
 /// Returns whether a mask such as `after_sensitive` marks any part.
 bool marks_any(const ValueReader& mask);
@@ -259,6 +265,13 @@ struct Plan {
   /// If the plan is not complete, the resources and modules that it leaves out. Empty if they are
   /// not known, so that anything may be missing.
   std::vector<std::string> left_out{};
+  /// The module instances that mocks replaced. Nothing in them is planned.
+  std::vector<std::string> mocked_modules{};
+  /// The providers' schemas, with which predicates check their patterns, paths and matchers. An
+  /// offline plan has those that it was made with; give any other plan its schemas here.
+  Schemas schemas{};
+  /// Internal: the predicates' index of `changes`.
+  detail::Memo memo{};
 
   /// Returns `ok`.
   explicit operator bool() const noexcept { return ok; }
