@@ -398,6 +398,7 @@ tfpp_add_test(project RANDOM
   testing/blocks.test.cpp
   testing/diagnostics.test.cpp
   testing/golden.test.cpp
+  testing/guards.test.cpp
   testing/matchers.test.cpp
   testing/misspelled_type.test.cpp
   testing/references.test.cpp

@@ -289,6 +289,9 @@ struct DocumentAccess {
   /// Returns the room for the predicates' index.
   static const Memo& memo(const Document& document) noexcept { return document.memo_; }
   static Watched& checkpoints(Document& document) noexcept { return document.checkpoints_; }
+  static const Watched& checkpoints(const Document& document) noexcept {
+    return document.checkpoints_;
+  }
   static void check_addition(const Document& document, const Document& other) {
     document.check_addition(other);
   }

@@ -75,8 +75,10 @@ BOOST_AUTO_TEST_CASE(a_pattern_may_omit_any_key) {
        {"module.a.module.b.t.n", "module.a.*", "module.a[0].module.b.t.n", "module.a", "*.b.t.n",
         R"(module.a.module.b["x]."])", R"(module.a.module.b.t.n[ "k" ])", "module.a[*].*.n", "t"})
     BOOST_TEST(destroys(plan, pattern), pattern);
-  for (const char* pattern : {"module.a[1].*", "module.b", "t.n", "module.a.t.n", "module", "*.b"})
+  for (const char* pattern : {"module.a[1].*", "module.c", "t.m", "module", "*.b"})
     BOOST_TEST(none(plan, destroys(pattern)), pattern);
+  for (const char* pattern : {"module.b", "t.n", "module.a.t.n"})
+    BOOST_TEST(none(plan, destroys(pattern)).undecided(), pattern);
 }
 
 BOOST_AUTO_TEST_CASE(an_unknown_value_cannot_tell) {
@@ -93,7 +95,8 @@ BOOST_AUTO_TEST_CASE(an_unknown_value_cannot_tell) {
     BOOST_TEST(has(plan, creates(), expected).undecided());
   }
   BOOST_TEST(none(plan, creates(), with("id", "x"), with("size", "huge")));
-  const Plan nested = plan_with("t.n", R"({"actions":["create"],"after":{"rule":[{"port":22}]}})");
+  const Plan nested =
+      plan_with("t.n", R"({"actions":["create"],"after":{"rule":[{"port":22},{}]}})");
   BOOST_TEST(
       says(none(nested, creates(), with("rule.port", 22)).message(), {"cannot tell", "[0]"}));
 }

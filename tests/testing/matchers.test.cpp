@@ -64,12 +64,13 @@ BOOST_AUTO_TEST_CASE(plain_values_match_equivalent_values) {
   BOOST_TEST(both(var("a"), Variable("a")) == "");
 
   BOOST_TEST(both("a", "b") == R"(v: expected "b", found "a")");
-  BOOST_TEST(both("1", 1) == R"(v: expected 1, found "1")");
+  BOOST_TEST(both("1", 1) == R"x(v: expected 1, found "1" (they differ only in type))x");
   BOOST_TEST(both(nullptr, "b") == R"(v: expected "b", found null)");
   BOOST_TEST(both(List{1, 2}, List{1, 3}) == "v[1]: expected 3, found 2");
   BOOST_TEST(both(List{1, 2}, List{1}) == "v[1]: expected nothing, found 2");
   BOOST_TEST(both(List{1}, List{1, 2}) == "v[1]: expected 2, found nothing");
-  BOOST_TEST(both(1, List{1}) == "v: expected [1], found 1");
+  BOOST_TEST(both(1, List{1}) ==
+             "v: expected [1], found 1 (it is a number; compare it with a number)");
   BOOST_TEST(both({{"a", {{"b c", 1}, {"d", 2}}}}, Object{{"a", {{"b c", 2}}}}) ==
              "v.a[\"b c\"]: expected 2, found 1\n"
              "v.a.d: expected nothing, found 2");
@@ -81,12 +82,14 @@ BOOST_AUTO_TEST_CASE(a_missing_value_matches_only_absent) {
   BOOST_TEST(differs(doc, absent()) == "");
   BOOST_TEST(differs(doc, std::optional<int>()) == "");
   BOOST_TEST(differs(doc, 1) == "v: expected 1, found nothing");
-  BOOST_TEST(differs(doc, nullptr) == "v: expected null, found nothing");
+  BOOST_TEST(differs(doc, nullptr) ==
+             "v: expected null, found nothing (to test that it is not set, use without or absent)");
   BOOST_TEST(differs(doc, anything()) == "v: expected any value, found nothing");
   BOOST_TEST(differs(doc, superset({{"a", absent()}})) ==
              "v: expected {\"a\": nothing, ...}, found nothing");
-  BOOST_TEST(both(nullptr, absent()) == "v: expected nothing, found null");
-  BOOST_TEST(both(nullptr, anything()) == "");
+  BOOST_TEST(both(nullptr, absent()) == "");
+  BOOST_TEST(both(nullptr, anything()) == "v: expected any value, found null (it is not set)");
+  BOOST_TEST(both(List{nullptr}, elements(anything())) == "");
 }
 
 BOOST_AUTO_TEST_CASE(braces_take_matchers_for_members) {
@@ -97,7 +100,8 @@ BOOST_AUTO_TEST_CASE(braces_take_matchers_for_members) {
   BOOST_TEST(both({{"a", 1}, {"b", 2}}, {{"a", 1}}) == "v.b: expected nothing, found 2");
   BOOST_TEST(both(Object{}, {{"a", 1}, {"c", absent()}}) == "v.a: expected 1, found nothing");
   BOOST_TEST(both("x", {{"a", regex("y")}}) ==
-             R"(v: expected {"a": a string matching /y/}, found "x")");
+             R"(v: expected {"a": a string matching /y/}, found "x" )"
+             "(it is a string; use json_text to test JSON in it)");
 }
 
 BOOST_AUTO_TEST_CASE(superset_allows_extra_members_at_any_depth) {
@@ -130,10 +134,12 @@ BOOST_AUTO_TEST_CASE(regex_searches_text) {
   BOOST_TEST(both(tmpl("web-{}", var("env")), regex(R"(^web-\$\{var\.env\}$)")) == "");
   BOOST_TEST(both(var("env"), regex(R"(^\$\{var\.env\}$)")) == "");
   BOOST_TEST(both("app", regex("^web")) == R"(v: expected a string matching /^web/, found "app")");
-  BOOST_TEST(both(1, regex("1")) == "v: expected a string matching /1/, found 1");
   BOOST_TEST(
-      both(List{"a"}, regex("a")) ==
-      R"(v: expected a string matching /a/, found ["a"] (to test its elements, use contains))");
+      both(1, regex("1")) ==
+      "v: expected a string matching /1/, found 1 (it is a number; compare it with a number)");
+  BOOST_TEST(both(List{"a"}, regex("a")) ==
+             R"(v: expected a string matching /a/, found ["a"] )"
+             "(it is a list; use contains or is_or_contains to test its elements)");
 }
 
 BOOST_AUTO_TEST_CASE(regex_takes_any_pattern_and_text_without_throwing) {
@@ -169,7 +175,7 @@ BOOST_AUTO_TEST_CASE(close_to_matches_numbers_within_a_tolerance) {
   BOOST_TEST(both(number("0.95"), close_to(1, 0.1)) == "");
   BOOST_TEST(both(1, close_to(1, 0)) == "");
   BOOST_TEST(both(1.2, close_to(1, 0.1)) == "v: expected a number within 0.1 of 1, found 1.2");
-  BOOST_TEST(both("1", close_to(1, 0.1)) == R"(v: expected a number within 0.1 of 1, found "1")");
+  BOOST_TEST(both("1", close_to(1, 0.1)) == "");
   BOOST_TEST(both(number("1e999"), close_to(1, 0.1)) ==
              "v: expected a number within 0.1 of 1, found 1e999");
   const double nan = std::numeric_limits<double>::quiet_NaN();
@@ -193,10 +199,12 @@ BOOST_AUTO_TEST_CASE(lists_are_matched_as_a_whole_or_in_parts) {
   BOOST_TEST(both(list, contains_in_order("c", "a")) ==
              R"(v: expected a later element "a", found ["a","b","c","b"])");
   BOOST_TEST(both(1, contains(1)) ==
-             "v: expected a list containing 1, found 1 (it is not a list; omit contains)");
+             "v: expected a list containing 1, found 1 (it is a number; compare it with a number)");
   BOOST_TEST(both(1, contains_in_order(1, 2)) ==
-             "v: expected a list containing the subsequence 1, 2, found 1");
-  BOOST_TEST(both(1, elements(1)) == "v: expected a list of 1, found 1");
+             "v: expected a list containing the subsequence 1, 2, found 1 (it is a number; compare "
+             "it with a number)");
+  BOOST_TEST(both(1, elements(1)) ==
+             "v: expected a list of 1, found 1 (it is a number; compare it with a number)");
 }
 
 BOOST_AUTO_TEST_CASE(contains_shows_how_the_closest_element_differs) {
@@ -228,7 +236,8 @@ BOOST_AUTO_TEST_CASE(json_text_looks_into_text) {
   BOOST_TEST(both("1,\"b\":2", json_text(1))
                  .starts_with("v: expected JSON text: 1, found 1,\"b\":2, which is not valid JSON: "
                               "Extraneous data"));
-  BOOST_TEST(both(1, json_text(1)) == "v: expected JSON text: 1, found 1");
+  BOOST_TEST(both(1, json_text(1)) ==
+             "v: expected JSON text: 1, found 1 (it is a number; compare it with a number)");
   BOOST_TEST(both("{\"a\":1,\"a\":2}", json_text(anything())) != "");
 }
 

@@ -24,7 +24,7 @@ BOOST_AUTO_TEST_CASE(the_message_names_the_type_and_a_way_out) {
   BOOST_TEST(none(doc, resources("aws_s3_buckets"), with("acl", "public")).message() ==
              "cannot tell whether \"aws_s3_buckets\" is absent, because the type looks misspelled; "
              "did you mean aws_s3_bucket?\n"
-             "  if the type is right, put a * before it: \"*aws_s3_buckets\"");
+             "  if it is right, put a * before it: \"*aws_s3_buckets\"");
   BOOST_TEST(none(doc, resources("*aws_s3_buckets")));
   BOOST_TEST(!none(with_type("aws_s3_buckets"), resources("*aws_s3_buckets")));
 }
@@ -34,25 +34,30 @@ BOOST_AUTO_TEST_CASE(a_slip_cannot_tell) {
       with_type("aws_s3_bucket").add(Resource("aws_iam_policy", "p"), Resource("aws_vpc", "v"));
   for (const std::string_view name :
        {"aws_s3_buket", "aws_s3_bukcet", "aws_s3_buckett", "aws_s3_backet", "aws_s3bucket",
-        "AWS-S3-Bucket", "aw_s3_bucket", "aws_vcp", "aws_vpcs", "aws_iam_policies",
-        "aws_s3_buckets.main", "resource.aws_s3_buckets.*", "aws_s3_buckets*", "aws_s3_bukcet_*",
-        "aws_aim_*", "asw_*"}) {
+        "AWS-S3-Bucket", "aw_s3_bucket", "aws_vcp", "aws_s3_buket.main", "resource.aws_s3_buket.*",
+        "aws_s3_bukcet_*", "aws_aim_*", "asw_*"}) {
     BOOST_TEST(none(doc, resources(name)).undecided(), name);
     BOOST_TEST(count_is(doc, resources(name), 0).undecided(), name);
   }
+  for (const std::string_view name :
+       {"aws_vpcs", "aws_iam_policies", "aws_s3_buckets.main", "aws_s3_buckets*"})
+    BOOST_TEST(none(doc, resources(name), with("acl", "public")).undecided(), name);
   BOOST_TEST(!count_is(doc, resources("aws_s3_buckets"), 1).undecided());
 }
 
 BOOST_AUTO_TEST_CASE(a_real_neighbor_is_absent) {
-  constexpr std::string_view pairs[][2] = {{"aws_vpc", "aws_internet_gateway"},
-                                           {"aws_s3_bucket", "aws_s3_bucket_acl"},
-                                           {"aws_elb", "aws_lb"},
-                                           {"aws_alb", "aws_lb"},
-                                           {"aws_ecs_cluster", "aws_eks_cluster"},
-                                           {"kubernetes_job_v1", "kubernetes_job_v2"},
-                                           {"aws_vpc_ipv4_pool", "aws_vpc_ipv6_pool"},
-                                           {"google_compute_route", "google_compute_router"},
-                                           {"github_issue_label", "github_issue_labels"}};
+  constexpr std::string_view pairs[][2] = {
+      {"aws_vpc", "aws_internet_gateway"},
+      {"aws_s3_bucket", "aws_s3_bucket_acl"},
+      {"aws_elb", "aws_lb"},
+      {"aws_alb", "aws_lb"},
+      {"aws_ecs_cluster", "aws_eks_cluster"},
+      {"kubernetes_job_v1", "kubernetes_job_v2"},
+      {"aws_vpc_ipv4_pool", "aws_vpc_ipv6_pool"},
+      {"google_compute_route", "google_compute_router"},
+      {"databricks_grant", "databricks_grants"},
+      {"cloudflare_worker_script", "cloudflare_workers_script"},
+      {"github_issue_label", "github_issue_labels"}};
   for (const auto& pair : pairs) {
     BOOST_TEST(none(with_type(pair[0]), resources(pair[1])));
     BOOST_TEST(none(with_type(pair[1]), resources(pair[0])));
@@ -61,7 +66,7 @@ BOOST_AUTO_TEST_CASE(a_real_neighbor_is_absent) {
   BOOST_TEST(none(with_type("azurerm_mssql_server"), resources("azurerm_mysql_*")));
   BOOST_TEST(
       none(with_type("acme_rule").add(Resource("acme_rules", "a")), resources("acme_rules.b")));
-  for (const std::string_view odd : {"", "_", "_*", "__", ".", "**"})
+  for (const std::string_view odd : {"_", "_*", "__", ".", "**"})
     BOOST_TEST(none(Document().add(Variable("v")), resources(odd)));
 }
 

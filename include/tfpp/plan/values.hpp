@@ -48,6 +48,8 @@ constexpr std::string_view word_of(ChangeAction action) noexcept {
   return words[static_cast<std::size_t>(action)];
 }
 
+/// The member that marks a change as that of an offline plan.
+inline constexpr std::string_view offline_member = "tfpp_offline";
 /// The member of a change in an offline plan that says that its type has no schema. It is a mask of
 /// the arguments that are certainly not blocks.
 inline constexpr std::string_view without_schema_member = "tfpp_without_schema";
@@ -250,7 +252,8 @@ struct Plan {
   bool has_changes = false;
   /// False if the plan leaves out some resources, for example because of `-target`.
   bool is_complete = true;
-  /// All resources and data sources in the plan, including unchanged ones.
+  /// All resources and data sources in the plan, including unchanged ones. Predicates index their
+  /// addresses, so to edit one in a large plan that has been tested, edit a copy of the plan.
   std::vector<ResourceChange> changes{};
   /// The changes that were made outside Terraform.
   std::vector<ResourceChange> drift{};

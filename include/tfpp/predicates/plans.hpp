@@ -1,21 +1,25 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/blocks/resource.hpp>
 #include <tfpp/plan/values.hpp>
 #include <tfpp/testing/expectation.hpp>
 #include <tfpp/testing/verdict.hpp>
 
 #include <concepts>
 #include <cstddef>
-#include <cstdint>
 #include <initializer_list>
+#include <map>
 #include <string>
 #include <string_view>
+#include <utility>
+#include <vector>
 
-/// Predicates about plans. Their expectations apply to the values after the change or, for a
-/// resource that is only destroyed or forgotten, before it. A plan that failed fails every
-/// predicate. So does a result that depends on an unknown value, or on something that the plan
-/// leaves out: the message then starts with "cannot tell". Messages hide sensitive values.
+/// Predicates about a `Plan`, or about the result of `plan_offline(project)`. Their expectations
+/// apply to the values after the change or, for a resource that is only destroyed or forgotten,
+/// before it. A plan that failed fails every predicate. So does a result that depends on an unknown
+/// value, or on something that the plan leaves out: the message then starts with "cannot tell".
+/// Messages hide sensitive values.
 namespace tfpp {
 inline namespace v1 {
 namespace testing {
@@ -24,7 +28,7 @@ namespace testing {
 struct ChangeSelector {
   ChangeAction action = ChangeAction::no_op;
   /// A resource type, or the address of a resource or a module, with or without each of its
-  /// instance keys. `*` matches any string.
+  /// instance keys. `*` matches any string, and `\*` a star.
   std::string pattern = "*";
   /// Whether it selects the outputs whose names match `pattern`, whatever their action.
   bool selects_outputs = false;
@@ -34,10 +38,42 @@ struct ChangeSelector {
 
 namespace detail {
 
-enum class Quantifier : std::uint8_t { some, none, all, exactly };
+/// A plan, or the plans of a project's roots. Use it only as a parameter type.
+class TestedPlans {
+ public:
+  // NOLINTBEGIN(google-explicit-constructor): implicit conversion is this type's purpose.
+  TestedPlans(const Plan& plan) : all_{{{}, &plan}} {}
+  template <class Plans>
+  requires(std::convertible_to<const Plans&, Plan> && !std::derived_from<Plans, Plan>)
+      TestedPlans(const Plans& plans) {
+    if constexpr (std::derived_from<Plans, std::map<std::string, Plan>>) {
+      for (const auto& [root, plan] : plans) all_.emplace_back(root, &plan);
+    } else {
+      all_.emplace_back("", &own_.emplace_back(plans));
+    }
+  }
+  // NOLINTEND(google-explicit-constructor)
+  TestedPlans(const TestedPlans&) = delete;
+  TestedPlans& operator=(const TestedPlans&) = delete;
+  ~TestedPlans() = default;
+
+  /// Returns each plan after the path of its root, which is empty for a single plan.
+  [[nodiscard]] const std::vector<std::pair<std::string_view, const Plan*>>& all() const noexcept {
+    return all_;
+  }
+
+ private:
+  std::vector<Plan> own_{};
+  std::vector<std::pair<std::string_view, const Plan*>> all_{};
+};
+
+/// Returns the pattern for the resources with this type and name, wherever they are.
+inline std::string in_any_module(std::string_view type, std::string_view name) {
+  return name == "*" ? std::string(type) : joined({"*", type, ".", name});
+}
 
 /// The implementation of the predicates below.
-testing::Verdict judge_changes(const Plan& plan, const testing::ChangeSelector& selector,
+testing::Verdict judge_changes(const TestedPlans& plans, const testing::ChangeSelector& selector,
                                Quantifier quantifier, std::size_t count,
                                std::initializer_list<testing::Expectation> expected);
 
@@ -45,7 +81,8 @@ testing::Verdict judge_changes(const Plan& plan, const testing::ChangeSelector& 
 
 namespace testing {
 
-/// Matches a value that is unknown until apply.
+/// Matches a value that is unknown until apply. It cannot tell about a value that an offline plan
+/// cannot compute, but Terraform may know.
 ///
 ///     with("id", unknown())
 [[nodiscard]] Matcher unknown();
@@ -68,6 +105,35 @@ namespace testing {
 [[nodiscard]] ChangeSelector destroys(std::string_view pattern = "*");
 /// @}
 
+/// @name Selectors for generated classes
+/// The class supplies the type, so `name` is only a name or a pattern. They select in every module.
+///
+///     none(plan, destroys<aws::DbInstance>())
+///
+/// @{
+
+/// Selects the resources of this class that the plan creates.
+template <detail::GeneratedFrom<Resource> B>
+[[nodiscard]] ChangeSelector creates(std::string_view name = "*") {
+  return creates(detail::in_any_module(B::tfpp_type, name));
+}
+/// Selects the resources of this class that the plan updates in place.
+template <detail::GeneratedFrom<Resource> B>
+[[nodiscard]] ChangeSelector updates(std::string_view name = "*") {
+  return updates(detail::in_any_module(B::tfpp_type, name));
+}
+/// Selects the resources of this class that the plan replaces.
+template <detail::GeneratedFrom<Resource> B>
+[[nodiscard]] ChangeSelector replaces(std::string_view name = "*") {
+  return replaces(detail::in_any_module(B::tfpp_type, name));
+}
+/// Selects the resources of this class that the plan destroys or replaces.
+template <detail::GeneratedFrom<Resource> B>
+[[nodiscard]] ChangeSelector destroys(std::string_view name = "*") {
+  return destroys(detail::in_any_module(B::tfpp_type, name));
+}
+/// @}
+
 /// Selects the outputs that the root module has after the plan. Each has the members `value` and
 /// `sensitive`.
 ///
@@ -78,7 +144,8 @@ namespace testing {
 ///
 ///     BOOST_TEST(has(plan, updates("aws_instance"), with("monitoring", true)));
 template <std::same_as<Expectation>... Expectations>
-Verdict has(const Plan& plan, const ChangeSelector& selector, const Expectations&... expected) {
+Verdict has(const detail::TestedPlans& plan, const ChangeSelector& selector,
+            const Expectations&... expected) {
   return detail::judge_changes(plan, selector, detail::Quantifier::some, 0, {expected...});
 }
 
@@ -90,22 +157,26 @@ Verdict has(const Plan& plan, const ChangeSelector& selector, const Expectations
 
 /// Passes if `plan` creates a resource that matches `pattern` and `expected`.
 template <std::same_as<Expectation>... Expectations>
-Verdict creates(const Plan& plan, std::string_view pattern, const Expectations&... expected) {
+Verdict creates(const detail::TestedPlans& plan, std::string_view pattern,
+                const Expectations&... expected) {
   return has(plan, creates(pattern), expected...);
 }
 /// Passes if `plan` updates a resource that matches `pattern` and `expected`.
 template <std::same_as<Expectation>... Expectations>
-Verdict updates(const Plan& plan, std::string_view pattern, const Expectations&... expected) {
+Verdict updates(const detail::TestedPlans& plan, std::string_view pattern,
+                const Expectations&... expected) {
   return has(plan, updates(pattern), expected...);
 }
 /// Passes if `plan` replaces a resource that matches `pattern` and `expected`.
 template <std::same_as<Expectation>... Expectations>
-Verdict replaces(const Plan& plan, std::string_view pattern, const Expectations&... expected) {
+Verdict replaces(const detail::TestedPlans& plan, std::string_view pattern,
+                 const Expectations&... expected) {
   return has(plan, replaces(pattern), expected...);
 }
 /// Passes if `plan` destroys or replaces a resource that matches `pattern` and `expected`.
 template <std::same_as<Expectation>... Expectations>
-Verdict destroys(const Plan& plan, std::string_view pattern, const Expectations&... expected) {
+Verdict destroys(const detail::TestedPlans& plan, std::string_view pattern,
+                 const Expectations&... expected) {
   return has(plan, destroys(pattern), expected...);
 }
 /// @}
@@ -114,7 +185,8 @@ Verdict destroys(const Plan& plan, std::string_view pattern, const Expectations&
 ///
 ///     BOOST_TEST(has_output(plan, "subnets", with("value[0]", "10.0.0.0/24")));
 template <std::same_as<Expectation>... Expectations>
-Verdict has_output(const Plan& plan, std::string_view name, const Expectations&... expected) {
+Verdict has_output(const detail::TestedPlans& plan, std::string_view name,
+                   const Expectations&... expected) {
   return has(plan, planned_outputs(name), expected...);
 }
 
@@ -129,10 +201,11 @@ inline Verdict output_is(const Plan& plan, std::string_view name, const Matcher&
 ///
 ///     BOOST_TEST(none(plan, destroys()));
 ///
-/// It cannot tell if the type looks like a misspelling of one in the plan, unless a `*` precedes
-/// it.
+/// If the pattern selects nothing, it cannot tell if it would select something inside a module, or
+/// if it looks misspelled and no `*` precedes it.
 template <std::same_as<Expectation>... Expectations>
-Verdict none(const Plan& plan, const ChangeSelector& selector, const Expectations&... expected) {
+Verdict none(const detail::TestedPlans& plan, const ChangeSelector& selector,
+             const Expectations&... expected) {
   return detail::judge_changes(plan, selector, detail::Quantifier::none, 0, {expected...});
 }
 
@@ -140,7 +213,8 @@ Verdict none(const Plan& plan, const ChangeSelector& selector, const Expectation
 ///
 ///     BOOST_TEST(all(plan, creates("aws_*"), with("tags.Owner")));
 template <std::same_as<Expectation>... Expectations>
-Verdict all(const Plan& plan, const ChangeSelector& selector, const Expectations&... expected) {
+Verdict all(const detail::TestedPlans& plan, const ChangeSelector& selector,
+            const Expectations&... expected) {
   return detail::judge_changes(plan, selector, detail::Quantifier::all, 0, {expected...});
 }
 
@@ -148,7 +222,7 @@ Verdict all(const Plan& plan, const ChangeSelector& selector, const Expectations
 ///
 ///     BOOST_TEST(count_is(plan, creates("aws_subnet.private"), 3));
 template <std::same_as<Expectation>... Expectations>
-Verdict count_is(const Plan& plan, const ChangeSelector& selector, std::size_t count,
+Verdict count_is(const detail::TestedPlans& plan, const ChangeSelector& selector, std::size_t count,
                  const Expectations&... expected) {
   return detail::judge_changes(plan, selector, detail::Quantifier::exactly, count, {expected...});
 }

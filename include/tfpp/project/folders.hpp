@@ -54,6 +54,7 @@ class FolderBuilder {
 
 void edit_folders(const std::vector<FolderContent*>& folders, ModuleEdit edit);
 void present_folder(const FolderContent& folder, HeldFiles& files);
+const Memo& stamp_folder(const FolderContent& folder, Stamp& stamp);
 
 }  // namespace detail
 
@@ -159,6 +160,10 @@ class ProjectFolder : public FolderEdits<Derived> {
   void edit_modules(detail::ModuleEdit edit) { detail::edit_folders({&own_content()}, edit); }
   /// Internal. Describes all files; see `detail::Holder`.
   void present(detail::HeldFiles& files) const { detail::present_folder(content(), files); }
+  /// Internal: see `detail::Holder`.
+  const detail::Memo& stamp(detail::Stamp& state) const {
+    return detail::stamp_folder(content(), state);
+  }
 
  protected:
   ProjectFolder(std::string_view path, const std::source_location& where) : builder_(path, where) {}

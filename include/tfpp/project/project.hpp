@@ -128,6 +128,8 @@ class Project : public FolderEdits<Project> {
   void edit_modules(detail::ModuleEdit edit);
   /// Internal. Describes all files; see `detail::Holder`.
   void present(detail::HeldFiles& files) const;
+  /// Internal: see `detail::Holder`.
+  const detail::Memo& stamp(detail::Stamp& state) const;
 
  private:
   void add_folder(const Root& root);

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/blocks/resource.hpp>
 #include <tfpp/testing/expectation.hpp>
 #include <tfpp/testing/selector.hpp>
 #include <tfpp/testing/subject.hpp>
@@ -13,8 +12,8 @@
 
 /// Predicates about blocks. Each takes any number of expectations, and a block matches if it meets
 /// all of them. A predicate whose result depends on the value of an expression, or on what a
-/// `dynamic` block generates, fails and says that it cannot tell. Linear in the size of the
-/// document.
+/// `dynamic` block generates, fails and says that it cannot tell. The first predicate about a
+/// document is linear in its size; later ones read only the blocks that they can select.
 ///
 /// In a directory, resources, data sources, ephemeral resources and actions are also selected in
 /// the local modules that it calls. A result that depends on any other module cannot tell.
@@ -22,15 +21,9 @@ namespace tfpp {
 inline namespace v1 {
 
 namespace detail {
-// The non-template implementations of the predicates below.
-testing::Verdict some_block(const testing::Subject& subject, const testing::Selector& selector,
-                            std::initializer_list<testing::Expectation> expected);
-testing::Verdict no_block(const testing::Subject& subject, const testing::Selector& selector,
-                          std::initializer_list<testing::Expectation> expected);
-testing::Verdict all_blocks(const testing::Subject& subject, const testing::Selector& selector,
-                            std::initializer_list<testing::Expectation> expected);
-testing::Verdict count_blocks(const testing::Subject& subject, std::size_t count,
-                              const testing::Selector& selector,
+/// The implementation of the predicates below.
+testing::Verdict judge_blocks(const testing::Subject& subject, const testing::Selector& selector,
+                              Quantifier quantifier, std::size_t count,
                               std::initializer_list<testing::Expectation> expected);
 }  // namespace detail
 
@@ -45,7 +38,7 @@ namespace testing {
 ///     //   instance_type: expected "t3.micro", found "m5.large"
 template <std::same_as<Expectation>... Expectations>
 Verdict has(const Subject& subject, const Selector& selector, const Expectations&... expected) {
-  return detail::some_block(subject, selector, {expected...});
+  return detail::judge_blocks(subject, selector, detail::Quantifier::some, 0, {expected...});
 }
 
 /// @name Shorthands for `has`
@@ -102,12 +95,12 @@ Verdict has_provider(const Subject& subject, std::string_view name,
 template <detail::GeneratedFrom<Resource> B, std::same_as<Expectation>... Expectations>
 Verdict has_resource(const Subject& subject, std::string_view name,
                      const Expectations&... expected) {
-  return has(subject, resources(detail::joined({B::tfpp_type, ".", name})), expected...);
+  return has(subject, resources<B>(name), expected...);
 }
 template <detail::GeneratedFrom<Data> B, std::same_as<Expectation>... Expectations>
 Verdict has_data_source(const Subject& subject, std::string_view name,
                         const Expectations&... expected) {
-  return has(subject, data_sources(detail::joined({B::tfpp_type, ".", name})), expected...);
+  return has(subject, data_sources<B>(name), expected...);
 }
 /// @}
 
@@ -117,7 +110,7 @@ Verdict has_data_source(const Subject& subject, std::string_view name,
 template <std::same_as<Expectation>... Expectations>
 Verdict count_is(const Subject& subject, const Selector& selector, std::size_t count,
                  const Expectations&... expected) {
-  return detail::count_blocks(subject, count, selector, {expected...});
+  return detail::judge_blocks(subject, selector, detail::Quantifier::exactly, count, {expected...});
 }
 
 /// Passes if every block that `selector` finds in `subject` matches all of `expected`. Fails if no
@@ -126,7 +119,7 @@ Verdict count_is(const Subject& subject, const Selector& selector, std::size_t c
 ///     BOOST_TEST(all(doc, resources(), with("tags.Owner")));
 template <std::same_as<Expectation>... Expectations>
 Verdict all(const Subject& subject, const Selector& selector, const Expectations&... expected) {
-  return detail::all_blocks(subject, selector, {expected...});
+  return detail::judge_blocks(subject, selector, detail::Quantifier::all, 0, {expected...});
 }
 
 /// Passes if `selector` finds no block in `subject` that matches all of `expected`.
@@ -134,7 +127,7 @@ Verdict all(const Subject& subject, const Selector& selector, const Expectations
 ///     BOOST_TEST(none(doc, resources("aws_security_group_rule"), with("type", "ingress")));
 template <std::same_as<Expectation>... Expectations>
 Verdict none(const Subject& subject, const Selector& selector, const Expectations&... expected) {
-  return detail::no_block(subject, selector, {expected...});
+  return detail::judge_blocks(subject, selector, detail::Quantifier::none, 0, {expected...});
 }
 
 }  // namespace testing

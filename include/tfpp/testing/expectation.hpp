@@ -5,12 +5,21 @@
 #include <tfpp/impl/document/view/path.hpp>
 #include <tfpp/testing/matchers.hpp>
 
+#include <cstddef>
+#include <cstdint>
 #include <string>
 #include <string_view>
 #include <vector>
 
 namespace tfpp {
 inline namespace v1 {
+
+namespace detail {
+
+/// How many of the selected objects must meet the expectations.
+enum class Quantifier : std::uint8_t { some, none, all, exactly };
+
+}  // namespace detail
 
 namespace testing {
 
@@ -37,8 +46,14 @@ class Expectation {
 
   /// Internal: adds the mismatches in `block` to `record`.
   void match(const detail::Place& block, detail::MatchRecord& record) const;
+  /// Internal: returns why it cannot apply to a block of this shape, or an empty string.
+  [[nodiscard]] std::string misfit(detail::Shape block) const;
 
  private:
+  void follow(const detail::Place& from, std::size_t step, detail::MatchRecord& record) const;
+  void follow_any_element(const detail::Place& set, std::size_t step,
+                          detail::MatchRecord& record) const;
+
   std::string path_;
   std::vector<detail::PathStep> steps_{};
   Matcher matcher_;
@@ -53,14 +68,15 @@ class Expectation {
 ///     with("provisioner[\"local-exec\"].command", "make")
 ///
 /// A path descends through objects, lists and nested blocks, and each block label is a step. Write
-/// `["key"]` for a key that is not an identifier, and `[0]` for the first element. Dynamic blocks
-/// are not expanded: use `dynamic.ingress.content.from_port`. An invalid path fails the predicate.
+/// `["key"]` for a key that is not an identifier, and `[0]` for the first element. A single block
+/// needs no index. A document does not expand dynamic blocks: use
+/// `dynamic.ingress.content.from_port`. An invalid path fails the predicate.
 [[nodiscard]] inline Expectation with(std::string_view path, const Matcher& matcher) {
   return {path, matcher};
 }
-/// Expects any value at `path`, including null: `with("tags.Owner")`.
+/// Expects that something is set at `path`: `with("tags.Owner")`. See `anything`.
 [[nodiscard]] inline Expectation with(std::string_view path) { return {path, anything()}; }
-/// Expects no value and no block at `path`.
+/// Expects that nothing is set at `path`. See `absent`.
 ///
 ///     without("user_data")
 [[nodiscard]] inline Expectation without(std::string_view path) { return {path, absent()}; }

@@ -7,6 +7,7 @@
 #include <tfpp/value.hpp>
 
 #include <concepts>
+#include <cstdint>
 #include <initializer_list>
 #include <string>
 #include <string_view>
@@ -24,25 +25,10 @@ struct MemberMatcher;
 namespace detail {
 
 class MatchRecord;
+class MatcherRule;
 class Place;
-
-/// The immutable implementation of a `Matcher`, shared between its copies.
-class MatcherRule {
- public:
-  MatcherRule() = default;
-  MatcherRule(const MatcherRule&) = delete;
-  MatcherRule& operator=(const MatcherRule&) = delete;
-  virtual ~MatcherRule() = default;
-
-  /// Adds the mismatches at `place` to `record`. Called only if `place` exists.
-  virtual void match(const Place& place, MatchRecord& record) const = 0;
-  /// Describes the expected value for failure messages.
-  [[nodiscard]] virtual std::string description() const = 0;
-  /// Returns true if the rule expects the value to be absent.
-  [[nodiscard]] virtual bool expects_nothing() const noexcept { return false; }
-  /// Returns true if the rule asks only whether there is a value.
-  [[nodiscard]] virtual bool ignores_value() const noexcept { return expects_nothing(); }
-};
+struct Shape;
+enum class Wanted : std::uint8_t;
 
 }  // namespace detail
 
@@ -60,10 +46,11 @@ class Matcher {
  public:
   // NOLINTBEGIN(google-explicit-constructor): implicit conversion is this type's purpose.
   template <class T>
-  requires(!std::derived_from<T, Matcher> && !std::same_as<T, Type> &&
-           !std::same_as<T, KnownType> && !requires(const T& t) { t.use_count(); })
-      Matcher(const T& value)
+  requires(!std::derived_from<T, Matcher> && !std::derived_from<T, Expr> &&
+           !std::same_as<T, Type> && !std::same_as<T, KnownType> &&
+           !requires(const T& t) { t.use_count(); }) Matcher(const T& value)
       : Matcher(of_value(value)) {}
+  Matcher(const Expr& expression) : Matcher(of_value(expression)) {}
   /// Matches a type constraint: `with("type", types::string)`.
   template <class T>
   requires(std::same_as<T, Type> || std::same_as<T, KnownType>) Matcher(const T& type)
@@ -75,6 +62,22 @@ class Matcher {
     detail::reject_braces<T>();
   }
   // NOLINTEND(google-explicit-constructor)
+  /// @cond
+  // Explicit, so that `{.name = x}` is an error; see designators.hpp.
+  explicit Matcher(std::nullptr_t value) : Matcher(of_value(value)) {}
+  explicit Matcher(const char* value) : Matcher(of_value(value)) {}
+  explicit Matcher(bool value) : Matcher(of_value(value)) {}
+  explicit Matcher(int value) : Matcher(of_value(value)) {}
+  explicit Matcher(unsigned value) : Matcher(of_value(value)) {}
+  explicit Matcher(long value) : Matcher(of_value(value)) {}
+  explicit Matcher(unsigned long value) : Matcher(of_value(value)) {}
+  explicit Matcher(double value) : Matcher(of_value(value)) {}
+  explicit Matcher(const std::string& value) : Matcher(of_value(value)) {}
+  explicit Matcher(std::string_view value) : Matcher(of_value(value)) {}
+  explicit Matcher(const Expr&& value) : Matcher(of_value(value)) {}
+  explicit Matcher(const Object& value) : Matcher(of_value(value)) {}
+  explicit Matcher(const List<0>& value) : Matcher(of_value(value)) {}
+  /// @endcond
 
   /// Internal: wraps an implementation.
   explicit Matcher(detail::Shared<detail::MatcherRule> rule) : rule_(std::move(rule)) {}
@@ -88,12 +91,14 @@ class Matcher {
   /// Returns why the matcher is invalid (a malformed pattern, for example), or an empty string.
   [[nodiscard]] const std::string& error() const noexcept TFPP_LIFETIMEBOUND { return error_; }
   /// Describes the expected value for failure messages.
-  [[nodiscard]] std::string description() const {
-    return rule_ == nullptr ? error_ : rule_->description();
-  }
+  [[nodiscard]] std::string description() const;
 
   /// Internal: adds the mismatches at `place` to `record`.
   void match(const detail::Place& place, detail::MatchRecord& record) const;
+  /// Internal: returns the kind of value that it asks about.
+  [[nodiscard]] detail::Wanted wanted() const;
+  /// Internal: returns why no value of this shape can be tested with it, or an empty string.
+  [[nodiscard]] std::string misfit(const detail::Shape& shape) const;
   /// Internal: marks this matcher as invalid if `part` is invalid.
   Matcher& inherit_error(const Matcher& part) TFPP_LIFETIMEBOUND;
 

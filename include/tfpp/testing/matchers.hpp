@@ -5,10 +5,13 @@
 #include <tfpp/view/value_reader.hpp>
 
 #include <concepts>
+#include <cstdint>
 #include <functional>
 #include <initializer_list>
+#include <optional>
 #include <string>
 #include <string_view>
+#include <type_traits>
 #include <utility>
 #include <vector>
 
@@ -31,16 +34,35 @@ using CaptureReader = std::function<std::function<void()>(const ValueReader&)>;
 
 testing::Matcher capturing(CaptureReader read);
 
+testing::Matcher any_alternative(const std::vector<testing::Matcher>& alternatives);
+testing::Matcher every_part(const std::vector<testing::Matcher>& parts);
+
+/// What the callable of `satisfies` says about a value.
+enum class Answer : std::uint8_t { yes, no, open, does_not_convert };
+
+testing::Matcher asking(std::function<Answer(const ValueReader&)> ask, std::string description);
+
+template <class Result, class Parameter>
+std::remove_cvref_t<Parameter> parameter_of(const std::function<Result(Parameter)>& function);
+
+/// The integer and floating-point types, and `Number`.
+template <class T>
+concept NumberLike = (std::is_arithmetic_v<T> && !std::same_as<T, bool>) || std::same_as<T, Number>;
+
+/// Matches a number that compares to `bound` as `relation` says: `<`, `<=`, `>` or `>=`.
+testing::Matcher compared(std::string_view relation, const ValueView& bound);
+
 }  // namespace detail
 
 namespace testing {
 
-/// Matches any value, including null.
+/// Matches whatever is set. An argument of a resource, data source or provider is not set if it is
+/// null. In a document, an expression cannot tell if the configuration itself can make it null.
 ///
 ///     with("ports", elements(80, anything()))
 [[nodiscard]] Matcher anything();
 
-/// Matches a missing value.
+/// Matches what is not set, whether a plan shows null, an empty list of blocks or nothing for it.
 ///
 ///     with("tags", superset({{"Owner", absent()}}))
 [[nodiscard]] Matcher absent();
@@ -104,13 +126,77 @@ template <std::convertible_to<Matcher>... More>
   return detail::contained_elements_in_order({first, Matcher(more)...});
 }
 
+/// Matches a value that matches `element`, or a list that contains such a value. IAM policies allow
+/// both spellings.
+///
+///     with("policy", json_text(superset({{"Statement", is_or_contains(allows_all)}})))
+[[nodiscard]] Matcher is_or_contains(const Matcher& element);
+
+/// Matches if `first` or any of `more` does. They may be for different kinds of values.
+///
+///     with("acl", one_of("public-read", "public-read-write"))
+template <std::convertible_to<Matcher>... More>
+[[nodiscard]] Matcher one_of(const Matcher& first, const More&... more) {
+  return detail::any_alternative({first, Matcher(more)...});
+}
+
+/// Matches if `first` and each of `more` do.
+///
+///     with("port", all_of(at_least(1024), not_(8080)))
+template <std::convertible_to<Matcher>... More>
+[[nodiscard]] Matcher all_of(const Matcher& first, const More&... more) {
+  return detail::every_part({first, Matcher(more)...});
+}
+
+/// Matches if `matcher` certainly does not, which includes an argument that is not set.
+///
+///     with("acl", not_("public-read"))
+[[nodiscard]] Matcher not_(const Matcher& matcher);
+
 /// Matches a string that contains a match for `pattern` (Perl syntax; `^` and `$` anchor to the
-/// whole string). An expression is searched in its template form, such as `web-${var.env}`.
-/// If that has no match, the result is undecided, unless the pattern asks about the source (with
-/// `\$` or `var\.`, for example) or its `^` rules out the start of the template.
+/// whole string). A template such as `web-${var.env}` is decided only if its known parts suffice.
 ///
 ///     with("tags.Name", regex("^web-"))
 [[nodiscard]] Matcher regex(const std::string& pattern);
+
+/// Matches a string that contains `part`.
+///
+///     with("user_data", substring("PASSWORD="))
+[[nodiscard]] Matcher substring(std::string_view part);
+
+/// Matches the source of a string or an expression in a document, in its template form.
+///
+///     with("name", source_text(substring("var.env")))    // matches "web-${var.env}"
+[[nodiscard]] Matcher source_text(const Matcher& text);
+
+/// @name Comparisons
+/// They match a number, or a string that Terraform converts to one.
+///
+///     with("volume_size", at_most(100))
+///
+/// @{
+
+/// Matches a number below `bound`.
+template <detail::NumberLike N>
+[[nodiscard]] Matcher less_than(const N& bound) {
+  return detail::compared("<", bound);
+}
+/// Matches a number up to `bound`.
+template <detail::NumberLike N>
+[[nodiscard]] Matcher at_most(const N& bound) {
+  return detail::compared("<=", bound);
+}
+/// Matches a number above `bound`.
+template <detail::NumberLike N>
+[[nodiscard]] Matcher greater_than(const N& bound) {
+  return detail::compared(">", bound);
+}
+/// Matches `bound` or a greater number.
+template <detail::NumberLike N>
+[[nodiscard]] Matcher at_least(const N& bound) {
+  return detail::compared(">=", bound);
+}
+/// @}
 
 /// Matches a number within `tolerance` of `number`. Both must be finite, and `tolerance` must not
 /// be negative.
@@ -122,6 +208,27 @@ template <std::convertible_to<Matcher>... More>
 ///
 ///     with("policy", json_text(superset({{"Version", "2012-10-17"}})))
 [[nodiscard]] Matcher json_text(const Matcher& content);
+
+/// Matches a known value for which `test` returns true. `test` takes one parameter, of a type that
+/// `ValueReader::as` can return. It returns `bool`, or `std::optional<bool>` if it may be unable to
+/// tell. It is not called for null or for what is not set, which do not match.
+///
+///     with("port", satisfies([](int port) { return port % 2 == 0; }, "an even number"))
+template <class F>
+[[nodiscard]] Matcher satisfies(F test,
+                                std::string description = "a value that satisfies the callable") {
+  static_assert(
+      requires { detail::parameter_of(std::function(test)); },
+      "satisfies takes a callable with one parameter of a definite type, such as [](int n) {...}");
+  using Parameter = decltype(detail::parameter_of(std::function(test)));
+  const auto ask = [test = std::move(test)](const ValueReader& reader) {
+    const std::optional<Parameter> value = reader.try_as<Parameter>();
+    if (!value) return detail::Answer::does_not_convert;
+    const std::optional<bool> answer = test(*value);
+    return !answer ? detail::Answer::open : *answer ? detail::Answer::yes : detail::Answer::no;
+  };
+  return detail::asking(ask, std::move(description));
+}
 
 /// Matches any value that `ValueReader::as<T>` accepts, and assigns it to `into` if the whole block
 /// matches. `T` can be `bool`, a number, `std::string`, `Expr`, `Value`, or a vector of these.

@@ -17,7 +17,7 @@ namespace testing {
 ///     BOOST_TEST(references(doc, "aws_subnet.a", "aws_vpc.main"));
 ///     BOOST_TEST(references(doc, "output.*", "var.env"));
 ///
-/// The failure message lists the references that were found. Linear in the size of the document.
+/// The failure message lists the references that were found.
 Verdict references(const Subject& subject, std::string_view from, std::string_view to);
 
 }  // namespace testing

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/access.hpp>
+#include <tfpp/blocks/resource.hpp>
 
 #include <string>
 #include <string_view>
@@ -9,11 +10,6 @@
 
 namespace tfpp {
 inline namespace v1 {
-
-namespace detail {
-
-struct Candidate;
-}  // namespace detail
 
 namespace testing {
 
@@ -26,7 +22,7 @@ namespace testing {
 /// first label (`aws_ami`). In each part, `*` matches any string and `?` matches one byte. A name
 /// has no module path: in a directory, it selects resources in every called module.
 ///
-/// `none` and a count of 0 cannot tell if the type looks misspelled. A `*` before the type turns
+/// `none` and a count of 0 cannot tell if the name looks misspelled. A `*` before the type turns
 /// that off: `resources("*acme_rules")`.
 class Selector {
  public:
@@ -40,10 +36,12 @@ class Selector {
   /// Describes the selection for messages: `resource "aws_subnet"`.
   [[nodiscard]] std::string description() const;
 
-  /// Internal: returns the selected blocks in order.
-  [[nodiscard]] std::vector<detail::Candidate> find(const Document& document) const;
-  /// Internal: returns all blocks of the type, regardless of name.
-  [[nodiscard]] std::vector<detail::Candidate> find_others(const Document& document) const;
+  /// Internal: returns the patterns for the labels.
+  [[nodiscard]] const std::vector<std::string>& parts() const noexcept TFPP_LIFETIMEBOUND {
+    return parts_;
+  }
+  /// Internal: returns whether it selects a block of its type with these labels.
+  [[nodiscard]] bool selects(const std::vector<std::string_view>& labels) const;
   /// Internal: returns whether it selects a resource or module call. `kind` is a resource's type.
   [[nodiscard]] bool selects(std::string_view block_type, std::string_view kind,
                              std::string_view name) const;
@@ -59,16 +57,6 @@ class Selector {
   [[nodiscard]] std::string wanted() const;
 
  private:
-  [[nodiscard]] std::vector<detail::Candidate> find(const Document& document,
-                                                    const std::vector<std::string>& parts) const;
-
-  static std::vector<detail::Candidate> find_locals(const Document& document,
-                                                    const std::vector<std::string>& parts);
-
-  static bool matches(const BlockView& block, const std::vector<std::string>& parts);
-  static bool matches(const std::vector<std::string_view>& names,
-                      const std::vector<std::string>& parts);
-
   std::string type_;
   std::string noun_;
   std::string name_;
@@ -84,17 +72,34 @@ class Selector {
 [[nodiscard]] inline Selector resources(std::string_view name = "*") {
   return {"resource", "resource", "resource", name};
 }
+/// Selects the resources of a generated class, by name.
+///
+///     resources<aws::SecurityGroup>()
+template <detail::GeneratedFrom<Resource> B>
+[[nodiscard]] Selector resources(std::string_view name = "*") {
+  return resources(detail::joined({B::tfpp_type, ".", name}));
+}
 /// Selects data sources by type, or by type and name.
 ///
 ///     data_sources("aws_ami")
 [[nodiscard]] inline Selector data_sources(std::string_view name = "*") {
   return {"data", "data", "data source", name};
 }
+/// Selects the data sources of a generated class, by name.
+template <detail::GeneratedFrom<Data> B>
+[[nodiscard]] Selector data_sources(std::string_view name = "*") {
+  return data_sources(detail::joined({B::tfpp_type, ".", name}));
+}
 /// Selects ephemeral resources by type, or by type and name.
 ///
 ///     ephemerals("random_password.db")
 [[nodiscard]] inline Selector ephemerals(std::string_view name = "*") {
   return {"ephemeral", "ephemeral", "ephemeral resource", name};
+}
+/// Selects the ephemeral resources of a generated class, by name.
+template <detail::GeneratedFrom<Ephemeral> B>
+[[nodiscard]] Selector ephemerals(std::string_view name = "*") {
+  return ephemerals(detail::joined({B::tfpp_type, ".", name}));
 }
 /// Selects input variables by name.
 ///

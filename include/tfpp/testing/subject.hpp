@@ -42,7 +42,9 @@ class Subject {
   Subject(const Path& path) : Subject(OnDisk(), PathText(path)) {}
   template <detail::Holder H>
   Subject(const H& holder)
-      : Subject(Held(), [&](detail::HeldFiles& files) { holder.present(files); }) {}
+      : Subject(
+            Held(), [&](detail::Stamp& state) { return &holder.stamp(state); },
+            [&](detail::HeldFiles& files) { holder.present(files); }) {}
   /// A string is ambiguous: pass `load(text)` or `std::filesystem::path(text)`.
   template <detail::TextLike Text>
   Subject(const Text& text) = delete;
@@ -75,7 +77,8 @@ class Subject {
   struct OnDisk {};
   Subject(OnDisk tag, const PathText& name);
   struct Held {};
-  Subject(Held tag, detail::FunctionRef<void(detail::HeldFiles&)> present);
+  Subject(Held tag, detail::FunctionRef<const detail::Memo*(detail::Stamp&)> stamp,
+          detail::FunctionRef<void(detail::HeldFiles&)> present);
 
   void bind(const Loaded& loaded, std::string_view name);
   void bind(const LoadedDirectory& directory, std::string_view name);

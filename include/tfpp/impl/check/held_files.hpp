@@ -7,6 +7,7 @@
 
 #include <functional>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -29,8 +30,8 @@ struct HeldFiles {
   std::vector<std::string> missing_states{};
   /// Checks the holder, which must still exist.
   std::function<Diagnostics(const CheckOptions&)> check{};
-  /// Loads the first of `folders` from a temporary copy, which lasts as long as this object.
-  std::function<LoadedDirectory(const std::optional<Target>&)> stage{};
+  /// Loads the first of `folders` from a temporary copy, which lasts as long as `copy`.
+  std::function<LoadedDirectory(const std::optional<Target>&, std::shared_ptr<void>& copy)> stage{};
 };
 
 }  // namespace detail

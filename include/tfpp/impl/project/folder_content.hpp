@@ -46,6 +46,8 @@ struct FolderContent {
   std::vector<std::string> skipped_states{};
   /// Each `FolderEdit` in progress.
   Watched edits{};
+  /// What the predicates have worked out.
+  Memo memo{};
 };
 
 /// Returns the name of the `terraform_remote_state` block for the root at `path`.

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/check/stamp.hpp>
 #include <tfpp/impl/project/apply_check.hpp>
 #include <tfpp/impl/project/apply_setup.hpp>
 #include <tfpp/impl/project/combined_plan.hpp>
@@ -103,15 +104,12 @@ TFPP_INLINE void edit_folders(const std::vector<FolderContent*>& folders, Module
 }
 
 inline void present_assembly(Assembly assembled, HeldFiles& files) {
-  struct Copies {
-    Assembly assembly;
-    std::list<Staging> staged{};
-  };
-  const auto copies = std::make_shared<Copies>(Copies{std::move(assembled)});
-  const Assembly& assembly = copies->assembly;
-  files.stage = [copies, &files](const std::optional<Target>& target) {
-    return copies->staged.emplace_back(copies->assembly, WriteOptions{.target = target})
-        .load_folder(files.folders.front());
+  const auto kept = std::make_shared<const Assembly>(std::move(assembled));
+  const Assembly& assembly = *kept;
+  files.stage = [kept, &files](const std::optional<Target>& target, std::shared_ptr<void>& copy) {
+    const auto staging = std::make_shared<Staging>(*kept, WriteOptions{.target = target});
+    copy = staging;
+    return staging->load_folder(files.folders.front());
   };
   files.documents = assembly.documents();
   for (const auto& [path, file] : assembly.files()) files.texts.emplace(path, file.text);
@@ -123,6 +121,22 @@ TFPP_INLINE void present_folder(const FolderContent& folder, HeldFiles& files) {
   for (const FolderLink& read : folder.reads)
     files.missing_states.push_back(remote_state_name(read.path));
   present_assembly(Assembly(folder), files);
+}
+
+TFPP_INLINE const Memo& stamp_folder(const FolderContent& folder, Stamp& stamp) {
+  stamp.add(folder.path);
+  stamp.add(folder.edits);
+  for (const std::size_t size : {folder.calls.size(), folder.reads.size(), folder.requests.size()})
+    stamp.add(&folder, size);
+  for (const auto& [name, document] : folder.documents) {
+    stamp.add(name);
+    stamp.add(document);
+  }
+  for (const auto& [name, file] : folder.files) {
+    stamp.add(name);
+    stamp.add(file.text);
+  }
+  return folder.memo;
 }
 
 TFPP_INLINE Diagnostics check_alone(const FolderContent& folder, const CheckOptions& options) {
@@ -164,6 +178,13 @@ TFPP_INLINE void Project::present(detail::HeldFiles& files) const {
   if (roots_.empty())
     for (const LocalModule& module : modules_) files.folders.push_back(module.path());
   detail::present_assembly(detail::assembly_of(*this), files);
+}
+
+TFPP_INLINE const detail::Memo& Project::stamp(detail::Stamp& state) const {
+  state.add(this, roots_.size());
+  for (const Root& root : roots_) root.stamp(state);
+  for (const LocalModule& module : modules_) module.stamp(state);
+  return own_.stamp(state);
 }
 
 TFPP_INLINE ProjectPlans::operator bool() const noexcept {

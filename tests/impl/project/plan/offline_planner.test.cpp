@@ -116,8 +116,9 @@ BOOST_AUTO_TEST_CASE(know_the_arguments_without_a_schema) {
                        with("disk[0].size", 8), with("disk.size", 8), with("rule[1].port", 443)));
     BOOST_TEST(none(plan, creates(), with("cidr", "10.0.0.0/8")));
     BOOST_TEST(none(plan, creates(), with("tags.Env")));
-    for (const Expectation& expected : {with("name", "n"), with("port", 22), with("arn", "x"),
-                                        without("arn"), with("disk[0].encrypted", false)})
+    BOOST_TEST(all(plan, creates(), without("user_data")));
+    for (const Expectation& expected :
+         {with("name", "n"), with("port", 22), with("arn", "x"), with("disk[0].encrypted", false)})
       BOOST_TEST(none(plan, creates(), expected).undecided());
     BOOST_TEST(says(creates(plan, "a_vm", with("password", "x")).message(), {"found (sensitive)"}));
     for (const char* name : {"count", "lifecycle", "dynamic", "token_wo"})
@@ -143,10 +144,11 @@ BOOST_AUTO_TEST_CASE(cannot_tell_about_defaults_that_the_schema_allows) {
   BOOST_TEST(says(none(plan, creates(), with("mode", "open")).message(),
                   {"cannot tell", "a_old.x", "may have a default"}));
   BOOST_TEST(none(plan, creates("a_new"), with("mode", "open")));
-  BOOST_TEST(none(plan, creates(), with("other", "open")));
+  BOOST_TEST(none(plan, creates(), with("other", "open")).undecided());
   BOOST_TEST(none(plan, creates(), with("mode")));
   BOOST_TEST(all(plan, creates(), without("mode")));
-  BOOST_TEST(says(creates(plan, "a_new", with("login", 1)).message(), {R"({"key":(sensitive)})"}));
+  BOOST_TEST(
+      says(creates(plan, "a_new", with("login", nullptr)).message(), {R"({"key":(sensitive)})"}));
 }
 
 BOOST_AUTO_TEST_CASE(cannot_tell_about_what_is_left_out) {

@@ -4,8 +4,7 @@
 #include <tfpp/impl/check/testing/candidate.hpp>
 #include <tfpp/impl/check/testing/match_record.hpp>
 #include <tfpp/testing/expectation.hpp>
-#include <tfpp/testing/selector.hpp>
-#include <tfpp/testing/subject.hpp>
+#include <tfpp/testing/verdict.hpp>
 
 #include <cstddef>
 #include <cstdint>
@@ -19,21 +18,16 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
+struct GuardCheck;
+
 /// Compares the selected blocks with a list of expectations and builds the verdict. A candidate
 /// matches, differs, or is undecided; a verdict that depends on an undecided one cannot tell.
 class BlockSearch {
  public:
-  BlockSearch(const testing::Subject& subject, const testing::Selector& selector,
-              std::vector<testing::Expectation> expected);
-  /// Searches objects other than blocks.
-  /// @param problem Why every verdict fails, or an empty string.
-  /// @param nothing_found The message if there are no candidates.
-  BlockSearch(std::string description, std::string problem,
-              std::vector<testing::Expectation> expected, std::vector<Candidate> candidates = {},
-              std::string nothing_found = {});
+  /// @param nothing_found Returns the message if there are no candidates.
+  BlockSearch(std::string description, std::vector<testing::Expectation> expected,
+              std::vector<Candidate> candidates, std::function<std::string()> nothing_found);
 
-  /// Adds the blocks of called modules.
-  void include(std::vector<Candidate> more);
   /// Notes that there may be more candidates. `reason` says what was left out.
   void leave_out(std::string reason) { left_out_ = std::move(reason); }
   /// Hides each expected or found value for which `is_secret` returns true.
@@ -41,13 +35,12 @@ class BlockSearch {
 
   [[nodiscard]] const std::vector<Candidate>& candidates() const noexcept { return candidates_; }
 
-  [[nodiscard]] testing::Verdict some() const;
+  /// @param count for `Quantifier::exactly`
+  [[nodiscard]] testing::Verdict judge(Quantifier quantifier, std::size_t count,
+                                       const GuardCheck& check) const;
 
-  [[nodiscard]] testing::Verdict all() const;
-
-  [[nodiscard]] testing::Verdict none() const;
-
-  [[nodiscard]] testing::Verdict count(std::size_t expected) const;
+  /// Names the first few blocks.
+  static std::string list(const std::vector<const Candidate*>& blocks);
 
  private:
   static constexpr std::size_t max_shown = 10;
@@ -62,8 +55,10 @@ class BlockSearch {
     std::vector<Outcome> undecided{};
   };
 
-  /// Selects in each folder of a project, root or local module, and in the modules that it calls.
-  void select_in(const HeldSubject& held, const testing::Selector& selector);
+  [[nodiscard]] testing::Verdict some() const;
+  [[nodiscard]] testing::Verdict all() const;
+  [[nodiscard]] testing::Verdict none() const;
+  [[nodiscard]] testing::Verdict exactly(std::size_t expected) const;
 
   void add(Outcomes& outcomes, const Candidate& candidate) const;
 
@@ -91,19 +86,10 @@ class BlockSearch {
     return text::printable(candidate.address + candidate.origin);
   }
 
-  static std::string list(const std::vector<const Candidate*>& blocks);
-
-  /// Returns the message for a selector that selects nothing, with suggestions.
-  static std::string suggest(const testing::Subject& subject, const testing::Selector& selector);
-
-  /// Returns the ways a selector can spell `address`: in full, or without its first or last part.
-  static std::vector<std::string_view> names_of(std::string_view address);
-
   std::string description_;
   std::vector<testing::Expectation> expected_;
-  std::string problem_;
   std::vector<Candidate> candidates_;
-  std::string nothing_found_;
+  std::function<std::string()> nothing_found_;
   std::string left_out_{};
   std::function<bool(std::string_view)> is_secret_{};
 };

@@ -2,9 +2,8 @@
 #pragma once
 
 #include <tfpp/impl/base/inline.hpp>
-#include <tfpp/impl/base/similar_names.hpp>
 #include <tfpp/impl/check/testing/block_search.hpp>
-#include <tfpp/impl/check/testing/module_tree.hpp>
+#include <tfpp/impl/check/testing/guard_check.hpp>
 
 #include <algorithm>
 #include <cstddef>
@@ -18,61 +17,27 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-TFPP_INLINE BlockSearch::BlockSearch(const testing::Subject& subject,
-                                     const testing::Selector& selector,
-                                     std::vector<testing::Expectation> expected)
-    : BlockSearch(selector.description(), subject.problem(), std::move(expected)) {
-  if (problem_.empty()) problem_ = selector.problem();
-  if (!problem_.empty()) return;
-  if (subject.held() != nullptr) {
-    select_in(*subject.held(), selector);
-  } else {
-    candidates_ = selector.find(subject.document());
-  }
-  if (candidates_.empty()) nothing_found_ = suggest(subject, selector);
-}
-
-TFPP_INLINE BlockSearch::BlockSearch(std::string description, std::string problem,
+TFPP_INLINE BlockSearch::BlockSearch(std::string description,
                                      std::vector<testing::Expectation> expected,
-                                     std::vector<Candidate> candidates, std::string nothing_found)
+                                     std::vector<Candidate> candidates,
+                                     std::function<std::string()> nothing_found)
     : description_(std::move(description)),
       expected_(std::move(expected)),
-      problem_(std::move(problem)),
       candidates_(std::move(candidates)),
-      nothing_found_(std::move(nothing_found)) {
-  for (const testing::Expectation& expectation : expected_) {
-    if (problem_.empty()) problem_ = expectation.error();
-  }
-}
+      nothing_found_(std::move(nothing_found)) {}
 
-TFPP_INLINE void BlockSearch::select_in(const HeldSubject& held,
-                                        const testing::Selector& selector) {
-  for (const std::string& path : held.files().folders) {
-    const HeldSubject::Folder* const folder = held.find(path);
-    if (folder == nullptr) continue;
-    const std::size_t first = candidates_.size();
-    include(selector.find(*folder->directory));
-    if (selector.enters_modules()) {
-      const ModuleTree modules(folder->directory, &held);
-      include(modules.find(selector));
-      if (left_out_.empty()) left_out_ = modules.left_out();
-    }
-    for (std::size_t i = first; i < candidates_.size(); ++i)
-      candidates_[i].origin += HeldSubject::in_folder(folder->directory);
-  }
-  for (const std::string& name : held.files().missing_states) {
-    if (!selector.selects(grammar::data_block.name, "terraform_remote_state", name)) continue;
-    left_out_ = joined({"data.terraform_remote_state.", name,
-                        " was left out: add both roots to a Project, and test that"});
-  }
-}
-
-TFPP_INLINE void BlockSearch::include(std::vector<Candidate> more) {
-  for (Candidate& candidate : more) candidates_.push_back(std::move(candidate));
+TFPP_INLINE testing::Verdict BlockSearch::judge(Quantifier quantifier, std::size_t count,
+                                                const GuardCheck& check) const {
+  for (const testing::Expectation& expectation : expected_)
+    if (!expectation.error().empty()) return testing::Verdict::cannot_tell(expectation.error());
+  if (std::string problem = check.misfit(expected_, candidates_); !problem.empty())
+    return testing::Verdict::cannot_tell(std::move(problem));
+  if (quantifier == Quantifier::exactly) return exactly(count);
+  if (quantifier == Quantifier::all) return all();
+  return quantifier == Quantifier::some ? some() : none();
 }
 
 TFPP_INLINE testing::Verdict BlockSearch::some() const {
-  if (!problem_.empty()) return testing::Verdict::cannot_tell(problem_);
   Outcomes outcomes;
   for (const Candidate& candidate : candidates_) {
     add(outcomes, candidate);
@@ -81,7 +46,7 @@ TFPP_INLINE testing::Verdict BlockSearch::some() const {
     return {true, joined({text::printable(candidate.address), " matches"})};
   }
   if (is_open(outcomes)) return undecided(joined({"a ", description_, " matches"}), outcomes);
-  if (candidates_.empty()) return {false, nothing_found_};
+  if (candidates_.empty()) return {false, nothing_found_()};
   const Outcome& nearest = *std::min_element(
       outcomes.differing.begin(), outcomes.differing.end(), [](const Outcome& a, const Outcome& b) {
         return a.record.mismatches().size() < b.record.mismatches().size();
@@ -96,7 +61,6 @@ TFPP_INLINE testing::Verdict BlockSearch::some() const {
 }
 
 TFPP_INLINE testing::Verdict BlockSearch::all() const {
-  if (!problem_.empty()) return testing::Verdict::cannot_tell(problem_);
   Outcomes outcomes = compare_all();
   for (const Outcome& outcome : outcomes.matching) outcome.record.commit();
   const std::string total = std::to_string(candidates_.size());
@@ -111,12 +75,11 @@ TFPP_INLINE testing::Verdict BlockSearch::all() const {
                            total, " do not match:", details(outcomes.differing)})};
   }
   if (is_open(outcomes)) return undecided(joined({"every ", description_, " matches"}), outcomes);
-  if (candidates_.empty()) return {false, nothing_found_};
+  if (candidates_.empty()) return {false, nothing_found_()};
   return {true, joined({description_, ": all ", total, " match"})};
 }
 
 TFPP_INLINE testing::Verdict BlockSearch::none() const {
-  if (!problem_.empty()) return testing::Verdict::cannot_tell(problem_);
   const Outcomes outcomes = compare_all();
   const std::vector<const Candidate*> found = matching(outcomes);
   if (!found.empty())
@@ -125,8 +88,7 @@ TFPP_INLINE testing::Verdict BlockSearch::none() const {
   return {true, joined({"there is no matching ", description_})};
 }
 
-TFPP_INLINE testing::Verdict BlockSearch::count(std::size_t expected) const {
-  if (!problem_.empty()) return testing::Verdict::cannot_tell(problem_);
+TFPP_INLINE testing::Verdict BlockSearch::exactly(std::size_t expected) const {
   const Outcomes outcomes = compare_all();
   const std::vector<const Candidate*> found = matching(outcomes);
   const std::uint64_t total = total_of(outcomes.matching);
@@ -139,7 +101,7 @@ TFPP_INLINE testing::Verdict BlockSearch::count(std::size_t expected) const {
   std::string message = joined(
       {description_, ": expected ", std::to_string(expected), ", found ", std::to_string(total)});
   if (!found.empty()) message.append(": ").append(list(found));
-  if (candidates_.empty() && expected != 0) message.append("; ").append(nothing_found_);
+  if (candidates_.empty() && expected != 0) message.append("; ").append(nothing_found_());
   return {total == expected, std::move(message)};
 }
 
@@ -217,33 +179,6 @@ TFPP_INLINE std::string BlockSearch::list(const std::vector<const Candidate*>& b
   if (blocks.size() > max_shown)
     out += joined({" and ", std::to_string(blocks.size() - max_shown), " more"});
   return out;
-}
-
-TFPP_INLINE std::string BlockSearch::suggest(const testing::Subject& subject,
-                                             const testing::Selector& selector) {
-  std::string message = joined({"there is no ", selector.description()});
-  const std::vector<Candidate> others = selector.find_others(subject.document());
-  const std::string wanted = selector.wanted();
-  const Candidate* nearest = nullptr;
-  SimilarNames similar(wanted);
-  for (const Candidate& other : others) {
-    for (const std::string_view name : names_of(other.address))
-      if (similar.consider(name)) nearest = &other;
-  }
-  if (nearest != nullptr) return message += joined({"; did you mean ", nearest->address, "?"});
-  if (others.empty()) return message += " in the configuration";
-  std::vector<const Candidate*> shown;
-  shown.reserve(others.size());
-  for (const Candidate& other : others) shown.push_back(&other);
-  return message += joined({"; found ", list(shown)});
-}
-
-TFPP_INLINE std::vector<std::string_view> BlockSearch::names_of(std::string_view address) {
-  const std::string_view type = address.substr(0, address.rfind('.'));
-  const std::size_t first = address.find('.');
-  if (first == std::string_view::npos) return {address};
-  const std::string_view rest = address.substr(first + 1);
-  return {address, type, rest, rest.substr(0, rest.rfind('.'))};
 }
 
 }  // namespace detail

@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <string>
+#include <string_view>
 
 namespace tfpp {
 inline namespace v1 {
@@ -20,6 +21,8 @@ struct Candidate {
   std::string doubt{};
   /// How many module calls lead to it.
   std::uint64_t calls = 1;
+  /// The name of its schema, if it can have one.
+  std::string_view type{};
 };
 
 }  // namespace detail

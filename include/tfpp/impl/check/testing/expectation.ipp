@@ -6,9 +6,11 @@
 #include <tfpp/impl/check/testing/match_record.hpp>
 #include <tfpp/testing/expectation.hpp>
 
+#include <cstddef>
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 namespace tfpp {
 inline namespace v1 {
@@ -32,23 +34,46 @@ TFPP_INLINE Expectation::Expectation(std::string_view path, Matcher matcher)
 
 TFPP_INLINE void Expectation::match(const detail::Place& block, detail::MatchRecord& record) const {
   detail::MatchRecord own(path_);
-  detail::Place at = block;
+  follow(block, 0, own);
+  record.take(std::move(own));
+}
+
+TFPP_INLINE void Expectation::follow(const detail::Place& from, std::size_t step,
+                                     detail::MatchRecord& record) const {
+  detail::Place at = from;
   std::string hint;
-  for (const detail::PathStep& step : steps_) {
-    detail::Place below = at.at(step);
-    if (std::string obstacle = below.exists() ? "" : at.obstacle(step); !obstacle.empty()) {
-      own.doubt(matcher_.description(), std::move(obstacle));
-      return record.take(std::move(own));
-    }
-    if (!below.exists() && at.exists() && !step.is_index) {
-      if (const std::string nearby = at.nearest_name(step.name); !nearby.empty())
+  for (; step < steps_.size(); ++step) {
+    detail::Place below = at.at(steps_[step]);
+    const bool is_missing = below.form() == detail::Found::unset && !below.value();
+    if (steps_[step].is_index && !at.has_known_order() && below.value())
+      return follow_any_element(at, step, record);
+    if (is_missing && !steps_[step].is_index) {
+      if (const std::string nearby = at.nearest_name(steps_[step].name); !nearby.empty())
         hint = detail::joined({"; did you mean ", nearby, "?"});
     }
     at = std::move(below);
   }
-  matcher_.match(at, own);
-  own.add_hint(hint);
-  record.take(std::move(own));
+  matcher_.match(at, record);
+  record.add_hint(hint);
+}
+
+TFPP_INLINE void Expectation::follow_any_element(const detail::Place& set, std::size_t step,
+                                                 detail::MatchRecord& record) const {
+  std::vector<detail::MatchRecord> outcomes;
+  bool all_match = true;
+  bool all_differ = true;
+  for (const detail::Place& element : set.elements()) {
+    follow(element, step + 1, outcomes.emplace_back(record.attempt()));
+    all_match = all_match && outcomes.back().matches() && !outcomes.back().has_captures();
+    all_differ = all_differ && outcomes.back().differs();
+  }
+  if (all_match || all_differ) return record.take(std::move(outcomes[steps_[step].index]));
+  record.doubt(matcher_.description(), "a set whose order only Terraform knows; use contains");
+}
+
+TFPP_INLINE std::string Expectation::misfit(detail::Shape block) const {
+  for (const detail::PathStep& step : steps_) block = block.at(step);
+  return matcher_.misfit(block);
 }
 
 }  // namespace testing

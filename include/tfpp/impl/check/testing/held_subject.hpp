@@ -4,6 +4,7 @@
 #include <tfpp/edit/override.hpp>
 #include <tfpp/impl/check/held_files.hpp>
 #include <tfpp/impl/check/module/folders.hpp>
+#include <tfpp/impl/files/schema/module_schemas.hpp>
 #include <tfpp/load_directory.hpp>
 
 #include <algorithm>
@@ -47,6 +48,13 @@ class HeldSubject {
       if (folder != nullptr && problem_.empty() && !folder->problem.empty())
         problem_ = joined({"cannot tell, because ", folder->problem});
     }
+    for (const auto& entry : files_.documents)
+      if (schemas_ == nullptr) schemas_ = supplied_schemas(entry.second);
+    for (const auto& entry : names_) {
+      if (!folders_.contains(entry.first))
+        uncalled_.append(uncalled_.empty() ? "\n  not tested, because no root calls them: " : ", ")
+            .append(entry.first);
+    }
     if (reached_.empty()) problem_ = "cannot tell, because there are no Terraform files";
   }
   HeldSubject(const HeldSubject&) = delete;
@@ -60,6 +68,13 @@ class HeldSubject {
   [[nodiscard]] const std::vector<const Folder*>& reached() const noexcept { return reached_; }
   /// Returns the blocks of all these folders. Their addresses may repeat.
   [[nodiscard]] const Document& blocks() const noexcept { return blocks_; }
+
+  /// Returns the schemas that one of its documents was loaded or conformed with, or null.
+  [[nodiscard]] const Schemas* schemas() const noexcept { return schemas_; }
+  /// Returns a line that names the modules which are not among `reached()`, if there are any.
+  [[nodiscard]] const std::string& uncalled_modules() const noexcept { return uncalled_; }
+  /// Returns the room for the trees of its modules.
+  [[nodiscard]] const Memo& memo() const noexcept { return memo_; }
 
   /// Returns one of `reached()`, or null.
   [[nodiscard]] const Folder* find(const std::string& path) const {
@@ -164,6 +179,9 @@ class HeldSubject {
   std::vector<const Folder*> reached_{};
   Document blocks_{};
   std::string problem_{};
+  const Schemas* schemas_ = nullptr;
+  std::string uncalled_{};
+  Memo memo_{};
 };
 
 }  // namespace detail

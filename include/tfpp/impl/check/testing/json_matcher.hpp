@@ -6,7 +6,6 @@
 #include <tfpp/impl/files/load/parse_value.hpp>
 #include <tfpp/impl/language/syntax/printer.hpp>
 #include <tfpp/load.hpp>
-#include <tfpp/testing/matcher.hpp>
 
 #include <string>
 #include <utility>
@@ -71,16 +70,16 @@ class JsonRule final : public MatcherRule {
  public:
   explicit JsonRule(testing::Matcher content) : content_(std::move(content)) {}
 
+  [[nodiscard]] Wanted wanted() const override { return Wanted::text; }
   void match(const Place& place, MatchRecord& record) const override {
-    if (!place.value()) return record.fail(description(), place.text());
+    if (place.form() == Found::text)
+      return match_text(place.primitive().as_string(), false, record);
+    if (place.is_in_plan() || !place.is_expression()) return record.reject(description(), place);
     try {
-      const ValueReader value = place.reader();
-      if (value.is_string()) return match_text(value.as_string(), false, record);
-      if (value.is_expr()) return match_expression(place, record);
+      match_expression(place, record);
     } catch (const Error& error) {
-      return record.doubt(description(), joined({place.text(), " (", error.what(), ")"}));
+      record.doubt(description(), place, error.what());
     }
-    record.fail(description(), place.text());
   }
   [[nodiscard]] std::string description() const override {
     return joined({"JSON text: ", content_.description()});

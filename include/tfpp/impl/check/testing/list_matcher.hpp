@@ -2,12 +2,13 @@
 #pragma once
 
 #include <tfpp/impl/check/testing/match_record.hpp>
-#include <tfpp/testing/matcher.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -15,53 +16,59 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Matches a list or nested blocks by their elements.
+/// Matches a list, a set or nested blocks by their elements.
 class ListRule final : public MatcherRule {
  public:
   enum class Kind : std::uint8_t {
-    exact,     ///< Exactly these elements, in order.
-    in_order,  ///< These elements in order; others may appear between them.
-    any_order  ///< These elements, in any position.
+    exact,      ///< Exactly these elements, in order.
+    equal,      ///< The same, but a set may have them in any order.
+    in_order,   ///< These elements in order; others may appear between them.
+    any_order,  ///< These elements, in any position.
   };
 
   ListRule(Kind kind, std::vector<testing::Matcher> elements)
       : kind_(kind), expected_(std::move(elements)) {}
 
+  [[nodiscard]] Wanted wanted() const override { return Wanted::list; }
+
   void match(const Place& place, MatchRecord& record) const override {
-    if (!place.has_elements()) {
-      if (!is_the_element(place, record)) return record.reject(description(), place);
-      return record.doubt(description(), place.text() + " (it is not a list; omit contains)");
-    }
+    if (place.form() == Found::unset) return match_unset(place, record);
     const std::vector<Place> found = place.elements();
-    if (kind_ == Kind::exact && !place.doubt().empty()) return record.reject(description(), place);
-    if (kind_ == Kind::exact) return match_exactly(found, record);
-    if (kind_ == Kind::in_order && is_undecided_in_order(found, record))
-      return record.doubt(description(), place.text());
-    std::size_t start = 0;
-    for (const testing::Matcher& expected : expected_) {
-      const std::size_t at = find(expected, found, start, place, record);
-      if (kind_ != Kind::in_order) continue;
-      if (at == found.size()) return;
-      start = at + 1;
-    }
+    if (kind_ == Kind::any_order) return match_each(found, place, record);
+    if (!place.doubt().empty() && kind_ != Kind::in_order)
+      return record.reject(description(), place);
+    if (kind_ == Kind::equal && place.type().kind() == SchemaType::Kind::set)
+      return match_set(found, place, record);
+    if (!place.has_known_order()) return match_in_any_order(found, place, record);
+    if (kind_ == Kind::in_order) return match_subsequence(found, place, record);
+    match_exactly(found, record);
   }
 
   [[nodiscard]] std::string description() const override {
-    constexpr std::string_view names[] = {"a list of ", "a list containing the subsequence ",
-                                          "a list containing "};
-    std::string out(names[static_cast<std::size_t>(kind_)]);
-    for (std::size_t i = 0; i < expected_.size(); ++i)
-      out.append(i == 0 ? "" : ", ").append(expected_[i].description());
-    return shortened(std::move(out));
+    if (kind_ == Kind::equal) return shortened(joined({"[", descriptions_of(expected_, ","), "]"}));
+    const std::string_view start = kind_ == Kind::exact      ? "a list of "
+                                   : kind_ == Kind::in_order ? "a list containing the subsequence "
+                                                             : "a list containing ";
+    return shortened(joined({start, descriptions_of(expected_, ", ")}));
+  }
+
+  [[nodiscard]] std::string misfit(const Shape& shape) const override {
+    const Shape element = shape.element();
+    for (const testing::Matcher& expected : expected_)
+      if (std::string problem = expected.misfit(element); !problem.empty()) return problem;
+    return {};
   }
 
  private:
-  /// Returns whether `place` is the one element that `contains` looks for, as `"Action": "*"` is.
-  [[nodiscard]] bool is_the_element(const Place& place, const MatchRecord& record) const {
-    if (kind_ != Kind::any_order || expected_.size() != 1 || place.is_unknown()) return false;
-    MatchRecord attempt = record.attempt();
-    expected_.front().match(place, attempt);
-    return attempt.matches();
+  void match_unset(const Place& place, MatchRecord& record) const {
+    const bool has_no_blocks = place.blank() == Place::Blank::no_blocks;
+    if (expected_.empty() && has_no_blocks) return;
+    if (expected_.empty() && place.blank() == Place::Blank::open)
+      return record.doubt(description(), place,
+                          "to test that it is not set, use without or absent");
+    // Providers supply single blocks of defaults, but do not invent rules or disks.
+    if (has_no_blocks && place.is_repeatable()) return record.fail(description(), place.text());
+    record.reject(description(), place);
   }
 
   void match_exactly(const std::vector<Place>& found, MatchRecord& record) const {
@@ -73,27 +80,79 @@ class ListRule final : public MatcherRule {
     }
   }
 
-  /// Returns whether the subsequence is there only if unknown elements turn out to match.
-  [[nodiscard]] bool is_undecided_in_order(const std::vector<Place>& found,
-                                           const MatchRecord& record) const {
+  void match_each(const std::vector<Place>& found, const Place& place, MatchRecord& record) const {
+    for (const testing::Matcher& expected : expected_) find(expected, found, 0, place, record);
+  }
+
+  /// Each expected element must be there, and each element must be expected.
+  void match_set(const std::vector<Place>& found, const Place& place, MatchRecord& record) const {
+    std::vector<bool> is_expected(found.size());
+    std::size_t next = 0;
+    for (const testing::Matcher& expected : expected_) {
+      // Both sides are often in the same order.
+      const bool is_next =
+          next < found.size() && attempted(expected, found[next], record).matches();
+      const std::size_t at = is_next ? next : find(expected, found, 0, place, record);
+      if (record.differs()) return;
+      if (at != found.size()) is_expected[at] = true;
+      next = at + 1;
+    }
+    for (std::size_t i = 0; i < found.size() && !record.differs(); ++i) {
+      bool may_be_expected = false;
+      for (std::size_t j = 0; j < expected_.size() && !is_expected[i]; ++j) {
+        const MatchRecord attempt = attempted(expected_[j], found[i], record);
+        is_expected[i] = attempt.matches();
+        may_be_expected = may_be_expected || !attempt.differs();
+      }
+      if (is_expected[i]) continue;
+      record.in(i, [&] {
+        may_be_expected ? record.doubt("nothing", found[i].text())
+                        : record.fail("nothing", found[i].text());
+      });
+    }
+  }
+
+  /// Decides only what holds in every order of the elements.
+  void match_in_any_order(const std::vector<Place>& found, const Place& place,
+                          MatchRecord& record) const {
+    const bool is_whole = kind_ != Kind::in_order;
+    if (is_whole && found.size() != expected_.size())
+      return record.fail(description(), place.text());
+    match_each(found, place, record);
+    if (!record.matches() || (!is_whole && expected_.size() == 1)) return;
+    bool is_certain = !record.has_captures() && found.size() >= expected_.size();
+    for (const testing::Matcher& expected : expected_) {
+      for (std::size_t i = 0; i < found.size() && is_certain; ++i)
+        is_certain = attempted(expected, found[i], record).matches();
+    }
+    if (!is_certain)
+      record.doubt(description(), place, "only Terraform knows the order; use contains");
+  }
+
+  void match_subsequence(const std::vector<Place>& found, const Place& place,
+                         MatchRecord& record) const {
     const auto has_subsequence = [&](bool is_hopeful) {
       std::size_t next = 0;
       for (std::size_t i = 0; i < found.size() && next < expected_.size(); ++i) {
-        MatchRecord attempt = record.attempt();
-        expected_[next].match(found[i], attempt);
+        const MatchRecord attempt = attempted(expected_[next], found[i], record);
         if (is_hopeful ? !attempt.differs() : attempt.matches()) ++next;
       }
       return next == expected_.size();
     };
-    return has_subsequence(true) && !has_subsequence(false);
+    if (!has_subsequence(false) && (has_subsequence(true) || !place.doubt().empty()))
+      return record.doubt(description(), place.text());
+    std::size_t start = 0;
+    for (const testing::Matcher& expected : expected_) {
+      start = find(expected, found, start, place, record) + 1;
+      if (start > found.size()) return;
+    }
   }
 
   /// Returns the index of the first matching element at or after `start`. If no element matches,
   /// records a mismatch and returns `found.size()`.
   std::size_t find(const testing::Matcher& expected, const std::vector<Place>& found,
                    std::size_t start, const Place& whole, MatchRecord& record) const {
-    std::size_t nearest = found.size();
-    MatchRecord closest;
+    std::optional<MatchRecord> closest;
     std::optional<MatchRecord> undecided;
     for (std::size_t i = start; i < found.size(); ++i) {
       MatchRecord attempt = record.attempt();
@@ -104,27 +163,55 @@ class ListRule final : public MatcherRule {
       }
       if (!undecided && !attempt.differs()) undecided = attempt;
       // Only a partial match is worth showing as the closest element.
-      std::string own = record.path();
-      own.append("[").append(std::to_string(i)) += ']';
-      const bool differs_as_a_whole = attempt.mismatches().front().path == own;
-      const bool is_nearer =
-          nearest == found.size() || attempt.mismatches().size() < closest.mismatches().size();
-      if (differs_as_a_whole || !is_nearer) continue;
-      nearest = i;
-      closest = std::move(attempt);
+      const std::string own = joined({record.path(), "[", std::to_string(i), "]"});
+      if (attempt.mismatches().front().path != own &&
+          (!closest || attempt.mismatches().size() < closest->mismatches().size()))
+        closest = std::move(attempt);
     }
-    if (undecided && kind_ != Kind::in_order) {
+    std::string missing =
+        joined({start == 0 ? "an element " : "a later element ", expected.description()});
+    if (undecided && (kind_ != Kind::in_order || !whole.has_known_order())) {
       record.take(std::move(*undecided));
-      return found.size();
+    } else if (!whole.doubt().empty()) {
+      record.reject(std::move(missing), whole);
+    } else {
+      record.fail(std::move(missing), whole.text());
+      if (closest) record.take(std::move(*closest));
     }
-    record.fail(joined({start == 0 ? "an element " : "a later element ", expected.description()}),
-                whole.text());
-    if (nearest != found.size()) record.take(std::move(closest));
     return found.size();
   }
 
   Kind kind_;
   std::vector<testing::Matcher> expected_;
+};
+
+/// Implements `is_or_contains`.
+class OneOrManyRule final : public MatcherRule {
+ public:
+  OneOrManyRule(testing::Matcher one, testing::Matcher many)
+      : one_(std::move(one)), many_(std::move(many)) {}
+
+  [[nodiscard]] Wanted wanted() const override { return Wanted::anything; }
+  void match(const Place& place, MatchRecord& record) const override {
+    if (place.form() == Found::unset && place.blank() == Place::Blank::no_blocks)
+      return many_.match(place, record);
+    if (place.form() != Found::list) return one_.match(place, record);
+    if (one_.wanted() != Wanted::list) return many_.match(place, record);
+    // The value itself is a list.
+    const std::vector<Place> found = place.elements();
+    (!found.empty() && found.front().form() == Found::list ? many_ : one_).match(place, record);
+  }
+  [[nodiscard]] std::string description() const override {
+    return shortened(one_.description() + ", or a list containing it");
+  }
+  [[nodiscard]] std::string misfit(const Shape& shape) const override {
+    if (shape.form(Wanted::anything) != Found::list) return one_.misfit(shape);
+    return one_.wanted() == Wanted::list && one_.misfit(shape).empty() ? "" : many_.misfit(shape);
+  }
+
+ private:
+  testing::Matcher one_;
+  testing::Matcher many_;
 };
 
 }  // namespace detail

@@ -3,10 +3,13 @@
 
 #include <tfpp/impl/base/printable.hpp>
 #include <tfpp/impl/check/testing/place.hpp>
+#include <tfpp/impl/check/testing/shape.hpp>
+#include <tfpp/testing/matcher.hpp>
 
 #include <algorithm>
 #include <cstddef>
 #include <functional>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -32,7 +35,7 @@ struct Mismatch {
 };
 
 /// Collects the mismatches and pending captures of one match. There are three outcomes: `matches`,
-/// `differs`, and neither, which means that the result depends on something unknown.
+/// `differs`, and neither, which means that it cannot tell. Adding to a record is a logical "and".
 class MatchRecord {
  public:
   explicit MatchRecord(std::string path = {}) : path_(std::move(path)) {}
@@ -73,30 +76,20 @@ class MatchRecord {
   }
   /// Records that `place` is not as expected, which is certain only if it is known.
   void reject(std::string expected, const Place& place) {
-    std::string found = place.text();
-    if (!place.doubt().empty()) found += joined({" (", place.doubt(), ")"});
-    mismatches_.push_back({path_, std::move(expected), std::move(found),
-                           !place.is_unknown() && place.doubt().empty()});
-  }
-  /// Calls `compare(record)` for the existing `place`. Mismatches in a sensitive value are merged
-  /// into one that shows nothing of it, and those in a doubtful place are not certain.
-  template <class Describe, class Compare>
-  void examine(const Place& place, const Describe& describe, const Compare& compare) {
-    if (!place.is_sensitive() && place.doubt().empty()) return compare(*this);
-    MatchRecord own = attempt();
-    compare(own);
-    if (place.is_sensitive() && !own.matches())
-      own.mismatches_ = {{path_, describe(), place.text(), own.differs()}};
-    if (!place.doubt().empty()) {
-      for (Mismatch& mismatch : own.mismatches_) mismatch.is_certain = false;
-    }
-    take(std::move(own));
-  }
-  /// @param path relative to the current path
-  void fail(std::string_view path, std::string expected, std::string found) {
-    const bool omits_dot = path.empty() || path_.empty() || path.front() == '[';
+    if (!place.doubt().empty()) return doubt(std::move(expected), place, place.doubt());
     mismatches_.push_back(
-        {joined({path_, omits_dot ? "" : ".", path}), std::move(expected), std::move(found)});
+        {path_, std::move(expected), place.text(), place.form() != Found::unknown});
+  }
+  void doubt(std::string expected, const Place& place, std::string_view reason) {
+    doubt(std::move(expected), joined({place.text(), " (", reason, ")"}));
+  }
+  /// Records that a matcher for `wanted` says nothing about `place`.
+  void misfit(std::string expected, const Place& place, Wanted wanted) {
+    doubt(std::move(expected), place, joined({"it is ", remedy_for(wanted, place.form())}));
+  }
+  /// Merges the mismatches into one that shows nothing of the sensitive `place`.
+  void conceal(std::string expected, const Place& place) {
+    mismatches_ = {{path_, std::move(expected), place.text(), differs()}};
   }
   /// Appends `hint` to every mismatch about a missing value.
   void add_hint(std::string_view hint) {
@@ -106,6 +99,7 @@ class MatchRecord {
   /// Defers `action` until `commit`, which is called only if the whole match succeeds.
   void capture(std::function<void()> action) { captures_.push_back(std::move(action)); }
 
+  [[nodiscard]] bool has_captures() const noexcept { return !captures_.empty(); }
   [[nodiscard]] bool matches() const noexcept { return mismatches_.empty(); }
   [[nodiscard]] bool differs() const noexcept {
     return std::any_of(mismatches_.begin(), mismatches_.end(),
@@ -125,6 +119,48 @@ class MatchRecord {
   std::vector<Mismatch> mismatches_{};
   std::vector<std::function<void()>> captures_{};
 };
+
+/// The immutable implementation of a `Matcher`, shared between its copies.
+class MatcherRule {
+ public:
+  MatcherRule() = default;
+  MatcherRule(const MatcherRule&) = delete;
+  MatcherRule& operator=(const MatcherRule&) = delete;
+  virtual ~MatcherRule() = default;
+
+  /// Returns its row in the table of outcomes.
+  [[nodiscard]] virtual Wanted wanted() const = 0;
+  /// Adds the mismatches at `place` to `record`. Called only where the table says `ask`.
+  virtual void match(const Place& place, MatchRecord& record) const = 0;
+  /// Describes the expected value for failure messages.
+  [[nodiscard]] virtual std::string description() const = 0;
+  /// Returns why it cannot apply to a shape whose kind fits, or an empty string.
+  [[nodiscard]] virtual std::string misfit(const Shape& /*shape*/) const { return {}; }
+  /// Returns whether a document spells out the expected value, which then matches without more ado.
+  [[nodiscard]] virtual bool is_written_at(const Place& /*place*/) const { return false; }
+};
+
+template <class Rule, class... Arguments>
+testing::Matcher make_matcher(Arguments&&... arguments) {
+  return testing::Matcher(std::make_shared<const Rule>(std::forward<Arguments>(arguments)...));
+}
+
+/// Returns the outcome of a tentative match.
+inline MatchRecord attempted(const testing::Matcher& matcher, const Place& place,
+                             const MatchRecord& record) {
+  MatchRecord attempt = record.attempt();
+  matcher.match(place, attempt);
+  return attempt;
+}
+
+/// Joins the descriptions of matchers.
+inline std::string descriptions_of(const std::vector<testing::Matcher>& matchers,
+                                   std::string_view separator) {
+  std::string out;
+  for (const testing::Matcher& one : matchers)
+    out.append(&one == &matchers.front() ? "" : separator).append(one.description());
+  return out;
+}
 
 }  // namespace detail
 }  // namespace v1

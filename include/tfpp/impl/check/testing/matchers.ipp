@@ -4,8 +4,11 @@
 #include <tfpp/error.hpp>
 #include <tfpp/expr/native.hpp>
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/check/testing/callable_matchers.hpp>
 #include <tfpp/impl/check/testing/json_matcher.hpp>
 #include <tfpp/impl/check/testing/list_matcher.hpp>
+#include <tfpp/impl/check/testing/logic_matchers.hpp>
+#include <tfpp/impl/check/testing/number_matchers.hpp>
 #include <tfpp/impl/check/testing/object_matcher.hpp>
 #include <tfpp/impl/check/testing/text_matchers.hpp>
 #include <tfpp/impl/check/testing/value_matcher.hpp>
@@ -25,37 +28,48 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-class CaptureRule final : public MatcherRule {
- public:
-  explicit CaptureRule(CaptureReader read) : read_(std::move(read)) {}
-  void match(const Place& place, MatchRecord& record) const override {
-    const bool has_value = place.value() && !(place.is_in_plan() && place.is_unknown());
-    std::function<void()> assign = has_value ? read_(place.reader()) : nullptr;
-    if (!assign) return record.reject(description(), place);
-    record.capture(std::move(assign));
-  }
-  [[nodiscard]] std::string description() const override {
-    return "a value convertible to the capture variable's type";
-  }
-
- private:
-  CaptureReader read_;
-};
-
 TFPP_INLINE testing::Matcher capturing(CaptureReader read) {
-  return testing::Matcher(std::make_shared<const CaptureRule>(std::move(read)));
+  return make_matcher<CaptureRule>(std::move(read));
+}
+
+TFPP_INLINE testing::Matcher asking(std::function<Answer(const ValueReader&)> ask,
+                                    std::string description) {
+  return make_matcher<CallableRule>(std::move(ask), std::move(description));
 }
 
 TFPP_INLINE testing::Matcher scoped(const testing::Matcher& matcher, bool allows_more) {
-  testing::Matcher out(std::make_shared<const ScopeRule>(matcher, allows_more));
-  return out.inherit_error(matcher);
+  return make_matcher<ScopeRule>(matcher, allows_more).inherit_error(matcher);
+}
+
+/// Returns `whole`, which is invalid if one of its `parts` is.
+inline testing::Matcher made_of(const std::vector<testing::Matcher>& parts,
+                                testing::Matcher whole) {
+  for (const testing::Matcher& part : parts) whole.inherit_error(part);
+  return whole;
+}
+
+TFPP_INLINE testing::Matcher any_alternative(const std::vector<testing::Matcher>& alternatives) {
+  return made_of(alternatives, make_matcher<AnyRule>(alternatives));
+}
+TFPP_INLINE testing::Matcher every_part(const std::vector<testing::Matcher>& parts) {
+  return made_of(parts, make_matcher<EveryRule>(parts));
+}
+
+TFPP_INLINE testing::Matcher compared(std::string_view relation, const ValueView& bound) {
+  try {
+    const Value value(bound);
+    const Place place(value.node(), grammar::Reading::expression);
+    if (place.form() == Found::number)
+      return make_matcher<CompareRule>(relation, place.primitive().as_number());
+    return testing::Matcher::invalid(joined({"cannot compare with ", place.text()}));
+  } catch (const Error& error) {
+    return testing::Matcher::invalid(error.what());
+  }
 }
 
 inline testing::Matcher list_matcher(ListRule::Kind kind,
                                      const std::vector<testing::Matcher>& elements) {
-  testing::Matcher out(std::make_shared<const ListRule>(kind, elements));
-  for (const testing::Matcher& element : elements) out.inherit_error(element);
-  return out;
+  return made_of(elements, make_matcher<ListRule>(kind, elements));
 }
 
 TFPP_INLINE testing::Matcher exact_elements(const std::vector<testing::Matcher>& elements) {
@@ -74,22 +88,41 @@ TFPP_INLINE testing::Matcher contained_elements_in_order(
 namespace testing {
 
 TFPP_INLINE Matcher Matcher::of_value(const ValueView& value) {
-  if (value.is_absent()) return Matcher(std::make_shared<const detail::AbsentRule>());
+  if (value.is_absent()) return absent();
   try {
-    return Matcher(std::make_shared<const detail::ValueRule>(Value(value)));
+    const auto owner = std::make_shared<const Value>(value);
+    return detail::make_matcher<detail::ValueRule>(owner, owner->node());
   } catch (const Error& error) {
     return invalid(error.what());
   }
 }
 
 TFPP_INLINE Matcher::Matcher(std::initializer_list<MemberMatcher> members)
-    : Matcher(std::make_shared<const detail::ObjectRule>(std::vector<MemberMatcher>(members))) {
+    : Matcher(detail::make_matcher<detail::ObjectRule>(members)) {
   for (const MemberMatcher& member : members) inherit_error(member.matcher);
 }
 
-TFPP_INLINE Matcher anything() { return Matcher(std::make_shared<const detail::AnythingRule>()); }
+TFPP_INLINE Matcher anything() { return detail::make_matcher<detail::PresenceRule>(true); }
 
-TFPP_INLINE Matcher absent() { return Matcher(std::make_shared<const detail::AbsentRule>()); }
+TFPP_INLINE Matcher absent() { return detail::make_matcher<detail::PresenceRule>(false); }
+
+TFPP_INLINE Matcher is_or_contains(const Matcher& element) {
+  return detail::make_matcher<detail::OneOrManyRule>(element, contains(element))
+      .inherit_error(element);
+}
+
+TFPP_INLINE Matcher not_(const Matcher& matcher) {
+  return detail::make_matcher<detail::NotRule>(matcher).inherit_error(matcher);
+}
+
+TFPP_INLINE Matcher substring(std::string_view part) {
+  const Matcher whole(part);
+  return whole.error().empty() ? detail::make_matcher<detail::SubstringRule>(part) : whole;
+}
+
+TFPP_INLINE Matcher source_text(const Matcher& text) {
+  return detail::make_matcher<detail::SourceRule>(text).inherit_error(text);
+}
 
 TFPP_INLINE Matcher literal(std::string_view text) { return Matcher(text); }
 
@@ -103,7 +136,7 @@ TFPP_INLINE Matcher expr_equal(std::string_view native) {
 
 TFPP_INLINE Matcher regex(const std::string& pattern) {
   try {
-    return Matcher(std::make_shared<const detail::RegexRule>(pattern));
+    return detail::make_matcher<detail::RegexRule>(pattern);
   } catch (const std::runtime_error& error) {
     return Matcher::invalid(
         detail::joined({"regex: ", pattern, " is not a valid pattern: ", error.what()}));
@@ -114,12 +147,11 @@ TFPP_INLINE Matcher close_to(double number, double tolerance) {
   if (!std::isfinite(number) || !std::isfinite(tolerance) || tolerance < 0)
     return Matcher::invalid(
         "close_to: expected a finite number and a finite, non-negative tolerance");
-  return Matcher(std::make_shared<const detail::NearRule>(number, tolerance));
+  return detail::make_matcher<detail::NearRule>(number, tolerance);
 }
 
 TFPP_INLINE Matcher json_text(const Matcher& content) {
-  Matcher out(std::make_shared<const detail::JsonRule>(content));
-  return out.inherit_error(content);
+  return detail::make_matcher<detail::JsonRule>(content).inherit_error(content);
 }
 
 }  // namespace testing

@@ -2,10 +2,9 @@
 #pragma once
 
 #include <tfpp/impl/check/module/folders.hpp>
-#include <tfpp/impl/check/testing/candidate.hpp>
+#include <tfpp/impl/check/testing/block_index.hpp>
 #include <tfpp/impl/check/testing/held_subject.hpp>
-#include <tfpp/testing/selector.hpp>
-#include <tfpp/testing/subject.hpp>
+#include <tfpp/impl/check/testing/null_search.hpp>
 
 #include <algorithm>
 #include <cstddef>
@@ -26,10 +25,29 @@ namespace detail {
 /// often it is called.
 class ModuleTree {
  public:
+  struct TreeNode {
+    const LoadedDirectory* directory = nullptr;
+    TestedModule scope{&**directory};
+    /// The first way to the module: `module.a.module.b.`
+    std::string prefix{};
+    /// The number of ways to the module.
+    std::uint64_t calls = 0;
+    /// One element for each `module` block that was followed.
+    std::vector<TreeNode*> children{};
+    bool is_finished = false;
+  };
+
   /// @param held has the modules; if it is null, they are read from the disk
   explicit ModuleTree(const LoadedDirectory& root, const HeldSubject* held = nullptr)
       : held_(held) {
-    if (held == nullptr) folders_.emplace(root_.emplace(checked_module(root, target_of(root))));
+    if (held == nullptr) {
+      // Only the settings of the root are needed to load its modules.
+      Document settings;
+      DocumentAccess::source(settings).schemas = DocumentAccess::source(*root).schemas;
+      const LoadedDirectory& empty = settings_.emplace(root.path(), std::move(settings),
+                                                       std::vector<LoadedFile>(), Diagnostics());
+      folders_.emplace(root_.emplace(checked_module(empty, target_of(root))));
+    }
     TreeNode& top = nodes_.emplace_back(TreeNode{.directory = &root, .calls = 1});
     visit(top, 0);
     // A module is finished before each of its callers.
@@ -42,21 +60,9 @@ class ModuleTree {
   ModuleTree& operator=(const ModuleTree&) = delete;
   ~ModuleTree() = default;
 
-  /// Returns the selected blocks of the called modules. They are valid as long as the tree.
-  [[nodiscard]] std::vector<Candidate> find(const testing::Selector& selector) const {
-    std::vector<Candidate> out;
-    for (std::size_t i = 1; i < nodes_.size(); ++i) {
-      const TreeNode& node = nodes_[i];
-      for (Candidate& found : selector.find(**node.directory)) {
-        found.address.insert(0, node.prefix);
-        found.calls = node.calls;
-        if (node.calls > 1)
-          found.origin += joined({" (in ", std::to_string(node.calls), " module calls)"});
-        out.push_back(std::move(found));
-      }
-    }
-    return out;
-  }
+  [[nodiscard]] const LoadedDirectory& root() const noexcept { return *nodes_.front().directory; }
+  /// Returns the modules. The root comes first.
+  [[nodiscard]] const std::deque<TreeNode>& nodes() const noexcept { return nodes_; }
 
   /// Names the calls that were not followed, and why. Returns an empty string if there are none.
   [[nodiscard]] std::string left_out() const {
@@ -73,17 +79,6 @@ class ModuleTree {
   static constexpr std::size_t most_shown = 10;
   /// Keeps the sums from overflowing.
   static constexpr std::uint64_t most_calls = std::uint64_t{1} << 32U;
-
-  struct TreeNode {
-    const LoadedDirectory* directory = nullptr;
-    /// The first way to the module: `module.a.module.b.`
-    std::string prefix{};
-    /// The number of ways to the module.
-    std::uint64_t calls = 0;
-    /// One element for each `module` block that was followed.
-    std::vector<TreeNode*> children{};
-    bool is_finished = false;
-  };
 
   static std::optional<Target> target_of(const LoadedDirectory& directory) {
     if (directory.files().empty()) return std::nullopt;
@@ -107,7 +102,8 @@ class ModuleTree {
   }
 
   void visit(TreeNode& node, std::size_t depth) {
-    for (const BlockView& call : (*node.directory)->blocks(grammar::module_block.name)) {
+    const auto index = BlockIndex::of(**node.directory);
+    for (const BlockView& call : index->starting_with(grammar::module_block.name)) {
       const std::string address = node.prefix + call.address();
       const std::string problem = follow(node, call, address, depth);
       if (!problem.empty() && left_out_count_++ < most_shown)
@@ -140,6 +136,7 @@ class ModuleTree {
     if (const auto known = known_.find(folder); known != known_.end()) {
       if (!known->second->is_finished) return "it calls itself";
       caller.children.push_back(known->second);
+      known->second->scope.callers.emplace_back(call, &caller.scope);
       return {};
     }
     if (std::string problem = held != nullptr ? held->problem : problem_of(*read); !problem.empty())
@@ -149,14 +146,15 @@ class ModuleTree {
         nodes_.emplace_back(TreeNode{.directory = folder, .prefix = joined({address, "."})});
     known_.emplace(folder, &child);
     caller.children.push_back(&child);
+    child.scope.callers.emplace_back(call, &caller.scope);
     visit(child, depth + 1);
     return {};
   }
 
   const HeldSubject* held_;
+  std::optional<LoadedDirectory> settings_{};
   std::optional<CheckedModule> root_{};
   std::optional<ModuleFolders> folders_{};
-  /// The root comes first.
   std::deque<TreeNode> nodes_;
   std::unordered_map<const LoadedDirectory*, TreeNode*> known_{};
   std::vector<TreeNode*> finished_{};

@@ -1,8 +1,14 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/check/testing/value_matcher.hpp>
+#include <tfpp/impl/check/testing/match_record.hpp>
+#include <tfpp/impl/meaning/compare/value_comparison.hpp>
 
+#include <algorithm>
+#include <cstddef>
+#include <initializer_list>
+#include <map>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -12,24 +18,52 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
+/// Returns whether two values are equal as `==` of documents sees them.
+inline bool are_written_alike(ValueRef a, ValueRef b, grammar::Reading reading,
+                              bool is_ordered = false) {
+  NoListener silent;
+  return ValueComparison<NoListener>(silent).values(a, b, reading, is_ordered);
+}
+
 /// Matches an object or nested block member by member.
 class ObjectRule final : public MatcherRule {
  public:
-  explicit ObjectRule(std::vector<testing::MemberMatcher> members) : members_(std::move(members)) {}
+  struct Member {
+    std::string name;
+    testing::Matcher matcher;
+    /// The key, if it is an expression.
+    ValueRef computed_key{};
+  };
+
+  explicit ObjectRule(std::vector<Member> members) : members_(std::move(members)) {}
+  explicit ObjectRule(std::initializer_list<testing::MemberMatcher> members) {
+    for (const testing::MemberMatcher& member : members)
+      members_.push_back({member.name, member.matcher});
+  }
+
+  [[nodiscard]] Wanted wanted() const override { return Wanted::object; }
 
   void match(const Place& place, MatchRecord& record) const override {
-    if (!place.has_members()) return record.reject(description(), place);
-    std::vector<std::string_view> names;
-    for (const testing::MemberMatcher& member : members_) {
-      names.push_back(member.name);
-      record.in(member.name, [&] { member.matcher.match(place.member(member.name), record); });
+    // Looking up each member of a large map would take quadratic time.
+    constexpr std::size_t few = 16;
+    std::multimap<std::string_view, Place> known;
+    if (members_.size() > few) {
+      for (Place::Member& member : place.members())
+        if (!member.computed_key) known.emplace(member.name, std::move(member.place));
+      if (known.contains(grammar::dynamic_block.name)) known.clear();
     }
-    if (!record.allows_more) ValueRule::report_extra_members(std::move(names), place, record);
+    for (const Member& member : members_) {
+      const Place found = member.computed_key             ? with_key(member.computed_key, place)
+                          : known.count(member.name) == 1 ? known.find(member.name)->second
+                                                          : place.member(member.name);
+      record.in(member.name, [&] { member.matcher.match(found, record); });
+    }
+    if (!record.allows_more) report_extra_members(place, record);
   }
 
   [[nodiscard]] std::string description() const override {
     std::string out("{");
-    for (const testing::MemberMatcher& member : members_) {
+    for (const Member& member : members_) {
       if (out.size() > 1) out += ", ";
       text::append_quoted(out, member.name);
       out.append(": ").append(member.matcher.description());
@@ -37,8 +71,54 @@ class ObjectRule final : public MatcherRule {
     return shortened(out += '}');
   }
 
+  [[nodiscard]] std::string misfit(const Shape& shape) const override {
+    for (const Member& member : members_) {
+      if (member.computed_key) return {};
+      if (std::string problem = member.matcher.misfit(shape.member(member.name)); !problem.empty())
+        return problem;
+    }
+    if (shape.allows_more) return {};
+    for (const SchemaItem item : Shape::body_of(shape.type).attributes()) {
+      const auto is_it = [&](const Member& member) { return member.name == item.name(); };
+      if (shape.has_flags && item.is_required() &&
+          std::none_of(members_.begin(), members_.end(), is_it))
+        return joined({shape.name(), " always has ", item.name(), "; add it, or use superset"});
+    }
+    return {};
+  }
+
  private:
-  std::vector<testing::MemberMatcher> members_;
+  static Place with_key(ValueRef key, const Place& place) {
+    for (Place::Member& member : place.members()) {
+      if (member.computed_key && are_written_alike(key, member.computed_key, place.reading()))
+        return std::move(member.place);
+    }
+    return {};
+  }
+
+  void report_extra_members(const Place& place, MatchRecord& record) const {
+    std::set<std::pair<std::string_view, bool>> named;
+    for (const Member& member : members_)
+      named.emplace(member.name, static_cast<bool>(member.computed_key));
+    for (const Place::Member& member : place.members()) {
+      const Place& found = member.place;
+      const std::optional<bool> is_set = found.is_set();
+      if (named.contains({member.name, static_cast<bool>(member.computed_key)}) ||
+          is_set == false || (found.is_in_plan() && found.item().is_read_only()))
+        continue;
+      const bool may_vanish = !is_set || member.computed_key ||
+                              (member.name == grammar::dynamic_block.name && !place.is_in_plan());
+      record.in(member.name, [&] {
+        if (may_vanish) return record.doubt("nothing", found.text());
+        // The braces may be meant for any one of several blocks, and for only some members.
+        if (place.is_repeatable())
+          return record.doubt("nothing", found, "use contains and superset");
+        record.fail("nothing", found.text());
+      });
+    }
+  }
+
+  std::vector<Member> members_{};
 };
 
 /// Implements `superset` and `exactly`: allows or forbids extra members at any depth.
@@ -47,6 +127,9 @@ class ScopeRule final : public MatcherRule {
   ScopeRule(testing::Matcher matcher, bool allows_more)
       : matcher_(std::move(matcher)), allows_more_(allows_more) {}
 
+  [[nodiscard]] Wanted wanted() const override {
+    return matcher_.wanted() == Wanted::object ? Wanted::object : Wanted::anything;
+  }
   void match(const Place& place, MatchRecord& record) const override {
     const bool outer = std::exchange(record.allows_more, allows_more_);
     matcher_.match(place, record);
@@ -57,6 +140,11 @@ class ScopeRule final : public MatcherRule {
     if (allows_more_ && out.ends_with('}'))
       out.replace(out.size() - 1, 1, out == "{}" ? "...}" : ", ...}");
     return out;
+  }
+  [[nodiscard]] std::string misfit(const Shape& shape) const override {
+    Shape inner = shape;
+    inner.allows_more = allows_more_;
+    return matcher_.misfit(inner);
   }
 
  private:

@@ -2,9 +2,14 @@
 #pragma once
 
 #include <tfpp/access.hpp>
+#include <tfpp/evaluate/value.hpp>
+#include <tfpp/impl/check/testing/outcomes.hpp>
 #include <tfpp/impl/document/view/path.hpp>
+#include <tfpp/schema/item.hpp>
 
 #include <cstddef>
+#include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -13,145 +18,173 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
+struct TestedModule;
+
 /// Truncates a long string at a character boundary, for use in a message.
 std::string shortened(std::string text);
 
 /// What messages show in place of a sensitive value.
 inline constexpr std::string_view sensitive_text = "(sensitive)";
 
-/// The doubt about an argument that is certainly not set, but may get a value.
-inline constexpr std::string_view default_doubt = "the provider may have a default";
+/// Converts a string, number or bool as Terraform converts an argument of this type. Returns
+/// nothing if that fails, or if the type is not one of these three.
+std::optional<EvaluatedValue> converted_to(const EvaluatedValue& value, SchemaType type);
 
 /// What a plan says about the nodes of a value. The lists are in the order of the nodes.
 struct PlanMarks {
-  std::vector<ValueRef> sensitive{};
-  /// Whether the provider may add attributes, convert values and read objects as blocks.
+  /// Whether it is a resource, whose members are arguments, rather than an output.
+  bool is_resource = false;
+  bool is_offline = false;
+  /// Whether the provider may add attributes and read objects as blocks.
   bool lacks_schema = false;
+  std::vector<ValueRef> sensitive{};
   /// The arguments that are certainly not blocks, if the schema is lacking.
   std::vector<ValueRef> plain{};
-  /// The names of the unset arguments, at any depth, that may get a default.
+  /// The unknown or empty arguments that nobody set, and those that may or may not be set.
+  std::vector<ValueRef> unset{};
+  std::vector<ValueRef> unsure{};
+  /// The attributes with an unknown part that Terraform may know.
+  std::vector<ValueRef> not_computed{};
+  /// The names of the unset arguments and blocks, at any depth, that may get a default.
   std::vector<std::string_view> defaults{};
 };
 
-/// The target of a path within a block: a value, nested blocks, or nothing. Valid until the
-/// document changes.
+/// The target of a path, as the matchers see it in every subject. Valid until the document changes.
 ///
 /// Without the provider's schema, a nested block looks like an object in JSON, and several blocks
 /// look like a list of objects. A place can therefore be read in either way.
 class Place {
  public:
   struct Member;
+  /// What an unset argument equals.
+  enum class Blank : std::uint8_t {
+    nothing,    ///< There is no such argument, key or element.
+    null,       ///< null
+    no_blocks,  ///< null, and the empty list
+    open,       ///< Either of these, or neither.
+  };
 
-  /// Creates a place that does not exist.
+  /// Creates a place where there is certainly nothing.
   Place() = default;
-  /// @param is_ordered whether element order matters even though Terraform reads a set
-  Place(ValueRef value, grammar::Reading reading, bool is_ordered = false) noexcept
-      : value_(value), reading_(reading), is_ordered_(is_ordered) {}
+  /// Creates the place of plain data, in which null is a value like any other.
+  Place(ValueRef value, grammar::Reading reading) { hold(value, reading); }
   /// Creates the place of an object in a plan. `marks` must outlive it.
-  Place(ValueRef value, const PlanMarks& marks)
-      : value_(value), may_be_blocks_(marks.lacks_schema), marks_(&marks) {
-    is_sensitive_ = is_in(marks.sensitive, value);
-  }
-  explicit Place(const BlockView& block) : blocks_{block}, labels_(block.label_count()) {}
+  Place(ValueRef value, const PlanMarks& marks, SchemaItem schema);
+  /// Creates the place of a top-level block. `module` must outlive it.
+  explicit Place(const BlockView& block, SchemaItem schema = {},
+                 const TestedModule* module = nullptr);
 
-  [[nodiscard]] bool exists() const noexcept { return value_ || !blocks_.empty(); }
-  /// Returns the value, or a null cursor if the place is not a value.
+  /// Returns the kind of the value. A single block is also a list of one, and the reverse.
+  [[nodiscard]] Found form(Wanted wanted = Wanted::anything) const;
+  /// Returns whether something is set here, or nothing if that cannot be told.
+  [[nodiscard]] std::optional<bool> is_set() const;
+  [[nodiscard]] Blank blank() const noexcept { return blank_; }
+  /// Returns why an unset argument may get a value, or a list more elements; or an empty string.
+  [[nodiscard]] std::string_view doubt() const noexcept;
+
+  /// Returns the stored value, or a null cursor for blocks and for nothing.
   [[nodiscard]] ValueRef value() const noexcept { return value_; }
   [[nodiscard]] grammar::Reading reading() const noexcept { return reading_; }
-  [[nodiscard]] bool is_ordered() const noexcept { return is_ordered_; }
-  /// Returns true if a provider could read the value as nested blocks.
-  [[nodiscard]] bool may_be_blocks() const noexcept { return may_be_blocks_; }
   [[nodiscard]] ValueReader reader() const noexcept { return {value_, {.reading = reading_}}; }
+  /// Returns a string, number or bool, converted to the type that the schema gives it.
+  [[nodiscard]] const EvaluatedValue& primitive() const noexcept { return primitive_; }
+  [[nodiscard]] SchemaType type() const noexcept { return type_; }
+  [[nodiscard]] SchemaItem item() const noexcept { return item_; }
 
-  /// Returns true for an expression, or an unknown value in a plan.
-  [[nodiscard]] bool is_unknown() const {
+  [[nodiscard]] bool is_in_plan() const noexcept { return marks_ != nullptr; }
+  /// Returns true for an expression in a document, and for an unknown value in a plan.
+  [[nodiscard]] bool is_expression() const {
     return value_ && is_live(reading_) && reader().is_expr();
   }
-  [[nodiscard]] bool is_in_plan() const noexcept { return marks_ != nullptr; }
-  /// Returns true if a provider may still convert between strings, numbers and bools.
-  [[nodiscard]] bool may_be_converted() const noexcept {
-    return marks_ != nullptr ? marks_->lacks_schema : may_be_converted_;
-  }
-  /// Returns why there may be a value, or more blocks, that the place does not show; or nothing.
-  [[nodiscard]] std::string_view doubt() const noexcept { return doubt_; }
+  /// Returns true if it may be unknown only because the plan is offline.
+  [[nodiscard]] bool is_not_computed() const noexcept { return is_not_computed_; }
+  /// Returns true if the order matters even though Terraform reads a set.
+  [[nodiscard]] bool is_ordered() const noexcept { return is_ordered_; }
+  /// Returns false if Terraform may have the elements at other indexes.
+  [[nodiscard]] bool has_known_order() const;
+  /// Returns true for a list of blocks that may have several, even if it has only one.
+  [[nodiscard]] bool is_repeatable() const noexcept;
 
   /// Returns true if messages must not show the value, nor its keys.
   [[nodiscard]] bool is_sensitive() const noexcept { return is_sensitive_; }
-  [[nodiscard]] bool has_sensitive_part() const;
 
-  /// Returns true for an object or a single block.
-  [[nodiscard]] bool has_members() const {
-    return value_ ? static_cast<bool>(object()) : blocks_.size() == 1;
-  }
-  /// Returns true for a list or for blocks.
-  [[nodiscard]] bool has_elements() const noexcept {
-    return value_ ? value_.is_list() || (may_be_blocks_ && value_.is_object()) : !blocks_.empty();
-  }
-
-  /// Follows one path step. Linear.
+  /// Follows one path step. The result is unknown if the step does not fit. Linear.
   [[nodiscard]] Place at(const PathStep& step) const;
-  /// Returns why the target of `step` cannot be determined, or an empty string if it can.
-  [[nodiscard]] std::string obstacle(const PathStep& step) const;
-
-  /// Suggests a replacement for a missing name, from the members or else from the grammar. Returns
-  /// an empty string if no name is similar. Linear.
-  [[nodiscard]] std::string nearest_name(std::string_view name) const;
-
   /// Looks up an object member, an argument, a nested block type or a block label. Linear.
   [[nodiscard]] Place member(std::string_view name) const;
   /// Returns all members except comments. Linear.
   [[nodiscard]] std::vector<Member> members() const;
-
-  /// Returns the element at `index`, which may not exist. Linear.
-  [[nodiscard]] Place element(std::size_t index) const;
   /// Returns all elements. Linear.
   [[nodiscard]] std::vector<Place> elements() const;
 
   /// Returns the content as compact JSON, for messages.
   [[nodiscard]] std::string text() const;
+  /// Suggests a replacement for a missing name, from the members or else from the grammar. Returns
+  /// an empty string if no name is similar. Linear.
+  [[nodiscard]] std::string nearest_name(std::string_view name) const;
 
  private:
-  static bool is_in(const std::vector<ValueRef>& nodes, ValueRef node);
-  static bool is_declared_sensitive(const BlockView& block);
+  /// Returns an empty place inside this one.
+  [[nodiscard]] Place part(SchemaType type, SchemaItem item = {}) const;
+  [[nodiscard]] Place named_part(std::string_view name) const;
+  /// Returns a place about which nothing is known. `found` says why.
+  [[nodiscard]] Place unknown(std::string found) const;
+  [[nodiscard]] Place element(std::size_t index) const;
 
-  /// Formats a list or an object that has sensitive parts.
-  [[nodiscard]] std::string text_of_parts() const;
-  /// Returns why the member `name` may exist, or have more blocks, when Terraform evaluates this.
-  [[nodiscard]] std::string_view doubt_about(std::string_view name, bool is_found) const;
+  void hold(ValueRef value, grammar::Reading reading);
+  void hold(std::vector<BlockView> blocks);
+  /// Holds the value of a member, which counts as unset if it is a null argument.
+  void hold_member(ValueRef value, grammar::Reading reading);
+  void leave_unset(std::string_view name, const Place& parent);
+  /// Notes that the `dynamic` block at `generator` may add elements.
+  void open(NodeRef generator);
 
   /// Returns the object node, unwrapping a one-element list that may be a block. Can be null.
   [[nodiscard]] ValueRef object() const noexcept;
-
-  /// Returns the place of a nested value, which inherits `may_be_blocks`.
-  [[nodiscard]] Place inner(ValueRef value, grammar::Reading reading) const;
-
-  static Place of_argument(const BlockView& body, std::string_view name, const ValueReader& value);
-
-  /// Returns the argument or the nested blocks called `name`.
-  static Place in_body(const BlockView& body, std::string_view name);
-
-  /// Returns the blocks whose next label is `label`.
+  [[nodiscard]] Place in_object(std::string_view name) const;
+  [[nodiscard]] Place in_body(const BlockView& body, std::string_view name) const;
   [[nodiscard]] Place with_label(std::string_view label) const;
 
+  [[nodiscard]] bool is_marked(std::vector<ValueRef> PlanMarks::*list) const;
+  static bool is_declared_sensitive(const BlockView& block);
+  [[nodiscard]] bool has_sensitive_part() const;
+  [[nodiscard]] std::string text_of_parts() const;
+
+  Found form_ = Found::unset;
+  Blank blank_ = Blank::nothing;
   ValueRef value_{};
   grammar::Reading reading_ = grammar::Reading::expression;
-  bool is_ordered_ = false;
-  bool may_be_blocks_ = false;
-  bool may_be_converted_ = false;
-  bool is_sensitive_ = false;
-  const PlanMarks* marks_ = nullptr;
-  std::string_view doubt_{};
+  EvaluatedValue primitive_{};
   /// Blocks of one type, and the number of labels that the path has consumed.
   std::vector<BlockView> blocks_{};
   std::size_t labels_ = 0;
+  SchemaType type_{};
+  SchemaItem item_{};
+  /// For an unknown place without a value, what to show instead.
+  std::string doubt_{};
+
+  bool is_ordered_ = false;
+  bool may_be_blocks_ = false;
+  bool is_element_ = false;
+  bool follows_generator_ = false;
+
+  // Parts inherit these.
+
+  /// Whether a provider reads it.
+  bool is_argument_ = false;
+  bool is_sensitive_ = false;
+  bool is_not_computed_ = false;
+  const PlanMarks* marks_ = nullptr;
+  const TestedModule* module_ = nullptr;
+  BlockRef top_{};
 };
 
 /// A member of an object or body.
 struct Place::Member {
   std::string_view name{};
   Place place{};
-  /// Whether the name is an expression.
-  bool is_evaluated = false;
+  /// The key, if it is an expression.
+  ValueRef computed_key{};
 };
 
 }  // namespace detail
@@ -160,4 +193,5 @@ struct Place::Member {
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/check/testing/place.ipp>
+#include <tfpp/impl/check/testing/place_text.ipp>
 #endif

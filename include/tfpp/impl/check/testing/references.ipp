@@ -4,6 +4,7 @@
 #include <tfpp/access.hpp>
 #include <tfpp/impl/base/glob.hpp>
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/check/testing/block_index.hpp>
 #include <tfpp/impl/check/testing/held_subject.hpp>
 #include <tfpp/testing/references.hpp>
 
@@ -31,7 +32,9 @@ TFPP_INLINE Verdict references(const Subject& subject, std::string_view from, st
       modules.emplace_back(&*folder->directory, detail::HeldSubject::in_folder(folder->directory));
   }
   for (const auto& [module, folder] : modules) {
-    for (const BlockView& block : module->blocks()) {
+    const bool has_wildcards = from.find_first_of("*?") != std::string_view::npos;
+    const auto index = detail::BlockIndex::of(*module);
+    for (const BlockView& block : has_wildcards ? module->blocks() : index->at(from)) {
       if (!detail::matches_glob(from, block.address())) continue;
       has_source = true;
       std::vector<BlockReference> found;

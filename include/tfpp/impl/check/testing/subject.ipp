@@ -3,11 +3,13 @@
 
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/system.hpp>
+#include <tfpp/impl/check/stamp.hpp>
 #include <tfpp/impl/check/testing/held_subject.hpp>
 #include <tfpp/testing/subject.hpp>
 
 #include <memory>
 #include <string_view>
+#include <utility>
 
 namespace tfpp {
 inline namespace v1 {
@@ -26,8 +28,12 @@ TFPP_INLINE Subject::Subject(OnDisk /*tag*/, const PathText& name) {
   }
 }
 
-TFPP_INLINE Subject::Subject(Held /*tag*/, detail::FunctionRef<void(detail::HeldFiles&)> present)
-    : held_(std::make_shared<const detail::HeldSubject>(present)) {
+TFPP_INLINE Subject::Subject(Held /*tag*/,
+                             detail::FunctionRef<const detail::Memo*(detail::Stamp&)> stamp,
+                             detail::FunctionRef<void(detail::HeldFiles&)> present) {
+  detail::Stamp state;
+  const detail::Memo& memo = *stamp(state);
+  held_ = detail::recall<detail::HeldSubject>(memo, std::move(state), present);
   document_ = &held_->blocks();
   problem_ = held_->problem();
 }

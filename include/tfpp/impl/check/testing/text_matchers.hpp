@@ -1,22 +1,79 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/expr/references.hpp>
 #include <tfpp/impl/check/testing/match_record.hpp>
 #include <tfpp/impl/check/testing/open_text.hpp>
-#include <tfpp/testing/matcher.hpp>
 
 #include <boost/regex.hpp>
 
-#include <cmath>
+#include <algorithm>
+#include <cstddef>
 #include <optional>
 #include <stdexcept>
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
+
+/// Returns a string or an expression of a document as its JSON string would have it.
+inline std::string source_of(const Place& place) {
+  if (!place.is_expression()) return place.primitive().as_string();
+  const ValueRef value = place.value();
+  return value.is_text() || value.is_template() ? std::string(value.text())
+                                                : joined({"${", value.text(), "}"});
+}
+
+/// Implements `source_text`.
+class SourceRule final : public MatcherRule {
+ public:
+  explicit SourceRule(testing::Matcher text) : text_(std::move(text)) {}
+
+  [[nodiscard]] Wanted wanted() const override { return Wanted::anything; }
+  void match(const Place& place, MatchRecord& record) const override {
+    if (place.is_in_plan())
+      return record.doubt(description(), place, "a plan has no expressions; test the document");
+    if (!place.is_expression()) return text_.match(place, record);
+    const Value source(source_of(place));
+    text_.match(Place(source.node(), grammar::Reading::literal_data), record);
+  }
+  [[nodiscard]] std::string description() const override {
+    return "source text: " + text_.description();
+  }
+
+ private:
+  testing::Matcher text_;
+};
+
+/// Implements `substring`.
+class SubstringRule final : public MatcherRule {
+ public:
+  explicit SubstringRule(std::string_view part) : part_(EvaluatedValue::string(part).as_string()) {}
+
+  [[nodiscard]] Wanted wanted() const override { return Wanted::text; }
+  void match(const Place& place, MatchRecord& record) const override {
+    const auto has_it = [&](const std::string& text) {
+      return text.find(part_) != std::string::npos;
+    };
+    if (place.form() == Found::text && has_it(place.primitive().as_string())) return;
+    const std::optional<OpenText> known =
+        place.is_expression() ? OpenText::of(place.reader()) : std::nullopt;
+    if (!known || std::none_of(known->pieces.begin(), known->pieces.end(), has_it))
+      record.reject(description(), place);
+  }
+  [[nodiscard]] std::string description() const override {
+    std::string out = "a string containing ";
+    text::append_quoted(out, part_);
+    return shortened(std::move(out));
+  }
+
+ private:
+  std::string part_;
+};
 
 /// Matches a string against a regular expression. Uses Boost.Regex because `std::regex` overflows
 /// the stack on long strings.
@@ -25,86 +82,116 @@ class RegexRule final : public MatcherRule {
   /// @throws std::runtime_error if `pattern` is invalid.
   explicit RegexRule(std::string pattern) : pattern_(std::move(pattern)), regex_(pattern_) {}
 
+  [[nodiscard]] Wanted wanted() const override { return Wanted::text; }
   void match(const Place& place, MatchRecord& record) const override {
-    std::string text;
-    if ((place.is_in_plan() && place.is_unknown()) || !read(place, text))
-      return record.reject(description(), place);
     try {
-      if (boost::regex_search(text, regex_, boost::match_single_line)) return;
-      if (place.is_unknown() && may_match_result(place.reader()))
-        return record.reject(description(), place);
+      if (place.form() == Found::text) {
+        if (!is_in(place.primitive().as_string())) record.fail(description(), place.text());
+      } else if (place.is_expression() && !place.is_in_plan()) {
+        match_expression(place, record);
+      } else {
+        record.doubt(description(), place.text());
+      }
     } catch (const std::runtime_error& error) {
-      return record.doubt(
-          description(),
-          joined({"a string that exceeds the regex engine's limits: ", error.what()}));
+      record.doubt(description(),
+                   joined({"a string that exceeds the regex engine's limits: ", error.what()}));
     }
-    record.fail(description(), place.text());
   }
   [[nodiscard]] std::string description() const override {
     return joined({"a string matching /", pattern_, "/"});
   }
 
  private:
-  /// Returns whether the pattern is about the value of `expression`, and could match it.
-  [[nodiscard]] bool may_match_result(const ValueReader& expression) const {
-    static const boost::regex about_source(
-        R"(\\\$|\$\]|\b(var|local|module|data|each|count)\\?\.)");
-    if (boost::regex_search(pattern_, about_source)) return false;
-    const std::optional<OpenText> known = OpenText::of(expression);
-    const bool is_anchored = pattern_.starts_with('^') && pattern_.find('|') == std::string::npos &&
-                             pattern_.find("(?") == std::string::npos;
-    return !is_anchored || !known || known->prefix.empty() ||
-           boost::regex_search(
-               known->prefix, regex_,
+  [[nodiscard]] bool is_in(const std::string& text) const {
+    return boost::regex_search(text, regex_, boost::match_single_line);
+  }
+  [[nodiscard]] bool has(std::string_view part) const noexcept {
+    return pattern_.find(part) != std::string::npos;
+  }
+
+  void match_expression(const Place& place, MatchRecord& record) const {
+    const std::optional<OpenText> known = OpenText::of(place.reader());
+    if ((known && matches_any_result(*known)) || (spells_out(place) && is_in(source_of(place))))
+      return;
+    if (has(R"(\$\{)") || (known && rules_out_start(known->pieces.front())))
+      return record.fail(description(), place.text());
+    record.doubt(description(), place, "its value is unknown; test a plan, or use source_text");
+  }
+
+  /// Returns whether the pattern quotes `${` or a reference of the expression, which no value has.
+  [[nodiscard]] bool spells_out(const Place& place) const {
+    std::string plain = pattern_;
+    std::erase(plain, '\\');
+    if (has(R"(\$\{)")) return true;
+    const std::vector<Reference> all = references(place.reader().as_expr());
+    return std::any_of(all.begin(), all.end(), [&](const Reference& reference) {
+      return plain.find(reference.address.text()) != std::string::npos;
+    });
+  }
+
+  [[nodiscard]] bool rules_out_start(const std::string& prefix) const {
+    return pattern_.starts_with('^') && !has("|") && !has("(?") && !has("\\b") && !has("\\B") &&
+           !prefix.empty() &&
+           !boost::regex_search(
+               prefix, regex_,
                boost::match_single_line | boost::match_partial | boost::match_continuous);
   }
 
-  /// Reads a string as is, and an expression as its JSON string. Returns false for other values.
-  static bool read(const Place& place, std::string& text) {
-    if (!place.value()) return false;
-    const ValueReader value = place.reader();
-    if (value.is_string()) {
-      text = value.as_string();
-    } else if (!value.is_expr()) {
-      return false;
-    } else {
-      const bool is_template_text = place.value().is_text() || place.value().is_template();
-      const std::string_view native = place.value().text();
-      text = is_template_text || !is_live(place.reading()) ? std::string(native)
-                                                           : joined({"${", native, "}"});
+  /// Splits the pattern at each `.*` that is in no group or class. Those may span an unknown part.
+  [[nodiscard]] std::vector<std::string> sections() const {
+    std::vector<std::string> out(1);
+    int depth = 0;
+    bool is_in_class = false;
+    for (std::size_t i = 0; i < pattern_.size(); ++i) {
+      const char c = pattern_[i];
+      if (depth == 0 && !is_in_class && c == '|') return {pattern_};
+      if (depth == 0 && !is_in_class && pattern_.compare(i, 2, ".*") == 0) {
+        if (pattern_.compare(i + 2, 1, "+") == 0) return {pattern_};
+        i += pattern_.compare(i + 2, 1, "?") == 0 ? 2U : 1U;
+        out.emplace_back();
+        continue;
+      }
+      out.back() += c;
+      if (c == '\\' && i + 1 < pattern_.size()) {
+        out.back() += pattern_[++i];
+      } else if (c == '[' || c == ']') {
+        is_in_class = c == '[';
+      } else if (!is_in_class) {
+        depth += c == '(' ? 1 : c == ')' ? -1 : 0;
+      }
+    }
+    return out;
+  }
+
+  /// Returns whether the known pieces hold a match, whatever is between them.
+  [[nodiscard]] bool matches_any_result(const OpenText& known) const {
+    // These look at text beyond what they match.
+    if (has("(?=") || has("(?!") || has("(?<") || has("\\B") || has("\\G")) return false;
+    std::size_t piece = 0;
+    std::size_t start = 0;
+    for (const std::string& section : sections()) {
+      const boost::regex part(section, boost::regex::no_except);
+      if (part.status() != 0) return false;
+      for (boost::smatch found;; ++piece, start = 0) {
+        if (piece == known.pieces.size()) return false;
+        const std::string& text = known.pieces[piece];
+        boost::match_flag_type flags = boost::match_single_line;
+        if (piece != 0 || start != 0)
+          flags |= boost::match_not_bob | boost::match_not_bol | boost::match_not_bow;
+        if (start != 0) flags |= boost::match_prev_avail;
+        if (piece + 1 != known.pieces.size())
+          flags |= boost::match_not_eob | boost::match_not_eol | boost::match_not_eow;
+        const auto from = text.begin() + static_cast<std::ptrdiff_t>(start);
+        if (!boost::regex_search(from, text.end(), found, part, flags)) continue;
+        start = static_cast<std::size_t>(found[0].second - text.begin());
+        break;
+      }
     }
     return true;
   }
 
   std::string pattern_;
   boost::regex regex_;
-};
-
-/// Matches a number within a tolerance.
-class NearRule final : public MatcherRule {
- public:
-  NearRule(double number, double tolerance) : number_(number), tolerance_(tolerance) {}
-
-  void match(const Place& place, MatchRecord& record) const override {
-    const auto found = !place.value() ? std::optional<double>() : place.reader().try_as<double>();
-    if (!found || !(std::abs(*found - number_) <= tolerance_)) record.reject(description(), place);
-  }
-  [[nodiscard]] std::string description() const override {
-    return joined({"a number within ", text::NumberText(tolerance_).view(), " of ",
-                   text::NumberText(number_).view()});
-  }
-
- private:
-  double number_;
-  double tolerance_;
-};
-
-/// Matches any value that exists.
-class AnythingRule final : public MatcherRule {
- public:
-  void match(const Place& /*place*/, MatchRecord& /*record*/) const override {}
-  [[nodiscard]] std::string description() const override { return "any value"; }
-  [[nodiscard]] bool ignores_value() const noexcept override { return true; }
 };
 
 }  // namespace detail

@@ -34,13 +34,17 @@ struct TypedEdit;
 
 /// See impl/check/held_files.hpp.
 struct HeldFiles;
+/// See impl/check/stamp.hpp.
+class Stamp;
 
 /// `edit_modules` calls the edit, and changes nothing if it throws. `present`
-/// describes all files for reading.
+/// describes all files for reading. `stamp` records their state, and returns the room for what has
+/// been worked out from them.
 template <class T>
-concept Holder = requires(T& holder, ModuleEdit edit, HeldFiles& files) {
+concept Holder = requires(T& holder, ModuleEdit edit, HeldFiles& files, Stamp& state) {
   holder.edit_modules(edit);
   holder.present(files);
+  holder.stamp(state);
 };
 
 }  // namespace detail

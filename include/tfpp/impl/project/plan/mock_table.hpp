@@ -3,9 +3,10 @@
 
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/impl/base/function_ref.hpp>
+#include <tfpp/impl/base/glob.hpp>
 #include <tfpp/impl/base/stable_sort.hpp>
+#include <tfpp/impl/language/syntax/address/address_pattern.hpp>
 #include <tfpp/impl/meaning/evaluate/value_evaluator.hpp>
-#include <tfpp/impl/project/plan/address_pattern.hpp>
 #include <tfpp/impl/project/plan/mock_values.hpp>
 #include <tfpp/plan/mocks.hpp>
 

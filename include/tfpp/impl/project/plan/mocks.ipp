@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/files/schema/module_schemas.hpp>
+#include <tfpp/impl/language/syntax/address/address_pattern.hpp>
 #include <tfpp/plan/mocks.hpp>
 
 #include <source_location>
@@ -37,7 +38,8 @@ inline bool read_mocks(std::vector<Mock>& out, const BlockView& block, Mock mock
   }
   mock.applies_to_plan = mock.applies_to_plan || mock.kind != Mock::Kind::resource;
   mock.is_default = type == mock_resource_block.name || type == mock_data_block.name;
-  mock.pattern = mock.is_default ? block.label(0) : text_in(block.get("target"));
+  mock.pattern =
+      AddressPattern::literally(mock.is_default ? block.label(0) : text_in(block.get("target")));
   const std::string_view name = mock.kind == Mock::Kind::module ? "outputs" : "values";
   const ValueReader values = block.get(mock.is_default ? "defaults" : name);
   mock.values = values.is_null() ? Value(Object()) : values.to_value();

@@ -95,6 +95,7 @@ struct PlanWriter {
       if (origin == PlanImports::Origin::imported)
         part(sink, "importing", {EvaluatedValue::object({})});
       if (!block.schema) emit_plain_arguments(sink, block.block);
+      flag(sink, offline_member, true);
       sink.end_object();
       sink.end_object();
     }

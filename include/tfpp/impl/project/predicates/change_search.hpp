@@ -1,119 +1,259 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/glob.hpp>
 #include <tfpp/impl/check/testing/block_search.hpp>
-#include <tfpp/impl/project/plan/address_pattern.hpp>
+#include <tfpp/impl/check/testing/guard_check.hpp>
+#include <tfpp/impl/project/predicates/change_index.hpp>
 #include <tfpp/impl/project/predicates/changed_object.hpp>
+#include <tfpp/impl/project/predicates/plan_gaps.hpp>
 #include <tfpp/predicates/plans.hpp>
+#include <tfpp/schema/built_in.hpp>
 
 #include <algorithm>
 #include <cstddef>
 #include <deque>
 #include <initializer_list>
+#include <memory>
+#include <optional>
 #include <set>
 #include <string>
+#include <string_view>
+#include <utility>
 #include <vector>
 
-/// Presents the changes of a plan to the matchers.
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-class UnknownRule final : public MatcherRule {
+/// Presents the selected changes of one or more plans to the matchers.
+class ChangeSearch {
  public:
-  void match(const Place& place, MatchRecord& record) const override {
-    if (!place.is_in_plan() || !place.is_unknown()) record.fail(description(), place.text());
+  ChangeSearch(const TestedPlans& plans, const testing::ChangeSelector& selector)
+      : plans_(plans.all()), selector_(selector), pattern_(selector.pattern) {}
+
+  testing::Verdict judge(Quantifier quantifier, std::size_t count,
+                         std::initializer_list<testing::Expectation> expected) {
+    if (std::string problem = failure(); !problem.empty())
+      return testing::Verdict::cannot_tell(std::move(problem));
+    std::vector<Candidate> candidates;
+    for (const auto& [root, plan] : plans_)
+      selector_.selects_outputs ? select_outputs(*plan, root, candidates)
+                                : select(*plan, root, candidates);
+    BlockSearch search(description(), expected, std::move(candidates),
+                       [this] { return nothing_selected(); });
+    search.leave_out(left_out());
+    search.hide([this](std::string_view text) { return is_secret(text); });
+    const GuardCheck check = guard_check();
+    testing::Verdict verdict = search.judge(quantifier, count, check);
+    if (verdict.undecided())
+      return testing::Verdict::cannot_tell(verdict.message() + causes_text(objects_, expected));
+    if (selector_.selects_outputs)
+      return verdict && quantifier == Quantifier::some ? for_each_root(std::move(verdict), search)
+                                                       : verdict;
+    if (search.candidates().empty()) {
+      std::string doubt = doubt_about_modules();
+      if (doubt.empty() && verdict) doubt = doubt_about_names(check, expected.size() != 0);
+      if (!doubt.empty()) return testing::Verdict::cannot_tell(std::move(doubt));
+    }
+    if (verdict && quantifier == Quantifier::some) return verdict;
+    return {static_cast<bool>(verdict), verdict.message() + remark_on_mocks()};
   }
-  [[nodiscard]] std::string description() const override { return "an unknown value"; }
-};
 
-/// Returns whether the selector for `action` includes `change`.
-inline bool has_action(const ResourceChange& change, ChangeAction action) {
-  if (change.action != ChangeAction::replace || action == ChangeAction::replace)
-    return change.action == action;
-  return change.forgets_old ? action == ChangeAction::create || action == ChangeAction::forget
-                            : action == ChangeAction::destroy;
-}
-
-/// Returns whether the action of `change` is unknown, and could be `action`.
-inline bool may_have_action(const ResourceChange& change, ChangeAction action) {
-  return change.action == ChangeAction::other &&
-         (!change.is_import || action != ChangeAction::create);
-}
-
-/// Joins the first few items with commas.
-inline std::string first_few(const std::vector<std::string>& items) {
-  constexpr std::size_t most = 10;
-  std::string out;
-  for (std::size_t i = 0; i < items.size() && i < most; ++i)
-    out.append(i == 0 ? "" : ", ").append(text::printable(items[i]));
-  if (items.size() > most) out += joined({" and ", std::to_string(items.size() - most), " more"});
-  return out;
-}
-
-/// Says what the plan leaves out that `selector` might select. Returns an empty string if nothing.
-inline std::string left_out_text(const Plan& plan, const testing::ChangeSelector& selector) {
-  // An offline plan has all outputs.
-  if (plan.is_complete || (selector.selects_outputs && !plan.left_out.empty())) return {};
-  if (plan.left_out.empty())
-    return "the plan is incomplete, because of -target, -exclude or deferred changes";
-  // Only offline plans name what they leave out, and those start from an empty state.
-  if (selector.action != ChangeAction::create) return {};
-  const AddressPattern pattern(selector.pattern);
-  std::vector<std::string> relevant;
-  for (const std::string& address : plan.left_out)
-    if (pattern.may_select_in(address)) relevant.push_back(address);
-  if (relevant.empty()) return {};
-  std::string out =
-      joined({"the plan leaves out ", first_few(relevant), "; its diagnostics say why"});
-  for (const Diagnostic& diagnostic : plan.diagnostics) {
-    if (diagnostic.address == relevant.front() && diagnostic.summary == rules::unplanned.summary)
-      out.append("\n  ").append(diagnostic.detail);
+ private:
+  [[nodiscard]] std::string failure() const {
+    if (plans_.empty()) return "the plan failed, because the project has no roots";
+    for (const auto& [root, plan] : plans_)
+      if (std::string failure = failure_of(*plan); !failure.empty()) return failure;
+    const std::vector<AddressPattern::Part> object = pattern_.object();
+    if (selector_.selects_outputs || pattern_.has_wildcards() ||
+        (object.size() <= 2 && !selector_.pattern.empty()))
+      return {};
+    if (object.size() == 3 && object[0].name == grammar::data_block.name &&
+        (selector_.action == ChangeAction::read || selector_.action == ChangeAction::no_op))
+      return {};
+    return joined({"cannot tell, because \"", selector_.pattern,
+                   "\" is not a type, or the address of a managed resource or a module"});
   }
-  return out;
-}
 
-/// Says why the attributes are unknown that keep `expected` from being decided, one line each.
-inline std::string causes_text(const std::deque<ChangedObject>& objects,
-                               std::initializer_list<testing::Expectation> expected) {
-  constexpr std::size_t most = 5;
-  std::set<std::string> lines;
-  for (const ChangedObject& object : objects) {
-    if (!object.causes() || lines.size() >= most) continue;
-    MatchRecord record;
-    for (const testing::Expectation& expectation : expected)
-      if (expectation.error().empty()) expectation.match(object.place(), record);
-    if (record.differs()) continue;
-    for (const Mismatch& mismatch : record.mismatches()) {
-      const std::string name = mismatch.path.substr(0, mismatch.path.find_first_of(".["));
-      if (const ValueReader why = object.causes()[name])
-        lines.insert(text::printable(joined({name, " is unknown: ", text_in(why)})));
+  [[nodiscard]] std::string description() const {
+    const std::string name =
+        selector_.pattern == "*" ? "" : joined({" \"", selector_.pattern, "\""});
+    return selector_.selects_outputs
+               ? "output" + name
+               : joined({"resource", name, " to ", word_of(selector_.action)});
+  }
+
+  // Selecting.
+
+  [[nodiscard]] bool has_action(const ResourceChange& change) const {
+    const ChangeAction action = selector_.action;
+    if (change.action != ChangeAction::replace || action == ChangeAction::replace)
+      return change.action == action;
+    return change.forgets_old ? action == ChangeAction::create || action == ChangeAction::forget
+                              : action == ChangeAction::destroy;
+  }
+  [[nodiscard]] bool may_have_action(const ResourceChange& change) const {
+    return has_action(change) || (change.action == ChangeAction::other &&
+                                  (!change.is_import || selector_.action != ChangeAction::create));
+  }
+
+  void select(const Plan& plan, std::string_view root, std::vector<Candidate>& out) {
+    const ChangeIndex& index = *indexes_.emplace_back(ChangeIndex::of(plan));
+    for (const std::size_t position : index.narrowed(pattern_)) {
+      const ResourceChange& change = plan.changes[position];
+      if (!pattern_.selects(change.address, change.type)) continue;
+      is_in_plan_ = true;
+      if (!may_have_action(change)) continue;
+      const SchemaKind kind = change.is_data ? SchemaKind::data_source : SchemaKind::resource;
+      const SchemaItem schema = plan.schemas.find(kind, change.type);
+      const ChangedObject& object =
+          objects_.emplace_back(change, schema ? schema : built_in_schema().find(kind, change.type),
+                                index.expressions_of(change.address));
+      out.push_back({object_name(change.address, change.deposed),
+                     in_root(root.empty() ? change.root : root), object.place(),
+                     has_action(change) ? "" : "its action is not known", 1, change.type});
     }
   }
-  std::string out;
-  for (const std::string& line : lines) out.append("\n  ").append(line);
-  return out;
-}
 
-/// Returns why no predicate can judge the plan, or an empty string.
-inline std::string failure_of(const Plan& plan) {
-  std::vector<std::string> unread;
-  for (const Diagnostic& diagnostic : plan.diagnostics)
-    if (diagnostic.violates(rules::ignored_file)) unread.push_back(diagnostic.range.file);
-  if (plan && !unread.empty())
-    return joined({"cannot tell, because a file was not read: ", first_few(unread),
-                   "; choose the product as the target"});
-  std::string message = plan ? "" : result_text("the plan failed", plan.diagnostics);
-  if (message.ends_with('\n')) message.pop_back();
-  return message;
-}
+  void select_outputs(const Plan& plan, std::string_view root, std::vector<Candidate>& out) {
+    auto details = members_by_name(plan.json["output_changes"]);
+    for (const OutputChange& output : plan.outputs) {
+      if (output.action == ChangeAction::destroy ||
+          (!matches_glob(selector_.pattern, output.name) &&
+           selector_.pattern != "output." + output.name))
+        continue;
+      out.push_back({"output." + output.name, in_root(root.empty() ? output.root : root),
+                     objects_.emplace_back(output, details[output.name]).place()});
+    }
+  }
 
-/// Returns whether an object of the plan moves.
-inline bool has_moves(const Plan& plan) {
-  const auto moves = [](const ResourceChange& change) { return !change.previous_address.empty(); };
-  return std::any_of(plan.changes.begin(), plan.changes.end(), moves) ||
-         std::any_of(plan.drift.begin(), plan.drift.end(), moves);
-}
+  // What may be missing.
+
+  [[nodiscard]] std::string left_out() const {
+    for (const auto& [root, plan] : plans_) {
+      if (std::string text = left_out_text(*plan, selector_); !text.empty()) return text;
+      for (const std::string& module : plan->mocked_modules) {
+        if (!selector_.selects_outputs && pattern_.names_module(module))
+          return joined({module, " is mocked, so nothing in it is planned"});
+      }
+    }
+    return {};
+  }
+
+  [[nodiscard]] std::string remark_on_mocks() const {
+    std::vector<std::string> mocked;
+    for (const auto& [root, plan] : plans_)
+      mocked.insert(mocked.end(), plan->mocked_modules.begin(), plan->mocked_modules.end());
+    return mocked.empty() ? "" : "\n  not planned, because of mocks: " + first_few(mocked);
+  }
+
+  /// An address starts at the root module, unlike the name of a block in a directory.
+  [[nodiscard]] std::string doubt_about_modules() const {
+    if (is_in_plan_ && !pattern_.has_wildcards()) return {};
+    for (const AddressPattern::Deeper& deeper : pattern_.deeper()) {
+      const AddressPattern wider(deeper.pattern);
+      for (std::size_t i = 0; i < plans_.size(); ++i) {
+        for (const std::size_t position : indexes_[i]->narrowed(pattern_)) {
+          const ResourceChange& change = plans_[i].second->changes[position];
+          const bool counts = may_have_action(change) || (!is_in_plan_ && !change.is_data);
+          if (!counts || !wider.selects(change.address, {})) continue;
+          return joined({"cannot tell, because \"", selector_.pattern, "\" does not select ",
+                         change.address, ", which is inside a module; write \"", deeper.advice,
+                         "\""});
+        }
+      }
+    }
+    return {};
+  }
+
+  // Mistakes in the guard.
+
+  [[nodiscard]] GuardCheck guard_check() const {
+    GuardCheck check{.body = {.is_in_plan = true}};
+    if (selector_.selects_outputs) {
+      check.body.row = &grammar::output_block;
+      return check;
+    }
+    const std::vector<AddressPattern::Part> object = pattern_.object();
+    if (object.size() > 2) return check;
+    check.kind = SchemaKind::resource;
+    if (!object.empty()) check.type = object[0].name;
+    if (object.size() == 2) check.name = object[1].name;
+    // A wildcard may also stand for the dots of an address.
+    if (object.size() == 1 && check.type.starts_with('*') && !objects_.empty()) check.type = "*";
+    for (const auto& [root, plan] : plans_)
+      if (!plan->schemas.providers().empty()) check.schemas = &plan->schemas;
+    return check;
+  }
+
+  [[nodiscard]] std::string doubt_about_names(const GuardCheck& check,
+                                              bool has_expectations) const {
+    if (is_in_plan_) return {};
+    std::vector<const NameIndex*> present;
+    present.reserve(indexes_.size());
+    for (const auto& index : indexes_) present.push_back(&index->names());
+    // Only an object that exists can be changed.
+    const bool presumes_object = has_expectations || selector_.action != ChangeAction::create;
+    for (const InstanceAddress::Step& step : pattern_.certain_steps()) {
+      if (!step.is_module()) continue;
+      GuardCheck call = check;
+      call.type = grammar::module_block.name;
+      call.name = step.name.substr(call.type.size() + 1);
+      if (std::string doubt = call.doubt_about_name(present, presumes_object); !doubt.empty())
+        return doubt;
+    }
+    return check.doubt_about_absence(present, presumes_object);
+  }
+
+  /// One name stands for one value, but each root of a project may have its own.
+  [[nodiscard]] testing::Verdict for_each_root(testing::Verdict passed,
+                                               const BlockSearch& search) const {
+    if (search.candidates().size() == 1 || pattern_.has_wildcards()) return passed;
+    const testing::Verdict each = search.judge(Quantifier::all, 0, {});
+    if (each) return passed;
+    return testing::Verdict::cannot_tell(
+        joined({"cannot tell, because several roots have this output; choose one with "
+                "plan_offline(project).at(root)\n",
+                each.message()}));
+  }
+
+  // Messages.
+
+  [[nodiscard]] std::string nothing_selected() const {
+    std::vector<std::string> others;
+    for (const auto& [root, plan] : plans_) {
+      for (const std::string& line :
+           selector_.selects_outputs ? std::vector<std::string>() : lines_of(*plan, false))
+        others.push_back(line + in_root(root));
+      for (const OutputChange& output : plan->outputs) {
+        if (selector_.selects_outputs && output.action != ChangeAction::destroy)
+          others.push_back("output." + output.name);
+      }
+    }
+    const std::string_view nothing = selector_.selects_outputs ? "no outputs" : "no changes";
+    return joined({"there is no ", description(), "; the plan has ",
+                   others.empty() ? std::string(nothing) : first_few(others)});
+  }
+
+  bool is_secret(std::string_view text) {
+    for (std::size_t i = secrets_.size(); i < plans_.size(); ++i)
+      secrets_.emplace_back(*plans_[i].second);
+    return std::ranges::any_of(secrets_,
+                               [&](const PlanSecrets& one) { return one.appear_in(text); });
+  }
+
+  const std::vector<std::pair<std::string_view, const Plan*>>& plans_;
+  const testing::ChangeSelector& selector_;
+  AddressPattern pattern_;
+  /// One for each plan, unless outputs are selected.
+  std::vector<std::shared_ptr<const ChangeIndex>> indexes_{};
+  /// The values that the candidates refer to.
+  std::deque<ChangedObject> objects_{};
+  std::vector<PlanSecrets> secrets_{};
+  /// Whether the pattern selects a change, whatever its action.
+  bool is_in_plan_ = false;
+};
 
 }  // namespace detail
 }  // namespace v1

@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/check/testing/place.hpp>
 #include <tfpp/impl/files/schema/module_schemas.hpp>
+#include <tfpp/impl/project/predicates/configured.hpp>
 #include <tfpp/plan/values.hpp>
 
 #include <algorithm>
@@ -11,6 +12,7 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <vector>
 
 /// Combines the values of a plan with their masks, for the matchers.
 namespace tfpp {
@@ -83,26 +85,35 @@ struct WithUnknowns {
 /// The object that the expectations about a change apply to.
 class ChangedObject {
  public:
-  explicit ChangedObject(const ResourceChange& change)
+  /// @param expressions those of its block in the `configuration` of a real plan
+  ChangedObject(const ResourceChange& change, SchemaItem schema, const ValueReader& expressions)
       : value_(is_gone(change) ? WithUnknowns{view(change.before), {}}
                                : WithUnknowns{view(change.after), view(change.after_unknown)}),
-        causes_(change.json["change"][causes_member]) {
+        schema_(schema) {
     const ValueReader value(value_.node(), {});
-    for_each_marked(value, is_gone(change) ? change.before_sensitive : change.after_sensitive,
-                    [&](const ValueReader& part) { marks_.sensitive.push_back(part.node()); });
-    const ValueReader maps = change.json["change"][without_schema_member];
-    for (const ValueReader name : change.json["change"][defaults_member])
+    const ValueReader details = change.json["change"];
+    mark(marks_.sensitive, is_gone(change) ? change.before_sensitive : change.after_sensitive);
+    read_causes(details);
+    marks_.is_resource = true;
+    marks_.is_offline = details[offline_member].exists();
+    if (!marks_.is_offline) {
+      ConfiguredParts::mark(value, is_gone(change) ? ValueReader() : expressions, schema, marks_);
+      return;
+    }
+    mark(marks_.unset, details[unset_member]);
+    for (const ValueReader name : details[defaults_member])
       marks_.defaults.push_back(text_in(name));
-    marks_.lacks_schema = maps.exists();
-    for_each_marked(value, maps,
-                    [&](const ValueReader& part) { marks_.plain.push_back(part.node()); });
+    marks_.lacks_schema = details[without_schema_member].exists();
+    mark(marks_.plain, details[without_schema_member]);
+    // The values have not been converted.
+    if (marks_.lacks_schema) schema_ = {};
   }
   /// Presents an output as an object with the members `value` and `sensitive`.
   /// @param details its member of `output_changes`
   ChangedObject(const OutputChange& output, const ValueReader& details)
       : value_({{"value", WithUnknowns{view(output.after), view(output.after_unknown)}},
-                {"sensitive", output.sensitive}}),
-        causes_(details[causes_member]) {
+                {"sensitive", output.sensitive}}) {
+    read_causes(details);
     if (output.sensitive)
       marks_.sensitive.push_back(ValueReader(value_.node(), {})["value"].node());
   }
@@ -110,7 +121,7 @@ class ChangedObject {
   ChangedObject& operator=(const ChangedObject&) = delete;
   ~ChangedObject() = default;
 
-  [[nodiscard]] Place place() const { return {value_.node(), marks_}; }
+  [[nodiscard]] Place place() const { return {value_.node(), marks_, schema_}; }
 
   /// Returns an object that says why attributes are unknown. Only offline plans have one.
   [[nodiscard]] const ValueReader& causes() const noexcept { return causes_; }
@@ -122,8 +133,24 @@ class ChangedObject {
     return change.action == ChangeAction::destroy || change.action == ChangeAction::forget;
   }
 
+  void mark(std::vector<ValueRef>& nodes, const ValueReader& mask) const {
+    for_each_marked(ValueReader(value_.node(), {}), mask,
+                    [&](const ValueReader& part) { nodes.push_back(part.node()); });
+  }
+
+  void read_causes(const ValueReader& details) {
+    causes_ = details[causes_member];
+    for (const ValueReader name : details[not_computed_member]) {
+      if (const ValueRef node =
+              value_.node().is_object() ? value_.node().member(text_in(name)) : ValueRef())
+        marks_.not_computed.push_back(node);
+    }
+    std::sort(marks_.not_computed.begin(), marks_.not_computed.end());
+  }
+
   Value value_;
-  ValueReader causes_;
+  SchemaItem schema_{};
+  ValueReader causes_{};
   PlanMarks marks_{};
 };
 

@@ -7,6 +7,7 @@
 #include <tfpp/testing/subject.hpp>
 
 #include <concepts>
+#include <memory>
 #include <optional>
 #include <utility>
 
@@ -41,12 +42,13 @@ inline ComparedVersion version_of(const HeldSubject& held, const std::optional<T
         "cannot compare several roots at once, because each has its own state; pass each of "
         "project.roots(), or save the project with ProjectOptions::moves");
   }
-  LoadedDirectory root = files.stage(target);
+  std::shared_ptr<void> copy;
+  LoadedDirectory root = files.stage(target, copy);
   // Without variable files, it uses those of the other version, which a user may keep by hand.
   bool has_values = false;
   for (const LoadedFile& file : root.files())
     has_values = has_values || file.document.kind() == FileKind::variables;
-  return {std::move(root), has_values};
+  return {std::move(root), has_values, std::move(copy)};
 }
 
 inline ComparedVersion version_of(const testing::Subject& subject,

@@ -6,6 +6,7 @@
 #include <tfpp/refactor/suggestions.hpp>
 
 #include <cstddef>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -21,6 +22,8 @@ struct ComparedVersion {
   LoadedDirectory root;
   /// If not, it is a single file, and uses the variable files of the other version.
   bool is_whole_directory = false;
+  /// Keeps a temporary directory in existence.
+  std::shared_ptr<void> copy{};
 };
 
 /// Suggests the moves from `before` to `after`; see `suggest_moves`.

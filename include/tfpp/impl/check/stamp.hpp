@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/document.hpp>
+#include <tfpp/impl/base/memo.hpp>
+
+#include <cstddef>
+#include <memory>
+#include <mutex>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+/// Lets many predicates about one subject share what the first has worked out.
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Identifies the state of some documents. It shares their buffers, so that any change either
+/// appends to a buffer or goes to another one.
+class Stamp {
+ public:
+  void add(const Document& document) {
+    for (const Tape* tape : {&document.tape(), &document.header()}) {
+      add(tape->cursor().id(), tape->size());
+      shares_.push_back(tape->share());
+    }
+    add(nullptr, document.tree().entries().size());
+    add(DocumentAccess::checkpoints(document));
+  }
+  /// An edit in progress may still be undone.
+  void add(const Watched& edits) noexcept { is_final_ = is_final_ && edits.innermost() == nullptr; }
+  void add(const void* place, std::size_t size) { spans_.emplace_back(place, size); }
+  void add(std::string_view text) {
+    add(nullptr, text.size());
+    text_ += text;
+  }
+
+  [[nodiscard]] bool is_like(const Stamp& other) const {
+    return is_final_ && other.is_final_ && spans_ == other.spans_ && text_ == other.text_;
+  }
+
+ private:
+  std::vector<TapeShare> shares_{};
+  std::vector<std::pair<const void*, std::size_t>> spans_{};
+  std::string text_{};
+  bool is_final_ = true;
+};
+
+/// Several threads may test one subject.
+inline std::mutex& memo_mutex() {
+  static std::mutex mutex;
+  return mutex;
+}
+
+/// Returns the `T` in `memo` if it was made for `stamp`. Otherwise makes it from `arguments`.
+template <class T, class... Arguments>
+std::shared_ptr<const T> recall(const Memo& memo, Stamp stamp, const Arguments&... arguments) {
+  using Entry = std::pair<Stamp, std::shared_ptr<const T>>;
+  std::unique_lock lock(memo_mutex());
+  if (const Entry* known = memo.content.get<Entry>();
+      known != nullptr && known->first.is_like(stamp))
+    return known->second;
+  lock.unlock();
+  const Entry made(std::move(stamp), std::make_shared<const T>(arguments...));
+  lock.lock();
+  memo.content = Opaque::of(made);
+  return made.second;
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

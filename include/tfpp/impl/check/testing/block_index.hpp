@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/access.hpp>
+#include <tfpp/impl/check/stamp.hpp>
+#include <tfpp/impl/check/testing/name_index.hpp>
+#include <tfpp/impl/files/schema/module_schemas.hpp>
+
+#include <functional>
+#include <map>
+#include <memory>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// The top-level blocks of a document, so that a predicate about one address need not read the
+/// rest.
+class BlockIndex {
+ public:
+  using Blocks = std::vector<BlockView>;
+
+  /// Returns the index that the document keeps until it changes.
+  static std::shared_ptr<const BlockIndex> of(const Document& document) {
+    Stamp stamp;
+    stamp.add(document);
+    return recall<BlockIndex>(DocumentAccess::memo(document), std::move(stamp), document);
+  }
+
+  explicit BlockIndex(const Document& document) {
+    for (const BlockView& block : document.blocks()) {
+      by_address_[block.address()].push_back(block);
+      std::string key(block.type());
+      by_labels_[key].push_back(block);
+      for (const std::string_view label : block.labels())
+        by_labels_[key.append(".").append(label)].push_back(block);
+      if (schema_kind_of(block.row()))
+        names_[std::string(block.type())].add(block.label(0), block.label(1));
+    }
+  }
+
+  /// Returns the blocks whose type and first labels are `key`, joined by dots.
+  [[nodiscard]] const Blocks& starting_with(std::string_view key) const {
+    return in(by_labels_, key);
+  }
+  [[nodiscard]] const Blocks& at(std::string_view address) const {
+    return in(by_address_, address);
+  }
+  /// Returns the names of the resources, the data sources or the like.
+  [[nodiscard]] const NameIndex& names(std::string_view block_type) const {
+    return in(names_, block_type);
+  }
+
+ private:
+  template <class T>
+  using Map = std::map<std::string, T, std::less<>>;
+
+  template <class T>
+  static const T& in(const Map<T>& map, std::string_view key) {
+    static const T nothing;
+    const auto found = map.find(key);
+    return found == map.end() ? nothing : found->second;
+  }
+
+  Map<Blocks> by_labels_{};
+  Map<Blocks> by_address_{};
+  Map<NameIndex> names_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

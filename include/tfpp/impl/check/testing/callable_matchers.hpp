@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/check/testing/match_record.hpp>
+#include <tfpp/testing/matchers.hpp>
+
+#include <algorithm>
+#include <functional>
+#include <string>
+#include <utility>
+#include <vector>
+
+/// The matchers that hand a value to the program.
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Emits a known place as every subject has it: converted, and without what is not set.
+struct KnownPlace {
+  const Place& place;
+
+  /// Returns whether all subjects agree on the value.
+  static bool is_known(const Place& place) {
+    if (place.form() == Found::unknown || !place.doubt().empty() || !place.has_known_order())
+      return false;
+    if (place.form() == Found::list) return std::ranges::all_of(place.elements(), is_known);
+    return std::ranges::all_of(place.members(), [](const Place::Member& member) {
+      const bool is_generator =
+          member.name == grammar::dynamic_block.name && !member.place.is_in_plan();
+      return !member.computed_key && !is_generator &&
+             (member.place.form() == Found::unset || is_known(member.place));
+    });
+  }
+
+  friend void emit_value(ValueSink& sink, const KnownPlace& known) {
+    const Place& place = known.place;
+    const EvaluatedValue& value = place.primitive();
+    if (place.form() == Found::boolean) return sink.boolean(value.as_bool());
+    if (place.form() == Found::text) return sink.text(value.as_string(), false);
+    if (place.form() == Found::number && !value.as_number().is_infinite())
+      return sink.number(value.as_number().text());
+    if (place.form() == Found::list || Shape::is_sequence(place.type())) {
+      sink.begin_list();
+      for (const Place& element : place.elements()) emit_value(sink, KnownPlace{element});
+      return sink.end_list();
+    }
+    if (place.form() != Found::object) return sink.null();
+    sink.begin_object();
+    for (const Place::Member& member : place.members()) {
+      if (member.place.form() == Found::unset) continue;
+      sink.key(member.name);
+      emit_value(sink, KnownPlace{member.place});
+    }
+    sink.end_object();
+  }
+};
+
+/// Implements `satisfies`.
+class CallableRule final : public MatcherRule {
+ public:
+  CallableRule(std::function<Answer(const ValueReader&)> ask, std::string description)
+      : ask_(std::move(ask)), description_(std::move(description)) {}
+
+  [[nodiscard]] Wanted wanted() const override { return Wanted::anything; }
+  void match(const Place& place, MatchRecord& record) const override {
+    if (place.form() == Found::unset || place.form() == Found::null)
+      return record.reject(description_, place);
+    if (!KnownPlace::is_known(place)) return record.doubt(description_, place.text());
+    const Value value(KnownPlace{place});
+    const Answer answer = ask_(ValueReader(value.node(), {}));
+    if (answer == Answer::no) record.fail(description_, place.text());
+    if (answer == Answer::open) record.doubt(description_, place, "the callable cannot tell");
+    if (answer == Answer::does_not_convert)
+      record.doubt(description_, place, "it does not convert to the callable's parameter");
+  }
+  [[nodiscard]] std::string description() const override { return description_; }
+
+ private:
+  std::function<Answer(const ValueReader&)> ask_;
+  std::string description_;
+};
+
+/// Implements `capture`.
+class CaptureRule final : public MatcherRule {
+ public:
+  explicit CaptureRule(CaptureReader read) : read_(std::move(read)) {}
+
+  [[nodiscard]] Wanted wanted() const override { return Wanted::anything; }
+  void match(const Place& place, MatchRecord& record) const override {
+    const bool has_value = place.value() && !(place.is_in_plan() && place.is_expression());
+    std::function<void()> assign = has_value ? read_(place.reader()) : nullptr;
+    if (assign) return record.capture(std::move(assign));
+    if (place.form() == Found::unset) return record.reject(description(), place);
+    record.doubt(description(), place.text());
+  }
+  [[nodiscard]] std::string description() const override {
+    return "a value convertible to the capture variable's type";
+  }
+
+ private:
+  CaptureReader read_;
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,187 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/error.hpp>
+#include <tfpp/impl/base/glob.hpp>
+#include <tfpp/impl/base/printable.hpp>
+#include <tfpp/impl/base/similar_names.hpp>
+#include <tfpp/impl/check/testing/candidate.hpp>
+#include <tfpp/impl/check/testing/name_index.hpp>
+#include <tfpp/impl/check/testing/shape.hpp>
+#include <tfpp/impl/check/testing/slips.hpp>
+#include <tfpp/schema/schemas.hpp>
+#include <tfpp/testing/expectation.hpp>
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Finds the mistakes in a guard that would keep it from ever failing.
+struct GuardCheck {
+  /// The kind of the selected objects, if providers define them.
+  std::optional<SchemaKind> kind{};
+  /// The patterns for their type and name.
+  std::string type = "*";
+  std::string name = "*";
+  /// Null if the subject has none.
+  const Schemas* schemas = nullptr;
+  /// What each selected object allows, whatever its schema.
+  Shape body{};
+
+  /// Returns why an expectation fits none of the types that can be selected, or an empty string.
+  [[nodiscard]] std::string misfit(const std::vector<testing::Expectation>& expected,
+                                   const std::vector<Candidate>& candidates) const {
+    if (expected.empty()) return {};
+    Types selected;
+    for (const Candidate& candidate : candidates)
+      selected.emplace(candidate.type, candidate.place.type());
+    for (const testing::Expectation& expectation : expected) {
+      const std::optional<std::string> own = misfit(expectation, selected);
+      if (!own) continue;
+      Types others = selectable();
+      // Without schemas, a wildcard can select types that allow anything.
+      if (others.empty() && (selected.empty() || has_wildcards(type)))
+        others.emplace("", SchemaType());
+      const std::optional<std::string> other = misfit(expectation, others);
+      if (!other) continue;
+      const bool is_own_better = !own->empty() && (own->ends_with('?') || !other->ends_with('?'));
+      return joined(
+          {"cannot tell, because an expectation can never apply: ", is_own_better ? *own : *other});
+    }
+    return {};
+  }
+
+  /// Returns why selecting nothing proves nothing, or an empty string.
+  /// @param present the objects of this kind in the subject
+  /// @param presumes_object whether the guard makes sense only if the named object exists
+  [[nodiscard]] std::string doubt_about_absence(const std::vector<const NameIndex*>& present,
+                                                bool presumes_object) const {
+    if (!kind) return {};
+    std::vector<std::string_view> types;
+    for (const NameIndex* index : present) {
+      if (index->types().contains(type)) return doubt_about_name(present, presumes_object);
+      types.insert(types.end(), index->types().begin(), index->types().end());
+    }
+    if (std::ranges::any_of(types, [&](std::string_view one) { return matches_glob(type, one); }) ||
+        !selectable().empty())
+      return {};
+    // A test that a plural is absent may be right, but its arguments are hardly tested then.
+    for (const std::string_view other : types) {
+      if (presumes_object && kind == SchemaKind::resource && is_plural_of(type, other))
+        return doubt(type, "the type looks misspelled", other);
+    }
+    for (const NameIndex* index : present) {
+      for (const NameIndex::Entry* entry : index->resembling({}, type)) {
+        if (entry->second == type && type.find('_') == std::string::npos)
+          return doubt(type, "that is a name, not a type", joined({entry->first, ".", type}));
+      }
+    }
+    return doubt_about_type(types);
+  }
+
+  /// Returns a doubt if `name` is not among `present`, but a name is that it may mean.
+  [[nodiscard]] std::string doubt_about_name(const std::vector<const NameIndex*>& present,
+                                             bool presumes_object) const {
+    if (has_wildcards(name) || (schemas == nullptr && !presumes_object) ||
+        std::ranges::any_of(present, [&](const NameIndex* one) { return one->has(type, name); }))
+      return {};
+    for (const NameIndex* index : present) {
+      for (const NameIndex::Entry* entry : index->resembling(type, name)) {
+        const std::string& other = entry->second;
+        if (entry->first == type &&
+            (is_slip_of(name, other) || (presumes_object && other.ends_with("_" + name))))
+          return doubt(joined({type, ".", name}), "the name looks mistaken",
+                       joined({type, ".", other}));
+      }
+    }
+    return {};
+  }
+
+ private:
+  using Types = std::map<std::string_view, SchemaType>;
+
+  static bool has_wildcards(std::string_view pattern) noexcept {
+    return pattern.find_first_of("*?") != std::string_view::npos;
+  }
+
+  [[nodiscard]] Types selectable() const {
+    Types out;
+    if (!kind || schemas == nullptr) return out;
+    for (const ProviderSchema& provider : schemas->providers()) {
+      if (const SchemaItem item = provider.find(*kind, type)) out.emplace(item.name(), item.type());
+      if (!has_wildcards(type)) continue;
+      for (const SchemaItem item : provider.all(*kind))
+        if (matches_glob(type, item.name())) out.emplace(item.name(), item.type());
+    }
+    return out;
+  }
+
+  /// Returns nothing if one of `types` fits. Prefers a problem that ends in a suggestion.
+  [[nodiscard]] std::optional<std::string> misfit(const testing::Expectation& expectation,
+                                                  const Types& types) const {
+    std::string best;
+    for (const auto& [one, schema] : types) {
+      Shape shape = body;
+      shape.type = schema;
+      const std::string problem = expectation.misfit(shape);
+      if (problem.empty()) return std::nullopt;
+      if (best.empty() || (problem.ends_with('?') && !best.ends_with('?')))
+        best = one.empty() ? problem : joined({"in ", one, ", ", problem});
+    }
+    return best;
+  }
+
+  [[nodiscard]] std::string doubt_about_type(const std::vector<std::string_view>& present) const {
+    const bool is_vouched_for = type.starts_with('*');
+    const std::string_view plain = std::string_view(type).substr(is_vouched_for ? 1 : 0);
+    const std::string_view provider = plain.substr(0, plain.find('_'));
+    const std::string no_such = joined({"the schemas have no such ", row_of(*kind).noun});
+    for (const std::string_view other : present) {
+      if (schemas == nullptr && !is_vouched_for && is_slip_of(plain, other))
+        return doubt(type, "the type looks misspelled", other);
+      // The name of the provider may be missing or short, as `azure` is for `azurerm`.
+      const std::string_view rest = other.substr(std::min(other.find('_'), other.size() - 1));
+      const bool lacks_provider =
+          rest.substr(1) == plain ||
+          (other.starts_with(provider) && plain.substr(provider.size()) == rest);
+      if (schemas != nullptr && (lacks_provider || is_slip_of(plain, other)))
+        return doubt(type, no_such, other);
+    }
+    if (schemas == nullptr || is_vouched_for) return {};
+    SimilarNames similar(plain);
+    bool is_described = false;
+    for (const ProviderSchema& each : schemas->providers()) {
+      is_described = is_described || each.name() == provider;
+      for (const SchemaItem item : each.all(*kind)) {
+        if (is_slip_of(plain, item.name())) return doubt(type, no_such, item.name());
+        similar.consider(item.name());
+      }
+    }
+    if (!is_described) return {};
+    const std::string_view last = plain.substr(std::min(plain.rfind('_'), plain.size()));
+    const auto like = std::ranges::find_if(present, [&](std::string_view other) {
+      return other.starts_with(provider) && (other.ends_with(last) || plain.starts_with(other));
+    });
+    return doubt(type, no_such, like != present.end() ? *like : similar.best());
+  }
+
+  static std::string doubt(std::string_view given, std::string_view cause, std::string_view meant) {
+    return text::printable(
+               joined({"cannot tell whether \"", given, "\" is absent, because ", cause,
+                       meant.empty() ? "" : "; did you mean ", meant, meant.empty() ? "" : "?"})) +
+           (given.starts_with('*') ? ""
+                                   : joined({"\n  if it is right, put a * before it: \"*",
+                                             text::printable(given), "\""}));
+  }
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

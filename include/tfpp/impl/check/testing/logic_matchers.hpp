@@ -1,0 +1,134 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/check/testing/match_record.hpp>
+
+#include <algorithm>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+/// The matchers that ask whether something is set, or combine others by three-valued logic.
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Implements `anything` and `absent`.
+class PresenceRule final : public MatcherRule {
+ public:
+  explicit PresenceRule(bool expects_value) noexcept : expects_value_(expects_value) {}
+
+  [[nodiscard]] Wanted wanted() const override { return Wanted::anything; }
+  void match(const Place& place, MatchRecord& record) const override {
+    const std::optional<bool> is_set = place.is_set();
+    if (is_set == expects_value_) return;
+    if (!is_set && !place.value()) return record.doubt(description(), place.text());
+    if (!is_set) return record.doubt(description(), place, "it may turn out not to be set");
+    record.fail(description(),
+                place.text() + (expects_value_ && place.value() ? " (it is not set)" : ""));
+  }
+  [[nodiscard]] std::string description() const override {
+    return expects_value_ ? "any value" : "nothing";
+  }
+
+ private:
+  bool expects_value_;
+};
+
+/// Implements `not_`.
+class NotRule final : public MatcherRule {
+ public:
+  explicit NotRule(testing::Matcher matcher) : matcher_(std::move(matcher)) {}
+
+  [[nodiscard]] Wanted wanted() const override { return Wanted::anything; }
+  void match(const Place& place, MatchRecord& record) const override {
+    MatchRecord attempt = attempted(matcher_, place, record);
+    if (attempt.matches()) return record.fail(description(), place.text());
+    if (attempt.differs()) return;
+    for (const Mismatch& mismatch : attempt.mismatches())
+      record.doubt(description(),
+                   mismatch.path == record.path() ? mismatch.found : mismatch.text());
+  }
+  [[nodiscard]] std::string description() const override {
+    return shortened("not " + matcher_.description());
+  }
+  [[nodiscard]] std::string misfit(const Shape& shape) const override {
+    return matcher_.misfit(shape);
+  }
+
+ private:
+  testing::Matcher matcher_;
+};
+
+/// Implements `all_of`.
+class EveryRule final : public MatcherRule {
+ public:
+  explicit EveryRule(std::vector<testing::Matcher> parts) : parts_(std::move(parts)) {}
+
+  [[nodiscard]] Wanted wanted() const override { return Wanted::anything; }
+  void match(const Place& place, MatchRecord& record) const override {
+    for (const testing::Matcher& part : parts_) part.match(place, record);
+  }
+  [[nodiscard]] std::string description() const override {
+    return shortened(joined({"(", descriptions_of(parts_, " and "), ")"}));
+  }
+  [[nodiscard]] std::string misfit(const Shape& shape) const override {
+    for (const testing::Matcher& part : parts_)
+      if (std::string problem = part.misfit(shape); !problem.empty()) return problem;
+    return {};
+  }
+
+ private:
+  std::vector<testing::Matcher> parts_;
+};
+
+/// Implements `one_of`. If an alternative is for this kind of value, those for other kinds are
+/// passed over.
+class AnyRule final : public MatcherRule {
+ public:
+  explicit AnyRule(std::vector<testing::Matcher> alternatives)
+      : alternatives_(std::move(alternatives)) {}
+
+  [[nodiscard]] Wanted wanted() const override { return Wanted::anything; }
+  void match(const Place& place, MatchRecord& record) const override {
+    std::optional<MatchRecord> undecided;
+    for (const testing::Matcher* alternative : applying_to(place)) {
+      MatchRecord attempt = attempted(*alternative, place, record);
+      if (attempt.matches()) return record.take(std::move(attempt));
+      if (!undecided && !attempt.differs()) undecided = std::move(attempt);
+    }
+    undecided ? record.take(std::move(*undecided)) : record.fail(description(), place.text());
+  }
+  [[nodiscard]] std::string description() const override {
+    return shortened(joined({"(", descriptions_of(alternatives_, " or "), ")"}));
+  }
+  [[nodiscard]] std::string misfit(const Shape& shape) const override {
+    for (const testing::Matcher* alternative : applying_to(shape))
+      if (std::string problem = alternative->misfit(shape); !problem.empty()) return problem;
+    return {};
+  }
+
+ private:
+  /// @param value a `Place` or a `Shape`
+  template <class Tested>
+  [[nodiscard]] std::vector<const testing::Matcher*> applying_to(const Tested& value) const {
+    const auto fits = [&](const testing::Matcher& one) {
+      return outcome_of(one.wanted(), value.form(one.wanted())) != Outcome::misfit;
+    };
+    const bool is_foreseen =
+        std::any_of(alternatives_.begin(), alternatives_.end(), [&](const testing::Matcher& one) {
+          return one.wanted() != Wanted::anything && one.wanted() != Wanted::null && fits(one);
+        });
+    std::vector<const testing::Matcher*> out;
+    for (const testing::Matcher& one : alternatives_)
+      if (!is_foreseen || fits(one)) out.push_back(&one);
+    return out;
+  }
+
+  std::vector<testing::Matcher> alternatives_;
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,174 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/access.hpp>
+#include <tfpp/impl/check/testing/open_text.hpp>
+
+#include <algorithm>
+#include <cstddef>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <tuple>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// A module under test, and the blocks that call it.
+struct TestedModule {
+  const Document* document = nullptr;
+  std::vector<std::pair<BlockView, const TestedModule*>> callers{};
+};
+
+/// Finds out whether the configuration itself can make an expression null, which leaves an argument
+/// unset. It follows variables, local values and `each.value` to a `null` or an optional attribute.
+class NullSearch {
+ public:
+  /// @param block the top-level block that has the value
+  static bool finds(const ValueReader& value, const BlockView& block, const TestedModule& module) {
+    return NullSearch().in_value(value, {block, &module}, std::nullopt);
+  }
+
+ private:
+  struct Site {
+    BlockView block;
+    const TestedModule* module;
+    std::size_t depth = 0;
+  };
+  /// Nothing for the value itself; else the name of a part at any depth, or "" for any part.
+  using Sought = std::optional<std::string>;
+
+  bool in_value(const ValueReader& value, Site site, const Sought& sought) {
+    constexpr std::size_t deepest = 32;
+    if (!value || !seen_.emplace(value.node().id(), sought).second) return false;
+    if (++site.depth > deepest) return true;
+    if (value.is_null()) return !sought;
+    if (value.is_expr()) {
+      const ParsedSyntax parsed = parse_stored(value);
+      return !parsed.ok() || in_node(parsed.tree().root(), site, sought);
+    }
+    const auto in_part = [&](std::string_view name, const ValueReader& part) {
+      return (is_sought(name, *sought) && in_value(part, site, std::nullopt)) ||
+             in_value(part, site, sought);
+    };
+    if (!sought) return false;
+    for (const ValueReader element : value)
+      if (in_part({}, element)) return true;
+    for (const ObjectMember& member : value.members())
+      if (in_part(member.name, member.value)) return true;
+    return false;
+  }
+
+  static bool is_sought(std::string_view name, const std::string& sought) noexcept {
+    return sought.empty() || name == sought;
+  }
+
+  static std::vector<SyntaxNode> children_of(const SyntaxNode& node) {
+    std::vector<SyntaxNode> out;
+    for (const SyntaxNode child : node) out.push_back(child);
+    return out;
+  }
+
+  /// Returns what to look for in a value to which `last` is the last step.
+  static Sought through(const SyntaxNode& last, const Sought& sought) {
+    if (sought) return sought;
+    return std::string(last.kind() == SyntaxKind::attribute ? last.text() : std::string_view());
+  }
+
+  bool in_node(const SyntaxNode& node, const Site& site, const Sought& sought) {
+    const std::vector<SyntaxNode> parts = children_of(node);
+    const auto in_any = [&](std::size_t first, const Sought& what) {
+      return std::any_of(parts.begin() + static_cast<std::ptrdiff_t>(first), parts.end(),
+                         [&](const SyntaxNode& part) { return in_node(part, site, what); });
+    };
+    switch (node.kind()) {
+      case SyntaxKind::null:
+        return !sought;
+      case SyntaxKind::conditional:
+        // `x != null ? x : y` is written to rule it out.
+        if (!sought && has_null(parts[0])) return has_null(node);
+        return in_any(1, sought);
+      case SyntaxKind::reference:
+        return in_reference(node.text(), parts, site, sought);
+      case SyntaxKind::postfix:
+        return in_node(parts.front(), site, through(parts.back(), sought));
+      case SyntaxKind::call:
+        if (sought) return in_any(0, sought);
+        if (node.text() == "one") return true;
+        if (node.text() == "lookup" || node.text() == "element")
+          return !parts.empty() && (in_node(parts[0], site, "") || in_any(1, std::nullopt));
+        return passes_null(node.text()) && in_any(0, std::nullopt);
+      case SyntaxKind::object:
+        for (std::size_t i = 0; sought && i + 1 < parts.size(); i += 2) {
+          const bool may_be_it =
+              parts[i].kind() != SyntaxKind::text || is_sought(parts[i].text(), *sought);
+          if (may_be_it && in_node(parts[i + 1], site, std::nullopt)) return true;
+        }
+        return sought && in_any(0, sought);
+      case SyntaxKind::tuple:
+      case SyntaxKind::for_tuple:
+      case SyntaxKind::for_object:
+        return sought && ((sought->empty() && in_any(0, std::nullopt)) || in_any(0, sought));
+      default:
+        return false;
+    }
+  }
+
+  static bool has_null(const SyntaxNode& node) {
+    for (const SyntaxNode child : node)
+      if (child.kind() == SyntaxKind::null) return true;
+    return false;
+  }
+
+  static bool passes_null(std::string_view function) noexcept {
+    return function == "try" || function.starts_with("to") || function.ends_with("sensitive");
+  }
+
+  bool in_reference(std::string_view root, const std::vector<SyntaxNode>& steps, const Site& site,
+                    const Sought& outer) {
+    if (steps.empty()) return false;
+    const std::string_view name = steps.front().text();
+    const Sought sought = steps.size() > 1 ? through(steps.back(), outer) : outer;
+    const Document& module = *site.module->document;
+    if (root == "local") return in_value(module.local(name), site, sought);
+    if (root == "each" && name == "value")
+      return in_value(site.block.get("for_each"), site, sought.value_or(""));
+    if (root != "var") return false;
+    const BlockFinder finder(module);
+    const BlockView variable = finder.view(finder.find(grammar::variable_block.name, {name}));
+    if (!sought && variable.get("nullable").try_as<bool>() == false) return false;
+    if (const ValueReader type = variable.get("type"); sought && type) {
+      const ParsedSyntax parsed = parse_expression(type.try_as<std::string>().value_or(""));
+      if (parsed.ok() && is_optional_in(parsed.tree().root(), *sought)) return true;
+    }
+    bool uses_default = site.module->callers.empty();
+    for (const auto& [call, caller] : site.module->callers) {
+      uses_default = uses_default || !call.get(name);
+      if (in_value(call.get(name), {call, caller, site.depth}, sought)) return true;
+    }
+    return uses_default && in_value(variable.get("default"), site, sought);
+  }
+
+  /// Returns whether a type has the attribute as an optional one without a default.
+  static bool is_optional_in(const SyntaxNode& type, const std::string& sought) {
+    const std::vector<SyntaxNode> parts = children_of(type);
+    for (std::size_t i = 0; i < parts.size(); ++i) {
+      if (type.kind() == SyntaxKind::object && i % 2 == 1 &&
+          is_sought(parts[i - 1].text(), sought) && parts[i].text() == "optional" &&
+          children_of(parts[i]).size() == 1)
+        return true;
+      if (is_optional_in(parts[i], sought)) return true;
+    }
+    return false;
+  }
+
+  std::set<std::pair<const void*, Sought>> seen_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

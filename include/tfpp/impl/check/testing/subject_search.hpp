@@ -1,0 +1,196 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/similar_names.hpp>
+#include <tfpp/impl/check/testing/block_index.hpp>
+#include <tfpp/impl/check/testing/block_search.hpp>
+#include <tfpp/impl/check/testing/guard_check.hpp>
+#include <tfpp/impl/check/testing/module_tree.hpp>
+#include <tfpp/testing/selector.hpp>
+#include <tfpp/testing/subject.hpp>
+
+#include <cstddef>
+#include <deque>
+#include <initializer_list>
+#include <memory>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Presents the selected blocks of a subject to the matchers.
+class SubjectSearch {
+ public:
+  SubjectSearch(const testing::Subject& subject, const testing::Selector& selector)
+      : subject_(subject), selector_(selector) {}
+
+  testing::Verdict judge(Quantifier quantifier, std::size_t count,
+                         std::initializer_list<testing::Expectation> expected) {
+    if (!subject_.problem().empty()) return testing::Verdict::cannot_tell(subject_.problem());
+    if (std::string problem = selector_.problem(); !problem.empty())
+      return testing::Verdict::cannot_tell(std::move(problem));
+    choose_schemas();
+    BlockSearch search(selector_.description(), expected, select(),
+                       [this] { return suggestion(); });
+    search.leave_out(left_out_);
+    testing::Verdict verdict = search.judge(quantifier, count, check_);
+    if (!verdict) return verdict;
+    if (search.candidates().empty()) {
+      std::vector<const NameIndex*> present;
+      for (const auto& index : indexes_) present.push_back(&index->names(selector_.block_type()));
+      if (std::string doubt = check_.doubt_about_absence(present, expected.size() != 0);
+          !doubt.empty())
+        return testing::Verdict::cannot_tell(std::move(doubt));
+    }
+    if (subject_.held() == nullptr || quantifier == Quantifier::some) return verdict;
+    return {true, verdict.message() + subject_.held()->uncalled_modules()};
+  }
+
+ private:
+  void choose_schemas() {
+    check_.body.row = find_top_level(selector_.block_type());
+    if (check_.body.row != nullptr) check_.kind = schema_kind_of(*check_.body.row);
+    const std::vector<std::string>& parts = selector_.parts();
+    if (check_.kind) check_.type = parts.front();
+    if (check_.kind && parts.size() > 1) check_.name = parts[1];
+    check_.schemas = subject_.held() != nullptr ? subject_.held()->schemas()
+                                                : supplied_schemas(subject_.document());
+    // Other kinds of files have other blocks of the same names.
+    if (subject_.document().kind() != FileKind::configuration) check_.body.row = nullptr;
+  }
+
+  std::vector<Candidate> select() {
+    if (const HeldSubject* held = subject_.held()) {
+      trees_ = recall<HeldTrees>(held->memo(), {}, *held);
+      for (const ModuleTree& tree : trees_->all)
+        select_in(tree, HeldSubject::in_folder(tree.root()));
+      for (const std::string& name : held->files().missing_states) {
+        if (!selector_.selects(grammar::data_block.name, "terraform_remote_state", name)) continue;
+        left_out_ = joined({"data.terraform_remote_state.", name,
+                            " was left out: add both roots to a Project, and test that"});
+      }
+    } else if (subject_.directory() != nullptr && selector_.enters_modules()) {
+      select_in(tree_.emplace(*subject_.directory()), {});
+    } else {
+      scope_.document = &subject_.document();
+      select_in(scope_);
+    }
+    return std::move(found_);
+  }
+
+  void select_in(const ModuleTree& tree, std::string_view folder) {
+    for (const ModuleTree::TreeNode& node : tree.nodes()) {
+      std::size_t first = found_.size();
+      for (select_in(node.scope); first < found_.size(); ++first) {
+        Candidate& found = found_[first];
+        found.address.insert(0, node.prefix);
+        found.calls = node.calls;
+        if (node.calls > 1)
+          found.origin += joined({" (in ", std::to_string(node.calls), " module calls)"});
+        found.origin += folder;
+      }
+      if (!selector_.enters_modules()) return;
+    }
+    if (left_out_.empty()) left_out_ = tree.left_out();
+  }
+
+  void select_in(const TestedModule& module) {
+    const Document& document = *module.document;
+    if (selector_.block_type() == "local") return select_locals(document);
+    const BlockIndex& index = *indexes_.emplace_back(BlockIndex::of(document));
+    std::string key = selector_.block_type();
+    const BlockIndex::Blocks& any = index.starting_with(key);
+    const std::vector<std::string>& parts = selector_.parts();
+    for (std::size_t i = 0; !any.empty() && i < any.front().label_count() && i < parts.size() &&
+                            parts[i].find_first_of("*?") == std::string::npos;
+         ++i)
+      key.append(".").append(parts[i]);
+    for (const BlockView& block : index.starting_with(key)) {
+      std::vector<std::string_view> names = block.labels();
+      if (&block.row() == &grammar::provider_block) names.push_back(alias_of(block.node()));
+      if (!selector_.selects(names)) continue;
+      Candidate& found = found_.emplace_back(
+          Candidate{block.address(), {}, Place(block, schema_of(block, document), &module)});
+      if (check_.kind || &block.row() == &grammar::provider_block) found.type = block.label(0);
+      if (block.where().line() != 0) found.origin = joined({" (", to_text(block.where()), ")"});
+    }
+  }
+
+  void select_locals(const Document& document) {
+    const auto add = [&](std::string_view name, const ValueReader& value) {
+      if (value && selector_.selects({name}))
+        found_.push_back(
+            {BlockAddress::of_local(name).text(), {}, Place(value.node(), value.place().reading)});
+    };
+    const std::string& name = selector_.parts().front();
+    if (name.find_first_of("*?") == std::string::npos) return add(name, document.local(name));
+    for (const ArgumentView& local : document.locals()) add(local.name, local.value);
+  }
+
+  [[nodiscard]] SchemaItem schema_of(const BlockView& block, const Document& document) const {
+    if (check_.schemas == nullptr) return {};
+    if (const ModuleSchemas* own = schemas_of(DocumentAccess::source(document)))
+      return own->of(block);
+    return check_.kind ? check_.schemas->find(*check_.kind, block.label(0)) : SchemaItem();
+  }
+
+  /// Returns the message for a selector that selects nothing.
+  [[nodiscard]] std::string suggestion() const {
+    std::string message = joined({"there is no ", selector_.description()});
+    const testing::Selector any = testing::blocks(selector_.block_type());
+    SubjectSearch everything(subject_, any);
+    const TestedModule own{&subject_.document()};
+    everything.select_in(own);
+    const std::string wanted = selector_.wanted();
+    const Candidate* nearest = nullptr;
+    SimilarNames similar(wanted);
+    std::vector<const Candidate*> others;
+    for (const Candidate& other : everything.found_) {
+      others.push_back(&other);
+      for (const std::string_view name : spellings_of(other.address))
+        if (similar.consider(name)) nearest = &other;
+    }
+    if (nearest != nullptr) return message += joined({"; did you mean ", nearest->address, "?"});
+    return message +=
+           others.empty() ? " in the configuration" : "; found " + BlockSearch::list(others);
+  }
+
+  /// Returns the ways a selector can spell `address`: in full, or without its first or last part.
+  static std::vector<std::string_view> spellings_of(std::string_view address) {
+    const std::string_view type = address.substr(0, address.rfind('.'));
+    const std::size_t first = address.find('.');
+    if (first == std::string_view::npos) return {address};
+    const std::string_view rest = address.substr(first + 1);
+    return {address, type, rest, rest.substr(0, rest.rfind('.'))};
+  }
+
+  /// The modules of each folder under test.
+  struct HeldTrees {
+    explicit HeldTrees(const HeldSubject& held) {
+      for (const std::string& path : held.files().folders)
+        if (const HeldSubject::Folder* folder = held.find(path))
+          all.emplace_back(folder->directory, &held);
+    }
+    std::deque<ModuleTree> all{};
+  };
+
+  const testing::Subject& subject_;
+  const testing::Selector& selector_;
+  GuardCheck check_{};
+  std::vector<Candidate> found_{};
+  std::string left_out_{};
+
+  // The candidates refer to these.
+  std::shared_ptr<const HeldTrees> trees_{};
+  std::optional<ModuleTree> tree_{};
+  TestedModule scope_{};
+  std::vector<std::shared_ptr<const BlockIndex>> indexes_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/check/stamp.hpp>
+#include <tfpp/impl/check/testing/name_index.hpp>
+#include <tfpp/impl/language/syntax/address/address_pattern.hpp>
+#include <tfpp/plan/values.hpp>
+
+#include <algorithm>
+#include <cstddef>
+#include <functional>
+#include <iterator>
+#include <map>
+#include <memory>
+#include <numeric>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// The addresses in a plan, so that a predicate about one of them need not read the rest.
+class ChangeIndex {
+ public:
+  /// Returns the index that the plan keeps until its changes are replaced or reordered.
+  static std::shared_ptr<const ChangeIndex> of(const Plan& plan) {
+    constexpr std::size_t samples = 256;
+    Stamp stamp;
+    stamp.add(plan.changes.data(), plan.changes.size());
+    stamp.add(plan.prior_state.resources.data(), plan.prior_state.resources.size());
+    stamp.add(plan.json.node().id(), plan.left_out.size());
+    std::string addresses;
+    for (std::size_t i = 0; i < plan.changes.size(); i += 1 + plan.changes.size() / samples)
+      addresses += plan.changes[i].address;
+    stamp.add(addresses);
+    return recall<ChangeIndex>(plan.memo, std::move(stamp), plan);
+  }
+
+  explicit ChangeIndex(const Plan& plan) : size_(plan.changes.size()), json_(plan.json) {
+    for (std::size_t i = 0; i < size_; ++i) {
+      const std::optional<InstanceAddress> address = add_names(plan.changes[i].address);
+      if (!address) unreadable_.push_back(i);
+      for (const InstanceAddress::Step& step : address.value_or(InstanceAddress()).steps) {
+        file(step.name, i);
+        if (!step.key.empty()) file(step.name + step.key, i);
+      }
+    }
+    for (const StateResource& resource : plan.prior_state.resources) add_names(resource.address);
+    for (const std::string& address : plan.left_out) add_names(address);
+    for (const std::string& address : plan.mocked_modules) add_names(address);
+    add_configuration(json_["configuration"]["root_module"], {});
+  }
+
+  /// Returns the positions of the changes that `pattern` may select, also inside modules.
+  [[nodiscard]] std::vector<std::size_t> narrowed(const AddressPattern& pattern) const {
+    const std::vector<std::size_t>* fewest = nullptr;
+    for (const InstanceAddress::Step& step : pattern.certain_steps()) {
+      const auto found = by_step_.find(step.name + step.key);
+      if (found == by_step_.end()) return unreadable_;
+      if (fewest == nullptr || found->second.size() < fewest->size()) fewest = &found->second;
+    }
+    std::vector<std::size_t> out(fewest == nullptr ? size_ : 0);
+    std::iota(out.begin(), out.end(), 0);
+    if (fewest != nullptr) std::ranges::merge(*fewest, unreadable_, std::back_inserter(out));
+    return out;
+  }
+
+  /// Returns the managed resources, and the modules as if `module` were a type.
+  [[nodiscard]] const NameIndex& names() const noexcept { return names_; }
+
+  /// Returns the `expressions` of the block at `address` in the plan's `configuration`, if any.
+  [[nodiscard]] ValueReader expressions_of(std::string_view address) const {
+    const auto parsed = expressions_.empty() ? std::nullopt : InstanceAddress::parse(address);
+    const auto found =
+        parsed ? expressions_.find(parsed->without_keys().text()) : expressions_.end();
+    return found == expressions_.end() ? ValueReader() : found->second;
+  }
+
+ private:
+  void file(const std::string& step, std::size_t position) {
+    std::vector<std::size_t>& positions = by_step_[step];
+    if (positions.empty() || positions.back() != position) positions.push_back(position);
+  }
+
+  std::optional<InstanceAddress> add_names(std::string_view text) {
+    std::optional<InstanceAddress> address = InstanceAddress::parse(text);
+    for (std::size_t i = 0; address && i < address->steps.size(); ++i) {
+      const std::string_view name = address->steps[i].name;
+      const std::size_t dot = name.rfind('.');
+      if (name.find('.') == dot) names_.add(name.substr(0, dot), name.substr(dot + 1));
+    }
+    return address;
+  }
+
+  void add_configuration(const ValueReader& module, const std::string& prefix) {
+    for (const ValueReader resource : module["resources"])
+      expressions_.emplace(prefix + string_in(resource, "address"), resource["expressions"]);
+    for (const ObjectMember& call : module["module_calls"].members())
+      add_configuration(call.value["module"], joined({prefix, "module.", call.name, "."}));
+  }
+
+  std::size_t size_;
+  JsonValue json_;
+  std::map<std::string, std::vector<std::size_t>, std::less<>> by_step_{};
+  std::vector<std::size_t> unreadable_{};
+  NameIndex names_{};
+  std::map<std::string, ValueReader, std::less<>> expressions_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

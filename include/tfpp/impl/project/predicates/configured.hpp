@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/check/testing/place.hpp>
+#include <tfpp/impl/check/testing/shape.hpp>
+#include <tfpp/impl/files/schema/module_schemas.hpp>
+
+#include <cstddef>
+#include <string_view>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Decides which unknown or empty attributes of a real plan somebody set. Their values cannot tell,
+/// but the plan's `configuration` lists the expressions, except for those in `dynamic` blocks.
+class ConfiguredParts {
+ public:
+  /// Fills `marks.unset` and `marks.unsure`.
+  static void mark(const ValueReader& object, const ValueReader& expressions, SchemaItem schema,
+                   PlanMarks& marks) {
+    ConfiguredParts(marks).in_body(object, {{expressions}, true}, schema);
+    std::erase(marks.unsure, object["id"].node());
+    std::erase(marks.unset, object["id"].node());
+  }
+
+ private:
+  /// The blocks of the configuration that an object may come from.
+  struct Bodies {
+    std::vector<ValueReader> all{};
+    bool is_complete = false;
+  };
+
+  explicit ConfiguredParts(PlanMarks& marks) noexcept : marks_(marks) {}
+
+  void in_body(const ValueReader& object, const Bodies& bodies, SchemaItem schema) {
+    for (const ObjectMember& member : object.members()) {
+      const SchemaItem item = schema[member.name];
+      std::vector<ValueReader> arguments;
+      Bodies nested;
+      for (const ValueReader& body : bodies.all) {
+        const ValueReader given = body[member.name];
+        if (is_expression(given) && !item.is_block()) {
+          if (!given["constant_value"] || !given["constant_value"].is_null())
+            arguments.push_back(given);
+        } else if (given.is_object()) {
+          nested.all.push_back(given);
+        }
+        for (const ValueReader block : given) nested.all.push_back(block);
+      }
+      if (!arguments.empty()) {
+        const bool is_alone = bodies.is_complete && bodies.all.size() == 1;
+        in_argument(member.value, item, is_alone && is_never_null(arguments.front()));
+      } else {
+        in_other(member.value, item, bodies.is_complete, std::move(nested));
+      }
+    }
+  }
+
+  void in_argument(const ValueReader& value, SchemaItem item, bool is_set) {
+    if (value.is_expr() && !is_set && !item.is_required() && !item.is_read_only())
+      marks_.unsure.push_back(value.node());
+    // Only a nested attribute has parts that the provider fills in.
+    if (item && !item.is_nested_attribute()) return;
+    const bool is_map = item.type().kind() == SchemaType::Kind::map;
+    for (const ValueReader element : value) in_argument(element, item, true);
+    for (const ObjectMember& member : value.members()) {
+      if (!is_map) in_argument(member.value, item[member.name], false);
+      for (const ObjectMember& inner :
+           is_map ? member.value.members() : std::vector<ObjectMember>())
+        in_argument(inner.value, item[inner.name], false);
+    }
+  }
+
+  void in_other(const ValueReader& value, SchemaItem item, bool is_complete, Bodies nested) {
+    if (value.is_expr()) {
+      if (item.is_required() || item.is_read_only()) return;
+      const bool is_unset = is_complete && nested.all.empty() && item && !item.is_block() &&
+                            !item.is_attribute_as_blocks();
+      (is_unset ? marks_.unset : marks_.unsure).push_back(value.node());
+    } else if ((value.is_list() || value.is_object()) && value.empty()) {
+      if (is_complete && nested.all.empty()) marks_.unset.push_back(value.node());
+      if (!is_complete && !item) marks_.unsure.push_back(value.node());
+    } else if (item && !item.is_block() && !item.is_attribute_as_blocks()) {
+      in_argument(value, item, true);
+    } else {
+      nested.is_complete = is_complete && nested.all.size() == (value.is_list() ? value.size() : 1);
+      in_body(value, nested, item);
+      for (const ValueReader element : value) in_body(element, nested, item);
+    }
+  }
+
+  static bool is_expression(const ValueReader& given) {
+    return given.is_object() &&
+           (given.empty() || given["constant_value"] || given["references"].is_list());
+  }
+
+  /// Variables and the like may be null, and a provider may then compute the attribute.
+  static bool is_never_null(const ValueReader& expression) {
+    for (const ValueReader reference : expression["references"]) {
+      const std::string_view name = text_in(reference);
+      if (name.starts_with("var.") || name.starts_with("local.") || name.starts_with("each.value"))
+        return false;
+    }
+    return true;
+  }
+
+  PlanMarks& marks_;
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

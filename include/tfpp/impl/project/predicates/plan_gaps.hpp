@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/check/testing/match_record.hpp>
+#include <tfpp/impl/language/syntax/address/address_pattern.hpp>
+#include <tfpp/impl/project/predicates/changed_object.hpp>
+#include <tfpp/predicates/plans.hpp>
+
+#include <algorithm>
+#include <cstddef>
+#include <deque>
+#include <initializer_list>
+#include <set>
+#include <string>
+#include <vector>
+
+/// Says what a plan does not tell.
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Joins the first few items with commas.
+inline std::string first_few(const std::vector<std::string>& items) {
+  constexpr std::size_t most = 10;
+  std::string out;
+  for (std::size_t i = 0; i < items.size() && i < most; ++i)
+    out.append(i == 0 ? "" : ", ").append(text::printable(items[i]));
+  if (items.size() > most) out += joined({" and ", std::to_string(items.size() - most), " more"});
+  return out;
+}
+
+/// Says what the plan leaves out that `selector` might select. Returns an empty string if nothing.
+inline std::string left_out_text(const Plan& plan, const testing::ChangeSelector& selector) {
+  // An offline plan has all outputs.
+  if (plan.is_complete || (selector.selects_outputs && !plan.left_out.empty())) return {};
+  if (plan.left_out.empty())
+    return "the plan is incomplete, because of -target, -exclude or deferred changes";
+  // Only offline plans name what they leave out, and those start from an empty state.
+  if (selector.action != ChangeAction::create) return {};
+  const AddressPattern pattern(selector.pattern);
+  std::vector<std::string> relevant;
+  for (const std::string& address : plan.left_out)
+    if (pattern.may_select_in(address)) relevant.push_back(address);
+  if (relevant.empty()) return {};
+  std::string out =
+      joined({"the plan leaves out ", first_few(relevant), "; its diagnostics say why"});
+  for (const Diagnostic& diagnostic : plan.diagnostics) {
+    if (diagnostic.address == relevant.front() && diagnostic.summary == rules::unplanned.summary)
+      out.append("\n  ").append(diagnostic.detail);
+  }
+  return out;
+}
+
+/// Says why the attributes are unknown that keep `expected` from being decided, one line each.
+inline std::string causes_text(const std::deque<ChangedObject>& objects,
+                               std::initializer_list<testing::Expectation> expected) {
+  constexpr std::size_t most = 5;
+  std::set<std::string> lines;
+  for (const ChangedObject& object : objects) {
+    if (!object.causes() || lines.size() >= most) continue;
+    MatchRecord record;
+    for (const testing::Expectation& expectation : expected)
+      if (expectation.error().empty()) expectation.match(object.place(), record);
+    if (record.differs()) continue;
+    for (const Mismatch& mismatch : record.mismatches()) {
+      const std::string name = mismatch.path.substr(0, mismatch.path.find_first_of(".["));
+      if (const ValueReader why = object.causes()[name])
+        lines.insert(text::printable(joined({name, " is unknown: ", text_in(why)})));
+    }
+  }
+  std::string out;
+  for (const std::string& line : lines) out.append("\n  ").append(line);
+  return out;
+}
+
+/// Returns why no predicate can judge the plan, or an empty string.
+inline std::string failure_of(const Plan& plan) {
+  std::vector<std::string> unread;
+  for (const Diagnostic& diagnostic : plan.diagnostics)
+    if (diagnostic.violates(rules::ignored_file)) unread.push_back(diagnostic.range.file);
+  if (plan && !unread.empty())
+    return joined({"cannot tell, because a file was not read: ", first_few(unread),
+                   "; choose the product as the target"});
+  std::string message = plan ? "" : result_text("the plan failed", plan.diagnostics);
+  if (message.ends_with('\n')) message.pop_back();
+  return message;
+}
+
+/// Returns whether an object of the plan moves.
+inline bool has_moves(const Plan& plan) {
+  const auto moves = [](const ResourceChange& change) { return !change.previous_address.empty(); };
+  return std::any_of(plan.changes.begin(), plan.changes.end(), moves) ||
+         std::any_of(plan.drift.begin(), plan.drift.end(), moves);
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
