@@ -397,6 +397,7 @@ tfpp_add_test(project RANDOM
   structs/settings.test.cpp
   testing/blocks.test.cpp
   testing/diagnostics.test.cpp
+  testing/documented_guards.test.cpp
   testing/golden.test.cpp
   testing/guards.test.cpp
   testing/matchers.test.cpp

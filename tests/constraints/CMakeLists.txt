@@ -30,6 +30,7 @@ tfpp_add_constraints(
   includes.fail.cpp
   iteration.fail.cpp
   literals.fail.cpp
+  matchers.fail.cpp
   ostream.fail.cpp
   settings.fail.cpp
   templates.fail.cpp

@@ -264,12 +264,10 @@ BOOST_AUTO_TEST_CASE(text_matchers_judge_the_value_of_a_template) {
   };
   for (const char* pattern : {"^web", R"(\.net$)", R"(^web-.*\.net$)", "^(web|app)-", "eb.*et"})
     BOOST_TEST(outcome(regex(pattern)) == "yyyy", pattern);
-  for (const char* pattern :
-       {"prod", "^.{12,}$", "web-$", R"(^\.net)", "^web-(?!dev)", R"(^web-.*\d.*net)"})
-    BOOST_TEST(outcome(regex(pattern)).substr(2) == "nn" && outcome(regex(pattern))[0] != 'y',
-               pattern);
+  for (const char* pattern : {"prod", "^.{12,}$", "web-$", "^web-(?!dev)", R"(^web-.*\d.*net)"})
+    BOOST_TEST(outcome(regex(pattern)).substr(1) == "?nn", pattern);
   BOOST_TEST(outcome(regex(R"(web-dev\.)")) == "??yy");
-  BOOST_TEST(outcome(regex("^db")) == "nnnn");
+  for (const char* pattern : {"^db", R"(^\.net)"}) BOOST_TEST(outcome(regex(pattern)) == "nnnn");
   BOOST_TEST(outcome(substring(".net")) == "yyyy");
   BOOST_TEST(outcome(substring("prod")) == "??nn");
   BOOST_TEST(outcome(source_text(substring("prod"))) == "yy??");

@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: BSL-1.0
+// Runs each guard of the guides and examples on a configuration that it must reject.
+#include "support/offline_plans.hpp"
+#include <tfpp/refactor.hpp>
+#include <tfpp/testing.hpp>
+#include <tfpp/tfpp.hpp>
+
+#include <boost/test/unit_test.hpp>
+
+#include <algorithm>
+#include <cctype>
+#include <cstddef>
+#include <filesystem>
+#include <fstream>
+#include <iterator>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace documented_guards_tests {
+
+using namespace tfpp;
+using namespace tfpp::testing;
+
+/// Returns the text of the README, the guides and the examples.
+std::string documentation() {
+  const std::filesystem::path top = std::filesystem::path(TFPP_TEST_CASES) / ".." / "..";
+  std::vector<std::filesystem::path> files{top / "README.md"};
+  for (const auto& entry : std::filesystem::directory_iterator(top / "docs"))
+    files.push_back(entry.path());
+  for (const auto& entry : std::filesystem::recursive_directory_iterator(top / "examples"))
+    files.push_back(entry.path());
+  std::string out;
+  for (const std::filesystem::path& file : files) {
+    if (file.extension() != ".md" && file.extension() != ".cpp") continue;
+    std::ifstream in(file);
+    out.append(std::istreambuf_iterator<char>(in), {});
+  }
+  return out;
+}
+
+std::string without_spaces(std::string text) {
+  std::erase_if(text, [](char c) { return c == ' ' || c == '\n'; });
+  return text;
+}
+
+/// Returns each call of a guard in `text`, without its subjects: `none:resources("a")`.
+std::set<std::string> guards_in(const std::string& text) {
+  std::set<std::string> out;
+  for (const std::string name : {"none", "all", "keeps_addresses"}) {
+    for (std::size_t at = 0; (at = text.find(name + "(", at)) != std::string::npos; ++at) {
+      const char before = at == 0 ? ' ' : text[at - 1];
+      if (std::isalnum(static_cast<unsigned char>(before)) != 0 || before == '_' || before == '.')
+        continue;
+      int subjects = name == "keeps_addresses" ? 2 : 1;
+      std::string rest;
+      std::size_t next = at + name.size() + 1;
+      for (int depth = 0; next < text.size() && (depth != 0 || text[next] != ')'); ++next) {
+        const char c = text[next];
+        depth += static_cast<int>(c == '(' || c == '{') - static_cast<int>(c == ')' || c == '}');
+        if (subjects == 0) rest += c;
+        if (c == ',' && depth == 0 && subjects != 0) --subjects;
+      }
+      // The tables of predicates have only the names of parameters.
+      if (rest.find('(') != std::string::npos) out.insert(without_spaces(name + ":" += rest));
+    }
+  }
+  return out;
+}
+
+BOOST_AUTO_TEST_CASE(each_documented_guard_rejects_what_it_forbids) {
+  const Loaded doc = load(R"(
+    resource "aws_internet_gateway" "main" {}
+    resource "aws_db_instance" "main" { publicly_accessible = true }
+    resource "aws_s3_bucket" "logs" { acl = "public" }
+    resource "aws_iam_policy" "admin" {
+      policy = jsonencode({ Statement = { Effect = "Allow", Action = ["s3:Get", "*"] } })
+    }
+    output "api_key" { value = "k" })",
+                          {.name = "main.tf"});
+  const Plan plan = plan_offline(*doc);
+  const Plan removal =
+      parse_plan(R"({"resource_changes": [{"address": "module.db.aws_db_instance.main",
+    "type": "aws_db_instance", "change": {"actions": ["delete"]}}]})");
+  const Matcher allows_all =
+      superset({{"Effect", "Allow"}, {"Action", is_or_contains(regex(R"(\*$)"))}});
+  const Matcher too_wide = json_text(superset({{"Statement", is_or_contains(allows_all)}}));
+  const std::string text = documentation();
+  for (
+      const char* definition :
+      {R"x(allows_all=superset({{"Effect","Allow"},{"Action",is_or_contains(regex(R"(\*$)"))}});)x",
+       R"(too_wide=json_text(superset({{"Statement",is_or_contains(allows_all)}}));)"})
+    BOOST_TEST(without_spaces(text).find(definition) != std::string::npos, definition);
+
+  std::string tried;
+  const auto rejects = [&](const Verdict& verdict, const char* call) {
+    BOOST_TEST((!verdict && !verdict.undecided()), call << ": " << verdict);
+    (tried += call) += '\n';
+  };
+#define TFPP_REJECTS(...) rejects(__VA_ARGS__, #__VA_ARGS__)
+  TFPP_REJECTS(none(doc, resources("aws_internet_gateway")));
+  TFPP_REJECTS(none(doc, resources(), with("acl", "public")));
+  TFPP_REJECTS(all(doc, resources("aws_*"), with("ami", "ami-1"), without("user_data")));
+  TFPP_REJECTS(all(doc, resources("aws_*"), with("tags.network", "lab")));
+  TFPP_REJECTS(all(plan, planned_outputs("*_key"), with("sensitive", true)));
+  TFPP_REJECTS(none(plan, creates("aws_iam_policy"), with("policy", too_wide)));
+  TFPP_REJECTS(none(removal, destroys("aws_db_*")));
+  TFPP_REJECTS(none(removal, destroys()));
+  TFPP_REJECTS(keeps_addresses(doc, Document(), resources("aws_db_*")));
+#undef TFPP_REJECTS
+
+  std::set<std::string> documented = guards_in(text);
+  BOOST_TEST(documented.erase(
+                 R"(none:resources("aws_db_instance"),with("publicly_accesible",true))") == 1U,
+             "the guide's example of a mistake is tested in guards.test.cpp");
+  BOOST_TEST(documented == guards_in(tried), boost::test_tools::per_element());
+}
+
+}  // namespace documented_guards_tests
