@@ -377,6 +377,7 @@ tfpp_add_test(project RANDOM
   impl/project/plan/offline_planner.test.cpp
   impl/project/plan/plan_conditions.test.cpp
   impl/project/plan/plan_references.test.cpp
+  impl/project/plan/plan_writer.test.cpp
   impl/project/refactor/move_finder.test.cpp
   impl/project/remote_state.test.cpp
   impl/project/shared_states.test.cpp

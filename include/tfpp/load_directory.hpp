@@ -45,7 +45,7 @@ LoadedDirectory with_schemas(const LoadedDirectory& directory, const LoadOptions
 ///
 /// Unreadable or invalid files produce diagnostics, not exceptions. A declaration that appears in
 /// two files is reported with both locations. Without an OpenTofu target, each `.tofu` file is
-/// skipped with the warning `ignored-file`.
+/// skipped, with the warning `ignored-file` unless Terraform is the target.
 ///
 /// @param options Only `target` and `schemas` apply; the file names determine the rest.
 /// @see https://developer.hashicorp.com/terraform/language/files

@@ -125,6 +125,8 @@ class EvaluationScope {
   virtual EvaluatedValue provider_result(
       std::string_view name, const EvaluatedValue& computed,
       detail::FunctionRef<std::vector<EvaluatedValue>()> arguments);
+  /// Internal. Called if a built-in function has known arguments, but no wholly known result.
+  virtual void leaves_unknown(std::string_view /*function*/) {}
 };
 
 /// The result of evaluating an expression.

@@ -59,6 +59,7 @@ inline constexpr std::string_view defaults_member = "tfpp_may_have_defaults";
 /// The member that says why attributes are unknown, by their names.
 inline constexpr std::string_view causes_member = "tfpp_unknown_because";
 /// The member that lists the attributes with an unknown part that Terraform may know in its plan.
+/// The name `*` stands for all attributes of an object that may be imported.
 inline constexpr std::string_view not_computed_member = "tfpp_not_computed";
 /// The member with a mask of the arguments that are not set, but unknown because they are computed.
 inline constexpr std::string_view unset_member = "tfpp_unset";

@@ -34,6 +34,8 @@ inline Plan combined_plan(const std::map<std::string, Plan>& plans) {
     append(all.checks, plan.checks);
     append(all.invocations, plan.invocations);
     append(all.left_out, plan.left_out);
+    append(all.mocked_modules, plan.mocked_modules);
+    all.schemas.add(plan.schemas);
     // Roots share the options, and may call one module.
     for (Diagnostic& diagnostic : plan.diagnostics.with_notes())
       if (reported.insert(diagnostic.text()).second) all.diagnostics.add(std::move(diagnostic));

@@ -36,7 +36,7 @@ BOOST_AUTO_TEST_CASE(warns_about_each_file_that_only_opentofu_reads) {
   const Schemas schemas;
   BOOST_TEST(reported(folder, {}) == all);
   BOOST_TEST(reported(folder, {.schemas = &schemas}) == all);
-  BOOST_TEST(reported(folder, {.target = Target{Product::terraform}}) == all);
+  BOOST_TEST(reported(folder, {.target = Target{Product::terraform}}) == "");
   BOOST_TEST(reported(folder, {.target = Target{Product::opentofu, {1, 7}}}) == all);
   BOOST_TEST(reported(folder, {.target = Target{Product::opentofu, {1, 8}}}) == "");
   BOOST_TEST(!load_directory(folder.path().string()).diagnostics().has_errors());

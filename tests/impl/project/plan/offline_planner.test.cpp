@@ -194,7 +194,7 @@ BOOST_AUTO_TEST_CASE(import_single_instances_with_any_key) {
   BOOST_TEST(plan.find(R"(terraform_data.a["x]y"])")->is_import);
   BOOST_TEST(count_is(plan, creates("terraform_data.a"), 1));
   BOOST_TEST(none(plan, replaces("terraform_data.a")).undecided());
-  BOOST_TEST(none(plan, creates("terraform_data.b")).undecided());
+  BOOST_TEST(count_is(plan, creates("terraform_data.b"), 1));
 }
 
 BOOST_AUTO_TEST_CASE(show_no_sensitive_value_in_addresses_or_errors) {

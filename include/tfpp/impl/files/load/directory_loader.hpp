@@ -49,9 +49,16 @@ class DirectoryLoader {
   void add_with_schemas(const LoadedDirectory& directory) {
     schemas_ = std::make_shared<ModuleSchemas>(*directory, options_.schemas, options_.target);
     for (const Diagnostic& diagnostic : directory.diagnostics()) {
-      if (diagnostic.violates(rules::ignored_file, rules::unreadable_file,
-                              rules::unreadable_folder))
+      if (diagnostic.violates(rules::unreadable_file, rules::unreadable_folder) ||
+          (diagnostic.violates(rules::ignored_file) && !is_terraform(options_.target)))
         diagnostics_.add(diagnostic);
+    }
+    // Loading for Terraform has skipped the files of OpenTofu without a warning.
+    if (options_.target && !is_terraform(options_.target) &&
+        is_terraform(loaded_target(directory))) {
+      std::error_code error;
+      for (const SelectedFile& file : FileSelection({}).list(directory.path(), error))
+        if (file.is_ignored) add_file(directory.path() + '/', file);
     }
     for (const LoadedFile& file : directory.files()) {
       if (file.document.kind() == FileKind::query) schemas_->add_blocks(file.document);
@@ -112,10 +119,12 @@ class DirectoryLoader {
   void add_file(const std::string& prefix, const SelectedFile& file) {
     const std::string path = prefix + file.name;
     if (file.is_ignored) {
+      if (is_terraform(options_.target)) return;
       Finding finding(rules::ignored_file,
                       joined({"The file ", file.name,
                               " was skipped, because only OpenTofu 1.8 and later read it. To read "
-                              "it, choose OpenTofu as the target (--target opentofu)."}));
+                              "it, choose OpenTofu as the target (--target opentofu). To ignore "
+                              "it, choose Terraform."}));
       finding.severity = Severity::warning;
       diagnostics_.add(diagnostic_for_path(finding, path));
     } else if (file.is_special) {

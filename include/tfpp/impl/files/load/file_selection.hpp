@@ -6,6 +6,7 @@
 #include <tfpp/grammar.hpp>
 #include <tfpp/grammar/feature_versions.hpp>
 #include <tfpp/impl/base/system.hpp>
+#include <tfpp/load/loaded_directory.hpp>
 
 #include <algorithm>
 #include <cerrno>
@@ -28,6 +29,16 @@ struct SelectedFile {
   /// Whether it is left out, because only OpenTofu reads it.
   bool is_ignored = false;
 };
+
+inline bool is_terraform(const std::optional<grammar::Target>& target) noexcept {
+  return target && target->product == grammar::Product::terraform;
+}
+
+/// Returns the target for which the files of a directory were selected.
+inline std::optional<grammar::Target> loaded_target(const LoadedDirectory& directory) {
+  if (directory.files().empty()) return std::nullopt;
+  return DocumentAccess::source(directory.files().front().document).target;
+}
 
 /// Selects the files of a module's directory that Terraform or OpenTofu would read.
 class FileSelection {

@@ -334,6 +334,10 @@ class CallEvaluator {
     functions::CallResult result = run(signature.name, traits, behavior, values, marks);
     if (result.problem) return fail_call(signature, *result.problem);
     if (evaluator_.budget().is_exhausted()) return {};
+    if ((!result.value || !result.value->is_wholly_known()) && !result.lacks_library &&
+        !node_.text().starts_with("provider::") &&
+        functions::are_wholly_known(functions::FunctionCall{evaluator_, values}))
+      evaluator_.scope().leaves_unknown(signature.name);
     if (!result.value)
       result.value = EvaluatedValue::unknown(type_of_text(signature.result)).with_marks(marks);
     if (result.value->is_known() || traits.may_be_null) return std::move(*result.value);

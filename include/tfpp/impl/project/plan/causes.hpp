@@ -34,6 +34,8 @@ struct Causes {
   static constexpr unsigned offline = 8U;
   /// An error that has been reported.
   static constexpr unsigned error = 16U;
+  /// A whole object with arguments that are not set; see `PlanContext::unset_names`.
+  static constexpr unsigned unset = 32U;
 
   unsigned flags = 0;
   /// The first few notes. They belong to a `CauseNotes`.

@@ -103,6 +103,15 @@ struct InstanceList {
   }
 };
 
+/// Returns the `key` and `value` of an element, as `dynamic` and `import` blocks see them.
+inline EvaluatedValue iterator_at(const EvaluatedValue& all, std::size_t i) {
+  const EvaluatedValue& element = all.elements()[i];
+  const EvaluatedValue key = all.kind() == EvaluatedKind::set ? element
+                             : all.type().is_sequence()       ? EvaluatedValue::count(i)
+                                                              : EvaluatedValue::string(all.key(i));
+  return EvaluatedValue::object({{"key", key}, {"value", element}}).with_marks(all.marks());
+}
+
 /// Returns the address of a block, without an instance key.
 /// @param prefix the start of the addresses in its module: `module.a[0].`, or nothing
 inline std::string address_after(std::string_view prefix, const BlockView& block) {

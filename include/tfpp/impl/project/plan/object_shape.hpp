@@ -92,12 +92,27 @@ class ObjectShape {
       if (item.is_computed()) {
         members.push_back({std::string(item.name()), marked({}, item)});
       } else if (may_have_defaults_ && !item.is_write_only() &&
-                 types_.exact(item.type()).is_primitive()) {
+                 (item.is_block() || types_.exact(item.type()).is_primitive())) {
         defaults.push_back(item.name());
       }
     }
     return EvaluatedValue::object(std::move(members));
   }
+
+  /// Returns the mask for `unset_member` of the object that `shown` returns.
+  static EvaluatedValue unset_mask(SchemaItem schema, const std::vector<PlannedAttribute>& given,
+                                   bool is_top_level) {
+    std::vector<EvaluatedValue::Member> members;
+    for (const SchemaItem item : schema.items()) {
+      const PlannedAttribute* const found = find_attribute(given, item.name());
+      if (found != nullptr ? !found->unset.is_wholly_known()
+                           : is_settable(item) && !(is_top_level && item.name() == "id"))
+        members.push_back(
+            {std::string(item.name()), found != nullptr ? found->unset : EvaluatedValue()});
+    }
+    return EvaluatedValue::object(std::move(members));
+  }
+  static bool is_settable(SchemaItem item) { return item.is_optional() && item.is_computed(); }
 
  private:
   SchemaTypes& types_;

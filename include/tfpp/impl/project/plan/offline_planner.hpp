@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/files/load/file_selection.hpp>
 #include <tfpp/impl/project/plan/plan_conditions.hpp>
 #include <tfpp/impl/project/plan/plan_references.hpp>
 #include <tfpp/impl/project/plan/plan_writer.hpp>
@@ -25,7 +26,8 @@ class OfflinePlanner {
   /// @param called the modules that are already loaded
   OfflinePlanner(const LoadedDirectory& root, LoadedFolders called, PlanInputs& inputs,
                  const RemoteStates& states)
-      : plan_(root, std::move(called), inputs, states, PlanReference::resolve) {
+      : plan_(root, std::move(called), inputs, states, PlanReference::resolve),
+        is_for_terraform_(is_terraform(inputs.target ? inputs.target : loaded_target(root))) {
     note_unread_files(root.diagnostics());
   }
 
@@ -47,6 +49,7 @@ class OfflinePlanner {
     plan = plan_from(JsonValue(writer_));
     plan.diagnostics = std::move(diagnostics);
     plan.left_out = std::move(left_out_);
+    plan.mocked_modules = std::move(mocked_modules_);
     return plan;
   }
 
@@ -87,7 +90,10 @@ class OfflinePlanner {
       return leave_out(block, "Its instances are unknown: " + block.causes.text() + ".");
     if (!block.is_call()) return;
     bool is_left_out = false;
-    for (const PlannedObject& object : block.objects) {
+    for (std::size_t i = 0; i < block.objects.size(); ++i) {
+      const PlannedObject& object = block.objects[i];
+      if (object.mock.is_known())
+        mocked_modules_.push_back(block.module.site(block.block, block.list.all[i].key).address());
       is_left_out = is_left_out || (object.child == nullptr && !object.mock.is_known());
       if (object.child == nullptr) continue;
       if (visited_.insert(block.called).second) {
@@ -173,7 +179,8 @@ class OfflinePlanner {
 
   void note_unread_files(const Diagnostics& loaded) {
     for (const Diagnostic& diagnostic : loaded)
-      if (diagnostic.violates(rules::ignored_file)) unread_files_.add(diagnostic);
+      if (!is_for_terraform_ && diagnostic.violates(rules::ignored_file))
+        unread_files_.add(diagnostic);
   }
 
   void leave_out(const PlannedBlock& block, std::string_view reason) {
@@ -189,11 +196,13 @@ class OfflinePlanner {
   }
 
   PlanContext plan_;
+  bool is_for_terraform_;
   PlanConditions conditions_{plan_};
   PlanWriter writer_{plan_};
   std::set<const CheckedModule*> visited_{};
   Diagnostics unread_files_{};
   std::vector<std::string> left_out_{};
+  std::vector<std::string> mocked_modules_{};
 };
 
 }  // namespace detail

@@ -40,8 +40,15 @@ class OfflineSession {
     const Schemas* const schemas = schemas_for(*root);
     const LoadedDirectory module = described(root, schemas);
     LoadedFolders called;
-    const Diagnostics problems =
+    Diagnostics problems =
         without_replaced_values(check_loaded(module, check_options(schemas), called));
+    if (!problems.has_errors() && !inputs_.is_staged && lacks_configuration(module)) {
+      problems.add(diagnostic_for_path(
+          {rules::unplanned, "No configuration files",
+           joined({"The directory ", root.path(),
+                   " has no .tf or .tf.json files. Load the directory of a root module."})},
+          root.path()));
+    }
     if (problems.has_errors()) return failed(*root, problems);
     return planned(module, std::move(called), states);
   }
@@ -105,6 +112,15 @@ class OfflineSession {
   }
 
  private:
+  /// A file that was not read may be a configuration file.
+  static bool lacks_configuration(const LoadedDirectory& module) {
+    for (const LoadedFile& file : module.files())
+      if (file.document.kind() == FileKind::configuration) return false;
+    for (const Diagnostic& diagnostic : module.diagnostics())
+      if (diagnostic.violates(rules::ignored_file)) return false;
+    return true;
+  }
+
   [[nodiscard]] const Schemas* schemas_for(const Document& module) const {
     return options_.schemas != nullptr ? options_.schemas : supplied_schemas(module);
   }
@@ -128,6 +144,7 @@ class OfflineSession {
     inputs_.has_read_workspace = false;
     OfflinePlanner planner(module, std::move(called), inputs_, states);
     Plan result = planner.run();
+    if (const Schemas* const schemas = schemas_for(*module)) result.schemas = *schemas;
     // A plan that was refused has not come to all instances.
     has_seen_all_ = has_seen_all_ && result.json.exists();
     outputs_.reset();

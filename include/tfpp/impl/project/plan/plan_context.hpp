@@ -3,13 +3,14 @@
 
 #include <tfpp/impl/check/module/root_values.hpp>
 #include <tfpp/impl/project/plan/plan_expression.hpp>
-#include <tfpp/impl/project/plan/plan_imports.hpp>
 #include <tfpp/impl/project/plan/plan_state.hpp>
 
 #include <cstddef>
 #include <deque>
 #include <map>
+#include <set>
 #include <string>
+#include <string_view>
 #include <unordered_map>
 #include <utility>
 
@@ -39,8 +40,11 @@ class PlanContext {
         resolve(resolver),
         root_module(checked_module(directory, shared.target)),
         folders(root_module, std::move(called)),
-        files(root_module),
-        imports(*directory) {
+        files(root_module) {
+    for (const BlockView& block : root_module.merged().blocks(grammar::import_block.name)) {
+      if (const auto to = InstanceAddress::parse(text_in(block.get("to"))))
+        imports[to->without_keys().text()].blocks.push_back(block);
+    }
     modules.push_back({facts_of(root_module)});
   }
   PlanContext(const PlanContext&) = delete;
@@ -83,7 +87,10 @@ class PlanContext {
   ModuleFolders folders;
   /// The values in the `.tfvars` files.
   RootValues files;
-  PlanImports imports;
+  /// By the address of the resource, without keys.
+  std::map<std::string, PlannedImports> imports{};
+  /// The arguments that are unknown in a whole object only because the provider may have a default.
+  std::set<std::string_view> unset_names{};
   PlanReport report{};
   /// The root module comes first.
   std::deque<PlannedModule> modules{};

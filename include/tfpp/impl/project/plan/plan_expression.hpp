@@ -5,7 +5,11 @@
 #include <tfpp/impl/check/module/views.hpp>
 #include <tfpp/impl/project/plan/causes.hpp>
 
+#include <algorithm>
+#include <set>
+#include <string>
 #include <string_view>
+#include <vector>
 
 namespace tfpp {
 inline namespace v1 {
@@ -23,6 +27,8 @@ class PlanExpression {
     compares_text_ = is_choice_by_text(root);
     visit(root, [&](const SyntaxNode& node) {
       has_loop_ = has_loop_ || node.kind() == SyntaxKind::name;
+      if (node.kind() == SyntaxKind::attribute || node.kind() == SyntaxKind::text)
+        names_.emplace_back(node.text());
       has_template_ = has_template_ || node.kind() == SyntaxKind::template_text;
       only_moves_ =
           only_moves_ && (moves_values(node) || (makes_set_ && node.index() == root.index()));
@@ -33,6 +39,11 @@ class PlanExpression {
   [[nodiscard]] const ParsedSyntax& parsed() const noexcept { return parsed_; }
   /// Returns whether it has variables of its own, which a scope does not see.
   [[nodiscard]] bool has_loop() const noexcept { return has_loop_; }
+
+  /// Returns whether one of `names` is an attribute or a string in it.
+  [[nodiscard]] bool mentions(const std::set<std::string_view>& names) const {
+    return std::ranges::any_of(names_, [&](const std::string& one) { return names.contains(one); });
+  }
 
   /// Returns the flags of `Causes` that it adds to an unknown result. Terraform keeps more facts
   /// about unknown values than tfpp, so only a few forms are certain to be as unknown there.
@@ -68,6 +79,7 @@ class PlanExpression {
 
   std::string_view source_;
   ParsedSyntax parsed_;
+  std::vector<std::string> names_{};
   bool has_loop_ = false;
   bool has_template_ = false;
   bool only_moves_ = true;

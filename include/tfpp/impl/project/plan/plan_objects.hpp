@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/project/plan/plan_imports.hpp>
 #include <tfpp/impl/project/plan/plan_values.hpp>
 #include <tfpp/impl/project/plan/planned_body.hpp>
 
@@ -43,8 +44,10 @@ class PlanObject {
         result.value = result.value.never_null();
     }
     if (result.value.is_wholly_known()) return result;
-    if (result.causes.flags == 0) result.causes = cause(name);
+    if (result.causes.flags == 0 || (!item && given != nullptr && given->shown.is_known()))
+      result.causes.add(cause(name));
     if (given != nullptr) result.causes.flags |= Causes::other;
+    if (given != nullptr && item.is_block()) note_unset(result, result.value, item);
     return result;
   }
 
@@ -58,6 +61,11 @@ class PlanObject {
     if (block_.schema && !is_imported() &&
         plan_.report.spend(2 * block_.schema.items().size(), site()))
       result.value = ObjectShape(block_).referenced(block_.schema, object_.attributes);
+    for (std::size_t i = 0; i < result.value.size(); ++i) {
+      const SchemaItem item = block_.schema[result.value.key(i)];
+      if (item.is_block() || find_attribute(object_.attributes, item.name()) == nullptr)
+        note_unset(result, result.value.elements()[i], item);
+    }
     return result;
   }
 
@@ -65,13 +73,24 @@ class PlanObject {
   [[nodiscard]] PlanSite site() const {
     return block_.module.site(block_.block, block_.list.all[index_].key);
   }
-  [[nodiscard]] bool is_imported() const {
-    return plan_.imports.origin_of(site()) != PlanImports::Origin::created;
-  }
+  [[nodiscard]] bool is_imported() const { return object_.origin != PlannedOrigin::created; }
 
   // Resources and data sources.
 
+  /// Records the arguments in `value` that are unknown although they are not computed.
+  void note_unset(Traced& whole, const EvaluatedValue& value, SchemaItem item) const {
+    if (value.is_wholly_known() || item.is_computed()) return;
+    if (!value.is_known()) {
+      plan_.unset_names.insert(item.name());
+      whole.causes.flags |= Causes::unset;
+    }
+    const bool is_object = value.kind() == EvaluatedKind::object;
+    for (std::size_t i = 0; i < value.size() && item.is_block(); ++i)
+      note_unset(whole, value.elements()[i], is_object ? item[value.key(i)] : item);
+  }
+
   void evaluate() const {
+    object_.origin = PlanImports::origin_of(plan_, site());
     PlanScope scope(plan_, block_, index_);
     const ObjectShape shape(block_);
     PlannedBody body(scope, shape);
@@ -112,14 +131,17 @@ class PlanObject {
     if (!block_.schema && (name.empty() || find_attribute(object_.attributes, name) != nullptr))
       return notes.offline(what + " needs the provider's schema (use OfflineOptions::schemas)");
     const SchemaItem item = block_.schema[name];
-    if (item && !item.is_computed() && !item.is_block() && !item.is_nested_attribute() &&
-        !is_imported())
+    if (item && !item.is_computed() && !is_imported() &&
+        find_attribute(object_.attributes, name) == nullptr)
       return notes.offline(what + " is not set, and the provider may have a default");
     if (block_.is_data()) return notes.offline(what + " is not mocked (use Mocks::data)");
     // The older plugin SDK, whose `id` is optional, never plans one.
     const bool is_new_id = name == "id" && item && !is_imported() &&
                            (item.is_optional() || ObjectShape::is_built_in(block_));
-    return notes.cause(is_new_id ? Causes::new_id : Causes::other,
+    // Terraform reads an imported object, and only the schema says what else is computed.
+    const unsigned offline =
+        is_imported() || (!block_.schema && name != "id") ? Causes::offline : 0U;
+    return notes.cause(is_new_id ? Causes::new_id : Causes::other | offline,
                        what + " comes from the provider (use Mocks::resource)");
   }
 

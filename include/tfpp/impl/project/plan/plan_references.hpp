@@ -53,7 +53,7 @@ class PlanReference {
     const ReferencedBlock found = ReferencedBlock::of(module.facts.module, steps);
     if (!found.block || kind == AddressKind::ephemeral) {
       const ReferencedValue value = module.facts.scope.value_of(node_);
-      return {{value.value, {Causes::other}}, value.steps};
+      return {{value.value, {Causes::other | Causes::offline}}, value.steps};
     }
     while (taken_ + 1 < found.steps) take();
     return in_block(planned_block(module, found.block));

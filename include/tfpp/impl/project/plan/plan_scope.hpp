@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/grammar/built_ins.hpp>
 #include <tfpp/impl/check/module/value_problem.hpp>
 #include <tfpp/impl/meaning/evaluate/evaluator.hpp>
 #include <tfpp/impl/project/plan/plan_context.hpp>
@@ -54,10 +55,9 @@ class PlanScope final : public EvaluationScope {
     if (result.value.is_wholly_known()) {
       result.causes = {};
     } else if (result.causes.notes.empty() && !result.causes.has(Causes::error)) {
-      result.causes.add(plan_.inputs.notes.cause(
-          Causes::other, site_.address() +
-                             " has a value that depends on the clock, chance or the machine, or "
-                             "that is too large for tfpp"));
+      result.causes.add(plan_.inputs.notes.offline(
+          site_.address() +
+          " has a value that depends on the machine, or that is too large for tfpp"));
     }
     if (is_repeated && !reads_instance_) block_->invariants.emplace(value.node(), result);
     return result;
@@ -120,10 +120,23 @@ class PlanScope final : public EvaluationScope {
       lacking_.emplace_back(operation);
   }
 
+  void leaves_unknown(std::string_view function) override {
+    CauseNotes& notes = plan_.inputs.notes;
+    causes_.add(grammar::is_impure_function(function)
+                    ? notes.cause(Causes::other, joined({function, " is called during apply"}))
+                    : notes.offline(joined({"tfpp cannot compute this call of ", function})));
+  }
+
   bool may_have_function(std::string_view name) override { return base().may_have_function(name); }
   bool may_short_circuit() override { return base().may_short_circuit(); }
   bool may_have_provider(std::string_view name) override { return base().may_have_provider(name); }
-  ReferencedFile file_at(std::string_view path) override { return base().file_at(path); }
+  ReferencedFile file_at(std::string_view path) override {
+    ReferencedFile file = base().file_at(path);
+    if (file.kind == ReferencedFile::Kind::unknown ||
+        (file.kind == ReferencedFile::Kind::file && !file.content))
+      causes_.add(plan_.inputs.notes.offline("tfpp cannot read a file that Terraform reads"));
+    return file;
+  }
   std::optional<std::vector<DirectoryEntry>> files_in(std::string_view path) override {
     return base().files_in(path);
   }
@@ -204,6 +217,8 @@ class PlanScope final : public EvaluationScope {
     const std::vector<std::string> lacking = std::exchange(lacking_, {});
     if (result.value.is_wholly_known()) return result;
     result.causes.flags |= source.flags_for(result);
+    if (result.causes.has(Causes::unset) && source.mentions(plan_.unset_names))
+      result.causes.flags |= Causes::offline;
     for (const std::string& operation : lacking) {
       if (!plan_.report.is_new("library " + operation)) continue;
       plan_.report.warn("Value is not computed",

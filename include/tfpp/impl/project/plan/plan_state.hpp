@@ -10,6 +10,7 @@
 #include <tfpp/impl/project/plan/plan_report.hpp>
 
 #include <cstddef>
+#include <cstdint>
 #include <functional>
 #include <map>
 #include <optional>
@@ -37,11 +38,26 @@ struct PlannedAttribute {
   /// The value for references.
   EvaluatedValue referenced{};
   Causes causes{};
+  /// Has the shape of `shown`, and is unknown only where `unset_member` is true.
+  EvaluatedValue unset = EvaluatedValue::null();
+};
+
+/// Where the object of an instance comes from.
+enum class PlannedOrigin : std::uint8_t { created, imported, either };
+
+/// The `import` blocks for the instances of one resource.
+struct PlannedImports {
+  std::vector<BlockView> blocks{};
+  OnDemand::State state = OnDemand::State::unseen;
+  /// By address.
+  std::map<std::string, PlannedOrigin> named{};
+  PlannedOrigin others = PlannedOrigin::created;
 };
 
 /// One instance of a resource, a data source or a module call.
 struct PlannedObject {
   OnDemand::State state = OnDemand::State::unseen;
+  PlannedOrigin origin = PlannedOrigin::created;
   /// Sorted by name. The schema tells the rest, which keeps 100,000 instances small.
   std::vector<PlannedAttribute> attributes{};
   /// The arguments that nested blocks do not set, and that may get a default.

@@ -37,7 +37,7 @@ struct PlanWriter {
     for (const auto& [name, output] : writer.outputs) {
       sink.key(name);
       begin_change(sink, output.value, output.value.is_null() ? "no-op" : "create");
-      emit_causes(sink, {{"value", output.value, {}, output.causes}});
+      writer.emit_causes(sink, {{"value", output.value, {}, output.causes}});
       sink.end_object();
     }
     sink.end_object();
@@ -82,17 +82,19 @@ struct PlanWriter {
       text(sink, "name", block.block.label(1));
       if (!instance.key.empty()) part(sink, "index", {instance.index});
       sink.key("change");
-      const PlanImports::Origin origin = plan.imports.origin_of(site);
-      if (origin == PlanImports::Origin::created) {
-        const PlannedObject& object = block.objects[i];
+      const PlannedObject& object = block.objects[i];
+      if (object.origin == PlannedOrigin::created) {
         std::vector<std::string_view> defaults = object.nested_defaults;
         begin_change(sink, shape.shown(block.schema, object.attributes, defaults), "create");
         if (!defaults.empty()) texts(sink, defaults_member, defaults);
+        const EvaluatedValue unset = ObjectShape::unset_mask(block.schema, object.attributes, true);
+        if (!unset.is_wholly_known()) part(sink, unset_member, {unset, PlannedJson::Part::unknown});
         emit_causes(sink, object.attributes);
       } else {
         begin_change(sink, {}, "import");
+        texts(sink, not_computed_member, {"*"});
       }
-      if (origin == PlanImports::Origin::imported)
+      if (object.origin == PlannedOrigin::imported)
         part(sink, "importing", {EvaluatedValue::object({})});
       if (!block.schema) emit_plain_arguments(sink, block.block);
       flag(sink, offline_member, true);
@@ -113,7 +115,27 @@ struct PlanWriter {
     part(sink, "after_sensitive", {after, sensitive});
   }
 
-  static void emit_causes(ValueSink& sink, const std::vector<PlannedAttribute>& attributes) {
+  /// Returns whether `value` holds a whole object with an argument that may have a default.
+  [[nodiscard]] bool has_unset_argument(const EvaluatedValue& value) const {
+    for (std::size_t i = 0; i < value.size() && !value.is_wholly_known(); ++i) {
+      const EvaluatedValue& element = value.elements()[i];
+      if (element.is_known()
+              ? has_unset_argument(element)
+              : !value.type().is_sequence() && plan.unset_names.contains(value.key(i)))
+        return true;
+    }
+    return false;
+  }
+
+  void emit_causes(ValueSink& sink, const std::vector<PlannedAttribute>& attributes) const {
+    std::vector<std::string_view> not_computed;
+    for (const PlannedAttribute& one : attributes) {
+      if (!one.shown.is_wholly_known() &&
+          (one.causes.has(Causes::offline) ||
+           (one.causes.has(Causes::unset) && has_unset_argument(one.shown))))
+        not_computed.push_back(one.name);
+    }
+    if (!not_computed.empty()) texts(sink, not_computed_member, not_computed);
     bool is_open = false;
     for (const PlannedAttribute& attribute : attributes) {
       if (attribute.causes.notes.empty() || attribute.shown.is_wholly_known()) continue;

@@ -50,6 +50,7 @@ class PlannedBody {
       // In JSON, an argument of the same name holds more blocks.
       if (const PlannedAttribute* const same = find_attribute(out, type)) {
         out[static_cast<std::size_t>(same - out.data())] = {type, {}, {}, found.causes};
+        out[static_cast<std::size_t>(same - out.data())].causes.flags |= Causes::offline;
       } else if (!found.is_known || !found.shown.empty() || !schema) {
         more.push_back(collected(type, found));
       }
@@ -117,10 +118,11 @@ class PlannedBody {
       }
       given.value = std::move(result.value);
     }
-    if (item.is_nested_attribute()) given.value = with_computed(given.value, item, mock);
+    EvaluatedValue unset = EvaluatedValue::null();
+    if (item.is_nested_attribute()) given.value = with_computed(given.value, item, mock, unset);
     if (is_refused(given.value, item, source)) given = Traced::failed();
     const EvaluatedValue value = ObjectShape::marked(given.value, item);
-    out.push_back({item.name(), value, value, std::move(given.causes)});
+    out.push_back({item.name(), value, value, std::move(given.causes), std::move(unset)});
   }
 
   /// Reports a value that is ephemeral although the state would keep it, and then returns true.
@@ -134,30 +136,53 @@ class PlannedBody {
   }
 
   /// Fills in the computed attributes that are not set, in the value of a nested attribute.
+  /// @param unset receives the mask for `PlannedAttribute::unset`
   EvaluatedValue with_computed(const EvaluatedValue& value, SchemaItem item,
-                               const EvaluatedValue& mock) {
+                               const EvaluatedValue& mock, EvaluatedValue& unset) {
     if (!value.has_content()) return value;
     const bool is_object = value.kind() == EvaluatedKind::object;
     std::vector<EvaluatedValue> parts;
+    std::vector<EvaluatedValue> masks(value.size(), EvaluatedValue::null());
     for (std::size_t i = 0; i < value.size(); ++i) {
       EvaluatedValue part = value.elements()[i];
       const SchemaItem inner = is_object ? item[value.key(i)] : item;
       const EvaluatedValue own = is_object ? part_for(mock, value.key(i)) : mock_for(mock, i);
       if (is_object && (inner.is_write_only() || (part.is_null() && inner.is_computed()))) {
         part = fitted(own, part.type()).value;
+        if (!part.is_known() && ObjectShape::is_settable(inner)) masks[i] = {};
       } else if (inner.is_nested_attribute()) {
-        part = with_computed(part, inner, own);
+        part = with_computed(part, inner, own, masks[i]);
       }
       parts.push_back(is_object ? ObjectShape::marked(part, inner) : part);
     }
-    return convert(shaped_like(value, std::move(parts)), value.type())
-        .value.with_marks(value.marks());
+    const EvaluatedValue result = convert(shaped_like(value, parts), value.type()).value;
+    if (result.kind() == EvaluatedKind::set) masks = in_order_of(result, parts, masks);
+    if (result.has_content()) unset = shaped_like(result, std::move(masks));
+    return result.with_marks(value.marks());
+  }
+
+  /// Returns the masks of `parts` in the order that those have in `set`.
+  static std::vector<EvaluatedValue> in_order_of(const EvaluatedValue& set,
+                                                 const std::vector<EvaluatedValue>& parts,
+                                                 const std::vector<EvaluatedValue>& masks) {
+    const auto key = [](const EvaluatedValue& part) {
+      return JsonValue(PlannedJson{part}).json() +
+             JsonValue(PlannedJson{part, PlannedJson::Part::unknown}).json();
+    };
+    std::multimap<std::string, EvaluatedValue> all;
+    for (std::size_t i = 0; i < parts.size(); ++i) all.emplace(key(parts[i]), masks[i]);
+    std::vector<EvaluatedValue> out;
+    for (const EvaluatedValue& element : set.elements()) {
+      const auto [first, last] = all.equal_range(key(element));
+      out.push_back(first == last ? EvaluatedValue::null() : all.extract(first).mapped());
+    }
+    return out;
   }
 
   void add_as_written(Attributes& out, std::string_view name, const ValueReader& source) {
     // By convention, write-only arguments end in `_wo`. Plans never contain their values.
     if (name.ends_with("_wo")) return;
-    Traced given = is_body_only(source) ? Traced() : scope_.evaluate(source);
+    Traced given = is_body_only(source) ? Traced{{}, {Causes::offline}} : scope_.evaluate(source);
     // Only a write-only argument takes an ephemeral value.
     if (given.value.is_null() || has_mark(given.value.marks(), EvaluatedMarks::ephemeral)) return;
     if (has_mark(given.value.deep_marks(), EvaluatedMarks::ephemeral)) given.value = {};
@@ -203,6 +228,9 @@ class PlannedBody {
     Causes causes{};
     std::vector<EvaluatedValue::Member> shown{};
     std::vector<EvaluatedValue::Member> referenced{};
+    std::vector<EvaluatedValue::Member> unset{};
+    /// Whether the `for_each` of a `dynamic` block is unknown, so that `causes` explains it.
+    bool lacks_size = false;
     /// The JSON of the known blocks in a set.
     std::set<std::string> distinct{};
 
@@ -239,6 +267,7 @@ class PlannedBody {
       return;
     found.shown.push_back({std::string(label), std::move(shown)});
     found.referenced.push_back({std::string(label), shape_.referenced(found.item, given)});
+    found.unset.push_back({std::string(label), ObjectShape::unset_mask(found.item, given, false)});
   }
 
   void generate(Blocks& found, const BlockView& dynamic) {
@@ -251,17 +280,12 @@ class PlannedBody {
     // The unknown elements of a set may turn out to be equal.
     const bool has_size = all.has_content() && (!is_set || all.is_wholly_known());
     if (!has_size) found.causes.add(each.causes);
+    found.lacks_size = found.lacks_size || !has_size;
     found.marks = found.marks | all.marks();
     found.is_known = found.is_known && has_size && (all.has_known_order() || found.is_set()) &&
                      (found.item || !dynamic.get("labels"));
     for (std::size_t i = 0; found.is_known && i < all.size(); ++i) {
-      const EvaluatedValue& element = all.elements()[i];
-      const EvaluatedValue key = is_set                     ? element
-                                 : all.type().is_sequence() ? EvaluatedValue::count(i)
-                                                            : EvaluatedValue::string(all.key(i));
-      const EvaluatedValue iterator =
-          EvaluatedValue::object({{"key", key}, {"value", element}}).with_marks(all.marks());
-      scope_.with_iterator(iterator_of(dynamic.node()), {iterator, each.causes}, [&] {
+      scope_.with_iterator(iterator_of(dynamic.node()), {iterator_at(all, i), each.causes}, [&] {
         const ValueReader name = dynamic.get("labels")[0];
         const EvaluatedValue label =
             name ? convert(scope_.evaluate(name).value, EvaluatedType::string()).value
@@ -276,7 +300,9 @@ class PlannedBody {
   PlannedAttribute collected(std::string_view type, Blocks& found) {
     PlannedAttribute out{type, {}, {}, std::move(found.causes)};
     if (found.is_known) out.shown = collected(std::move(found.shown), found.item);
+    if (!found.is_known && !found.lacks_size) out.causes.flags |= Causes::offline;
     if (found.is_known && found.item) {
+      if (out.shown.is_known()) out.unset = collected(std::move(found.unset), found.item);
       const EvaluatedValue all = collected(std::move(found.referenced), found.item);
       if (scope_.spend(all.weight()))
         out.referenced = convert(all, shape_.types().exact(found.item.type())).value;

@@ -64,6 +64,7 @@ class TemplateScope final : public EvaluationScope {
   std::optional<grammar::Product> product() override { return module_.product(); }
   std::optional<grammar::Target> target() override { return module_.target(); }
   void lacks_library(std::string_view operation) override { module_.lacks_library(operation); }
+  void leaves_unknown(std::string_view function) override { module_.leaves_unknown(function); }
   EvaluatedValue provider_result(std::string_view name, const EvaluatedValue& computed,
                                  FunctionRef<std::vector<EvaluatedValue>()> arguments) override {
     return module_.provider_result(name, computed, arguments);
