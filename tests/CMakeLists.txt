@@ -398,6 +398,7 @@ tfpp_add_test(project RANDOM
   testing/blocks.test.cpp
   testing/diagnostics.test.cpp
   testing/golden.test.cpp
+  testing/growth.test.cpp
   testing/matchers.test.cpp
   testing/misspelled_type.test.cpp
   testing/references.test.cpp
@@ -461,7 +462,8 @@ tfpp_add_test(files_judged JUDGED RANDOM
   conformance/round_trip.test.cpp
   conformance/schemas.test.cpp
   conformance/test_files.test.cpp
-  conformance/variable_values.test.cpp)
+  conformance/variable_values.test.cpp
+  laws/guards.test.cpp)
 # judges.sh runs these two again with other versions of Terraform and with OpenTofu.
 tfpp_add_test(functions_judged JUDGED RANDOM
   conformance/functions/collections.test.cpp
