@@ -400,6 +400,7 @@ tfpp_add_test(project RANDOM
   testing/diagnostics.test.cpp
   testing/documented_guards.test.cpp
   testing/golden.test.cpp
+  testing/growth.test.cpp
   testing/guards.test.cpp
   testing/matchers.test.cpp
   testing/misspelled_type.test.cpp
@@ -464,7 +465,8 @@ tfpp_add_test(files_judged JUDGED RANDOM
   conformance/round_trip.test.cpp
   conformance/schemas.test.cpp
   conformance/test_files.test.cpp
-  conformance/variable_values.test.cpp)
+  conformance/variable_values.test.cpp
+  laws/guards.test.cpp)
 # judges.sh runs these two again with other versions of Terraform and with OpenTofu.
 tfpp_add_test(functions_judged JUDGED RANDOM
   conformance/functions/collections.test.cpp
