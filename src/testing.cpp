@@ -13,6 +13,7 @@
 #include <tfpp/impl/check/testing/place.ipp>
 #include <tfpp/impl/check/testing/place_text.ipp>
 #include <tfpp/impl/check/testing/references.ipp>
+#include <tfpp/impl/check/testing/reported.ipp>
 #include <tfpp/impl/check/testing/round_trip.ipp>
 #include <tfpp/impl/check/testing/selector.ipp>
 #include <tfpp/impl/check/testing/subject.ipp>

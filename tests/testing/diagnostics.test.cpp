@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/scratch_directory.hpp"
 #include <tfpp/check.hpp>
+#include <tfpp/plan.hpp>
+#include <tfpp/project.hpp>
 #include <tfpp/testing/diagnostics.hpp>
 #include <tfpp/tfpp.hpp>
 
@@ -84,6 +86,37 @@ BOOST_AUTO_TEST_CASE(custom_rules_are_applied) {
                         }};
   BOOST_TEST(!checks_clean(load(clean), {.rules = {named}}));
   BOOST_TEST(has_diagnostic(load(clean), "named", "output.o", {.rules = {named}}));
+}
+
+BOOST_AUTO_TEST_CASE(what_was_not_checked_is_named_and_can_fail) {
+  const Document doc = Document().add(Module("vpc").source("acme/vpc/aws").set("cidrr", 1));
+  const Root root = Root("r").add(doc);
+  const Project project = Project().add(root);
+  const auto expect_note = [](const auto& subject) {
+    const auto passed = checks_clean(subject);
+    BOOST_TEST(passed);
+    BOOST_TEST(passed.message().find("\"vpc\" was not checked") != std::string::npos, passed);
+    BOOST_TEST(has_diagnostic(check(subject), "uninstalled-module", "module.vpc"));
+    BOOST_TEST(!checks_clean(subject, {.errors = {"uninstalled-module"}}));
+    BOOST_TEST(!checks_clean(subject, {.fail_on_notes = true}));
+  };
+  expect_note(doc);
+  expect_note(load(to_json(doc)));
+  expect_note(ModuleFiles{&doc});
+  expect_note(root);
+  expect_note(project);
+  BOOST_TEST(checks_clean(Document().add(Output("o").value(1)), {.fail_on_notes = true}));
+}
+
+BOOST_AUTO_TEST_CASE(a_plan_shows_that_a_validation_rejects_a_value) {
+  const Document doc = Document().add(Variable("env").validation(var("env") != "x", "Not x."));
+  const OfflineOptions wrong{.variables = {{"env", "x"}}};
+  BOOST_TEST(has_diagnostic(plan_offline(doc, wrong), "failed-validation", "var.env"));
+  BOOST_TEST(has_diagnostic(plan_offline(Project().add(Root("r").add(doc)), wrong), "failed-*"));
+  BOOST_TEST(!has_diagnostic(plan_offline(doc, {.variables = {{"env", "y"}}}), "*"));
+  BOOST_TEST(has_diagnostic(plan_offline(doc, wrong), "failed-validaton")
+                 .message()
+                 .starts_with("expected [failed-validaton] (did you mean failed-validation?)"));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

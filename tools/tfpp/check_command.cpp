@@ -68,6 +68,7 @@ class CheckRun {
     options_.lint = arguments.lint;
     options_.disabled = arguments.disabled;
     options_.errors = arguments.errors;
+    options_.fail_on_notes = arguments.fail_on_notes;
     if (!arguments.schemas.empty()) schemas_ = read_schemas(arguments.schemas);
   }
 

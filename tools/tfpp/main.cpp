@@ -191,6 +191,8 @@ struct CommandLine {
         ->add_option("--error", check_arguments.errors,
                      "Treat a rule's warnings as errors (repeatable)")
         ->allow_extra_args(false);
+    check->add_flag("--fail-on-notes", check_arguments.fail_on_notes,
+                    "Fail if something was not checked");
     check->add_flag("--rules", check_arguments.lists_rules,
                     "List all rules with their levels and summaries");
     check->add_flag("-r,--recursive", check_arguments.recursive,

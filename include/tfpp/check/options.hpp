@@ -92,7 +92,7 @@ struct CheckOptions {
   /// Custom rules to apply in addition to the built-in rules.
   std::vector<CheckRule> rules{};
   /// The document's directory, used to find local and installed modules. If empty, called modules
-  /// are not checked. A `LoadedDirectory` uses its own path instead.
+  /// are not checked, and get a note. A `LoadedDirectory` uses its own path instead.
   std::string TFPP_RENAMED(directory, folder){};
   /// Whether to warn about likely mistakes that Terraform accepts.
   bool lint = false;
@@ -101,6 +101,8 @@ struct CheckOptions {
   std::vector<std::string> disabled{};
   /// The ids of rules whose warnings and notes are promoted to errors.
   std::vector<std::string> errors{};
+  /// Whether every note is an error, so that a check fails unless everything was checked.
+  bool fail_on_notes = false;
 };
 
 }  // namespace v1

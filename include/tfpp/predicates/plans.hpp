@@ -4,7 +4,7 @@
 #include <tfpp/blocks/resource.hpp>
 #include <tfpp/plan/values.hpp>
 #include <tfpp/testing/expectation.hpp>
-#include <tfpp/testing/verdict.hpp>
+#include <tfpp/testing/reported.hpp>
 
 #include <concepts>
 #include <cstddef>
@@ -226,6 +226,12 @@ Verdict count_is(const detail::TestedPlans& plan, const ChangeSelector& selector
                  const Expectations&... expected) {
   return detail::judge_changes(plan, selector, detail::Quantifier::exactly, count, {expected...});
 }
+
+/// Passes if `plan` has a diagnostic of `rule` at `address`, whether it failed or not.
+///
+///     BOOST_TEST(has_diagnostic(plan_offline(doc, options), "failed-validation", "var.env"));
+Verdict has_diagnostic(const detail::TestedPlans& plan, std::string_view rule,
+                       std::string_view address = "*");
 
 /// Passes if the plan is complete and applying it does nothing: no change of a resource or an
 /// output, no import, no action, and no refresh-only update of the state. Moves alone are not

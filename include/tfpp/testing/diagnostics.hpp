@@ -3,6 +3,7 @@
 
 #include <tfpp/check/module_files.hpp>
 #include <tfpp/check/options.hpp>
+#include <tfpp/testing/reported.hpp>
 #include <tfpp/testing/subject.hpp>
 
 #include <string_view>
@@ -12,7 +13,8 @@ inline namespace v1 {
 
 namespace testing {
 
-/// Passes if `check` reports no errors and no warnings. The failure message lists them all.
+/// Passes if `check` reports no errors and no warnings. The failure message lists them all. The
+/// message also names what was not checked, which fails with `CheckOptions::fail_on_notes`.
 ///
 ///     BOOST_TEST(checks_clean(doc));
 ///     BOOST_TEST(checks_clean(doc, {.target = target(terraform, "1.5")}));

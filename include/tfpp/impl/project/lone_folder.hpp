@@ -31,9 +31,7 @@ class LoneFolder {
     Diagnostics out;
     const Diagnostics found = check(staging_.load_folder(folder_.path), options);
     for (Diagnostic& diagnostic : staging_.located(found).with_notes()) {
-      // `init` cannot have run in the staged copy.
-      if (!diagnostic.violates(rules::uninstalled_module) && !misses_called_module(diagnostic))
-        out.add(std::move(diagnostic));
+      if (!misses_called_module(diagnostic)) out.add(std::move(diagnostic));
     }
     ProjectRules own;
     own.check_copies(folder_);

@@ -208,8 +208,6 @@ inline Diagnostics check_project(const Assembly& assembly, const FolderContent& 
     ProjectRules::declare(own);
     // Several roots may call one module.
     for (const Diagnostic& diagnostic : staging.located(check(directory, own)).with_notes()) {
-      // `init` cannot have run in the staged copy.
-      if (diagnostic.violates(rules::uninstalled_module)) continue;
       if (reported.insert(diagnostic.text()).second) out.add(diagnostic);
     }
   };

@@ -34,6 +34,9 @@ class Staging {
   [[nodiscard]] Diagnostics located(const Diagnostics& diagnostics) {
     Diagnostics out;
     for (Diagnostic diagnostic : diagnostics.with_notes()) {
+      // `init` cannot have run in this copy.
+      if (diagnostic.violates(rules::uninstalled_module))
+        diagnostic.detail += " Then check that directory instead of the project.";
       for (std::string* text : {&diagnostic.range.file, &diagnostic.detail, &diagnostic.summary})
         shorten(*text);
       if (diagnostic.related) shorten(diagnostic.related->file);

@@ -56,7 +56,6 @@ class ChildModules {
   /// @param folders the cache that loads the child modules
   ChildModules(const CheckedModule& module, const Overrides& overrides, ModuleFolders& folders)
       : module_(module), overrides_(overrides), folders_(folders) {
-    if (module.folder().empty()) return;
     for (const CheckedFile& file : module.files()) {
       if (file.document->kind() != FileKind::configuration || file.is_override) continue;
       for (const BlockView& block : file.document->blocks()) {
@@ -122,6 +121,8 @@ class ChildModules {
   }
 
   void find_child(const BlockView& block) {
+    if (module_.folder().empty())
+      return uninstalled_.push_back({block, "the configuration has no directory"});
     const ValueReader source = overrides_.get(block, "source");
     if (!is_computed_source(module_, source)) {
       if (is_written_string(source)) add_call(block, text_in(source), nullptr);

@@ -266,11 +266,14 @@ class UncheckedCallCheck : public RuleCheck {
 
  private:
   void note(const ChildModules::Uninstalled& one) {
-    Finding finding(
-        rules::uninstalled_module,
-        joined({"The call \"", one.call.label(0), "\" was not checked, because ", one.reason,
-                ". Run \"", module_.is_for_opentofu() ? "tofu" : "terraform",
-                " init\" in the root module's directory."}));
+    const std::string remedy =
+        module_.folder().empty()
+            ? "Check the directory that it is saved in, or set CheckOptions::directory."
+            : joined({"Run \"", module_.is_for_opentofu() ? "tofu" : "terraform",
+                      " init\" in the root module's directory."});
+    Finding finding(rules::uninstalled_module,
+                    joined({"The call \"", one.call.label(0), "\" was not checked, because ",
+                            one.reason, ". ", remedy}));
     finding.severity = Severity::note;
     // The line is not shown, because a URL may hold credentials.
     problems_.add_at_value(std::move(finding), part_of(one.call), true);

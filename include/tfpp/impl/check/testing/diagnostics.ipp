@@ -2,7 +2,6 @@
 #pragma once
 
 #include <tfpp/check.hpp>
-#include <tfpp/impl/base/glob.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/check/testing/held_subject.hpp>
 #include <tfpp/testing/diagnostics.hpp>
@@ -31,8 +30,10 @@ inline testing::Verdict failed_check(std::string_view message, const Diagnostics
 }
 
 inline testing::Verdict is_clean(const Diagnostics& found) {
-  if (found.empty()) return {true, "no diagnostics"};
-  return failed_check("expected no diagnostics, found", found);
+  if (!found.empty()) return failed_check("expected no diagnostics, found", found);
+  if (found.notes().empty()) return {true, "no diagnostics"};
+  return {true,
+          failed_check("no errors or warnings, but not everything was checked", found).message()};
 }
 
 /// Returns how many diagnostics say that a lone root or module needs its project.
@@ -40,18 +41,6 @@ inline std::size_t unchecked_folders(const Diagnostics& found) {
   return static_cast<std::size_t>(
       std::count_if(found.begin(), found.end(),
                     [](const Diagnostic& one) { return one.rule == unchecked_folder_rule; }));
-}
-
-inline testing::Verdict has_found(const Diagnostics& found, std::string_view rule,
-                                  std::string_view address) {
-  const bool is_found = std::any_of(found.begin(), found.end(), [&](const Diagnostic& one) {
-    return matches_glob(rule, one.rule) && matches_glob(address, one.address);
-  });
-  const std::string wanted =
-      joined({"[", rule, "]", address == "*" ? "" : " in ", address == "*" ? "" : address});
-  if (is_found) return {true, joined({"found ", wanted})};
-  if (found.empty()) return {false, joined({"expected ", wanted, ", found no diagnostics"})};
-  return failed_check(joined({"expected ", wanted, ", found"}), found);
 }
 
 }  // namespace detail
@@ -76,14 +65,14 @@ TFPP_INLINE Verdict has_diagnostic(const Subject& subject, std::string_view rule
   if (subject.held() != nullptr && subject.held()->reached().empty())
     return Verdict::cannot_tell(subject.problem());
   const Diagnostics found = detail::check_subject(subject, options);
-  Verdict verdict = detail::has_found(found, rule, address);
+  Verdict verdict = has_diagnostic(found, rule, address);
   if (verdict || (subject.problem().empty() && detail::unchecked_folders(found) == 0))
     return verdict;
   return Verdict::cannot_tell(verdict.message());
 }
 TFPP_INLINE Verdict has_diagnostic(const ModuleFiles& files, std::string_view rule,
                                    std::string_view address, const CheckOptions& options) {
-  return detail::has_found(check(files, options), rule, address);
+  return has_diagnostic(check(files, options), rule, address);
 }
 
 }  // namespace testing

@@ -39,6 +39,13 @@ namespace testing {
 
 TFPP_INLINE Matcher unknown() { return detail::make_matcher<detail::UnknownRule>(); }
 
+TFPP_INLINE Verdict has_diagnostic(const detail::TestedPlans& plan, std::string_view rule,
+                                   std::string_view address) {
+  Diagnostics found;
+  for (const auto& [root, one] : plan.all()) found.add(one->diagnostics);
+  return has_diagnostic(found, rule, address);
+}
+
 TFPP_INLINE Verdict is_no_op(const Plan& plan) {
   if (std::string failure = detail::failure_of(plan); !failure.empty())
     return Verdict::cannot_tell(std::move(failure));
