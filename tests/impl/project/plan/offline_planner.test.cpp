@@ -62,7 +62,7 @@ BOOST_AUTO_TEST_CASE(leave_out_unknown_instances_with_a_warning) {
     resource "terraform_data" "b" { input = module.m.id })");
   BOOST_TEST(plan.changes.size() == 1U);
   BOOST_TEST(!plan.is_complete);
-  BOOST_TEST(creates(plan, "terraform_data.b", with("input", unknown())));
+  BOOST_TEST(creates(plan, "terraform_data.b", with("input", unknown())).undecided());
   BOOST_TEST_REQUIRE(plan.diagnostics.size() == 3U, plan.diagnostics);
   BOOST_TEST(says(plan.diagnostics.text(),
                   {"No value for required variable", "var.n has no value", "Object is not planned",
@@ -268,7 +268,8 @@ BOOST_AUTO_TEST_CASE(know_what_is_certain_about_attributes_that_are_not_set) {
   BOOST_TEST(output_is(plan, "has_id", true));
   BOOST_TEST(says(output_is(plan, "default", 1).message(), {"a_vm.x.size", "may have a default"}));
   BOOST_TEST(says(output_is(plan, "converted", 22).message(), {"b_vm.x.port needs", "schema"}));
-  BOOST_TEST(says(has_output(plan, "time", with("value.at", "x")).message(), {"the clock"}));
+  BOOST_TEST(says(has_output(plan, "time", with("value.at", "x")).message(),
+                  {"timestamp is called during apply"}));
 }
 
 BOOST_AUTO_TEST_CASE(name_the_library_that_a_value_needs) {
@@ -384,7 +385,7 @@ BOOST_AUTO_TEST_CASE(of_a_project_know_neither_its_place_nor_other_workspaces) {
   const Plan plan = plan_offline(project, {.workspace = "prod"}).at("app");
   BOOST_TEST(says(output_is(plan, "base", "prod").message(), {"cannot tell", "default workspace"}));
   BOOST_TEST(output_is(plan, "fixed", "fixed"));
-  BOOST_TEST(output_is(plan, "cwd", unknown()));
+  BOOST_TEST(output_is(plan, "cwd", unknown()).undecided());
 }
 
 BOOST_AUTO_TEST_CASE(refuse_too_many_instances) {

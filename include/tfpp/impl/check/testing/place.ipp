@@ -208,7 +208,8 @@ inline bool has_expression(ValueRef value) {
 
 TFPP_INLINE bool Place::has_known_order() const {
   if (follows_generator_) return false;
-  if (type_.kind() != SchemaType::Kind::set || !is_in_plan() || !marks_->is_offline) return true;
+  if (type_.kind() != SchemaType::Kind::set || !value_ || !is_in_plan() || !marks_->is_offline)
+    return true;
   const NodeRange<ValueRef> all = value_.elements();
   return all.size() < 2 || (!all.front().is_compound() && !has_expression(value_));
 }
