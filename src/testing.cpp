@@ -11,7 +11,6 @@
 #include <tfpp/impl/check/testing/matcher.ipp>
 #include <tfpp/impl/check/testing/matchers.ipp>
 #include <tfpp/impl/check/testing/place.ipp>
-#include <tfpp/impl/check/testing/place_text.ipp>
 #include <tfpp/impl/check/testing/references.ipp>
 #include <tfpp/impl/check/testing/reported.ipp>
 #include <tfpp/impl/check/testing/round_trip.ipp>

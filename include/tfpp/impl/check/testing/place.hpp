@@ -193,5 +193,4 @@ struct Place::Member {
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/check/testing/place.ipp>
-#include <tfpp/impl/check/testing/place_text.ipp>
 #endif
