@@ -153,7 +153,11 @@ class Doubts {
     if (written.is_expression) add(Doubt::expression);
     if (expected.is_null()) return;
     if (shape.is_scalar()) {
-      // Values that differ after any conversion need no schema.
+      // A bool and a number, or a written bool and other text, are not of one kind.
+      if (written.is_converted &&
+          (expected.is_bool() || written.scalar == "true" || written.scalar == "false"))
+        add(Doubt::converted_argument);
+      // Other values that differ after any conversion need no schema.
       if (converted(expected, shape) != written.scalar) return;
       if (written.is_converted) add(Doubt::converted_argument);
       if (expected != written.scalar) add(Doubt::converted_expectation);

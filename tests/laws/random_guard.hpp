@@ -117,6 +117,8 @@ class RandomGuard {
         break;
       part = &random_.pick(shape.parts);
     }
+    // The provider sets `id`, although schemas call it optional.
+    while (part->name == "id" && shape.parts.size() > 1) part = &random_.pick(shape.parts);
     Test out = at_member(part->name, test(*part, member_of(value, part->name), place));
     out.shape = &shape;
     return out;

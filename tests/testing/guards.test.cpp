@@ -2,6 +2,7 @@
 #include "support/offline_plans.hpp"
 #include "support/written.hpp"
 #include <tfpp/built_in.hpp>
+#include <tfpp/edit.hpp>
 #include <tfpp/project.hpp>
 #include <tfpp/testing.hpp>
 #include <tfpp/tfpp.hpp>

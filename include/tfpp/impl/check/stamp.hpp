@@ -59,7 +59,7 @@ template <class T, class... Arguments>
 std::shared_ptr<const T> recall(const Memo& memo, Stamp stamp, const Arguments&... arguments) {
   using Entry = std::pair<Stamp, std::shared_ptr<const T>>;
   std::unique_lock lock(memo_mutex());
-  if (const Entry* known = memo.content.get<Entry>();
+  if (const auto* known = memo.content.get<Entry>();
       known != nullptr && known->first.is_like(stamp))
     return known->second;
   lock.unlock();

@@ -73,8 +73,10 @@ struct GuardCheck {
         !selectable().empty())
       return {};
     // A test that a plural is absent may be right, but its arguments are hardly tested then.
+    const bool skips_star = schemas != nullptr && type.starts_with('*');
     for (const std::string_view other : types) {
-      if (presumes_object && kind == SchemaKind::resource && is_plural_of(type, other))
+      if ((presumes_object || skips_star) && kind == SchemaKind::resource &&
+          is_plural_of(std::string_view(type).substr(skips_star ? 1 : 0), other))
         return doubt(type, "the type looks misspelled", other);
     }
     for (const NameIndex* index : present) {

@@ -83,8 +83,8 @@ class EveryRule final : public MatcherRule {
   std::vector<testing::Matcher> parts_;
 };
 
-/// Implements `one_of`. If an alternative is for this kind of value, those for other kinds are
-/// passed over.
+/// Implements `one_of`. The alternatives may be for a list, an object and a single value. If one
+/// is for this kind, those for the other two are passed over.
 class AnyRule final : public MatcherRule {
  public:
   explicit AnyRule(std::vector<testing::Matcher> alternatives)
@@ -104,15 +104,13 @@ class AnyRule final : public MatcherRule {
     return shortened(joined({"(", descriptions_of(alternatives_, " or "), ")"}));
   }
   [[nodiscard]] std::string misfit(const Shape& shape) const override {
-    for (const testing::Matcher* alternative : applying_to(shape))
-      if (std::string problem = alternative->misfit(shape); !problem.empty()) return problem;
+    for (const testing::Matcher& alternative : alternatives_)
+      if (std::string problem = alternative.misfit(shape); !problem.empty()) return problem;
     return {};
   }
 
  private:
-  /// @param value a `Place` or a `Shape`
-  template <class Tested>
-  [[nodiscard]] std::vector<const testing::Matcher*> applying_to(const Tested& value) const {
+  [[nodiscard]] std::vector<const testing::Matcher*> applying_to(const Place& value) const {
     const auto fits = [&](const testing::Matcher& one) {
       return outcome_of(one.wanted(), value.form(one.wanted())) != Outcome::misfit;
     };
@@ -122,7 +120,9 @@ class AnyRule final : public MatcherRule {
         });
     std::vector<const testing::Matcher*> out;
     for (const testing::Matcher& one : alternatives_)
-      if (!is_foreseen || fits(one)) out.push_back(&one);
+      if (!is_foreseen || fits(one) ||
+          (value.primitive().has_content() && one.wanted() < Wanted::list))
+        out.push_back(&one);
     return out;
   }
 

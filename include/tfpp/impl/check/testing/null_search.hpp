@@ -3,6 +3,7 @@
 
 #include <tfpp/access.hpp>
 #include <tfpp/impl/check/testing/open_text.hpp>
+#include <tfpp/impl/document/view/block_finder.hpp>
 
 #include <algorithm>
 #include <cstddef>
@@ -10,7 +11,6 @@
 #include <set>
 #include <string>
 #include <string_view>
-#include <tuple>
 #include <utility>
 #include <vector>
 

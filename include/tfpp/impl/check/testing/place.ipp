@@ -152,6 +152,10 @@ TFPP_INLINE void Place::leave_unset(std::string_view name, const Place& parent) 
     blank_ = Blank::open;
     return;
   }
+  if (marks_->lacks_schema && name == "id") {
+    *this = unknown("nothing (without a schema, the provider may set it)");
+    return;
+  }
   if (is_typed) {
     blank_ = item_.is_block() && type_.is_collection() ? Blank::no_blocks : Blank::null;
   } else if (marks_->is_offline) {

@@ -103,7 +103,8 @@ class ValueRule final : public MatcherRule {
     const EvaluatedType common = has_bool ? EvaluatedType::boolean() : EvaluatedType::number();
     const Converted a = convert(expected, common);
     const Converted b = convert(found, common);
-    if (has_bool && (!a.ok() || !b.ok())) return record.misfit(description(), place, wanted());
+    if (found.kind() == EvaluatedKind::boolean && !a.ok())
+      return record.misfit(description(), place, wanted());
     if (expected.kind() != found.kind() && a.ok() && b.ok() && equal(a.value, b.value) != false)
       return record.doubt(description(), place, "they differ only in type");
     record.fail(description(), place.text());
