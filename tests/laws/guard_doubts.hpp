@@ -31,9 +31,11 @@ enum class Doubt : std::uint8_t {
   converted_expectation,
   unset_value,
   missing_in_type,
+  missing_block_or_key,
   unset_equals_empty,
   computed_value,
   computed_presence,
+  computed_in_expression,
   order_of_scalars,
   order_of_objects,
   list_for_set,
@@ -56,9 +58,12 @@ inline constexpr DoubtRow doubt_rows[] = {
     {"converted expectation", "?d?d?d"},
     {"value of an unset argument", "dd??dd"},
     {"path that only other types have", "dd?ddd"},
+    {"block or key that is not there", "dd?ddd"},
     {"unset against null or no blocks", "???ddd"},
     {"computed value", "??????"},
     {"presence of a computed argument", "dddd?d"},
+    // Terraform's plan does not show whether an expression or a dynamic block left it unset.
+    {"presence of a computed argument in an expression", "??dd??"},
     {"order of a set of scalars", "xxxddd"},
     {"order of a set of objects", "xxx?dd"},
     {"plain list for a set", "xdxdxd"},
@@ -132,8 +137,16 @@ class Doubts {
 
   void member(const Test& test, const Shape& shape, const Written& parent) {
     const Written* written = parent.member(test.name);
-    if (written == nullptr && shape.kind == Shape::Kind::map) return missing(test.part());
-    visit(test.part(), shape.member(test.name), written);
+    if (written == nullptr && shape.kind == Shape::Kind::map) {
+      add(Doubt::missing_block_or_key);
+      return missing(test.part());
+    }
+    const Shape* inner = shape.member(test.name);
+    const bool was_in_expression = is_in_expression_;
+    if (written != nullptr)
+      is_in_expression_ |= inner->is_block ? written->is_expression : written->has_expression();
+    visit(test.part(), inner, written);
+    is_in_expression_ = was_in_expression;
   }
 
   void sequence(const Test& test, const Shape& shape, const Written& written) {
@@ -153,14 +166,13 @@ class Doubts {
     if (written.is_expression) add(Doubt::expression);
     if (expected.is_null()) return;
     if (shape.is_scalar()) {
-      // A bool and a number, or a written bool and other text, are not of one kind.
-      if (written.is_converted &&
-          (expected.is_bool() || written.scalar == "true" || written.scalar == "false"))
-        add(Doubt::converted_argument);
-      // Other values that differ after any conversion need no schema.
-      if (converted(expected, shape) != written.scalar) return;
+      // Different numbers differ without a schema, even if one is written as a string.
+      const Shape number{.kind = Shape::Kind::number};
+      const json::value wanted = converted(expected, number);
+      const json::value found = converted(written.scalar, number);
+      if (wanted.is_number() && found.is_number() && wanted != found) return;
       if (written.is_converted) add(Doubt::converted_argument);
-      if (expected != written.scalar) add(Doubt::converted_expectation);
+      if (expected.kind() != written.scalar.kind()) add(Doubt::converted_expectation);
       return;
     }
     if (shape.kind == Shape::Kind::set &&
@@ -179,7 +191,7 @@ class Doubts {
   /// that is not set.
   void missing(const Test& test) {
     if (test.kind == Kind::not_ || expects_emptiness(test)) add(Doubt::unspecified);
-    if (!test.is_step() && !test.is_combination()) return;
+    if (!test.is_step() && !test.is_combination() && test.kind != Kind::is_or_contains) return;
     for (const Test& part : test.parts) missing(part);
   }
 
@@ -188,8 +200,13 @@ class Doubts {
       if (!test.is_about_presence()) add(Doubt::missing_in_type);
       return missing(test);
     }
+    if (shape->is_block) add(Doubt::missing_block_or_key);
+    // A real plan does not show whether a dynamic block fills such an attribute.
+    if (shape->is_computed && shape->is_sequence() && !shape->element().is_scalar())
+      add(Doubt::computed_value);
     if (test.is_about_presence()) {
-      if (shape->is_computed) add(Doubt::computed_presence);
+      if (shape->is_computed)
+        add(is_in_expression_ ? Doubt::computed_in_expression : Doubt::computed_presence);
       return;
     }
     if (shape->is_computed) add(Doubt::computed_value);
@@ -203,6 +220,7 @@ class Doubts {
   }
 
   std::bitset<std::size(doubt_rows)> found_{};
+  bool is_in_expression_ = false;
 };
 
 }  // namespace laws_guards_tests

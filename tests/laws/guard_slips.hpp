@@ -18,8 +18,9 @@
 
 namespace laws_guards_tests {
 
-/// From best to worst.
-enum class Fit : std::uint8_t { fits, lacks_member, wrong_kind };
+/// A test has the last of these that any of its parts has. `unclear` is for a member that exists,
+/// but whose type was not read.
+enum class Fit : std::uint8_t { fits, lacks_member, wrong_kind, unclear };
 
 inline bool is_of_shape(const json::value& value, const Shape& shape) {
   if (value.is_null()) return true;
@@ -44,11 +45,15 @@ inline Fit fit_of(const Test& test, const Shape& shape) {
   if (test.kind == Kind::equal) return when(is_of_shape(test.value, shape));
   if (test.kind == Kind::json_text) return when(shape.holds_json());
   if (test.is_combination() || test.kind == Kind::superset) return parts_on(shape);
+  if (test.kind == Kind::is_or_contains && shape.is_sequence())
+    return std::min(parts_on(shape), parts_on(shape.element()));
+  if (test.kind == Kind::is_or_contains && shape.is_scalar()) return parts_on(shape);
   if (test.kind != Kind::member)
     return shape.is_sequence() ? parts_on(shape.element()) : when(false);
   if (const Shape* member = shape.member(test.name)) return parts_on(*member);
-  return shape.kind == Shape::Kind::object || shape.is_single_block() ? Fit::lacks_member
-                                                                      : Fit::wrong_kind;
+  const Shape& object = shape.is_single_block() ? shape.element() : shape;
+  if (object.kind != Shape::Kind::object) return Fit::wrong_kind;
+  return std::ranges::count(object.other_members, test.name) > 0 ? Fit::unclear : Fit::lacks_member;
 }
 
 enum class Slip : std::uint8_t {
@@ -106,6 +111,8 @@ class RandomSlip {
     if (slip == Slip::type) {
       const std::size_t kept = guard.type.find('_') + 1;
       if (kept == 0) return std::nullopt;
+      // A `*` before the type turns off the check of its spelling.
+      if (guard.module == "*") guard.module = "module.inner.";
       const bool is_pattern = guard.type.ends_with('*');
       if (is_pattern) guard.type.pop_back();
       guard.type = guard.type.substr(0, kept) + misspelled(guard.type.substr(kept));
@@ -123,9 +130,11 @@ class RandomSlip {
     }
     Test& expectation = guard.expectations.back();
     if (!change(slip, expectation, true)) return std::nullopt;
-    for (const Shape& type : types_)
-      if (guard.can_select(type.name) && fit_of(expectation, type) == Fit::fits)
-        return std::nullopt;
+    for (const Shape& type : types_) {
+      if (!guard.can_select(type.name)) continue;
+      const Fit fit = fit_of(expectation, type);
+      if (fit == Fit::fits || fit == Fit::unclear) return std::nullopt;
+    }
     return guard;
   }
 

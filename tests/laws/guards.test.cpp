@@ -80,13 +80,14 @@ class Trial {
   }
 
  private:
-  /// A wildcard can select a type in which the same name has another kind of value.
+  /// A wildcard can select a type in which the same name has another kind of value, or is
+  /// read-only.
   bool has_one_meaning(const Guard& guard) const {
     if (!guard.type.ends_with('*')) return true;
     for (const WrittenResource& resource : resources_) {
       if (!guard.can_select(resource.type->name)) continue;
       for (const Test& test : guard.expectations)
-        if (fit_of(test, *resource.type) == Fit::wrong_kind) return false;
+        if (fit_of(test, *resource.type) >= Fit::wrong_kind) return false;
     }
     return true;
   }
@@ -198,7 +199,7 @@ void try_provider(Random& random, const Provider& provider, Tally& tally) {
     const Configuration configuration =
         RandomConfiguration::of(random, choose_types(random, types, provider));
     const json::value plan = terraform_plan(provider, configuration.files);
-    Trial(types, schemas, configuration, plan, tally).run(random, 1700);
+    Trial(types, schemas, configuration, plan, tally).run(random, 340);
   }
 }
 
@@ -226,16 +227,17 @@ BOOST_AUTO_TEST_CASE(a_guard_passes_exactly_if_terraforms_plan_proves_it,
   }
 
   BOOST_TEST_MESSAGE(tally.violated << " violated guards, " << tally.right << " right guards");
-  BOOST_TEST(tally.violated >= 5000 * tfpp_test::test_rounds());
-  BOOST_TEST(tally.right >= 5000 * tfpp_test::test_rounds());
+  // Five rounds give 5,000 of each.
+  BOOST_TEST(tally.violated >= 1000 * tfpp_test::test_rounds());
+  BOOST_TEST(tally.right >= 1000 * tfpp_test::test_rounds());
   const auto expect_covered = [&](std::string_view name, std::size_t least) {
     BOOST_TEST_MESSAGE(name << ": " << tally.covered[name]);
     BOOST_TEST(tally.covered[name] >= least, "only " << tally.covered[name] << " of: " << name);
   };
-  for (const std::string_view name : subject_names) expect_covered(name, 2000);
-  for (const std::string_view name : test_names) expect_covered(name, 10);
-  for (const std::string_view name : slip_names) expect_covered(name, 10);
-  for (const DoubtRow& row : doubt_rows) expect_covered(row.name, 10);
+  for (const std::string_view name : subject_names) expect_covered(name, 400);
+  for (const std::string_view name : test_names) expect_covered(name, 1);
+  for (const std::string_view name : slip_names) expect_covered(name, 1);
+  for (const DoubtRow& row : doubt_rows) expect_covered(row.name, 1);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -54,6 +54,9 @@ struct Written {
   bool is_converted = false;
   bool is_encoded_literal = false;  ///< a `jsonencode` call without references
 
+  bool has_expression() const {
+    return is_expression || std::ranges::any_of(parts, &Written::has_expression);
+  }
   const Written* member(std::string_view key) const {
     for (const Written& part : parts)
       if (part.name == key) return &part;
@@ -116,7 +119,7 @@ class RandomConfiguration {
 
   bool is_wanted(const Shape& parent, const Shape& part, std::size_t depth) {
     if (part.is_required) return true;
-    if (part.name == "id" || part.name == "count" || part.name == "provider") return false;
+    if (part.name == "count" || part.name == "provider") return false;
     if (part.holds_json()) return !chance(5);
     if (part.is_scalar()) return chance(2 + parent.parts.size() / 8);
     return depth < 3 && chance(2 + depth + parent.parts.size() / 12);

@@ -117,8 +117,6 @@ class RandomGuard {
         break;
       part = &random_.pick(shape.parts);
     }
-    // The provider sets `id`, although schemas call it optional.
-    while (part->name == "id" && shape.parts.size() > 1) part = &random_.pick(shape.parts);
     Test out = at_member(part->name, test(*part, member_of(value, part->name), place));
     out.shape = &shape;
     return out;
@@ -165,13 +163,8 @@ class RandomGuard {
         out.parts.push_back(chance(3) ? leaf(Kind::anything) : test(each, element, Place::element));
       return out;
     }
-    const Kind kind = is_or_contains();
+    const Kind kind = chance(4) ? Kind::is_or_contains : Kind::contains;
     return around(kind, test(each, values[position], Place::element));
-  }
-
-  Kind is_or_contains() {
-    if (chance(4)) return Kind::is_or_contains;
-    return Kind::contains;
   }
 
   Test plain_list(const Shape& each, const json::array& values) {

@@ -23,6 +23,8 @@ struct Shape {
   Kind kind = Kind::object;
   /// The members of an object, or the one element type of a collection.
   std::vector<Shape> parts{};
+  /// The names of meta-arguments, and of the members that are read-only or write-only.
+  std::vector<std::string> other_members{};
   bool is_block = false;
   bool is_required = false;
   bool is_computed = false;
@@ -91,7 +93,12 @@ inline Shape shape_of_block(const json::value& block) {
   if (const json::value& attributes = member_of(block, "attributes"); attributes.is_object()) {
     for (const auto& attribute : attributes.get_object()) {
       const auto is = [&](const char* flag) { return is_true(member_of(attribute.value(), flag)); };
-      if (!(is("required") || is("optional")) || is("write_only")) continue;
+      // Many schemas declare `id` as optional, although the provider always sets it.
+      const bool is_argument = is("required") || (is("optional") && attribute.key() != "id");
+      if (!is_argument || is("write_only")) {
+        out.other_members.emplace_back(attribute.key());
+        continue;
+      }
       const json::value& nested = member_of(attribute.value(), "nested_type");
       Shape part = nested.is_null()
                        ? shape_of_type(attribute.value().at("type"))
@@ -124,6 +131,8 @@ inline std::vector<Shape> resource_types(const json::value& schemas) {
   for (const auto& type : provider.at("resource_schemas").as_object()) {
     out.push_back(shape_of_block(type.value().at("block")));
     out.back().name = type.key();
+    for (const char* meta : {"count", "for_each", "provider"})
+      out.back().other_members.emplace_back(meta);
   }
   return out;
 }

@@ -71,6 +71,8 @@ BOOST_AUTO_TEST_CASE(a_schema_converts_both_sides) {
   BOOST_TEST(matches("name = 512", with("name", "4096")) == "nnnn");
   BOOST_TEST(matches(R"(port = "22.0")", with("port", 22)) == "?y?y");
   BOOST_TEST(matches(R"(public = "1")", with("public", true)) == "?y?y");
+  BOOST_TEST(matches(R"(public = "1")", with("public", "true")) == "?y?y");
+  BOOST_TEST(matches(R"(name = "8.0")", with("name", 8.0)) == "????");
   BOOST_TEST(matches(R"(public = "0")", with("public", true)) == "nnnn");
   BOOST_TEST(matches("zones = [22]", with("zones", contains("22"))) == "?y?y");
   BOOST_TEST(matches(R"(groups = ["b", "a", "a"])", with("groups", List{"a", "b"})) == "nyny");
@@ -241,7 +243,7 @@ BOOST_AUTO_TEST_CASE(matchers_compare_and_combine_with_three_outcomes) {
   BOOST_TEST(outcomes(at_least(number("8e1"))) == "nyy?n");
   BOOST_TEST(outcomes(one_of(22, 443)) == "yny?n");
   BOOST_TEST(outcomes(one_of(22, anything())) == "yyyyn");
-  BOOST_TEST(outcomes(one_of(22, contains(80))) == "ynn?n");
+  BOOST_TEST(outcomes(one_of(22, contains(80))) == "y???n");
   BOOST_TEST(outcomes(one_of(contains(22), nullptr)) == "?????");
   BOOST_TEST(outcomes(all_of(at_least(80), not_(443))) == "nyn?n");
   BOOST_TEST(outcomes(all_of(22, absent())) == "nnnnn");

@@ -132,7 +132,7 @@ template <std::convertible_to<Matcher>... More>
 ///     with("policy", json_text(superset({{"Statement", is_or_contains(allows_all)}})))
 [[nodiscard]] Matcher is_or_contains(const Matcher& element);
 
-/// Matches if `first` or any of `more` does. They may be for different kinds of values.
+/// Matches if `first` or any of `more` does.
 ///
 ///     with("acl", one_of("public-read", "public-read-write"))
 template <std::convertible_to<Matcher>... More>

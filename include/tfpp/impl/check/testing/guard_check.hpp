@@ -85,7 +85,7 @@ struct GuardCheck {
           return doubt(type, "that is a name, not a type", joined({entry->first, ".", type}));
       }
     }
-    return doubt_about_type(types);
+    return doubt_about_type(types, presumes_object);
   }
 
   /// Returns a doubt if `name` is not among `present`, but a name is that it may mean.
@@ -140,9 +140,11 @@ struct GuardCheck {
     return best;
   }
 
-  [[nodiscard]] std::string doubt_about_type(const std::vector<std::string_view>& present) const {
-    const bool is_vouched_for = type.starts_with('*');
-    const std::string_view plain = std::string_view(type).substr(is_vouched_for ? 1 : 0);
+  [[nodiscard]] std::string doubt_about_type(const std::vector<std::string_view>& present,
+                                             bool presumes_object) const {
+    const bool has_star = type.starts_with('*');
+    const bool is_vouched_for = has_star && (schemas == nullptr || !presumes_object);
+    const std::string_view plain = std::string_view(type).substr(has_star ? 1 : 0);
     const std::string_view provider = plain.substr(0, plain.find('_'));
     const std::string no_such = joined({"the schemas have no such ", row_of(*kind).noun});
     for (const std::string_view other : present) {

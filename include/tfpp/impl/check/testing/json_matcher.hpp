@@ -110,10 +110,8 @@ class JsonRule final : public MatcherRule {
     const Diagnostic& error = parsed.error;
     const std::string found =
         joined({shortened(text), ", which is not valid JSON: ", error.summary, ": ", error.detail});
-    // A template may yield JSON, and other parsers accept duplicate keys and deeper nesting.
-    if (is_template || !error.violates(rules::json_syntax))
-      return record.doubt(description(), found);
-    record.fail(description(), found);
+    // A template may yield JSON, and other parsers accept more.
+    record.doubt(description(), found);
   }
 
   testing::Matcher content_;

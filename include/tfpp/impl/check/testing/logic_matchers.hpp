@@ -3,7 +3,6 @@
 
 #include <tfpp/impl/check/testing/match_record.hpp>
 
-#include <algorithm>
 #include <optional>
 #include <string>
 #include <utility>
@@ -83,8 +82,7 @@ class EveryRule final : public MatcherRule {
   std::vector<testing::Matcher> parts_;
 };
 
-/// Implements `one_of`. The alternatives may be for a list, an object and a single value. If one
-/// is for this kind, those for the other two are passed over.
+/// Implements `one_of`.
 class AnyRule final : public MatcherRule {
  public:
   explicit AnyRule(std::vector<testing::Matcher> alternatives)
@@ -93,8 +91,8 @@ class AnyRule final : public MatcherRule {
   [[nodiscard]] Wanted wanted() const override { return Wanted::anything; }
   void match(const Place& place, MatchRecord& record) const override {
     std::optional<MatchRecord> undecided;
-    for (const testing::Matcher* alternative : applying_to(place)) {
-      MatchRecord attempt = attempted(*alternative, place, record);
+    for (const testing::Matcher& alternative : alternatives_) {
+      MatchRecord attempt = attempted(alternative, place, record);
       if (attempt.matches()) return record.take(std::move(attempt));
       if (!undecided && !attempt.differs()) undecided = std::move(attempt);
     }
@@ -110,22 +108,6 @@ class AnyRule final : public MatcherRule {
   }
 
  private:
-  [[nodiscard]] std::vector<const testing::Matcher*> applying_to(const Place& value) const {
-    const auto fits = [&](const testing::Matcher& one) {
-      return outcome_of(one.wanted(), value.form(one.wanted())) != Outcome::misfit;
-    };
-    const bool is_foreseen =
-        std::any_of(alternatives_.begin(), alternatives_.end(), [&](const testing::Matcher& one) {
-          return one.wanted() != Wanted::anything && one.wanted() != Wanted::null && fits(one);
-        });
-    std::vector<const testing::Matcher*> out;
-    for (const testing::Matcher& one : alternatives_)
-      if (!is_foreseen || fits(one) ||
-          (value.primitive().has_content() && one.wanted() < Wanted::list))
-        out.push_back(&one);
-    return out;
-  }
-
   std::vector<testing::Matcher> alternatives_;
 };
 

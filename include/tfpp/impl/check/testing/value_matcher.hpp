@@ -96,17 +96,18 @@ class ValueRule final : public MatcherRule {
     const std::optional<EvaluatedValue> typed = converted_to(expected_.primitive(), place.type());
     const EvaluatedValue& expected = typed ? *typed : expected_.primitive();
     if (equal(expected, found) == true) return;
-    if (typed) return record.fail(description(), place.text());
-    // Without its type, the argument may convert both to a number or a bool.
-    const bool has_bool =
-        expected.kind() == EvaluatedKind::boolean || found.kind() == EvaluatedKind::boolean;
-    const EvaluatedType common = has_bool ? EvaluatedType::boolean() : EvaluatedType::number();
-    const Converted a = convert(expected, common);
-    const Converted b = convert(found, common);
-    if (found.kind() == EvaluatedKind::boolean && !a.ok())
-      return record.misfit(description(), place, wanted());
-    if (expected.kind() != found.kind() && a.ok() && b.ok() && equal(a.value, b.value) != false)
+    const EvaluatedValue& given = expected_.primitive();
+    const auto is_alike_as = [&](const EvaluatedType& type) {
+      const Converted a = convert(given, type);
+      const Converted b = convert(found, type);
+      return a.ok() && b.ok() && equal(a.value, b.value) != false;
+    };
+    // The number 8.0 does not convert to "8.0", and without its type, an argument may be a bool.
+    if ((given.kind() != found.kind() && is_alike_as(EvaluatedType::number())) ||
+        (!typed && is_alike_as(EvaluatedType::boolean())))
       return record.doubt(description(), place, "they differ only in type");
+    if (found.kind() == EvaluatedKind::boolean && !convert(given, EvaluatedType::boolean()).ok())
+      return record.misfit(description(), place, wanted());
     record.fail(description(), place.text());
   }
 

@@ -5,6 +5,7 @@
 #include <tfpp/impl/check/testing/shape.hpp>
 #include <tfpp/impl/files/schema/module_schemas.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <string_view>
 #include <vector>
@@ -51,7 +52,12 @@ class ConfiguredParts {
       }
       if (!arguments.empty()) {
         const bool is_alone = bodies.is_complete && bodies.all.size() == 1;
+        is_constant_ =
+            std::ranges::all_of(
+                arguments, [](const ValueReader& one) { return one["constant_value"].exists(); }) &&
+            bodies.is_complete;
         in_argument(member.value, item, is_alone && is_never_null(arguments.front()));
+        is_constant_ = false;
       } else {
         in_other(member.value, item, bodies.is_complete, std::move(nested));
       }
@@ -60,7 +66,7 @@ class ConfiguredParts {
 
   void in_argument(const ValueReader& value, SchemaItem item, bool is_set) {
     if (value.is_expr() && !is_set && !item.is_required() && !item.is_read_only())
-      marks_.unsure.push_back(value.node());
+      (is_constant_ && item ? marks_.unset : marks_.unsure).push_back(value.node());
     // Only a nested attribute has parts that the provider fills in.
     if (item && !item.is_nested_attribute()) return;
     const bool is_map = item.type().kind() == SchemaType::Kind::map;
@@ -96,17 +102,20 @@ class ConfiguredParts {
            (given.empty() || given["constant_value"] || given["references"].is_list());
   }
 
-  /// Variables and the like may be null, and a provider may then compute the attribute.
+  /// Variables, function calls and the like may be null, and a provider may then compute the
+  /// attribute.
   static bool is_never_null(const ValueReader& expression) {
     for (const ValueReader reference : expression["references"]) {
       const std::string_view name = text_in(reference);
       if (name.starts_with("var.") || name.starts_with("local.") || name.starts_with("each.value"))
         return false;
     }
-    return true;
+    return !expression["references"].empty();
   }
 
   PlanMarks& marks_;
+  /// Whether the argument in hand is a constant, so that its unknown parts come from the provider.
+  bool is_constant_ = false;
 };
 
 }  // namespace detail
