@@ -17,7 +17,7 @@ namespace detail {
 
 /// Emits a known place as every subject has it: converted, and without what is not set.
 struct KnownPlace {
-  const Place& place;
+  const Place& source;
 
   /// Returns whether all subjects agree on the value.
   static bool is_known(const Place& place) {
@@ -33,7 +33,7 @@ struct KnownPlace {
   }
 
   friend void emit_value(ValueSink& sink, const KnownPlace& known) {
-    const Place& place = known.place;
+    const Place& place = known.source;
     const EvaluatedValue& value = place.primitive();
     if (place.form() == Found::boolean) return sink.boolean(value.as_bool());
     if (place.form() == Found::text) return sink.text(value.as_string(), false);

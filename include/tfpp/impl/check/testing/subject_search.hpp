@@ -41,6 +41,7 @@ class SubjectSearch {
     if (!verdict) return verdict;
     if (search.candidates().empty()) {
       std::vector<const NameIndex*> present;
+      present.reserve(indexes_.size());
       for (const auto& index : indexes_) present.push_back(&index->names(selector_.block_type()));
       if (std::string doubt = check_.doubt_about_absence(present, expected.size() != 0);
           !doubt.empty())
