@@ -166,8 +166,7 @@ BOOST_AUTO_TEST_CASE(agrees_with_terraform_about_cases_of_several_files) {
                            std::string(one.at("summary").as_string()));
       }
       if (expected.empty()) {
-        BOOST_TEST(reported ==
-                   (all.contains("a.tofu.json") ? "a.tofu.json:1 File is not read" : ""));
+        BOOST_TEST(reported == "");
       } else {
         BOOST_TEST(std::ranges::any_of(expected,
                                        [&](const std::string& one) {
