@@ -333,7 +333,7 @@ BOOST_AUTO_TEST_CASE(completion_scripts_work_and_cover_all_commands) {
       "COMP_WORDS=(tfpp check --f); COMP_CWORD=2; _tfpp; echo \"${COMPREPLY[@]}\"";
   const ProcessResult result =
       tfpp_test::run_process({"bash", "-c", check}, tfpp_test::environment_without("NO_COLOR"));
-  BOOST_TEST(result.out == "check cpp completion\n--format\n");
+  BOOST_TEST(result.out == "check cpp completion\n--format --fail-on-notes\n");
   for (const char* shell : {"bash", "zsh", "fish"}) {
     const std::string script = tfpp({"completion", shell}).out;
     for (const char* command : {"check", "fmt", "diff", "graph", "completion"})
