@@ -96,7 +96,8 @@ bool replace_namesake(Document& document, const BodyStore& block);
 /// document.
 /// @throws Error if there is no such block, if its type does not match `B`, if `edit` changes the
 ///   labels, or if the result conflicts with another block. Also if `edit` changes the block both
-///   through its parameter and through the document. Exceptions from `edit` propagate.
+///   through its parameter and through the document, or renames something that the parameter then
+///   still refers to. Exceptions from `edit` propagate.
 template <class B, class F, detail::Included>
 Document& Document::edit(std::string_view address, F&& edit) TFPP_LIFETIMEBOUND {
   detail::edit_at(*this, address, detail::TypedEdit<B, F>{edit});
@@ -140,6 +141,8 @@ Document& Document::erase(std::string_view address) TFPP_LIFETIMEBOUND {
 /// linear time. `condition` may change the document, as in `for_each`. Its exceptions propagate.
 ///
 ///     doc.erase_if([](const BlockView& block) { return block.type() == "output"; });
+///
+/// @throws Error if `condition` edits or replaces a block that it has chosen earlier.
 template <class Condition, detail::Included>
 std::size_t Document::erase_if(Condition&& condition) {
   const auto is_erased = [&condition](const BlockView& block) {
@@ -192,6 +195,9 @@ Document& Document::add_or_replace(const B& block) TFPP_LIFETIMEBOUND {
 /// the size of `from`.
 ///
 ///     move_block(main, "output.ip", outputs);
+///
+/// If an edit of either document calls this and then throws, the other one returns to its state
+/// before the move.
 ///
 /// @throws Error if there is no such block or if `to` rejects it. Both documents are then
 ///   unchanged.

@@ -34,7 +34,7 @@ struct ScopeUse;
 /// until `inner` or `outer` says which is meant.
 ///
 /// A scope refers to its document and its parent, which must outlive it. An `add` that throws
-/// changes nothing.
+/// changes nothing. A name stays the scope's if its block is later erased or moved to another file.
 class Scope {
  public:
   /// Creates a scope that adds blocks to `document`, with `name` and an underscore as the prefix.
@@ -119,6 +119,8 @@ class Scope {
   std::map<std::string, std::vector<std::shared_ptr<detail::ScopeUse>>> uses_{};
   /// What `resolve` returned for such a name.
   mutable std::map<std::string, std::string> resolved_{};
+  /// Tells an edit that is undone whether the scope still exists.
+  std::shared_ptr<Scope*> self_ = std::make_shared<Scope*>(this);
 };
 
 }  // namespace v1

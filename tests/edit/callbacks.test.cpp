@@ -5,11 +5,13 @@
 #include <tfpp/project.hpp>
 #include <tfpp/required_providers.hpp>
 #include <tfpp/rewrite.hpp>
+#include <tfpp/scope.hpp>
 #include <tfpp/testing.hpp>
 #include <tfpp/tfpp.hpp>
 
 #include <boost/test/unit_test.hpp>
 
+#include <optional>
 #include <stdexcept>
 #include <string>
 #include <string_view>
@@ -150,6 +152,91 @@ BOOST_AUTO_TEST_CASE(writing_stops_if_its_callback_changes_the_document) {
   Document doc = two();
   BOOST_CHECK_EXCEPTION(write_chunks(doc, [&](const char*, std::size_t) { doc.erase("t_x.b"); }),
                         Error, says("being written"));
+}
+
+struct Stop {};
+
+BOOST_AUTO_TEST_CASE(a_failed_edit_takes_back_both_halves_of_a_move) {
+  Document doc = two();
+  Document other = Document().add(Output("first").value(1), Output("second").value(2));
+  const std::string before = to_json(doc) + to_json(other);
+  const auto exchange = [&](Resource&) {
+    move_block(other, "output.first", doc);
+    other.edit<Output>("output.second", [&](Output&) { move_block(doc, "t_x.b", other); });
+    Document gone;
+    move_block(other, "output.second", gone);
+    throw Stop();
+  };
+  BOOST_CHECK_THROW(doc.edit<Resource>("t_x.a", exchange), Stop);
+  BOOST_TEST(to_json(doc) + to_json(other) == before);
+}
+
+BOOST_AUTO_TEST_CASE(a_document_from_a_failed_edit_stays_valid_and_is_no_file_until_it_is_used) {
+  Root root("app");
+  root.file("a.tf.json", two());
+  Document* outputs = nullptr;
+  std::optional<Scope> scope;
+  const auto create = [&](Resource&) {
+    outputs = &root.document("outputs.tf").add(Output("lost").value(1));
+    scope.emplace(root, "s").add(Variable("v"));
+    root.file("b.tf.json", Document().add(Variable("b")));
+    throw Stop();
+  };
+  BOOST_CHECK_THROW(root.for_each<Resource>("*", create), Stop);
+  BOOST_TEST(Project().add(root).documents().size() == 1U);
+  outputs->add(Output("kept").value(1));
+  scope->add(Output("o").value(var("v")));
+  root.file("b.tf.json", Document().add(Variable("v")));
+  BOOST_TEST(Project().add(root).documents().size() == 4U);
+  BOOST_TEST(root.document("outputs.tf").size() == 1U);
+  BOOST_TEST(root.document().references_to("var.v").size() == 1U);
+}
+
+BOOST_AUTO_TEST_CASE(a_rename_cannot_miss_a_reference_that_is_not_stored_yet) {
+  Document doc = two().add(Variable("x"), Provider("t").alias("west"));
+  doc.edit<Resource>("t_x.a", [](Resource& r) { r.block("disk", {{"size", 1}}); });
+  const auto nested = [&](Resource& r) {
+    r.edit_blocks("disk", [&](Body& disk) {
+      disk.set("size", var("x"));
+      doc.rename("var.x", "var.old").add(Variable("x"));
+    });
+  };
+  BOOST_CHECK_EXCEPTION(doc.edit<Resource>("t_x.a", nested), Error, says("refers to var.x"));
+  const auto aliased = [&](Resource& r) {
+    r.set("provider", "t.west");
+    doc.rename("provider.t.west", "provider.t.east");
+  };
+  BOOST_CHECK_EXCEPTION(doc.edit<Resource>("t_x.a", aliased), Error, says("was renamed"));
+  doc.edit<Resource>("t_x.a", [&](Resource& r) {
+    doc.rename("var.x", "var.y");
+    r.set("name", var("y"));
+  });
+  BOOST_TEST(doc.references_to("var.y").size() == 1U);
+}
+
+BOOST_AUTO_TEST_CASE(erase_if_does_not_erase_a_replacement) {
+  Document doc = two();
+  const auto replace_first = [&](const BlockView& block) {
+    if (block.label(1) == "b") doc.add_or_replace(Resource("t_x", "a").set("new", true));
+    return block.label(1) == "a";
+  };
+  BOOST_CHECK_EXCEPTION(doc.erase_if(replace_first), Error, says("after erase_if had chosen it"));
+  BOOST_TEST(to_json(doc) == to_json(two()));
+}
+
+BOOST_AUTO_TEST_CASE(a_dynamic_block_added_by_an_edit_does_not_hide_the_enclosing_iterator) {
+  const auto add_inner = [](Body& body) {
+    body.dynamic(Dynamic("rule").for_each(var("ports")).content([](Body& inner, const Iterator& i) {
+      inner.set("group", expr("rule.key")).set("port", i.value);
+    }));
+  };
+  const auto outer = Dynamic("rule").for_each(var("groups"));
+  const auto text = [](const Resource& r) { return to_json(Document().add(r)); };
+  const std::string built = text(Resource("t_x", "a").dynamic(Dynamic(outer).content(add_inner)));
+  const auto empty = Dynamic(outer).content(Body());
+  BOOST_TEST(text(Resource("t_x", "a").dynamic(empty).edit_blocks("rule", add_inner)) == built);
+  BOOST_TEST(text(Resource("t_x", "a").dynamic(Dynamic(empty).edit_blocks("content", add_inner))) ==
+             built);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -13,7 +13,9 @@
 
 #include <functional>
 #include <map>
+#include <set>
 #include <string>
+#include <type_traits>
 #include <vector>
 
 namespace tfpp_test {
@@ -36,6 +38,10 @@ class RandomCalls {
     std::string found;
     for (const auto& [name, body] : written(document())) found += name + body.text();
     BOOST_TEST_REQUIRE(found == expected);
+    // A block that left is in the other document, unless the move was undone.
+    std::set<std::string> moved;
+    for (const auto& [name, body] : written(other_)) moved.insert(name + body.text());
+    BOOST_TEST_REQUIRE((moved == moved_));
   }
 
   [[nodiscard]] int conflicts() const { return conflicts_; }
@@ -80,15 +86,20 @@ class RandomCalls {
   template <class Model, class Call>
   void attempt(Model& model, const Call& call) {
     const Model before = model;
+    const std::set<std::string> moved = moved_;
+    const auto undo = [&] {
+      model = before;
+      if (std::is_same_v<Model, std::vector<Entry>>) moved_ = moved;
+    };
     bool may_conflict = false;
     try {
       call(may_conflict);
     } catch (const Stop&) {
-      model = before;
+      undo();
     } catch (const tfpp::Error& error) {
       BOOST_TEST_REQUIRE(may_conflict, error.what());
       ++conflicts_;
-      model = before;
+      undo();
     }
   }
 
@@ -235,7 +246,12 @@ class RandomCalls {
     observe_(document().at(address));
     switch (random_.between(0, 9)) {
       case 0:
-        document().erase(address);
+        if (one_in(2)) {
+          document().erase(address);
+        } else {
+          tfpp::move_block(document(), address, other_);
+          moved_.insert(find(id)->name + find(id)->body.text());
+        }
         std::erase_if(entries_, [&](const Entry& entry) { return entry.id == id; });
         return;
       case 1:
@@ -243,7 +259,7 @@ class RandomCalls {
         ++find(id)->changes;
         return;
       case 2:
-        return attempt(entries_, [&](bool&) { erase_some(); });
+        return attempt(entries_, [&](bool& may_conflict) { erase_some(may_conflict); });
       case 3:
         return attempt(entries_, [&](bool& may_conflict) { edit_all(document(), may_conflict); });
       case 4:
@@ -294,19 +310,24 @@ class RandomCalls {
     BOOST_TEST_REQUIRE((take_next(waiting) == 0 && !is_lost));
   }
 
-  void erase_some() {
+  void erase_some(bool& may_conflict) {
     std::vector<Entry> waiting = entries_;
     std::vector<int> erased;
+    std::map<int, std::string> chosen;
     document().erase_if([&](const tfpp::BlockView& block) {
       const int id = take_next(waiting);
       BOOST_TEST_REQUIRE((id != 0 && block.label(1) == find(id)->name));
       observe_(block);
       call_back();
       if (one_in(25)) throw Stop();
+      may_conflict = !erased.empty();
       if (!one_in(5)) return false;
       erased.push_back(id);
+      if (find(id) != nullptr) chosen[id] = find(id)->body.text();
       return true;
     });
+    for (const auto& [id, text] : chosen)
+      BOOST_TEST_REQUIRE((find(id) == nullptr || find(id)->body.text() == text));
     for (const int id : erased)
       std::erase_if(entries_, [&](const Entry& entry) { return entry.id == id; });
   }
@@ -315,6 +336,8 @@ class RandomCalls {
   std::function<void(const tfpp::BlockView&)> observe_;
   tfpp::Root root_{"root"};
   std::vector<Entry> entries_{};
+  tfpp::Document other_{};
+  std::set<std::string> moved_{};
   /// For each callback in progress, a function that makes a call on its parameter.
   std::vector<std::function<void()>> open_{};
   /// How often a body's blocks of one type were edited or erased.

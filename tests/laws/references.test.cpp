@@ -10,6 +10,7 @@
 #include <boost/json.hpp>
 #include <boost/test/unit_test.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <deque>
 #include <map>
@@ -58,8 +59,10 @@ class Program {
   }
 
   void run() {
+    doc_.add(Output("anchor").value(1));
     for (int step = 0; step < 10; ++step) {
       Target& target = targets_[below(targets_.size())];
+      if (below(4) == 0) give_up();
       if (random_.flip()) refer();
       if (random_.flip()) declare(target);
       if (!is_explicit_ && target.added && below(6) == 0) rename(target);
@@ -167,6 +170,23 @@ class Program {
       add(place, user);
     }
     users_[id] = {first.id, second.id};
+  }
+
+  /// Declares and refers inside a callback that throws, which must leave no trace in the scopes.
+  void give_up() {
+    struct Stop {};
+    const std::vector<Target> targets = targets_;
+    const auto users = users_;
+    try {
+      doc_.edit<Output>("output.anchor", [&](Output&) {
+        refer();
+        declare(targets_[below(targets_.size())]);
+        throw Stop();
+      });
+    } catch (const Stop&) {
+      std::copy(targets.begin(), targets.end(), targets_.begin());
+      users_ = users;
+    }
   }
 
   void rename(Target& target) {

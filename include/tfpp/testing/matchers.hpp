@@ -215,8 +215,8 @@ template <detail::NumberLike N>
 ///
 ///     with("port", satisfies([](int port) { return port % 2 == 0; }, "an even number"))
 template <class F>
-[[nodiscard]] Matcher satisfies(F test,
-                                std::string description = "a value that satisfies the callable") {
+[[nodiscard]] Matcher satisfies(
+    F test, std::string_view description = "a value that satisfies the callable") {
   static_assert(
       requires { detail::parameter_of(std::function(test)); },
       "satisfies takes a callable with one parameter of a definite type, such as [](int n) {...}");
@@ -227,7 +227,7 @@ template <class F>
     const std::optional<bool> answer = test(*value);
     return !answer ? detail::Answer::open : *answer ? detail::Answer::yes : detail::Answer::no;
   };
-  return detail::asking(ask, std::move(description));
+  return detail::asking(ask, std::string(description));
 }
 
 /// Matches any value that `ValueReader::as<T>` accepts, and assigns it to `into` if the whole block

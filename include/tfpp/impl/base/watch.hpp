@@ -31,8 +31,7 @@ class Watched {
   Watch* innermost_ = nullptr;
 };
 
-/// Lets a function that calls the program find out whether its object is still there. The watches
-/// of one object must be destroyed in reverse order.
+/// Lets a function that calls the program find out whether its object is still there.
 class Watch {
  public:
   // Not inlined, so that g++ does not take the stored address for a dangling pointer.
@@ -43,7 +42,10 @@ class Watch {
   Watch(const Watch&) = delete;
   Watch& operator=(const Watch&) = delete;
   ~Watch() {
-    if (is_open()) watched_->innermost_ = outer_;
+    if (!is_open()) return;
+    Watch** link = &watched_->innermost_;
+    while (*link != this) link = &(*link)->outer_;
+    *link = outer_;
   }
 
   [[nodiscard]] bool is_open() const noexcept { return watched_ != nullptr; }

@@ -158,7 +158,8 @@ class Assembly {
             ", which is not in the project; add it with Project::add"});
     }
     for (const auto& [name, document] : folder.documents)
-      add_document(path_in(folder.path, name), document);
+      if (find_document(folder, name) != nullptr)
+        add_document(path_in(folder.path, name), document);
     for (const auto& [name, file] : folder.files) {
       claim(path_in(folder.path, name));
       files_.emplace(path_in(folder.path, name), file);

@@ -8,6 +8,7 @@
 
 #include <functional>
 #include <map>
+#include <set>
 #include <source_location>
 #include <string>
 #include <string_view>
@@ -44,11 +45,23 @@ struct FolderContent {
   std::vector<std::pair<std::string, tfpp::Output>> requests{};
   /// The states that `copy` left out, by their source paths.
   std::vector<std::string> skipped_states{};
+  /// The documents that a failed edit created. The program may have references to them, so they
+  /// stay, but they are no files while they are empty.
+  std::set<std::string, std::less<>> withdrawn{};
   /// Each `FolderEdit` in progress.
   Watched edits{};
   /// What the predicates have worked out.
   Memo memo{};
 };
+
+/// Returns the document that becomes the file `name`, or null.
+inline const Document* find_document(const FolderContent& folder, std::string_view name) {
+  const auto found = folder.documents.find(name);
+  if (found == folder.documents.end()) return nullptr;
+  const Document& document = found->second;
+  const bool is_blank = document.tape().items().empty() && document.header().items().empty();
+  return is_blank && folder.withdrawn.contains(name) ? nullptr : &document;
+}
 
 /// Returns the name of the `terraform_remote_state` block for the root at `path`.
 inline std::string remote_state_name(std::string_view path) {

@@ -8,7 +8,9 @@
 #include <tfpp/load.hpp>
 #include <tfpp/rewrite.hpp>
 
+#include <list>
 #include <map>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -28,19 +30,29 @@ class FolderEdit : public Watch {
     copy_all_but_documents(folder, before_);
   }
 
+  /// Tells the edits in progress that the folder has got the document `name`.
+  static void note_creation(FolderContent& folder, const std::string& name) {
+    std::vector<FolderEdit*> edits;
+    for (Watch* watch = folder.edits.innermost(); watch != nullptr; watch = watch->outer())
+      edits.insert(edits.begin(), static_cast<FolderEdit*>(watch));
+    for (FolderEdit* const edit : edits)
+      edit->created_.emplace_back(name, std::make_unique<Checkpoint>(folder.documents.at(name)));
+  }
+
   /// @throws Error if a copied file does not load.
   [[nodiscard]] std::vector<EditedFile> open() {
     std::vector<EditedFile> files;
     for (auto& [name, document] : folder_->documents)
-      if (is_configuration(name)) files.push_back({name, document, checkpoints_.at(name)});
+      if (is_configuration(name) && find_document(*folder_, name) != nullptr)
+        files.push_back({name, document, checkpoints_.at(name)});
     for (const auto& [name, file] : folder_->files) {
       if (!is_configuration(name)) continue;
       FolderEdit& first = first_to_open(name);
       if (&first == this) drafts_.emplace(name, loaded(name, file.text));
-      checkpoints_.try_emplace(name, first.drafts_.at(name));
+      draft_checkpoints_.emplace_back(first.drafts_.at(name));
       files.push_back({name, first.drafts_.at(name), *this, true});
     }
-    if (!folder_->documents.contains(main_file) && !folder_->files.contains(main_file))
+    if (find_document(*folder_, main_file) == nullptr && !folder_->files.contains(main_file))
       files.push_back({std::string(main_file), new_main_, *this});
     for (EditedFile& file : files) file.is_override = is_override_name(file.name);
     return files;
@@ -48,7 +60,12 @@ class FolderEdit : public Watch {
 
   void commit(const std::vector<EditedFile>& files) {
     require_open(*this, "folder");
-    if (!new_main_.empty()) folder_->documents.emplace(main_file, new_main_);
+    if (!new_main_.empty()) {
+      const std::string name(main_file);
+      Document& main = folder_->documents[name];
+      if (main.empty()) note_creation(*folder_, name);
+      main.add(new_main_);
+    }
     for (const EditedFile& file : files) {
       if (!file.has_changed || !file.is_text) continue;
       folder_->files.at(file.name).text =
@@ -57,13 +74,18 @@ class FolderEdit : public Watch {
     }
   }
 
-  /// Undoes all changes. References to the documents that the folder had stay valid.
+  /// Undoes all changes. References to documents stay valid.
   void undo() {
     if (!is_open()) return;
     for (auto& [name, checkpoint] : checkpoints_) checkpoint.restore();
-    std::erase_if(folder_->documents,
-                  [&](const auto& document) { return !checkpoints_.contains(document.first); });
+    for (Checkpoint& checkpoint : draft_checkpoints_) checkpoint.restore();
     copy_all_but_documents(before_, *folder_);
+    for (const auto& [name, checkpoint] : created_) {
+      checkpoint->restore();
+      Document& document = folder_->documents.at(name);
+      document = DocumentAccess::make(document.kind());
+      folder_->withdrawn.insert(name);
+    }
   }
 
  private:
@@ -97,6 +119,7 @@ class FolderEdit : public Watch {
     to.reads = from.reads;
     to.requests = from.requests;
     to.skipped_states = from.skipped_states;
+    to.withdrawn = from.withdrawn;
   }
 
   FolderContent* folder_;
@@ -105,6 +128,8 @@ class FolderEdit : public Watch {
   std::map<std::string, Document> drafts_{};
   Document new_main_{};
   std::map<std::string, Checkpoint> checkpoints_{};
+  std::list<Checkpoint> draft_checkpoints_{};
+  std::vector<std::pair<std::string, std::unique_ptr<Checkpoint>>> created_{};
 };
 
 }  // namespace detail

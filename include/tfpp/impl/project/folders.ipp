@@ -4,6 +4,7 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/project/copied_files.hpp>
 #include <tfpp/impl/project/folder_content.hpp>
+#include <tfpp/impl/project/folder_edit.hpp>
 #include <tfpp/impl/project/paths.hpp>
 #include <tfpp/project/folders.hpp>
 
@@ -30,16 +31,16 @@ TFPP_INLINE FolderContent& FolderBuilder::content() { return content_.ensure<Fol
 TFPP_INLINE const std::string& FolderBuilder::path() const noexcept { return content().path; }
 
 TFPP_INLINE Document& FolderBuilder::document(std::string_view name) {
-  auto& documents = content().documents;
-  if (const auto found = documents.find(name); found != documents.end()) return found->second;
+  if (find_document(content(), name) != nullptr) return content().documents.find(name)->second;
   return insert(name, DocumentAccess::make(file_kind(name)));
 }
 
 TFPP_INLINE const Document& FolderBuilder::existing_document(std::string_view name) const {
-  const auto& documents = content().documents;
-  if (const auto found = documents.find(name); found != documents.end()) return found->second;
+  if (const Document* const found = find_document(content(), name)) return *found;
   std::string names;
-  for (const auto& entry : documents) names += joined({names.empty() ? "" : ", ", entry.first});
+  for (const auto& entry : content().documents)
+    if (find_document(content(), entry.first) != nullptr)
+      names += joined({names.empty() ? "" : ", ", entry.first});
   fail({"the folder ", path(), " has no document ", name, "; it has ",
         names.empty() ? "none" : names});
 }
@@ -79,15 +80,19 @@ TFPP_INLINE void FolderBuilder::copy(std::string_view name, const std::string& s
 
 TFPP_INLINE std::string FolderBuilder::new_name(std::string_view name) const {
   std::string checked = checked_path(name);
-  if (content().documents.contains(checked) || content().files.contains(checked))
+  if (find_document(content(), checked) != nullptr || content().files.contains(checked))
     fail({"the folder ", path(), " already has a file named ", checked});
   return checked;
 }
 
 TFPP_INLINE Document& FolderBuilder::insert(std::string_view name, Document added) {
-  std::string checked = new_name(name);
+  const std::string checked = new_name(name);
   check_kind_of_name(checked, added.kind());
-  return content().documents.emplace(std::move(checked), std::move(added)).first->second;
+  Document& document =
+      content().documents.insert_or_assign(checked, std::move(added)).first->second;
+  content().withdrawn.erase(checked);
+  FolderEdit::note_creation(content(), checked);
+  return document;
 }
 
 }  // namespace detail

@@ -126,7 +126,8 @@ TFPP_INLINE void present_folder(const FolderContent& folder, HeldFiles& files) {
 TFPP_INLINE const Memo& stamp_folder(const FolderContent& folder, Stamp& stamp) {
   stamp.add(folder.path);
   stamp.add(folder.edits);
-  for (const std::size_t size : {folder.calls.size(), folder.reads.size(), folder.requests.size()})
+  for (const std::size_t size :
+       {folder.calls.size(), folder.reads.size(), folder.requests.size(), folder.withdrawn.size()})
     stamp.add(&folder, size);
   for (const auto& [name, document] : folder.documents) {
     stamp.add(name);

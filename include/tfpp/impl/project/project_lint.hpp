@@ -57,11 +57,11 @@ class ProjectLint {
     for_each_call(folder, [&](const FolderLink& call, bool is_added) {
       if (is_added) return;
       called_.insert(call.path + '/');
-      found_.add(
-          built_warning({rules::uncalled_module,
-                         joined({"The block that calls ", call.path, " is not in ", folder.path,
-                                 ". Pass the result of call(...) to add(...)."})},
-                        folder.path, call.where));
+      found_.add(built_warning(
+          {rules::uncalled_module,
+           joined({"module.", call.name, ", which calls ", call.path, ", is not in ", folder.path,
+                   ". Pass the result of call(...) to add(...), or remove the call."})},
+          folder.path, call.where));
     });
     for (const LoadedFile& file : loaded.files()) {
       for (const BlockView& call : file.document.modules()) note_call(folder, call);

@@ -31,10 +31,11 @@ inline std::vector<std::string> configuration_names(const FolderContent& folder,
       return;
     const std::string rival =
         joined({file.stem, ".tofu", file.syntax == Syntax::json ? ".json" : ""});
-    const bool has_rival = folder.documents.contains(rival) || folder.files.contains(rival);
+    const bool has_rival = find_document(folder, rival) != nullptr || folder.files.contains(rival);
     if (file.suffixes->is_opentofu ? reads_tofu : !(reads_tofu && has_rival)) names.push_back(name);
   };
-  for (const auto& [name, document] : folder.documents) consider(name);
+  for (const auto& [name, document] : folder.documents)
+    if (find_document(folder, name) != nullptr) consider(name);
   for (const auto& [name, file] : folder.files) consider(name);
   std::sort(names.begin(), names.end(), [](const std::string& a, const std::string& b) {
     return is_override_name(a) == is_override_name(b) ? a < b : is_override_name(b);
@@ -47,10 +48,9 @@ inline std::vector<Document> configuration_of(const FolderContent& folder,
                                               const std::optional<Target>& target) {
   std::vector<Document> documents;
   for (const std::string& name : configuration_names(folder, target)) {
-    const auto built = folder.documents.find(name);
-    documents.push_back(built != folder.documents.end()
-                            ? built->second
-                            : *load(folder.files.at(name).text, {.name = name}));
+    const Document* const built = find_document(folder, name);
+    documents.push_back(built != nullptr ? *built
+                                         : *load(folder.files.at(name).text, {.name = name}));
   }
   return documents;
 }
@@ -62,8 +62,8 @@ class RootBackend {
   RootBackend(const FolderContent& root, const std::optional<Target>& target)
       : root_(&root), target_(target.value_or(Target())) {
     for (const std::string& name : configuration_names(root, target)) {
-      if (const auto built = root.documents.find(name); built != root.documents.end()) {
-        search(name, built->second);
+      if (const Document* const built = find_document(root, name)) {
+        search(name, *built);
         continue;
       }
       const auto loaded =

@@ -5,11 +5,16 @@
 #include <tfpp/impl/base/watch.hpp>
 #include <tfpp/view/block_view.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <functional>
+#include <list>
 #include <optional>
+#include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 namespace tfpp {
 inline namespace v1 {
@@ -36,12 +41,43 @@ inline void require_open(const Watch& watch, std::string_view what) {
 /// earlier blocks need no copy until the document is rebuilt, which takes linear time anyway.
 class Checkpoint : public Watch {
  public:
+  /// Something that happened since the checkpoint, and that the blocks do not show.
+  struct Event {
+    /// The serial number of a block that was replaced.
+    std::optional<std::size_t> replaced{};
+    /// The former address of something that was renamed.
+    std::string renamed{};
+    /// Takes back what has been derived from a change, outside the document.
+    std::function<void()> undo{};
+  };
+
   explicit Checkpoint(Document& document)
-      : Watch(DocumentAccess::checkpoints(document)),
-        document_(document),
-        header_(DocumentAccess::header(document)),
-        block_count_(document.size()),
-        tape_size_(document.tape().size()) {}
+      : Watch(DocumentAccess::checkpoints(document)), document_(document) {
+    take();
+  }
+
+  /// Returns the latest open checkpoint of `document`, or null.
+  static Checkpoint* innermost(const Document& document) noexcept {
+    return static_cast<Checkpoint*>(DocumentAccess::checkpoints(document).innermost());
+  }
+
+  [[nodiscard]] const std::vector<Event>& events() const noexcept { return events_; }
+
+  static void record(Document& document, const Event& event) {
+    for_each_of(document, [&](Checkpoint& open) { open.events_.push_back(event); });
+  }
+
+  /// Makes the edits in progress on `document` restore `other` too, to its present state.
+  static void tie(Document& document, Document& other) {
+    for_each_of(document, [&](Checkpoint& open) {
+      Checkpoint& leader = *open.leader_;
+      const auto covers = [&](const Checkpoint& one) {
+        return one.is_open() && &one.document_ == &other;
+      };
+      if (!covers(leader) && std::none_of(leader.tied_.begin(), leader.tied_.end(), covers))
+        leader.tied_.emplace_back(other).leader_ = &leader;
+    });
+  }
 
   /// Calls `change(const Checkpoint&)`, and restores `document` if it throws.
   template <class Change>
@@ -55,19 +91,31 @@ class Checkpoint : public Watch {
     }
   }
 
-  /// Undoes all changes, unless the document has been replaced. Call it at most once.
+  /// Undoes all changes, unless the document has been replaced.
   void restore() {
     if (!is_open()) return;
+    for (Checkpoint& tied : tied_) tied.restore();
     DocumentAccess::header(document_).replace_items(header_.items());
-    if (!saved_ && document_.tape().size() == tape_size_) return;
-    save();
-    install(document_, *saved_);
+    if (saved_ || document_.tape().size() != tape_size_) {
+      save();
+      install(document_, *saved_);
+    }
+    for (std::size_t i = events_.size(); i-- > 0;)
+      if (events_[i].undo) events_[i].undo();
+    for (Watch* watch = outer(); watch != nullptr; watch = watch->outer()) {
+      std::vector<Event>& all = static_cast<Checkpoint*>(watch)->events_;
+      all.resize(all.size() - events_.size());
+    }
+    // A tied checkpoint can outlive this one, and must not bring back what has been undone.
+    for (Watch* watch = innermost(document_); watch != outer(); watch = watch->outer())
+      static_cast<Checkpoint*>(watch)->take();
   }
 
   // Apart from additions, these are the only changes to the blocks of a document.
 
   /// Points `entry` at the block at `offset`.
   static void move_block(Document& document, std::uint32_t entry, std::size_t offset) {
+    record(document, {.replaced = document.tree().entry(entry).serial});
     for_each_of(document, [&](Checkpoint& open) {
       if (!open.saved_) open.moves_.push_back({entry, document.tree().entry(entry).block});
     });
@@ -102,9 +150,17 @@ class Checkpoint : public Watch {
 
   template <class F>
   static void for_each_of(Document& document, const F& f) {
-    for (Watch* open = DocumentAccess::checkpoints(document).innermost(); open != nullptr;
-         open = open->outer())
+    for (Watch* open = innermost(document); open != nullptr; open = open->outer())
       f(*static_cast<Checkpoint*>(open));
+  }
+
+  void take() {
+    header_ = BlockView(DocumentAccess::header(document_));
+    block_count_ = document_.size();
+    tape_size_ = document_.tape().size();
+    moves_.clear();
+    saved_.reset();
+    events_.clear();
   }
 
   /// Copies the blocks that the document had at the checkpoint.
@@ -127,11 +183,15 @@ class Checkpoint : public Watch {
   }
 
   Document& document_;
-  BlockView header_;
-  std::size_t block_count_;
-  std::size_t tape_size_;
+  BlockView header_{};
+  std::size_t block_count_ = 0;
+  std::size_t tape_size_ = 0;
   PlainArray<Move> moves_{};
   std::optional<BlockSequence> saved_{};
+  std::vector<Event> events_{};
+  /// The checkpoints of the documents with which this one has exchanged blocks; see `tie`.
+  std::list<Checkpoint> tied_{};
+  Checkpoint* leader_ = this;
 };
 
 }  // namespace detail

@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -26,12 +27,24 @@ inline BlockView view_by_serial(Document& document, std::size_t serial) {
   return BlockFinder(document).view(DocumentEditor(document).entry_of(serial));
 }
 
+/// Returns a name in `block` that has been renamed since the event `first`, or an empty string.
+inline std::string former_name_in(const BodyStore& block,
+                                  const std::vector<Checkpoint::Event>& events, std::size_t first) {
+  for (std::size_t i = first; i < events.size(); ++i) {
+    const std::string& former = events[i].renamed;
+    if (!former.empty() && mentions(block.node(), BlockAddress::parse(former))) return former;
+  }
+  return {};
+}
+
 /// Returns false if the block has been erased before its turn.
 inline bool edit_by_serial(Document& document, const Watch& watch, std::size_t serial,
                            BlockEdit edit) {
   require_open(watch, "document");
   const BlockView before = view_by_serial(document, serial);
   if (!before) return false;
+  const Checkpoint& checkpoint = *Checkpoint::innermost(document);
+  const std::size_t first_event = checkpoint.events().size();
   const BodyStore block = edit(before);
   require_open(watch, "document");
   const auto reject = [&](std::string_view why) {
@@ -46,6 +59,12 @@ inline bool edit_by_serial(Document& document, const Watch& watch, std::size_t s
   DocumentEditor editor(document);
   const std::uint32_t entry = editor.entry_of(serial);
   if (entry != BlockTree::none && editor.block(entry).is_copy_of(before.node())) {
+    const std::string former = former_name_in(block, checkpoint.events(), first_event);
+    if (!former.empty() && !block.node().is_copy_of(before.node())) {
+      reject(joined({" refers to ", former,
+                     ", which was renamed while a callback was editing the block; rename after the "
+                     "edit has returned, or refer to the new name"}));
+    }
     editor.replace(entry, block);
   } else if (!block.node().is_copy_of(before.store().node())) {
     reject(joined({entry == BlockTree::none ? " was erased from" : " was changed in",
@@ -126,13 +145,24 @@ TFPP_INLINE void erase_at(Document& document, std::string_view address) {
 }
 
 TFPP_INLINE std::size_t erase_where(Document& document, BlockCondition condition) {
-  return Checkpoint::change_or_restore(document, [&](const Watch& watch) {
+  return Checkpoint::change_or_restore(document, [&](const Checkpoint& start) {
     Serials erased;
     const PlainArray<BlockTree::Entry> entries = document.tree().entries();
     for (const BlockTree::Entry& entry : entries) {
       const BlockView block = view_by_serial(document, entry.serial);
-      if (block && condition(block)) erased.push_back(entry.serial);
-      require_open(watch, "document");
+      std::size_t event = start.events().size();
+      const bool is_erased = block && condition(block);
+      require_open(start, "document");
+      for (; event < start.events().size(); ++event) {
+        const std::optional<std::size_t> replaced = start.events()[event].replaced;
+        if (!replaced || !std::binary_search(erased.begin(), erased.end(), *replaced)) continue;
+        if (const BlockView lost = view_by_serial(document, *replaced)) {
+          fail({describe_with_place(lost.node()),
+                " was changed after erase_if had chosen it, so the change would be lost; make it "
+                "after erase_if has returned"});
+        }
+      }
+      if (is_erased) erased.push_back(entry.serial);
     }
     const std::size_t before = document.size();
     DocumentEditor(document).rebuild([&](BlockRef, std::uint32_t id, Tape&) {
@@ -147,6 +177,7 @@ TFPP_INLINE std::size_t erase_where(Document& document, BlockCondition condition
 TFPP_INLINE void rename_in(Document& document, std::string_view from, std::string_view to,
                            const RenameOptions& options) {
   Renamer(document, from, to, options).run();
+  if (from != to) Checkpoint::record(document, {.renamed = std::string(from)});
 }
 
 TFPP_INLINE bool replace_namesake(Document& document, const BodyStore& block) {
@@ -166,6 +197,9 @@ TFPP_INLINE bool replace_namesake(Document& document, const BodyStore& block) {
 TFPP_INLINE void move_block(Document& from, std::string_view address, Document& to) {
   const BlockView block = from.at(address);
   if (&from == &to) return;
+  // Undoing one half of the move would lose the block, or leave it in both documents.
+  detail::Checkpoint::tie(from, to);
+  detail::Checkpoint::tie(to, from);
   if (const auto local = detail::BlockAddress::parse(address).local) {
     const std::string_view name = *local;
     auto single = detail::typed_block<Locals>(block.store().with_items({}));

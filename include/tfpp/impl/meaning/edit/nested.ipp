@@ -5,6 +5,7 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/model/body_object.hpp>
 #include <tfpp/impl/document/tape/tape_builder.hpp>
+#include <tfpp/view/walk.hpp>
 
 #include <cstddef>
 #include <string>
@@ -42,13 +43,14 @@ inline bool may_hide_blocks(const BodyStore& block, ItemRef item, std::string_vi
 /// Copies the items of a block, and lets a function replace the bodies of one type of nested block.
 class BodyReplacer {
  public:
-  /// Gets a copy of a body. Returns its replacement, or null.
-  using Replace = FunctionRef<const Body*(const Body&)>;
+  /// Gets a copy of a body, and the name of its iterator if it has one. Returns its replacement, or
+  /// null.
+  using Replace = FunctionRef<const Body*(const Body&, std::string_view)>;
 
   BodyReplacer(const BodyStore& block, std::string_view type, Replace replace) : replace_(replace) {
     for (const ItemRef item : block.items()) {
       if (is_block_of(item, type)) {
-        copy_block(block.row(), item.as_block());
+        copy_block(block.row(), block.node(), item.as_block());
       } else if (is_generator_of(item, type)) {
         copy_generator(item.as_block());
       } else if (const auto bodies = blocks_in_argument(block, item, type); !bodies.empty()) {
@@ -75,8 +77,10 @@ class BodyReplacer {
     }
   };
 
-  void copy_block(const grammar::BlockType& parent, BlockRef nested) {
-    const Body* const body = replace_(BlockView(nested).copy<Body>());
+  void copy_block(const grammar::BlockType& parent, BlockRef head, BlockRef nested) {
+    const bool iterates = head && &parent == &grammar::dynamic_block;
+    const Body* const body =
+        replace_(BlockView(nested).copy<Body>(), iterates ? iterator_of(head) : "");
     if (body == nullptr) return tape_.append(nested);
     BodyStore single(parent);
     single.add_block(Name(nested.type()), LabelTexts(nested), *body, nested.where());
@@ -89,7 +93,7 @@ class BodyReplacer {
     const std::size_t at = builder_.open_like(generator);
     for (const ItemRef item : generator.items()) {
       if (is_block_of(item, grammar::dynamic_content_block.name)) {
-        copy_block(generator.row(), item.as_block());
+        copy_block(generator.row(), generator, item.as_block());
       } else {
         tape_.append(item);
       }
@@ -103,7 +107,7 @@ class BodyReplacer {
     const std::size_t at = is_list ? builder_.open_list() : 0;
     auto view = bodies.begin();
     for (const ValueRef object : argument.value().elements_or_self()) {
-      if (const Body* const body = replace_((view++)->copy<Body>())) {
+      if (const Body* const body = replace_((view++)->copy<Body>(), "")) {
         tape_.append(Value(BodyValue{{body->items()}, is_list}).node());
       } else {
         tape_.append(object);
@@ -122,19 +126,22 @@ class BodyReplacer {
 inline void edit_copies(BodyStore& block, const std::string& type, BodyEdit edit) {
   const auto is_same = [](const Body& a, const Body& b) { return a.items().is_copy_of(b.items()); };
   std::vector<Body> before;
-  const BodyReplacer originals(block, type, [&](const Body& body) {
+  std::vector<std::string> iterators;
+  const BodyReplacer originals(block, type, [&](const Body& body, std::string_view iterator) {
+    iterators.emplace_back(iterator);
     before.push_back(body);
     return nullptr;
   });
   std::vector<Body> after = before;
   std::size_t pending = 0;
   for (std::size_t i = 0; i < after.size(); ++i) {
+    const OpenIterator open(iterators[i]);
     edit(after[i]);
     if (!is_same(before[i], after[i])) ++pending;
   }
   if (pending == 0) return;
   std::size_t next = 0;
-  const BodyReplacer edited(block, type, [&](const Body& body) -> const Body* {
+  const BodyReplacer edited(block, type, [&](const Body& body, std::string_view) -> const Body* {
     const std::size_t i = next++;
     if (i >= after.size() || is_same(before[i], after[i]) || !is_same(before[i], body))
       return nullptr;

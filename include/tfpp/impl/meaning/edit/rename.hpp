@@ -22,6 +22,27 @@ inline namespace v1 {
 
 namespace detail {
 
+/// Returns whether `block` refers to the object or provider configuration at `address`.
+inline bool mentions(BlockRef block, const BlockAddress& address) {
+  const std::optional<Address> reference = address.reference();
+  bool is_found = false;
+  const auto search = [&](std::string_view text, TextRole role,
+                          std::span<const std::string_view> names) {
+    if (role == TextRole::provider && !address.identity.empty()) {
+      const ProviderName provider = provider_name(text);
+      if (provider.name == address.labels[0] && provider.alias == address.identity) is_found = true;
+    } else if (reference) {
+      for (const Reference& used : references_in(text, role, names))
+        if (used.address == *reference) is_found = true;
+    }
+    return std::optional<std::string>();
+  };
+  const ScopeNotes none;
+  Tape copy;
+  BlockRewriter(copy, search).write(block, {.notes = &none});
+  return is_found;
+}
+
 /// Validates and performs a single rename.
 class Renamer {
  public:

@@ -96,7 +96,7 @@ class ScopeAddition {
     std::set<const ScopeUse*> seen;
     for (const std::string& address : names_)
       for (const std::shared_ptr<ScopeUse>& use : scope_.uses_[address])
-        if (seen.insert(use.get()).second) plan_update(*use, updates);
+        if (seen.insert(use.get()).second) plan_update(use, updates);
     Checkpoint::change_or_restore(scope_.document_, [&](const Watch&) {
       for (const Update& update : updates)
         editor_.replace(editor_.entry_of(update.use->serial), update.after);
@@ -105,6 +105,7 @@ class ScopeAddition {
     auto entry = static_cast<std::uint32_t>(scope_.document_.size() - added_.size());
     for (const std::shared_ptr<ScopeUse>& use : added_)
       use->serial = scope_.document_.tree().entry(entry++).serial;
+    if (Checkpoint::innermost(scope_.document_) != nullptr) prepare_undo(updates);
     for (Update& update : updates) update.use->mentions = std::move(update.mentions);
     for (const std::string& address : std::exchange(names_, {})) scope_.uses_.erase(address);
     for (const std::shared_ptr<ScopeUse>& use : added_)
@@ -115,16 +116,37 @@ class ScopeAddition {
 
  private:
   struct Update {
-    ScopeUse* use;
+    std::shared_ptr<ScopeUse> use;
     std::vector<ScopeMention> mentions;
     BodyStore after;
   };
+
+  /// Makes the scope forget this addition if an edit in progress takes back its blocks.
+  void prepare_undo(const std::vector<Update>& updates) const {
+    std::vector<std::pair<std::shared_ptr<ScopeUse>, std::vector<ScopeMention>>> mentions;
+    mentions.reserve(updates.size() + added_.size());
+    for (const Update& update : updates) mentions.emplace_back(update.use, update.use->mentions);
+    for (const std::shared_ptr<ScopeUse>& use : added_) mentions.push_back({use, {}});
+    decltype(scope_.uses_) uses;
+    for (const std::string& address : names_) uses.emplace(address, scope_.uses_[address]);
+    const auto undo = [mentions, uses, alive = std::weak_ptr(scope_.self_)] {
+      for (const auto& [use, before] : mentions) use->mentions = before;
+      const std::shared_ptr<Scope*> scope = alive.lock();
+      if (scope == nullptr) return;
+      for (const auto& [address, before] : uses) {
+        (*scope)->declared_.erase(address);
+        (*scope)->uses_[address] = before;
+      }
+    };
+    Checkpoint::record(scope_.document_, {.undo = undo});
+  }
 
   [[nodiscard]] bool moves(const ScopeMention& mention) const {
     return mention.may_move_to(scope_) && names_.contains(mention.written);
   }
 
-  void plan_update(ScopeUse& use, std::vector<Update>& updates) const {
+  void plan_update(const std::shared_ptr<ScopeUse>& shared, std::vector<Update>& updates) const {
+    const ScopeUse& use = *shared;
     const auto moved = std::find_if(use.mentions.begin(), use.mentions.end(),
                                     [this](const ScopeMention& mention) { return moves(mention); });
     if (moved == use.mentions.end()) return;
@@ -145,7 +167,7 @@ class ScopeAddition {
       const std::string before = std::exchange(mention.text, scope_.prefixed(mention.written));
       note(notes, old, before, mention);
     }
-    updates.push_back({&use, mentions, rewritten(block, mentions, notes)});
+    updates.push_back({shared, mentions, rewritten(block, mentions, notes)});
   }
 
   /// Matches the references that `block` has now, perhaps after edits, with those that it had.
