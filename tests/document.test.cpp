@@ -314,6 +314,9 @@ BOOST_AUTO_TEST_CASE(rejects_blocks_of_one_type_with_different_label_counts) {
   const auto mixed = Resource("t", "n").block("rule", {"a"}, {{"b", 1}}).block("rule", {{"c", 2}});
   BOOST_TEST(
       rejects([&] { return written(mixed); }, {"rule", this_file(), "same number of labels"}));
+  const auto apart =
+      Resource("t", "n").block("rule", {"a"}, {{"b", 1}}).block("rule", {"c", "d"}, {{"e", 2}});
+  BOOST_TEST(rejects([&] { return written(apart); }, {"rule", "same number of labels"}));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -6,6 +6,7 @@
 #include "guard_judge.hpp"
 #include "random_configuration.hpp"
 
+#include <algorithm>
 #include <bitset>
 #include <cstddef>
 #include <cstdint>
@@ -32,6 +33,7 @@ enum class Doubt : std::uint8_t {
   unset_value,
   missing_in_type,
   missing_block_or_key,
+  missing_block_in_expression,
   unset_equals_empty,
   computed_value,
   computed_presence,
@@ -59,6 +61,8 @@ inline constexpr DoubtRow doubt_rows[] = {
     {"value of an unset argument", "dd??dd"},
     {"path that only other types have", "dd?ddd"},
     {"block or key that is not there", "dd?ddd"},
+    // Terraform's plan omits the source of a dynamic block, where `[]` may be an argument's value.
+    {"block that is not there in a dynamic block", "dd?d?d"},
     {"unset against null or no blocks", "???ddd"},
     {"computed value", "??????"},
     {"presence of a computed argument", "dddd?d"},
@@ -107,6 +111,12 @@ class Doubts {
   static bool expects_emptiness(const Test& test) {
     return test.kind == Kind::equal &&
            (test.value.is_null() || (test.value.is_array() && test.value.get_array().empty()));
+  }
+
+  static bool accepts_nothing(const Test& test) {
+    if (test.kind == Kind::absent || test.kind == Kind::not_) return true;
+    return (test.is_step() || test.is_combination()) &&
+           std::ranges::any_of(test.parts, accepts_nothing);
   }
 
   void visit(const Test& test, const Shape* shape, const Written* written) {
@@ -191,6 +201,9 @@ class Doubts {
   /// that is not set.
   void missing(const Test& test) {
     if (test.kind == Kind::not_ || expects_emptiness(test)) add(Doubt::unspecified);
+    // Braces that ask only for absence may or may not be meant to require the object.
+    if (test.kind == Kind::superset && std::ranges::all_of(test.parts, accepts_nothing))
+      add(Doubt::unspecified);
     if (!test.is_step() && !test.is_combination() && test.kind != Kind::is_or_contains) return;
     for (const Test& part : test.parts) missing(part);
   }
@@ -201,6 +214,7 @@ class Doubts {
       return missing(test);
     }
     if (shape->is_block) add(Doubt::missing_block_or_key);
+    if (shape->is_block && is_in_expression_) add(Doubt::missing_block_in_expression);
     // A real plan does not show whether a dynamic block fills such an attribute.
     if (shape->is_computed && shape->is_sequence() && !shape->element().is_scalar())
       add(Doubt::computed_value);

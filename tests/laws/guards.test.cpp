@@ -178,14 +178,12 @@ std::vector<const Shape*> choose_types(Random& random, const std::vector<Shape>&
   return out;
 }
 
-json::value terraform_plan(const Provider& provider, tfpp_test::Files files) {
+tfpp_test::ReplayJudge::Plan terraform_plan(const Provider& provider, tfpp_test::Files files) {
   // This is what `terraform get` would write.
   files[".terraform/modules/modules.json"] =
       R"({"Modules": [{"Key": "", "Source": "", "Dir": "."},
                       {"Key": "inner", "Source": "./inner", "Dir": "inner"}]})";
-  const tfpp_test::ReplayJudge::Plan plan = tfpp_test::ReplayJudge(provider.schemas).plan(files);
-  BOOST_TEST_REQUIRE(plan.verdict.valid, plan.verdict);
-  return plan.planned;
+  return tfpp_test::ReplayJudge(provider.schemas).plan(files);
 }
 
 void try_provider(Random& random, const Provider& provider, Tally& tally) {
@@ -195,11 +193,17 @@ void try_provider(Random& random, const Provider& provider, Tally& tally) {
   deep.max_depth = 200;
   const std::vector<Shape> types = resource_types(json::parse(text, {}, deep));
   const tfpp::Schemas schemas = *tfpp::parse_schemas(text);
-  for (std::size_t round = 0; round < tfpp_test::test_rounds(); ++round) {
+  std::size_t refused = 0;
+  for (std::size_t round = 0; round < tfpp_test::test_rounds() + refused; ++round) {
     const Configuration configuration =
         RandomConfiguration::of(random, choose_types(random, types, provider));
-    const json::value plan = terraform_plan(provider, configuration.files);
-    Trial(types, schemas, configuration, plan, tally).run(random, 340);
+    const auto plan = terraform_plan(provider, configuration.files);
+    if (plan.verdict.valid) {
+      Trial(types, schemas, configuration, plan.planned, tally).run(random, 340);
+    } else {
+      // Terraform cannot convert some maps of nested attributes. That is rare, so draw again.
+      BOOST_TEST_REQUIRE(++refused <= 1 + round / 4, plan.verdict);
+    }
   }
 }
 

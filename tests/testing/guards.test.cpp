@@ -311,6 +311,51 @@ BOOST_AUTO_TEST_CASE(a_pattern_that_misses_a_module_shows_what_to_write) {
   BOOST_TEST(says(elsewhere.message(), {"mocks: module.store[0], module.store[1]"}));
 }
 
+BOOST_AUTO_TEST_CASE(an_unknown_value_that_may_be_null_is_not_certainly_set) {
+  const std::string other = R"(resource "acme_disk" "d" {})"
+                            "\nresource \"terraform_data\" \"a\" {}";
+  const std::string maybe = R"(terraform_data.a.id == "" ? null : "x")";
+  BOOST_TEST(matches("name = " + maybe, without("name"), other) == "????");
+  BOOST_TEST(matches("boot {\nencrypted = " + maybe + "\n}", without("boot.encrypted"), other) ==
+             "????");
+  BOOST_TEST(matches("name = terraform_data.a.id", without("name"), other) == "nnnn");
+}
+
+BOOST_AUTO_TEST_CASE(braces_that_may_mean_less_than_they_say_cannot_tell) {
+  const Matcher no_owner = superset({{"Owner", absent()}});
+  BOOST_TEST(matches("", with("tags", no_owner)) == "????");
+  BOOST_TEST(matches("", with("tags", all_of(anything(), no_owner))) == "nnnn");
+  BOOST_TEST(matches("tags = { A = 1 }", with("tags", no_owner)) == "yyyy");
+  const std::string rule = "rule {\nprotocol = \"tcp\"\nports = [\"22\"]\n}";
+  const Object tcp{{"protocol", "tcp"}};
+  BOOST_TEST(matches(rule, with("rule", contains(tcp))) == "????");
+  BOOST_TEST(matches(rule, with("rule", contains(exactly(tcp)))) == "nnnn");
+  BOOST_TEST(matches(rule, with("rule", contains(Object{{"protocol", "udp"}}))) == "nnnn");
+}
+
+BOOST_AUTO_TEST_CASE(what_is_not_set_neither_is_nor_contains_anything) {
+  BOOST_TEST(matches("", with("zones", is_or_contains(not_("a")))) == "nn?n");
+}
+
+BOOST_AUTO_TEST_CASE(a_schema_checks_the_parameter_of_a_callable) {
+  BOOST_TEST(matches("", with("zones", satisfies([](int n) { return n > 1; }))) == "n???");
+}
+
+BOOST_AUTO_TEST_CASE(a_meta_block_is_no_string) {
+  BOOST_TEST(matches("", with("connection", "ssh")).substr(0, 2) == "??");
+}
+
+BOOST_AUTO_TEST_CASE(a_pattern_that_no_instance_can_match_cannot_tell) {
+  const Plan plan = parse_plan(R"({"format_version": "1.2", "resource_changes": [
+    {"address": "module.app[\"a\"].t_db.main[0]", "mode": "managed", "type": "t_db", "name": "main",
+     "change": {"actions": ["delete"], "before": {}, "after": null}}]})");
+  for (const char* slip : {"module.app[a]", "module.app['a'].*", "modules.app.*", "module.ap.*",
+                           "module.app[0]", "module.app.t_db.main[\"0\"]", "module..app"})
+    BOOST_TEST(none(plan, destroys(slip)).undecided(), slip);
+  for (const char* right : {"module.app[\"b\"]", "module.app.t_db.main[1]", "module.web.*"})
+    BOOST_TEST(none(plan, destroys(right)));
+}
+
 BOOST_AUTO_TEST_CASE(a_star_in_a_key_can_be_literal) {
   const std::string text =
       R"(resource "terraform_data" "c" { for_each = toset(["*.x", "www.x"]) })";

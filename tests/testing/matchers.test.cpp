@@ -85,8 +85,7 @@ BOOST_AUTO_TEST_CASE(a_missing_value_matches_only_absent) {
   BOOST_TEST(differs(doc, nullptr) ==
              "v: expected null, found nothing (to test that it is not set, use without or absent)");
   BOOST_TEST(differs(doc, anything()) == "v: expected any value, found nothing");
-  BOOST_TEST(differs(doc, superset({{"a", absent()}})) ==
-             "v: expected {\"a\": nothing, ...}, found nothing");
+  BOOST_TEST(differs(doc, superset({{"a", 1}})) == "v: expected {\"a\": 1, ...}, found nothing");
   BOOST_TEST(both(nullptr, absent()) == "");
   BOOST_TEST(both(nullptr, anything()) == "v: expected any value, found null (it is not set)");
   BOOST_TEST(both(List{nullptr}, elements(anything())) == "");

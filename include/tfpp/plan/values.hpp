@@ -63,6 +63,8 @@ inline constexpr std::string_view causes_member = "tfpp_unknown_because";
 inline constexpr std::string_view not_computed_member = "tfpp_not_computed";
 /// The member with a mask of the arguments that are not set, but unknown because they are computed.
 inline constexpr std::string_view unset_member = "tfpp_unset";
+/// The member that lists the arguments, at any depth, that the configuration can make null.
+inline constexpr std::string_view nullable_member = "tfpp_may_be_null";
 
 /// Returns whether a mask such as `after_sensitive` marks any part.
 bool marks_any(const ValueReader& mask);

@@ -40,7 +40,9 @@ testing::Matcher every_part(const std::vector<testing::Matcher>& parts);
 /// What the callable of `satisfies` says about a value.
 enum class Answer : std::uint8_t { yes, no, open, does_not_convert };
 
-testing::Matcher asking(std::function<Answer(const ValueReader&)> ask, std::string description);
+/// @param kind the kind of the parameter if that is a bool, a number or a string, or else null
+testing::Matcher asking(std::function<Answer(const ValueReader&)> ask, ValueKind kind,
+                        std::string_view description);
 
 template <class Result, class Parameter>
 std::remove_cvref_t<Parameter> parameter_of(const std::function<Result(Parameter)>& function);
@@ -227,7 +229,11 @@ template <class F>
     const std::optional<bool> answer = test(*value);
     return !answer ? detail::Answer::open : *answer ? detail::Answer::yes : detail::Answer::no;
   };
-  return detail::asking(ask, std::string(description));
+  constexpr ValueKind kind = std::is_same_v<Parameter, bool>          ? ValueKind::boolean
+                             : std::is_arithmetic_v<Parameter>        ? ValueKind::number
+                             : std::is_same_v<Parameter, std::string> ? ValueKind::text
+                                                                      : ValueKind::null;
+  return detail::asking(ask, kind, description);
 }
 
 /// Matches any value that `ValueReader::as<T>` accepts, and assigns it to `into` if the whole block

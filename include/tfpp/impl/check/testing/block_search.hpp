@@ -43,6 +43,9 @@ class BlockSearch {
   static std::string list(const std::vector<const Candidate*>& blocks);
 
  private:
+  [[nodiscard]] std::string_view article() const noexcept {
+    return description_.find_first_of("aeiou") == 0 ? "an " : "a ";
+  }
   static constexpr std::size_t max_shown = 10;
 
   struct Outcome {

@@ -45,7 +45,7 @@ TFPP_INLINE testing::Verdict BlockSearch::some() const {
     outcomes.matching.front().record.commit();
     return {true, joined({text::printable(candidate.address), " matches"})};
   }
-  if (is_open(outcomes)) return undecided(joined({"a ", description_, " matches"}), outcomes);
+  if (is_open(outcomes)) return undecided(joined({article(), description_, " matches"}), outcomes);
   if (candidates_.empty()) return {false, nothing_found_()};
   const Outcome& nearest = *std::min_element(
       outcomes.differing.begin(), outcomes.differing.end(), [](const Outcome& a, const Outcome& b) {
@@ -84,7 +84,7 @@ TFPP_INLINE testing::Verdict BlockSearch::none() const {
   const std::vector<const Candidate*> found = matching(outcomes);
   if (!found.empty())
     return {false, joined({"expected no matching ", description_, ", found ", list(found)})};
-  if (is_open(outcomes)) return undecided(joined({"a ", description_, " matches"}), outcomes);
+  if (is_open(outcomes)) return undecided(joined({article(), description_, " matches"}), outcomes);
   return {true, joined({"there is no matching ", description_})};
 }
 

@@ -58,10 +58,11 @@ struct KnownPlace {
 /// Implements `satisfies`.
 class CallableRule final : public MatcherRule {
  public:
-  CallableRule(std::function<Answer(const ValueReader&)> ask, std::string description)
-      : ask_(std::move(ask)), description_(std::move(description)) {}
+  CallableRule(std::function<Answer(const ValueReader&)> ask, Wanted wanted,
+               std::string description)
+      : ask_(std::move(ask)), wanted_(wanted), description_(std::move(description)) {}
 
-  [[nodiscard]] Wanted wanted() const override { return Wanted::anything; }
+  [[nodiscard]] Wanted wanted() const override { return wanted_; }
   void match(const Place& place, MatchRecord& record) const override {
     if (place.form() == Found::unset || place.form() == Found::null)
       return record.reject(description_, place);
@@ -77,6 +78,7 @@ class CallableRule final : public MatcherRule {
 
  private:
   std::function<Answer(const ValueReader&)> ask_;
+  Wanted wanted_;
   std::string description_;
 };
 

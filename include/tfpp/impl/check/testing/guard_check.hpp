@@ -97,8 +97,10 @@ struct GuardCheck {
     for (const NameIndex* index : present) {
       for (const NameIndex::Entry* entry : index->resembling(type, name)) {
         const std::string& other = entry->second;
-        if (entry->first == type &&
-            (is_slip_of(name, other) || (presumes_object && other.ends_with("_" + name))))
+        // Short names are often acronyms, but hardly differ by a dropped letter.
+        const bool is_near = other.ends_with("_" + name) ||
+                             (name.size() != other.size() && is_slip_in_word(name, other, 3));
+        if (entry->first == type && (is_slip_of(name, other) || (presumes_object && is_near)))
           return doubt(joined({type, ".", name}), "the name looks mistaken",
                        joined({type, ".", other}));
       }

@@ -148,6 +148,17 @@ class ListRule final : public MatcherRule {
     }
   }
 
+  /// A search for an element by some of its members would never find it.
+  [[nodiscard]] bool has_only_more_members(const testing::Matcher& expected, const Place& element,
+                                           const MatchRecord& record) const {
+    if (kind_ != Kind::any_order || record.allows_more || expected.wanted() != Wanted::object)
+      return false;
+    MatchRecord lenient = record.attempt();
+    lenient.allows_more = true;
+    expected.match(element, lenient);
+    return !lenient.differs();
+  }
+
   /// Returns the index of the first matching element at or after `start`. If no element matches,
   /// records a mismatch and returns `found.size()`.
   std::size_t find(const testing::Matcher& expected, const std::vector<Place>& found,
@@ -162,6 +173,13 @@ class ListRule final : public MatcherRule {
         return i;
       }
       if (!undecided && !attempt.differs()) undecided = attempt;
+      if (!undecided && has_only_more_members(expected, found[i], record)) {
+        undecided = record.attempt();
+        undecided->in(i, [&] {
+          undecided->doubt(expected.description(), found[i],
+                           "it has more members; use superset, or exactly");
+        });
+      }
       // Only a partial match is worth showing as the closest element.
       const std::string own = joined({record.path(), "[", std::to_string(i), "]"});
       if (attempt.mismatches().front().path != own &&
@@ -193,8 +211,7 @@ class OneOrManyRule final : public MatcherRule {
 
   [[nodiscard]] Wanted wanted() const override { return Wanted::anything; }
   void match(const Place& place, MatchRecord& record) const override {
-    if (place.form() == Found::unset && place.blank() == Place::Blank::no_blocks)
-      return many_.match(place, record);
+    if (place.form() == Found::unset) return many_.match(place, record);
     if (place.form() != Found::list) return one_.match(place, record);
     if (one_.wanted() != Wanted::list) return many_.match(place, record);
     // The value itself is a list.

@@ -5,6 +5,7 @@
 
 #include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -45,6 +46,8 @@ class NotRule final : public MatcherRule {
     MatchRecord attempt = attempted(matcher_, place, record);
     if (attempt.matches()) return record.fail(description(), place.text());
     if (attempt.differs()) return;
+    if (place.form() == Found::list && is_for_one_element())
+      return record.doubt(description(), place, for_lists);
     for (const Mismatch& mismatch : attempt.mismatches())
       record.doubt(description(),
                    mismatch.path == record.path() ? mismatch.found : mismatch.text());
@@ -53,10 +56,21 @@ class NotRule final : public MatcherRule {
     return shortened("not " + matcher_.description());
   }
   [[nodiscard]] std::string misfit(const Shape& shape) const override {
+    if (shape.problem.empty() && shape.form(Wanted::anything) == Found::list &&
+        is_for_one_element())
+      return joined({shape.name(), ": ", for_lists});
     return matcher_.misfit(shape);
   }
 
  private:
+  static constexpr std::string_view for_lists =
+      "it is a list; to forbid an element, write not_(is_or_contains(...))";
+
+  [[nodiscard]] bool is_for_one_element() const {
+    return matcher_.wanted() != Wanted::object &&
+           outcome_of(matcher_.wanted(), Found::list) == Outcome::misfit;
+  }
+
   testing::Matcher matcher_;
 };
 

@@ -32,9 +32,13 @@ TFPP_INLINE testing::Matcher capturing(CaptureReader read) {
   return make_matcher<CaptureRule>(std::move(read));
 }
 
-TFPP_INLINE testing::Matcher asking(std::function<Answer(const ValueReader&)> ask,
-                                    std::string description) {
-  return make_matcher<CallableRule>(std::move(ask), std::move(description));
+TFPP_INLINE testing::Matcher asking(std::function<Answer(const ValueReader&)> ask, ValueKind kind,
+                                    std::string_view description) {
+  const Wanted wanted = kind == ValueKind::boolean  ? Wanted::boolean
+                        : kind == ValueKind::number ? Wanted::number
+                        : kind == ValueKind::text   ? Wanted::string
+                                                    : Wanted::anything;
+  return make_matcher<CallableRule>(std::move(ask), wanted, std::string(description));
 }
 
 TFPP_INLINE testing::Matcher scoped(const testing::Matcher& matcher, bool allows_more) {

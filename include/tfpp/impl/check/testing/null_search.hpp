@@ -33,6 +33,14 @@ class NullSearch {
     return NullSearch().in_value(value, {block, &module}, std::nullopt);
   }
 
+  /// Returns the names of the arguments and members in `block`, at any depth, that it `finds`.
+  static std::vector<std::string_view> nullable_names(const BlockView& block,
+                                                      const TestedModule& module) {
+    std::vector<std::string_view> names;
+    add_nullable(block, {block, &module}, names);
+    return names;
+  }
+
  private:
   struct Site {
     BlockView block;
@@ -41,6 +49,18 @@ class NullSearch {
   };
   /// Nothing for the value itself; else the name of a part at any depth, or "" for any part.
   using Sought = std::optional<std::string>;
+
+  static void add_nullable(const BlockView& body, const Site& site,
+                           std::vector<std::string_view>& names) {
+    for (const ArgumentView& one : body.arguments()) add_nullable(one.name, one.value, site, names);
+    for (const BlockView& nested : body.blocks()) add_nullable(nested, site, names);
+  }
+  static void add_nullable(std::string_view name, const ValueReader& value, const Site& site,
+                           std::vector<std::string_view>& names) {
+    if (value.is_expr() && finds(value, site.block, *site.module)) names.push_back(name);
+    for (const ValueReader element : value) add_nullable({}, element, site, names);
+    for (const ObjectMember& one : value.members()) add_nullable(one.name, one.value, site, names);
+  }
 
   bool in_value(const ValueReader& value, Site site, const Sought& sought) {
     constexpr std::size_t deepest = 32;

@@ -44,6 +44,7 @@ class ObjectRule final : public MatcherRule {
   [[nodiscard]] Wanted wanted() const override { return Wanted::object; }
 
   void match(const Place& place, MatchRecord& record) const override {
+    if (place.form() == Found::unset) return match_unset(place, record);
     // Looking up each member of a large map would take quadratic time.
     constexpr std::size_t few = 16;
     std::multimap<std::string_view, Place> known;
@@ -88,6 +89,19 @@ class ObjectRule final : public MatcherRule {
   }
 
  private:
+  /// A path to a member of nothing leads to nothing. Braces that ask only for that may mean the
+  /// same.
+  void match_unset(const Place& place, MatchRecord& record) const {
+    const auto accepts_nothing = [&](const Member& member) {
+      return attempted(member.matcher, Place(), record).matches();
+    };
+    if (members_.empty() || place.item().is_block() ||
+        !std::ranges::all_of(members_, accepts_nothing))
+      return record.reject(description(), place);
+    record.doubt(description(), place,
+                 "name the member in the path, or require the object with anything()");
+  }
+
   static Place with_key(ValueRef key, const Place& place) {
     for (Place::Member& member : place.members()) {
       if (member.computed_key && are_written_alike(key, member.computed_key, place.reading()))
@@ -131,9 +145,13 @@ class ScopeRule final : public MatcherRule {
     return matcher_.wanted() == Wanted::object ? Wanted::object : Wanted::anything;
   }
   void match(const Place& place, MatchRecord& record) const override {
-    const bool outer = std::exchange(record.allows_more, allows_more_);
-    matcher_.match(place, record);
-    record.allows_more = outer;
+    MatchRecord inner = record.attempt();
+    inner.allows_more = allows_more_;
+    matcher_.match(place, inner);
+    // This description also says whether there may be more members.
+    if (place.form() == Found::unset && wanted() == Wanted::object && inner.differs())
+      return record.reject(description(), place);
+    record.take(std::move(inner));
   }
   [[nodiscard]] std::string description() const override {
     std::string out = matcher_.description();

@@ -44,7 +44,7 @@ constexpr Outcome outcome_of(Wanted wanted, Found form) noexcept {
       {differs, differs, ask,    ask,     ask,     ask,     misfit,  misfit},   // string
       {differs, differs, ask,    misfit,  misfit,  ask,     misfit,  misfit},   // text
       {ask,     differs, open,   misfit,  misfit,  misfit,  ask,     misfit},   // list
-      {differs, differs, open,   misfit,  misfit,  misfit,  misfit,  ask},      // object
+      {ask,     differs, open,   misfit,  misfit,  misfit,  misfit,  ask},      // object
   };
   // clang-format on
   return table[static_cast<std::size_t>(wanted)][static_cast<std::size_t>(form)];

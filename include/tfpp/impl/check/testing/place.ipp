@@ -190,7 +190,8 @@ TFPP_INLINE Found Place::form(Wanted wanted) const {
 
 TFPP_INLINE std::optional<bool> Place::is_set() const {
   if (form_ == Found::unset) return false;
-  if ((form_ == Found::unknown && !value_) || is_marked(&PlanMarks::unsure)) return std::nullopt;
+  if (form_ == Found::unknown && !value_) return std::nullopt;
+  if (is_marked(&PlanMarks::unsure) && !item_.is_required()) return std::nullopt;
   if (!is_argument_ || is_element_ || !value_ || item_.is_required()) return true;
   // In JSON, an empty list may be a list of no blocks.
   if (value_.is_list() && value_.empty() && may_be_blocks_ && !item_ &&

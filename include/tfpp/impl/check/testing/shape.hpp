@@ -99,7 +99,8 @@ struct Shape {
       case Kind::map:
         return wanted == Wanted::list && item.is_block() ? Found::list : Found::object;
       case Kind::any:
-        return Found::unknown;
+        if (row == nullptr || path.empty()) return Found::unknown;
+        return wanted == Wanted::list ? Found::list : Found::object;
       default:
         if (body_of(type).kind() != Kind::object) return Found::list;
         return wanted == Wanted::list || (wanted != Wanted::object && is_sequence(type))

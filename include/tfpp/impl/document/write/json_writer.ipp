@@ -257,9 +257,20 @@ TFPP_INLINE bool JsonWriter::write_sorted(const PlainArray<ItemRef>& arguments, 
   return first;
 }
 
+[[noreturn]] inline void fail_for_labels(BlockRef block) {
+  fail({describe_with_place(block),
+        ": all blocks of one type in a body must have the same number of labels, "
+        "because JSON nests them by label"});
+}
+
 TFPP_INLINE BlockTree JsonWriter::group_blocks(Items items) const {
   BlockTree tree;
-  for (const BlockRef block : items.blocks()) tree.add(TapeOrigin(json_.block()), block);
+  const TapeOrigin base(json_.block());
+  for (const BlockRef block : items.blocks()) {
+    tree.add(base, block);
+    const std::size_t other = first_block(tree, tree.find_child(base, 0, block.type()));
+    if (base.cursor<BlockRef>(other).label_count() != block.label_count()) fail_for_labels(block);
+  }
   return tree;
 }
 
@@ -327,11 +338,7 @@ TFPP_INLINE void JsonWriter::write_member(TapeOrigin base, const BlockTree& tree
     return;
   }
   const auto first = base.cursor<BlockRef>(tree.entry(node.first_entry).block);
-  if (node.first_child != BlockTree::none) {
-    detail::fail({describe_with_place(first),
-                  ": all blocks of one type in a body must have the same number of labels, "
-                  "because JSON nests them by label"});
-  }
+  if (node.first_child != BlockTree::none) fail_for_labels(first);
   // If order matters across labels, write an array with one labeled object per block.
   const bool by_label = first.row().ordered && first.label_count() != 0;
   if (node.first_entry == node.last_entry && !by_label) return write_one(first);

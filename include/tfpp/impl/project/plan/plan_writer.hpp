@@ -1,12 +1,16 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/check/testing/null_search.hpp>
 #include <tfpp/impl/project/plan/object_shape.hpp>
 #include <tfpp/impl/project/plan/plan_context.hpp>
 #include <tfpp/impl/project/plan/planned_json.hpp>
 #include <tfpp/plan/values.hpp>
 
+#include <algorithm>
 #include <cstddef>
+#include <deque>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -71,6 +75,7 @@ struct PlanWriter {
   void emit_changes(ValueSink& sink, const PlannedBlock& block) const {
     const std::string_view prefix = block.module.prefix;
     const ObjectShape shape(block);
+    std::optional<std::vector<std::string_view>> nullable;
     for (std::size_t i = 0; i < block.objects.size(); ++i) {
       const Instance& instance = block.list.all[i];
       const PlanSite site = block.module.site(block.block, instance.key);
@@ -90,6 +95,10 @@ struct PlanWriter {
         const EvaluatedValue unset = ObjectShape::unset_mask(block.schema, object.attributes, true);
         if (!unset.is_wholly_known()) part(sink, unset_member, {unset, PlannedJson::Part::unknown});
         emit_causes(sink, object.attributes);
+        if (std::ranges::any_of(object.attributes, has_unknown_part)) {
+          if (!nullable) nullable = nullable_arguments(block);
+          if (!nullable->empty()) texts(sink, nullable_member, *nullable);
+        }
       } else {
         begin_change(sink, {}, "import");
         texts(sink, not_computed_member, {"*"});
@@ -113,6 +122,21 @@ struct PlanWriter {
     part(sink, "after_unknown", {after, unknown});
     flag(sink, "before_sensitive", false);
     part(sink, "after_sensitive", {after, sensitive});
+  }
+
+  static bool has_unknown_part(const PlannedAttribute& given) {
+    return !given.shown.is_wholly_known();
+  }
+
+  /// Asks the search that guards on documents use, so that a plan gives the same answer.
+  static std::vector<std::string_view> nullable_arguments(const PlannedBlock& block) {
+    std::deque<TestedModule> modules{{&block.module.facts.module.merged()}};
+    for (const PlannedBlock* call = block.module.call; call != nullptr; call = call->module.call) {
+      TestedModule& called = modules.back();
+      modules.push_back({&call->module.facts.module.merged()});
+      called.callers.emplace_back(call->block, &modules.back());
+    }
+    return NullSearch::nullable_names(block.block, modules.front());
   }
 
   /// Returns whether `value` holds a whole object with an argument that may have a default.

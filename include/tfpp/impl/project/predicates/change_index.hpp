@@ -14,6 +14,7 @@
 #include <memory>
 #include <numeric>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -44,6 +45,7 @@ class ChangeIndex {
     for (std::size_t i = 0; i < size_; ++i) {
       const std::optional<InstanceAddress> address = add_names(plan.changes[i].address);
       if (!address) unreadable_.push_back(i);
+      add_keys(InstanceAddress::parse(plan.changes[i].previous_address));
       for (const InstanceAddress::Step& step : address.value_or(InstanceAddress()).steps) {
         file(step.name, i);
         if (!step.key.empty()) file(step.name + step.key, i);
@@ -72,6 +74,11 @@ class ChangeIndex {
   /// Returns the managed resources, and the modules as if `module` were a type.
   [[nodiscard]] const NameIndex& names() const noexcept { return names_; }
 
+  /// Returns whether a resource or module of this name has or had a key that is text, or a number.
+  [[nodiscard]] bool has_key(const std::string& name, bool is_text) const {
+    return keyed_.contains({name, is_text});
+  }
+
   /// Returns the `expressions` of the block at `address` in the plan's `configuration`, if any.
   [[nodiscard]] ValueReader expressions_of(std::string_view address) const {
     const auto parsed = expressions_.empty() ? std::nullopt : InstanceAddress::parse(address);
@@ -86,8 +93,15 @@ class ChangeIndex {
     if (positions.empty() || positions.back() != position) positions.push_back(position);
   }
 
+  void add_keys(const std::optional<InstanceAddress>& address) {
+    if (!address) return;
+    for (const InstanceAddress::Step& step : address->steps)
+      if (!step.key.empty()) keyed_.emplace(step.name, step.key.starts_with("[\""));
+  }
+
   std::optional<InstanceAddress> add_names(std::string_view text) {
     std::optional<InstanceAddress> address = InstanceAddress::parse(text);
+    add_keys(address);
     for (std::size_t i = 0; address && i < address->steps.size(); ++i) {
       const std::string_view name = address->steps[i].name;
       const std::size_t dot = name.rfind('.');
@@ -108,6 +122,7 @@ class ChangeIndex {
   std::map<std::string, std::vector<std::size_t>, std::less<>> by_step_{};
   std::vector<std::size_t> unreadable_{};
   NameIndex names_{};
+  std::set<std::pair<std::string, bool>> keyed_{};
   std::map<std::string, ValueReader, std::less<>> expressions_{};
 };
 

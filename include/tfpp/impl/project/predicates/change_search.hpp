@@ -66,14 +66,14 @@ class ChangeSearch {
     for (const auto& [root, plan] : plans_)
       if (std::string failure = failure_of(*plan); !failure.empty()) return failure;
     const std::vector<AddressPattern::Part> object = pattern_.object();
-    if (selector_.selects_outputs || pattern_.has_wildcards() ||
-        (object.size() <= 2 && !selector_.pattern.empty()))
-      return {};
-    if (object.size() == 3 && object[0].name == grammar::data_block.name &&
-        (selector_.action == ChangeAction::read || selector_.action == ChangeAction::no_op))
-      return {};
+    const bool is_of_data =
+        object.size() == 3 && object[0].name == grammar::data_block.name &&
+        (selector_.action == ChangeAction::read || selector_.action == ChangeAction::no_op);
+    const bool is_too_long = pattern_.has_longer_object() && !is_of_data;
+    if (selector_.selects_outputs || !(is_too_long || pattern_.is_malformed())) return {};
     return joined({"cannot tell, because \"", selector_.pattern,
-                   "\" is not a type, or the address of a managed resource or a module"});
+                   "\" is not a type, or the address of a managed resource or a module",
+                   is_too_long ? "" : "; write a key as [0] or [\"a\"]"});
   }
 
   [[nodiscard]] std::string description() const {
@@ -196,6 +196,15 @@ class ChangeSearch {
     // Only an object that exists can be changed.
     const bool presumes_object = has_expectations || selector_.action != ChangeAction::create;
     for (const InstanceAddress::Step& step : pattern_.certain_steps()) {
+      const auto has = [&](bool is_text) {
+        return std::ranges::any_of(
+            indexes_, [&](const auto& one) { return one->has_key(step.name, is_text); });
+      };
+      const bool is_text = step.key.starts_with("[\"");
+      if (!step.key.empty() && !has(is_text) && has(!is_text)) {
+        return joined({"cannot tell, because the keys of ", step.name, " are ",
+                       is_text ? "numbers, as in [0]" : "strings, as in [\"a\"]"});
+      }
       if (!step.is_module()) continue;
       GuardCheck call = check;
       call.type = grammar::module_block.name;

@@ -101,6 +101,9 @@ class ChangedObject {
       return;
     }
     mark(marks_.unset, details[unset_member]);
+    std::set<std::string_view> nullable;
+    for (const ValueReader name : details[nullable_member]) nullable.insert(text_in(name));
+    if (!nullable.empty()) mark_nullable(value, nullable);
     for (const ValueReader name : details[defaults_member])
       marks_.defaults.push_back(text_in(name));
     marks_.lacks_schema = details[without_schema_member].exists();
@@ -136,6 +139,15 @@ class ChangedObject {
   void mark(std::vector<ValueRef>& nodes, const ValueReader& mask) const {
     for_each_marked(ValueReader(value_.node(), {}), mask,
                     [&](const ValueReader& part) { nodes.push_back(part.node()); });
+  }
+
+  void mark_nullable(const ValueReader& value, const std::set<std::string_view>& names) {
+    for (const ValueReader element : value) mark_nullable(element, names);
+    for (const ObjectMember& member : value.members()) {
+      if (member.value.is_expr() && names.contains(member.name))
+        marks_.unsure.push_back(member.value.node());
+      mark_nullable(member.value, names);
+    }
   }
 
   void read_causes(const ValueReader& details) {

@@ -86,8 +86,12 @@ class ConfiguredParts {
                             !item.is_attribute_as_blocks();
       (is_unset ? marks_.unset : marks_.unsure).push_back(value.node());
     } else if ((value.is_list() || value.is_object()) && value.empty()) {
-      if (is_complete && nested.all.empty()) marks_.unset.push_back(value.node());
-      if (!is_complete && !item) marks_.unsure.push_back(value.node());
+      // If a sibling has blocks of this name, then this is a list of none.
+      if (is_complete || !nested.all.empty()) {
+        marks_.unset.push_back(value.node());
+      } else if (!item) {
+        marks_.unsure.push_back(value.node());
+      }
     } else if (item && !item.is_block() && !item.is_attribute_as_blocks()) {
       in_argument(value, item, true);
     } else {

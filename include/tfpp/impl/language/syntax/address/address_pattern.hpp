@@ -58,6 +58,24 @@ class AddressPattern {
   /// Returns the number of characters that are not stars.
   [[nodiscard]] std::size_t literal_size() const noexcept { return literal_size_; }
 
+  /// Returns whether more than a type and a name certainly follow the module path.
+  [[nodiscard]] bool has_longer_object() const {
+    // A wildcard before the name can stand for more of the path, and one in a key for dots.
+    return parts_.size() > object_at_ + 2 && !has_wildcards(text_of(0, object_at_ + 1)) &&
+           !has_wildcards(parts_[object_at_ + 1].key);
+  }
+
+  /// Returns whether no address can match it, because of an empty part or a malformed key.
+  [[nodiscard]] bool is_malformed() const {
+    return std::ranges::any_of(parts_, [](const Part& part) {
+      if (part.name.empty()) return true;
+      if (part.key.empty() || has_wildcards(part.key)) return false;
+      std::string plain;
+      for (const char16_t c : symbols_of(part.key)) plain += static_cast<char>(c);
+      return !InstanceAddress::parse("a.b" + plain);
+    });
+  }
+
   /// Returns the last step if the pattern is the address of a module, or else of a resource.
   [[nodiscard]] std::optional<Part> last_step(bool is_module) const {
     if (!exact_ || exact_->is_module() != is_module) return std::nullopt;
