@@ -275,7 +275,7 @@ BOOST_AUTO_TEST_CASE(suggest_a_correction_for_a_misspelled_path) {
   BOOST_TEST(found("tags[\"name\"]") == "found nothing; did you mean Name?");
   BOOST_TEST(found("tags.Owner") == "found nothing");
   BOOST_TEST(found("tags.Ex") == "found nothing");
-  BOOST_TEST(found("lifecycle[1]") == "found nothing");
+  BOOST_TEST(found("lifecycle[1].prevent_destroy") == "found nothing");
   BOOST_TEST(all(doc, resources("t"), without("lifecyle")));
 }
 
