@@ -75,7 +75,7 @@ void for_each_part(const Part& part, const Add& add) {
 /// and stores copies of its blocks in one buffer.
 ///
 /// @see https://developer.hashicorp.com/terraform/language/syntax/json#json-file-structure
-class Document : public detail::Printable {
+class Document : public detail::Printable, private detail::Watched {
  public:
   /// Creates an empty configuration file.
   Document() noexcept;
@@ -253,8 +253,6 @@ class Document : public detail::Printable {
   detail::Source source_{};
   /// The number of tape bytes left over from replaced blocks.
   std::size_t unused_ = 0;
-  /// The `Checkpoint` of each edit in progress.
-  detail::Watched checkpoints_{};
   detail::Memo memo_{};
   FileKind kind_ = FileKind::configuration;
 };
@@ -288,9 +286,11 @@ struct DocumentAccess {
   static std::size_t& unused(Document& document) noexcept { return document.unused_; }
   /// Returns the room for the predicates' index.
   static const Memo& memo(const Document& document) noexcept { return document.memo_; }
-  static Watched& checkpoints(Document& document) noexcept { return document.checkpoints_; }
-  static const Watched& checkpoints(const Document& document) noexcept {
-    return document.checkpoints_;
+  /// Returns the list with the `Checkpoint` of each edit in progress.
+  static Watched& checkpoints(Document& document) noexcept { return document; }
+  static const Watched& checkpoints(const Document& document) noexcept { return document; }
+  static Document& owner_of(Watched& checkpoints) noexcept {
+    return static_cast<Document&>(checkpoints);
   }
   static void check_addition(const Document& document, const Document& other) {
     document.check_addition(other);

@@ -15,6 +15,7 @@
 #include <stdexcept>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace edit_callbacks_tests {
 
@@ -169,6 +170,45 @@ BOOST_AUTO_TEST_CASE(a_failed_edit_takes_back_both_halves_of_a_move) {
   };
   BOOST_CHECK_THROW(doc.edit<Resource>("t_x.a", exchange), Stop);
   BOOST_TEST(to_json(doc) + to_json(other) == before);
+}
+
+BOOST_AUTO_TEST_CASE(a_move_is_taken_back_even_if_the_other_document_has_moved) {
+  Document doc = two();
+  std::vector<Document> others(1, Document().add(Output("o").value(1)));
+  const auto exchange = [&](Resource&) {
+    move_block(others[0], "output.o", doc);
+    move_block(doc, "t_x.b", others.emplace_back());
+    others.insert(others.begin(), 10, Document());
+    throw Stop();
+  };
+  BOOST_CHECK_THROW(doc.edit<Resource>("t_x.a", exchange), Stop);
+  BOOST_TEST(to_json(doc) == to_json(two()));
+  BOOST_TEST((others[10].find("output.o") && others[11].empty()));
+}
+
+BOOST_AUTO_TEST_CASE(a_root_does_not_skip_a_block_that_changes_files) {
+  Root root("app");
+  root.add(two());
+  const auto move_second = [&](Resource& r) {
+    if (r.label(1) == "a") move_block(root.document(), "t_x.b", root.document("b.tf"));
+  };
+  BOOST_CHECK_EXCEPTION(root.for_each<Resource>("*", move_second), Error, says("another file"));
+  BOOST_TEST(to_json(root.document()) == to_json(two()));
+  const auto move_own = [&](Resource& r) {
+    move_block(root.document(), "t_x." + std::string(r.label(1)), root.document("b.tf"));
+  };
+  BOOST_TEST(root.for_each<Resource>("*", move_own) == 2U);
+  BOOST_TEST(root.document("b.tf").size() == 2U);
+}
+
+BOOST_AUTO_TEST_CASE(lint_reports_an_iterator_that_hides_each) {
+  auto r =
+      Resource("t_x", "a")
+          .dynamic(Dynamic("k").iterator("each").for_each(List{1}).content({{"a", each::key}}));
+  const auto lint = [&] { return check(Document().add(r), {.lint = true}); };
+  BOOST_TEST(lint().text().find("shadowed-iterator") == std::string::npos);
+  r.for_each(List{"a"});
+  BOOST_TEST(testing::has_diagnostic(lint(), "shadowed-iterator"));
 }
 
 BOOST_AUTO_TEST_CASE(a_document_from_a_failed_edit_stays_valid_and_is_no_file_until_it_is_used) {

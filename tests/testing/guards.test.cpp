@@ -243,7 +243,7 @@ BOOST_AUTO_TEST_CASE(matchers_compare_and_combine_with_three_outcomes) {
   BOOST_TEST(outcomes(at_least(number("8e1"))) == "nyy?n");
   BOOST_TEST(outcomes(one_of(22, 443)) == "yny?n");
   BOOST_TEST(outcomes(one_of(22, anything())) == "yyyyn");
-  BOOST_TEST(outcomes(one_of(22, contains(80))) == "y???n");
+  BOOST_TEST(outcomes(one_of(22, contains(80))) == "ynn?n");
   BOOST_TEST(outcomes(one_of(contains(22), nullptr)) == "?????");
   BOOST_TEST(outcomes(all_of(at_least(80), not_(443))) == "nyn?n");
   BOOST_TEST(outcomes(all_of(22, absent())) == "nnnnn");
@@ -341,7 +341,37 @@ BOOST_AUTO_TEST_CASE(a_schema_checks_the_parameter_of_a_callable) {
   BOOST_TEST(matches("", with("zones", satisfies([](int n) { return n > 1; }))) == "n???");
 }
 
+BOOST_AUTO_TEST_CASE(a_name_that_is_no_type_cannot_tell) {
+  const Loaded doc = load(R"(resource "acme_server" "main" { public = true }
+                             resource "acme_big_disk" "a" {})",
+                          {.name = "main.tf"});
+  const Document typed =
+      conform(Document().add(doc->at("acme_server.main").copy<Resource>()), schemas());
+  for (const char* slip : {"*.acme_server", "^acme_server$", "ACME::Server", "rds", "*_sevrer"}) {
+    BOOST_TEST(none(typed, resources(slip), with("public", true)).undecided(), slip);
+    BOOST_TEST(none(plan_offline(typed), creates(slip), with("public", true)).undecided(), slip);
+  }
+  BOOST_TEST(none(doc, resources("*.acme_big_disk")).undecided());
+  BOOST_TEST(none(doc, blocks("provisioner")).undecided());
+  BOOST_TEST(none(typed, resources("other_server"), with("public", true)));
+}
+
+BOOST_AUTO_TEST_CASE(alternatives_may_be_for_different_kinds_of_value) {
+  const auto is_open = [](const std::string& principal) {
+    const Matcher anyone = one_of("*", contains("all"), superset({{"AWS", is_or_contains("*")}}));
+    return matches("name = jsonencode({ P = " + principal + " })",
+                   with("name", json_text(superset({{"P", anyone}}))));
+  };
+  BOOST_TEST(is_open(R"("*")") == "yyyy");
+  BOOST_TEST(is_open(R"({ AWS = ["*"] })") == "yyyy");
+  BOOST_TEST(is_open(R"({ Service = "ec2" })") == "nnnn");
+  BOOST_TEST(is_open(R"("me")") == "nnnn");
+  BOOST_TEST(is_open(R"(["*"])") == "????");
+}
+
 BOOST_AUTO_TEST_CASE(a_meta_block_is_no_string) {
+  BOOST_TEST(matches("", with("provisioner")) == "nn??");
+  BOOST_TEST(matches(R"(public = "true")", with("public", 1)) == "????");
   BOOST_TEST(matches("", with("connection", "ssh")).substr(0, 2) == "??");
 }
 

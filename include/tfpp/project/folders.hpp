@@ -68,8 +68,9 @@ class FolderEdits {
   ///
   ///     project.for_each<Resource>("aws_*", [](Resource& r) { r.merge("tags", {{"Team", "web"}}); });
   ///
-  /// @throws Error like `Document::for_each`, if a copied file does not load, or if an override
-  ///   file has a matching block. Nothing is then changed.
+  /// @throws Error like `Document::for_each`, if a copied file does not load, if an override
+  ///   file has a matching block, or if `edit` moves one to another file before its turn. Nothing
+  ///   is then changed.
   template <class B, class F, detail::Included = detail::EditHeader>
   std::size_t for_each(std::string_view pattern, F&& edit) {
     std::size_t count = 0;

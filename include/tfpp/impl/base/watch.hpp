@@ -7,16 +7,17 @@ namespace detail {
 
 class Watch;
 
-/// A member that ends the open `Watch`es when its object is assigned to, moved from or destroyed.
-/// A copy has no watches.
+/// A part of an object that ends the open `Watch`es when the object is assigned to, moved from or
+/// destroyed. A copy has no watches. After a move, it has those that follow the content.
 class Watched {
  public:
   Watched() = default;
   Watched(const Watched& /*other*/) noexcept {}
-  Watched(Watched&& other) noexcept { other.end_watches(); }
+  Watched(Watched&& other) noexcept { take_followers(other); }
   // NOLINTNEXTLINE(performance-unnecessary-value-param): moving into it ends the other's watches.
-  Watched& operator=(Watched /*other*/) noexcept {
+  Watched& operator=(Watched other) noexcept {
     end_watches();
+    take_followers(other);
     return *this;
   }
   ~Watched() { end_watches(); }
@@ -27,6 +28,7 @@ class Watched {
  private:
   friend Watch;
   void end_watches() noexcept;
+  void take_followers(Watched& other) noexcept;
 
   Watch* innermost_ = nullptr;
 };
@@ -51,12 +53,31 @@ class Watch {
   [[nodiscard]] bool is_open() const noexcept { return watched_ != nullptr; }
   [[nodiscard]] Watch* outer() const noexcept { return outer_; }
 
+ protected:
+  /// @pre `is_open()`
+  [[nodiscard]] Watched& watched() const noexcept { return *watched_; }
+  /// Keeps it open if the object is moved from; it then watches the new object.
+  void follow_moves() noexcept { follows_moves_ = true; }
+
  private:
   friend Watched;
 
   Watched* watched_;
   Watch* outer_;
+  bool follows_moves_ = false;
 };
+
+inline void Watched::take_followers(Watched& other) noexcept {
+  Watch** last = &innermost_;
+  for (; other.innermost_ != nullptr; other.innermost_ = other.innermost_->outer_) {
+    Watch& watch = *other.innermost_;
+    watch.watched_ = watch.follows_moves_ ? this : nullptr;
+    if (!watch.follows_moves_) continue;
+    *last = &watch;
+    last = &watch.outer_;
+  }
+  *last = nullptr;
+}
 
 inline void Watched::end_watches() noexcept {
   for (; innermost_ != nullptr; innermost_ = innermost_->outer_) innermost_->watched_ = nullptr;

@@ -88,19 +88,22 @@ class BuiltLint {
 
   /// Reports an iterator that hides one which the program has as an `Iterator`.
   void check_iterators(const ValuePosition& position, std::string_view name) {
+    const bool hides_each = name == "each" && block_.items().argument("for_each");
     bool has_object = false;
     BlockRef hiding;
     for (const BlockView& nested : position.nested) {
       if (&nested.row() != &grammar::dynamic_block || iterator_of(nested) != name) continue;
       const BlockRef content = nested.items().block(grammar::dynamic_content_block.name);
       if (!content || !content.contains(position.value.node())) continue;
-      hiding = has_object && !content.names_iterator() ? nested.node() : BlockRef();
+      hiding = hides_each || (has_object && !content.names_iterator()) ? nested.node() : BlockRef();
       has_object = has_object || content.names_iterator();
     }
     if (!hiding) return;
     report(rules::shadowed_iterator, position.value.node(), position.path,
-           {"Two nested dynamic blocks have the iterator ", name, ", so this means the inner one (",
-            to_text(hiding.where()), "). Give it another name with iterator(...)."});
+           {hides_each ? "The block and a dynamic block in it both have the iterator "
+                       : "Two nested dynamic blocks have the iterator ",
+            name, ", so this means the inner one (", to_text(hiding.where()),
+            "). Give it another name with iterator(...)."});
   }
 
   void check_nested(BlockRef block) {
@@ -115,7 +118,7 @@ class BuiltLint {
     const TextRole role = role_at(position);
     if (role == TextRole::data) return check_literal(position, value.text());
     check_references(position, role);
-    if (position.local_names.size() > 1) {
+    if (!position.local_names.empty()) {
       for (const Reference& used : references_in(value.text(), role, {}))
         check_iterators(position, first_name(value.text().substr(used.begin)));
     }

@@ -64,8 +64,11 @@ struct GuardCheck {
   [[nodiscard]] std::string doubt_about_absence(const std::vector<const NameIndex*>& present,
                                                 bool presumes_object) const {
     if (!kind) return {};
+    if (!can_be_type(type)) return doubt(type, "no type can have that name", {}, false);
     std::vector<std::string_view> types;
     for (const NameIndex* index : present) {
+      if (type == "*" && index->types().contains(name))
+        return doubt("*." + name, "that is a type, not a name", name);
       if (index->types().contains(type)) return doubt_about_name(present, presumes_object);
       types.insert(types.end(), index->types().begin(), index->types().end());
     }
@@ -115,6 +118,10 @@ struct GuardCheck {
     return pattern.find_first_of("*?") != std::string_view::npos;
   }
 
+  static bool can_be_type(std::string_view pattern) noexcept {
+    return pattern.find_first_of(" ^$:|,/()+") == std::string_view::npos;
+  }
+
   [[nodiscard]] Types selectable() const {
     Types out;
     if (!kind || schemas == nullptr) return out;
@@ -157,7 +164,11 @@ struct GuardCheck {
       const bool lacks_provider =
           rest.substr(1) == plain ||
           (other.starts_with(provider) && plain.substr(provider.size()) == rest);
-      if (schemas != nullptr && (lacks_provider || is_slip_of(plain, other)))
+      // It may also be another, as `gcp` is for `google`, if the rest is long enough to be unique.
+      const std::string_view own = plain.substr(provider.size());
+      const bool has_other_provider = !has_star && other[0] == plain[0] &&
+                                      std::ranges::count(own, '_') > 1 && matches_glob(own, rest);
+      if (schemas != nullptr && (lacks_provider || has_other_provider || is_slip_of(plain, other)))
         return doubt(type, no_such, other);
     }
     if (schemas == nullptr || is_vouched_for) return {};
@@ -170,21 +181,27 @@ struct GuardCheck {
         similar.consider(item.name());
       }
     }
-    if (!is_described) return {};
+    // Only a provider that the schemas lack excuses a type, so the type has to name one.
+    const bool names_provider = !provider.empty() && (provider != plain || has_wildcards(plain) ||
+                                                      kind != SchemaKind::resource);
+    if (!is_described && names_provider) return {};
     const std::string_view last = plain.substr(std::min(plain.rfind('_'), plain.size()));
     const auto like = std::ranges::find_if(present, [&](std::string_view other) {
-      return other.starts_with(provider) && (other.ends_with(last) || plain.starts_with(other));
+      return !provider.empty() && other.starts_with(provider) &&
+             (other.ends_with(last) || plain.starts_with(other));
     });
     return doubt(type, no_such, like != present.end() ? *like : similar.best());
   }
 
-  static std::string doubt(std::string_view given, std::string_view cause, std::string_view meant) {
+  static std::string doubt(std::string_view given, std::string_view cause, std::string_view meant,
+                           bool may_be_right = true) {
     return text::printable(
                joined({"cannot tell whether \"", given, "\" is absent, because ", cause,
                        meant.empty() ? "" : "; did you mean ", meant, meant.empty() ? "" : "?"})) +
-           (given.starts_with('*') ? ""
-                                   : joined({"\n  if it is right, put a * before it: \"*",
-                                             text::printable(given), "\""}));
+           (given.starts_with('*') || !may_be_right
+                ? ""
+                : joined({"\n  if it is right, put a * before it: \"*", text::printable(given),
+                          "\""}));
   }
 };
 

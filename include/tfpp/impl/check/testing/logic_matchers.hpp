@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/check/testing/match_record.hpp>
 
+#include <algorithm>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -106,6 +107,7 @@ class AnyRule final : public MatcherRule {
   void match(const Place& place, MatchRecord& record) const override {
     std::optional<MatchRecord> undecided;
     for (const testing::Matcher& alternative : alternatives_) {
+      if (is_for_another_form(alternative, place, record)) continue;
       MatchRecord attempt = attempted(alternative, place, record);
       if (attempt.matches()) return record.take(std::move(attempt));
       if (!undecided && !attempt.differs()) undecided = std::move(attempt);
@@ -122,6 +124,24 @@ class AnyRule final : public MatcherRule {
   }
 
  private:
+  /// A policy has a string in one place and an object in the next. An alternative for another kind
+  /// of value is no mistake if one is for this kind, unless it may be meant for an element.
+  [[nodiscard]] bool is_for_another_form(const testing::Matcher& alternative, const Place& place,
+                                         const MatchRecord& record) const {
+    const auto outcome = [&](const testing::Matcher& one) {
+      return outcome_of(one.wanted(), place.form(one.wanted()));
+    };
+    const auto is_for_it = [&](const testing::Matcher& one) {
+      return one.wanted() != Wanted::anything && outcome(one) == Outcome::ask;
+    };
+    const auto differs = [&](const Place& element) {
+      return attempted(alternative, element, record).differs();
+    };
+    return outcome(alternative) == Outcome::misfit &&
+           std::ranges::any_of(alternatives_, is_for_it) &&
+           (place.form() != Found::list || std::ranges::all_of(place.elements(), differs));
+  }
+
   std::vector<testing::Matcher> alternatives_;
 };
 

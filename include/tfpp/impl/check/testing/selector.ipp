@@ -50,6 +50,11 @@ TFPP_INLINE std::string Selector::problem() const {
   if (enters_modules() && parts_.size() > 1 && parts_.front() == "module")
     return invalid("has a module path; omit it, or test a plan");
   const grammar::BlockType* const row = detail::find_top_level(type_);
+  for (const grammar::BlockType* parent : {&grammar::resource_block, &grammar::terraform_block}) {
+    if (row != nullptr || grammar::find_block(*parent, type_) == nullptr) continue;
+    return detail::joined({"cannot tell, because ", type_, " is a nested block; select the ",
+                           parent->name, " blocks, and name it in a path"});
+  }
   if (row == nullptr && type_ != "local") return {};
   if (name_.ends_with(']')) return invalid("has an instance key; omit it, or test a plan");
   const std::size_t most =

@@ -60,7 +60,11 @@ struct Shape {
       return out;
     }
     const SchemaType body = body_of(type);
-    if (body.kind() == Kind::map) {
+    if (is_in_plan && row == nullptr && path.empty() && !body[name] &&
+        (grammar::find_argument(grammar::resource_block, name) != nullptr ||
+         grammar::find_block(grammar::resource_block, name) != nullptr)) {
+      out.problem = joined({"no plan has ", name, "; test the document"});
+    } else if (body.kind() == Kind::map) {
       out.type = body.element();
     } else if (body.kind() == Kind::object ||
                (row != nullptr && row->content == grammar::Content::closed)) {

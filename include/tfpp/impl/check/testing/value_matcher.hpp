@@ -108,6 +108,9 @@ class ValueRule final : public MatcherRule {
       return record.doubt(description(), place, "they differ only in type");
     if (found.kind() == EvaluatedKind::boolean && !convert(given, EvaluatedType::boolean()).ok())
       return record.misfit(description(), place, wanted());
+    if (!typed && given.kind() == EvaluatedKind::number && found.kind() == EvaluatedKind::string &&
+        (found.as_string() == "true" || found.as_string() == "false"))
+      return record.doubt(description(), place, "it may be a bool");
     record.fail(description(), place.text());
   }
 

@@ -45,16 +45,15 @@ class Checkpoint : public Watch {
   struct Event {
     /// The serial number of a block that was replaced.
     std::optional<std::size_t> replaced{};
+    /// The serial number of a block that went to another document that is being edited.
+    std::optional<std::size_t> moved{};
     /// The former address of something that was renamed.
     std::string renamed{};
     /// Takes back what has been derived from a change, outside the document.
     std::function<void()> undo{};
   };
 
-  explicit Checkpoint(Document& document)
-      : Watch(DocumentAccess::checkpoints(document)), document_(document) {
-    take();
-  }
+  explicit Checkpoint(Document& document) : Watch(DocumentAccess::checkpoints(document)) { take(); }
 
   /// Returns the latest open checkpoint of `document`, or null.
   static Checkpoint* innermost(const Document& document) noexcept {
@@ -62,6 +61,13 @@ class Checkpoint : public Watch {
   }
 
   [[nodiscard]] const std::vector<Event>& events() const noexcept { return events_; }
+
+  /// Returns whether a callback is running that an edit of `document` itself has called.
+  static bool is_edited(Document& document) {
+    bool has_own = false;
+    for_each_of(document, [&](Checkpoint& open) { has_own = has_own || open.leader_ == &open; });
+    return has_own;
+  }
 
   static void record(Document& document, const Event& event) {
     for_each_of(document, [&](Checkpoint& open) { open.events_.push_back(event); });
@@ -72,10 +78,11 @@ class Checkpoint : public Watch {
     for_each_of(document, [&](Checkpoint& open) {
       Checkpoint& leader = *open.leader_;
       const auto covers = [&](const Checkpoint& one) {
-        return one.is_open() && &one.document_ == &other;
+        return one.is_open() && &one.owner() == &other;
       };
-      if (!covers(leader) && std::none_of(leader.tied_.begin(), leader.tied_.end(), covers))
-        leader.tied_.emplace_back(other).leader_ = &leader;
+      if (covers(leader) || std::any_of(leader.tied_.begin(), leader.tied_.end(), covers)) return;
+      leader.tied_.emplace_back(other).leader_ = &leader;
+      leader.tied_.back().follow_moves();
     });
   }
 
@@ -95,10 +102,10 @@ class Checkpoint : public Watch {
   void restore() {
     if (!is_open()) return;
     for (Checkpoint& tied : tied_) tied.restore();
-    DocumentAccess::header(document_).replace_items(header_.items());
-    if (saved_ || document_.tape().size() != tape_size_) {
+    DocumentAccess::header(owner()).replace_items(header_.items());
+    if (saved_ || owner().tape().size() != tape_size_) {
       save();
-      install(document_, *saved_);
+      install(owner(), *saved_);
     }
     for (std::size_t i = events_.size(); i-- > 0;)
       if (events_[i].undo) events_[i].undo();
@@ -107,7 +114,7 @@ class Checkpoint : public Watch {
       all.resize(all.size() - events_.size());
     }
     // A tied checkpoint can outlive this one, and must not bring back what has been undone.
-    for (Watch* watch = innermost(document_); watch != outer(); watch = watch->outer())
+    for (Watch* watch = innermost(owner()); watch != outer(); watch = watch->outer())
       static_cast<Checkpoint*>(watch)->take();
   }
 
@@ -154,10 +161,12 @@ class Checkpoint : public Watch {
       f(*static_cast<Checkpoint*>(open));
   }
 
+  [[nodiscard]] Document& owner() const noexcept { return DocumentAccess::owner_of(watched()); }
+
   void take() {
-    header_ = BlockView(DocumentAccess::header(document_));
-    block_count_ = document_.size();
-    tape_size_ = document_.tape().size();
+    header_ = BlockView(DocumentAccess::header(owner()));
+    block_count_ = owner().size();
+    tape_size_ = owner().tape().size();
     moves_.clear();
     saved_.reset();
     events_.clear();
@@ -168,11 +177,11 @@ class Checkpoint : public Watch {
     if (saved_) return;
     BlockSequence blocks;
     for (std::uint32_t id = 0; id < block_count_; ++id)
-      blocks.entries.push_back(document_.tree().entry(id));
+      blocks.entries.push_back(owner().tree().entry(id));
     for (std::size_t i = moves_.size(); i-- > 0;)
       if (moves_[i].entry < block_count_) blocks.entries[moves_[i].entry].block = moves_[i].from;
-    const Tape& tape = document_.tape();
-    document_.tree().for_each(
+    const Tape& tape = owner().tape();
+    owner().tree().for_each(
         [&](std::size_t comment) {
           if (comment < tape_size_) blocks.tape.append(tape.cursor(comment));
         },
@@ -182,7 +191,6 @@ class Checkpoint : public Watch {
     saved_ = std::move(blocks);
   }
 
-  Document& document_;
   BlockView header_{};
   std::size_t block_count_ = 0;
   std::size_t tape_size_ = 0;

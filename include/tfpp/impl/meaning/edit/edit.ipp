@@ -74,14 +74,6 @@ inline bool edit_by_serial(Document& document, const Watch& watch, std::size_t s
   return true;
 }
 
-inline std::size_t edit_all(Document& document, const Watch& watch, const Serials& serials,
-                            BlockEdit edit) {
-  std::size_t count = 0;
-  for (const std::size_t serial : serials)
-    if (edit_by_serial(document, watch, serial, edit)) ++count;
-  return count;
-}
-
 inline Serials matching_serials(const Document& document, BlockCondition is_wanted,
                                 std::string_view pattern) {
   Serials serials;
@@ -102,7 +94,10 @@ TFPP_INLINE void edit_at(Document& document, std::string_view address, BlockEdit
 TFPP_INLINE std::size_t edit_each(Document& document, BlockCondition is_wanted,
                                   std::string_view pattern, BlockEdit edit) {
   return Checkpoint::change_or_restore(document, [&](const Watch& watch) {
-    return edit_all(document, watch, matching_serials(document, is_wanted, pattern), edit);
+    std::size_t count = 0;
+    for (const std::size_t serial : matching_serials(document, is_wanted, pattern))
+      if (edit_by_serial(document, watch, serial, edit)) ++count;
+    return count;
   });
 }
 
@@ -123,8 +118,19 @@ TFPP_INLINE std::size_t edit_each(EditedModules& modules, BlockCondition is_want
     }
   }
   std::size_t count = 0;
-  for (const auto& [file, serials] : matches)
-    count += edit_all(file->document, file->watch, serials, edit);
+  for (const auto& [file, serials] : matches) {
+    Serials missed;
+    for (const std::size_t serial : serials)
+      if (!edit_by_serial(file->document, file->watch, serial, edit)) missed.push_back(serial);
+    count += serials.size() - missed.size();
+    if (missed.empty()) continue;
+    for (const Checkpoint::Event& event : Checkpoint::innermost(file->document)->events()) {
+      if (!event.moved || !std::binary_search(missed.begin(), missed.end(), *event.moved)) continue;
+      fail({"a block of ", file->name,
+            " was moved to another file before for_each had edited it; move it after for_each has "
+            "returned"});
+    }
+  }
   return count;
 }
 
@@ -203,10 +209,13 @@ TFPP_INLINE void move_block(Document& from, std::string_view address, Document& 
   if (const auto local = detail::BlockAddress::parse(address).local) {
     const std::string_view name = *local;
     auto single = detail::typed_block<Locals>(block.store().with_items({}));
-    single.set(name, detail::Stored{block.get(name).node()});
+    single.set(name, detail::Stored{block.get(name).node()}, block.items().argument(name).where());
     to.add(single);
   } else {
     to.add(block.copy<Block>());
+    const std::uint32_t entry = detail::DocumentEditor(from).entry_at(address);
+    if (detail::Checkpoint::is_edited(to))
+      detail::Checkpoint::record(from, {.moved = from.tree().entry(entry).serial});
   }
   from.erase(address);
 }
