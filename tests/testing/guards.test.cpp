@@ -243,7 +243,7 @@ BOOST_AUTO_TEST_CASE(matchers_compare_and_combine_with_three_outcomes) {
   BOOST_TEST(outcomes(at_least(number("8e1"))) == "nyy?n");
   BOOST_TEST(outcomes(one_of(22, 443)) == "yny?n");
   BOOST_TEST(outcomes(one_of(22, anything())) == "yyyyn");
-  BOOST_TEST(outcomes(one_of(22, contains(80))) == "ynn?n");
+  BOOST_TEST(outcomes(one_of(22, contains(80))) == "y???n");
   BOOST_TEST(outcomes(one_of(contains(22), nullptr)) == "?????");
   BOOST_TEST(outcomes(all_of(at_least(80), not_(443))) == "nyn?n");
   BOOST_TEST(outcomes(all_of(22, absent())) == "nnnnn");
@@ -358,7 +358,7 @@ BOOST_AUTO_TEST_CASE(a_name_that_is_no_type_cannot_tell) {
 
 BOOST_AUTO_TEST_CASE(alternatives_may_be_for_different_kinds_of_value) {
   const auto is_open = [](const std::string& principal) {
-    const Matcher anyone = one_of("*", contains("all"), superset({{"AWS", is_or_contains("*")}}));
+    const Matcher anyone = one_of("*", superset({{"AWS", is_or_contains("*")}}));
     return matches("name = jsonencode({ P = " + principal + " })",
                    with("name", json_text(superset({{"P", anyone}}))));
   };

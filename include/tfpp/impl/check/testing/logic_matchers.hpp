@@ -125,7 +125,7 @@ class AnyRule final : public MatcherRule {
 
  private:
   /// A policy has a string in one place and an object in the next. An alternative for another kind
-  /// of value is no mistake if one is for this kind, unless it may be meant for an element.
+  /// of value is no mistake if one is for this kind, unless it may confuse a list with its element.
   [[nodiscard]] bool is_for_another_form(const testing::Matcher& alternative, const Place& place,
                                          const MatchRecord& record) const {
     const auto outcome = [&](const testing::Matcher& one) {
@@ -137,7 +137,7 @@ class AnyRule final : public MatcherRule {
     const auto differs = [&](const Place& element) {
       return attempted(alternative, element, record).differs();
     };
-    return outcome(alternative) == Outcome::misfit &&
+    return alternative.wanted() != Wanted::list && outcome(alternative) == Outcome::misfit &&
            std::ranges::any_of(alternatives_, is_for_it) &&
            (place.form() != Found::list || std::ranges::all_of(place.elements(), differs));
   }

@@ -2,9 +2,9 @@
 #pragma once
 
 #include <tfpp/impl/check/module/folders.hpp>
+#include <tfpp/impl/check/module/null_search.hpp>
 #include <tfpp/impl/check/testing/block_index.hpp>
 #include <tfpp/impl/check/testing/held_subject.hpp>
-#include <tfpp/impl/check/testing/null_search.hpp>
 
 #include <algorithm>
 #include <cstddef>

@@ -3,7 +3,7 @@
 
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/similar_names.hpp>
-#include <tfpp/impl/check/testing/null_search.hpp>
+#include <tfpp/impl/check/module/null_search.hpp>
 #include <tfpp/impl/check/testing/place.hpp>
 #include <tfpp/impl/check/testing/shape.hpp>
 #include <tfpp/impl/language/grammar/readings.hpp>

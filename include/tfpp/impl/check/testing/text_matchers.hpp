@@ -2,8 +2,8 @@
 #pragma once
 
 #include <tfpp/expr/references.hpp>
+#include <tfpp/impl/check/module/open_text.hpp>
 #include <tfpp/impl/check/testing/match_record.hpp>
-#include <tfpp/impl/check/testing/open_text.hpp>
 
 #include <boost/regex.hpp>
 

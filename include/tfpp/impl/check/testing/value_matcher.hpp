@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/check/module/open_text.hpp>
 #include <tfpp/impl/check/testing/list_matcher.hpp>
 #include <tfpp/impl/check/testing/match_record.hpp>
 #include <tfpp/impl/check/testing/object_matcher.hpp>
-#include <tfpp/impl/check/testing/open_text.hpp>
 #include <tfpp/impl/meaning/compare/difference_recorder.hpp>
 
 #include <memory>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/check/testing/null_search.hpp>
+#include <tfpp/impl/check/module/null_search.hpp>
 #include <tfpp/impl/project/plan/object_shape.hpp>
 #include <tfpp/impl/project/plan/plan_context.hpp>
 #include <tfpp/impl/project/plan/planned_json.hpp>

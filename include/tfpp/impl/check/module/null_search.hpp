@@ -2,7 +2,7 @@
 #pragma once
 
 #include <tfpp/access.hpp>
-#include <tfpp/impl/check/testing/open_text.hpp>
+#include <tfpp/impl/check/module/open_text.hpp>
 #include <tfpp/impl/document/view/block_finder.hpp>
 
 #include <algorithm>
