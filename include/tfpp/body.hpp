@@ -99,9 +99,9 @@ class FluentBody : public detail::BodyStore {
   using BodyStore::BodyStore;
 
   /// Sets the argument `name` to `value`. An argument that is set again keeps its position, and an
-  /// empty `std::optional` removes it. Takes time linear in the size of the value for a new
-  /// argument. A `dynamic` block of that name stays, because JSON writes static blocks as
-  /// arguments.
+  /// empty `std::optional` or an absent `ValueReader` removes it. Takes time linear in the size of
+  /// the value for a new argument. A `dynamic` block of that name stays, because JSON writes static
+  /// blocks as arguments.
   ///
   ///     .set("ami", "ami-1")                  // "ami": "ami-1"
   ///     .set("tags", {{"Env", var("env")}})   // "tags": {"Env": "${var.env}"}

@@ -59,6 +59,7 @@ class Scope {
   ///     blue.add(Resource("aws_instance", "web")).attr("id")  // aws_instance.blue_web.id
   ///
   /// @throws Error if the prefixed name is taken. The message names the C++ lines of both blocks.
+  ///   Also if an earlier block that refers to this one has been renamed, moved or erased since.
   template <detail::AnyBlock B>
   B add(const B& block) {
     return detail::typed_block<B>(add_block(block));
@@ -68,7 +69,7 @@ class Scope {
   requires(sizeof...(Blocks) > 1) void add(const Blocks&... blocks) {
     add_part(detail::DocumentAccess::make(document_.kind()).add(blocks...));
   }
-  /// Adds `parts`: documents, blocks, and ranges of either. Fails like `Document::add`.
+  /// Adds `parts`: documents, blocks, and ranges of either. If one fails, none is added.
   ///
   ///     blue.add(server());  // server() returns a Document
   template <class... Parts>

@@ -58,6 +58,7 @@ inline Fit fit_of(const Test& test, const Shape& shape) {
 
 enum class Slip : std::uint8_t {
   type,
+  type_as_name,
   missing_module,
   path,
   skipped_step,
@@ -71,6 +72,7 @@ enum class Slip : std::uint8_t {
 };
 
 inline constexpr std::string_view slip_names[] = {"misspelled type",
+                                                  "type in place of the name",
                                                   "address without its module",
                                                   "misspelled path",
                                                   "skipped step",
@@ -119,6 +121,12 @@ class RandomSlip {
       if (is_pattern) guard.type += '*';
       for (const Shape& type : types_)
         if (guard.can_select(type.name)) return std::nullopt;
+      return guard;
+    }
+    if (slip == Slip::type_as_name) {
+      if (guard.type.ends_with('*') || !one_in(random_, 6)) return std::nullopt;
+      guard.name = std::exchange(guard.type, "*");
+      guard.module.clear();
       return guard;
     }
     if (slip == Slip::missing_module) {

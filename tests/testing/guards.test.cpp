@@ -369,7 +369,22 @@ BOOST_AUTO_TEST_CASE(alternatives_may_be_for_different_kinds_of_value) {
   BOOST_TEST(is_open(R"(["*"])") == "????");
 }
 
+BOOST_AUTO_TEST_CASE(a_guard_against_a_default_of_terraform_does_not_pass_where_it_applies) {
+  const Document doc = Document().add(Output("o").value(1), Resource("terraform_data", "a"));
+  BOOST_TEST(none(doc, outputs(), with("sensitive", false)).undecided());
+  BOOST_TEST(none(doc, resources(), with("lifecycle.prevent_destroy", false)).undecided());
+  BOOST_TEST(none(doc, outputs(), with("sensitive", true)));
+  BOOST_TEST(all(doc, outputs(), with("sensitive", not_(true)), without("sensitive")));
+}
+
+BOOST_AUTO_TEST_CASE(a_key_for_a_resource_without_keys_cannot_tell) {
+  const Plan plan = plan_offline(Document().add(Resource("terraform_data", "a")));
+  BOOST_TEST(none(plan, creates("terraform_data.a[0]")).undecided());
+  BOOST_TEST(none(plan, creates("terraform_data.other[0]")));
+}
+
 BOOST_AUTO_TEST_CASE(a_meta_block_is_no_string) {
+  BOOST_TEST(matches("", with("provisioner.local_exec")) == "????");
   BOOST_TEST(matches("", with("provisioner")) == "nn??");
   BOOST_TEST(matches(R"(public = "true")", with("public", 1)) == "????");
   BOOST_TEST(matches("", with("connection", "ssh")).substr(0, 2) == "??");

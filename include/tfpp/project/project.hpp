@@ -45,7 +45,7 @@ class Project : public FolderEdits<Project> {
   ///     project.add(network_module, network, app);
   ///
   /// @throws Error if the project already has a folder with that path. The message names both C++
-  ///   lines.
+  ///   lines. Earlier arguments of the call remain added.
   template <class... Folders>
   requires(sizeof...(Folders) > 0 &&
            (std::derived_from<Folders, ProjectFolder<Folders>> &&

@@ -129,6 +129,18 @@ BOOST_AUTO_TEST_CASE(reports_a_reference_inside_text) {
     BOOST_TEST(warnings(with_value(text), rules::streamed_reference) == "", text);
 }
 
+BOOST_AUTO_TEST_CASE(reports_a_comparison_of_a_converted_element_with_a_number) {
+  const auto is_reported = [](const ValueView& all, const Expr& test) {
+    const auto block = Resource("t_r", "a").for_each(all).set("a", cond(test, 1, 2));
+    return !warnings(Document().add(block), rules::string_key_compared).empty();
+  };
+  BOOST_TEST(is_reported(std::vector{80, 443}, each::value == 80));
+  BOOST_TEST(is_reported(List{true}, each::value != true));
+  BOOST_TEST(!is_reported(List{80}, each::value == "80"));
+  BOOST_TEST(!is_reported(List{80}, fn::tonumber(each::value) == 80));
+  BOOST_TEST(!is_reported({{"http", 80}}, each::value == 80));
+}
+
 BOOST_AUTO_TEST_CASE(reports_a_module_that_nothing_calls) {
   const auto net = LocalModule("modules/net").add(Resource("terraform_data", "a"));
   Root app("app");

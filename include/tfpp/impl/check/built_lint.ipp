@@ -130,8 +130,28 @@ class BuiltLint {
       visit(tree.root(), [&](const SyntaxNode& node) {
         if (node.kind() == SyntaxKind::text) check_literal(position, node.text());
         if (node.kind() == SyntaxKind::object) check_keys(position, node);
+        if (node.kind() == SyntaxKind::binary) check_comparison(position, node);
       });
     });
+  }
+
+  /// `for_each` turns the numbers and bools of a list into strings, which equal neither.
+  void check_comparison(const ValuePosition& position, const SyntaxNode& binary) {
+    if ((binary.op() != SyntaxOperator::equal && binary.op() != SyntaxOperator::not_equal) ||
+        !argument_text_of(block_, "for_each").starts_with("toset(") ||
+        std::ranges::count(position.local_names, "each") != 0)
+      return;
+    bool has_each = false;
+    bool has_literal = false;
+    for (const SyntaxNode side : binary) {
+      has_each = has_each || (side.kind() == SyntaxKind::reference && side.text() == "each");
+      has_literal =
+          has_literal || side.kind() == SyntaxKind::number || side.kind() == SyntaxKind::boolean;
+    }
+    if (has_each && has_literal)
+      report(rules::string_key_compared, position.value.node(), position.path,
+             {"for_each is a set of strings, and a string never equals a number or a bool. Compare "
+              "with a string, or convert with fn::tonumber or fn::tobool."});
   }
 
   void check_keys(const ValuePosition& position, const SyntaxNode& object) {

@@ -35,7 +35,13 @@ TFPP_INLINE void Matcher::match(const detail::Place& place, detail::MatchRecord&
       rule_->match(place, own);
       break;
     case detail::Outcome::differs:
-      own.reject(description(), place);
+      if (const detail::Place usual = place.by_default();
+          usual.form() != detail::Found::unset &&
+          detail::attempted(*this, usual, record).matches()) {
+        own.doubt(description(), place, "that is Terraform's default; use not_ with the opposite");
+      } else {
+        own.reject(description(), place);
+      }
       break;
     case detail::Outcome::open:
       own.doubt(description(), place.text());

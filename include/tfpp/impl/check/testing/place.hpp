@@ -78,6 +78,8 @@ class Place {
   [[nodiscard]] Found form(Wanted wanted = Wanted::anything) const;
   /// Returns whether something is set here, or nothing if that cannot be told.
   [[nodiscard]] std::optional<bool> is_set() const;
+  /// Returns the value that Terraform gives this unset argument of its own, or an unset place.
+  [[nodiscard]] Place by_default() const;
   [[nodiscard]] Blank blank() const noexcept { return blank_; }
   /// Returns why an unset argument may get a value, or a list more elements; or an empty string.
   [[nodiscard]] std::string_view doubt() const noexcept;
@@ -136,6 +138,7 @@ class Place {
   /// Holds the value of a member, which counts as unset if it is a null argument.
   void hold_member(ValueRef value, grammar::Reading reading);
   void leave_unset(std::string_view name, const Place& parent);
+  void note_default(const grammar::BlockType& row, std::string_view name);
   /// Notes that the `dynamic` block at `generator` may add elements.
   void open(NodeRef generator);
 
@@ -160,6 +163,8 @@ class Place {
   std::size_t labels_ = 0;
   SchemaType type_{};
   SchemaItem item_{};
+  /// For an unset place, the block of Terraform's own that it would be.
+  const grammar::BlockType* unset_row_ = nullptr;
   /// For an unknown place without a value, what to show instead.
   std::string doubt_{};
 

@@ -168,6 +168,22 @@ TFPP_INLINE void Place::leave_unset(std::string_view name, const Place& parent) 
   }
 }
 
+TFPP_INLINE void Place::note_default(const grammar::BlockType& row, std::string_view name) {
+  unset_row_ = grammar::find_block(row, name);
+  if (grammar::find_argument(row, name) == nullptr) return;
+  if (grammar::has_word("nullable destroy", name)) primitive_ = EvaluatedValue::boolean(true);
+  if (grammar::has_word("sensitive ephemeral prevent_destroy create_before_destroy", name))
+    primitive_ = EvaluatedValue::boolean(false);
+}
+
+TFPP_INLINE Place Place::by_default() const {
+  Place out;
+  if (form_ != Found::unset || !primitive_.has_content()) return out;
+  out.form_ = Found::boolean;
+  out.primitive_ = primitive_;
+  return out;
+}
+
 TFPP_INLINE void Place::open(NodeRef generator) {
   if (form_ == Found::unset) {
     *this = unknown("nothing (a dynamic block may generate it)");
@@ -240,6 +256,7 @@ TFPP_INLINE Place Place::at(const PathStep& step) const {
   if ((form_ == Found::unset || form_ == Found::null) && !is_star) {
     Place out = part({});
     out.doubt_ = doubt_;
+    if (unset_row_ != nullptr) out.note_default(*unset_row_, step.name);
     return out;
   }
   if (step.is_index && form(Wanted::list) == Found::list) return element(step.index);
@@ -369,6 +386,7 @@ TFPP_INLINE Place Place::in_body(const BlockView& body, std::string_view name) c
     const BlockView escape = body.block(grammar::schema_escape_block.name);
     if (is_free && escape.node()) return in_body(escape, name);
     out.leave_unset(name, *this);
+    out.note_default(body.row(), name);
   }
   if (!generators.empty()) out.open(generators.front().node());
   return out;

@@ -60,9 +60,11 @@ struct Shape {
       return out;
     }
     const SchemaType body = body_of(type);
-    if (is_in_plan && row == nullptr && path.empty() && !body[name] &&
-        (grammar::find_argument(grammar::resource_block, name) != nullptr ||
-         grammar::find_block(grammar::resource_block, name) != nullptr)) {
+    if (path == "provisioner" && !is_in_plan && (name == "local_exec" || name == "remote_exec")) {
+      out.problem = joined({"there is no provisioner ", name, "; write it with a hyphen"});
+    } else if (is_in_plan && row == nullptr && path.empty() && !body[name] &&
+               (grammar::find_argument(grammar::resource_block, name) != nullptr ||
+                grammar::find_block(grammar::resource_block, name) != nullptr)) {
       out.problem = joined({"no plan has ", name, "; test the document"});
     } else if (body.kind() == Kind::map) {
       out.type = body.element();

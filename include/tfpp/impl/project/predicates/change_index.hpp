@@ -45,6 +45,8 @@ class ChangeIndex {
     for (std::size_t i = 0; i < size_; ++i) {
       const std::optional<InstanceAddress> address = add_names(plan.changes[i].address);
       if (!address) unreadable_.push_back(i);
+      for (const InstanceAddress::Step& step : address.value_or(InstanceAddress()).steps)
+        if (step.key.empty()) single_.insert(step.name);
       add_keys(InstanceAddress::parse(plan.changes[i].previous_address));
       for (const InstanceAddress::Step& step : address.value_or(InstanceAddress()).steps) {
         file(step.name, i);
@@ -78,6 +80,9 @@ class ChangeIndex {
   [[nodiscard]] bool has_key(const std::string& name, bool is_text) const {
     return keyed_.contains({name, is_text});
   }
+
+  /// Returns whether a resource or module of this name has an instance without a key.
+  [[nodiscard]] bool is_single(const std::string& name) const { return single_.contains(name); }
 
   /// Returns the `expressions` of the block at `address` in the plan's `configuration`, if any.
   [[nodiscard]] ValueReader expressions_of(std::string_view address) const {
@@ -123,6 +128,7 @@ class ChangeIndex {
   std::vector<std::size_t> unreadable_{};
   NameIndex names_{};
   std::set<std::pair<std::string, bool>> keyed_{};
+  std::set<std::string> single_{};
   std::map<std::string, ValueReader, std::less<>> expressions_{};
 };
 

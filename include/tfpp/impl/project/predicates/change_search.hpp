@@ -205,6 +205,9 @@ class ChangeSearch {
         return joined({"cannot tell, because the keys of ", step.name, " are ",
                        is_text ? "numbers, as in [0]" : "strings, as in [\"a\"]"});
       }
+      const auto is_single = [&](const auto& one) { return one->is_single(step.name); };
+      if (!step.key.empty() && !has(is_text) && std::ranges::any_of(indexes_, is_single))
+        return joined({"cannot tell, because ", step.name, " has no keys; omit ", step.key});
       if (!step.is_module()) continue;
       GuardCheck call = check;
       call.type = grammar::module_block.name;
