@@ -188,6 +188,10 @@ class Doubts {
     if (shape.kind == Shape::Kind::set &&
         (written.parts.size() > 1 || expected.as_array().size() > 1))
       add(Doubt::list_for_set);
+    if (expected.is_object()) {
+      for (const auto& member : expected.get_object())
+        if (written.member(std::string(member.key())) == nullptr) add(Doubt::missing_block_or_key);
+    }
     for (const Written& part : written.parts) {
       if (expected.is_object()) {
         equal(member_of(expected, part.name), shape.element(), part);
