@@ -17,8 +17,10 @@ TFPP_INLINE Document::Document() noexcept = default;
 
 TFPP_INLINE Document::Document(const Document& other) = default;
 TFPP_INLINE Document::Document(Document&& other) noexcept = default;
+// NOLINTBEGIN(cppcoreguidelines-slicing): `Watched` takes its own part by value.
 TFPP_INLINE Document& Document::operator=(const Document& other) = default;
 TFPP_INLINE Document& Document::operator=(Document&& other) noexcept = default;
+// NOLINTEND(cppcoreguidelines-slicing)
 TFPP_INLINE Document::~Document() = default;
 
 TFPP_INLINE Document& Document::comment(std::string_view text) TFPP_LIFETIMEBOUND {
