@@ -9,6 +9,7 @@
 
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 /// Reads documents: finds blocks, iterates over values and lists references.
@@ -68,6 +69,9 @@ std::vector<BlockReference> references_to_address(const Document& document,
 
 BlockView find_by_labels(const Document& document, std::string_view block_type,
                          std::string_view type, std::string_view name);
+
+void visit_values(const Document& document, FunctionRef<void(const ValuePosition&)> visitor);
+void visit_expressions(const Document& document, FunctionRef<void(ExpressionPosition&)> visitor);
 
 }  // namespace detail
 
@@ -197,10 +201,7 @@ std::vector<std::string> Document::comments() const {
 ///     });
 template <class Visitor, detail::Included>
 void Document::for_each_value(Visitor&& visitor) const {
-  const auto visit = [&](const ValuePosition& position) {
-    if (!position.is_key) visitor(position);
-  };
-  for (const BlockView& block : blocks()) detail::walk_block(block.node(), visit, block.owner());
+  detail::visit_values(*this, [&](const ValuePosition& position) { visitor(position); });
 }
 
 /// Calls `visitor(const ExpressionPosition&)` for every expression, including those in object keys,
@@ -211,11 +212,7 @@ void Document::for_each_value(Visitor&& visitor) const {
 ///     });
 template <class Visitor, detail::Included>
 void Document::for_each_expression(Visitor&& visitor) const {
-  const auto visit = [&](const ValuePosition& position) {
-    if (const auto expression = detail::expression_at(position))
-      visitor(ExpressionPosition{position, *expression});
-  };
-  for (const BlockView& block : blocks()) detail::walk_block(block.node(), visit, block.owner());
+  detail::visit_expressions(*this, [&](ExpressionPosition& found) { visitor(std::move(found)); });
 }
 
 /// Returns every reference from a block to an object in the module.

@@ -197,8 +197,8 @@ class Diagnostics {
     return diagnostic.severity == Severity::error;
   }
 
-  std::vector<Diagnostic> list_{};
-  std::vector<Diagnostic> notes_{};
+  std::vector<Diagnostic> list_;
+  std::vector<Diagnostic> notes_;
 };
 
 namespace detail {

@@ -43,7 +43,7 @@ inline constexpr NoChanges no_changes{};
 ///     for (const Change& change : diff(before, after)) std::cout << change.address << '\n';
 class Difference {
  public:
-  explicit Difference(std::vector<Change> changes) : changes_(std::move(changes)) {}
+  explicit Difference(std::vector<Change> changes);
 
   [[nodiscard]] std::vector<Change>::const_iterator begin() const noexcept TFPP_LIFETIMEBOUND {
     return changes_.begin();
@@ -70,9 +70,7 @@ class Difference {
   ///     - output.ip
   [[nodiscard]] std::string text() const;
 
-  friend bool operator==(const Difference& a, const Difference& b) {
-    return a.changes_ == b.changes_;
-  }
+  friend bool operator==(const Difference& a, const Difference& b) = default;
   friend bool operator==(const Difference& a, NoChanges /*none*/) noexcept { return a.empty(); }
 
   /// Prints `text()`.

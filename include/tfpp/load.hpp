@@ -96,9 +96,7 @@ class Loaded {
 
 namespace detail {
 
-inline Syntax syntax_of(const LoadOptions& options) noexcept {
-  return options.syntax.value_or(file_syntax(options.name));
-}
+Syntax syntax_of(const LoadOptions& options) noexcept;
 
 /// Loads a text with the target and schemas that `source` records.
 Loaded load_source(Source source, FileKind kind, bool is_override);

@@ -53,8 +53,10 @@ struct Rule {
 
 /// One constant per built-in rule, named after its id: `rules::undeclared_variable`.
 namespace rules {
+// Without the lengths, g++ counts the characters one by one, which is slow.
 #define TFPP_RULE(name, id, stage, level, summary) \
-  inline constexpr Rule name{id, summary, RuleLevel::level, RuleStage::stage};
+  inline constexpr Rule name{                      \
+      {id, sizeof(id) - 1}, {summary, sizeof(summary) - 1}, RuleLevel::level, RuleStage::stage};
 #include <tfpp/impl/language/diagnostic/rules.def>
 #undef TFPP_RULE
 }  // namespace rules

@@ -35,8 +35,7 @@ inline namespace v1 {
 class LoadedSchemas {
  public:
   /// Combines `schemas` with the `diagnostics` from loading them.
-  LoadedSchemas(Schemas schemas, Diagnostics diagnostics)
-      : schemas_(std::move(schemas)), diagnostics_(std::move(diagnostics)) {}
+  LoadedSchemas(Schemas schemas, Diagnostics diagnostics);
 
   /// Returns true if there are no errors.
   [[nodiscard]] explicit operator bool() const noexcept { return !diagnostics_.has_errors(); }

@@ -40,6 +40,7 @@
 #include <tfpp/impl/document/expr/compare.ipp>
 #include <tfpp/impl/document/expr/directives.ipp>
 #include <tfpp/impl/document/expr/expr.ipp>
+#include <tfpp/impl/document/expr/functions.ipp>
 #include <tfpp/impl/document/expr/loop.ipp>
 #include <tfpp/impl/document/expr/native.ipp>
 #include <tfpp/impl/document/expr/operators.ipp>

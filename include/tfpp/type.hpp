@@ -91,8 +91,7 @@ class Type : public detail::Printable {
 class ParsedType {
  public:
   /// Combines a `type` with the `problems` found while parsing it.
-  ParsedType(Type type, std::vector<SyntaxProblem> problems)
-      : type_(std::move(type)), problems_(std::move(problems)) {}
+  ParsedType(Type type, std::vector<SyntaxProblem> problems);
 
   /// Returns whether the source is a valid type constraint.
   [[nodiscard]] bool ok() const noexcept { return problems_.empty(); }

@@ -14,6 +14,7 @@
 #include <tfpp/impl/document/blocks/variable.ipp>
 #include <tfpp/impl/document/expr/call.ipp>
 #include <tfpp/impl/document/expr/expr.ipp>
+#include <tfpp/impl/document/expr/functions.ipp>
 #include <tfpp/impl/document/expr/operators.ipp>
 #include <tfpp/impl/document/expr/reference.ipp>
 #include <tfpp/impl/document/expr/template.ipp>

@@ -2,6 +2,7 @@
 #include "support/hostile_text.hpp"
 #include <tfpp/diff.hpp>
 #include <tfpp/impl/base/output.hpp>
+#include <tfpp/impl/base/text/escape.hpp>
 #include <tfpp/impl/document/tape/list_views.hpp>
 #include <tfpp/tfpp.hpp>
 

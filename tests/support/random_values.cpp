@@ -2,6 +2,7 @@
 #include "random_values.hpp"
 
 #include "random_syntax.hpp"
+#include <tfpp/impl/base/text/escape.hpp>
 
 #include <cstdint>
 #include <limits>

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: BSL-1.0
-# expr/functions.hpp and function_table.def must match the output of tools/generate_functions.py.
+# functions.hpp, functions.ipp and function_table.def must match the output of tools/generate_functions.py.
 # Skipped (77) without the same Terraform version, python3 or clang-format.
 set -uo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.." || exit
@@ -29,6 +29,11 @@ print(json.load(sys.stdin)["terraform_version"])')
 
 if ! diff -u "$header" <(tools/generate_functions.py | clang-format-14 --assume-filename="$header"); then
   printf 'please run: tools/generate_functions.py | clang-format-14 --assume-filename=%s\n' "$header"
+  exit 1
+fi
+definitions=include/tfpp/impl/document/expr/functions.ipp
+if ! diff -u $definitions <(tools/generate_functions.py --definitions | clang-format-14 --assume-filename="$header"); then
+  printf 'please run: tools/generate_functions.py --definitions > %s; ./dev format\n' $definitions
   exit 1
 fi
 if ! diff -u "$table" <(tools/generate_functions.py --table); then

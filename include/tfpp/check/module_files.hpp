@@ -40,7 +40,7 @@ class ModuleFiles {
  public:
   // NOLINTBEGIN(google-explicit-constructor): this parameter type converts implicitly by design.
   ModuleFiles(std::initializer_list<const Document*> documents);
-  ModuleFiles(std::initializer_list<ModuleFile> files) : files_(files) {}
+  ModuleFiles(std::initializer_list<ModuleFile> files);
   /// Accepts a range of (name, document) pairs, such as a map.
   template <detail::Range Files>
   requires detail::DocumentByName<detail::ElementOf<Files>> ModuleFiles(const Files& files) {
@@ -55,7 +55,7 @@ class ModuleFiles {
   }
 
  private:
-  std::vector<ModuleFile> files_{};
+  std::vector<ModuleFile> files_;
 };
 
 }  // namespace v1

@@ -27,90 +27,70 @@ namespace fn {
 ///     fn::abs(-3)   // evaluates to 3
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/abs
-[[nodiscard]] inline Ref<types::number> abs(const Argument<types::number>& num) {
-  return Ref<types::number>(detail::call("abs", {&num}));
-}
+[[nodiscard]] Ref<types::number> abs(const Argument<types::number>& num);
 
 /// Takes a string containing a filesystem path and converts it to an absolute path.
 ///
 ///     fn::abspath("init.sh")   // abspath("init.sh")
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/abspath
-[[nodiscard]] inline Ref<types::string> abspath(const Argument<types::string>& path) {
-  return Ref<types::string>(detail::call("abspath", {&path}));
-}
+[[nodiscard]] Ref<types::string> abspath(const Argument<types::string>& path);
 
 /// Returns `true` if all elements in a given collection are `true` or `"true"`.
 ///
 ///     fn::alltrue(List{true, false})   // evaluates to false
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/alltrue
-[[nodiscard]] inline Ref<types::bool_> alltrue(const Argument<types::list(types::bool_)>& list_) {
-  return Ref<types::bool_>(detail::call("alltrue", {&list_}));
-}
+[[nodiscard]] Ref<types::bool_> alltrue(const Argument<types::list(types::bool_)>& list_);
 
 /// Returns `true` if any element in a given collection is `true` or `"true"`.
 ///
 ///     fn::anytrue(List{true, false})   // evaluates to true
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/anytrue
-[[nodiscard]] inline Ref<types::bool_> anytrue(const Argument<types::list(types::bool_)>& list_) {
-  return Ref<types::bool_>(detail::call("anytrue", {&list_}));
-}
+[[nodiscard]] Ref<types::bool_> anytrue(const Argument<types::list(types::bool_)>& list_);
 
 /// Takes a string containing a Base64 character sequence and returns the original string.
 ///
 ///     fn::base64decode("aGVsbG8=")   // evaluates to "hello"
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/base64decode
-[[nodiscard]] inline Ref<types::string> base64decode(const Argument<types::string>& str) {
-  return Ref<types::string>(detail::call("base64decode", {&str}));
-}
+[[nodiscard]] Ref<types::string> base64decode(const Argument<types::string>& str);
 
 /// Applies Base64 encoding to a string.
 ///
 ///     fn::base64encode("hello")   // evaluates to "aGVsbG8="
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/base64encode
-[[nodiscard]] inline Ref<types::string> base64encode(const Argument<types::string>& str) {
-  return Ref<types::string>(detail::call("base64encode", {&str}));
-}
+[[nodiscard]] Ref<types::string> base64encode(const Argument<types::string>& str);
 
 /// Compresses a string with gzip and then encodes the result in Base64 encoding.
 ///
 ///     fn::base64gzip(var("script"))   // base64gzip(var.script)
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/base64gzip
-[[nodiscard]] inline Ref<types::string> base64gzip(const Argument<types::string>& str) {
-  return Ref<types::string>(detail::call("base64gzip", {&str}));
-}
+[[nodiscard]] Ref<types::string> base64gzip(const Argument<types::string>& str);
 
 /// Computes the SHA256 hash of a given string and encodes it with Base64.
 ///
 ///     fn::base64sha256("hello")   // evaluates to "LPJNul+wow4m6DsqxbninhsWHlwfp0JecwQzYpOLmCQ="
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/base64sha256
-[[nodiscard]] inline Ref<types::string> base64sha256(const Argument<types::string>& str) {
-  return Ref<types::string>(detail::call("base64sha256", {&str}));
-}
+[[nodiscard]] Ref<types::string> base64sha256(const Argument<types::string>& str);
 
 /// Computes the SHA512 hash of a given string and encodes it with Base64.
 ///
 ///     fn::base64sha512(var("script"))   // base64sha512(var.script)
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/base64sha512
-[[nodiscard]] inline Ref<types::string> base64sha512(const Argument<types::string>& str) {
-  return Ref<types::string>(detail::call("base64sha512", {&str}));
-}
+[[nodiscard]] Ref<types::string> base64sha512(const Argument<types::string>& str);
 
 /// Takes a string containing a filesystem path and removes all except the last portion from it.
 ///
 ///     fn::basename("modules/net/main.tf")   // evaluates to "main.tf"
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/basename
-[[nodiscard]] inline Ref<types::string> basename(const Argument<types::string>& path) {
-  return Ref<types::string>(detail::call("basename", {&path}));
-}
+[[nodiscard]] Ref<types::string> basename(const Argument<types::string>& path);
 
 /// Computes a hash of the given string using the Blowfish cipher, returning a string in the
 /// _Modular Crypt Format_ usually expected in the shadow password file on many Unix systems.
@@ -131,9 +111,7 @@ template <class... More>
 ///     fn::can(var("settings").attr("port"))   // can(var.settings.port)
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/can
-[[nodiscard]] inline Ref<types::bool_> can(const ValueView& expression) {
-  return Ref<types::bool_>(detail::call("can", {&expression}));
-}
+[[nodiscard]] Ref<types::bool_> can(const ValueView& expression);
 
 /// Returns the closest whole number that is greater than or equal to the given value, which may
 /// be a fraction.
@@ -141,18 +119,14 @@ template <class... More>
 ///     fn::ceil(2.5)   // evaluates to 3
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/ceil
-[[nodiscard]] inline Ref<types::number> ceil(const Argument<types::number>& num) {
-  return Ref<types::number>(detail::call("ceil", {&num}));
-}
+[[nodiscard]] Ref<types::number> ceil(const Argument<types::number>& num);
 
 /// Removes newline characters at the end of a string.
 ///
 ///     fn::chomp("hello\n")   // evaluates to "hello"
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/chomp
-[[nodiscard]] inline Ref<types::string> chomp(const Argument<types::string>& str) {
-  return Ref<types::string>(detail::call("chomp", {&str}));
-}
+[[nodiscard]] Ref<types::string> chomp(const Argument<types::string>& str);
 
 /// Splits a single list into fixed-size chunks, returning a list of lists. Each chunk has `size`
 /// elements of `list_`, except that the last may have fewer.
@@ -160,10 +134,8 @@ template <class... More>
 ///     fn::chunklist(List{1, 2, 3}, 2)   // evaluates to [[1, 2], [3]]
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/chunklist
-[[nodiscard]] inline Ref<types::list(types::list(types::any))> chunklist(
-    const Argument<types::list(types::any)>& list_, const Argument<types::number>& size) {
-  return Ref<types::list(types::list(types::any))>(detail::call("chunklist", {&list_, &size}));
-}
+[[nodiscard]] Ref<types::list(types::list(types::any))> chunklist(
+    const Argument<types::list(types::any)>& list_, const Argument<types::number>& size);
 
 /// Calculates a full host IP address for a given host number within a given IP network address
 /// prefix. `prefix` is in CIDR notation, and a negative `hostnum` counts from the end of the
@@ -172,19 +144,15 @@ template <class... More>
 ///     fn::cidrhost("10.0.0.0/24", 5)   // evaluates to "10.0.0.5"
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/cidrhost
-[[nodiscard]] inline Ref<types::string> cidrhost(const Argument<types::string>& prefix,
-                                                 const Argument<types::number>& hostnum) {
-  return Ref<types::string>(detail::call("cidrhost", {&prefix, &hostnum}));
-}
+[[nodiscard]] Ref<types::string> cidrhost(const Argument<types::string>& prefix,
+                                          const Argument<types::number>& hostnum);
 
 /// Converts an IPv4 address prefix given in CIDR notation into a subnet mask address.
 ///
 ///     fn::cidrnetmask("10.0.0.0/16")   // evaluates to "255.255.0.0"
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/cidrnetmask
-[[nodiscard]] inline Ref<types::string> cidrnetmask(const Argument<types::string>& prefix) {
-  return Ref<types::string>(detail::call("cidrnetmask", {&prefix}));
-}
+[[nodiscard]] Ref<types::string> cidrnetmask(const Argument<types::string>& prefix);
 
 /// Calculates a subnet address within given IP network address prefix. The result extends
 /// `prefix` by `newbits` bits, which hold the number `netnum`.
@@ -192,11 +160,9 @@ template <class... More>
 ///     fn::cidrsubnet("10.0.0.0/16", 8, 2)   // evaluates to "10.0.2.0/24"
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/cidrsubnet
-[[nodiscard]] inline Ref<types::string> cidrsubnet(const Argument<types::string>& prefix,
-                                                   const Argument<types::number>& newbits,
-                                                   const Argument<types::number>& netnum) {
-  return Ref<types::string>(detail::call("cidrsubnet", {&prefix, &newbits, &netnum}));
-}
+[[nodiscard]] Ref<types::string> cidrsubnet(const Argument<types::string>& prefix,
+                                            const Argument<types::number>& newbits,
+                                            const Argument<types::number>& netnum);
 
 /// Calculates a sequence of consecutive IP address ranges within a particular CIDR prefix. Each
 /// of `newbits` is the number of bits by which one subnet extends `prefix`.
@@ -237,10 +203,8 @@ template <class... More>
 ///     fn::compact(List{"a", "", "b"})   // evaluates to ["a", "b"]
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/compact
-[[nodiscard]] inline Ref<types::list(types::string)> compact(
-    const Argument<types::list(types::string)>& list_) {
-  return Ref<types::list(types::string)>(detail::call("compact", {&list_}));
-}
+[[nodiscard]] Ref<types::list(types::string)> compact(
+    const Argument<types::list(types::string)>& list_);
 
 /// Takes two or more lists and combines them into a single list.
 ///
@@ -258,9 +222,7 @@ template <class... More>
 ///     fn::contains(List{"a", "b"}, "b")   // evaluates to true
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/contains
-[[nodiscard]] inline Expr contains(const ValueView& list_, const ValueView& value) {
-  return detail::call("contains", {&list_, &value});
-}
+[[nodiscard]] Expr contains(const ValueView& list_, const ValueView& value);
 
 /// Decodes a string containing CSV-formatted data and produces a list of maps representing that
 /// data.
@@ -268,28 +230,21 @@ template <class... More>
 ///     fn::csvdecode("name,port\nweb,80")   // evaluates to [{ name = "web", port = "80" }]
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/csvdecode
-[[nodiscard]] inline Expr csvdecode(const Argument<types::string>& str) {
-  return detail::call("csvdecode", {&str});
-}
+[[nodiscard]] Expr csvdecode(const Argument<types::string>& str);
 
 /// Takes a string containing a filesystem path and removes the last portion from it.
 ///
 ///     fn::dirname("modules/net/main.tf")   // evaluates to "modules/net"
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/dirname
-[[nodiscard]] inline Ref<types::string> dirname(const Argument<types::string>& path) {
-  return Ref<types::string>(detail::call("dirname", {&path}));
-}
+[[nodiscard]] Ref<types::string> dirname(const Argument<types::string>& path);
 
 /// Takes a list and returns a new list with any duplicate elements removed.
 ///
 ///     fn::distinct(List{"a", "b", "a"})   // evaluates to ["a", "b"]
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/distinct
-[[nodiscard]] inline Ref<types::list(types::any)> distinct(
-    const Argument<types::list(types::any)>& list_) {
-  return Ref<types::list(types::any)>(detail::call("distinct", {&list_}));
-}
+[[nodiscard]] Ref<types::list(types::any)> distinct(const Argument<types::list(types::any)>& list_);
 
 /// Retrieves a single element from a list. `index` starts at 0 and wraps around at the end of
 /// `list_`.
@@ -297,9 +252,7 @@ template <class... More>
 ///     fn::element(List{"a", "b"}, 3)   // evaluates to "b"
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/element
-[[nodiscard]] inline Expr element(const ValueView& list_, const Argument<types::number>& index) {
-  return detail::call("element", {&list_, &index});
-}
+[[nodiscard]] Expr element(const ValueView& list_, const Argument<types::number>& index);
 
 /// Takes two values: a string to check and a suffix string. The result is true if `str` ends with
 /// `suffix`.
@@ -307,10 +260,8 @@ template <class... More>
 ///     fn::endswith("main.tf", ".tf")   // evaluates to true
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/endswith
-[[nodiscard]] inline Ref<types::bool_> endswith(const Argument<types::string>& str,
-                                                const Argument<types::string>& suffix) {
-  return Ref<types::bool_>(detail::call("endswith", {&str, &suffix}));
-}
+[[nodiscard]] Ref<types::bool_> endswith(const Argument<types::string>& str,
+                                         const Argument<types::string>& suffix);
 
 /// Takes a value of any type and returns a similar value of the same type with any ephemeral
 /// values replaced with non-ephemeral null values and all non-ephemeral values preserved.
@@ -318,27 +269,21 @@ template <class... More>
 ///     fn::ephemeralasnull(var("password"))   // ephemeralasnull(var.password)
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/ephemeralasnull
-[[nodiscard]] inline Expr ephemeralasnull(const ValueView& value) {
-  return detail::call("ephemeralasnull", {&value});
-}
+[[nodiscard]] Expr ephemeralasnull(const ValueView& value);
 
 /// Reads the contents of a file at the given path and returns them as a string.
 ///
 ///     fn::file("init.sh")   // file("init.sh")
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/file
-[[nodiscard]] inline Ref<types::string> file(const Argument<types::string>& path) {
-  return Ref<types::string>(detail::call("file", {&path}));
-}
+[[nodiscard]] Ref<types::string> file(const Argument<types::string>& path);
 
 /// Reads the contents of a file at the given path and returns them as a base64-encoded string.
 ///
 ///     fn::filebase64("app.zip")   // filebase64("app.zip")
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/filebase64
-[[nodiscard]] inline Ref<types::string> filebase64(const Argument<types::string>& path) {
-  return Ref<types::string>(detail::call("filebase64", {&path}));
-}
+[[nodiscard]] Ref<types::string> filebase64(const Argument<types::string>& path);
 
 /// A variant of `base64sha256` that hashes the contents of a given file rather than a literal
 /// string.
@@ -346,9 +291,7 @@ template <class... More>
 ///     fn::filebase64sha256("app.zip")   // filebase64sha256("app.zip")
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/filebase64sha256
-[[nodiscard]] inline Ref<types::string> filebase64sha256(const Argument<types::string>& path) {
-  return Ref<types::string>(detail::call("filebase64sha256", {&path}));
-}
+[[nodiscard]] Ref<types::string> filebase64sha256(const Argument<types::string>& path);
 
 /// A variant of `base64sha512` that hashes the contents of a given file rather than a literal
 /// string.
@@ -356,27 +299,21 @@ template <class... More>
 ///     fn::filebase64sha512("app.zip")   // filebase64sha512("app.zip")
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/filebase64sha512
-[[nodiscard]] inline Ref<types::string> filebase64sha512(const Argument<types::string>& path) {
-  return Ref<types::string>(detail::call("filebase64sha512", {&path}));
-}
+[[nodiscard]] Ref<types::string> filebase64sha512(const Argument<types::string>& path);
 
 /// Determines whether a file exists at a given path.
 ///
 ///     fn::fileexists("init.sh")   // fileexists("init.sh")
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/fileexists
-[[nodiscard]] inline Ref<types::bool_> fileexists(const Argument<types::string>& path) {
-  return Ref<types::bool_>(detail::call("fileexists", {&path}));
-}
+[[nodiscard]] Ref<types::bool_> fileexists(const Argument<types::string>& path);
 
 /// A variant of `md5` that hashes the contents of a given file rather than a literal string.
 ///
 ///     fn::filemd5("app.zip")   // filemd5("app.zip")
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/filemd5
-[[nodiscard]] inline Ref<types::string> filemd5(const Argument<types::string>& path) {
-  return Ref<types::string>(detail::call("filemd5", {&path}));
-}
+[[nodiscard]] Ref<types::string> filemd5(const Argument<types::string>& path);
 
 /// Enumerates a set of regular file names given a path and pattern. The names match `pattern` and
 /// are relative to `path`.
@@ -384,37 +321,29 @@ template <class... More>
 ///     fn::fileset("scripts", "*.sh")   // fileset("scripts", "*.sh")
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/fileset
-[[nodiscard]] inline Ref<types::set(types::string)> fileset(
-    const Argument<types::string>& path, const Argument<types::string>& pattern) {
-  return Ref<types::set(types::string)>(detail::call("fileset", {&path, &pattern}));
-}
+[[nodiscard]] Ref<types::set(types::string)> fileset(const Argument<types::string>& path,
+                                                     const Argument<types::string>& pattern);
 
 /// A variant of `sha1` that hashes the contents of a given file rather than a literal string.
 ///
 ///     fn::filesha1("app.zip")   // filesha1("app.zip")
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/filesha1
-[[nodiscard]] inline Ref<types::string> filesha1(const Argument<types::string>& path) {
-  return Ref<types::string>(detail::call("filesha1", {&path}));
-}
+[[nodiscard]] Ref<types::string> filesha1(const Argument<types::string>& path);
 
 /// A variant of `sha256` that hashes the contents of a given file rather than a literal string.
 ///
 ///     fn::filesha256("app.zip")   // filesha256("app.zip")
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/filesha256
-[[nodiscard]] inline Ref<types::string> filesha256(const Argument<types::string>& path) {
-  return Ref<types::string>(detail::call("filesha256", {&path}));
-}
+[[nodiscard]] Ref<types::string> filesha256(const Argument<types::string>& path);
 
 /// A variant of `sha512` that hashes the contents of a given file rather than a literal string.
 ///
 ///     fn::filesha512("app.zip")   // filesha512("app.zip")
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/filesha512
-[[nodiscard]] inline Ref<types::string> filesha512(const Argument<types::string>& path) {
-  return Ref<types::string>(detail::call("filesha512", {&path}));
-}
+[[nodiscard]] Ref<types::string> filesha512(const Argument<types::string>& path);
 
 /// Takes a list and replaces any elements that are lists with a flattened sequence of the list
 /// contents.
@@ -422,9 +351,7 @@ template <class... More>
 ///     fn::flatten(List{List{1, 2}, List{3, 4}})   // evaluates to [1, 2, 3, 4]
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/flatten
-[[nodiscard]] inline Expr flatten(const ValueView& list_) {
-  return detail::call("flatten", {&list_});
-}
+[[nodiscard]] Expr flatten(const ValueView& list_);
 
 /// Returns the closest whole number that is less than or equal to the given value, which may be a
 /// fraction.
@@ -432,9 +359,7 @@ template <class... More>
 ///     fn::floor(2.5)   // evaluates to 2
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/floor
-[[nodiscard]] inline Ref<types::number> floor(const Argument<types::number>& num) {
-  return Ref<types::number>(detail::call("floor", {&num}));
-}
+[[nodiscard]] Ref<types::number> floor(const Argument<types::number>& num);
 
 /// Produces a string by formatting a number of other values according to a specification string.
 /// Each verb in `format`, such as `%s`, takes the next of `args`.
@@ -453,10 +378,8 @@ template <class... More>
 ///     fn::formatdate("DD MMM YYYY", "2026-01-31T00:00:00Z")   // evaluates to "31 Jan 2026"
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/formatdate
-[[nodiscard]] inline Ref<types::string> formatdate(const Argument<types::string>& format,
-                                                   const Argument<types::string>& time) {
-  return Ref<types::string>(detail::call("formatdate", {&format, &time}));
-}
+[[nodiscard]] Ref<types::string> formatdate(const Argument<types::string>& format,
+                                            const Argument<types::string>& time);
 
 /// Produces a list of strings by formatting a number of other values according to a specification
 /// string. `format` is applied once per index of the lists in `args`; other arguments are
@@ -476,10 +399,8 @@ template <class... More>
 ///     fn::indent(2, "a\nb")   // evaluates to "a\n  b"
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/indent
-[[nodiscard]] inline Ref<types::string> indent(const Argument<types::number>& spaces,
-                                               const Argument<types::string>& str) {
-  return Ref<types::string>(detail::call("indent", {&spaces, &str}));
-}
+[[nodiscard]] Ref<types::string> indent(const Argument<types::number>& spaces,
+                                        const Argument<types::string>& str);
 
 /// Finds the element index for a given value in a list. Evaluation fails if `list_` does not
 /// contain `value`.
@@ -487,18 +408,14 @@ template <class... More>
 ///     fn::index(List{"a", "b"}, "b")   // evaluates to 1
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/index_function
-[[nodiscard]] inline Expr index(const ValueView& list_, const ValueView& value) {
-  return detail::call("index", {&list_, &value});
-}
+[[nodiscard]] Expr index(const ValueView& list_, const ValueView& value);
 
 /// Takes a value and returns a boolean indicating if the value is sensitive.
 ///
 ///     fn::issensitive(var("password"))   // issensitive(var.password)
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/issensitive
-[[nodiscard]] inline Ref<types::bool_> issensitive(const ValueView& value) {
-  return Ref<types::bool_>(detail::call("issensitive", {&value}));
-}
+[[nodiscard]] Ref<types::bool_> issensitive(const ValueView& value);
 
 /// Produces a string by concatenating together all elements of a given list of strings with the
 /// given delimiter. `separator` goes between the elements of all `lists`.
@@ -519,36 +436,28 @@ template <class... More>
 ///     fn::jsondecode("[1, 2]")   // evaluates to [1, 2]
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/jsondecode
-[[nodiscard]] inline Expr jsondecode(const Argument<types::string>& str) {
-  return detail::call("jsondecode", {&str});
-}
+[[nodiscard]] Expr jsondecode(const Argument<types::string>& str);
 
 /// Encodes a given value to a string using JSON syntax.
 ///
 ///     fn::jsonencode(List{1, 2, 3})   // evaluates to "[1,2,3]"
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/jsonencode
-[[nodiscard]] inline Ref<types::string> jsonencode(const ValueView& val) {
-  return Ref<types::string>(detail::call("jsonencode", {&val}));
-}
+[[nodiscard]] Ref<types::string> jsonencode(const ValueView& val);
 
 /// Takes a map and returns a list containing the keys from that map.
 ///
 ///     fn::keys({{"a", 1}, {"b", 2}})   // evaluates to ["a", "b"]
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/keys
-[[nodiscard]] inline Expr keys(const ValueView& input_map) {
-  return detail::call("keys", {&input_map});
-}
+[[nodiscard]] Expr keys(const ValueView& input_map);
 
 /// Determines the length of a given list, map, or string.
 ///
 ///     fn::length(List{1, 2, 3})   // evaluates to 3
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/length
-[[nodiscard]] inline Ref<types::number> length(const ValueView& value) {
-  return Ref<types::number>(detail::call("length", {&value}));
-}
+[[nodiscard]] Ref<types::number> length(const ValueView& value);
 
 /// Returns the logarithm of a given number in a given base. The result is the power to which
 /// `base` must be raised to give `num`.
@@ -556,10 +465,8 @@ template <class... More>
 ///     fn::log(16, 2)   // evaluates to 4
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/log
-[[nodiscard]] inline Ref<types::number> log(const Argument<types::number>& num,
-                                            const Argument<types::number>& base) {
-  return Ref<types::number>(detail::call("log", {&num, &base}));
-}
+[[nodiscard]] Ref<types::number> log(const Argument<types::number>& num,
+                                     const Argument<types::number>& base);
 
 /// Retrieves the value of a single element from a map, given its key. If `input_map` lacks `key`,
 /// the result is `default_`.
@@ -578,9 +485,7 @@ template <class... More>
 ///     fn::lower("Hello")   // evaluates to "hello"
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/lower
-[[nodiscard]] inline Ref<types::string> lower(const Argument<types::string>& str) {
-  return Ref<types::string>(detail::call("lower", {&str}));
-}
+[[nodiscard]] Ref<types::string> lower(const Argument<types::string>& str);
 
 /// Constructs a new list by taking a subset of elements from one list whose indexes match the
 /// corresponding indexes of values in another list. An element of `values` is kept if the element
@@ -589,11 +494,9 @@ template <class... More>
 ///     fn::matchkeys(List{"a", "b"}, List{"eu", "us"}, List{"us"})   // evaluates to ["b"]
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/matchkeys
-[[nodiscard]] inline Ref<types::list(types::any)> matchkeys(
+[[nodiscard]] Ref<types::list(types::any)> matchkeys(
     const Argument<types::list(types::any)>& values, const Argument<types::list(types::any)>& keys,
-    const Argument<types::list(types::any)>& searchset) {
-  return Ref<types::list(types::any)>(detail::call("matchkeys", {&values, &keys, &searchset}));
-}
+    const Argument<types::list(types::any)>& searchset);
 
 /// Takes one or more numbers and returns the greatest number from the set.
 ///
@@ -611,9 +514,7 @@ template <class... More>
 ///     fn::md5("hello")   // evaluates to "5d41402abc4b2a76b9719d911017c592"
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/md5
-[[nodiscard]] inline Ref<types::string> md5(const Argument<types::string>& str) {
-  return Ref<types::string>(detail::call("md5", {&str}));
-}
+[[nodiscard]] Ref<types::string> md5(const Argument<types::string>& str);
 
 /// Takes an arbitrary number of maps or objects, and returns a single map or object that contains
 /// a merged set of elements from all arguments.
@@ -643,16 +544,14 @@ template <class... More>
 ///     fn::nonsensitive(var("password"))   // nonsensitive(var.password)
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/nonsensitive
-[[nodiscard]] inline Expr nonsensitive(const ValueView& value) {
-  return detail::call("nonsensitive", {&value});
-}
+[[nodiscard]] Expr nonsensitive(const ValueView& value);
 
 /// Takes a list, set, or tuple value with either zero or one elements.
 ///
 ///     fn::one(List{"a"})   // evaluates to "a"
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/one
-[[nodiscard]] inline Expr one(const ValueView& list_) { return detail::call("one", {&list_}); }
+[[nodiscard]] Expr one(const ValueView& list_);
 
 /// Parses the given string as a representation of an integer in the specified base and returns
 /// the resulting number. `number` holds the digits, and `base` is from 2 to 62.
@@ -660,9 +559,7 @@ template <class... More>
 ///     fn::parseint("ff", 16)   // evaluates to 255
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/parseint
-[[nodiscard]] inline Expr parseint(const ValueView& number, const Argument<types::number>& base) {
-  return detail::call("parseint", {&number, &base});
-}
+[[nodiscard]] Expr parseint(const ValueView& number, const Argument<types::number>& base);
 
 /// Takes a filesystem path that might begin with a `~` segment, and if so it replaces that
 /// segment with the current user's home directory path.
@@ -670,9 +567,7 @@ template <class... More>
 ///     fn::pathexpand("~/.kube/config")   // pathexpand("~/.kube/config")
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/pathexpand
-[[nodiscard]] inline Ref<types::string> pathexpand(const Argument<types::string>& path) {
-  return Ref<types::string>(detail::call("pathexpand", {&path}));
-}
+[[nodiscard]] Ref<types::string> pathexpand(const Argument<types::string>& path);
 
 /// Returns a UTC timestamp string in RFC 3339 format, fixed to a constant time representing the
 /// time of the plan.
@@ -680,9 +575,7 @@ template <class... More>
 ///     fn::plantimestamp()   // plantimestamp()
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/plantimestamp
-[[nodiscard]] inline Ref<types::string> plantimestamp() {
-  return Ref<types::string>(detail::call("plantimestamp", {}));
-}
+[[nodiscard]] Ref<types::string> plantimestamp();
 
 /// Calculates an exponent, by raising its first argument to the power of the second argument. The
 /// result is `num` raised to `power`.
@@ -690,10 +583,8 @@ template <class... More>
 ///     fn::pow(2, 8)   // evaluates to 256
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/pow
-[[nodiscard]] inline Ref<types::number> pow(const Argument<types::number>& num,
-                                            const Argument<types::number>& power) {
-  return Ref<types::number>(detail::call("pow", {&num, &power}));
-}
+[[nodiscard]] Ref<types::number> pow(const Argument<types::number>& num,
+                                     const Argument<types::number>& power);
 
 /// Generates a list of numbers using a start value, a limit value, and a step value.
 ///
@@ -712,10 +603,8 @@ template <class... More>
 ///     fn::regex("[0-9]+", "a1b22")   // evaluates to "1"
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/regex
-[[nodiscard]] inline Expr regex(const Argument<types::string>& pattern,
-                                const Argument<types::string>& string_) {
-  return detail::call("regex", {&pattern, &string_});
-}
+[[nodiscard]] Expr regex(const Argument<types::string>& pattern,
+                         const Argument<types::string>& string_);
 
 /// Applies a regular expression to a string and returns a list of all matches. The list is empty
 /// if `pattern` matches no part of `string_`.
@@ -723,10 +612,8 @@ template <class... More>
 ///     fn::regexall("[0-9]+", "a1b22")   // evaluates to ["1", "22"]
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/regexall
-[[nodiscard]] inline Ref<types::list(types::any)> regexall(const Argument<types::string>& pattern,
-                                                           const Argument<types::string>& string_) {
-  return Ref<types::list(types::any)>(detail::call("regexall", {&pattern, &string_}));
-}
+[[nodiscard]] Ref<types::list(types::any)> regexall(const Argument<types::string>& pattern,
+                                                    const Argument<types::string>& string_);
 
 /// Searches a given string for another given substring, and replaces each occurrence with a given
 /// replacement string. Each `substr` in `str` becomes `replace`. A `substr` between slashes is a
@@ -735,11 +622,9 @@ template <class... More>
 ///     fn::replace("a-b", "-", "_")   // evaluates to "a_b"
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/replace
-[[nodiscard]] inline Ref<types::string> replace(const Argument<types::string>& str,
-                                                const Argument<types::string>& substr,
-                                                const Argument<types::string>& replace) {
-  return Ref<types::string>(detail::call("replace", {&str, &substr, &replace}));
-}
+[[nodiscard]] Ref<types::string> replace(const Argument<types::string>& str,
+                                         const Argument<types::string>& substr,
+                                         const Argument<types::string>& replace);
 
 /// Takes a sequence and produces a new sequence of the same length with all of the same elements
 /// as the given sequence but in reverse order.
@@ -747,9 +632,7 @@ template <class... More>
 ///     fn::reverse(List{1, 2, 3})   // evaluates to [3, 2, 1]
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/reverse
-[[nodiscard]] inline Expr reverse(const ValueView& list_) {
-  return detail::call("reverse", {&list_});
-}
+[[nodiscard]] Expr reverse(const ValueView& list_);
 
 /// Decrypts an RSA-encrypted ciphertext, returning the corresponding cleartext. `ciphertext` is
 /// in Base64, and `privatekey` is in PEM format.
@@ -757,10 +640,8 @@ template <class... More>
 ///     fn::rsadecrypt(var("ciphertext"), var("key"))   // rsadecrypt(var.ciphertext, var.key)
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/rsadecrypt
-[[nodiscard]] inline Ref<types::string> rsadecrypt(const Argument<types::string>& ciphertext,
-                                                   const Argument<types::string>& privatekey) {
-  return Ref<types::string>(detail::call("rsadecrypt", {&ciphertext, &privatekey}));
-}
+[[nodiscard]] Ref<types::string> rsadecrypt(const Argument<types::string>& ciphertext,
+                                            const Argument<types::string>& privatekey);
 
 /// Takes any value and returns a copy of it marked so that Terraform will treat it as sensitive,
 /// with the same meaning and behavior as for sensitive input variables.
@@ -768,9 +649,7 @@ template <class... More>
 ///     fn::sensitive(var("password"))   // sensitive(var.password)
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/sensitive
-[[nodiscard]] inline Expr sensitive(const ValueView& value) {
-  return detail::call("sensitive", {&value});
-}
+[[nodiscard]] Expr sensitive(const ValueView& value);
 
 /// Takes multiple sets and produces a single set containing only the elements that all of the
 /// given sets have in common. An element is kept if it is in `first_set` and in all `other_sets`.
@@ -804,10 +683,8 @@ template <class... More>
 ///     fn::setsubtract(List{"a", "b"}, List{"b", "c"})   // evaluates to ["a"]
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/setsubtract
-[[nodiscard]] inline Ref<types::set(types::any)> setsubtract(
-    const Argument<types::set(types::any)>& a, const Argument<types::set(types::any)>& b) {
-  return Ref<types::set(types::any)>(detail::call("setsubtract", {&a, &b}));
-}
+[[nodiscard]] Ref<types::set(types::any)> setsubtract(const Argument<types::set(types::any)>& a,
+                                                      const Argument<types::set(types::any)>& b);
 
 /// Takes multiple sets and produces a single set containing the elements from all of the given
 /// sets. An element is kept if it is in `first_set` or in any of `other_sets`.
@@ -828,9 +705,7 @@ template <class... More>
 ///     fn::sha1("hello")   // evaluates to "aaf4c61ddcc5e8a2dabede0f3b482cd9aea9434d"
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/sha1
-[[nodiscard]] inline Ref<types::string> sha1(const Argument<types::string>& str) {
-  return Ref<types::string>(detail::call("sha1", {&str}));
-}
+[[nodiscard]] Ref<types::string> sha1(const Argument<types::string>& str);
 
 /// Computes the SHA256 hash of a given string and encodes it with hexadecimal digits.
 ///
@@ -838,27 +713,21 @@ template <class... More>
 ///     // evaluates to "2cf24dba5fb0a30e26e83b2ac5b9e29e1b161e5c1fa7425e73043362938b9824"
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/sha256
-[[nodiscard]] inline Ref<types::string> sha256(const Argument<types::string>& str) {
-  return Ref<types::string>(detail::call("sha256", {&str}));
-}
+[[nodiscard]] Ref<types::string> sha256(const Argument<types::string>& str);
 
 /// Computes the SHA512 hash of a given string and encodes it with hexadecimal digits.
 ///
 ///     fn::sha512(var("script"))   // sha512(var.script)
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/sha512
-[[nodiscard]] inline Ref<types::string> sha512(const Argument<types::string>& str) {
-  return Ref<types::string>(detail::call("sha512", {&str}));
-}
+[[nodiscard]] Ref<types::string> sha512(const Argument<types::string>& str);
 
 /// Determines the sign of a number, returning a number between -1 and 1 to represent the sign.
 ///
 ///     fn::signum(-3)   // evaluates to -1
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/signum
-[[nodiscard]] inline Ref<types::number> signum(const Argument<types::number>& num) {
-  return Ref<types::number>(detail::call("signum", {&num}));
-}
+[[nodiscard]] Ref<types::number> signum(const Argument<types::number>& num);
 
 /// Extracts some consecutive elements from within a list. The result starts at `start_index` of
 /// `list_` and ends before `end_index`.
@@ -866,20 +735,16 @@ template <class... More>
 ///     fn::slice(List{"a", "b", "c"}, 1, 3)   // evaluates to ["b", "c"]
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/slice
-[[nodiscard]] inline Expr slice(const ValueView& list_, const Argument<types::number>& start_index,
-                                const Argument<types::number>& end_index) {
-  return detail::call("slice", {&list_, &start_index, &end_index});
-}
+[[nodiscard]] Expr slice(const ValueView& list_, const Argument<types::number>& start_index,
+                         const Argument<types::number>& end_index);
 
 /// Takes a list of strings and returns a new list with those strings sorted lexicographically.
 ///
 ///     fn::sort(List{"b", "a"})   // evaluates to ["a", "b"]
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/sort
-[[nodiscard]] inline Ref<types::list(types::string)> sort(
-    const Argument<types::list(types::string)>& list_) {
-  return Ref<types::list(types::string)>(detail::call("sort", {&list_}));
-}
+[[nodiscard]] Ref<types::list(types::string)> sort(
+    const Argument<types::list(types::string)>& list_);
 
 /// Produces a list by dividing a given string at all occurrences of a given separator. The parts
 /// of `str` do not include `separator`.
@@ -887,10 +752,8 @@ template <class... More>
 ///     fn::split(",", "a,b")   // evaluates to ["a", "b"]
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/split
-[[nodiscard]] inline Ref<types::list(types::string)> split(const Argument<types::string>& separator,
-                                                           const Argument<types::string>& str) {
-  return Ref<types::list(types::string)>(detail::call("split", {&separator, &str}));
-}
+[[nodiscard]] Ref<types::list(types::string)> split(const Argument<types::string>& separator,
+                                                    const Argument<types::string>& str);
 
 /// Takes two values: a string to check and a prefix string. The result is true if `str` starts
 /// with `prefix`.
@@ -898,10 +761,8 @@ template <class... More>
 ///     fn::startswith("web-1", "web-")   // evaluates to true
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/startswith
-[[nodiscard]] inline Ref<types::bool_> startswith(const Argument<types::string>& str,
-                                                  const Argument<types::string>& prefix) {
-  return Ref<types::bool_>(detail::call("startswith", {&str, &prefix}));
-}
+[[nodiscard]] Ref<types::bool_> startswith(const Argument<types::string>& str,
+                                           const Argument<types::string>& prefix);
 
 /// Takes two values: a string to check and an expected substring. The result is true if `str`
 /// contains `substr`.
@@ -909,19 +770,15 @@ template <class... More>
 ///     fn::strcontains("hello", "ell")   // evaluates to true
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/strcontains
-[[nodiscard]] inline Ref<types::bool_> strcontains(const Argument<types::string>& str,
-                                                   const Argument<types::string>& substr) {
-  return Ref<types::bool_>(detail::call("strcontains", {&str, &substr}));
-}
+[[nodiscard]] Ref<types::bool_> strcontains(const Argument<types::string>& str,
+                                            const Argument<types::string>& substr);
 
 /// Reverses the characters in a string.
 ///
 ///     fn::strrev("hello")   // evaluates to "olleh"
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/strrev
-[[nodiscard]] inline Ref<types::string> strrev(const Argument<types::string>& str) {
-  return Ref<types::string>(detail::call("strrev", {&str}));
-}
+[[nodiscard]] Ref<types::string> strrev(const Argument<types::string>& str);
 
 /// Extracts a substring from a given string by offset and (maximum) length. `offset` and `length`
 /// count the characters of `str`. A length of -1 takes the rest.
@@ -929,18 +786,16 @@ template <class... More>
 ///     fn::substr("hello", 1, 3)   // evaluates to "ell"
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/substr
-[[nodiscard]] inline Ref<types::string> substr(const Argument<types::string>& str,
-                                               const Argument<types::number>& offset,
-                                               const Argument<types::number>& length) {
-  return Ref<types::string>(detail::call("substr", {&str, &offset, &length}));
-}
+[[nodiscard]] Ref<types::string> substr(const Argument<types::string>& str,
+                                        const Argument<types::number>& offset,
+                                        const Argument<types::number>& length);
 
 /// Takes a list or set of numbers and returns the sum of those numbers.
 ///
 ///     fn::sum(List{1, 2, 3})   // evaluates to 6
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/sum
-[[nodiscard]] inline Expr sum(const ValueView& list_) { return detail::call("sum", {&list_}); }
+[[nodiscard]] Expr sum(const ValueView& list_);
 
 /// Reads the file at the given path and renders its content as a template using a supplied set of
 /// template variables. `vars` is an object with the variables that the template at `path` can
@@ -950,9 +805,7 @@ template <class... More>
 ///     // templatefile("init.tftpl", { port = 80 })
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/templatefile
-[[nodiscard]] inline Expr templatefile(const Argument<types::string>& path, const ValueView& vars) {
-  return detail::call("templatefile", {&path, &vars});
-}
+[[nodiscard]] Expr templatefile(const Argument<types::string>& path, const ValueView& vars);
 
 /// Takes a string from elsewhere in the module and renders its content as a template using a
 /// supplied set of template variables. `template_` must be a reference to a string, and `vars` is
@@ -962,10 +815,8 @@ template <class... More>
 ///     // templatestring(var.template, { port = 80 })
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/templatestring
-[[nodiscard]] inline Ref<types::string> templatestring(const Argument<types::string>& template_,
-                                                       const ValueView& vars) {
-  return Ref<types::string>(detail::call("templatestring", {&template_, &vars}));
-}
+[[nodiscard]] Ref<types::string> templatestring(const Argument<types::string>& template_,
+                                                const ValueView& vars);
 
 /// Decodes a string that was previously Base64-encoded, and then interprets the result as
 /// characters in a specified character encoding. `source` is the Base64 text, and `encoding` is
@@ -974,10 +825,8 @@ template <class... More>
 ///     fn::textdecodebase64("aABpAA==", "UTF-16LE")   // evaluates to "hi"
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/textdecodebase64
-[[nodiscard]] inline Ref<types::string> textdecodebase64(const Argument<types::string>& source,
-                                                         const Argument<types::string>& encoding) {
-  return Ref<types::string>(detail::call("textdecodebase64", {&source, &encoding}));
-}
+[[nodiscard]] Ref<types::string> textdecodebase64(const Argument<types::string>& source,
+                                                  const Argument<types::string>& encoding);
 
 /// Encodes the unicode characters in a given string using a specified character encoding,
 /// returning the result base64 encoded because Terraform language strings are always sequences of
@@ -987,10 +836,8 @@ template <class... More>
 ///     fn::textencodebase64("hi", "UTF-16LE")   // evaluates to "aABpAA=="
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/textencodebase64
-[[nodiscard]] inline Ref<types::string> textencodebase64(const Argument<types::string>& string_,
-                                                         const Argument<types::string>& encoding) {
-  return Ref<types::string>(detail::call("textencodebase64", {&string_, &encoding}));
-}
+[[nodiscard]] Ref<types::string> textencodebase64(const Argument<types::string>& string_,
+                                                  const Argument<types::string>& encoding);
 
 /// Adds a duration to a timestamp, returning a new timestamp. `timestamp` is in RFC 3339 format,
 /// and `duration` is a string such as `1h30m`.
@@ -998,10 +845,8 @@ template <class... More>
 ///     fn::timeadd("2026-01-31T00:00:00Z", "90m")   // evaluates to "2026-01-31T01:30:00Z"
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/timeadd
-[[nodiscard]] inline Ref<types::string> timeadd(const Argument<types::string>& timestamp,
-                                                const Argument<types::string>& duration) {
-  return Ref<types::string>(detail::call("timeadd", {&timestamp, &duration}));
-}
+[[nodiscard]] Ref<types::string> timeadd(const Argument<types::string>& timestamp,
+                                         const Argument<types::string>& duration);
 
 /// Compares two timestamps and returns a number that represents the ordering of the instants
 /// those timestamps represent. The result is -1, 0 or 1 if `timestamp_a` is before, at or after
@@ -1010,82 +855,64 @@ template <class... More>
 ///     fn::timecmp("2026-01-31T00:00:00Z", "2026-02-01T00:00:00Z")   // evaluates to -1
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/timecmp
-[[nodiscard]] inline Ref<types::number> timecmp(const Argument<types::string>& timestamp_a,
-                                                const Argument<types::string>& timestamp_b) {
-  return Ref<types::number>(detail::call("timecmp", {&timestamp_a, &timestamp_b}));
-}
+[[nodiscard]] Ref<types::number> timecmp(const Argument<types::string>& timestamp_a,
+                                         const Argument<types::string>& timestamp_b);
 
 /// Returns a UTC timestamp string in RFC 3339 format.
 ///
 ///     fn::timestamp()   // timestamp()
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/timestamp
-[[nodiscard]] inline Ref<types::string> timestamp() {
-  return Ref<types::string>(detail::call("timestamp", {}));
-}
+[[nodiscard]] Ref<types::string> timestamp();
 
 /// Converts the first letter of each word in the given string to uppercase.
 ///
 ///     fn::title("hello world")   // evaluates to "Hello World"
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/title
-[[nodiscard]] inline Ref<types::string> title(const Argument<types::string>& str) {
-  return Ref<types::string>(detail::call("title", {&str}));
-}
+[[nodiscard]] Ref<types::string> title(const Argument<types::string>& str);
 
 /// Converts its argument to a boolean value.
 ///
 ///     fn::tobool("true")   // evaluates to true
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/tobool
-[[nodiscard]] inline Ref<types::bool_> tobool(const ValueView& v) {
-  return Ref<types::bool_>(detail::call("tobool", {&v}));
-}
+[[nodiscard]] Ref<types::bool_> tobool(const ValueView& v);
 
 /// Converts its argument to a list value.
 ///
 ///     fn::tolist(List{1, 2, 3})   // evaluates to [1, 2, 3]
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/tolist
-[[nodiscard]] inline Ref<types::list(types::any)> tolist(const ValueView& v) {
-  return Ref<types::list(types::any)>(detail::call("tolist", {&v}));
-}
+[[nodiscard]] Ref<types::list(types::any)> tolist(const ValueView& v);
 
 /// Converts its argument to a map value.
 ///
 ///     fn::tomap({{"a", 1}, {"b", 2}})   // evaluates to { a = 1, b = 2 }
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/tomap
-[[nodiscard]] inline Ref<types::map(types::any)> tomap(const ValueView& v) {
-  return Ref<types::map(types::any)>(detail::call("tomap", {&v}));
-}
+[[nodiscard]] Ref<types::map(types::any)> tomap(const ValueView& v);
 
 /// Converts its argument to a number value.
 ///
 ///     fn::tonumber("42")   // evaluates to 42
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/tonumber
-[[nodiscard]] inline Ref<types::number> tonumber(const ValueView& v) {
-  return Ref<types::number>(detail::call("tonumber", {&v}));
-}
+[[nodiscard]] Ref<types::number> tonumber(const ValueView& v);
 
 /// Converts its argument to a set value.
 ///
 ///     fn::toset(List{"a", "b", "a"})   // evaluates to ["a", "b"]
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/toset
-[[nodiscard]] inline Ref<types::set(types::any)> toset(const ValueView& v) {
-  return Ref<types::set(types::any)>(detail::call("toset", {&v}));
-}
+[[nodiscard]] Ref<types::set(types::any)> toset(const ValueView& v);
 
 /// Converts its argument to a string value.
 ///
 ///     fn::tostring(42)   // evaluates to "42"
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/tostring
-[[nodiscard]] inline Ref<types::string> tostring(const ValueView& v) {
-  return Ref<types::string>(detail::call("tostring", {&v}));
-}
+[[nodiscard]] Ref<types::string> tostring(const ValueView& v);
 
 /// Takes a map of lists of strings and swaps the keys and values to produce a new map of lists of
 /// strings.
@@ -1094,10 +921,8 @@ template <class... More>
 ///     // evaluates to { x = ["a", "b"], y = ["a"] }
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/transpose
-[[nodiscard]] inline Ref<types::map(types::list(types::string))> transpose(
-    const Argument<types::map(types::list(types::string))>& values) {
-  return Ref<types::map(types::list(types::string))>(detail::call("transpose", {&values}));
-}
+[[nodiscard]] Ref<types::map(types::list(types::string))> transpose(
+    const Argument<types::map(types::list(types::string))>& values);
 
 /// Removes the specified set of characters from the start and end of the given string. Any
 /// character in `cutset` is removed from both ends of `str`.
@@ -1105,10 +930,8 @@ template <class... More>
 ///     fn::trim("/api/", "/")   // evaluates to "api"
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/trim
-[[nodiscard]] inline Ref<types::string> trim(const Argument<types::string>& str,
-                                             const Argument<types::string>& cutset) {
-  return Ref<types::string>(detail::call("trim", {&str, &cutset}));
-}
+[[nodiscard]] Ref<types::string> trim(const Argument<types::string>& str,
+                                      const Argument<types::string>& cutset);
 
 /// Removes the specified prefix from the start of the given string. `str` is unchanged if it does
 /// not start with `prefix`.
@@ -1116,19 +939,15 @@ template <class... More>
 ///     fn::trimprefix("web-1", "web-")   // evaluates to "1"
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/trimprefix
-[[nodiscard]] inline Ref<types::string> trimprefix(const Argument<types::string>& str,
-                                                   const Argument<types::string>& prefix) {
-  return Ref<types::string>(detail::call("trimprefix", {&str, &prefix}));
-}
+[[nodiscard]] Ref<types::string> trimprefix(const Argument<types::string>& str,
+                                            const Argument<types::string>& prefix);
 
 /// Removes any space characters from the start and end of the given string.
 ///
 ///     fn::trimspace(" hello ")   // evaluates to "hello"
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/trimspace
-[[nodiscard]] inline Ref<types::string> trimspace(const Argument<types::string>& str) {
-  return Ref<types::string>(detail::call("trimspace", {&str}));
-}
+[[nodiscard]] Ref<types::string> trimspace(const Argument<types::string>& str);
 
 /// Removes the specified suffix from the end of the given string. `str` is unchanged if it does
 /// not end with `suffix`.
@@ -1136,10 +955,8 @@ template <class... More>
 ///     fn::trimsuffix("main.tf", ".tf")   // evaluates to "main"
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/trimsuffix
-[[nodiscard]] inline Ref<types::string> trimsuffix(const Argument<types::string>& str,
-                                                   const Argument<types::string>& suffix) {
-  return Ref<types::string>(detail::call("trimsuffix", {&str, &suffix}));
-}
+[[nodiscard]] Ref<types::string> trimsuffix(const Argument<types::string>& str,
+                                            const Argument<types::string>& suffix);
 
 /// Evaluates all of its argument expressions in turn and returns the result of the first one that
 /// does not produce any errors.
@@ -1157,27 +974,21 @@ template <class... More>
 ///     fn::upper("hello")   // evaluates to "HELLO"
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/upper
-[[nodiscard]] inline Ref<types::string> upper(const Argument<types::string>& str) {
-  return Ref<types::string>(detail::call("upper", {&str}));
-}
+[[nodiscard]] Ref<types::string> upper(const Argument<types::string>& str);
 
 /// Applies URL encoding to a given string.
 ///
 ///     fn::urlencode("hello world")   // evaluates to "hello+world"
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/urlencode
-[[nodiscard]] inline Ref<types::string> urlencode(const Argument<types::string>& str) {
-  return Ref<types::string>(detail::call("urlencode", {&str}));
-}
+[[nodiscard]] Ref<types::string> urlencode(const Argument<types::string>& str);
 
 /// Generates a unique identifier string.
 ///
 ///     fn::uuid()   // uuid()
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/uuid
-[[nodiscard]] inline Ref<types::string> uuid() {
-  return Ref<types::string>(detail::call("uuid", {}));
-}
+[[nodiscard]] Ref<types::string> uuid();
 
 /// Generates a _name-based_ UUID, as described in RFC 4122 section 4.3, also known as a "version
 /// 5" UUID. `namespace_` is `dns`, `url`, `oid`, `x500` or a UUID, and `name` is a string within
@@ -1186,37 +997,29 @@ template <class... More>
 ///     fn::uuidv5("dns", "example.com")   // evaluates to "cfbff0d1-9375-5685-968c-48ce8b15ae17"
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/uuidv5
-[[nodiscard]] inline Ref<types::string> uuidv5(const Argument<types::string>& namespace_,
-                                               const Argument<types::string>& name) {
-  return Ref<types::string>(detail::call("uuidv5", {&namespace_, &name}));
-}
+[[nodiscard]] Ref<types::string> uuidv5(const Argument<types::string>& namespace_,
+                                        const Argument<types::string>& name);
 
 /// Takes a map and returns a list containing the values of the elements in that map.
 ///
 ///     fn::values({{"a", 1}, {"b", 2}})   // evaluates to [1, 2]
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/values
-[[nodiscard]] inline Expr values(const ValueView& mapping) {
-  return detail::call("values", {&mapping});
-}
+[[nodiscard]] Expr values(const ValueView& mapping);
 
 /// Parses a string as a subset of YAML, and produces a representation of its value.
 ///
 ///     fn::yamldecode("[1, 2]")   // evaluates to [1, 2]
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/yamldecode
-[[nodiscard]] inline Expr yamldecode(const Argument<types::string>& src) {
-  return detail::call("yamldecode", {&src});
-}
+[[nodiscard]] Expr yamldecode(const Argument<types::string>& src);
 
 /// Encodes a given value to a string using YAML 1.2 block syntax.
 ///
 ///     fn::yamlencode(List{1, 2, 3})   // evaluates to "- 1\n- 2\n- 3\n"
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/yamlencode
-[[nodiscard]] inline Ref<types::string> yamlencode(const ValueView& value) {
-  return Ref<types::string>(detail::call("yamlencode", {&value}));
-}
+[[nodiscard]] Ref<types::string> yamlencode(const ValueView& value);
 
 /// Constructs a map from a list of keys and a corresponding list of values. `keys` and `values`
 /// must have the same length.
@@ -1224,11 +1027,13 @@ template <class... More>
 ///     fn::zipmap(List{"a", "b"}, List{1, 2})   // evaluates to { a = 1, b = 2 }
 ///
 /// @see https://developer.hashicorp.com/terraform/language/functions/zipmap
-[[nodiscard]] inline Expr zipmap(const Argument<types::list(types::string)>& keys,
-                                 const ValueView& values) {
-  return detail::call("zipmap", {&keys, &values});
-}
+[[nodiscard]] Expr zipmap(const Argument<types::list(types::string)>& keys,
+                          const ValueView& values);
 
 }  // namespace fn
 }  // namespace v1
 }  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/document/expr/functions.ipp>
+#endif

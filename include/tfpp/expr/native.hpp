@@ -24,8 +24,7 @@ inline namespace v1 {
 class ParsedSyntax {
  public:
   /// Combines a `tree` with the `problems` found while parsing it.
-  ParsedSyntax(SyntaxTree tree, std::vector<SyntaxProblem> problems)
-      : tree_(std::move(tree)), problems_(std::move(problems)) {}
+  ParsedSyntax(SyntaxTree tree, std::vector<SyntaxProblem> problems);
 
   /// Returns whether the source has no syntax errors.
   [[nodiscard]] bool ok() const noexcept { return problems_.empty(); }

@@ -32,11 +32,7 @@ class LoadedDirectory {
   /// Combines the `files` in the directory `path`, the `module` that they form, and the
   /// `diagnostics` from loading them.
   LoadedDirectory(std::string path, Document module, std::vector<LoadedFile> files,
-                  Diagnostics diagnostics)
-      : path_(std::move(path)),
-        module_(std::move(module)),
-        files_(std::move(files)),
-        diagnostics_(std::move(diagnostics)) {}
+                  Diagnostics diagnostics);
 
   /// Returns true if there are no errors. There may still be warnings.
   [[nodiscard]] explicit operator bool() const noexcept { return !diagnostics_.has_errors(); }

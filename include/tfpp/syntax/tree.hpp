@@ -99,7 +99,8 @@ struct SyntaxProblem {
 namespace detail {
 
 /// Sorts `problems` by offset and computes their lines and columns in `text`.
-constexpr void sort_and_locate(std::vector<SyntaxProblem>& problems, std::string_view text) {
+template <class Problems>
+constexpr void sort_and_locate(Problems& problems, std::string_view text) {
   for (std::size_t i = 1; i < problems.size(); ++i) {
     for (std::size_t j = i; j > 0 && problems[j].offset < problems[j - 1].offset; --j) {
       const SyntaxProblem earlier = problems[j];

@@ -55,7 +55,7 @@ class Expectation {
                           detail::MatchRecord& record) const;
 
   std::string path_;
-  std::vector<detail::PathStep> steps_{};
+  std::vector<detail::PathStep> steps_;
   Matcher matcher_;
   std::string error_;
 };

@@ -78,6 +78,11 @@ class Matcher {
   explicit Matcher(const Object& value) : Matcher(of_value(value)) {}
   explicit Matcher(const List<0>& value) : Matcher(of_value(value)) {}
   /// @endcond
+  Matcher(const Matcher& other);
+  Matcher(Matcher&& other) noexcept;
+  Matcher& operator=(const Matcher& other);
+  Matcher& operator=(Matcher&& other) noexcept;
+  ~Matcher();
 
   /// Internal: wraps an implementation.
   explicit Matcher(detail::Shared<detail::MatcherRule> rule) : rule_(std::move(rule)) {}

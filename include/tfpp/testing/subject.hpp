@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/shared.hpp>
 #include <tfpp/impl/document/model/holder.hpp>
 #include <tfpp/load_directory.hpp>
 #include <tfpp/testing/verdict.hpp>
@@ -64,7 +65,7 @@ class Subject {
   [[nodiscard]] const LoadedDirectory* directory() const noexcept { return directory_; }
 
   /// Internal: returns the files of a project, root or local module, or null.
-  [[nodiscard]] const detail::HeldSubject* held() const noexcept { return held_.get(); }
+  [[nodiscard]] const detail::HeldSubject* held() const noexcept { return held_; }
 
   /// Calls `visitor` with the underlying `Document`, `Loaded` or `LoadedDirectory`.
   template <class Visitor>
@@ -84,13 +85,13 @@ class Subject {
   void bind(const LoadedDirectory& directory, std::string_view name);
   void note(const Diagnostics& diagnostics, std::string_view name);
 
-  std::optional<Loaded> own_text_{};
-  std::optional<LoadedDirectory> own_directory_{};
+  /// Keeps alive what the subject loaded itself.
+  detail::Shared<void> storage_{};
   const Loaded* text_ = nullptr;
   const LoadedDirectory* directory_ = nullptr;
   const Document* document_ = nullptr;
   std::string problem_{};
-  std::shared_ptr<const detail::HeldSubject> held_{};
+  const detail::HeldSubject* held_ = nullptr;
 };
 
 }  // namespace testing

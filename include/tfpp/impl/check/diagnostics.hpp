@@ -6,6 +6,7 @@
 #include <tfpp/impl/base/stable_sort.hpp>
 #include <tfpp/impl/check/module/document_index.hpp>
 #include <tfpp/impl/check/module/report.hpp>
+#include <tfpp/impl/document/view/block_walk.hpp>
 #include <tfpp/impl/files/load/summaries.hpp>
 #include <tfpp/impl/files/places/document_places.hpp>
 #include <tfpp/impl/meaning/evaluate/value_evaluator.hpp>

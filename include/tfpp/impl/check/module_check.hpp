@@ -6,6 +6,7 @@
 #include <tfpp/impl/check/module/scope.hpp>
 #include <tfpp/impl/check/rule_list.hpp>
 #include <tfpp/impl/check/rule_selection.hpp>
+#include <tfpp/impl/document/view/block_walk.hpp>
 
 #include <memory>
 #include <string>

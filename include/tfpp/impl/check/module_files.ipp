@@ -13,5 +13,7 @@ TFPP_INLINE ModuleFiles::ModuleFiles(std::initializer_list<const Document*> docu
   for (const Document* document : documents) files_.push_back({{}, document});
 }
 
+TFPP_INLINE ModuleFiles::ModuleFiles(std::initializer_list<ModuleFile> files) : files_(files) {}
+
 }  // namespace v1
 }  // namespace tfpp

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #include <tfpp/access.hpp>
+#include <tfpp/impl/document/view/block_walk.hpp>
 #include <tfpp/impl/files/places/document_places.hpp>
 #include <tfpp/load.hpp>
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/random_document.hpp"
 #include <tfpp/access.hpp>
+#include <tfpp/impl/document/view/block_walk.hpp>
 #include <tfpp/impl/files/places/path_finder.hpp>
 #include <tfpp/load.hpp>
 #include <tfpp/tfpp.hpp>

@@ -3,8 +3,8 @@
 
 #include <tfpp/error.hpp>
 #include <tfpp/impl/base/inline.hpp>
-#include <tfpp/impl/base/text/escape.hpp>
 #include <tfpp/impl/base/text/identifier.hpp>
+#include <tfpp/impl/base/text/text_scan.hpp>
 
 #include <cstddef>
 #include <cstdint>

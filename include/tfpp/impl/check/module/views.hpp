@@ -3,6 +3,7 @@
 
 #include <tfpp/access.hpp>
 #include <tfpp/impl/document/view/block_address.hpp>
+#include <tfpp/impl/document/view/block_walk.hpp>
 #include <tfpp/impl/files/places/document_places.hpp>
 #include <tfpp/impl/files/schema/module_schemas.hpp>
 

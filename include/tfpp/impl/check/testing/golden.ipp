@@ -5,6 +5,7 @@
 #include <tfpp/impl/base/filesystem_path.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/read_file.hpp>
+#include <tfpp/impl/base/text/escape.hpp>
 #include <tfpp/impl/base/text/line_diff.hpp>
 #include <tfpp/impl/check/testing/held_subject.hpp>
 #include <tfpp/impl/language/hcl/secret_defaults.hpp>

@@ -64,6 +64,12 @@ TFPP_INLINE Matcher& Matcher::inherit_error(const Matcher& part) TFPP_LIFETIMEBO
   return *this;
 }
 
+TFPP_INLINE Matcher::Matcher(const Matcher& other) = default;
+TFPP_INLINE Matcher::Matcher(Matcher&& other) noexcept = default;
+TFPP_INLINE Matcher& Matcher::operator=(const Matcher& other) = default;
+TFPP_INLINE Matcher& Matcher::operator=(Matcher&& other) noexcept = default;
+TFPP_INLINE Matcher::~Matcher() = default;
+
 }  // namespace testing
 }  // namespace v1
 }  // namespace tfpp

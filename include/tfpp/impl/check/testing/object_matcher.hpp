@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/text/escape.hpp>
 #include <tfpp/impl/check/testing/match_record.hpp>
 #include <tfpp/impl/meaning/compare/value_comparison.hpp>
 

@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/similar_names.hpp>
+#include <tfpp/impl/base/text/escape.hpp>
 #include <tfpp/impl/check/module/null_search.hpp>
 #include <tfpp/impl/check/testing/place.hpp>
 #include <tfpp/impl/check/testing/shape.hpp>

@@ -22,9 +22,13 @@ TFPP_INLINE Subject::~Subject() = default;
 
 TFPP_INLINE Subject::Subject(OnDisk /*tag*/, const PathText& name) {
   if (detail::system::type_of(name) == detail::system::FileType::directory) {
-    bind(own_directory_.emplace(load_directory(name)), name);
+    const auto loaded = std::make_shared<const LoadedDirectory>(load_directory(name));
+    storage_ = loaded;
+    bind(*loaded, name);
   } else {
-    bind(own_text_.emplace(load_file(name)), name);
+    const auto loaded = std::make_shared<const Loaded>(load_file(name));
+    storage_ = loaded;
+    bind(*loaded, name);
   }
 }
 
@@ -33,7 +37,9 @@ TFPP_INLINE Subject::Subject(Held /*tag*/,
                              detail::FunctionRef<void(detail::HeldFiles&)> present) {
   detail::Stamp state;
   const detail::Memo& memo = *stamp(state);
-  held_ = detail::recall<detail::HeldSubject>(memo, std::move(state), present);
+  const auto files = detail::recall<detail::HeldSubject>(memo, std::move(state), present);
+  storage_ = files;
+  held_ = files.get();
   document_ = &held_->blocks();
   problem_ = held_->problem();
 }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/expr/references.hpp>
+#include <tfpp/impl/base/text/escape.hpp>
 #include <tfpp/impl/check/module/open_text.hpp>
 #include <tfpp/impl/check/testing/match_record.hpp>
 

@@ -30,7 +30,7 @@ TFPP_INLINE ParsedSyntax parse(std::string_view text, Lexer::Start start) {
   } else {
     parser.read_template(text);
   }
-  return {std::move(tree), std::move(parser.problems())};
+  return {std::move(tree), {parser.problems().begin(), parser.problems().end()}};
 }
 
 TFPP_INLINE std::string excerpt(std::string_view text, std::size_t at) {
@@ -84,6 +84,9 @@ TFPP_INLINE Expr template_expr(std::string_view text) {
   if (!parsed.ok()) detail::fail_syntax("template", text, parsed.problems());
   return detail::to_expr(parsed.tree(), true);
 }
+
+TFPP_INLINE ParsedSyntax::ParsedSyntax(SyntaxTree tree, std::vector<SyntaxProblem> problems)
+    : tree_(std::move(tree)), problems_(std::move(problems)) {}
 
 }  // namespace v1
 }  // namespace tfpp

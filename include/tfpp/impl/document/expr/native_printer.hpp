@@ -5,6 +5,7 @@
 #include <tfpp/expr/native.hpp>
 #include <tfpp/expr/value_view.hpp>
 #include <tfpp/impl/base/exchange.hpp>
+#include <tfpp/impl/base/text/escape.hpp>
 #include <tfpp/impl/language/syntax/native_text.hpp>
 
 #include <string>

@@ -3,6 +3,7 @@
 
 #include <tfpp/expr/operators.hpp>
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/base/text/escape.hpp>
 #include <tfpp/impl/document/expr/native_printer.hpp>
 
 #include <string>

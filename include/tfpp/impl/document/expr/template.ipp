@@ -3,6 +3,7 @@
 
 #include <tfpp/expr/template.hpp>
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/base/text/escape.hpp>
 #include <tfpp/impl/document/expr/native_printer.hpp>
 
 #include <cstddef>

@@ -158,5 +158,9 @@ TFPP_INLINE Type object(std::initializer_list<NamedAttribute> attributes) {
 }
 
 }  // namespace types
+
+TFPP_INLINE ParsedType::ParsedType(Type type, std::vector<SyntaxProblem> problems)
+    : type_(std::move(type)), problems_(std::move(problems)) {}
+
 }  // namespace v1
 }  // namespace tfpp

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/base/text/escape.hpp>
 #include <tfpp/impl/base/text/short_text.hpp>
+#include <tfpp/impl/base/text/text_scan.hpp>
 #include <tfpp/impl/document/tape/node.hpp>
 #include <tfpp/impl/document/tape/node_range.hpp>
 #include <tfpp/syntax/precedence.hpp>

@@ -6,6 +6,7 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/model/placement.hpp>
 #include <tfpp/impl/document/view/block_finder.hpp>
+#include <tfpp/impl/document/view/block_walk.hpp>
 
 #include <string_view>
 #include <utility>
@@ -92,6 +93,25 @@ TFPP_INLINE BlockView find_by_labels(const Document& document, std::string_view 
                                      std::string_view type, std::string_view name) {
   const BlockFinder finder(document);
   return finder.view(finder.find(block_type, {type, name}));
+}
+
+TFPP_INLINE void visit_values(const Document& document,
+                              FunctionRef<void(const ValuePosition&)> visitor) {
+  const auto visit = [&](const ValuePosition& position) {
+    if (!position.is_key) visitor(position);
+  };
+  for (const BlockView& block : document.blocks()) walk_block(block.node(), visit, block.owner());
+}
+
+TFPP_INLINE void visit_expressions(const Document& document,
+                                   FunctionRef<void(ExpressionPosition&)> visitor) {
+  const auto visit = [&](const ValuePosition& position) {
+    const auto expression = expression_at(position);
+    if (!expression) return;
+    ExpressionPosition found{position, *expression};
+    visitor(found);
+  };
+  for (const BlockView& block : document.blocks()) walk_block(block.node(), visit, block.owner());
 }
 
 }  // namespace detail

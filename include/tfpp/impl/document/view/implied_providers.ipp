@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/document/view/block_walk.hpp>
 #include <tfpp/implied_providers.hpp>
 
 #include <string>

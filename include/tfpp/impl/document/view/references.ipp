@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/view/block_address.hpp>
+#include <tfpp/impl/document/view/block_walk.hpp>
 #include <tfpp/view/references.hpp>
 
 #include <string>

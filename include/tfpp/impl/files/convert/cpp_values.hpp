@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/text/escape.hpp>
 #include <tfpp/impl/document/view/text_role.hpp>
 #include <tfpp/impl/files/convert/cpp_expressions.hpp>
 #include <tfpp/impl/language/grammar/readings.hpp>

@@ -109,7 +109,7 @@ class HclLoader {
   }
 
   /// Returns the findings. Those that a syntax error may have caused are left out.
-  [[nodiscard]] std::vector<LoadProblem> finish(const std::vector<SyntaxProblem>& errors) {
+  [[nodiscard]] std::vector<LoadProblem> finish(const PlainArray<SyntaxProblem>& errors) {
     append_comments_before(text_.size(), Attachment::none);
     leave_header();
     properties_.end_file();

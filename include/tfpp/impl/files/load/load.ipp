@@ -93,6 +93,10 @@ TFPP_INLINE Loaded load_json(std::string text, const LoadOptions& options) {
   return load_with(std::move(text), options, load_json_source);
 }
 
+TFPP_INLINE Syntax syntax_of(const LoadOptions& options) noexcept {
+  return options.syntax.value_or(file_syntax(options.name));
+}
+
 }  // namespace detail
 
 TFPP_INLINE Loaded load(std::string text, const LoadOptions& options) {

@@ -46,5 +46,12 @@ TFPP_INLINE LoadedDirectory load_directory(const PathText& path, const LoadOptio
   return std::move(loader).finish(path);
 }
 
+TFPP_INLINE LoadedDirectory::LoadedDirectory(std::string path, Document module,
+                                             std::vector<LoadedFile> files, Diagnostics diagnostics)
+    : path_(std::move(path)),
+      module_(std::move(module)),
+      files_(std::move(files)),
+      diagnostics_(std::move(diagnostics)) {}
+
 }  // namespace v1
 }  // namespace tfpp

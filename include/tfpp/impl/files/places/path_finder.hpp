@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/document/view/block_walk.hpp>
 #include <tfpp/impl/document/view/value_path.hpp>
 #include <tfpp/impl/files/json/layout.hpp>
 #include <tfpp/impl/files/places/document_places.hpp>

@@ -100,7 +100,7 @@ struct SchemaRecord {
     return {image, word(field)};
   }
   [[nodiscard]] std::string_view text() const noexcept {
-    return {reinterpret_cast<const char*>(image + at + 1), payload()};
+    return {reinterpret_cast<const char*>(image + at + 1), std::size_t{payload()}};
   }
 
   /// Returns the number of words after the header.

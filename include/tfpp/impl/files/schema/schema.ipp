@@ -135,5 +135,8 @@ TFPP_INLINE Document conform(const Document& document, const Schemas& schemas) {
   return out;
 }
 
+TFPP_INLINE LoadedSchemas::LoadedSchemas(Schemas schemas, Diagnostics diagnostics)
+    : schemas_(std::move(schemas)), diagnostics_(std::move(diagnostics)) {}
+
 }  // namespace v1
 }  // namespace tfpp

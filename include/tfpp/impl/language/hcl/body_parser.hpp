@@ -67,7 +67,7 @@ class BodyParser final : public ExpressionReader {
   explicit BodyParser(Handler& handler) : handler_(handler) {}
 
   /// Returns the syntax errors in source order.
-  [[nodiscard]] std::vector<SyntaxProblem>& problems() noexcept { return tokens().problems(); }
+  [[nodiscard]] PlainArray<SyntaxProblem>& problems() noexcept { return tokens().problems(); }
 
   /// Reads `text`. Afterward, `problems()` holds the syntax errors.
   void read_file(std::string_view text) {

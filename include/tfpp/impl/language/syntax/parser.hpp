@@ -14,7 +14,6 @@
 #include <tfpp/impl/language/syntax/expression_parser.hpp>
 
 #include <string_view>
-#include <vector>
 
 namespace tfpp {
 inline namespace v1 {
@@ -32,7 +31,7 @@ class Parser final : public ExpressionReader {
   constexpr explicit Parser(SyntaxTree& tree) noexcept : expressions_(tree, *this) {}
 
   /// Returns the syntax errors in source order.
-  [[nodiscard]] constexpr std::vector<SyntaxProblem>& problems() noexcept {
+  [[nodiscard]] constexpr PlainArray<SyntaxProblem>& problems() noexcept {
     return expressions_.tokens().problems();
   }
 

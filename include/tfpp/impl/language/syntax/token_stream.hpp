@@ -6,7 +6,6 @@
 
 #include <cstddef>
 #include <string_view>
-#include <vector>
 
 namespace tfpp {
 inline namespace v1 {
@@ -26,7 +25,7 @@ class TokenStream {
   static constexpr std::size_t max_problems = 20;
 
   /// Returns the syntax errors in source order.
-  [[nodiscard]] constexpr std::vector<SyntaxProblem>& problems() noexcept { return problems_; }
+  [[nodiscard]] constexpr PlainArray<SyntaxProblem>& problems() noexcept { return problems_; }
 
   constexpr void start(std::string_view input, Lexer::Start mode) {
     source_ = input;
@@ -245,7 +244,7 @@ class TokenStream {
   bool line_breaks_count_ = false;
   bool recovering_ = false;
   std::size_t last_failure_ = 0;
-  std::vector<SyntaxProblem> problems_{};
+  PlainArray<SyntaxProblem> problems_{};
 };
 
 }  // namespace detail

@@ -11,6 +11,7 @@
 
 #include <string>
 #include <string_view>
+#include <utility>
 
 /// Defines the function declared in <tfpp/diff.hpp>.
 namespace tfpp {
@@ -47,5 +48,8 @@ TFPP_INLINE Difference difference_between(const Document& before, const Document
 }
 
 }  // namespace detail
+
+TFPP_INLINE Difference::Difference(std::vector<Change> changes) : changes_(std::move(changes)) {}
+
 }  // namespace v1
 }  // namespace tfpp

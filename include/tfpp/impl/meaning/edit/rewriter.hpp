@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/document/tape/tape_builder.hpp>
 #include <tfpp/impl/document/view/block_address.hpp>
+#include <tfpp/impl/document/view/block_walk.hpp>
 #include <tfpp/view/walk.hpp>
 
 #include <cstddef>

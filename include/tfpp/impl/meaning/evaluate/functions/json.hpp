@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/text/escape.hpp>
 #include <tfpp/impl/base/text/json_string.hpp>
 #include <tfpp/impl/base/text/normalization.hpp>
 #include <tfpp/impl/meaning/evaluate/functions/call.hpp>
