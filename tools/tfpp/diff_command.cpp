@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "commands.hpp"
 #include <tfpp/diff.hpp>
+#include <tfpp/impl/base/system.hpp>
 #include <tfpp/impl/language/diagnostic/printed_text.hpp>
 #include <tfpp/load_directory.hpp>
 

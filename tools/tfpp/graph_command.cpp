@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "commands.hpp"
+#include <tfpp/impl/base/system.hpp>
 #include <tfpp/impl/check/module/reference_graph.hpp>
 #include <tfpp/impl/project/terraform/program_run.hpp>
 #include <tfpp/load_directory.hpp>

@@ -7,6 +7,7 @@
 #include <tfpp/check.hpp>
 #include <tfpp/compare.hpp>
 #include <tfpp/convert.hpp>
+#include <tfpp/impl/base/system.hpp>
 #include <tfpp/impl/check/module/folders.hpp>
 #include <tfpp/load_directory.hpp>
 #include <tfpp/project.hpp>

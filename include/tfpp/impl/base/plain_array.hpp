@@ -2,7 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/base/exchange.hpp>
-#include <tfpp/impl/base/system.hpp>
+#include <tfpp/impl/base/system_memory.hpp>
 
 #include <cstddef>
 #include <cstdlib>
@@ -60,7 +60,7 @@ class PlainArray {
   [[nodiscard]] constexpr const T* end() const noexcept { return data_ + size_; }
   [[nodiscard]] constexpr T& operator[](std::size_t i) noexcept { return data_[i]; }
   [[nodiscard]] constexpr const T& operator[](std::size_t i) const noexcept { return data_[i]; }
-  [[nodiscard]] constexpr T& front() noexcept { return data_[0]; }
+  [[nodiscard]] constexpr const T& front() const noexcept { return data_[0]; }
   [[nodiscard]] constexpr T& back() noexcept { return data_[size_ - 1]; }
 
   constexpr void push_back(T item) {

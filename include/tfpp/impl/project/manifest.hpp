@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/system.hpp>
 #include <tfpp/impl/project/paths.hpp>
 #include <tfpp/load/json_value.hpp>
 #include <tfpp/refactor/suggestions.hpp>

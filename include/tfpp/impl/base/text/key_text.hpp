@@ -125,24 +125,20 @@ class KeyText {
 
   /// Computes all properties in one pass, because the compiler evaluates this for every literal.
   constexpr void classify() {
-    char previous = 0;
-    bool ascii = true;
-    bool identifier = !text_.empty();
-    for (const char c : text_) {
-      const auto byte = static_cast<unsigned char>(c);
-      ascii = ascii && byte < 0x80;
-      if (byte < 0x20 || c == '"' || c == '\\') needs_ |= json_escape;
-      if (c == '{' && (previous == '$' || previous == '%')) needs_ |= template_escape;
-      const bool letter =
-          (byte >= 'a' && byte <= 'z') || (byte >= 'A' && byte <= 'Z') || byte == '_';
-      identifier = identifier &&
-                   (letter || (previous != 0 && ((byte >= '0' && byte <= '9') || byte == '-')));
-      previous = c;
-    }
     hash_ = text::hash(text_);
-    is_identifier_ = identifier;
+    // Compilers interpret this for each literal, so the usual name takes the fewest steps.
+    const char* at = text_.data();
+    const char* const end = at + text_.size();
+    while (at != end && ((*at >= 'a' && *at <= 'z') || *at == '_')) ++at;
+    is_identifier_ = at == end ? !text_.empty() : text::is_identifier(text_);
+    bool ascii = true;
+    for (char previous = 0; at != end; previous = *at++) {
+      const auto byte = static_cast<unsigned char>(*at);
+      ascii = ascii && byte < 0x80;
+      if (byte < 0x20 || byte == '"' || byte == '\\') needs_ |= json_escape;
+      if (byte == '{' && (previous == '$' || previous == '%')) needs_ |= template_escape;
+    }
     if (ascii) return;
-    is_identifier_ = text::is_identifier(text_);
     if (text_.starts_with(byte_order_mark)) needs_ |= template_escape;
     if (holds_joining_letter(text_)) needs_ |= json_escape;
     if (find_invalid_utf8(text_) != std::string_view::npos) this_literal_is_not_valid_utf8();

@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/base/filesystem_path.hpp>
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/base/system.hpp>
 #include <tfpp/impl/check/module/folders.hpp>
 #include <tfpp/impl/check/module/source_address.hpp>
 #include <tfpp/impl/check/module/unread_parts.hpp>
