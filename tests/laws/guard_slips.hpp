@@ -84,6 +84,27 @@ inline constexpr std::string_view slip_names[] = {"misspelled type",
                                                   "path into JSON text",
                                                   ".0 for [0]"};
 
+/// Misspells a key of a map or of JSON text whose value `test` compares. Returns false if there is
+/// no such key. No schema shows this slip.
+inline bool misspell_key(Test& test, Random& random) {
+  if (test.is_combination()) return false;
+  for (Test& part : test.parts)
+    if (misspell_key(part, random)) return true;
+  // Only those keys have capitals.
+  if (test.kind != Test::Kind::member || test.name[0] < 'A' || test.name[0] > 'Z' ||
+      test.part().is_about_presence() || test.part().is_combination() ||
+      (test.part().kind == Test::Kind::equal && test.part().value.is_null()))
+    return false;
+  if (one_in(random, 3)) {
+    test.name += 's';
+  } else if (random.flip()) {
+    std::swap(test.name[1], test.name[2]);
+  } else {
+    test.name[0] = static_cast<char>(test.name[0] - 'A' + 'a');
+  }
+  return true;
+}
+
 struct Slipped {
   Slip slip = Slip::type;
   Guard guard{};

@@ -75,6 +75,8 @@ class Trial {
       const Doubts doubts(guard, resources_);
       judge(guard, holds, doubts);
       if (holds == Truth::no && !doubts.has(Doubt::unspecified)) judge(slips.in(guard), doubts);
+      if (holds == Truth::no && !doubts.has(Doubt::unspecified))
+        judge_with_wrong_key(guard, doubts, random);
       if (tally_.violated >= violated && tally_.right >= right) return;
     }
   }
@@ -136,6 +138,17 @@ class Trial {
         continue;
       if (subjects_.run(subject, slipped.guard, expected))
         report("G3: a guard with a slip passes", std::string(name), slipped.guard, subject);
+    }
+  }
+
+  /// A subject that knows the values notices this slip even without schemas.
+  void judge_with_wrong_key(Guard guard, const Doubts& doubts, Random& random) {
+    if (!misspell_key(guard.expectations.back(), random)) return;
+    ++tally_.covered["misspelled key"];
+    const std::vector<testing::Expectation> expected = expectations_of(guard);
+    for (std::size_t subject = 0; subject < subject_count; ++subject) {
+      if (doubts.must_decide(subject) && subjects_.run(subject, guard, expected))
+        report("G3: a guard with a slip passes", "misspelled key", guard, subject);
     }
   }
 
@@ -241,6 +254,7 @@ BOOST_AUTO_TEST_CASE(a_guard_passes_exactly_if_terraforms_plan_proves_it,
   for (const std::string_view name : subject_names) expect_covered(name, 400);
   for (const std::string_view name : test_names) expect_covered(name, 1);
   for (const std::string_view name : slip_names) expect_covered(name, 1);
+  expect_covered("misspelled key", 10);
   for (const DoubtRow& row : doubt_rows) expect_covered(row.name, 1);
 }
 

@@ -66,6 +66,9 @@ class RandomGuard {
       const Kind kind = random_.pick(kinds);
       Test out = around(kind, test(shape, value, Place::element));
       if (kind != Kind::not_) out.parts.push_back(test(shape, value, Place::element));
+      // Asking for two plain values at once is a slip.
+      if (kind == Kind::all_of && std::ranges::count(out.parts, Kind::equal, &Test::kind) == 2)
+        out.kind = Kind::one_of;
       return out;
     }
     if (shape.holds_json()) return around(Kind::json_text, policy());

@@ -235,7 +235,8 @@ BOOST_AUTO_TEST_CASE(explain_why_they_pass) {
   BOOST_TEST(has_resource(network(), "aws_instance", with("ami", "ami-2")).message() ==
              "aws_instance.db matches");
   BOOST_TEST(none(network(), resources("google_*")).message() ==
-             "there is no matching resource \"google_*\"");
+             "there is no matching resource \"google_*\"\n  not searched, because the subject is "
+             "one file: module.net");
 }
 
 BOOST_AUTO_TEST_CASE(count_matching_blocks) {

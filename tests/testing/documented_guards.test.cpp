@@ -101,7 +101,6 @@ BOOST_AUTO_TEST_CASE(each_documented_guard_rejects_what_it_forbids) {
 #define TFPP_REJECTS(...) rejects(__VA_ARGS__, #__VA_ARGS__)
   TFPP_REJECTS(none(doc, resources("aws_internet_gateway")));
   TFPP_REJECTS(none(doc, resources(), with("acl", "public")));
-  TFPP_REJECTS(all(doc, resources("aws_*"), with("ami", "ami-1"), without("user_data")));
   TFPP_REJECTS(all(doc, resources("aws_*"), with("tags.network", "lab")));
   TFPP_REJECTS(all(plan, planned_outputs("*_key"), with("sensitive", true)));
   TFPP_REJECTS(none(plan, creates("aws_iam_policy"), with("policy", too_wide)));

@@ -435,6 +435,106 @@ BOOST_AUTO_TEST_CASE(a_generated_class_selects_its_type) {
   BOOST_TEST(none(plan_offline(doc), destroys<built_in::Data>()));
 }
 
+BOOST_AUTO_TEST_CASE(a_misspelled_key_cannot_tell_where_it_decides_the_verdict) {
+  const std::string body = R"(
+    tags = { Owner = "me", open = "TRUE", "zone-1a" = "x", https = "x" }
+    name = jsonencode({ Statement = [{ Action = "*" }] }))";
+  for (const char* key : {"tags.owner", "tags.Onwer", "tags.Owners", "tags.Ownr"}) {
+    BOOST_TEST(matches(body, with(key, "me")) == "????", key);
+    BOOST_TEST(matches(body, with(key, "you")) == "nnnn", key);
+    BOOST_TEST(matches(body, with(key, all_of(anything(), "me"))) == "nnnn", key);
+  }
+  const auto policy = [&](const char* list, const char* key) {
+    return matches(body, with("name", json_text({{list, contains(superset({{key, "*"}}))}})));
+  };
+  BOOST_TEST(policy("Statement", "Action") == "yyyy");
+  BOOST_TEST(policy("Statements", "Action") == "????");
+  BOOST_TEST(policy("Statement", "action") == "????");
+  BOOST_TEST(policy("Statement", "NotAction") == "nnnn");
+  BOOST_TEST(matches(body, with("tags.open", true)) == "????");
+  BOOST_TEST(matches(body, with("tags.open", false)) == "nnnn");
+  BOOST_TEST(matches(body, with("tags.zone-1b", "x")) == "nnnn");
+  BOOST_TEST(matches(body, with("tags.http", "x")) == "nnnn");
+
+  Document doc =
+      Document().add(Module("m").source("a/b/c"), Resource("t_a", "a").set("isOn", true));
+  BOOST_TEST(says(none(doc, modules(), with("sorce", "a/b/c")).message(),
+                  {"cannot tell", "did you mean source?"}));
+  BOOST_TEST(all(doc, resources(), with("is_on", not_(true))).undecided());
+  BOOST_TEST(
+      none(doc.add(Resource("t_b", "b").set("is_on", false)), resources(), with("is_on", true)));
+}
+
+BOOST_AUTO_TEST_CASE(a_guard_that_passes_says_what_it_nearly_matched_or_did_not_search) {
+  Document doc;
+  doc.add(
+      Resource("t_a", "a").set("acl", "public-read").set("tags", {{"Env", "x"}, {"Name", "y"}}));
+  const auto remark = [&](const char* name, const Expectation& expected) {
+    const Verdict verdict = none(doc, resources(name), expected);
+    BOOST_TEST(verdict);
+    return verdict.message();
+  };
+  BOOST_TEST(remark("*", with("acl", "private")) == "there is no matching resource");
+  BOOST_TEST(says(remark("*", with("acl", "public-*")), {"warning: t_a.a", "regex?"}));
+  BOOST_TEST(says(remark("*", with("tags", {{"Env", "x"}})), {"superset?"}));
+  BOOST_TEST(remark("*", with("acl", "*")) == "there is no matching resource");
+  for (const Expectation& slip :
+       {with("acl", "^public"), with("acl", ".*-read"), with("acl", substring("read$")),
+        with("acl", "Public-Read"), with("Env", "x"), with("tags.Nome", "y")})
+    BOOST_TEST(says(remark("*", slip), {"warning: t_a.a"}));
+  doc.add(Resource("t_b", "b").set("ports", List{22, 80}));
+  BOOST_TEST(says(remark("*", with("ports", List{22})), {"contains?"}));
+  BOOST_TEST(says(remark("*", with("tags.env")), {"did you mean Env?"}));
+  BOOST_TEST(says(remark("t_a.primary", with("acl")), {"nothing is selected"}));
+  doc.add(Module("vpc").source("a/b/c"));
+  BOOST_TEST(says(remark("*", with("acl", "private")), {"not searched", "module.vpc"}));
+}
+
+BOOST_AUTO_TEST_CASE(a_real_plan_doubts_an_unknown_argument_whose_source_is_missing_or_null) {
+  const auto is_set = [](const std::string& references) {
+    const Plan plan = parse_plan(R"({"format_version": "1.2", "resource_changes": [
+      {"address": "t.a", "type": "t", "change": {"actions": ["create"], "after": {}, "after_unknown": {"key": true}}},
+      {"address": "k.on[0]", "type": "k", "change": {"actions": ["create"], "after": {"alias": null}}},
+      {"address": "module.m.k.on", "type": "k", "change": {"actions": ["create"], "after": {}}}],
+      "configuration": {"root_module": {
+        "module_calls": {"m": {"module": {"resources": [{"address": "k.on"}, {"address": "k.off"}], "outputs": {
+          "on": {"expression": {"references": ["k.on.id", "k.on"]}},
+          "off": {"expression": {"references": ["k.off"]}}}}}},
+        "resources": [{"address": "k.on"}, {"address": "k.off"},
+          {"address": "t.a", "expressions": {"key": {"references": [)" +
+                                 references + "]}}}]}}}");
+    return letter_for(none(plan, creates("t.a"), with("key")));
+  };
+  BOOST_TEST(is_set(R"("k.on[0].id", "k.on[0]", "k.on")") == 'y');
+  BOOST_TEST(is_set(R"("module.m.on", "module.m")") == 'y');
+  for (const char* references :
+       {R"("k.off")", R"("k.on[1].id", "k.on[1]", "k.on")", R"("k.on[0].alias", "k.on[0]", "k.on")",
+        R"("module.m.off", "module.m")"})
+    BOOST_TEST(is_set(references) == '?', references);
+}
+
+BOOST_AUTO_TEST_CASE(braces_with_a_path_and_all_of_two_values_cannot_tell) {
+  BOOST_TEST(matches("name = jsonencode({ a = { b = { c = 1 } } })",
+                     with("name", json_text(superset({{"a.b.c", 1}})))) == "????");
+  BOOST_TEST(matches("port = 22", with("port", all_of(22, 3389))) == "????");
+}
+
+BOOST_AUTO_TEST_CASE(a_computed_key_may_replace_an_earlier_member) {
+  BOOST_TEST(matches("name = jsonencode({ a = 1, (local.k) = 2 })",
+                     with("name", json_text(superset({{"a", 2}}))),
+                     R"(locals { k = "a" })") == "??yy");
+}
+
+BOOST_AUTO_TEST_CASE(an_argument_that_reads_an_unset_one_is_not_certainly_set) {
+  const auto is_set = [](const std::string& body) {
+    return matches("port = acme_disk.d.size", with("port"),
+                   "resource \"acme_disk\" \"d\" {\n" + body + "\n}");
+  };
+  BOOST_TEST(is_set("size = 1") == "yyyy");
+  BOOST_TEST(is_set("") == "y?yn");
+  BOOST_TEST(is_set("size = null").find('y') == std::string::npos);
+}
+
 BOOST_AUTO_TEST_CASE(a_predicate_sees_each_change_since_the_last) {
   Root root("r");
   Document& doc = root.document();

@@ -21,7 +21,8 @@ using namespace tfpp::testing;
 
 /// Returns the mismatches at `v`, one per line.
 std::string differs(const Document& doc, const Matcher& matcher) {
-  detail::MatchRecord record;
+  detail::Rereading reading;
+  detail::MatchRecord record(reading);
   const Expectation expectation = with("v", matcher);
   if (!expectation.error().empty()) return "error: " + expectation.error();
   expectation.match(detail::Place(doc.blocks().front()), record);
@@ -304,7 +305,8 @@ BOOST_AUTO_TEST_CASE(long_values_are_shortened_in_messages) {
 BOOST_AUTO_TEST_CASE(types_and_bad_values_are_matchers_too) {
   const Document doc = Document().add(Variable("v").type(types::list(types::string)));
   const auto type_is = [&](const Matcher& matcher) {
-    detail::MatchRecord record;
+    detail::Rereading reading;
+    detail::MatchRecord record(reading);
     with("type", matcher).match(detail::Place(doc.blocks().front()), record);
     return record.matches();
   };

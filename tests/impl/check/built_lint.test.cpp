@@ -136,6 +136,9 @@ BOOST_AUTO_TEST_CASE(reports_a_comparison_of_a_converted_element_with_a_number) 
   };
   BOOST_TEST(is_reported(std::vector{80, 443}, each::value == 80));
   BOOST_TEST(is_reported(List{true}, each::value != true));
+  BOOST_TEST(is_reported(List{80}, each::value == -1));
+  BOOST_TEST(is_reported(List{80}, fn::contains(List{443}, each::value)));
+  BOOST_TEST(is_reported({{"80", 1}}, each::key == 80));
   BOOST_TEST(!is_reported(List{80}, each::value == "80"));
   BOOST_TEST(!is_reported(List{80}, fn::tonumber(each::value) == 80));
   BOOST_TEST(!is_reported({{"http", 80}}, each::value == 80));

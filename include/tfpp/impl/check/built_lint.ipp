@@ -130,27 +130,35 @@ class BuiltLint {
       visit(tree.root(), [&](const SyntaxNode& node) {
         if (node.kind() == SyntaxKind::text) check_literal(position, node.text());
         if (node.kind() == SyntaxKind::object) check_keys(position, node);
-        if (node.kind() == SyntaxKind::binary) check_comparison(position, node);
+        if (node.op() == SyntaxOperator::equal || node.op() == SyntaxOperator::not_equal ||
+            (node.kind() == SyntaxKind::call && node.text() == "contains"))
+          check_comparison(position, node);
       });
     });
   }
 
-  /// `for_each` turns the numbers and bools of a list into strings, which equal neither.
-  void check_comparison(const ValuePosition& position, const SyntaxNode& binary) {
-    if ((binary.op() != SyntaxOperator::equal && binary.op() != SyntaxOperator::not_equal) ||
-        !argument_text_of(block_, "for_each").starts_with("toset(") ||
-        std::ranges::count(position.local_names, "each") != 0)
-      return;
+  static bool is_number_or_bool(const SyntaxNode& node) {
+    if (node.kind() == SyntaxKind::tuple) return !node.empty() && is_number_or_bool(*node.begin());
+    return node.kind() == SyntaxKind::number || node.kind() == SyntaxKind::boolean ||
+           node.op() != SyntaxOperator::none;
+  }
+
+  /// `for_each` turns keys, and the numbers and bools of a list, into strings, which equal neither.
+  void check_comparison(const ValuePosition& position, const SyntaxNode& comparison) {
+    if (std::ranges::count(position.local_names, "each") != 0) return;
+    const bool is_set = argument_text_of(block_, "for_each").starts_with("toset(");
     bool has_each = false;
     bool has_literal = false;
-    for (const SyntaxNode side : binary) {
-      has_each = has_each || (side.kind() == SyntaxKind::reference && side.text() == "each");
-      has_literal =
-          has_literal || side.kind() == SyntaxKind::number || side.kind() == SyntaxKind::boolean;
+    for (const SyntaxNode side : comparison) {
+      const bool is_each =
+          side.kind() == SyntaxKind::reference && side.text() == "each" && !side.empty();
+      has_each = has_each || (is_each && (is_set || ((*side.begin()).text() == "key" &&
+                                                     &block_.row() != &grammar::import_block)));
+      has_literal = has_literal || is_number_or_bool(side);
     }
     if (has_each && has_literal)
       report(rules::string_key_compared, position.value.node(), position.path,
-             {"for_each is a set of strings, and a string never equals a number or a bool. Compare "
+             {"for_each makes this a string, and a string never equals a number or a bool. Compare "
               "with a string, or convert with fn::tonumber or fn::tobool."});
   }
 

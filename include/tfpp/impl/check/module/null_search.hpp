@@ -4,6 +4,7 @@
 #include <tfpp/access.hpp>
 #include <tfpp/impl/check/module/open_text.hpp>
 #include <tfpp/impl/document/view/block_finder.hpp>
+#include <tfpp/impl/files/schema/module_schemas.hpp>
 
 #include <algorithm>
 #include <cstddef>
@@ -25,7 +26,8 @@ struct TestedModule {
 };
 
 /// Finds out whether the configuration itself can make an expression null, which leaves an argument
-/// unset. It follows variables, local values and `each.value` to a `null` or an optional attribute.
+/// unset. It follows variables, local values, arguments and `each.value` to a `null` or an optional
+/// attribute.
 class NullSearch {
  public:
   /// @param block the top-level block that has the value
@@ -157,8 +159,12 @@ class NullSearch {
     if (root == "local") return in_value(module.local(name), site, sought);
     if (root == "each" && name == "value")
       return in_value(site.block.get("for_each"), site, sought.value_or(""));
-    if (root != "var") return false;
     const BlockFinder finder(module);
+    if (root != "var") {
+      const BlockView resource =
+          finder.view(finder.find(grammar::resource_block.name, {root, name}));
+      return resource && in_resource({resource, site.module, site.depth}, steps, outer);
+    }
     const BlockView variable = finder.view(finder.find(grammar::variable_block.name, {name}));
     if (!sought && variable.get("nullable").try_as<bool>() == false) return false;
     if (const ValueReader type = variable.get("type"); sought && type) {
@@ -171,6 +177,19 @@ class NullSearch {
       if (in_value(call.get(name), {call, caller, site.depth}, sought)) return true;
     }
     return uses_default && in_value(variable.get("default"), site, sought);
+  }
+
+  /// An optional argument that nobody sets or computes reads as null.
+  bool in_resource(const Site& site, const std::vector<SyntaxNode>& steps, const Sought& outer) {
+    const std::size_t at = steps.size() > 1 && steps[1].kind() != SyntaxKind::attribute ? 2 : 1;
+    if (at >= steps.size()) return false;
+    const ModuleSchemas* const schemas = schemas_of(DocumentAccess::source(*site.module->document));
+    const SchemaItem item =
+        schemas == nullptr ? SchemaItem() : schemas->of(site.block)[steps[at].text()];
+    if (item.is_computed() || item.is_required()) return false;
+    const ValueReader value = site.block.get(steps[at].text());
+    if (!value) return item && !item.is_block();
+    return in_value(value, site, at + 1 < steps.size() ? through(steps.back(), outer) : outer);
   }
 
   /// Returns whether a type has the attribute as an optional one without a default.

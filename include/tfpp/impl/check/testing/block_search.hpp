@@ -63,6 +63,11 @@ class BlockSearch {
   [[nodiscard]] testing::Verdict none() const;
   [[nodiscard]] testing::Verdict exactly(std::size_t expected) const;
 
+  /// Returns what becomes of a guard that has `passed` if it is read with slips.
+  [[nodiscard]] testing::Verdict reread(const testing::Verdict& passed, bool wants_match) const;
+
+  [[nodiscard]] MatchRecord compared(const Candidate& candidate,
+                                     Rereading::Slip assumed = Rereading::Slip::none) const;
   void add(Outcomes& outcomes, const Candidate& candidate) const;
 
   [[nodiscard]] Outcomes compare_all() const;
@@ -95,6 +100,7 @@ class BlockSearch {
   std::function<std::string()> nothing_found_;
   std::string left_out_{};
   std::function<bool(std::string_view)> is_secret_{};
+  mutable Rereading reading_{};
 };
 
 }  // namespace detail

@@ -32,9 +32,34 @@ TFPP_INLINE testing::Verdict BlockSearch::judge(Quantifier quantifier, std::size
     if (!expectation.error().empty()) return testing::Verdict::cannot_tell(expectation.error());
   if (std::string problem = check.misfit(expected_, candidates_); !problem.empty())
     return testing::Verdict::cannot_tell(std::move(problem));
-  if (quantifier == Quantifier::exactly) return exactly(count);
-  if (quantifier == Quantifier::all) return all();
-  return quantifier == Quantifier::some ? some() : none();
+  if (quantifier == Quantifier::some) return some();
+  const bool is_all = quantifier == Quantifier::all;
+  const bool is_count = quantifier == Quantifier::exactly;
+  testing::Verdict verdict = is_count ? exactly(count) : is_all ? all() : none();
+  if (!verdict || (is_count && count != 0)) return verdict;
+  if (candidates_.empty() && !expected_.empty())
+    return {true, verdict.message() + "\n  nothing is selected, so no expectation was tested"};
+  return reading_.is_worthwhile() ? reread(verdict, is_all) : verdict;
+}
+
+TFPP_INLINE testing::Verdict BlockSearch::reread(const testing::Verdict& passed,
+                                                 bool wants_match) const {
+  for (const Candidate& candidate : candidates_) {
+    const MatchRecord record = compared(candidate, Rereading::Slip::likely);
+    if (wants_match ? record.differs() : record.matches())
+      return testing::Verdict::cannot_tell(
+          joined({"cannot tell, because ", name_of(candidate),
+                  " seems to pass only through a slip in the guard:", reading_.advice(),
+                  "\n  if the guard is right, require the key: add with(path), or write "
+                  "all_of(anything(), ...)"}));
+  }
+  for (const Candidate& candidate : candidates_) {
+    const MatchRecord record = compared(candidate, Rereading::Slip::possible);
+    if (!(wants_match ? record.matches() : record.differs()))
+      return {true, joined({passed.message(), "\nwarning: ", name_of(candidate),
+                            " passes only narrowly:", reading_.advice()})};
+  }
+  return passed;
 }
 
 TFPP_INLINE testing::Verdict BlockSearch::some() const {
@@ -105,10 +130,17 @@ TFPP_INLINE testing::Verdict BlockSearch::exactly(std::size_t expected) const {
   return {total == expected, std::move(message)};
 }
 
-TFPP_INLINE void BlockSearch::add(Outcomes& outcomes, const Candidate& candidate) const {
-  Outcome outcome{&candidate, MatchRecord()};
+TFPP_INLINE MatchRecord BlockSearch::compared(const Candidate& candidate,
+                                              Rereading::Slip assumed) const {
+  reading_.start(assumed);
+  MatchRecord record(reading_);
   for (const testing::Expectation& expectation : expected_)
-    expectation.match(candidate.place, outcome.record);
+    expectation.match(candidate.place, record);
+  return record;
+}
+
+TFPP_INLINE void BlockSearch::add(Outcomes& outcomes, const Candidate& candidate) const {
+  Outcome outcome{&candidate, compared(candidate)};
   if (outcome.record.differs()) {
     outcomes.differing.push_back(std::move(outcome));
   } else if (outcome.record.matches() && candidate.doubt.empty()) {

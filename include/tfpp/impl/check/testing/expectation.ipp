@@ -33,7 +33,7 @@ TFPP_INLINE Expectation::Expectation(std::string_view path, Matcher matcher)
 }
 
 TFPP_INLINE void Expectation::match(const detail::Place& block, detail::MatchRecord& record) const {
-  detail::MatchRecord own(path_);
+  detail::MatchRecord own(record.reading(), path_);
   follow(block, 0, own);
   record.take(std::move(own));
 }
@@ -51,7 +51,9 @@ TFPP_INLINE void Expectation::follow(const detail::Place& from, std::size_t step
       if (const std::string nearby = at.nearest_name(steps_[step].name); !nearby.empty())
         hint = detail::joined({"; did you mean ", nearby, "?"});
     }
-    at = std::move(below);
+    at = steps_[step].is_index
+             ? std::move(below)
+             : record.reading().member(at, steps_[step].name, std::move(below)).place;
   }
   matcher_.match(at, record);
   record.add_hint(hint);

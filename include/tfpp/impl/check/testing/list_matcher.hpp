@@ -34,7 +34,13 @@ class ListRule final : public MatcherRule {
   void match(const Place& place, MatchRecord& record) const override {
     if (place.form() == Found::unset) return match_unset(place, record);
     const std::vector<Place> found = place.elements();
-    if (kind_ == Kind::any_order) return match_each(found, place, record);
+    const bool is_shorter =
+        kind_ == Kind::equal && !expected_.empty() && expected_.size() < found.size();
+    if (kind_ == Kind::any_order ||
+        (is_shorter &&
+         record.reading().assumes(Rereading::Slip::possible,
+                                  "a list allows no other elements; did you mean contains?")))
+      return match_each(found, place, record);
     if (!place.doubt().empty() && kind_ != Kind::in_order)
       return record.reject(description(), place);
     if (kind_ == Kind::equal && place.type().kind() == SchemaType::Kind::set)

@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/base/printable.hpp>
 #include <tfpp/impl/check/testing/place.hpp>
+#include <tfpp/impl/check/testing/rereading.hpp>
 #include <tfpp/impl/check/testing/shape.hpp>
 #include <tfpp/testing/matcher.hpp>
 
@@ -38,11 +39,15 @@ struct Mismatch {
 /// `differs`, and neither, which means that it cannot tell. Adding to a record is a logical "and".
 class MatchRecord {
  public:
-  explicit MatchRecord(std::string path = {}) : path_(std::move(path)) {}
+  /// `reading` must outlive the record.
+  explicit MatchRecord(Rereading& reading, std::string path = {})
+      : reading_(&reading), path_(std::move(path)) {}
+
+  [[nodiscard]] Rereading& reading() const noexcept { return *reading_; }
 
   /// Returns a scratch record for a tentative match. Pass it to `take` to keep its results.
   [[nodiscard]] MatchRecord attempt() const {
-    MatchRecord out(path_);
+    MatchRecord out(*reading_, path_);
     out.allows_more = allows_more;
     return out;
   }
@@ -76,7 +81,12 @@ class MatchRecord {
   }
   /// Records that `place` is not as expected, which is certain only if it is known.
   void reject(std::string expected, const Place& place) {
-    if (!place.doubt().empty()) return doubt(std::move(expected), place, place.doubt());
+    if (!place.doubt().empty()) {
+      doubt(std::move(expected), place, place.doubt());
+      if (place.form() == Found::unset)
+        mismatches_.back().found += "; to test only what is set, add with(path)";
+      return;
+    }
     mismatches_.push_back(
         {path_, std::move(expected), place.text(), place.form() != Found::unknown});
   }
@@ -115,6 +125,7 @@ class MatchRecord {
   bool allows_more = false;  // NOLINT(misc-non-private-member-variables-in-classes)
 
  private:
+  Rereading* reading_;
   std::string path_;
   std::vector<Mismatch> mismatches_{};
   std::vector<std::function<void()>> captures_{};
@@ -136,6 +147,8 @@ class MatcherRule {
   [[nodiscard]] virtual std::string description() const = 0;
   /// Returns why it cannot apply to a shape whose kind fits, or an empty string.
   [[nodiscard]] virtual std::string misfit(const Shape& /*shape*/) const { return {}; }
+  /// Returns whether it matches only one string, number or bool.
+  [[nodiscard]] virtual bool is_one_value() const { return false; }
   /// Returns whether a document spells out the expected value, which then matches without more ado.
   [[nodiscard]] virtual bool is_written_at(const Place& /*place*/) const { return false; }
 };

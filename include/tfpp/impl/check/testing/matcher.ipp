@@ -22,6 +22,8 @@ TFPP_INLINE std::string Matcher::description() const {
   return rule_ == nullptr ? error_ : rule_->description();
 }
 
+TFPP_INLINE bool Matcher::is_one_value() const { return rule_ != nullptr && rule_->is_one_value(); }
+
 TFPP_INLINE detail::Wanted Matcher::wanted() const {
   return rule_ == nullptr ? detail::Wanted::anything : rule_->wanted();
 }

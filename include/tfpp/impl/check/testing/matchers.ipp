@@ -14,6 +14,7 @@
 #include <tfpp/impl/check/testing/value_matcher.hpp>
 #include <tfpp/testing/matchers.hpp>
 
+#include <algorithm>
 #include <cmath>
 #include <functional>
 #include <initializer_list>
@@ -56,6 +57,8 @@ TFPP_INLINE testing::Matcher any_alternative(const std::vector<testing::Matcher>
   return made_of(alternatives, make_matcher<AnyRule>(alternatives));
 }
 TFPP_INLINE testing::Matcher every_part(const std::vector<testing::Matcher>& parts) {
+  if (std::ranges::count_if(parts, &testing::Matcher::is_one_value) > 1)
+    return testing::Matcher::invalid("all_of: nothing equals two values; use one_of, or contains");
   return made_of(parts, make_matcher<EveryRule>(parts));
 }
 

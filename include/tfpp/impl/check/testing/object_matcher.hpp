@@ -54,13 +54,18 @@ class ObjectRule final : public MatcherRule {
         if (!member.computed_key) known.emplace(member.name, std::move(member.place));
       if (known.contains(grammar::dynamic_block.name)) known.clear();
     }
+    Names named;
     for (const Member& member : members_) {
-      const Place found = member.computed_key             ? with_key(member.computed_key, place)
-                          : known.count(member.name) == 1 ? known.find(member.name)->second
-                                                          : place.member(member.name);
-      record.in(member.name, [&] { member.matcher.match(found, record); });
+      const Place::Member found =
+          member.computed_key ? Place::Member{member.name, with_key(member.computed_key, place)}
+                              : record.reading().member(place, member.name,
+                                                        known.count(member.name) == 1
+                                                            ? known.find(member.name)->second
+                                                            : place.member(member.name));
+      named.emplace(found.name, static_cast<bool>(member.computed_key));
+      record.in(member.name, [&] { member.matcher.match(found.place, record); });
     }
-    if (!record.allows_more) report_extra_members(place, record);
+    if (!record.allows_more) report_extra_members(place, named, record);
   }
 
   [[nodiscard]] std::string description() const override {
@@ -90,6 +95,9 @@ class ObjectRule final : public MatcherRule {
   }
 
  private:
+  /// Keys, and whether they are expressions.
+  using Names = std::set<std::pair<std::string_view, bool>>;
+
   /// A path to a member of nothing leads to nothing. Braces that ask only for that may mean the
   /// same.
   void match_unset(const Place& place, MatchRecord& record) const {
@@ -111,10 +119,7 @@ class ObjectRule final : public MatcherRule {
     return {};
   }
 
-  void report_extra_members(const Place& place, MatchRecord& record) const {
-    std::set<std::pair<std::string_view, bool>> named;
-    for (const Member& member : members_)
-      named.emplace(member.name, static_cast<bool>(member.computed_key));
+  void report_extra_members(const Place& place, const Names& named, MatchRecord& record) const {
     for (const Place::Member& member : place.members()) {
       const Place& found = member.place;
       const std::optional<bool> is_set = found.is_set();
@@ -128,7 +133,10 @@ class ObjectRule final : public MatcherRule {
         // The braces may be meant for any one of several blocks, and for only some members.
         if (place.is_repeatable())
           return record.doubt("nothing", found, "use contains and superset");
-        record.fail("nothing", found.text());
+        if (members_.empty() ||
+            !record.reading().assumes(Rereading::Slip::possible,
+                                      "braces allow no other members; did you mean superset?"))
+          record.fail("nothing", found.text());
       });
     }
   }

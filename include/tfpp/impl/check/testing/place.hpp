@@ -78,6 +78,8 @@ class Place {
   [[nodiscard]] Found form(Wanted wanted = Wanted::anything) const;
   /// Returns whether something is set here, or nothing if that cannot be told.
   [[nodiscard]] std::optional<bool> is_set() const;
+  /// Makes `is_set` return false, but keeps the value.
+  void count_as_unset() noexcept { counts_as_unset_ = true; }
   /// Returns the value that Terraform gives this unset argument of its own, or an unset place.
   [[nodiscard]] Place by_default() const;
   [[nodiscard]] Blank blank() const noexcept { return blank_; }
@@ -172,6 +174,7 @@ class Place {
   bool may_be_blocks_ = false;
   bool is_element_ = false;
   bool follows_generator_ = false;
+  bool counts_as_unset_ = false;
 
   // Parts inherit these.
 

@@ -7,6 +7,7 @@
 #include <tfpp/impl/check/module/null_search.hpp>
 #include <tfpp/impl/check/testing/place.hpp>
 #include <tfpp/impl/check/testing/shape.hpp>
+#include <tfpp/impl/language/grammar/default_switches.hpp>
 #include <tfpp/impl/language/grammar/readings.hpp>
 #include <tfpp/impl/meaning/compare/difference_recorder.hpp>
 #include <tfpp/impl/meaning/evaluate/convert.hpp>
@@ -171,10 +172,8 @@ TFPP_INLINE void Place::leave_unset(std::string_view name, const Place& parent) 
 
 TFPP_INLINE void Place::note_default(const grammar::BlockType& row, std::string_view name) {
   unset_row_ = grammar::find_block(row, name);
-  if (grammar::find_argument(row, name) == nullptr) return;
-  if (grammar::has_word("nullable destroy", name)) primitive_ = EvaluatedValue::boolean(true);
-  if (grammar::has_word("sensitive ephemeral prevent_destroy create_before_destroy", name))
-    primitive_ = EvaluatedValue::boolean(false);
+  if (const std::optional<bool> usual = default_switch(row, name))
+    primitive_ = EvaluatedValue::boolean(*usual);
 }
 
 TFPP_INLINE Place Place::by_default() const {
@@ -206,7 +205,7 @@ TFPP_INLINE Found Place::form(Wanted wanted) const {
 }
 
 TFPP_INLINE std::optional<bool> Place::is_set() const {
-  if (form_ == Found::unset) return false;
+  if (form_ == Found::unset || counts_as_unset_) return false;
   if (form_ == Found::unknown && !value_) return std::nullopt;
   if (is_marked(&PlanMarks::unsure) && !item_.is_required()) return std::nullopt;
   if (!is_argument_ || is_element_ || !value_ || item_.is_required()) return true;
@@ -339,6 +338,11 @@ TFPP_INLINE Place Place::in_object(std::string_view name) const {
   for (const auto [key, value] : object().members()) {
     if (ValueReader(key, {.reading = reading_}).is_expr()) {
       has_computed_key = true;
+      // Of two equal keys in native syntax, the last wins. In a JSON file, they are an error.
+      if (found && !key.is_template() &&
+          (module_ == nullptr ||
+           DocumentAccess::source(*module_->document).syntax == Syntax::native))
+        return unknown("a member that a later computed key may replace");
     } else if (key.text() == name && !(is_body && name == comment_property)) {
       if (found) return unknown(joined({"several members named ", name}));
       found = value;

@@ -60,7 +60,7 @@ struct Shape {
       return out;
     }
     const SchemaType body = body_of(type);
-    if (path == "provisioner" && !is_in_plan && (name == "local_exec" || name == "remote_exec")) {
+    if (path == grammar::provisioner_block.name && !is_in_plan && lacks_hyphen(std::string(name))) {
       out.problem = joined({"there is no provisioner ", name, "; write it with a hyphen"});
     } else if (is_in_plan && row == nullptr && path.empty() && !body[name] &&
                (grammar::find_argument(grammar::resource_block, name) != nullptr ||
@@ -76,6 +76,8 @@ struct Shape {
       out.problem = out.item ? out.hidden() : missing(name);
     } else if (body.kind() != Kind::any) {
       out.problem = misfit(Wanted::object);
+      if (!item && body.kind() == Kind::string)
+        out.problem += ", or write a key with dots as [\"a.b\"]";
     }
     return out;
   }
@@ -122,6 +124,12 @@ struct Shape {
   }
 
  private:
+  static bool lacks_hyphen(std::string provisioner) {
+    const std::size_t at = provisioner.find('_');
+    return at != std::string::npos && &grammar::provisioner_block_of(provisioner.replace(
+                                          at, 1, "-")) != &grammar::provisioner_block;
+  }
+
   [[nodiscard]] std::string hidden() const {
     if (is_in_plan && item.is_write_only())
       return path + " is write-only, so no plan has it; test the document";

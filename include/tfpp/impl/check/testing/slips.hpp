@@ -82,6 +82,18 @@ inline bool is_slip_of(std::string_view given, std::string_view name) {
   return is_slip_in_word(*word, *other, word == mine.begin() && mine.size() > 1 ? 3 : 4);
 }
 
+/// Returns whether `given` looks like another spelling of `key`. A replaced or a last letter does
+/// not count, because it often tells keys apart: `eu-west-1a`, `SourceVpce`.
+inline bool is_slip_of_key(std::string_view given, std::string_view key) {
+  const std::string a = letters_of(given);
+  const std::string b = letters_of(key);
+  if (a == b) return true;
+  if (a.find("https") != b.find("https")) return false;
+  if (is_plural_of(a, b) || is_plural_of(b, a)) return true;
+  if (a.starts_with(b) || b.starts_with(a)) return false;
+  return (a.size() != b.size() || std::ranges::is_permutation(a, b)) && is_slip_in_word(a, b, 4);
+}
+
 }  // namespace detail
 }  // namespace v1
 }  // namespace tfpp

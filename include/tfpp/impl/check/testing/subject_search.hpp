@@ -47,11 +47,20 @@ class SubjectSearch {
           !doubt.empty())
         return testing::Verdict::cannot_tell(std::move(doubt));
     }
-    if (subject_.held() == nullptr || quantifier == Quantifier::some) return verdict;
-    return {true, verdict.message() + subject_.held()->uncalled_modules()};
+    if (quantifier == Quantifier::some) return verdict;
+    return {true, verdict.message() + unsearched_modules()};
   }
 
  private:
+  [[nodiscard]] std::string unsearched_modules() const {
+    if (subject_.held() != nullptr) return subject_.held()->uncalled_modules();
+    if (tree_ || !selector_.enters_modules()) return {};
+    const BlockIndex::Blocks& calls = indexes_.front()->starting_with(grammar::module_block.name);
+    if (calls.empty()) return {};
+    return joined({"\n  not searched, because the subject is one file: ", calls.front().address(),
+                   calls.size() == 1 ? "" : " and the other module calls"});
+  }
+
   void choose_schemas() {
     check_.body.row = find_top_level(selector_.block_type());
     if (check_.body.row != nullptr) check_.kind = schema_kind_of(*check_.body.row);

@@ -60,7 +60,10 @@ class SubstringRule final : public MatcherRule {
     const auto has_it = [&](const std::string& text) {
       return text.find(part_) != std::string::npos;
     };
-    if (place.form() == Found::text && has_it(place.primitive().as_string())) return;
+    if (place.form() == Found::text &&
+        (has_it(place.primitive().as_string()) ||
+         record.reading().takes_for(part_, place.primitive().as_string(), true)))
+      return;
     const std::optional<OpenText> known =
         place.is_expression() ? OpenText::of(place.reader()) : std::nullopt;
     if (!known || std::none_of(known->pieces.begin(), known->pieces.end(), has_it))

@@ -44,6 +44,8 @@ class ValueRule final : public MatcherRule {
     return by_form[static_cast<std::size_t>(expected_.form())];
   }
 
+  [[nodiscard]] bool is_one_value() const override { return expected_.primitive().has_content(); }
+
   [[nodiscard]] bool is_written_at(const Place& place) const override {
     return !place.is_in_plan() && place.value() && place.doubt().empty() &&
            are_written_alike(expected_.value(), place.value(), place.reading(), place.is_ordered());
@@ -111,7 +113,20 @@ class ValueRule final : public MatcherRule {
     if (!typed && given.kind() == EvaluatedKind::number && found.kind() == EvaluatedKind::string &&
         (found.as_string() == "true" || found.as_string() == "false"))
       return record.doubt(description(), place, "it may be a bool");
-    record.fail(description(), place.text());
+    if (found.kind() != EvaluatedKind::string || !may_mean(found.as_string(), record.reading()))
+      record.fail(description(), place.text());
+  }
+
+  /// Returns whether `reading` takes the expected value for the different string `text`.
+  bool may_mean(const std::string& text, Rereading& reading) const {
+    const EvaluatedValue& given = expected_.primitive();
+    if (given.kind() == EvaluatedKind::boolean)
+      return letters_of(text) == description() &&
+             reading.assumes(
+                 Rereading::Slip::likely,
+                 "a bool equals only \"true\" or \"false\" in lower case; compare with a string");
+    return given.kind() == EvaluatedKind::string &&
+           reading.takes_for(given.as_string(), text, false);
   }
 
   /// Returns whether an unknown value could turn out to be the expected one.

@@ -4,6 +4,7 @@
 #include <tfpp/impl/check/stamp.hpp>
 #include <tfpp/impl/check/testing/name_index.hpp>
 #include <tfpp/impl/language/syntax/address/address_pattern.hpp>
+#include <tfpp/impl/project/predicates/plan_sources.hpp>
 #include <tfpp/plan/values.hpp>
 
 #include <algorithm>
@@ -41,7 +42,7 @@ class ChangeIndex {
     return recall<ChangeIndex>(plan.memo, std::move(stamp), plan);
   }
 
-  explicit ChangeIndex(const Plan& plan) : size_(plan.changes.size()), json_(plan.json) {
+  explicit ChangeIndex(const Plan& plan) : size_(plan.changes.size()), sources_(plan) {
     for (std::size_t i = 0; i < size_; ++i) {
       const std::optional<InstanceAddress> address = add_names(plan.changes[i].address);
       if (!address) unreadable_.push_back(i);
@@ -56,7 +57,6 @@ class ChangeIndex {
     for (const StateResource& resource : plan.prior_state.resources) add_names(resource.address);
     for (const std::string& address : plan.left_out) add_names(address);
     for (const std::string& address : plan.mocked_modules) add_names(address);
-    add_configuration(json_["configuration"]["root_module"], {});
   }
 
   /// Returns the positions of the changes that `pattern` may select, also inside modules.
@@ -84,13 +84,7 @@ class ChangeIndex {
   /// Returns whether a resource or module of this name has an instance without a key.
   [[nodiscard]] bool is_single(const std::string& name) const { return single_.contains(name); }
 
-  /// Returns the `expressions` of the block at `address` in the plan's `configuration`, if any.
-  [[nodiscard]] ValueReader expressions_of(std::string_view address) const {
-    const auto parsed = expressions_.empty() ? std::nullopt : InstanceAddress::parse(address);
-    const auto found =
-        parsed ? expressions_.find(parsed->without_keys().text()) : expressions_.end();
-    return found == expressions_.end() ? ValueReader() : found->second;
-  }
+  [[nodiscard]] const PlanSources& sources() const noexcept { return sources_; }
 
  private:
   void file(const std::string& step, std::size_t position) {
@@ -115,21 +109,13 @@ class ChangeIndex {
     return address;
   }
 
-  void add_configuration(const ValueReader& module, const std::string& prefix) {
-    for (const ValueReader resource : module["resources"])
-      expressions_.emplace(prefix + string_in(resource, "address"), resource["expressions"]);
-    for (const ObjectMember& call : module["module_calls"].members())
-      add_configuration(call.value["module"], joined({prefix, "module.", call.name, "."}));
-  }
-
   std::size_t size_;
-  JsonValue json_;
+  PlanSources sources_;
   std::map<std::string, std::vector<std::size_t>, std::less<>> by_step_{};
   std::vector<std::size_t> unreadable_{};
   NameIndex names_{};
   std::set<std::pair<std::string, bool>> keyed_{};
   std::set<std::string> single_{};
-  std::map<std::string, ValueReader, std::less<>> expressions_{};
 };
 
 }  // namespace detail

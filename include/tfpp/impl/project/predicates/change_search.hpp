@@ -107,9 +107,8 @@ class ChangeSearch {
       if (!may_have_action(change)) continue;
       const SchemaKind kind = change.is_data ? SchemaKind::data_source : SchemaKind::resource;
       const SchemaItem schema = plan.schemas.find(kind, change.type);
-      const ChangedObject& object =
-          objects_.emplace_back(change, schema ? schema : built_in_schema().find(kind, change.type),
-                                index.expressions_of(change.address));
+      const ChangedObject& object = objects_.emplace_back(
+          change, schema ? schema : built_in_schema().find(kind, change.type), index.sources());
       out.push_back({object_name(change.address, change.deposed),
                      in_root(root.empty() ? change.root : root), object.place(),
                      has_action(change) ? "" : "its action is not known", 1, change.type});

@@ -85,8 +85,7 @@ struct WithUnknowns {
 /// The object that the expectations about a change apply to.
 class ChangedObject {
  public:
-  /// @param expressions those of its block in the `configuration` of a real plan
-  ChangedObject(const ResourceChange& change, SchemaItem schema, const ValueReader& expressions)
+  ChangedObject(const ResourceChange& change, SchemaItem schema, const PlanSources& sources)
       : value_(is_gone(change) ? WithUnknowns{view(change.before), {}}
                                : WithUnknowns{view(change.after), view(change.after_unknown)}),
         schema_(schema) {
@@ -97,7 +96,9 @@ class ChangedObject {
     marks_.is_resource = true;
     marks_.is_offline = details[offline_member].exists();
     if (!marks_.is_offline) {
-      ConfiguredParts::mark(value, is_gone(change) ? ValueReader() : expressions, schema, marks_);
+      ConfiguredParts(sources, change.module_address, marks_)
+          .mark(value, is_gone(change) ? ValueReader() : sources.expressions_of(change.address),
+                schema);
       return;
     }
     mark(marks_.unset, details[unset_member]);

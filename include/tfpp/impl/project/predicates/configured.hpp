@@ -4,10 +4,11 @@
 #include <tfpp/impl/check/testing/place.hpp>
 #include <tfpp/impl/check/testing/shape.hpp>
 #include <tfpp/impl/files/schema/module_schemas.hpp>
+#include <tfpp/impl/project/predicates/plan_sources.hpp>
 
 #include <algorithm>
 #include <cstddef>
-#include <string_view>
+#include <string>
 #include <vector>
 
 namespace tfpp {
@@ -18,12 +19,14 @@ namespace detail {
 /// but the plan's `configuration` lists the expressions, except for those in `dynamic` blocks.
 class ConfiguredParts {
  public:
-  /// Fills `marks.unset` and `marks.unsure`.
-  static void mark(const ValueReader& object, const ValueReader& expressions, SchemaItem schema,
-                   PlanMarks& marks) {
-    ConfiguredParts(marks).in_body(object, {{expressions}, true}, schema);
-    std::erase(marks.unsure, object["id"].node());
-    std::erase(marks.unset, object["id"].node());
+  ConfiguredParts(const PlanSources& sources, const std::string& module, PlanMarks& marks) noexcept
+      : sources_(sources), module_(module), marks_(marks) {}
+
+  /// Fills `unset` and `unsure` in the marks.
+  void mark(const ValueReader& object, const ValueReader& expressions, SchemaItem schema) {
+    in_body(object, {{expressions}, true}, schema);
+    std::erase(marks_.unsure, object["id"].node());
+    std::erase(marks_.unset, object["id"].node());
   }
 
  private:
@@ -32,8 +35,6 @@ class ConfiguredParts {
     std::vector<ValueReader> all{};
     bool is_complete = false;
   };
-
-  explicit ConfiguredParts(PlanMarks& marks) noexcept : marks_(marks) {}
 
   void in_body(const ValueReader& object, const Bodies& bodies, SchemaItem schema) {
     for (const ObjectMember& member : object.members()) {
@@ -56,7 +57,10 @@ class ConfiguredParts {
             std::ranges::all_of(
                 arguments, [](const ValueReader& one) { return one["constant_value"].exists(); }) &&
             bodies.is_complete;
-        in_argument(member.value, item, is_alone && is_never_null(arguments.front()));
+        // A provider may compute an attribute whose expression is null.
+        in_argument(member.value, item,
+                    is_alone && member.value.is_expr() &&
+                        !sources_.may_be_null(arguments.front(), module_));
         is_constant_ = false;
       } else {
         in_other(member.value, item, bodies.is_complete, std::move(nested));
@@ -106,17 +110,8 @@ class ConfiguredParts {
            (given.empty() || given["constant_value"] || given["references"].is_list());
   }
 
-  /// Variables, function calls and the like may be null, and a provider may then compute the
-  /// attribute.
-  static bool is_never_null(const ValueReader& expression) {
-    for (const ValueReader reference : expression["references"]) {
-      const std::string_view name = text_in(reference);
-      if (name.starts_with("var.") || name.starts_with("local.") || name.starts_with("each.value"))
-        return false;
-    }
-    return !expression["references"].empty();
-  }
-
+  const PlanSources& sources_;
+  const std::string& module_;
   PlanMarks& marks_;
   /// Whether the argument in hand is a constant, so that its unknown parts come from the provider.
   bool is_constant_ = false;

@@ -58,7 +58,8 @@ inline std::string causes_text(const std::deque<ChangedObject>& objects,
   std::set<std::string> lines;
   for (const ChangedObject& object : objects) {
     if (!object.causes() || lines.size() >= most) continue;
-    MatchRecord record;
+    Rereading reading;
+    MatchRecord record(reading);
     for (const testing::Expectation& expectation : expected)
       if (expectation.error().empty()) expectation.match(object.place(), record);
     if (record.differs()) continue;

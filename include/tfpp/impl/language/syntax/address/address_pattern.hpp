@@ -28,11 +28,7 @@ class AddressPattern {
     has_wildcards_ = has_wildcards(pattern);
     literal_size_ = static_cast<std::size_t>(
         std::count_if(written.begin(), written.end(), [](char16_t c) { return c != any_text; }));
-    if (!has_wildcards_) {
-      std::string plain;
-      for (const char16_t c : written) plain += static_cast<char>(c);
-      exact_ = InstanceAddress::parse(plain);
-    }
+    if (!has_wildcards_) exact_ = InstanceAddress::parse(unescaped(pattern));
     skip_modules();
     symbols_ = symbols_of(exact_ ? literally(exact_->text()) : completed());
   }
@@ -70,9 +66,7 @@ class AddressPattern {
     return std::ranges::any_of(parts_, [](const Part& part) {
       if (part.name.empty()) return true;
       if (part.key.empty() || has_wildcards(part.key)) return false;
-      std::string plain;
-      for (const char16_t c : symbols_of(part.key)) plain += static_cast<char>(c);
-      return !InstanceAddress::parse("a.b" + plain);
+      return !InstanceAddress::parse("a.b" + unescaped(part.key));
     });
   }
 
@@ -168,6 +162,12 @@ class AddressPattern {
         out += c == '*' ? any_text : c == '?' ? any_byte : char16_t{static_cast<unsigned char>(c)};
       }
     }
+    return out;
+  }
+
+  static std::string unescaped(std::string_view pattern) {
+    std::string out;
+    for (const char16_t c : symbols_of(pattern)) out += static_cast<char>(c);
     return out;
   }
 

@@ -1,0 +1,126 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/glob.hpp>
+#include <tfpp/impl/base/printable.hpp>
+#include <tfpp/impl/base/similar_names.hpp>
+#include <tfpp/impl/check/testing/place.hpp>
+#include <tfpp/impl/check/testing/slips.hpp>
+
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Reads a guard that has passed once more, as its author may have meant it. This finds the slips
+/// that no schema can show, such as a misspelled key, but only where they decide the verdict.
+class Rereading {
+ public:
+  /// A reading assumes the slips up to one of these.
+  enum class Slip : std::uint8_t {
+    none,
+    likely,    ///< The guard cannot tell.
+    possible,  ///< Right guards look like this too, so the verdict only mentions it.
+  };
+
+  /// Returns whether another reading could end differently.
+  [[nodiscard]] bool is_worthwhile() const noexcept { return is_worthwhile_; }
+  /// Starts to read the guard for one object.
+  void start(Slip assumed) {
+    assumed_ = assumed;
+    advice_.clear();
+  }
+  /// Says what to write instead of the slips that were assumed.
+  [[nodiscard]] std::string advice() const {
+    std::string out;
+    for (const std::string& line : advice_) out.append("\n  ").append(text::printable(line));
+    return out;
+  }
+
+  /// Notes that there may be a slip here, and returns whether this reading assumes one.
+  bool assumes(Slip slip, std::string advice) {
+    is_worthwhile_ = true;
+    if (slip <= assumed_) advice_.insert(std::move(advice));
+    return slip <= assumed_;
+  }
+
+  /// Returns the member of `parent` that this reading takes `name` for.
+  /// @param found what has exactly that name
+  Place::Member member(const Place& parent, std::string_view name, Place found) {
+    if (found.form() != Found::unset || found.value() || found.item()) spelled_.emplace(name);
+    if (spelled_.contains(name)) return {name, std::move(found)};
+    for (const Slip slip : {Slip::likely, Slip::possible}) {
+      for (Place::Member& other : parent.members()) {
+        if (other.computed_key || other.place.item()) continue;
+        const std::string advice =
+            slip == Slip::likely ? respell(name, other) : relocate(name, other);
+        if (advice.empty()) continue;
+        if (!assumes(slip, joined({"there is no \"", name, "\"; ",
+                                   parent.is_sensitive() ? "check its spelling"
+                                                         : std::string_view(advice)})))
+          return {name, std::move(found)};
+        // A right guard may forbid one spelling of a key.
+        if (assumed_ == Slip::likely) other.place.count_as_unset();
+        return std::move(other);
+      }
+    }
+    return {name, std::move(found)};
+  }
+
+  /// Returns whether this reading lets `given` match `text`, or with `is_part` a part of it.
+  bool takes_for(std::string_view given, std::string_view text, bool is_part) {
+    // In a policy, `*` and `s3:*` are plain values.
+    if (given == "*" || (given.ends_with('*') && given.find(':') != std::string_view::npos))
+      return false;
+    std::string glob = letters_of(given);
+    const bool is_regex = std::erase(glob, '^') + std::erase(glob, '$') != 0;
+    for (std::size_t at = 0; (at = glob.find(".*")) != std::string::npos;) glob.erase(at, 1);
+    return matches_glob(is_part || is_regex ? '*' + glob + '*' : glob, letters_of(text)) &&
+           assumes(Slip::possible,
+                   "text must have the same case and spacing, and has no wildcards; did you mean "
+                   "regex?");
+  }
+
+ private:
+  // These two return advice if `name` may mean `other` or a part of it, which `other` then becomes.
+
+  static std::string respell(std::string_view name, Place::Member& other) {
+    if (is_slip_of_key(name, other.name)) return joined({"did you mean ", other.name, "?"});
+    if (!name.starts_with(joined({other.name, "."}))) return {};
+    for (name.remove_prefix(other.name.size()); !name.empty();) {
+      const std::string_view step = name.substr(1, name.find('.', 1) - 1);
+      other.place = other.place.member(step);
+      name.remove_prefix(step.size() + 1);
+    }
+    return "a key in braces is not a path, so nest the braces";
+  }
+
+  static std::string relocate(std::string_view name, Place::Member& other) {
+    if (SimilarNames(name).consider(other.name) || other.name.starts_with(joined({name, "."})))
+      return joined({"did you mean [\"", other.name, "\"]?"});
+    for (const Place& element : other.place.elements()) {
+      Place inner = element.member(name);
+      if (!inner.value()) continue;
+      other.place = std::move(inner);
+      return joined({"did you mean the one in ", other.name, "?"});
+    }
+    return {};
+  }
+
+  Slip assumed_ = Slip::none;
+  bool is_worthwhile_ = false;
+  std::set<std::string> advice_{};
+  /// The names that some selected object has. They are no slips in the others.
+  std::set<std::string, std::less<>> spelled_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
