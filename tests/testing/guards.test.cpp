@@ -480,7 +480,8 @@ BOOST_AUTO_TEST_CASE(a_guard_that_passes_says_what_it_nearly_matched_or_did_not_
   BOOST_TEST(remark("*", with("acl", "*")) == "there is no matching resource");
   for (const Expectation& slip :
        {with("acl", "^public"), with("acl", ".*-read"), with("acl", substring("read$")),
-        with("acl", "Public-Read"), with("Env", "x"), with("tags.Nome", "y")})
+        with("acl", "Public-Read"), with("Env", "x"), with("encrypted", false),
+        with("tags.Nome", "y")})
     BOOST_TEST(says(remark("*", slip), {"warning: t_a.a"}));
   doc.add(Resource("t_b", "b").set("ports", List{22, 80}));
   BOOST_TEST(says(remark("*", with("ports", List{22})), {"contains?"}));
@@ -533,6 +534,22 @@ BOOST_AUTO_TEST_CASE(an_argument_that_reads_an_unset_one_is_not_certainly_set) {
   BOOST_TEST(is_set("size = 1") == "yyyy");
   BOOST_TEST(is_set("") == "y?yn");
   BOOST_TEST(is_set("size = null").find('y') == std::string::npos);
+}
+
+BOOST_AUTO_TEST_CASE(an_alternative_for_text_cannot_tell_about_a_number) {
+  BOOST_TEST(matches("name = 443", with("name", one_of("a", substring("443")))) == "?y?y");
+}
+
+BOOST_AUTO_TEST_CASE(a_move_or_a_replacement_does_not_slip_past_a_guard) {
+  const Plan plan = parse_plan(R"({"format_version": "1.2", "resource_changes": [
+    {"address": "t.db", "previous_address": "t.old", "type": "t", "change": {
+      "actions": ["delete", "create"], "before": {"env": "prod"}, "after": {"env": "dev"}}}]})");
+  BOOST_TEST(none(plan, destroys("t.old")).undecided());
+  BOOST_TEST(none(plan, destroys("t"), with("env", "prod")).undecided());
+  BOOST_TEST(none(plan, creates("t"), with("env", "dev")).undecided());
+  BOOST_TEST(none(plan, creates("t"), with("env", "prod")));
+  BOOST_TEST(none(plan, creates("t")));
+  BOOST_TEST(none(plan, updates("t.old")));
 }
 
 BOOST_AUTO_TEST_CASE(a_predicate_sees_each_change_since_the_last) {

@@ -30,6 +30,9 @@ class BlockSearch {
 
   /// Notes that there may be more candidates. `reason` says what was left out.
   void leave_out(std::string reason) { left_out_ = std::move(reason); }
+  /// Adds objects that are not selected, but that a guard may be meant to cover. Their `doubt` says
+  /// why.
+  void beware_of(std::vector<Candidate> others) { others_ = std::move(others); }
   /// Hides each expected or found value for which `is_secret` returns true.
   void hide(std::function<bool(std::string_view)> is_secret) { is_secret_ = std::move(is_secret); }
 
@@ -98,6 +101,7 @@ class BlockSearch {
   std::vector<testing::Expectation> expected_;
   std::vector<Candidate> candidates_;
   std::function<std::string()> nothing_found_;
+  std::vector<Candidate> others_{};
   std::string left_out_{};
   std::function<bool(std::string_view)> is_secret_{};
   mutable Rereading reading_{};

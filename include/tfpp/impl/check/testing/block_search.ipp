@@ -37,6 +37,11 @@ TFPP_INLINE testing::Verdict BlockSearch::judge(Quantifier quantifier, std::size
   const bool is_count = quantifier == Quantifier::exactly;
   testing::Verdict verdict = is_count ? exactly(count) : is_all ? all() : none();
   if (!verdict || (is_count && count != 0)) return verdict;
+  for (const Candidate& other : others_) {
+    if (const MatchRecord record = compared(other); is_all ? record.differs() : record.matches())
+      return testing::Verdict::cannot_tell(joined(
+          {"cannot tell whether the guard is meant to stop ", name_of(other), ": ", other.doubt}));
+  }
   if (candidates_.empty() && !expected_.empty())
     return {true, verdict.message() + "\n  nothing is selected, so no expectation was tested"};
   return reading_.is_worthwhile() ? reread(verdict, is_all) : verdict;

@@ -137,6 +137,8 @@ class AnyRule final : public MatcherRule {
     const auto differs = [&](const Place& element) {
       return attempted(alternative, element, record).differs();
     };
+    // Terraform may convert one primitive to another.
+    if (place.primitive().has_content() && alternative.wanted() != Wanted::object) return false;
     return alternative.wanted() != Wanted::list && outcome(alternative) == Outcome::misfit &&
            std::ranges::any_of(alternatives_, is_for_it) &&
            (place.form() != Found::list || std::ranges::all_of(place.elements(), differs));

@@ -41,7 +41,11 @@ TFPP_INLINE void Matcher::match(const detail::Place& place, detail::MatchRecord&
           usual.form() != detail::Found::unset &&
           detail::attempted(*this, usual, record).matches()) {
         own.doubt(description(), place, "that is Terraform's default; use not_ with the opposite");
-      } else {
+      } else if (wanted() != detail::Wanted::boolean ||
+                 place.blank() == detail::Place::Blank::nothing || description() != "false" ||
+                 !record.reading().assumes(
+                     detail::Rereading::Slip::possible,
+                     "what is not set does not equal false; did you mean not_(true)?")) {
         own.reject(description(), place);
       }
       break;

@@ -48,10 +48,13 @@ class ChangeIndex {
       if (!address) unreadable_.push_back(i);
       for (const InstanceAddress::Step& step : address.value_or(InstanceAddress()).steps)
         if (step.key.empty()) single_.insert(step.name);
-      add_keys(InstanceAddress::parse(plan.changes[i].previous_address));
-      for (const InstanceAddress::Step& step : address.value_or(InstanceAddress()).steps) {
-        file(step.name, i);
-        if (!step.key.empty()) file(step.name + step.key, i);
+      const auto previous = InstanceAddress::parse(plan.changes[i].previous_address);
+      add_keys(previous);
+      for (const std::optional<InstanceAddress>* one : {&address, &previous}) {
+        for (const InstanceAddress::Step& step : one->value_or(InstanceAddress()).steps) {
+          file(step.name, i);
+          if (!step.key.empty()) file(step.name + step.key, i);
+        }
       }
     }
     for (const StateResource& resource : plan.prior_state.resources) add_names(resource.address);

@@ -36,6 +36,8 @@ class ChangeSearch {
                          std::initializer_list<testing::Expectation> expected) {
     if (std::string problem = failure(); !problem.empty())
       return testing::Verdict::cannot_tell(std::move(problem));
+    tests_values_ = expected.size() != 0;
+    forbids_ = quantifier != Quantifier::all;
     std::vector<Candidate> candidates;
     for (const auto& [root, plan] : plans_)
       selector_.selects_outputs ? select_outputs(*plan, root, candidates)
@@ -43,6 +45,7 @@ class ChangeSearch {
     BlockSearch search(description(), expected, std::move(candidates),
                        [this] { return nothing_selected(); });
     search.leave_out(left_out());
+    search.beware_of(std::move(others_));
     search.hide([this](std::string_view text) { return is_secret(text); });
     const GuardCheck check = guard_check();
     testing::Verdict verdict = search.judge(quantifier, count, check);
@@ -102,16 +105,35 @@ class ChangeSearch {
     const ChangeIndex& index = *indexes_.emplace_back(ChangeIndex::of(plan));
     for (const std::size_t position : index.narrowed(pattern_)) {
       const ResourceChange& change = plan.changes[position];
-      if (!pattern_.selects(change.address, change.type)) continue;
+      const auto present = [&](std::string doubt, bool shows_old = false) -> Candidate {
+        const SchemaKind kind = change.is_data ? SchemaKind::data_source : SchemaKind::resource;
+        const SchemaItem schema = plan.schemas.find(kind, change.type);
+        const ChangedObject& object = objects_.emplace_back(
+            change, schema ? schema : built_in_schema().find(kind, change.type), index.sources(),
+            shows_old || change.action == ChangeAction::destroy ||
+                change.action == ChangeAction::forget);
+        return {object_name(change.address, change.deposed),
+                in_root(root.empty() ? change.root : root),
+                object.place(),
+                std::move(doubt),
+                1,
+                change.type};
+      };
+      if (!pattern_.selects(change.address, change.type)) {
+        if (has_action(change) && !change.previous_address.empty() &&
+            pattern_.selects(change.previous_address, {}))
+          others_.push_back(present("it has moved from a selected address; select the new one"));
+        continue;
+      }
       is_in_plan_ = true;
-      if (!may_have_action(change)) continue;
-      const SchemaKind kind = change.is_data ? SchemaKind::data_source : SchemaKind::resource;
-      const SchemaItem schema = plan.schemas.find(kind, change.type);
-      const ChangedObject& object = objects_.emplace_back(
-          change, schema ? schema : built_in_schema().find(kind, change.type), index.sources());
-      out.push_back({object_name(change.address, change.deposed),
-                     in_root(root.empty() ? change.root : root), object.place(),
-                     has_action(change) ? "" : "its action is not known", 1, change.type});
+      if (may_have_action(change))
+        out.push_back(present(has_action(change) ? "" : "its action is not known"));
+      if (change.action != ChangeAction::replace || change.forgets_old || !tests_values_) continue;
+      if (selector_.action == ChangeAction::create)
+        others_.push_back(present("it is created as a replacement, which only replaces selects"));
+      if (selector_.action == ChangeAction::destroy && forbids_)
+        others_.push_back(present(
+            "it is replaced, and only its old values match; replaces tests the new ones", true));
     }
   }
 
@@ -261,7 +283,10 @@ class ChangeSearch {
   std::vector<std::shared_ptr<const ChangeIndex>> indexes_{};
   /// The values that the candidates refer to.
   std::deque<ChangedObject> objects_{};
+  std::vector<Candidate> others_{};
   std::vector<PlanSecrets> secrets_{};
+  bool tests_values_ = false;
+  bool forbids_ = false;
   /// Whether the pattern selects a change, whatever its action.
   bool is_in_plan_ = false;
 };

@@ -85,20 +85,21 @@ struct WithUnknowns {
 /// The object that the expectations about a change apply to.
 class ChangedObject {
  public:
-  ChangedObject(const ResourceChange& change, SchemaItem schema, const PlanSources& sources)
-      : value_(is_gone(change) ? WithUnknowns{view(change.before), {}}
-                               : WithUnknowns{view(change.after), view(change.after_unknown)}),
+  /// @param is_gone whether to present the object before the change
+  ChangedObject(const ResourceChange& change, SchemaItem schema, const PlanSources& sources,
+                bool is_gone)
+      : value_(is_gone ? WithUnknowns{view(change.before), {}}
+                       : WithUnknowns{view(change.after), view(change.after_unknown)}),
         schema_(schema) {
     const ValueReader value(value_.node(), {});
     const ValueReader details = change.json["change"];
-    mark(marks_.sensitive, is_gone(change) ? change.before_sensitive : change.after_sensitive);
+    mark(marks_.sensitive, is_gone ? change.before_sensitive : change.after_sensitive);
     read_causes(details);
     marks_.is_resource = true;
     marks_.is_offline = details[offline_member].exists();
     if (!marks_.is_offline) {
       ConfiguredParts(sources, change.module_address, marks_)
-          .mark(value, is_gone(change) ? ValueReader() : sources.expressions_of(change.address),
-                schema);
+          .mark(value, is_gone ? ValueReader() : sources.expressions_of(change.address), schema);
       return;
     }
     mark(marks_.unset, details[unset_member]);
@@ -132,10 +133,6 @@ class ChangedObject {
 
  private:
   static const ValueReader& view(const JsonValue& value) noexcept { return value; }
-
-  static bool is_gone(const ResourceChange& change) noexcept {
-    return change.action == ChangeAction::destroy || change.action == ChangeAction::forget;
-  }
 
   void mark(std::vector<ValueRef>& nodes, const ValueReader& mask) const {
     for_each_marked(ValueReader(value_.node(), {}), mask,
