@@ -374,6 +374,7 @@ tfpp_add_test(project RANDOM
   compat/stored_data.test.cpp
   edit/deep_merge.test.cpp
   impl/project/folder_update.test.cpp
+  impl/project/move_recorder.test.cpp
   impl/project/plan/offline_planner.test.cpp
   impl/project/plan/plan_conditions.test.cpp
   impl/project/plan/plan_references.test.cpp
@@ -466,6 +467,7 @@ tfpp_add_test(files_judged JUDGED RANDOM
   conformance/schemas.test.cpp
   conformance/test_files.test.cpp
   conformance/variable_values.test.cpp
+  laws/deployments.test.cpp
   laws/guards.test.cpp)
 # judges.sh runs these two again with other versions of Terraform and with OpenTofu.
 tfpp_add_test(functions_judged JUDGED RANDOM
@@ -501,6 +503,7 @@ set(tool_tests
   command/output.test.cpp
   command_line.test.cpp
   generate.test.cpp
+  laws/secrets.test.cpp
   required_providers.test.cpp
   typed/argument.test.cpp
   typed/block.test.cpp
@@ -510,7 +513,7 @@ set(tool_tests
 if(TARGET tfpp_command)
   tfpp_generate(fixtures SCHEMA schema/shapes.json typed/collisions.json)
   tfpp_generate(network MODULE typed/network SOURCE ./network)
-  tfpp_add_test(tool ${tool_tests})
+  tfpp_add_test(tool RANDOM ${tool_tests})
   target_link_libraries(tfpp_tool_tests PRIVATE fixtures network)
   target_compile_definitions(tfpp_tool_tests PRIVATE TFPP_COMMAND="$<TARGET_FILE:tfpp_command>")
   add_dependencies(tfpp_tool_tests tfpp_command)

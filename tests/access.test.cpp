@@ -210,7 +210,7 @@ BOOST_AUTO_TEST_CASE(a_conversion_error_names_the_block_and_argument) {
       {"resource \"a\" \"b\" (access.test.cpp:", ", e: ", "the expression `var.x`", "as_expr()"}));
   BOOST_TEST(rejects([&] { return r.get("h").as_string(); },
                      {"h: expected a string, but found a number"}));
-  BOOST_TEST(rejects([&] { return r.get("h").as_int(); }, {"1.5 is not an integer"}));
+  BOOST_TEST(rejects([&] { return r.get("h").as_int(); }, {"h: the number is not an integer"}));
   BOOST_TEST(rejects([&] { return r.get("big").as_double(); }, {"is out of range for a double"}));
   BOOST_TEST(rejects([&] { return r.get("x").as_bool(); }, {"is not set", "value_or"}));
   BOOST_TEST(

@@ -80,6 +80,8 @@ struct Diagnostic {
   std::string snippet{};
   /// The byte offset of `snippet` in the source text.
   std::size_t snippet_offset = 0;
+  /// Internal: see `detail::Cause`.
+  v1::detail::Cause cause{};
 
   /// Returns whether this reports a violation of any of the given rules.
   ///

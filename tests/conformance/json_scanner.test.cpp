@@ -94,7 +94,7 @@ std::vector<ReportedError> our_faults(std::string_view text) {
     const tfpp::SourcePosition position = source.position(problem.begin);
     result.push_back({problem.summary, position.offset, position.line, position.column});
     BOOST_TEST(!problem.detail.empty());
-    BOOST_TEST(problem.cause <= problem.begin);
+    BOOST_TEST(problem.mistake <= problem.begin);
     BOOST_TEST(problem.begin <= problem.end);
   }
   return result;

@@ -61,7 +61,9 @@ class Batch {
       BOOST_TEST(listed.contains(address), address << " was destroyed\n" << next.report);
     for (const std::string& address : listed)
       BOOST_TEST(destroyed.contains(address), address << " was kept\n" << next.report);
-    BOOST_TEST(next.report.unknown.empty(), next.report);
+    // Only a count that reads a variable can differ in another deployment.
+    for (const MoveWarning& object : next.report.unknown)
+      BOOST_TEST(with_variable_count_.contains(owner_of(object.address)), object.address);
     BOOST_TEST(destroyed.size() < next.objects.size() / 2, next.report);
     BOOST_TEST_MESSAGE(next.objects.size() << " objects, " << next.report.moves.size() << " moves, "
                                            << destroyed.size() << " destroyed");
@@ -105,7 +107,14 @@ provider "terraform" {}
 provider "terraform" { alias = "west" }
 )"}};
     if (!has_own_values_) files["terraform.tfvars"] = values;
-    for (const RandomRefactoring& part : parts_) part.write(files);
+    for (std::size_t i = 0; i < parts_.size(); ++i) {
+      tfpp_test::Files own;
+      parts_[i].write(own);
+      for (const auto& [path, text] : own)
+        if (text.find("count = var.") != std::string::npos)
+          with_variable_count_.insert('r' + std::to_string(i));
+      files.merge(own);
+    }
     Root root("root");
     for (const auto& [path, text] : files) root.file(path, text);
     const Project project = Project().add(root);
@@ -150,6 +159,7 @@ provider "terraform" { alias = "west" }
   }
 
   bool has_own_values_;
+  std::set<std::string> with_variable_count_{};
   std::vector<RandomRefactoring> parts_{};
   std::vector<Version> versions_{};
   tfpp_test::ScratchDirectory out_{};

@@ -67,19 +67,14 @@ class ConversionInput {
   std::vector<tfpp::LoadedFile> files_{};
 };
 
-/// Returns the file in `syntax`. An error names the file, and the option that the command has.
+/// Returns the file in `syntax`. An error names the file.
 std::string converted(const tfpp::LoadedFile& file, const tfpp::WriteOptions& options,
                       tfpp::Syntax syntax) {
   try {
     return tfpp::detail::text_in_syntax(file.document, options, syntax);
   } catch (const tfpp::Error& error) {
-    std::string message = error.what();
-    if (message.ends_with(tfpp::detail::target_remedy)) {
-      message.resize(message.size() - tfpp::detail::target_remedy.size());
-      message += "pass --target, such as --target terraform:1.11";
-    }
     throw CommandError(
-        tfpp::detail::text::printable(load_options(file.path, {}).name + ": " + message));
+        tfpp::detail::text::printable(load_options(file.path, {}).name + ": " + error.what()));
   }
 }
 

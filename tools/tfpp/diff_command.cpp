@@ -3,6 +3,7 @@
 #include <tfpp/diff.hpp>
 #include <tfpp/impl/base/system.hpp>
 #include <tfpp/impl/language/diagnostic/printed_text.hpp>
+#include <tfpp/impl/meaning/compare/secret_changes.hpp>
 #include <tfpp/load_directory.hpp>
 
 #include <iostream>
@@ -61,12 +62,30 @@ ComparedSide side_at(const std::string& path, const std::optional<tfpp::Target>&
   return out;
 }
 
+/// How to compare, and what to hide.
+struct Comparison : tfpp::DiffOptions {
+  tfpp::detail::SecretNames secrets{};
+
+  /// Adds the secrets of the module at or around `path`, and of the local modules that it calls.
+  void add_secrets_near(const std::string& path) {
+    const std::string folder =
+        is_directory_path(path) ? path : path.substr(0, path.rfind('/') + 1) + '.';
+    const tfpp::LoadedDirectory module = tfpp::load_directory(folder);
+    secrets.add(*module);
+    for (const tfpp::BlockView& call : module->modules()) {
+      const std::string source = call.get("source").try_as<std::string>().value_or("");
+      if (source.starts_with('.')) secrets.add(*tfpp::load_directory(path_in(folder, source)));
+    }
+  }
+};
+
 /// Returns the lines that describe the changes, or nothing if there are none.
 std::string changes_between(const tfpp::Document& before, const tfpp::Document& after,
-                            const tfpp::DiffOptions& options) {
+                            const Comparison& options) {
   const tfpp::Difference difference = tfpp::diff(before, after, options);
   if (difference.empty()) return {};
-  std::vector<tfpp::Change> changes(difference.begin(), difference.end());
+  std::vector<tfpp::Change> changes =
+      options.secrets.hidden_in({difference.begin(), difference.end()});
   for (tfpp::Change& change : changes) {
     change.address = tfpp::detail::text::printable(change.address);
     change.path = tfpp::detail::text::printable(change.path);
@@ -75,7 +94,7 @@ std::string changes_between(const tfpp::Document& before, const tfpp::Document& 
 }
 
 std::string changes_between(const SeparateFile& before, const SeparateFile& after,
-                            const tfpp::DiffOptions& options) {
+                            const Comparison& options) {
   // A file that the module does not need may be invalid without harm.
   if (before.name == after.name && read_text(before.path) == read_text(after.path)) return {};
   const tfpp::Document old_file = valid_file(before.path, {});
@@ -94,7 +113,7 @@ std::string lone_file(char sign, const SeparateFile& file) {
 }
 
 std::string changes_in_separate_files(ComparedSide& before, ComparedSide& after,
-                                      const tfpp::DiffOptions& options) {
+                                      const Comparison& options) {
   for (const auto& entry : after.separate) before.separate.try_emplace(entry.first);
   std::string out;
   for (const auto& [key, old_files] : before.separate) {
@@ -127,8 +146,11 @@ Exit diff(const DiffArguments& arguments) {
     throw CommandError(no_module_text(arguments.after));
   }
   const tfpp::Schemas schemas = read_schemas(arguments.schemas);
-  const tfpp::DiffOptions options{.comments = !arguments.without_comments,
-                                  .schemas = arguments.schemas.empty() ? nullptr : &schemas};
+  Comparison options{{.comments = !arguments.without_comments,
+                      .schemas = arguments.schemas.empty() ? nullptr : &schemas}};
+  options.secrets.add(before.configuration).add(after.configuration);
+  for (const std::string& path : {arguments.before, arguments.after})
+    options.add_secrets_near(path);
   std::string changes = changes_between(before.configuration, after.configuration, options);
   changes += changes_in_separate_files(before, after, options);
   print_changes(std::cout, changes);

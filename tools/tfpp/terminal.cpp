@@ -4,6 +4,7 @@
 #include <tfpp/error.hpp>
 #include <tfpp/impl/base/text/lines.hpp>
 #include <tfpp/impl/language/diagnostic/printed_text.hpp>
+#include <tfpp/impl/language/diagnostic/remedies.hpp>
 
 #include <unistd.h>
 
@@ -61,11 +62,9 @@ int descriptor_of(const std::ostream& stream) {
 /// Rewrites the advice in a message of the library for users of the command.
 std::string with_flags(std::string message) {
   constexpr std::pair<std::string_view, std::string_view> advice[] = {
-      {"set WriteOptions::target", "pass --target"},
-      {"set WriteOptions::override_file", "end the file's name with _override"},
-      {"To use the variable, set it in RunOptions::environment. To ignore it, list it there "
-       "without a value.",
-       "Unset the variable."}};
+      {tfpp::detail::target_remedy, "pass --target, such as --target terraform:1.11"},
+      {tfpp::detail::override_remedy, "end the file's name with _override"},
+      {tfpp::detail::environment_remedy, "Unset the variable."}};
   for (const auto& [option, flag] : advice) {
     for (std::size_t at = 0; (at = message.find(option, at)) != std::string::npos;)
       message.replace(at, option.size(), flag);

@@ -18,6 +18,27 @@ enum class Severity : std::uint8_t {
   note      ///< tfpp could not check something. `Diagnostics::notes` lists these apart.
 };
 
+namespace detail {
+
+/// What code needs to know about a finding beyond its rule. The wording of a message may change.
+enum class Cause : std::uint8_t {
+  none,
+  // Malformed JSON.
+  invalid_keyword,
+  invalid_number,
+  missing_colon,
+  missing_comma,
+  unclosed_bracket,
+  // Terraform words these differently for native syntax.
+  unexpected_argument,
+  null_key,
+  // Why a plan leaves a block out.
+  unknown_instances,
+  unread_module,
+};
+
+}  // namespace detail
+
 /// A violation of a rule, without a location.
 ///
 /// Each layer locates a finding in its own terms (a token, a byte range, a node) in a struct
@@ -55,6 +76,8 @@ struct Finding {
   /// Complete sentences that say what is wrong and how to fix it.
   std::string detail;
   Severity severity = Severity::error;
+  /// Internal: see `detail::Cause`.
+  v1::detail::Cause cause{};
 };
 
 }  // namespace v1

@@ -92,8 +92,9 @@ inline constexpr LocationSetting location_settings[] = {
     {"http", "address", Unset::unknown, "", "TF_HTTP_ADDRESS"},
     {"kubernetes", "secret_suffix"},
     {"kubernetes", "namespace", Unset::fallback, "default", "KUBE_NAMESPACE"},
-    {"kubernetes", "host config_context_cluster config_context config_path config_paths",
-     Unset::ambient},
+    {"kubernetes", "host", Unset::ambient, "", "KUBE_HOST"},
+    {"kubernetes", "config_context_cluster config_context", Unset::ambient, "", "KUBE_CTX"},
+    {"kubernetes", "config_path config_paths", Unset::ambient, "", "KUBE_CONFIG_PATH"},
     {"local", "path", Unset::fallback, default_state_file},
     {"oci", "namespace"},
     {"oci", "bucket"},
@@ -111,11 +112,15 @@ inline constexpr LocationSetting location_settings[] = {
     {"s3", "bucket"},
     {"s3", "key"},
     {"s3", "endpoints.s3 endpoint", Unset::fallback, "", "AWS_ENDPOINT_URL_S3"},
+    {"s3", "region", Unset::ambient, "", "AWS_REGION"},
 };
 
 /// Internal. Where the local backend keeps the other workspaces, each in a directory of its name.
 inline constexpr LocationSetting local_workspaces{"local", "workspace_dir", Unset::fallback,
                                                   "terraform.tfstate.d"};
+/// Internal. What the S3 backend puts before the key of the other workspaces.
+inline constexpr LocationSetting s3_workspaces{"s3", "workspace_key_prefix", Unset::fallback,
+                                               "env:"};
 /// Internal. The setting to which the remote backend appends the selected workspace.
 inline constexpr std::string_view workspace_prefix_setting = "workspaces.prefix";
 
@@ -126,7 +131,16 @@ constexpr bool joins_prefix_and_key(std::string_view backend) noexcept {
 
 /// Internal. Returns whether `host` is one of the endpoints that all serve the same buckets.
 constexpr bool is_usual_endpoint(std::string_view backend, std::string_view host) noexcept {
-  return backend == "s3" && host.ends_with(".amazonaws.com");
+  return backend == "s3" &&
+         (host.ends_with(".amazonaws.com") || host.ends_with(".amazonaws.com.cn"));
+}
+
+/// Internal. Returns the same text for the regions of AWS that share their buckets.
+constexpr std::string_view partition_of(std::string_view region) noexcept {
+  for (const std::string_view start :
+       {"cn-", "eu-isoe-", "eusc-", "us-gov-", "us-iso-", "us-isob-", "us-isof-"})
+    if (region.starts_with(start)) return start;
+  return {};
 }
 
 /// Internal. How a setting that locates a state is read, which decides when two values are equal.

@@ -278,6 +278,8 @@ struct Plan {
   Schemas schemas{};
   /// Internal: the predicates' index of `changes`.
   detail::Memo memo{};
+  /// Internal: the sensitive outputs of other roots that can reach this one, for messages to hide.
+  std::map<std::string, JsonValue> read_secrets{};
 
   /// Returns `ok`.
   explicit operator bool() const noexcept { return ok; }

@@ -14,7 +14,7 @@ namespace testing {
 /// name. Fails if `before` has no such resource, so that a misspelled selector cannot pass.
 ///
 /// It also fails if an address has passed to another object, if Terraform would reject the `moved`
-/// blocks, and if it cannot tell: the instances of a selected resource are unknown, or a module or
+/// blocks, and if it cannot tell: a selected resource may be lost with other values, or a module or
 /// a `.tofu` file was not read. The message names each of these.
 ///
 ///     BOOST_TEST(keeps_addresses(std::filesystem::path("deployed"), doc, resources("aws_db_*")));

@@ -90,14 +90,15 @@ class Project : public FolderEdits<Project> {
   ///
   ///     std::cout << project.save("out");   // 2 written, 3 unchanged, 1 removed
   ///
-  /// The folder's `.tfpp-manifest.json` lists the generated files. If a save is interrupted, each
-  /// file is either old or new, and the next save finishes the work. Two saves into one folder must
-  /// not run at the same time.
+  /// The folder's `.tfpp-manifest.json` lists the generated files. If a save is interrupted, the
+  /// next one starts from the last complete version. A second save into the folder waits for a
+  /// minute.
   ///
   /// @throws Error before anything changes, if someone else wrote or changed a file that would be
-  ///   replaced or removed, if a link leads out of the folder, if a module or root is missing, if
-  ///   roots form a cycle or have one state, if a backend cannot be read by another root, or if a
-  ///   document cannot be written. Also if a system call fails.
+  ///   replaced or removed, if the source of a copy would change, if a link leads out of the
+  ///   folder, if a module or root is missing, if roots form a cycle or have one state, if a
+  ///   backend cannot be read by another root, or if a document cannot be written. Also if a system
+  ///   call fails.
   SaveReport save(const PathText& folder, const ProjectOptions& options = {}) const;
 
   /// Passes if `save` would change nothing. Otherwise the message says how each file differs.

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/folder_contents.hpp"
 #include "support/hostile_text.hpp"
+#include "support/random_refactoring.hpp"
 #include "support/written.hpp"
+#include <tfpp/edit.hpp>
 #include <tfpp/project.hpp>
 #include <tfpp/tfpp.hpp>
 
@@ -10,9 +12,11 @@
 #include <cerrno>
 #include <csignal>
 #include <string>
+#include <thread>
 #include <vector>
 
 #ifdef __linux__
+#include <fcntl.h>
 #include <sys/wait.h>
 #include <unistd.h>
 #endif
@@ -93,8 +97,13 @@ BOOST_AUTO_TEST_CASE(a_folder_follows_random_projects, *tfpp_test::random_test()
 int calls_until_fault = 0;
 bool fault_kills = false;
 
-bool is_faulty() {
-  if (calls_until_fault == 0 || --calls_until_fault != 0) return false;
+/// Whether calls count only from the first one that creates a file. Stopping earlier changes
+/// nothing.
+bool awaits_creation = false;
+
+bool is_faulty(int flags = 0) {
+  if ((flags & O_CREAT) != 0) awaits_creation = false;
+  if (awaits_creation || calls_until_fault == 0 || --calls_until_fault != 0) return false;
   if (fault_kills) std::raise(SIGKILL);
   errno = EIO;
   return true;
@@ -105,7 +114,10 @@ bool is_faulty() {
 #define TFPP_FAULTY(Result, name, parameters, arguments) \
   extern "C" Result __real_##name parameters;            \
   extern "C" Result __wrap_##name parameters { return is_faulty() ? -1 : __real_##name arguments; }
-TFPP_FAULTY(int, open, (const char* path, int flags, mode_t mode), (path, flags, mode))
+extern "C" int __real_open(const char* path, int flags, mode_t mode);
+extern "C" int __wrap_open(const char* path, int flags, mode_t mode) {
+  return is_faulty(flags) ? -1 : __real_open(path, flags, mode);
+}
 TFPP_FAULTY(ssize_t, read, (int file, void* data, size_t size), (file, data, size))
 TFPP_FAULTY(ssize_t, write, (int file, const void* data, size_t size), (file, data, size))
 TFPP_FAULTY(int, close, (int file), (file))
@@ -120,13 +132,15 @@ TFPP_FAULTY(int, rmdir, (const char* path), (path))
 
 enum Outcome { no_fault, reported, ignored, killed };
 
-Outcome save_with_fault(const Project& project, const Folder& out, int call, bool kills) {
+Outcome save_with_fault(const Project& project, const Folder& out, int call, bool kills,
+                        const ProjectOptions& options = {}) {
   const pid_t child = fork();
   if (child == 0) {
     calls_until_fault = call;
     fault_kills = kills;
+    awaits_creation = options.moves.has_value();
     try {
-      project.save(out.path());
+      project.save(out.path(), options);
     } catch (const Error&) {
       _exit(reported);
     }
@@ -176,6 +190,145 @@ BOOST_AUTO_TEST_CASE(the_next_save_repairs_a_fault_at_any_system_call, *tfpp_tes
         break;
       }
     }
+  }
+}
+
+const ProjectOptions with_moves{.moves = MoveHistory{}};
+
+Project next_version(tfpp_test::RandomRefactoring& refactoring) {
+  refactoring.change();
+  Files files{{"main.tf", "variable tag { default = 1 }\nvariable one { default = 1 }\n"}};
+  refactoring.write(files);
+  Root root("root");
+  for (const auto& [path, text] : files) root.file(path, text);
+  return Project().add(root);
+}
+
+Files saved_over(const Files& start, const Project& project, std::string* report = nullptr) {
+  const Folder out;
+  out.write(start);
+  SaveReport done = project.save(out.path(), with_moves);
+  if (report != nullptr) *report = done.moves["root"].text();
+  return files_in(out.path());
+}
+
+// Law S1. A round stops one refactoring, in a folder that already has moves, at every call.
+BOOST_AUTO_TEST_CASE(a_repeated_save_records_the_moves_of_an_undisturbed_one,
+                     *tfpp_test::random_test()) {
+  Random random(4001);
+  std::size_t stops = 0;
+  for (std::size_t round = 0; round < tfpp_test::test_rounds(); ++round) {
+    tfpp_test::RandomRefactoring refactoring(random, "r_");
+    Files start = saved_over({}, next_version(refactoring));
+    start = saved_over(start, next_version(refactoring));
+    const Project project = next_version(refactoring);
+    const Project other = next_version(refactoring);
+    std::string report;
+    const Files end = saved_over(start, project, &report);
+    const Files others[] = {saved_over(start, other), saved_over(end, other)};
+    Outcome outcome = killed;
+    for (int step = 2; outcome != no_fault; step += tfpp_test::sanitized > 1 ? 9 : 1, ++stops) {
+      BOOST_TEST_INFO_SCOPE("round " << round << ", step " << step);
+      const Folder out;
+      out.write(start);
+      outcome = save_with_fault(project, out, step / 2, step % 2 == 0, with_moves);
+      const Files left = files_in(out.path());
+      const bool is_committed = left.at(manifest_name) == end.at(manifest_name);
+      if (step % 5 == 0)
+        BOOST_TEST_REQUIRE((saved_over(left, other) == others[is_committed ? 1 : 0]));
+      if (step % 7 == 0) save_with_fault(project, out, random.between(1, 20), true, with_moves);
+      const bool repeats_report = files_in(out.path()).at(manifest_name) != end.at(manifest_name);
+      const std::string again = project.save(out.path(), with_moves).moves["root"].text();
+      BOOST_TEST_REQUIRE((files_in(out.path()) == end));
+      if (repeats_report) BOOST_TEST_REQUIRE(again == report);
+    }
+  }
+  BOOST_TEST_MESSAGE(stops << " stops");
+  BOOST_TEST(stops > 5U);
+}
+
+Project calling(const std::string& call, const std::string& name) {
+  const auto module = LocalModule("m").add(Resource("terraform_data", name).set("input", 1),
+                                           Resource("terraform_data", "k"));
+  Root root("a");
+  return Project().add(root.add(root.call(call, module)), module);
+}
+
+BOOST_AUTO_TEST_CASE(a_save_that_stops_between_a_root_and_its_module_loses_no_move) {
+  const Files start = saved_over({}, calling("foo", "a"));
+  const Project project = calling("bar", "b");
+  const Files end = saved_over(start, project);
+  const Folder out;
+  for (int call = 1; files_in(out.path())["a/main.tf.json"] != end.at("a/main.tf.json"); ++call) {
+    out.write(start);
+    save_with_fault(project, out, call, true, with_moves);
+  }
+  Files left = files_in(out.path());
+  BOOST_TEST_REQUIRE(left.at("m/main.tf.json") == start.at("m/main.tf.json"));
+  BOOST_TEST(!project.is_current(out.path(), with_moves));
+  BOOST_TEST(tfpp_test::says(calling("baz", "b").save(out.path(), with_moves).text(),
+                             {"module.foo", "interrupted save"}));
+  std::erase_if(left, [](const auto& file) { return file.first.ends_with(".tmp"); });
+  BOOST_TEST((saved_over(left, project) == end));
+  left[".tfpp-journal"].pop_back();
+  BOOST_TEST(tfpp_test::rejects([&] { return saved_over(left, project); }, {".tfpp-journal"}));
+  // Earlier releases left no journal.
+  left.erase(".tfpp-journal");
+  BOOST_TEST((saved_over(left, project) == end));
+}
+
+BOOST_AUTO_TEST_CASE(two_saves_into_one_folder_take_turns) {
+  Random random(4002);
+  for (int round = 0; round < 20; ++round) {
+    const Project projects[] = {project_of(random_roots(random)), project_of(random_roots(random))};
+    const Folder out;
+    std::thread first([&] { projects[0].save(out.path()); });
+    BOOST_CHECK_NO_THROW(projects[1].save(out.path()));
+    first.join();
+    const Files files = files_in(out.path());
+    BOOST_TEST((files == saved(projects[0]) || files == saved(projects[1])));
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_file_that_only_equals_a_generated_one_is_not_removed) {
+  const Folder out;
+  out.write({{"src/main.tf", "# mine\n"}, {"notes.txt", "mine"}});
+  const Project project = Project().copy("m", out.path() / "src").file("notes.txt", "mine");
+  for (int i = 0; i < 2; ++i) project.save(out.path());
+  std::filesystem::remove_all(out.path() / "m");
+  std::filesystem::create_directory_symlink("src", out.path() / "m");
+  BOOST_TEST(
+      tfpp_test::rejects([&] { return Project().save(out.path()); }, {"m/main.tf", "notes.txt"}));
+}
+
+// Law S2.
+BOOST_AUTO_TEST_CASE(no_sequence_of_saves_changes_a_hand_written_file, *tfpp_test::random_test()) {
+  Random random(4003);
+  const Files own{{"dns/main.tf", "resource \"terraform_data\" \"a\" {}\n"},
+                  {"dns/zones.txt", "z"},
+                  {"a/notes.txt", "n"}};
+  const Folder out;
+  const Folder elsewhere;
+  out.write(own);
+  std::filesystem::create_directory_symlink(out.path() / "dns", elsewhere.path() / "link");
+  const std::filesystem::path ways[] = {out.path() / "dns", out.path() / "a/../dns/",
+                                        elsewhere.path() / "link"};
+  for (std::size_t round = 0; round < 60 * tfpp_test::test_rounds(); ++round) {
+    Project project = project_of(random_roots(random));
+    const bool is_in_place = random.flip();
+    const bool is_edited = random.flip();
+    if (is_in_place) project.add(LocalModule("dns").copy(".", random.pick(ways)));
+    if (random.flip()) project.add(LocalModule("twin").copy(".", random.pick(ways)));
+    if (random.flip()) project.copy("a/notes.txt", out.path() / "a/notes.txt");
+    if (is_edited) project.for_each<Resource>("*", [](Resource& one) { one.set("input", 1); });
+    const auto save = [&] { return project.save(out.path(), {.overwrite_edits = random.flip()}); };
+    if (is_in_place && is_edited) {
+      BOOST_TEST(tfpp_test::rejects(save, {"dns/main.tf", "source of a copy"}));
+    } else {
+      save();
+    }
+    Files now = files_in(out.path());
+    for (const auto& [path, text] : own) BOOST_TEST_REQUIRE(now[path] == text, path);
   }
 }
 

@@ -74,6 +74,14 @@ BOOST_AUTO_TEST_CASE(one_location_is_found_however_it_is_spelled) {
            {"consul", "path='p'", "path='p';address='localhost:8500'"},
            {"http", "address='https://s.test/a'", "address='https://u:p@S.test/a/'"},
            {"kubernetes", "secret_suffix='s'", "secret_suffix='s';namespace='default'"},
+           {"kubernetes", "secret_suffix='s';config_path='/k'",
+            "secret_suffix='s';config_paths=['/k']"},
+           {"kubernetes", "secret_suffix='s';config_path='k'",
+            "secret_suffix='s';config_path='../../a/k'"},
+           {"pg", "conn_str='host=h dbname=d'", "conn_str='password=a= host = h dbname =d'"},
+           {"s3", "bucket='b';key='k';region='cn-north-1'",
+            "bucket='b';key='k';region='cn-north-1';endpoint='https://"
+            "s3.cn-north-1.amazonaws.com.cn'"},
            {"pg", "", "schema_name='terraform_remote_state'"},
            {"pg", "conn_str='postgres://u:p@db/s?sslmode=disable'",
             "conn_str='host=db port=5432 dbname=s user=v'"},
@@ -93,19 +101,31 @@ BOOST_AUTO_TEST_CASE(different_locations_pass) {
            {"local", "path='s.tfstate'", "path='s.tfstate'"},
            {"s3", "key='a'", "key='b'"},
            {"s3", "bucket='b';key='k'", "bucket='b';key='K'"},
-           {"s3", "bucket='b';key='k'", "bucket='b';key='k';endpoints={s3='https://s.test'}"},
+           {"s3", "bucket='b';key='k';region='us-east-1'",
+            "bucket='b';key='k';region='cn-north-1'"},
+           {"s3", "bucket='b';key='k';region='us-east-1'",
+            "bucket='b';key='k';region='us-gov-west-1'"},
            {"gcs", "bucket='b'", "bucket='b';prefix='p'"},
            {"pg", "schema_name='a'", "schema_name='b'"},
            {"pg", "conn_str='postgres://db/a'", "conn_str='postgres://db/b'"},
-           {"kubernetes", "secret_suffix='s';config_context='a'",
-            "secret_suffix='s';config_context='b'"},
+           {"kubernetes", "secret_suffix='s';host='a.test'", "secret_suffix='s';host='b.test'"},
            {"cloud", "workspaces {name='a'}", "workspaces {name='b'}"}})
     BOOST_TEST(verdict(pair) == "", pair.type << ": " << pair.second);
 }
 
 BOOST_AUTO_TEST_CASE(a_location_that_is_not_known_is_a_warning) {
   for (const Pair& pair : std::initializer_list<Pair>{
+           {"s3", "bucket='b';key='k'", "bucket='b';key='k';endpoints={s3='https://s.test'}"},
+           {"kubernetes", "secret_suffix='s';config_context='a'",
+            "secret_suffix='s';config_context='b'"},
            {"s3", "bucket='b'", "bucket='b'"},
+           {"consul", "path='p'", "path='p';address='c.test'"},
+           {"pg", "conn_str='dbname=d'", "conn_str='host=h dbname=d'"},
+           {"kubernetes", "secret_suffix='s';config_path='k'", "secret_suffix='s';config_path='k'"},
+           {"kubernetes", "secret_suffix='s';config_path='/k'",
+            "secret_suffix='s';config_path='/k';config_context='c'"},
+           {"kubernetes", "secret_suffix='s';config_path='/j';config_context='c'",
+            "secret_suffix='s';config_path='/k';config_context='c'"},
            {"s3", "bucket='b'", "bucket='b';key='k'"},
            {"s3", "bucket='b';key='k'", "bucket='b';key=var.key"},
            {"kubernetes", "secret_suffix='s'", "secret_suffix='s';config_context='b'"},
@@ -194,6 +214,37 @@ BOOST_AUTO_TEST_CASE(applying_considers_backend_config_and_its_files) {
   BOOST_TEST(says(with_file("s.json", "{", "{"), {"s.json", "not valid"}));
   BOOST_TEST(
       says(refusal(partial, {.backend_config = {{"", "no.hcl"}}}), {"cannot read", "no.hcl"}));
+}
+
+BOOST_AUTO_TEST_CASE(a_backend_in_a_file_of_the_project_counts) {
+  const std::string shared = backend("local", "path='/s'");
+  BOOST_TEST(verdict(two("", shared).file("a/more.tf", "terraform {\n" + shared + "\n}\n")) ==
+             "shared-state");
+}
+
+BOOST_AUTO_TEST_CASE(saving_sees_a_backend_that_the_user_keeps_in_the_folder) {
+  const std::string shared = backend("local", "path='/s'");
+  const Folder out;
+  out.write({{"a/own.tf", "terraform {\n" + shared + "\n}\n"}});
+  BOOST_TEST(rejects([&] { return two("", shared).save(out.path()); }, {"same state"}));
+}
+
+BOOST_AUTO_TEST_CASE(one_directory_of_workspaces_is_a_warning) {
+  BOOST_TEST(verdict(Pair{"local", "workspace_dir='../w'", "workspace_dir='../../w/'"}) ==
+             "unknown-state-location");
+}
+
+BOOST_AUTO_TEST_CASE(applying_considers_what_an_earlier_init_recorded) {
+  const Project local = two(backend("local", ""), backend("local", ""));
+  const std::string record =
+      R"({"backend": {"type": "local", "config": {"path": "/s", "workspace_dir": null}}})";
+  const tfpp_test::Files files{{"a/.terraform/terraform.tfstate", record},
+                               {"env/b/.terraform/terraform.tfstate", record}};
+  BOOST_TEST(says(refusal(local, {}, {}, files), {"same state", "earlier init"}));
+  BOOST_TEST(refusal(local, {.arguments = {"-reconfigure"}}, {}, files) == "");
+  BOOST_TEST(
+      says(refusal(local, {}, {}, {{"a/.terraform/terraform.tfstate", "{"}}), {"cannot read"}));
+  BOOST_TEST(says(refusal(local, {}, {}, {{".tfpp-journal", ""}}), {"save it again"}));
 }
 
 BOOST_AUTO_TEST_CASE(applying_considers_the_environment_and_the_saved_files) {

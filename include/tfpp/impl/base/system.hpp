@@ -188,6 +188,17 @@ inline bool follow_links(std::string& path) {
 
 inline long process_id() noexcept { return ::_getpid(); }
 
+/// Windows cannot lock a directory. It removes this file when its process ends, however that is.
+inline int lock_directory(const std::string& path, bool /*is_shared*/) {
+  const int file =
+      ::_wopen(wide(path + "/.tfpp-lock").c_str(),
+               _O_RDWR | _O_CREAT | _O_EXCL | _O_TEMPORARY | _O_NOINHERIT, _S_IREAD | _S_IWRITE);
+  if (file < 0 && errno == EEXIST) errno = EWOULDBLOCK;
+  return file;
+}
+inline void unlock(int /*file*/) noexcept {}
+inline void pause_briefly() noexcept { Sleep(10); }
+
 /// A file that is still open cannot be removed, so there is no need for a lock.
 inline void remove_if_abandoned(const std::string& path, long process) {
   constexpr unsigned long synchronize = 0x100000;
@@ -303,6 +314,20 @@ inline bool follow_links(std::string& path) {
 }
 
 inline long process_id() noexcept { return ::getpid(); }
+
+/// Returns a descriptor that holds the lock. Sets `EWOULDBLOCK` if another one holds it, and
+/// `ENOTSUP` if the file system has no such locks.
+inline int lock_directory(const std::string& path, bool is_shared) {
+  const int file = ::open(path.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+  if (file < 0 || ::flock(file, (is_shared ? LOCK_SH : LOCK_EX) | LOCK_NB) == 0) return file;
+  const int error = errno == EWOULDBLOCK ? EWOULDBLOCK : ENOTSUP;
+  close(file);
+  errno = error;
+  return -1;
+}
+/// Closing is not enough if a forked process has a copy of the descriptor.
+inline void unlock(int file) noexcept { static_cast<void>(::flock(file, LOCK_UN)); }
+inline void pause_briefly() noexcept { ::usleep(10'000); }
 
 /// Removes a file from `create_new` unless its process is still running, on this host or another.
 inline void remove_if_abandoned(const std::string& path, long process) {

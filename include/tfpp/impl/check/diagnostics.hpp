@@ -194,9 +194,7 @@ class CheckDiagnostics {
   [[nodiscard]] Diagnostic report(CheckProblem& problem) {
     Diagnostic diagnostic = to_diagnostic(problem);
     locate(diagnostic, problem.part);
-    // Keep the secret out of logs.
-    if (problem.hides_source || problem.violates(rules::sensitive_argument))
-      diagnostic.snippet.clear();
+    screen_excerpt(diagnostic, {.is_about_secret = problem.hides_source});
     if (problem.related.node) {
       Diagnostic there;
       locate(there, problem.related);
@@ -209,11 +207,12 @@ class CheckDiagnostics {
   /// The rules speak of JSON. These are the places where Terraform treats native syntax
   /// differently.
   static void adapt_to_native(Diagnostic& diagnostic) {
-    if (diagnostic.summary == rules::unsupported_argument.summary)
+    if (diagnostic.violates(rules::unsupported_argument, rules::unknown_module_argument) ||
+        diagnostic.cause == Cause::unexpected_argument)
       diagnostic.summary = native_unsupported_argument;
     if (diagnostic.violates(rules::invalid_object_key_expression))
       diagnostic.summary =
-          diagnostic.detail == null_key_detail ? "Null value as key" : "Incorrect key type";
+          diagnostic.cause == Cause::null_key ? "Null value as key" : "Incorrect key type";
     // The last of two equal keys wins.
     if (diagnostic.violates(rules::duplicate_object_attribute))
       diagnostic.severity = Severity::warning;

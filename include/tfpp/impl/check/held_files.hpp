@@ -16,9 +16,6 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// The rule about a folder that a lone root or module calls or reads.
-inline constexpr const char* unchecked_folder_rule = "unchecked-folder";
-
 /// The files of a `Holder`. Paths are relative to the project.
 struct HeldFiles {
   /// The folders under test. The others count if one of these calls them.

@@ -6,6 +6,7 @@
 #include <tfpp/impl/base/read_file.hpp>
 #include <tfpp/impl/project/apply_setup.hpp>
 #include <tfpp/impl/project/shared_states.hpp>
+#include <tfpp/load/json_value.hpp>
 
 #include <cstddef>
 #include <filesystem>
@@ -60,6 +61,9 @@ class ApplyCheck {
       const std::string flag = arguments[i].substr(0, equals);
       if (flag.ends_with("-state") || flag.ends_with("-state-out"))
         reject({"the argument ", flag, " replaces the location of each root's state; remove it"});
+      if (flag.ends_with("-reconfigure") && !arguments[i].ends_with("=false"))
+        is_reconfigured_ = true;
+      if (flag.ends_with("-force-copy")) is_migrated_ = true;
       if (!flag.ends_with("-backend-config")) continue;
       std::string value;
       if (equals != std::string::npos) {
@@ -98,7 +102,9 @@ class ApplyCheck {
     const SharedStates shared(locations);
     if (!shared.found().empty()) {
       reject({"the ", shared.found()[0].text(),
-              setup_.backend_config.empty() ? "" : "; backend_config applies to every root"});
+              setup_.backend_config.empty() ? "; what an earlier init recorded counts too, unless "
+                                              "you set InitOptions::reconfigure"
+                                            : "; backend_config applies to every root"});
     }
     for (const StateLocation& location : locations) check_reads(location);
   }
@@ -117,9 +123,14 @@ class ApplyCheck {
     }
     const StateLocation read(BackendSettings(location.backend()), context);
     for (std::size_t i = 0; i < read.parts().size(); ++i) {
-      if (read.parts()[i].text == location.parts()[i].text) continue;
-      reject({"backend_config changes the setting ", read.parts()[i].name, " of the root ",
-              root.path, ", so the root ", reader->second,
+      // The reader may get its region from a profile.
+      if (read.parts()[i].text == location.parts()[i].text ||
+          (!read.parts()[i].is_known && read.parts()[i].name == "region" &&
+           location.backend().type() == "s3"))
+        continue;
+      reject({setup_.backend_config.empty() ? "an earlier init" : "backend_config",
+              " changes the setting ", read.parts()[i].name, " of the root ", root.path,
+              ", so the root ", reader->second,
               " would read another state; set it in the configuration"});
     }
   }
@@ -128,6 +139,7 @@ class ApplyCheck {
     BackendSettings settings(backend);
     // Terraform ignores -backend-config without a backend block.
     if (!backend.block()) return settings;
+    if (setup_.backend_config.empty() && !is_reconfigured_) add_recorded(settings);
     for (const auto& [name, value] : setup_.backend_config) {
       if (!name.empty()) {
         settings.override_with(name, value);
@@ -150,12 +162,31 @@ class ApplyCheck {
     return settings;
   }
 
+  /// Without `-backend-config`, `init` keeps the settings that it recorded the last time.
+  void add_recorded(BackendSettings& settings) const {
+    const RootBackend& backend = settings.backend();
+    const std::string path = data_path_of(backend.root(), grammar::default_state_file);
+    if (system::type_of(path) == system::FileType::missing) return;
+    Diagnostics problems;
+    const JsonValue record = parse_json_object(contents_of(path), path, problems);
+    if (!record)
+      reject({"cannot read what init recorded in ", path, "; set InitOptions::reconfigure"});
+    if (text_in(record["backend"]["type"]) != backend.type()) return;
+    for (const ObjectMember& setting : record["backend"]["config"].members()) {
+      if (!is_migrated_ || !settings.values().contains(setting.name))
+        settings.add(std::string(setting.name), setting.value);
+    }
+  }
+
+  [[nodiscard]] std::string data_path_of(const FolderContent& root, std::string_view name) const {
+    const std::string data = setup_.variable("TF_DATA_DIR");
+    return path_of(root, joined({data.empty() ? ".terraform" : data, "/", name}));
+  }
+
   [[nodiscard]] StateContext context_of(const FolderContent& root) const {
     StateContext context{setup_.folder, setup_.variable("TF_WORKSPACE"), setup_.variable};
     // `terraform workspace select` writes this file.
-    const std::string data = setup_.variable("TF_DATA_DIR");
-    const std::string selection =
-        path_of(root, (data.empty() ? ".terraform" : data) + "/environment");
+    const std::string selection = data_path_of(root, "environment");
     if (context.workspace.empty() && system::type_of(selection) == system::FileType::regular) {
       context.workspace = contents_of(selection);
       context.workspace.resize(context.workspace.find_last_not_of(" \r\n") + 1);
@@ -182,6 +213,8 @@ class ApplyCheck {
   }
 
   ApplySetup setup_;
+  bool is_reconfigured_ = false;
+  bool is_migrated_ = false;
   std::vector<FolderContent> saved_{};
   /// For each root that is read, one of its readers.
   std::map<std::string, std::string> readers_{};

@@ -9,6 +9,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <list>
 #include <map>
 #include <optional>
 #include <set>
@@ -26,6 +27,7 @@ inline constexpr std::string_view remote_state_file = "remote_state.tf.json";
 inline constexpr std::string_view shared_outputs_file = "shared_outputs.tf.json";
 inline constexpr std::string_view moved_file = "moved.tf.json";
 inline constexpr std::string_view manifest_file = ".tfpp-manifest.json";
+inline constexpr std::string_view journal_file = ".tfpp-journal";
 
 using FileContents = std::map<std::string, FileContent, std::less<>>;
 
@@ -77,12 +79,12 @@ class Assembly {
     std::map<std::string, const FolderContent*> folders;
     for (const Root& root : roots) claim_folder(folders, root.content());
     for (const LocalModule& module : modules) claim_folder(folders, module.content());
-    // A single root is neither read nor compared with another.
-    if (roots.size() > 1) add_backends(roots);
     for (const LocalModule& module : modules) modules_.insert(module.path());
     add_folder(own);
     for (const LocalModule& module : modules) add_folder(module.content());
     for (const Root& root : roots) add_folder(root.content());
+    // A single root is neither read nor compared with another.
+    if (roots.size() > 1) add_backends(roots);
     for (const Root& root : roots) add_remote_states(root.content());
     add_requested_outputs(roots);
   }
@@ -121,6 +123,7 @@ class Assembly {
     for (const auto& [path, document] : documents_) {
       WriteOptions own = options;
       own.override_file = own.override_file || is_override_name(path);
+      out[path].is_rendered = true;
       try {
         out[path].text = text_in_syntax(document, own, file_syntax(path));
       } catch (const Error& error) {
@@ -148,7 +151,25 @@ class Assembly {
   void add_backends(const std::vector<Root>& roots) {
     backends_.reserve(roots.size());
     for (const Root& root : roots)
-      roots_.emplace(root.path(), &backends_.emplace_back(root.content(), target_));
+      roots_.emplace(root.path(), &backends_.emplace_back(with_all_files(root.content()), target_));
+  }
+
+  /// The project, or a folder further up, can put files into a root too.
+  const FolderContent& with_all_files(const FolderContent& root) {
+    FolderContent* whole = nullptr;
+    const std::string start = path_in(root.path, "");
+    const auto add = [&](const auto& all, auto member) {
+      for (auto at = all.lower_bound(start); at != all.end() && at->first.starts_with(start);
+           ++at) {
+        const std::string name = at->first.substr(start.size());
+        if (name.find('/') != std::string::npos || (root.*member).contains(name)) continue;
+        if (whole == nullptr) whole = &completed_.emplace_back(root);
+        (whole->*member).emplace(name, at->second);
+      }
+    };
+    add(documents_, &FolderContent::documents);
+    add(files_, &FolderContent::files);
+    return whole == nullptr ? root : *whole;
   }
 
   void add_folder(const FolderContent& folder) {
@@ -168,7 +189,7 @@ class Assembly {
 
   /// Reserves a path and its directories. Some file systems ignore case, so this does too.
   void claim(const std::string& path) {
-    if (folded_path(path) == manifest_file)
+    if (const std::string name = folded_path(path); name == manifest_file || name == journal_file)
       fail({"a project cannot have a file named ", path, "; tfpp writes it"});
     for (std::size_t end = 0; end != std::string::npos;) {
       end = path.find('/', end + 1);
@@ -229,6 +250,7 @@ class Assembly {
 
   std::vector<std::string> order_{};
   std::optional<Target> target_{};
+  std::list<FolderContent> completed_{};
   std::vector<RootBackend> backends_{};
   std::map<std::string_view, const RootBackend*> roots_{};
   std::map<const RootBackend*, std::vector<std::string>> omitted_{};

@@ -70,7 +70,7 @@ class PostgresConnection {
   explicit PostgresConnection(std::string_view text) {
     const UrlParts url(text);
     if (url.scheme != "postgres://" && url.scheme != "postgresql://") {
-      read_pairs(text, " \t\n");
+      read_pairs(without_padding(text), " \t\n");
       return;
     }
     const std::size_t colon = url.host.ends_with(']') ? url.host.size() : url.host.rfind(':');
@@ -87,13 +87,35 @@ class PostgresConnection {
 
   [[nodiscard]] bool may_hold_secret() const noexcept { return may_hold_secret_; }
 
-  /// Returns the same text for all spellings of one database.
-  [[nodiscard]] std::string place() const {
-    const std::string server = joined({get("host", "localhost"), ":", get("port", "5432")});
-    return joined({UrlParts(server).place(), "/", get("dbname", get("user", "")), get("", "")});
+  /// Returns whether the string can be read, and has this parameter.
+  [[nodiscard]] bool has(std::string_view name) const {
+    return !get(name, "").empty() && get("", "").empty();
   }
 
+  // These return the same text for all spellings.
+
+  [[nodiscard]] std::string server() const {
+    const std::string address = joined({get("host", "localhost"), ":", get("port", "5432")});
+    return joined({UrlParts(address).place(), get("service", ""), get("", "")});
+  }
+  [[nodiscard]] std::string database() const { return std::string(get("dbname", get("user", ""))); }
+
  private:
+  /// Removes the spaces around the `=` of each pair, and those in quotes.
+  static std::string without_padding(std::string_view text) {
+    std::string out;
+    bool is_quoted = false;
+    for (const char c : text) {
+      if (c == '\'' && !out.ends_with('\\')) is_quoted = !is_quoted;
+      if (c == '=') out.resize(out.find_last_not_of(" \t") + 1);
+      if ((c != ' ' && c != '\t') ||
+          !(is_quoted ||
+            (out.ends_with('=') && out.find('=', out.find_last_of(" \t\n") + 1) + 1 == out.size())))
+        out += c;
+    }
+    return out;
+  }
+
   [[nodiscard]] std::string_view get(std::string_view name, std::string_view fallback) const {
     const auto found = values_.find(name);
     return found == values_.end() || found->second.empty() ? fallback : found->second;

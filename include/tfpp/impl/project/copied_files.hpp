@@ -26,7 +26,7 @@ inline bool is_tool_data(std::string_view name) noexcept {
   return name.starts_with(".#") ||
          grammar::has_word(
              ".DS_Store .git .hg .svn .terraform .terraform.tfstate.lock.info "
-             ".terragrunt-cache .tfpp-manifest.json .tfpp-schemas",
+             ".terragrunt-cache .tfpp-journal .tfpp-manifest.json .tfpp-schemas",
              name);
 }
 

@@ -23,6 +23,10 @@ namespace detail {
 struct FileContent {
   std::string text{};
   ModeChange mode{};
+  /// For a copy, the real path of the original.
+  std::string source{};
+  /// Whether it is the text of a document, which nobody would write by hand.
+  bool is_rendered = false;
 };
 
 /// A dependency on another folder of the project.

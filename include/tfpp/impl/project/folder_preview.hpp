@@ -1,11 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/base/filesystem_path.hpp>
-#include <tfpp/impl/base/replacement_file.hpp>
 #include <tfpp/impl/check/module/folders.hpp>
-#include <tfpp/impl/project/assembly.hpp>
-#include <tfpp/impl/project/manifest.hpp>
+#include <tfpp/impl/project/saved_folder.hpp>
 #include <tfpp/temporary_directory.hpp>
 
 #include <cerrno>
@@ -13,83 +10,138 @@
 #include <filesystem>
 #include <fstream>
 #include <ios>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
 #include <string_view>
 #include <system_error>
+#include <utility>
 
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// The project's folder as it will be after a save, in a temporary directory. Unlike `Staging`, it
-/// also has the configuration and variable files that users keep in the roots, and the local
-/// modules that the project calls but does not generate.
+/// One version of the project's folder, in a temporary directory. Unlike `Staging`, it also gets
+/// the files that users keep next to the generated ones, as they are needed.
 class FolderPreview {
  public:
-  /// @param manifest Says which files of `folder` are generated. Must outlive this object.
-  FolderPreview(const std::string& folder, const Assembly& assembly, const Manifest& manifest,
-                const WriteOptions& options)
-      : folder_(std::filesystem::absolute(filesystem_path(folder)).lexically_normal()),
-        manifest_(manifest),
-        target_(options.target) {
-    for (const auto& [path, content] : assembly.render(options)) {
-      const std::filesystem::path file = copy_of(folder_ / filesystem_path(path));
-      std::error_code error;
-      std::filesystem::create_directories(file.parent_path(), error);
-      if (!(std::ofstream(file, std::ios::binary) << content.text << std::flush))
-        fail_file("write", PathText(file), errno);
+  /// @param saved Says which files are generated. Must outlive this object.
+  FolderPreview(SavedFolder& saved, const FileContents& generated,
+                const std::optional<Target>& target)
+      : saved_(saved),
+        folder_(std::filesystem::absolute(filesystem_path(saved.path_of(""))).lexically_normal()),
+        target_(target) {
+    for (const auto& [path, content] : generated) {
+      write(folder_ / filesystem_path(path), content.text);
+      const std::size_t slash = path.rfind('/');
+      if (FileName(path).is_configuration())
+        folders_.insert(slash == std::string::npos ? "." : path.substr(0, slash));
     }
   }
 
-  [[nodiscard]] LoadedDirectory load_root(const std::string& root) {
-    return load_folder((folder_ / filesystem_path(root) / "").lexically_normal());
+  /// Returns the path of the copy.
+  [[nodiscard]] std::string top() const { return PathText(copy_of(folder_)); }
+  /// Returns the folders that have generated configuration files.
+  [[nodiscard]] const std::set<std::string>& folders() const noexcept { return folders_; }
+
+  const LoadedDirectory& load(const std::string& folder) {
+    return load_real(below(folder_, folder));
+  }
+  /// Returns whether a folder that has been loaded calls this one.
+  [[nodiscard]] bool is_called(const std::string& folder) const {
+    return called_.contains(below(folder_, folder));
+  }
+
+  /// Copies a file that `root` reads, or the entries of a directory that it lists.
+  void fetch(const std::string& root, std::string_view path) {
+    if (filesystem_path(path).has_root_path()) return;
+    const std::filesystem::path real = below(below(folder_, root), path).parent_path();
+    if (!fetched_.insert(real).second) return;
+    copy(real);
+    system::for_each_entry(PathText(real),
+                           [&](std::string_view name) { copy(real / filesystem_path(name)); });
+  }
+
+  /// Names the user's files in place of their copies.
+  [[nodiscard]] Diagnostics located(const Diagnostics& diagnostics) const {
+    Diagnostics out;
+    for (Diagnostic diagnostic : diagnostics) {
+      for (std::string* text : {&diagnostic.range.file, &diagnostic.detail}) rename_in(*text);
+      if (diagnostic.related) rename_in(diagnostic.related->file);
+      out.add(std::move(diagnostic));
+    }
+    return out;
   }
 
  private:
   /// Links can give a folder any number of paths. A module beyond this is reported as not read.
   static constexpr std::size_t most_folders = 100'000;
 
+  static std::filesystem::path below(const std::filesystem::path& start, std::string_view way) {
+    return (start / filesystem_path(way) / "").lexically_normal();
+  }
+
   /// The copy has the whole absolute path, so that `../` in a module source stays inside it.
   [[nodiscard]] std::filesystem::path copy_of(const std::filesystem::path& real) const {
     return directory_.path() / real.relative_path();
   }
 
-  LoadedDirectory load_folder(const std::filesystem::path& real) {
-    if (done_.insert(real).second) copy_own_files(real);
-    LoadedDirectory loaded = load_directory(copy_of(real), {.target = target_});
+  void rename_in(std::string& text) const {
+    const std::string from = top();
+    for (std::size_t at = 0; (at = text.find(from, at)) != std::string::npos; ++at)
+      text.replace(at, from.size(), saved_.path_of(""));
+  }
+
+  const LoadedDirectory& load_real(const std::filesystem::path& real) {
+    if (const auto known = loaded_.find(real); known != loaded_.end()) return known->second;
+    copy(real);
+    system::for_each_entry(PathText(real), [&](std::string_view name) {
+      if (FileName(name).is_configuration() || file_kind(name) == FileKind::variables)
+        copy(real / filesystem_path(name));
+    });
+    const LoadedDirectory& loaded =
+        loaded_.emplace(real, load_directory(copy_of(real), {.target = target_})).first->second;
     for (const BlockView& call : loaded->blocks(grammar::module_block.name)) {
       const std::string_view source = text_in(call.get("source"));
-      const auto child = (real / filesystem_path(source) / "").lexically_normal();
-      if (ModuleFolders::is_local(source) && !done_.contains(child) && done_.size() < most_folders)
-        load_folder(child);
+      if (ModuleFolders::is_local(source) && loaded_.size() < most_folders)
+        load_real(*called_.insert(below(real, source)).first);
     }
     return loaded;
   }
 
-  /// Copies the files that Terraform reads and that the save leaves alone.
-  void copy_own_files(const std::filesystem::path& real) const {
+  /// Copies a file that saves leave alone, or creates a directory.
+  void copy(const std::filesystem::path& real) const {
     std::error_code error;
-    if (!std::filesystem::is_directory(real, error)) return;
-    std::filesystem::create_directories(copy_of(real), error);
-    system::for_each_entry(PathText(real), [&](std::string_view name) {
-      const std::filesystem::path file = real / filesystem_path(name);
-      const std::u8string relative = file.lexically_relative(folder_).generic_u8string();
-      if ((!FileName(name).is_configuration() && file_kind(name) != FileKind::variables) ||
-          manifest_.files.contains(std::string(relative.begin(), relative.end())) ||
-          !std::filesystem::is_regular_file(file, error))
-        return;
-      std::filesystem::copy_file(file, copy_of(file), std::filesystem::copy_options::skip_existing,
-                                 error);
-    });
+    if (std::filesystem::exists(copy_of(real), error) ||
+        saved_.manifest().files.contains(PathText(real.lexically_relative(folder_))))
+      return;
+    if (std::filesystem::is_directory(real, error))
+      make_parent_directories(PathText(copy_of(real) / "."));
+    if (!std::filesystem::is_regular_file(real, error)) return;
+    int failure = 0;
+    const std::string text = read_file(PathText(real), failure);
+    // Someone else's private file, such as a state, is no reason to stop.
+    if (failure != 0 && (failure != EACCES || FileName(PathText(real)).is_configuration()))
+      fail_file("read", PathText(real), failure);
+    if (failure == 0) write(real, text);
   }
 
+  void write(const std::filesystem::path& real, const std::string& text) const {
+    std::error_code error;
+    std::filesystem::create_directories(copy_of(real).parent_path(), error);
+    if (!(std::ofstream(copy_of(real), std::ios::binary) << text << std::flush))
+      fail_file("make a temporary copy of", PathText(real), errno, "; make room, or set TMPDIR");
+  }
+
+  SavedFolder& saved_;
   std::filesystem::path folder_;
-  const Manifest& manifest_;
   std::optional<Target> target_;
   TemporaryDirectory directory_{};
-  std::set<std::filesystem::path> done_{};
+  std::set<std::string> folders_{};
+  std::map<std::filesystem::path, LoadedDirectory> loaded_{};
+  std::set<std::filesystem::path> called_{};
+  std::set<std::filesystem::path> fetched_{};
 };
 
 }  // namespace detail

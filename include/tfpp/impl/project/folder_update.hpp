@@ -1,47 +1,25 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/diff.hpp>
-#include <tfpp/impl/base/fingerprint.hpp>
-#include <tfpp/impl/base/leftovers.hpp>
-#include <tfpp/impl/base/read_file.hpp>
-#include <tfpp/impl/base/replacement_file.hpp>
-#include <tfpp/impl/base/text/line_diff.hpp>
-#include <tfpp/impl/project/assembly.hpp>
-#include <tfpp/impl/project/folder_boundary.hpp>
-#include <tfpp/impl/project/manifest.hpp>
+#include <tfpp/impl/project/file_difference.hpp>
+#include <tfpp/impl/project/saved_folder.hpp>
 #include <tfpp/project/report.hpp>
 
 #include <algorithm>
 #include <cerrno>
 #include <cstddef>
+#include <filesystem>
 #include <map>
 #include <optional>
 #include <set>
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
-
-/// Creates the directories that lead to `path`.
-inline void make_parent_directories(const std::string& path) {
-  const std::size_t name = system::name_offset(path);
-  if (name <= 1) return;
-  const std::string parent = path.substr(0, name - 1);
-  if (system::type_of(parent + '/') == system::FileType::directory) return;
-  make_parent_directories(parent);
-  if (!system::make_directory(parent) && errno != EEXIST)
-    fail_file("create the directory", parent, errno);
-}
-
-/// Writes a file and its directories. The caller looks for leftovers, once for each directory.
-inline void write_project_file(const std::string& path, const FileContent& content) {
-  make_parent_directories(path);
-  replace_file(path, content.text, ReplacementFile::Leftovers::ignored, content.mode);
-}
 
 /// Returns `text` with every line ending in `line_end`, as version control may check it out.
 inline std::string with_line_ends(std::string_view text, std::string_view line_end) {
@@ -55,41 +33,23 @@ inline std::string with_line_ends(std::string_view text, std::string_view line_e
   return out;
 }
 
-/// Describes how a file changes: by meaning if Terraform reads it, and otherwise by line.
-inline std::string file_difference(const std::string& path, const std::string& before,
-                                   const std::string& after) {
-  if (FileName(path).suffixes != nullptr) {
-    const Loaded old_file = load(before, {.name = path});
-    const Loaded new_file = load(after, {.name = path});
-    const Difference changes = old_file && new_file ? diff(*old_file, *new_file) : Difference({});
-    if (!changes.empty()) return changes.text();
-  }
-  const text::LineDiff lines(before, after);
-  std::string out;
-  for (const auto& [removed, added] : lines.changes()) {
-    for (std::size_t at = removed.begin; at < removed.end; ++at)
-      out += joined({"- ", text::without_newline(lines.before()[at]), "\n"});
-    for (std::size_t at = added.begin; at < added.end; ++at)
-      out += joined({"+ ", text::without_newline(lines.after()[at]), "\n"});
-  }
-  return out;
-}
-
 /// Brings a folder up to date with the files of a project.
 ///
-/// First the manifest is extended to accept both the old and the new content of each file. Then the
-/// files change, each atomically. Then the manifest forgets the old contents. Wherever this stops,
-/// the manifest covers every generated file, so the next run can finish the work.
+/// First the old contents go into the journal, and the manifest is extended to accept both the old
+/// and the new content of each file. Then the files change, each atomically. Writing the final
+/// manifest commits the save. Before that, the next save starts from the version in the journal.
 class FolderUpdate {
  public:
   /// Compares the files with the folder, and changes nothing.
-  /// @param manifest The folder's manifest, with the moves to record.
-  FolderUpdate(const std::string& folder, FileContents files, Manifest manifest, bool with_diff)
-      : prefix_(folder + '/'),
+  /// @param saved Its manifest has the moves to record. Must outlive this object.
+  FolderUpdate(SavedFolder& saved, FileContents files, bool with_diff)
+      : saved_(saved),
+        prefix_(saved.path_of("")),
         files_(std::move(files)),
-        manifest_(std::move(manifest)),
+        manifest_(saved.manifest()),
         with_diff_(with_diff) {
-    FolderBoundary boundary(folder);
+    FolderBoundary boundary(saved.folder());
+    boundary.claim(std::string(journal_file));
     boundary.claim(std::string(manifest_file));
     for (const auto& [path, content] : files_) boundary.claim(path);
     for (const auto& [path, fingerprints] : manifest_.files) boundary.locate(path);
@@ -97,6 +57,9 @@ class FolderUpdate {
     for (const auto& [path, fingerprints] : manifest_.files)
       if (!files_.contains(path)) compare(path, nullptr);
     std::sort(report_.edited.begin(), report_.edited.end());
+    if (!with_diff || !manifest_.is_pending || report_.has_changes()) return;
+    report_.written.emplace_back(manifest_file);
+    report_.diff = "finish a save that was interrupted\n";
   }
 
   [[nodiscard]] SaveReport& report() noexcept { return report_; }
@@ -110,10 +73,20 @@ class FolderUpdate {
     if (manifest_.is_pending) remove_all_leftovers();
     Manifest finished{{}, manifest_.moves};
     for (const auto& [path, content] : files_) finished.files[path] = {fingerprint(content.text)};
+    for (const std::string& path : report_.unchanged) {
+      const auto file = files_.find(path);
+      if (file == files_.end() || file->second.is_rendered) continue;
+      const std::string mark = found_mark(file->second.text);
+      if (!manifest_.files.contains(path) || manifest_.accepts(path, mark))
+        finished.files[path].insert(finished.files[path].begin(), mark);
+    }
     if (report_.has_changes()) {
+      std::vector<std::string> changed = report_.written;
+      changed.insert(changed.end(), report_.removed.begin(), report_.removed.end());
+      saved_.begin(std::move(changed));
       for (const auto& [path, fingerprints] : finished.files)
-        if (!manifest_.accepts(path, fingerprints[0]))
-          manifest_.files[path].push_back(fingerprints[0]);
+        for (const std::string& one : fingerprints)
+          if (!manifest_.accepts(path, one)) manifest_.files[path].push_back(one);
       manifest_.is_pending = true;
       save(manifest_);
     }
@@ -130,9 +103,17 @@ class FolderUpdate {
         write_project_file(prefix_ + path, content);
     }
     save(finished);
+    if (saved_.remove_journal()) return;
+    // The next save would not repeat the report.
+    const int error = errno;
+    fail_file("remove", saved_.path_of(journal_file), error,
+              "; the project was saved: " + report_.text());
   }
 
  private:
+  /// Stands among the fingerprints of a file that was already there, so that no save wrote it.
+  static std::string found_mark(const std::string& text) { return "found " + fingerprint(text); }
+
   /// @param content The new content, or null for a file that the project no longer has.
   void compare(const std::string& path, const FileContent* content) {
     std::optional<std::string> existing = read_existing(prefix_ + path);
@@ -147,15 +128,25 @@ class FolderUpdate {
       return;
     }
     (content == nullptr ? report_.removed : report_.written).push_back(path);
-    if (is_edited) report_.edited.push_back(path);
+    if (is_edited || (content == nullptr &&
+                      (is_behind_link(path) || manifest_.accepts(path, found_mark(*existing)))))
+      report_.edited.push_back(path);
     if (!with_diff_) return;
     report_.diff += joined({content == nullptr ? "remove "
                             : existing         ? "change "
                                                : "create ",
                             path, "\n"});
     // The difference would show the contents of a private file.
-    if (existing && content != nullptr && content->mode.withheld == 0)
-      append_lines(report_.diff, file_difference(path, *existing, content->text));
+    if (!existing || content == nullptr || content->mode.withheld != 0) return;
+    if (!secrets_) secrets_ = secret_names_in(prefix_, files_);
+    append_lines(report_.diff, file_difference(path, *existing, content->text, *secrets_));
+  }
+
+  /// A link to the original may have taken the place of a copied directory.
+  [[nodiscard]] bool is_behind_link(const std::string& path) const {
+    const std::filesystem::path parent = filesystem_path(path).parent_path();
+    return !parent.empty() && real_path(filesystem_path(prefix_) / parent) !=
+                                  real_path(filesystem_path(prefix_)) / parent;
   }
 
   /// Returns whether a save wrote `text`, apart from its line ends, and if so restores those.
@@ -171,20 +162,11 @@ class FolderUpdate {
     return false;
   }
 
-  static std::optional<std::string> read_existing(const std::string& path) {
-    if (system::type_of(path) != system::FileType::regular) return std::nullopt;
-    int error = 0;
-    std::string text = read_file(path, error);
-    if (error != 0) fail_file("read", path, error);
-    return text;
-  }
-
   void save(const Manifest& manifest) const {
     const std::string path = joined({prefix_, manifest_file});
     const std::string text = manifest.text();
     if (with_line_ends(read_existing(path).value_or(""), "\n") == text)
       return remove_leftovers_of(prefix_, manifest_file);
-    make_parent_directories(path);
     replace_file(path, text);
   }
 
@@ -210,10 +192,12 @@ class FolderUpdate {
     }
   }
 
+  SavedFolder& saved_;
   std::string prefix_;
   FileContents files_;
-  Manifest manifest_;
+  Manifest& manifest_;
   bool with_diff_;
+  std::optional<SecretNames> secrets_{};
   SaveReport report_{};
 };
 

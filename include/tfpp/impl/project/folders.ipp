@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/filesystem_path.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/project/copied_files.hpp>
 #include <tfpp/impl/project/folder_content.hpp>
 #include <tfpp/impl/project/folder_edit.hpp>
 #include <tfpp/impl/project/paths.hpp>
+#include <tfpp/impl/project/real_path.hpp>
 #include <tfpp/project/folders.hpp>
 
 #include <source_location>
@@ -62,7 +64,8 @@ TFPP_INLINE void FolderBuilder::copy(std::string_view name, const std::string& s
   if (system::type_of(source) != system::FileType::directory) {
     FileContent file{copied_text(source),
                      {withheld | withheld_permissions(source, 04),
-                      (system::access_of(source).mode & 0100U) != 0}};
+                      (system::access_of(source).mode & 0100U) != 0},
+                     PathText(real_path(filesystem_path(source)))};
     content().files.emplace(new_name(name), std::move(file));
     return;
   }

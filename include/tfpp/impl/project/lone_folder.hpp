@@ -24,14 +24,12 @@ class LoneFolder {
   LoneFolder& operator=(const LoneFolder&) = delete;
   ~LoneFolder() = default;
 
-  [[nodiscard]] Diagnostics checked(CheckOptions options) {
-    ProjectRules::declare(options);
-    for (const char* id : {"undeclared-root-output", "null-root-output"})
-      options.rules.push_back({id, [](const Document&, RuleReport&) {}});
+  [[nodiscard]] Diagnostics checked(const CheckOptions& options) {
     Diagnostics out;
-    const Diagnostics found = check(staging_.load_folder(folder_.path), options);
+    const LoadedDirectory module = staging_.load_folder(folder_.path);
+    const Diagnostics found = check(module, options);
     for (Diagnostic& diagnostic : staging_.located(found).with_notes()) {
-      if (!misses_called_module(diagnostic)) out.add(std::move(diagnostic));
+      if (!misses_called_module(diagnostic, *module)) out.add(std::move(diagnostic));
     }
     ProjectRules own;
     own.check_copies(folder_);
@@ -49,8 +47,7 @@ class LoneFolder {
     Plan plan = session.plan(staging_.load_folder(folder_.path));
     for (Diagnostic& diagnostic :
          staging_.located(std::exchange(plan.diagnostics, {})).with_notes()) {
-      if (!folder_.calls.empty() && diagnostic.violates(rules::unplanned) &&
-          diagnostic.detail.find("Mocks::module") != std::string::npos)
+      if (!folder_.calls.empty() && diagnostic.cause == Cause::unread_module)
         diagnostic.detail += " For a LocalModule, plan a Project that has it.";
       plan.diagnostics.add(std::move(diagnostic));
     }
@@ -74,12 +71,14 @@ class LoneFolder {
     return assembly;
   }
 
-  [[nodiscard]] bool misses_called_module(const Diagnostic& diagnostic) const {
-    return diagnostic.violates(rules::unreadable_module) &&
-           std::any_of(folder_.calls.begin(), folder_.calls.end(), [&](const FolderLink& call) {
-             return diagnostic.detail.find(joined({"directory ", call.path, " for "})) !=
-                    std::string::npos;
-           });
+  [[nodiscard]] bool misses_called_module(const Diagnostic& diagnostic,
+                                          const Document& module) const {
+    if (!diagnostic.violates(rules::unreadable_module)) return false;
+    const std::string source =
+        joined({text_in(module.find(diagnostic.address).get("source")), "/"});
+    return std::any_of(folder_.calls.begin(), folder_.calls.end(), [&](const FolderLink& call) {
+      return ModuleFolders::path_of(folder_.path, source) == ModuleFolders::path_of(call.path, "");
+    });
   }
 
   const FolderContent& folder_;

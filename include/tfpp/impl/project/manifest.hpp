@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/base/system.hpp>
 #include <tfpp/impl/project/paths.hpp>
 #include <tfpp/load/json_value.hpp>
 #include <tfpp/refactor/suggestions.hpp>
 
 #include <algorithm>
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -29,13 +29,13 @@ struct Manifest {
   /// Whether a save has started and not finished.
   bool is_pending = false;
 
-  /// Returns an empty manifest if the file does not exist.
-  /// @throws Error if the file is damaged.
-  static Manifest load(const std::string& path) {
+  /// Returns an empty manifest if there is no text.
+  /// @throws Error if the text is damaged.
+  static Manifest parse(const std::optional<std::string>& text, const std::string& path) {
     Manifest manifest;
-    if (system::type_of(path) == system::FileType::missing) return manifest;
+    if (!text) return manifest;
     Diagnostics problems;
-    const JsonValue json = load_json_object(path, problems);
+    const JsonValue json = parse_json_object(*text, path, problems);
     const auto reject = [&](std::string_view reason) {
       fail({"cannot read the manifest ", path, ": ", reason,
             " Restore it, or delete it and the generated files."});

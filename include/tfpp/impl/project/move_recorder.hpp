@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/project/folder_preview.hpp>
+#include <tfpp/impl/project/project_version.hpp>
 #include <tfpp/impl/project/refactor/earlier_moves.hpp>
 #include <tfpp/impl/project/refactor/move_finder.hpp>
-#include <tfpp/impl/project/staging.hpp>
 
 #include <algorithm>
 #include <map>
@@ -21,42 +20,88 @@ namespace detail {
 /// Keeps the `moved` blocks that saving adds to the roots of a project.
 class MoveRecorder {
  public:
-  MoveRecorder(Assembly& assembly, Manifest& manifest, const ProjectOptions& options)
-      : assembly_(assembly), manifest_(manifest), options_(options) {}
+  /// @param files What the assembly renders, without moves.
+  MoveRecorder(Assembly& assembly, const FileContents& files, SavedFolder& saved,
+               const ProjectOptions& options)
+      : assembly_(assembly),
+        manifest_(saved.manifest()),
+        options_(options),
+        before_(saved, saved.is_mixed() ? files : saved.files(), options.write.target),
+        after_(saved, files, options.write.target) {
+    for (const std::string& root : assembly.order()) after_.add_root(root);
+    before_.add_roots_before(after_);
+    for (const auto& [root, state] : before_.roots())
+      if (state.is_exact || !after_.roots().contains(root)) by_state_.emplace(state.key, root);
+    if (!saved.has_other_draft(files)) return;
+    for (const std::string& root : assembly.order())
+      found_[root].unknown.push_back(
+          {"an interrupted save of another version",
+           saved.is_mixed()
+               ? "it left no journal, so moves may be missing; read the plan with care"
+               : "it was discarded; if you applied its files, read the plan with care"});
+  }
 
   /// Updates the moves in the manifest and adds their files to the assembly. Returns what is new.
-  std::map<std::string, MoveSuggestions> run(const std::string& folder) {
-    std::map<std::string, MoveSuggestions> found;
-    if (!options_.moves && manifest_.moves.empty()) return found;
-    FolderPreview preview(folder, assembly_, manifest_, options_.write);
+  std::map<std::string, MoveSuggestions> run() {
     std::map<std::string, std::vector<RecordedMove>> recorded;
     for (const RecordedMove& move : manifest_.moves) recorded[move.root].push_back(move);
+    std::map<std::string, std::vector<RecordedMove>> unused = recorded;
     std::vector<RecordedMove> all;
     for (const std::string& root : assembly_.order()) {
-      std::vector<RecordedMove> moves = std::move(recorded[root]);
-      recorded.erase(root);
-      if (options_.moves || !moves.empty()) {
-        MoveSuggestions news =
-            update(root, joined({folder, "/", root}), preview.load_root(root), moves);
-        if (!news.text().empty()) found.emplace(root, std::move(news));
-      }
+      const std::string former = former_path_of(root);
+      std::vector<RecordedMove> moves = recorded[former];
+      for (RecordedMove& move : moves) move.root = root;
+      unused.erase(root);
+      unused.erase(former);
+      if (options_.moves || !moves.empty()) report(root, update(root, former, moves));
       add_file(root, moves);
       all.insert(all.end(), moves.begin(), moves.end());
     }
     // The state of a root outlives its files, and the root may come back.
-    for (auto& [root, moves] : recorded) {
+    for (auto& [root, moves] : unused) {
       drop_expired(moves);
       all.insert(all.end(), moves.begin(), moves.end());
       if (moves.empty() || !manifest_.files.contains(path_in(root, moved_file))) continue;
-      found[root].unknown.push_back(
+      found_[root].unknown.push_back(
           {path_in(root, moved_file),
            "the root is no longer in the project; its recorded moves apply only at this path"});
     }
+    if (options_.moves) report_abandoned_states();
     manifest_.moves = std::move(all);
-    return found;
+    return std::move(found_);
   }
 
  private:
+  /// Returns the root that had the state of `root`, or else `root` itself.
+  [[nodiscard]] std::string former_path_of(const std::string& root) const {
+    const std::string& key = after_.roots().at(root).key;
+    const auto own = before_.roots().find(root);
+    const bool stays = own != before_.roots().end() && own->second.key == key;
+    return stays || by_state_.count(key) != 1 ? root : by_state_.find(key)->second;
+  }
+
+  void report_abandoned_states() {
+    std::map<std::string, std::string> in_use;
+    for (const auto& [root, state] : after_.roots())
+      in_use.emplace(state.is_exact ? state.key : state.key + root, state.workspaces);
+    for (const auto& [root, state] : before_.roots()) {
+      const auto heir = in_use.find(state.is_exact ? state.key : state.key + root);
+      const bool is_kept = heir != in_use.end();
+      if (is_kept && (!state.may_have_workspaces || heir->second == state.workspaces)) continue;
+      found_[root].unknown.push_back(
+          {(is_kept ? "the state of any other workspace of " : "the state of ") + root,
+           "no root is known to use it now, so it is left behind with its objects; move it to the "
+           "new location, or destroy them with the previous version"});
+    }
+  }
+
+  void report(const std::string& root, MoveSuggestions news) {
+    if (news.text().empty()) return;
+    MoveSuggestions& all = found_[root];
+    news.unknown.insert(news.unknown.end(), all.unknown.begin(), all.unknown.end());
+    all = std::move(news);
+  }
+
   void drop_expired(std::vector<RecordedMove>& moves) const {
     const unsigned oldest = options_.moves.value_or(MoveHistory()).drop_before;
     std::erase_if(moves, [&](const RecordedMove& move) { return move.version < oldest; });
@@ -78,26 +123,27 @@ class MoveRecorder {
     return statements;
   }
 
-  /// Compares a root with its version in the directory `saved`, and updates its `moves`.
-  MoveSuggestions update(const std::string& root, const std::string& saved,
-                         const LoadedDirectory& next, std::vector<RecordedMove>& moves) const {
+  /// Compares a root with its saved version at the path `former`, and updates its `moves`.
+  MoveSuggestions update(const std::string& root, const std::string& former,
+                         std::vector<RecordedMove>& moves) {
     const std::vector<MoveStatement> known = statements_of(moves);
     drop_expired(moves);
-    if (!next) return {.diagnostics = next.diagnostics()};
-    const std::optional<Target>& target = options_.write.target;
-    std::optional<LoadedDirectory> previous;
-    if (system::type_of(saved) == system::FileType::directory)
-      previous = load_directory(saved, {.target = target});
-    const Inventory after(next, target);
+    const RootVersion next = after_.root(root);
+    const RootVersion last = before_.root(former);
+    if (!*next.directory)
+      return {.diagnostics = after_.files().located(next.directory->diagnostics())};
+    const LoadedDirectory& previous = *last.directory;
+    const Inventory after(next);
     std::optional<Inventory> old;
-    if (previous && *previous && !(*previous)->empty()) old.emplace(*previous, target);
+    if (previous && !previous->empty()) old.emplace(last);
     const Inventory& before = old ? *old : after;
     // Terraform implies a move only from the latest address, and only if no block names it.
     const MoveFinder finder(before, after,
                             {options_.moves.has_value(), MoveGraph::Implied::ignored});
     MoveSuggestions news =
         options_.moves && old ? finder.suggestions() : MoveSuggestions{.moves = finder.moves()};
-    if (options_.moves && previous && !*previous) news.diagnostics = previous->diagnostics();
+    if (options_.moves && !previous && !previous.files().empty())
+      news.diagnostics = before_.files().located(previous.diagnostics());
 
     std::vector<MoveStatement> written = before.declarations().moves;
     const std::set<MoveStatement> generated(known.begin(), known.end());
@@ -106,6 +152,7 @@ class MoveRecorder {
     const EarlierMoves carried(earlier, std::move(written), before, after, finder);
     news.refused.insert(news.refused.end(), carried.refused().begin(), carried.refused().end());
     moves = records_of(root, moves, carried, news.moves);
+    if (options_.moves && old) PossibleLosses(last, next, statements_of(moves)).add_to(news);
     return news;
   }
 
@@ -142,6 +189,11 @@ class MoveRecorder {
   Assembly& assembly_;
   Manifest& manifest_;
   const ProjectOptions& options_;
+  ProjectVersion before_;
+  ProjectVersion after_;
+  /// The earlier roots whose state another root may have taken over, by its key.
+  std::multimap<std::string, std::string> by_state_{};
+  std::map<std::string, MoveSuggestions> found_{};
 };
 
 }  // namespace detail

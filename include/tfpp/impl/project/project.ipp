@@ -7,6 +7,7 @@
 #include <tfpp/impl/project/apply_setup.hpp>
 #include <tfpp/impl/project/combined_plan.hpp>
 #include <tfpp/impl/project/folder_edit.hpp>
+#include <tfpp/impl/project/folder_update.hpp>
 #include <tfpp/impl/project/lone_folder.hpp>
 #include <tfpp/impl/project/move_recorder.hpp>
 #include <tfpp/impl/project/paths.hpp>
@@ -14,6 +15,7 @@
 #include <tfpp/impl/project/project_check.hpp>
 #include <tfpp/project/project.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <list>
 #include <map>
@@ -75,7 +77,27 @@ inline Assembly assembly_of(const Project& project, const std::optional<Target>&
 }
 
 TFPP_INLINE void check_apply_setup(const Project& project, const ApplySetup& setup) {
+  if (system::type_of(joined({setup.folder, "/", journal_file})) != system::FileType::missing)
+    fail(
+        {"cannot apply the project: a save in ", setup.folder, " has not finished; save it again"});
   if (project.roots().size() > 1) ApplyCheck(project.roots(), setup).run();
+}
+
+inline void require_own_states(const std::vector<RootBackend>& backends,
+                               const std::string& folder) {
+  const SharedStates shared(locations_of(backends, folder));
+  if (!shared.found().empty() && shared.found()[0].is_certain)
+    fail({"cannot save the project in ", folder, ": the ", shared.found()[0].text()});
+}
+
+/// A backend may also be in a file that the user keeps next to the generated ones.
+inline void require_own_states(const Assembly& assembly, const SavedFolder& saved,
+                               const std::optional<Target>& target) {
+  std::list<FolderContent> roots;
+  std::vector<RootBackend> backends;
+  for (const RootBackend& own : assembly.backends())
+    backends.emplace_back(roots.emplace_back(saved.with_own_files(own.root())), target);
+  require_own_states(backends, saved.folder());
 }
 
 inline std::vector<std::string> skipped_states_of(const Project& project) {
@@ -209,16 +231,22 @@ TFPP_INLINE SaveReport Project::save(const PathText& folder, const ProjectOption
   if (folder.empty())
     throw Error("cannot save a project without a folder; write \".\" for the current one");
   Assembly assembly = assembly_of(*this, options.write.target);
-  const SharedStates shared(locations_of(assembly.backends(), folder));
-  if (!shared.found().empty() && shared.found()[0].is_certain)
-    fail({"cannot save the project in ", folder, ": the ", shared.found()[0].text()});
-  FolderBoundary(folder).locate(std::string(manifest_file));
-  Manifest manifest = Manifest::load(joined({folder, "/", manifest_file}));
-  std::map<std::string, MoveSuggestions> moves =
-      MoveRecorder(assembly, manifest, options).run(folder);
-  FolderUpdate update(folder, assembly.render(options.write, options.source_map),
-                      std::move(manifest), options.dry_run);
+  require_own_states(assembly.backends(), folder);
+  FileContents files = assembly.render(options.write, options.source_map);
+  const FolderLock lock(folder, options.dry_run);
+  SavedFolder saved(folder);
+  require_own_states(assembly, saved, options.write.target);
+  const std::vector<std::string> spared = saved.spare_sources(files);
+  std::map<std::string, MoveSuggestions> moves;
+  if (options.moves || !saved.manifest().moves.empty()) {
+    moves = MoveRecorder(assembly, files, saved, options).run();
+    files = assembly.render(options.write, options.source_map);
+    saved.spare_sources(files);
+  }
+  FolderUpdate update(saved, std::move(files), options.dry_run);
   SaveReport& report = update.report();
+  report.unchanged.insert(report.unchanged.end(), spared.begin(), spared.end());
+  std::sort(report.unchanged.begin(), report.unchanged.end());
   report.moves = std::move(moves);
   report.skipped = skipped_states_of(*this);
   if (options.dry_run) return std::move(report);
@@ -250,9 +278,18 @@ TFPP_INLINE ProjectPlans plan_offline(const Project& project, const OfflineOptio
   std::map<std::string, detail::Traced> states;
   for (const std::string& root : assembly.order()) {
     detail::RemoteStates read;
-    for (const detail::FolderLink& other : roots.at(root)->reads)
-      read.emplace(detail::remote_state_name(other.path), states.at(other.path));
+    std::map<std::string, JsonValue> secrets;
+    for (const detail::FolderLink& other : roots.at(root)->reads) {
+      if (!read.emplace(detail::remote_state_name(other.path), states.at(other.path)).second)
+        continue;
+      const Plan& source = plans.at(other.path);
+      secrets.insert(source.read_secrets.begin(), source.read_secrets.end());
+      for (const OutputChange& output : source.outputs)
+        if (output.sensitive) secrets.emplace(other.path + ':' + output.name, output.after);
+    }
+    session.expect_secrets(!secrets.empty());
     Plan& plan = plans[root] = session.plan(staging.load_folder(root), read);
+    plan.read_secrets = std::move(secrets);
     plan.diagnostics = staging.located(plan.diagnostics);
     states.emplace(root, session.last_state(root));
   }

@@ -41,23 +41,24 @@ inline void check_output_exists(const ReadRoot& root, std::string_view name,
   const std::string hint = CheckedModule::suggestion(name, [&](const auto& consider) {
     for (const BlockView& output : root.module->outputs()) consider(output.label(0));
   });
-  report.error(position, "Reference to undeclared output of another root",
+  report.error(position, rules::undeclared_root_output.summary,
                joined({"The root ", root.path, " has no output \"", name, "\".", hint}));
 }
 
 inline void check_output_is_stored(const ReadRoot& root, std::string_view name,
                                    const ValuePosition& position, RuleReport& report) {
   if (!root.null_outputs.contains(name)) return;
-  report.warning(position, "Output of another root may be null",
+  report.warning(position, rules::null_root_output.summary,
                  joined({"The output \"", name, "\" of the root ", root.path,
                          " can be null. Terraform does not store a null output, so this read would "
                          "fail. Write try(..., null) around it."}));
 }
 
 /// Returns a rule about each read of another root's output. Terraform finds out when it plans.
-inline CheckRule root_output_rule(const char* id, const std::string& root, const ReadRoots& roots,
+inline CheckRule root_output_rule(const Rule& rule, const std::string& root, const ReadRoots& roots,
                                   decltype(&check_output_exists) check_read) {
-  return {id, [root, &roots, check_read](const Document& file, RuleReport& report) {
+  return {std::string(rule.id),
+          [root, &roots, check_read](const Document& file, RuleReport& report) {
             // The root's modules have data sources of their own.
             const std::string& name = DocumentAccess::source(file).name;
             if (roots.empty() || name.substr(0, system::name_offset(name)) != root) return;
@@ -79,51 +80,32 @@ inline CheckRule root_output_rule(const char* id, const std::string& root, const
 /// The rules about a project as a whole.
 class ProjectRules {
  public:
-  static constexpr const char* shared_state = "shared-state";
-  static constexpr const char* unknown_location = "unknown-state-location";
-  static constexpr const char* omitted_credentials = "omitted-credentials";
-  static constexpr const char* uncopied_state = "uncopied-state";
-
-  /// Lets `CheckOptions::disabled` and `CheckOptions::errors` name these rules.
-  static void declare(CheckOptions& options) {
-    for (const char* id : {shared_state, unknown_location, omitted_credentials, uncopied_state,
-                           unchecked_folder_rule})
-      options.rules.push_back({id, [](const Document&, RuleReport&) {}});
-  }
-
   void check_backends(const Assembly& assembly) {
     const SharedStates shared(locations_of(assembly.backends(), {}));
     for (const SharedState& state : shared.found()) {
       const RootBackend& backend =
           (state.second->backend().block() ? state.second : state.first)->backend();
-      add({.severity = state.is_certain ? Severity::error : Severity::warning,
-           .rule = state.is_certain ? shared_state : unknown_location,
-           .summary =
-               state.is_certain ? "Two roots share one state" : "Two roots may share one state",
-           .detail = joined({"The ", state.text(), "."})},
+      add({state.is_certain ? rules::shared_state : rules::unknown_state_location,
+           joined({"The ", state.text(), "."})},
           backend.file(), backend.where());
     }
     for (const auto& [backend, settings] : assembly.omitted_credentials()) {
       std::string names;
       for (const std::string& name : settings) names.append(names.empty() ? "" : ", ") += name;
-      add({.severity = Severity::warning,
-           .rule = omitted_credentials,
-           .summary = "Backend credentials are not passed to other roots",
-           .detail = joined({"The roots that read ", backend->root().path, " do not get ",
-                             text::printable(names),
-                             ". Supply credentials through the environment instead."})},
+      add({rules::omitted_credentials,
+           joined({"The roots that read ", backend->root().path, " do not get ",
+                   text::printable(names),
+                   ". Supply credentials through the environment instead."})},
           backend->file(), backend->where());
     }
   }
 
   void check_copies(const FolderContent& folder) {
     for (const std::string& source : folder.skipped_states) {
-      add({.severity = Severity::warning,
-           .rule = uncopied_state,
-           .summary = "State is not copied",
-           .detail = joined({text::printable(source),
-                             " was left out, because states hold secrets. Move it out of the "
-                             "source, or copy it by its own name."})},
+      add({rules::uncopied_state,
+           joined({text::printable(source),
+                   " was left out, because states hold secrets. Move it out of the "
+                   "source, or copy it by its own name."})},
           folder.path, folder.where);
     }
   }
@@ -134,12 +116,10 @@ class ProjectRules {
     for (const std::vector<FolderLink>* links : {&folder.calls, &folder.reads}) {
       for (const FolderLink& link : *links) {
         if (!seen.insert(link.path).second) continue;
-        add({.severity = Severity::warning,
-             .rule = unchecked_folder_rule,
-             .summary = "Use of another folder is not checked",
-             .detail = joined({folder.path,
-                               links == &folder.calls ? " calls the module " : " reads the root ",
-                               link.path, ". Add both to a Project, and check that."})},
+        add({rules::unchecked_folder,
+             joined({folder.path,
+                     links == &folder.calls ? " calls the module " : " reads the root ", link.path,
+                     ". Add both to a Project, and check that."})},
             folder.path, link.where);
       }
     }
@@ -148,8 +128,9 @@ class ProjectRules {
   [[nodiscard]] const Diagnostics& found() const noexcept { return found_; }
 
  private:
-  void add(Diagnostic diagnostic, const std::string& file, const std::source_location& where) {
-    diagnostic.range.file = file;
+  void add(const Finding& finding, const std::string& file, const std::source_location& where) {
+    Diagnostic diagnostic = diagnostic_for_path(finding, file);
+    if (!finding.violates(rules::shared_state)) diagnostic.severity = Severity::warning;
     const SourcePosition line{0, where.line(), 0};
     diagnostic.built_at = SourceRange{where.file_name(), line, line};
     found_.add(std::move(diagnostic));
@@ -203,9 +184,9 @@ inline Diagnostics check_project(const Assembly& assembly, const FolderContent& 
     CheckOptions own = options;
     const std::string path = directory.path() + (directory.path().ends_with('/') ? "" : "/");
     own.rules.push_back(
-        root_output_rule("undeclared-root-output", path, read, check_output_exists));
-    own.rules.push_back(root_output_rule("null-root-output", path, read, check_output_is_stored));
-    ProjectRules::declare(own);
+        root_output_rule(rules::undeclared_root_output, path, read, check_output_exists));
+    own.rules.push_back(
+        root_output_rule(rules::null_root_output, path, read, check_output_is_stored));
     // Several roots may call one module.
     for (const Diagnostic& diagnostic : staging.located(check(directory, own)).with_notes()) {
       if (reported.insert(diagnostic.text()).second) out.add(diagnostic);

@@ -24,9 +24,11 @@ struct SharedState {
   /// Names the roots and the settings. The values may hold secrets, so they are left out.
   [[nodiscard]] std::string text() const {
     std::set<std::string_view> names;
-    for (const StateLocation* location : {first, second})
-      for (const StateLocation::Part& part : location->parts())
-        if (is_certain || !part.is_known) names.insert(part.name);
+    for (std::size_t i = 0; i < first->parts().size(); ++i) {
+      const bool differs = first->parts()[i].text != second->parts()[i].text;
+      for (const StateLocation::Part* part : {&first->parts()[i], &second->parts()[i]})
+        if (is_certain || differs || !part->is_comparable) names.insert(part->name);
+    }
     std::string settings;
     for (const std::string_view name : names) settings.append(settings.empty() ? "" : ", ") += name;
     const RootBackend& a = first->backend();
@@ -37,9 +39,13 @@ struct SharedState {
       return joined({roots, " have the same state, so applying one destroys the resources of the ",
                      "other; give each its own location (", a.type(), " backend: ", settings, ")"});
     }
+    if (a.type() == "local" && first->is_comparable() && second->is_comparable())
+      return joined({roots,
+                     " have the same state in any workspace but the default one; give each its own "
+                     "workspace_dir"});
     return joined({roots, " may have the same state, because not all of its location is known (",
                    a.type(), " backend: ", settings,
-                   "); set that to literal values in both roots"});
+                   "); set that to literal values in both roots, or give each state its own name"});
   }
 };
 
@@ -52,20 +58,22 @@ class SharedStates {
     std::map<std::string_view, std::map<unsigned, Group>> groups;
     for (const StateLocation& location : locations_) {
       unsigned unknown = 0;
-      bool is_comparable = true;
-      for (std::size_t i = 0; i < location.parts().size(); ++i) {
+      for (std::size_t i = 0; i < location.parts().size(); ++i)
         unknown |= location.parts()[i].is_known ? 0U : 1U << i;
-        is_comparable = is_comparable && location.parts()[i].is_comparable;
-      }
       groups[location.backend().type()][unknown].push_back(&location);
-      if (!is_comparable) continue;
-      const auto [other, is_new] = seen.try_emplace(key_of(location, 0), &location);
+      if (!location.is_comparable()) continue;
+      const auto [other, is_new] = seen.try_emplace(location.key(), &location);
       if (!is_new) add(other->second, &location, true);
     }
     for (const auto& [type, by_unknown] : groups)
       for (const auto& [mine, group] : by_unknown)
         for (const auto& [theirs, others] : by_unknown)
           if ((mine | theirs) != 0) compare(group, others, mine | theirs);
+    for (const StateLocation& location : locations_) {
+      if (location.backend().type() != "local" || location.workspaces().empty()) continue;
+      const auto [other, is_new] = seen.try_emplace(location.workspaces(), &location);
+      if (!is_new) add(other->second, &location, false);
+    }
   }
   SharedStates(const SharedStates&) = delete;
   SharedStates& operator=(const SharedStates&) = delete;
@@ -76,20 +84,11 @@ class SharedStates {
  private:
   using Group = std::vector<const StateLocation*>;
 
-  static std::string key_of(const StateLocation& location, unsigned ignored) {
-    std::string key(location.backend().type());
-    for (const StateLocation::Part& part : location.parts()) {
-      if ((ignored & 1U) == 0) key.append(1, '\0').append(part.is_known ? "=" : "?") += part.text;
-      ignored >>= 1U;
-    }
-    return key;
-  }
-
   void compare(const Group& group, const Group& others, unsigned ignored) {
     std::map<std::string, const StateLocation*> earliest;
-    for (const StateLocation* other : others) earliest.try_emplace(key_of(*other, ignored), other);
+    for (const StateLocation* other : others) earliest.try_emplace(other->key(ignored), other);
     for (const StateLocation* location : group) {
-      const auto other = earliest.find(key_of(*location, ignored));
+      const auto other = earliest.find(location->key(ignored));
       if (other != earliest.end() && other->second < location) add(other->second, location, false);
     }
   }

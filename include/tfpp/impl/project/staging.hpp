@@ -2,7 +2,8 @@
 #pragma once
 
 #include <tfpp/impl/files/places/built_lines.hpp>
-#include <tfpp/impl/project/folder_update.hpp>
+#include <tfpp/impl/project/assembly.hpp>
+#include <tfpp/impl/project/folder_access.hpp>
 #include <tfpp/temporary_directory.hpp>
 
 #include <filesystem>
@@ -37,6 +38,10 @@ class Staging {
       // `init` cannot have run in this copy.
       if (diagnostic.violates(rules::uninstalled_module))
         diagnostic.detail += " Then check that directory instead of the project.";
+      if (diagnostic.violates(rules::unreadable_module))
+        diagnostic.detail +=
+            " To use a hand-written module where it is, add LocalModule(PATH).copy(\".\", "
+            "FOLDER/PATH) to the project; saving in FOLDER leaves it alone.";
       for (std::string* text : {&diagnostic.range.file, &diagnostic.detail, &diagnostic.summary})
         shorten(*text);
       if (diagnostic.related) shorten(diagnostic.related->file);

@@ -7,6 +7,7 @@
 #include <tfpp/impl/project/real_path.hpp>
 #include <tfpp/impl/project/root_backend.hpp>
 
+#include <algorithm>
 #include <filesystem>
 #include <functional>
 #include <map>
@@ -50,23 +51,24 @@ class BackendSettings {
     if (!value.empty()) values_[name] = value;
   }
 
- private:
-  void erase(const std::string& name) {
-    values_.erase(name);
-    values_.erase(values_.lower_bound(name + '.'), values_.lower_bound(name + '/'));
-  }
-
+  /// Replaces the settings that `value` has and that are not null.
   void add(const std::string& name, const ValueReader& value) {
     if (value.is_object()) {
       for (const ObjectMember& member : value.members())
         add(joined({name, ".", member.name}), member.value);
-    } else if (value.is_list() && value[0].is_object()) {
+    } else if (value.is_list() && (value[0].is_object() || value.size() == 1)) {
       add(name, value[0]);
     } else if (backend_->is_expression(value) || (value && holds_expression(value.node()))) {
       values_[name] = std::nullopt;
     } else if (!value.is_null()) {
       override_with(name, value.is_string() ? value.as_string() : value.json());
     }
+  }
+
+ private:
+  void erase(const std::string& name) {
+    values_.erase(name);
+    values_.erase(values_.lower_bound(name + '.'), values_.lower_bound(name + '/'));
   }
 
   const RootBackend* backend_;
@@ -106,13 +108,38 @@ class StateLocation {
     if (type == "local") locate_file(settings, context);
     if (type == "remote") select_workspace(settings, context);
     if (grammar::joins_prefix_and_key(type)) join_prefix_and_key();
+    if (type == "pg") split_connection();
     for (Part& part : parts_)
-      if (part.is_known) part.text = normalized(part.name, part.text);
+      if (part.is_comparable) part.text = normalized(part.name, part.text);
+    if (type == "kubernetes") select_cluster(context);
+    if (type == "s3") select_partition();
+    // An apply knows its workspace.
+    if (context.variable) return;
+    if (type == "s3") workspaces_ = part_of(grammar::s3_workspaces, settings, context).text;
+    if (type == "local")
+      workspaces_ =
+          file_named(part_of(grammar::local_workspaces, settings, context).text + "/x", context);
   }
 
   [[nodiscard]] const RootBackend& backend() const noexcept { return *backend_; }
   /// All locations of one type of backend have the same number of parts.
   [[nodiscard]] const std::vector<Part>& parts() const noexcept { return parts_; }
+
+  /// Returns what locates the workspaces other than the default one, apart from the parts.
+  [[nodiscard]] const std::string& workspaces() const noexcept { return workspaces_; }
+  /// Returns whether an equal `key` means the same state.
+  [[nodiscard]] bool is_comparable() const {
+    return std::ranges::all_of(parts_, &Part::is_comparable);
+  }
+  /// @param ignored A bit for each part to leave out.
+  [[nodiscard]] std::string key(unsigned ignored = 0) const {
+    std::string out(backend_->type());
+    for (const Part& part : parts_) {
+      if ((ignored & 1U) == 0) out.append(1, '\0') += part.text;
+      ignored >>= 1U;
+    }
+    return out;
+  }
 
  private:
   static Part part_of(const grammar::LocationSetting& row, const BackendSettings& settings,
@@ -129,7 +156,8 @@ class StateLocation {
     const std::string_view name = row.names.substr(0, row.names.find(' '));
     if (context.variable && !row.variable.empty())
       if (std::string text = context.variable(row.variable); !text.empty()) return {name, text};
-    if (row.unset == grammar::Unset::fallback) return {name, std::string(row.fallback)};
+    if (row.unset == grammar::Unset::fallback)
+      return {name, std::string(row.fallback), row.variable.empty() || context.variable != nullptr};
     return {name, {}, false, row.unset == grammar::Unset::ambient};
   }
 
@@ -149,12 +177,44 @@ class StateLocation {
       part = part_of(grammar::local_workspaces, settings, context);
       part.text += joined({"/", context.workspace, "/", grammar::default_state_file});
     }
+    part.text = file_named(part.text, context);
+  }
+
+  [[nodiscard]] std::string file_named(const std::string& name, const StateContext& context) const {
     const std::filesystem::path path = filesystem_path(context.folder) /
                                        filesystem_path(backend_->root().path) /
-                                       filesystem_path(part.text);
+                                       filesystem_path(name);
     // Some file systems ignore case.
-    part.text =
-        folded_path(PathText(context.folder.empty() ? path.lexically_normal() : real_path(path)));
+    return folded_path(
+        PathText(context.folder.empty() ? path.lexically_normal() : real_path(path)));
+  }
+
+  /// Two contexts or files may name one cluster. That gets a warning, but does not stop an apply.
+  void select_cluster(const StateContext& context) {
+    const bool has_host = parts_[2].is_known;
+    std::string& file = parts_.back().text;
+    if (!file.empty() && !file.starts_with('~') && !file.starts_with('['))
+      file = file_named(file, context);
+    for (Part* part : {&parts_[3], &parts_[4]}) {
+      if (has_host) *part = {part->name, {}, false};
+      part->is_known = part->is_known && context.variable != nullptr;
+    }
+  }
+
+  /// A server other than AWS has its buckets in every region.
+  void select_partition() {
+    Part& region = parts_.back();
+    if (!parts_[2].text.empty()) region = {region.name, {}, false};
+    region.text = grammar::partition_of(region.text);
+  }
+
+  /// The environment supplies what a connection string leaves out.
+  void split_connection() {
+    const Part whole = parts_.front();
+    const PostgresConnection connection(whole.text);
+    parts_.front() = {whole.name, connection.server(), connection.has("host"), whole.is_comparable};
+    parts_.push_back({whole.name, connection.database(),
+                      connection.has("dbname") || connection.has("user"), whole.is_comparable});
   }
 
   void select_workspace(const BackendSettings& settings, const StateContext& context) {
@@ -176,8 +236,6 @@ class StateLocation {
 
   [[nodiscard]] std::string normalized(std::string_view name, const std::string& text) const {
     switch (grammar::location_form(backend_->type(), name)) {
-      case grammar::LocationForm::postgres_connection:
-        return PostgresConnection(text).place();
       case grammar::LocationForm::url: {
         const std::string place = UrlParts(text).place();
         return grammar::is_usual_endpoint(backend_->type(), place) ? std::string() : place;
@@ -188,6 +246,7 @@ class StateLocation {
         const std::string path = PathText(filesystem_path("./" + text + '/').lexically_normal());
         return path == "./" ? "." : path;
       }
+      case grammar::LocationForm::postgres_connection:
       case grammar::LocationForm::exact:
         break;
     }
@@ -196,6 +255,7 @@ class StateLocation {
 
   const RootBackend* backend_;
   std::vector<Part> parts_{};
+  std::string workspaces_{};
 };
 
 }  // namespace detail

@@ -100,7 +100,7 @@ BOOST_AUTO_TEST_CASE(accepts_a_harmless_hidden_quote) {
 }
 
 BOOST_AUTO_TEST_CASE(locates_the_cause_of_an_error) {
-  const auto cause = [](std::string_view text) { return scan_json(text).problems.at(0).cause; };
+  const auto cause = [](std::string_view text) { return scan_json(text).problems.at(0).mistake; };
   BOOST_TEST(cause("{\"a\":1 \"b\":2}") == 7U);
   BOOST_TEST(cause("[1}  ]") == 2U);
   BOOST_TEST(cause("[1:2]") == 2U);
@@ -279,7 +279,7 @@ BOOST_AUTO_TEST_CASE(survives_arbitrary_bytes, *tfpp_test::random_test()) {
       BOOST_TEST((token.begin < token.end && token.end <= text.size()));
     for (const JsonProblem& problem : scan.problems)
       BOOST_TEST((problem.begin <= problem.end && problem.end <= text.size() &&
-                  problem.cause <= text.size()));
+                  problem.mistake <= text.size()));
   }
 }
 

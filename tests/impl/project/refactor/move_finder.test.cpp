@@ -187,7 +187,7 @@ BOOST_AUTO_TEST_CASE(a_block_without_instances_holds_no_object) {
              "a -> b (same content)\n");
 }
 
-BOOST_AUTO_TEST_CASE(unknown_instances_fail_the_guard) {
+BOOST_AUTO_TEST_CASE(unknown_instances_fail_the_guard_if_they_may_have_changed) {
   const std::string base = "variable \"v\" {}\n" + thing("z", "9", "count = 2");
   for (const std::string repetition :
        {"count = length(var.v)", "count = var.v == \"x\" ? 0 : 1", "for_each = var.v",
@@ -200,7 +200,7 @@ BOOST_AUTO_TEST_CASE(unknown_instances_fail_the_guard) {
     BOOST_TEST(says(versions.complaint(), {"cannot tell whether a[0] is kept"}));
     BOOST_TEST(says(versions.moves(), {"a[0] cannot be compared"}));
     BOOST_TEST(versions.complaint(resources("terraform_data.z")) == "");
-    BOOST_TEST(says(roots(unknown, unknown).complaint(), {"cannot tell whether a[*] is kept"}));
+    BOOST_TEST(roots(unknown, unknown).complaint() == "");
     BOOST_TEST(roots(unknown, unknown).moves() == "");
     BOOST_TEST(roots(unknown, base + thing("b", "1", repetition)).moves() ==
                "a -> b (same content)\n");
@@ -214,7 +214,10 @@ BOOST_AUTO_TEST_CASE(instances_stay_unknown_behind_a_typed_variable) {
                        "variable \"n\" {\n type = number\n default = 1\n}\n"
                        "variable \"s\" {\n type = set(string)\n default = []\n}\n" +
                            thing("a", "1", "count = var.n") + thing("b", "2", "for_each = var.s")}};
-    BOOST_TEST(says(Versions(files, files).complaint(), {"[*] is kept"}));
+    Files changed = files;
+    changed["main.tf"].insert(changed["main.tf"].rfind("var.v") + 5, ".part");
+    BOOST_TEST(Versions(files, files).complaint() == "");
+    BOOST_TEST(says(Versions(files, changed).complaint(), {"[*] is kept"}));
   }
 }
 

@@ -41,18 +41,33 @@ class AttributeCheck {
     if (!result.ok()) return;
     const Converted converted =
         convert(result.value, scope_.types().constraint(attribute.type()), scope_.budget());
-    if (!converted.ok()) return report_type(source, attribute, *converted.problem);
+    if (!converted.ok()) return report_type(source, attribute, result.value, *converted.problem);
     if (stores_ephemeral(attribute, result.value)) report_ephemeral(source, attribute, outermost);
     if (is_built_in_) check_remote_state(source, attribute.name(), result.value);
     check_flags(source, attribute, result.value);
   }
 
  private:
-  void report_type(const ValueReader& source, SchemaItem attribute,
+  static bool lacks_attribute(const EvaluatedType& given, SchemaType wanted) {
+    if (given.is_collection()) return lacks_attribute(given.element(), wanted.element());
+    bool lacks = false;
+    if (given.is(EvaluatedKind::tuple))
+      for (const EvaluatedType& element : given.elements())
+        lacks = lacks || lacks_attribute(element, wanted.element());
+    if (!given.is(EvaluatedKind::object)) return lacks;
+    for (const SchemaItem item : wanted.attributes()) {
+      const std::size_t i = given.find(item.name());
+      lacks = lacks || i == given.attributes().size() ||
+              lacks_attribute(given.attributes()[i].type, item.type());
+    }
+    return lacks;
+  }
+
+  void report_type(const ValueReader& source, SchemaItem attribute, const EvaluatedValue& value,
                    const ConversionProblem& problem) {
     std::string detail = problem.about(joined({"The argument \"", attribute.name(), "\""}));
     if (attribute.is_attribute_as_blocks() &&
-        (source.is_object() || problem.message.ends_with(" missing"))) {
+        (source.is_object() || lacks_attribute(value.type(), attribute.type()))) {
       detail +=
           " In JSON, this argument is an array of objects that list every attribute, with null for "
           "unused "

@@ -258,9 +258,10 @@ class ProviderBodyCheck {
     const ValueReader labels = dynamic.get("labels");
     const auto reject = [&](std::string_view summary, const DocumentPart& part,
                             std::string_view remedy) {
-      report_.name_error(
-          {rules::dynamic_labels, summary, joined({"Each ", schema.name(), " block has ", remedy})},
-          part);
+      Finding finding(rules::dynamic_labels, summary,
+                      joined({"Each ", schema.name(), " block has ", remedy}));
+      if (schema.nesting() != NestingMode::map) finding.cause = Cause::unexpected_argument;
+      report_.name_error(std::move(finding), part);
       return false;
     };
     if (schema.nesting() != NestingMode::map) {

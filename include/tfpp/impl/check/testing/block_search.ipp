@@ -38,9 +38,14 @@ TFPP_INLINE testing::Verdict BlockSearch::judge(Quantifier quantifier, std::size
   testing::Verdict verdict = is_count ? exactly(count) : is_all ? all() : none();
   if (!verdict || (is_count && count != 0)) return verdict;
   for (const Candidate& other : others_) {
-    if (const MatchRecord record = compared(other); is_all ? record.differs() : record.matches())
-      return testing::Verdict::cannot_tell(joined(
-          {"cannot tell whether the guard is meant to stop ", name_of(other), ": ", other.doubt}));
+    if (const MatchRecord record = compared(other); is_all ? !record.differs() : !record.matches())
+      continue;
+    const std::string why = joined({name_of(other), ": ", other.doubt});
+    if (!is_all)
+      return testing::Verdict::cannot_tell("cannot tell whether the guard is meant to stop " + why);
+    // `all` also serves to describe just the objects that it selects.
+    verdict = {true, joined({verdict.message(), "\nwarning: the guard does not cover ", why})};
+    break;
   }
   if (candidates_.empty() && !expected_.empty())
     return {true, verdict.message() + "\n  nothing is selected, so no expectation was tested"};

@@ -40,7 +40,7 @@ inline testing::Verdict is_clean(const Diagnostics& found) {
 inline std::size_t unchecked_folders(const Diagnostics& found) {
   return static_cast<std::size_t>(
       std::count_if(found.begin(), found.end(),
-                    [](const Diagnostic& one) { return one.rule == unchecked_folder_rule; }));
+                    [](const Diagnostic& one) { return one.violates(rules::unchecked_folder); }));
 }
 
 }  // namespace detail

@@ -74,7 +74,7 @@ TFPP_INLINE std::int64_t ValueReader::as_int() const { return as_integer<std::in
 TFPP_INLINE double ValueReader::as_double() const {
   const std::string_view digits = as_number_text();
   if (const std::optional<double> value = detail::text::nearest_double(digits)) return *value;
-  fail({"the number ", digits, " is out of range for a double; read it with as_number_text()"});
+  fail({"the number is out of range for a double; read it with as_number_text()"});
 }
 
 TFPP_INLINE Expr ValueReader::as_expr() const {

@@ -4,6 +4,7 @@
 #include <tfpp/impl/document/model/argument_index.hpp>
 #include <tfpp/impl/document/model/placement.hpp>
 #include <tfpp/impl/document/write/variable_default.hpp>
+#include <tfpp/impl/language/diagnostic/remedies.hpp>
 
 #include <initializer_list>
 #include <string>
@@ -22,9 +23,6 @@ namespace detail {
   fail({is_built ? describe_with_place(block) : describe_block(block), ", ", argument, ": ",
         joined(why)});
 }
-
-/// Ends the message of `fail_without_target`. The `tfpp` command puts its own option there.
-inline constexpr std::string_view target_remedy = "set WriteOptions::target";
 
 [[noreturn]] inline void fail_without_target(BlockRef block, std::string_view argument,
                                              std::string_view text) {
@@ -59,8 +57,8 @@ inline void check_complete(BlockRef block, BlockRef outer, BlockRef around) {
     std::string names = joined({"\"", name, "\""});
     while (!others.empty()) names += joined({" or \"", grammar::take_word(others), "\""});
     fail({describe_with_place(block), outer ? " in " : "", outer ? describe_block(outer) : "",
-          ": missing required ", what, " ", names,
-          "; add it, or set WriteOptions::override_file if this is an override file"});
+          ": missing required ", what, " ", names, "; add it, or ", override_remedy,
+          " if this is an override file"});
   };
   for_each_missing(
       block.row(), block.items(),

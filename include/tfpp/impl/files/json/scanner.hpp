@@ -48,7 +48,7 @@ struct JsonProblem : Finding {
   std::size_t begin = 0;
   std::size_t end = 0;
   /// The offset of the mistake itself. Terraform sometimes points later, to where it recovers.
-  std::size_t cause = 0;
+  std::size_t mistake = 0;
 };
 
 struct JsonScan {

@@ -66,22 +66,25 @@ class JsonScanner {
     bool has_name = false;
   };
 
-  void report(std::size_t begin, std::size_t end, std::size_t cause, std::string_view summary,
-              std::string detail) {
+  void report(std::size_t begin, std::size_t end, std::size_t mistake, std::string_view summary,
+              std::string detail, Cause cause = Cause::none) {
     if (scan_.problems.size() == max_json_problems) return;
     const std::size_t size = text_.size();
     scan_.problems.push_back({{rules::json_syntax, summary, std::move(detail)},
                               begin < size ? begin : size,
                               end < size ? end : size,
-                              cause});
+                              mistake});
+    scan_.problems.back().cause = cause;
   }
-  void report(const Lexeme& place, std::string_view summary, std::string detail) {
-    report(place.begin, place.end, place.begin, summary, std::move(detail));
+  void report(const Lexeme& place, std::string_view summary, std::string detail,
+              Cause cause = Cause::none) {
+    report(place.begin, place.end, place.begin, summary, std::move(detail), cause);
   }
   /// Reports an error at the lexeme where parsing resumes, as Terraform does.
-  void report_after(const Lexeme& cause, std::string_view summary, std::string detail) {
+  void report_after(const Lexeme& mistake, std::string_view summary, std::string detail,
+                    Cause cause = Cause::none) {
     const Lexeme& next = lexer_.peek();
-    report(next.begin, next.end, cause.begin, summary, std::move(detail));
+    report(next.begin, next.end, mistake.begin, summary, std::move(detail), cause);
   }
 
   void add_token(JsonTokenType type, std::size_t begin, std::size_t end) {
@@ -155,7 +158,8 @@ class JsonScanner {
   void read_number(const Lexeme& lexeme, bool is_name) {
     const NumberError error = check_json_number(word(lexeme));
     if (error != NumberError::none) {
-      report(lexeme, "Invalid JSON number", remedy_for_number(word(lexeme), error));
+      report(lexeme, "Invalid JSON number", remedy_for_number(word(lexeme), error),
+             Cause::invalid_number);
       value_ = Value{ValueType::invalid, lexeme};
       return;
     }
@@ -165,7 +169,8 @@ class JsonScanner {
   void read_keyword(const Lexeme& lexeme, bool is_name) {
     const std::string_view keyword = word(lexeme);
     if (keyword != "true" && keyword != "false" && keyword != "null") {
-      report(lexeme, "Invalid JSON keyword", remedy_for_keyword(keyword, is_name));
+      report(lexeme, "Invalid JSON keyword", remedy_for_keyword(keyword, is_name),
+             Cause::invalid_keyword);
       value_ = Value{ValueType::invalid, lexeme};
       return;
     }
@@ -237,14 +242,16 @@ class JsonScanner {
              "brackets, [...].");
     } else if (colon.type == LexemeType::equals) {
       report(colon, "Missing property value colon",
-             "JSON separates a name from its value with a colon, not an equals sign.");
+             "JSON separates a name from its value with a colon, not an equals sign.",
+             Cause::missing_colon);
     } else {
       const std::string stray =
           colon.type == LexemeType::invalid ? remedy_for_stray(text_, colon.begin) : std::string();
       report(colon, "Missing property value colon",
              !stray.empty() ? stray
                             : joined({"Expected a colon after the property name, but found ",
-                                      describe(text_, colon), "."}));
+                                      describe(text_, colon), "."}),
+             Cause::missing_colon);
     }
     give_up();
   }
@@ -261,7 +268,8 @@ class JsonScanner {
                "JSON does not allow a comma after the last property; remove it.");
         break;
       case LexemeType::end:
-        report(opening_bracket(), "Unclosed object", "This object has no closing brace.");
+        report(opening_bracket(), "Unclosed object", "This object has no closing brace.",
+               Cause::unclosed_bracket);
         break;
       case LexemeType::bracket_close:
         lexer_.read();
@@ -270,7 +278,8 @@ class JsonScanner {
       default:
         skip_to_end(lexer_.read(), LexemeType::brace_open, LexemeType::brace_close);
         report_after(next, "Missing attribute seperator comma",
-                     remedy_for_missing_comma(text_, next, "properties", "}"));
+                     remedy_for_missing_comma(text_, next, "properties", "}"),
+                     Cause::missing_comma);
     }
     give_up();
   }
@@ -290,7 +299,8 @@ class JsonScanner {
                "JSON does not allow a comma after the last value; remove it.");
         break;
       case LexemeType::end:
-        report(opening_bracket(), "Unclosed object", "This array has no closing bracket.");
+        report(opening_bracket(), "Unclosed object", "This array has no closing bracket.",
+               Cause::unclosed_bracket);
         break;
       case LexemeType::colon:
         skip();
@@ -304,7 +314,7 @@ class JsonScanner {
       default:
         skip();
         report_after(next, "Missing attribute seperator comma",
-                     remedy_for_missing_comma(text_, next, "values", "]"));
+                     remedy_for_missing_comma(text_, next, "values", "]"), Cause::missing_comma);
     }
     give_up();
   }

@@ -35,7 +35,7 @@ class SourceText {
   [[nodiscard]] std::string_view line(std::size_t offset) const noexcept;
 
   /// Sets the range and the snippet of a diagnostic. A long line is cropped around the range. There
-  /// is no snippet if it would show the default of a sensitive or ephemeral variable.
+  /// is no snippet if it would show a secret.
   void locate(Diagnostic& diagnostic, std::size_t begin, std::size_t end) const;
 
  private:

@@ -63,9 +63,9 @@ TFPP_INLINE void SourceText::locate(Diagnostic& diagnostic, std::size_t begin,
   std::size_t last = std::min(whole.size(), in_line + near_bytes);
   while (first > 0 && first < in_line && is_continuation_byte(whole[first])) ++first;
   while (last < whole.size() && last > in_line && is_continuation_byte(whole[last])) --last;
-  const bool is_secret = secrets_.overlap(line_start + first, line_start + last);
-  diagnostic.snippet = whole.substr(first, is_secret ? 0 : last - first);
+  diagnostic.snippet = whole.substr(first, last - first);
   diagnostic.snippet_offset = line_start + first;
+  screen_excerpt(diagnostic, {.in_file = &secrets_});
 }
 
 TFPP_INLINE void SourceText::advance(Cursor& cursor) const noexcept {

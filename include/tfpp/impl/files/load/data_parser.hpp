@@ -10,6 +10,7 @@
 #include <tfpp/impl/files/load/node_encoder.hpp>
 #include <tfpp/impl/files/load/reused_stack.hpp>
 #include <tfpp/impl/files/load/seen_names.hpp>
+#include <tfpp/impl/language/diagnostic/secrets.hpp>
 #include <tfpp/impl/language/hcl/body_parser.hpp>
 
 #include <algorithm>
@@ -38,7 +39,7 @@ class DataParser {
     // Later errors in JSON mostly follow from the first.
     if (!scan.problems.empty()) {
       const bool says_json = file_.name().ends_with(".json");
-      return file_.report_syntax(scan.problems[0].cause,
+      return file_.report_syntax(scan.problems[0].mistake,
                                  joined({says_json ? "" : "a file with this name must be JSON: ",
                                          explain(scan.problems[0])}));
     }
@@ -114,20 +115,14 @@ class DataParser {
 
   /// Replaces the scanner's details that quote a word of the text.
   [[nodiscard]] std::string explain(const JsonProblem& problem) const {
-    const std::string_view summary = problem.summary;
-    if (summary == "Invalid JSON keyword")
-      return "expected true, false or null; put strings and keys in double quotes";
-    if (summary == "Invalid JSON number")
-      return "invalid number; write it like -12.5e3, or put it in double quotes";
-    const bool lacks_colon = summary == "Missing property value colon";
-    if (!lacks_colon && summary != "Missing attribute seperator comma")
-      return joined({summary, ". ", problem.detail});
-    const std::string stray = problem.cause < file_.contents().size()
-                                  ? remedy_for_stray(file_.contents(), problem.cause)
+    const std::string_view remedy = discreet_remedy(problem.cause);
+    if (remedy.empty()) return joined({problem.summary, ". ", problem.detail});
+    if (problem.cause != Cause::missing_colon && problem.cause != Cause::missing_comma)
+      return std::string(remedy);
+    const std::string stray = problem.mistake < file_.contents().size()
+                                  ? remedy_for_stray(file_.contents(), problem.mistake)
                                   : std::string();
-    return joined({lacks_colon ? "expected a colon after the key"
-                               : "expected a comma or a closing bracket after the previous value",
-                   stray.empty() ? "" : ". ", stray});
+    return joined({remedy, stray.empty() ? "" : ". ", stray});
   }
 
   void open(Tag tag, std::size_t offset) {

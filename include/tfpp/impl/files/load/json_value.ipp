@@ -6,6 +6,7 @@
 #include <tfpp/impl/document/tape/tape_encoder.hpp>
 #include <tfpp/impl/files/json/saved_output.hpp>
 #include <tfpp/impl/files/load/parse_value.hpp>
+#include <tfpp/impl/language/hcl/secret_defaults.hpp>
 #include <tfpp/load/json_value.hpp>
 
 #include <string>
@@ -36,9 +37,11 @@ TFPP_INLINE JsonValue parse_json_object(std::string_view text, const std::string
     problem =
         diagnostic_for_path({rules::json_syntax, "Not a JSON object", std::move(reason)}, name);
   } else if (!parsed) {
-    // The snippet is left out, because the text may hold secrets.
+    // A plan or a state may hold secrets anywhere.
     const Diagnostic& error = parsed.error;
     problem = diagnostic_for_path({rules::json_syntax, error.summary, error.detail}, name);
+    problem.cause = error.cause;
+    screen_excerpt(problem, {.is_about_secret = true});
     problem.range.start.line = error.range.start.line + saved.skipped_lines();
     problem.range.start.column = error.range.start.column;
     problem.range.end = problem.range.start;

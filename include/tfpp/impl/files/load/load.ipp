@@ -33,7 +33,7 @@ TFPP_INLINE ParsedValue parse_value(std::string text, grammar::Reading reading) 
   if (!found.has_errors()) return {.tape = std::move(tape)};
   // The first messages for malformed JSON may be about the brackets around the mistake.
   for (const Diagnostic& one : found) {
-    if (one.severity == Severity::error && !one.summary.starts_with("Unclosed"))
+    if (one.severity == Severity::error && one.cause != Cause::unclosed_bracket)
       return {.error = one};
   }
   return {.error = found[0]};

@@ -21,9 +21,9 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Returns the diagnostics without the excerpts that show the default of a sensitive or ephemeral
-/// variable. Terraform quotes such lines. If a file is missing or has changed, an excerpt is
-/// removed if it has the word `default`. Reads each file once.
+/// Returns the diagnostics without the excerpts that show a secret. Terraform quotes such lines. If
+/// a file is missing or has changed, an excerpt is removed if it has the word `default`. Reads each
+/// file once.
 /// @param directory where Terraform ran
 inline Diagnostics without_secret_excerpts(const Diagnostics& diagnostics,
                                            std::string_view directory) {
@@ -41,11 +41,11 @@ inline Diagnostics without_secret_excerpts(const Diagnostics& diagnostics,
     for (Diagnostic* each : in_file) {
       const std::size_t begin = std::min(each->snippet_offset, source.size());
       const bool is_current = std::string_view(source).substr(begin).starts_with(each->snippet);
-      if (is_current ? secrets.overlap(begin, begin + each->snippet.size())
-                     : each->snippet.find("default") != std::string::npos) {
-        each->snippet.clear();
-        each->snippet_offset = 0;
-      }
+      // A file for -var-file may have any name.
+      const bool is_unsure = FileName(file).suffixes == nullptr ||
+                             (!is_current && each->snippet.find("default") != std::string::npos);
+      screen_excerpt(*each,
+                     {.in_file = is_current ? &secrets : nullptr, .is_about_secret = is_unsure});
     }
   }
   Diagnostics out;

@@ -69,7 +69,8 @@ TFPP_INLINE Diagnostic to_diagnostic(const Finding& finding) {
   return {.severity = finding.severity,
           .rule = std::string(finding.rule->id),
           .summary = finding.summary,
-          .detail = finding.detail};
+          .detail = finding.detail,
+          .cause = finding.cause};
 }
 
 TFPP_INLINE Diagnostic diagnostic_for_path(const Finding& finding, std::string path) {

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/plain_array.hpp>
 #include <tfpp/impl/base/utf8.hpp>
+#include <tfpp/impl/language/diagnostic/secrets.hpp>
 
 #include <cstddef>
-#include <optional>
 #include <string_view>
-#include <vector>
 
-/// Finds the defaults of sensitive and ephemeral variables in JSON text.
+/// Finds the secrets in JSON text.
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
@@ -19,20 +19,23 @@ struct SecretSpan {
   std::size_t end = 0;
 };
 
-/// Collects the defaults of one variable after another, and keeps those that are secret.
+/// Goes through the arguments and members of a file, and keeps those that are secret.
 class SecretCollector {
  public:
-  void add_default(SecretSpan span) { spans_.push_back(span); }
-  /// Notes the source text of the value of `sensitive` or `ephemeral`.
-  void add_flag(std::string_view value) noexcept {
-    is_secret_ = is_secret_ || (value != "false" && value != "\"false\"" && value != "null");
-  }
-  void end_variable();
-  [[nodiscard]] const std::vector<SecretSpan>& spans() const noexcept { return spans_; }
+  /// @param block The type of the top-level block.
+  /// @param is_own Whether it is directly in that block.
+  /// @param value The source of the value, unless that has members of its own.
+  void add(std::string_view block, bool is_own, std::string_view name, std::string_view value,
+           SecretSpan span);
+  void add(SecretSpan span) { spans_.push_back(span); }
+  void end_block();
+  /// Returns the secrets in order. Each ends no earlier than the one before.
+  [[nodiscard]] PlainArray<SecretSpan> spans() &&;
 
  private:
-  std::vector<SecretSpan> spans_{};
-  std::size_t kept_ = 0;
+  PlainArray<SecretSpan> spans_{};
+  /// The values of this variable or output, whose flags may follow them.
+  PlainArray<SecretSpan> values_{};
   bool is_secret_ = false;
 };
 
@@ -40,27 +43,27 @@ class SecretCollector {
 /// block, so only objects count as levels.
 class JsonSecrets {
  public:
-  /// Returns the secret defaults in order, or nothing if the structure is broken. Linear.
-  static std::optional<std::vector<SecretSpan>> in(std::string_view source);
+  /// Returns false if the structure is broken. Linear.
+  static bool find(std::string_view source, SecretCollector& found);
 
  private:
-  explicit JsonSecrets(std::string_view source)
-      : text_(source), at_(text::byte_order_mark_length(source)) {}
+  JsonSecrets(std::string_view source, SecretCollector& found)
+      : text_(source), at_(text::byte_order_mark_length(source)), found_(found) {}
 
   char peek() noexcept;
   bool take(char expected) noexcept;
 
   bool string() noexcept;
 
-  bool value(std::size_t level, bool in_variables, std::size_t depth);
+  bool value(std::size_t level, std::string_view block, std::size_t depth);
 
-  bool member(std::size_t level, bool in_variables, std::size_t depth);
+  bool member(std::size_t level, std::string_view block, std::size_t depth);
 
   /// Bounds the recursion. Deeper text counts as broken.
   static constexpr std::size_t deepest = 256;
   std::string_view text_;
   std::size_t at_;
-  SecretCollector found_{};
+  SecretCollector& found_;
 };
 
 }  // namespace detail

@@ -6,24 +6,45 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <optional>
 #include <string_view>
-#include <vector>
+#include <utility>
 
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-TFPP_INLINE void SecretCollector::end_variable() {
-  if (!is_secret_) spans_.resize(kept_);
-  kept_ = spans_.size();
+TFPP_INLINE void SecretCollector::add(std::string_view block, bool is_own, std::string_view name,
+                                      std::string_view value, SecretSpan span) {
+  // A key with an escape may be any word.
+  const auto may_be = [](std::string_view key, std::string_view words) {
+    return grammar::has_word(words, key) || key.find("\\u") != std::string_view::npos;
+  };
+  const bool is_written = value.empty() || has_literal(value);
+  if (marks_literal(value) || has_password_in_url(value) ||
+      (is_written && grammar::has_word("terraform provider data", block) && names_credential(name)))
+    add(span);
+  if (!is_own || !may_be(block, "variable output")) return;
+  if (may_be(name, "default") || (is_written && may_be(name, "value"))) values_.push_back(span);
+  if (may_be(name, "sensitive ephemeral"))
+    is_secret_ = is_secret_ || (value != "false" && value != "\"false\"" && value != "null");
+}
+
+TFPP_INLINE void SecretCollector::end_block() {
+  if (is_secret_) spans_.append(values_.data(), values_.size());
+  values_.clear();
   is_secret_ = false;
 }
 
-TFPP_INLINE std::optional<std::vector<SecretSpan>> JsonSecrets::in(std::string_view source) {
-  JsonSecrets scanner(source);
-  if (!scanner.value(0, false, 0) || scanner.peek() != '\0') return std::nullopt;
-  return scanner.found_.spans();
+TFPP_INLINE PlainArray<SecretSpan> SecretCollector::spans() && {
+  sort(spans_, [](const SecretSpan& a, const SecretSpan& b) { return a.begin < b.begin; });
+  for (std::size_t i = 1; i < spans_.size(); ++i)
+    spans_[i].end = std::max(spans_[i].end, spans_[i - 1].end);
+  return std::move(spans_);
+}
+
+TFPP_INLINE bool JsonSecrets::find(std::string_view source, SecretCollector& found) {
+  JsonSecrets scanner(source, found);
+  return scanner.value(0, {}, 0) && scanner.peek() == '\0';
 }
 
 TFPP_INLINE char JsonSecrets::peek() noexcept {
@@ -46,7 +67,7 @@ TFPP_INLINE bool JsonSecrets::string() noexcept {
   return false;
 }
 
-TFPP_INLINE bool JsonSecrets::value(std::size_t level, bool in_variables, std::size_t depth) {
+TFPP_INLINE bool JsonSecrets::value(std::size_t level, std::string_view block, std::size_t depth) {
   if (peek() == '"') return string();
   const bool is_object = take('{');
   if (!is_object && !take('[')) {
@@ -57,31 +78,27 @@ TFPP_INLINE bool JsonSecrets::value(std::size_t level, bool in_variables, std::s
   if (depth == deepest) return false;
   // A trailing comma does not change the structure.
   while (!take(is_object ? '}' : ']')) {
-    if (!(is_object ? member(level, in_variables, depth + 1)
-                    : value(level, in_variables, depth + 1)))
+    if (!(is_object ? member(level, block, depth + 1) : value(level, block, depth + 1)))
       return false;
     if (!take(',')) return take(is_object ? '}' : ']');
   }
   return true;
 }
 
-TFPP_INLINE bool JsonSecrets::member(std::size_t level, bool in_variables, std::size_t depth) {
+TFPP_INLINE bool JsonSecrets::member(std::size_t level, std::string_view block, std::size_t depth) {
   peek();
   const std::size_t begin = at_;
   if (!string()) return false;
   const std::string_view key = text_.substr(begin + 1, at_ - begin - 2);
-  // A key with an escape may be any word.
-  const auto may_be = [&](std::string_view word) {
-    return key == word || key.find("\\u") != std::string_view::npos;
-  };
   if (!take(':')) return false;
+  const std::size_t first = text_.find_first_not_of("[ \t\r\n", at_);
+  const bool has_members = first < text_.size() && text_[first] == '{';
   peek();
   const std::size_t start = at_;
-  if (!value(level + 1, level == 0 ? may_be("variable") : in_variables, depth)) return false;
-  if (in_variables && level == 1) found_.end_variable();
-  if (!in_variables || level != 2) return true;
-  if (may_be("default")) found_.add_default({begin, at_});
-  if (may_be("sensitive") || may_be("ephemeral")) found_.add_flag(text_.substr(start, at_ - start));
+  if (!value(level + 1, level == 0 ? key : block, depth)) return false;
+  found_.add(block, level == 2, key, text_.substr(start, has_members ? 0 : at_ - start),
+             {begin, at_});
+  if (level == 1) found_.end_block();
   return true;
 }
 

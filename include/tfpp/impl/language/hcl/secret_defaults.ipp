@@ -1,61 +1,73 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/file_kind.hpp>
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/language/hcl/native_secrets.hpp>
 #include <tfpp/impl/language/hcl/secret_defaults.hpp>
 
 #include <algorithm>
 #include <cstddef>
-#include <optional>
 #include <string_view>
 #include <utility>
-#include <vector>
 
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
 TFPP_INLINE SecretDefaults::SecretDefaults(std::string_view source, bool is_native) {
-  if (source.find("sensitive") == none && source.find("ephemeral") == none &&
-      (is_native || source.find("\\u00") == none))
-    return;
-  if (auto exact = is_native ? NativeSecrets::in(source) : JsonSecrets::in(source)) {
-    spans_ = std::move(*exact);
-  } else if (may_set(source, "sensitive") || may_set(source, "ephemeral")) {
-    const std::size_t first = source.find("default", source.find("variable"));
-    if (first != none) spans_.push_back({first, source.size()});
+  SecretCollector found;
+  if (!(is_native ? NativeSecrets::find(source, found) : JsonSecrets::find(source, found)))
+    add_guesses(source, found);
+  spans_ = std::move(found).spans();
+  find_inputs(source, is_native);
+}
+
+/// The text may be broken, so this goes by the words that start blocks.
+TFPP_INLINE void SecretDefaults::find_inputs(std::string_view source, bool is_native) {
+  bool is_inside = false;
+  for (std::size_t at = 0, end = 0; at < source.size(); at = end + 1) {
+    end = std::min(source.find(is_native ? '\n' : '"', at), source.size());
+    const std::string_view word =
+        source.substr(at, (is_native ? text::identifier_end(source, at) : end) - at);
+    if (grammar::has_word("module run variables", word)) {
+      inputs_.push_back({end, end});
+      is_inside = true;
+    } else if (grammar::find_block(grammar::module_file, word) != nullptr) {
+      is_inside = false;
+    }
+    if (is_inside) inputs_.back().end = end + 1;
   }
 }
 
+TFPP_INLINE void SecretDefaults::add_guesses(std::string_view source, SecretCollector& found) {
+  if (may_set(source, "sensitive") || may_set(source, "ephemeral")) {
+    const std::size_t first = std::min(source.find("default", source.find("variable")),
+                                       source.find("value", source.find("output")));
+    if (first != none) found.add({first, source.size()});
+  }
+  for (std::size_t at = 0, end = 0; at < source.size(); at = end + 1) {
+    end = std::min(source.find('\n', at), source.size());
+    const std::string_view line = source.substr(at, end - at);
+    if (marks_literal(line) || has_password_in_url(line) ||
+        end_of_name(line, names_credential, /*is_assigned=*/false) != 0)
+      found.add({at, end});
+  }
+}
+
+inline bool any_overlaps(const PlainArray<SecretSpan>& spans, std::size_t begin,
+                         std::size_t end) noexcept {
+  const auto* const next = std::partition_point(
+      spans.begin(), spans.end(), [&](const SecretSpan& span) { return span.end <= begin; });
+  return next != spans.end() && next->begin < end;
+}
+
 TFPP_INLINE bool SecretDefaults::overlap(std::size_t begin, std::size_t end) const noexcept {
-  const auto next = std::partition_point(spans_.begin(), spans_.end(),
-                                         [&](const SecretSpan& span) { return span.end <= begin; });
-  return next != spans_.end() && next->begin < end;
+  return any_overlaps(spans_, begin, end);
 }
 
-TFPP_INLINE std::optional<std::vector<SecretSpan>> SecretDefaults::NativeSecrets::in(
-    std::string_view source) {
-  NativeSecrets handler(source);
-  BodyParser<NativeSecrets> parser(handler);
-  parser.read_file(source);
-  if (!parser.problems().empty()) return std::nullopt;
-  return handler.found_.spans();
-}
-
-TFPP_INLINE void SecretDefaults::NativeSecrets::open_block(const HclBlockHead& head) {
-  if (depth_++ == 0) in_variable_ = head.type.in(text_) == "variable";
-}
-
-TFPP_INLINE void SecretDefaults::NativeSecrets::close_block(std::size_t /*end*/) {
-  if (--depth_ == 0) found_.end_variable();
-}
-
-TFPP_INLINE void SecretDefaults::NativeSecrets::argument(const HclArgument& item) {
-  if (depth_ != 1 || !in_variable_) return;
-  const std::string_view name = item.name.in(text_);
-  const TextSpan value = item.extent(item.tree.root()).outer;
-  if (name == "default") found_.add_default({item.name.begin, value.end});
-  if (name == "sensitive" || name == "ephemeral") found_.add_flag(value.in(text_));
+TFPP_INLINE bool SecretDefaults::may_be_input(std::size_t offset) const noexcept {
+  return any_overlaps(inputs_, offset, offset + 1);
 }
 
 TFPP_INLINE bool SecretDefaults::may_set(std::string_view source, std::string_view flag) noexcept {
@@ -64,6 +76,29 @@ TFPP_INLINE bool SecretDefaults::may_set(std::string_view source, std::string_vi
     if (at == none || !source.substr(at).starts_with("false")) return true;
   }
   return false;
+}
+
+TFPP_INLINE void screen_excerpt(Diagnostic& diagnostic, const KnownSecrets& known) {
+  const std::size_t begin = diagnostic.snippet_offset;
+  const FileKind kind = file_kind(diagnostic.range.file);
+  // `check` cannot look up the variable of an input that does not load.
+  const bool is_malformed_input =
+      diagnostic.violates(rules::native_syntax, rules::json_syntax, rules::expression_syntax,
+                          rules::duplicate_argument, rules::duplicate_attribute) &&
+      known.in_file != nullptr && known.in_file->may_be_input(diagnostic.range.start.offset);
+  const bool is_secret =
+      is_malformed_input || has_password_in_url(diagnostic.snippet) || known.is_about_secret ||
+      holds_values(kind) ||
+      diagnostic.violates(rules::sensitive_argument, rules::sensitive_literal) ||
+      (known.in_file != nullptr &&
+       known.in_file->overlap(begin, begin + diagnostic.snippet.size())) ||
+      (known.variables != nullptr && kind == FileKind::test &&
+       end_of_name(diagnostic.snippet, *known.variables, /*is_assigned=*/true) != 0);
+  if (!is_secret) return;
+  diagnostic.snippet.clear();
+  diagnostic.snippet_offset = 0;
+  if (const std::string_view remedy = discreet_remedy(diagnostic.cause); !remedy.empty())
+    diagnostic.detail = joined({"The JSON is malformed: ", remedy, "."});
 }
 
 }  // namespace detail

@@ -12,6 +12,7 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 /// Defines the function declared in <tfpp/diff.hpp>.
 namespace tfpp {
@@ -44,7 +45,10 @@ TFPP_INLINE Difference difference_between(const Document& before, const Document
                                           bool with_comments) {
   DifferenceRecorder recorder;
   DocumentComparison<DifferenceRecorder>(with_comments, recorder).documents(before, after);
-  return Difference(without_secrets(recorder.take(), before, after));
+  std::vector<Change> changes = recorder.take();
+  SecretNames secrets;
+  if (!changes.empty()) secrets.add(before).add(after);
+  return Difference(secrets.hidden_in(std::move(changes)));
 }
 
 }  // namespace detail

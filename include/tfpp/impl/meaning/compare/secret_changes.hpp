@@ -2,15 +2,17 @@
 #pragma once
 
 #include <tfpp/access.hpp>
-#include <tfpp/impl/meaning/compare/difference_recorder.hpp>
+#include <tfpp/compare/change.hpp>
+#include <tfpp/impl/language/diagnostic/secrets.hpp>
 
+#include <cstddef>
 #include <set>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
-/// Keeps the defaults of sensitive and ephemeral variables out of a list of changes.
+/// Keeps secrets out of a list of changes.
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
@@ -22,39 +24,81 @@ inline bool may_be_true(const ValueReader& flag) {
   return json != "false" && json != "\"false\"";
 }
 
-/// Hides the default of each variable that is secret in either document. The changes within one
-/// default become a single change, because its keys are secret too.
-inline std::vector<Change> without_secrets(std::vector<Change> changes, const Document& before,
-                                           const Document& after) {
-  if (changes.empty()) return changes;
-  std::set<std::string> secret;
-  std::set<std::string> with_default;
-  for (const Document* document : {&before, &after}) {
-    for (const BlockView& variable : document->blocks(grammar::variable_block.name)) {
-      if (may_be_true(variable.get("sensitive")) || may_be_true(variable.get("ephemeral")))
-        secret.insert(variable.address());
-      if (variable.get("default")) with_default.insert(variable.address());
+/// The sensitive and ephemeral variables and outputs of some documents.
+class SecretNames {
+ public:
+  SecretNames& add(const Document& document) {
+    for (const std::string_view type : {grammar::variable_block.name, grammar::output_block.name}) {
+      for (const BlockView& block : document.blocks(type))
+        if (may_be_true(block.get("sensitive")) || may_be_true(block.get("ephemeral")))
+          addresses_.insert(block.address());
     }
+    reads_secret_file_ = reads_secret_file_ || DocumentAccess::source(document).text.find(
+                                                   "sensitive(file") != std::string::npos;
+    return *this;
   }
-  constexpr std::string_view hidden = "(sensitive value)";
-  std::vector<Change> out;
-  out.reserve(changes.size());
-  for (Change& change : changes) {
-    const bool is_part = change.path.starts_with("default.") || change.path.starts_with("default[");
-    if ((is_part || change.path == "default" || change.path.empty()) &&
-        secret.contains(change.address) && with_default.contains(change.address)) {
-      if (is_part) {
-        change.kind = ChangeKind::changed;
-        change.path = "default";
+
+  /// Returns whether `source` mentions a secret variable or a credential.
+  [[nodiscard]] bool are_in(std::string_view source) const {
+    return end_of_name(
+               source,
+               [&](std::string_view name) { return has_variable(name) || names_credential(name); },
+               /*is_assigned=*/false) != 0;
+  }
+
+  /// Returns whether a line of a file that is not Terraform's own may be a secret.
+  [[nodiscard]] bool may_be_in_data(std::string_view line) const {
+    return reads_secret_file_ || are_in(line) || has_password_in_url(line);
+  }
+
+  /// Hides the secrets in `changes`. The changes within one secret become a single change, because
+  /// its keys are secret too.
+  [[nodiscard]] std::vector<Change> hidden_in(std::vector<Change> changes) const {
+    std::vector<Change> out;
+    for (Change& change : changes) {
+      const auto is_secret = [&](std::string_view name) {
+        return is_secret_in(change.address, name);
+      };
+      const std::size_t end = end_of_name(change.path, is_secret, /*is_assigned=*/false);
+      const auto shows_secret = [&](std::string_view value) {
+        if (end != 0 &&
+            (change.address.empty() || change.address.starts_with("var.") || has_literal(value)))
+          return true;
+        return end_of_name(value, is_secret, /*is_assigned=*/true) != 0 || marks_literal(value) ||
+               has_password_in_url(value);
+      };
+      if (shows_secret(change.before) || shows_secret(change.after)) {
+        if (end != 0 && end < change.path.size()) {
+          change.kind = ChangeKind::changed;
+          change.path.resize(end);
+        }
+        if (change.kind != ChangeKind::added) change.before = hidden_text;
+        if (change.kind != ChangeKind::removed) change.after = hidden_text;
+        if (end != 0 && !out.empty() && out.back() == change) continue;
       }
-      if (change.kind != ChangeKind::added) change.before = hidden;
-      if (change.kind != ChangeKind::removed) change.after = hidden;
-      if (is_part && !out.empty() && out.back() == change) continue;
+      out.push_back(std::move(change));
     }
-    out.push_back(std::move(change));
+    return out;
   }
-  return out;
-}
+
+ private:
+  [[nodiscard]] bool has_variable(std::string_view name) const {
+    return addresses_.contains(joined({"var.", name}));
+  }
+
+  /// Returns whether `name` holds a secret in the block at `address`, or in a file of values.
+  [[nodiscard]] bool is_secret_in(const std::string& address, std::string_view name) const {
+    if (addresses_.contains(address)) return name == "default" || name == "value";
+    const std::string_view block = std::string_view(address).substr(0, address.find_first_of(".["));
+    if ((address.empty() || grammar::has_word("module run variables", block)) && has_variable(name))
+      return true;
+    return (address.empty() || grammar::has_word("terraform provider data", block)) &&
+           names_credential(name);
+  }
+
+  std::set<std::string> addresses_{};
+  bool reads_secret_file_ = false;
+};
 
 }  // namespace detail
 }  // namespace v1

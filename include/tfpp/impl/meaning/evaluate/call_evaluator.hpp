@@ -184,11 +184,11 @@ class CallEvaluator {
     // Terraform does not look at an unknown value.
     if (!given.is_known())
       return EvaluatedValue::unknown(wanted->type().without_optional()).with_marks(given.marks());
-    const Converted result = wanted->convert(given, evaluator_.budget());
+    const Converted result =
+        wanted->convert(given.with_marks(evaluator_.secrecy()), evaluator_.budget());
     if (result.has_unread_number) note_unread_number(evaluator_.scope());
     if (result.ok()) return result.value.deeply_unmarked().with_marks(given.deep_marks());
-    fail_argument(arguments_.front(), signature.parameter(0),
-                  evaluator_.discreet(result.problem->text()));
+    fail_argument(arguments_.front(), signature.parameter(0), result.problem->text());
     return {};
   }
 
@@ -385,7 +385,7 @@ class CallEvaluator {
   }
 
   EvaluatedValue fail_call(const FunctionSignature& signature, const functions::CallProblem& why) {
-    const std::string message = evaluator_.discreet(why.message);
+    const std::string& message = why.message;
     if (why.argument != functions::CallProblem::no_argument) {
       fail_argument(arguments_[why.argument], signature.parameter(why.argument), message);
       return {};

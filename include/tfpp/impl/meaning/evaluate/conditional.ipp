@@ -52,7 +52,7 @@ TFPP_INLINE EvaluatedValue TreeEvaluator::conditional(const SyntaxNode& node) {
   if (!common.exists) {
     report({places_.whole(if_so).begin, places_.whole(if_not).end}, rules::inconsistent_conditional,
            joined({"The two results have no type in common: ",
-                   discreet(conditional_mismatch(yes.value.type(), no.value.type())),
+                   conditional_mismatch(yes.value.type(), no.value.type(), secrecy()),
                    ". Convert one of them."}));
     return {};
   }

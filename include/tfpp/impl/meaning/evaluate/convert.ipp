@@ -39,7 +39,7 @@ class Converter {
     if (value.type() == type.without_optional()) return {value, {}};
     if (!rules_.converts(value.type(), type)) {
       return {EvaluatedValue::unknown(),
-              ConversionProblem{mismatch(rules_, value.type(), type, is_secret()), {}}};
+              ConversionProblem{mismatch(rules_, value.type(), type, value_.deep_marks()), {}}};
     }
     std::optional<EvaluatedValue> result = apply(value, type);
     // An unknown part may determine the type of the other parts.
@@ -120,7 +120,7 @@ class Converter {
   /// so it may not fit their siblings.
   std::optional<EvaluatedValue> to_element(const EvaluatedValue& value, const EvaluatedType& type) {
     if (!rules_.converts(value.type(), type))
-      return fail(mismatch(rules_, value.type(), type, is_secret()));
+      return fail(mismatch(rules_, value.type(), type, value_.deep_marks()));
     return apply(value, type);
   }
 
@@ -299,7 +299,7 @@ class Converter {
     return joined({"[", std::to_string(index), "]"});
   }
   [[nodiscard]] std::string key_step(std::string_view key) const {
-    return joined({"[", is_secret() ? std::string(hidden_text) : quoted_text(key), "]"});
+    return joined({"[", shown_text(key, value_.deep_marks()), "]"});
   }
   [[nodiscard]] bool is_secret() const noexcept {
     return value_.deep_marks() != EvaluatedMarks::none;

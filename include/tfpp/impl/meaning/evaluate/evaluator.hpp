@@ -93,10 +93,12 @@ class TreeEvaluator {
   }
   [[nodiscard]] std::size_t problem_count() const noexcept { return problems_.size(); }
 
-  /// Converts a value. The message of a failure is `discreet`.
+  /// Converts a value. The message of a failure respects `secrecy`.
   Converted converted(const EvaluatedValue& value, const EvaluatedType& type);
-  /// Returns a message that quotes parts of values, or one without them if they may be secret.
-  [[nodiscard]] std::string discreet(const std::string& message) const;
+  /// Returns the marks with which a message must treat any value of this expression.
+  [[nodiscard]] EvaluatedMarks secrecy() const noexcept {
+    return has_secret_ ? EvaluatedMarks::sensitive : EvaluatedMarks::none;
+  }
 
   // ---- Variables of `for`
 

@@ -170,13 +170,8 @@ TFPP_INLINE Converted TreeEvaluator::converted(const EvaluatedValue& value,
   Converted result = convert(value, type, budget_);
   if (result.has_unread_number) note_unread_number(scope_);
   if (result.ok() || !has_secret_) return result;
-  result.problem->message = discreet(result.problem->message);
-  result.problem->path = discreet(result.problem->path);
-  return result;
-}
-
-TFPP_INLINE std::string TreeEvaluator::discreet(const std::string& message) const {
-  return has_secret_ ? without_quoted_texts(message) : message;
+  // The converter words its message by the marks of the value.
+  return convert(value.with_marks(secrecy()), type, budget_);
 }
 
 }  // namespace detail

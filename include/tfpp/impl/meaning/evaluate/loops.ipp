@@ -169,7 +169,7 @@ class LoopEvaluator {
     }
     evaluator_.report(
         *key_, rules::duplicate_object_key,
-        joined({"The key ", evaluator_.discreet(quoted_text(name)),
+        joined({"The key ", shown_text(name, evaluator_.secrecy()),
                 " appears more than once. Make the keys unique, or write ... after the value to "
                 "group the values by key."}));
   }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/error.hpp>
+#include <tfpp/evaluate/value.hpp>
 #include <tfpp/impl/meaning/evaluate/unify.hpp>
 
 #include <string>
@@ -19,9 +20,9 @@ inline std::string with_article(const std::string& type) {
 std::string missing_attributes(const std::vector<std::string>& names);
 
 /// Explains why `given` does not convert to `wanted`. Reports only the first reason.
-/// @param hides_keys whether the attribute names of `given` are secret
+/// @param marks those of the value, which make the attribute names of `given` secret
 std::string mismatch(const TypeRules& rules, const EvaluatedType& given,
-                     const EvaluatedType& wanted, bool hides_keys = false);
+                     const EvaluatedType& wanted, EvaluatedMarks marks = EvaluatedMarks::none);
 
 }  // namespace detail
 }  // namespace v1

@@ -22,7 +22,7 @@ TFPP_INLINE std::string missing_attributes(const std::vector<std::string>& names
 
 /// Explains why an object or map does not convert to an object type, or returns "".
 inline std::string attribute_mismatch(const TypeRules& rules, const EvaluatedType& given,
-                                      const EvaluatedType& wanted, bool hides_keys) {
+                                      const EvaluatedType& wanted, EvaluatedMarks marks) {
   const auto find = [&](const std::string& name) -> const EvaluatedType* {
     if (given.is(EvaluatedKind::map)) return &given.element();
     const std::size_t i = given.find(name);
@@ -36,7 +36,7 @@ inline std::string attribute_mismatch(const TypeRules& rules, const EvaluatedTyp
       if (!attribute.is_optional) missing.push_back(attribute.name);
     } else if (first.empty() && !rules.converts(*part, attribute.type)) {
       first = joined({"attribute ", quoted_text(attribute.name), ": ",
-                      mismatch(rules, *part, attribute.type, hides_keys)});
+                      mismatch(rules, *part, attribute.type, marks)});
     }
   }
   return missing.empty() ? first : missing_attributes(missing);
@@ -44,7 +44,7 @@ inline std::string attribute_mismatch(const TypeRules& rules, const EvaluatedTyp
 
 /// Explains why a tuple does not convert to another tuple type, or returns "".
 inline std::string tuple_mismatch(const TypeRules& rules, const EvaluatedType& given,
-                                  const EvaluatedType& wanted, bool hides_keys) {
+                                  const EvaluatedType& wanted, EvaluatedMarks marks) {
   const std::size_t size = wanted.elements().size();
   if (given.elements().size() != size) {
     return joined({"expected a tuple of length ", std::to_string(size), ", but found length ",
@@ -53,7 +53,7 @@ inline std::string tuple_mismatch(const TypeRules& rules, const EvaluatedType& g
   for (std::size_t i = 0; i < size; ++i) {
     if (!rules.converts(given.elements()[i], wanted.elements()[i])) {
       return joined({"element ", std::to_string(i), ": ",
-                     mismatch(rules, given.elements()[i], wanted.elements()[i], hides_keys)});
+                     mismatch(rules, given.elements()[i], wanted.elements()[i], marks)});
     }
   }
   return {};
@@ -61,22 +61,21 @@ inline std::string tuple_mismatch(const TypeRules& rules, const EvaluatedType& g
 
 /// Explains why elements do not convert to a collection's element type, or returns "".
 inline std::string element_mismatch(const TypeRules& rules, const EvaluatedType& given,
-                                    const EvaluatedType& element, bool hides_keys) {
+                                    const EvaluatedType& element, EvaluatedMarks marks) {
   if (given.is_collection())
-    return joined({"each element: ", mismatch(rules, given.element(), element, hides_keys)});
+    return joined({"each element: ", mismatch(rules, given.element(), element, marks)});
   if (element.is_dynamic()) return "the elements have no type in common";
   if (given.is(EvaluatedKind::tuple)) {
     for (std::size_t i = 0; i < given.elements().size(); ++i) {
       if (!rules.converts(given.elements()[i], element))
         return joined({"element ", std::to_string(i), ": ",
-                       mismatch(rules, given.elements()[i], element, hides_keys)});
+                       mismatch(rules, given.elements()[i], element, marks)});
     }
   } else {
     for (const EvaluatedType::Attribute& attribute : given.attributes()) {
       if (!rules.converts(attribute.type, element)) {
-        return joined({"element ",
-                       hides_keys ? std::string(hidden_text) : quoted_text(attribute.name), ": ",
-                       mismatch(rules, attribute.type, element, hides_keys)});
+        return joined({"element ", shown_text(attribute.name, marks), ": ",
+                       mismatch(rules, attribute.type, element, marks)});
       }
     }
   }
@@ -84,17 +83,15 @@ inline std::string element_mismatch(const TypeRules& rules, const EvaluatedType&
 }
 
 TFPP_INLINE std::string mismatch(const TypeRules& rules, const EvaluatedType& given,
-                                 const EvaluatedType& wanted, bool hides_keys) {
+                                 const EvaluatedType& wanted, EvaluatedMarks marks) {
   using enum EvaluatedKind;
   std::string inside;
   const bool has_keys = given.is(map) || given.is(object);
-  if (has_keys && wanted.is(object)) inside = attribute_mismatch(rules, given, wanted, hides_keys);
-  if (given.is(tuple) && wanted.is(tuple))
-    inside = tuple_mismatch(rules, given, wanted, hides_keys);
+  if (has_keys && wanted.is(object)) inside = attribute_mismatch(rules, given, wanted, marks);
+  if (given.is(tuple) && wanted.is(tuple)) inside = tuple_mismatch(rules, given, wanted, marks);
   const bool is_like_map = has_keys && wanted.is(map);
   const bool is_like_list = (wanted.is(list) || wanted.is(set)) && given.is_sequence();
-  if (is_like_map || is_like_list)
-    inside = element_mismatch(rules, given, wanted.element(), hides_keys);
+  if (is_like_map || is_like_list) inside = element_mismatch(rules, given, wanted.element(), marks);
   if (!inside.empty()) return inside;
   const std::string expected = with_article(wanted.constraint_name());
   const std::string here = with_article(given.name());

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <cstddef>
+#include <tfpp/evaluate/value.hpp>
+#include <tfpp/impl/language/diagnostic/secrets.hpp>
+
 #include <string>
 #include <string_view>
 
@@ -45,24 +47,9 @@ inline std::string quoted_text(std::string_view text) {
   return out += '"';
 }
 
-/// Stands for a secret in a message.
-inline constexpr std::string_view hidden_text = "(sensitive value)";
-
-/// Replaces each string that `quoted_text` has put into a message.
-inline std::string without_quoted_texts(std::string_view message) {
-  std::string out;
-  bool is_inside = false;
-  for (std::size_t i = 0; i < message.size(); ++i) {
-    if (message[i] == '"') {
-      is_inside = !is_inside;
-      if (is_inside) out += hidden_text;
-    } else if (!is_inside) {
-      out += message[i];
-    } else if (message[i] == '\\') {
-      ++i;
-    }
-  }
-  return out;
+/// Quotes a part of a value with these marks. No other code puts a value into a message.
+inline std::string shown_text(std::string_view text, EvaluatedMarks marks) {
+  return marks == EvaluatedMarks::none ? quoted_text(text) : std::string(hidden_text);
 }
 
 }  // namespace detail

@@ -32,8 +32,6 @@ struct EvaluatedArgument {
   [[nodiscard]] bool ok() const noexcept { return problems.empty(); }
 };
 
-inline constexpr const char* null_key_detail = "The key is null; it must be a string.";
-
 /// Evaluates an argument's value, or part of it, as Terraform does at that position.
 ///
 ///     "value": {"a": 1, "${"a"}": 2}                    Duplicate object attribute

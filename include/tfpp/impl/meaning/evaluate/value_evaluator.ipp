@@ -105,16 +105,18 @@ class ValueEvaluator {
       if (!name.ok()) {
         fail_key(member, rules::invalid_object_key_expression, name.problem->about("The key"));
       } else if (name.value.is_null()) {
-        fail_key(member, rules::invalid_object_key_expression, null_key_detail);
+        fail_key(member, rules::invalid_object_key_expression,
+                 "The key is null; it must be a string.");
+        problems_.back().cause = Cause::null_key;
       } else if (!name.value.is_known() || name.value.marks() != EvaluatedMarks::none) {
         is_known = false;
       } else if (const auto [place, is_new] = keys.emplace(name.value.as_string(), member.key);
                  !is_new) {
-        fail_key(
-            member, rules::duplicate_object_attribute,
-            joined({"The object already has the key ",
-                    scope_.hides_values() ? std::string(hidden_text) : quoted_text(place->first),
-                    ". Remove one of the two."}));
+        fail_key(member, rules::duplicate_object_attribute,
+                 joined({"The object already has the key ",
+                         shown_text(place->first, scope_.hides_values() ? EvaluatedMarks::sensitive
+                                                                        : EvaluatedMarks::none),
+                         ". Remove one of the two."}));
         problems_.back().earlier = place->second;
       } else {
         members.push_back({place->first, std::move(value)});

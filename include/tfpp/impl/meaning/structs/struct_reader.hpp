@@ -115,7 +115,8 @@ class StructReader {
     if (file_ != nullptr) fail_at({file_->expected_one_of(known, wanted)});
     std::string names;
     for (const std::string_view name : known) names += joined({names.empty() ? "" : ", ", name});
-    fail_at({"expected one of ", names, ", but found \"", wanted, "\""});
+    // A reader does not know whether its value is sensitive.
+    fail_at({"expected one of ", names, ", but found another string"});
   }
 
   template <class T>

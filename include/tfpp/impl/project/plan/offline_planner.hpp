@@ -105,7 +105,8 @@ class OfflinePlanner {
     if (is_left_out) {
       leave_out(block,
                 "Its source is not a local or installed module that loads without errors. Run "
-                "terraform init, or use Mocks::module.");
+                "terraform init, or use Mocks::module.",
+                Cause::unread_module);
     }
   }
 
@@ -183,7 +184,8 @@ class OfflinePlanner {
         unread_files_.add(diagnostic);
   }
 
-  void leave_out(const PlannedBlock& block, std::string_view reason) {
+  void leave_out(const PlannedBlock& block, std::string_view reason,
+                 Cause cause = Cause::unknown_instances) {
     constexpr std::size_t steps = 32;
     const PlanSite site = block.module.site(block.block);
     if (!plan_.report.spend(steps, site)) return;
@@ -192,7 +194,7 @@ class OfflinePlanner {
     plan_.report.warn(
         rules::unplanned.summary,
         text::printable(joined({left_out_.back(), " is left out of the plan. ", reason})), site,
-        part_of(block.block));
+        part_of(block.block), cause);
   }
 
   PlanContext plan_;

@@ -49,7 +49,7 @@ class OfflineSession {
                    " has no .tf or .tf.json files. Load the directory of a root module."})},
           root.path()));
     }
-    if (problems.has_errors()) return failed(*root, problems);
+    if (problems.has_errors()) return failed(problems);
     return planned(module, std::move(called), states);
   }
 
@@ -57,7 +57,7 @@ class OfflineSession {
   Plan plan(const Document& document) {
     const Schemas* const schemas = schemas_for(document);
     const Diagnostics problems = check(document, check_options(schemas));
-    if (problems.has_errors()) return failed(document, problems);
+    if (problems.has_errors()) return failed(problems);
     const LoadedDirectory root = as_module(document, options_.target);
     if (!root) return plan(root);
     Plan result = planned(described(root, schemas), {}, {});
@@ -70,6 +70,9 @@ class OfflineSession {
     }
     return result;
   }
+
+  /// Says whether the next root reads sensitive outputs of another.
+  void expect_secrets(bool reads_any) noexcept { inputs_.reads_secrets = reads_any; }
 
   /// Returns what `terraform_remote_state` will read from the root that was planned last.
   /// @param name the root's name for messages
@@ -152,21 +155,12 @@ class OfflineSession {
     return result;
   }
 
-  /// Returns the plan for a configuration with errors. If a variable is sensitive, the diagnostics
-  /// do not quote the lines that give variables their values.
-  Plan failed(const Document& module, const Diagnostics& problems) {
+  /// Returns the plan for a configuration with errors.
+  Plan failed(const Diagnostics& problems) {
     has_seen_all_ = false;
     outputs_.reset();
-    bool has_secrets = false;
-    for (const BlockView& variable : module.blocks(grammar::variable_block.name))
-      has_secrets = has_secrets || is_flag_set(variable, "sensitive");
     Plan result;
-    for (Diagnostic problem : problems) {
-      if (has_secrets && (problem.address.starts_with("var.") ||
-                          file_kind(problem.range.file) == FileKind::variables))
-        problem.snippet.clear();
-      result.diagnostics.add(std::move(problem));
-    }
+    for (const Diagnostic& problem : problems) result.diagnostics.add(problem);
     return result;
   }
 

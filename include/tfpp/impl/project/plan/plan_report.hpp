@@ -74,8 +74,9 @@ class PlanReport {
 
   /// Adds a warning about something that the plan lacks.
   void warn(std::string_view summary, std::string detail, const PlanSite& site,
-            const DocumentPart& part) {
+            const DocumentPart& part, Cause cause = Cause::none) {
     Finding finding(rules::unplanned, summary, std::move(detail));
+    finding.cause = cause;
     finding.severity = Severity::warning;
     add(std::move(finding), site, part, /*is_secret=*/true);
   }

@@ -63,6 +63,8 @@ class PlanScope final : public EvaluationScope {
     return result;
   }
 
+  bool hides_values() override { return has_secret_ || plan_.inputs.reads_secrets; }
+
   /// Reports a problem with an argument.
   /// @param value its value, which decides whether the message may quote anything
   void report(Finding finding, const ValueReader& at, const EvaluatedValue& value = {}) {
@@ -231,8 +233,7 @@ class PlanScope final : public EvaluationScope {
   }
 
   void report_problem(const ValueProblem& error) {
-    CheckProblem problem = to_check_problem(error);
-    if (has_secret_) problem.detail = without_quoted_texts(problem.detail);
+    const CheckProblem problem = to_check_problem(error);
     plan_.report.add(problem.finding(), site_, problem.part, has_secret_);
   }
 

@@ -149,6 +149,8 @@ struct PlanInputs {
   CauseNotes notes{};
   /// Whether the latest plan has used `terraform.workspace`.
   bool has_read_workspace = false;
+  /// Whether the root reads another with sensitive outputs, which lose their marks on the way.
+  bool reads_secrets = false;
 };
 
 /// Returns the block of `module` that a plan keeps instances for.

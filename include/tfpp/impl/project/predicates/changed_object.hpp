@@ -174,6 +174,7 @@ class PlanSecrets {
       for_each_marked(change.before, change.before_sensitive, keep);
       for_each_marked(change.after, change.after_sensitive, keep);
     }
+    for (const auto& [name, value] : plan.read_secrets) add(value);
     for (const OutputChange& output : plan.outputs) {
       if (!output.sensitive) continue;
       add(output.before);

@@ -31,11 +31,12 @@ TFPP_INLINE Verdict keeps_addresses(const Subject& before, const Subject& after,
   };
   const std::string what = selector.description();
   const detail::Losses losses = detail::find_losses(
-      earlier, later, target, {selects, what.starts_with(grammar::module_block.name)});
+      earlier, later, target, {selects, selector.block_type() == grammar::module_block.name});
   std::string message;
   for (const std::string& line : losses.lines)
     message.append(message.empty() ? "" : "\n").append(detail::text::printable(line));
-  if (!message.empty()) return {false, message};
+  if (!message.empty())
+    return losses.is_certain ? Verdict(false, message) : Verdict::cannot_tell(message);
   if (losses.selected == 0)
     return {false, detail::joined({"there is no ", what, " in the earlier version"})};
   return {true, detail::joined({what, ": all ", std::to_string(losses.selected), " are kept"})};

@@ -7,6 +7,7 @@
 #include <cstddef>
 #include <deque>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -25,6 +26,14 @@ inline constexpr std::string_view absent_key = "[]";
 inline bool has_key(const InstanceAddress& address, std::string_view key) {
   return std::any_of(address.steps.begin(), address.steps.end(),
                      [&](const InstanceAddress::Step& step) { return step.key == key; });
+}
+
+/// Returns an address without its keys, which may be `unknown_key`.
+inline std::string block_address_of(std::string address) {
+  for (std::size_t at = 0; (at = address.find(unknown_key, at)) != std::string::npos;)
+    address.erase(at, unknown_key.size());
+  const std::optional<InstanceAddress> parsed = InstanceAddress::parse(address);
+  return parsed ? parsed->without_keys().text() : address;
 }
 
 /// Returns the first `size` steps.

@@ -44,6 +44,8 @@ struct Losses {
   std::vector<std::string> lines{};
   /// The number of selected objects in the earlier version.
   std::size_t selected = 0;
+  /// Whether a line says more than "cannot tell".
+  bool is_certain = false;
 };
 
 /// Follows the selected objects of `before` through the `moved` blocks of `after`.

@@ -4,6 +4,7 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/project/refactor/comparison.hpp>
 #include <tfpp/impl/project/refactor/move_finder.hpp>
+#include <tfpp/impl/project/refactor/possible_losses.hpp>
 
 #include <algorithm>
 #include <cstddef>
@@ -28,47 +29,62 @@ inline bool has_variable_files(const LoadedDirectory& directory) {
       [](const LoadedFile& file) { return file.document.kind() == FileKind::variables; });
 }
 
-inline Losses losses_of(const Inventory& before, const Inventory& after,
-                        const ObjectFilter& filter) {
+inline bool is_selected_by(const ObjectFilter& filter, const InventoryItem& item) {
+  const std::string_view kind = item.kind;
+  const std::size_t space = kind.find(' ');
+  return filter.selects(kind.substr(0, space), kind.substr(space + 1), item.name);
+}
+
+/// Finds the losses with the values that the files give, and lists them in `said` too.
+inline Losses losses_of(const Inventory& before, const Inventory& after, const ObjectFilter& filter,
+                        MoveSuggestions& said) {
   const MoveGraph graph(after.declarations(), after.declarations().moves);
   const MoveOutcome outcome(before, after, graph);
-  std::vector<std::string> lines;
-  std::size_t selected = 0;
+  Losses out;
   for (const MoveWarning& move : MoveOutcome::rejected_in(graph))
-    lines.push_back(joined({move.address, ": ", move.reason}));
+    out.lines.push_back(joined({move.address, ": ", move.reason}));
+  out.is_certain = !out.lines.empty();
   for (const MoveWarning& file : outcome.skipped_files())
-    lines.push_back(joined({"cannot tell what ", file.address, " declares: ", file.reason}));
+    out.lines.push_back(joined({"cannot tell what ", file.address, " declares: ", file.reason}));
   for (std::size_t i = 0; i < before.items().size(); ++i) {
     const InventoryItem& item = before.items()[i];
-    if (!item.is_object()) continue;
-    const std::string_view kind = item.kind;
-    const std::size_t space = kind.find(' ');
-    const bool is_selected =
-        filter.selects(kind.substr(0, space), kind.substr(space + 1), item.name);
-    selected += is_selected ? 1 : 0;
-    if (!is_selected) {
-      if (item.place.is_module() && !filter.selects_calls)
-        lines.push_back(
-            joined({"cannot tell what ", item.address, " holds: ", MoveOutcome::unread_reason}));
-      continue;
-    }
+    if (!item.is_object() || !is_selected_by(filter, item)) continue;
+    ++out.selected;
     const MoveOutcome::Fate fate = outcome.fate_of(i);
-    if (fate.kind == MoveOutcome::Kind::kept ||
-        (fate.kind == MoveOutcome::Kind::unknown && item.place.is_module() &&
-         !has_key(item.place, unknown_key) && outcome.is_untouched(i)))
-      continue;
-    lines.push_back(MoveOutcome::sentence(item.address, fate));
+    const bool is_unknown = fate.kind == MoveOutcome::Kind::unknown;
+    if (fate.kind == MoveOutcome::Kind::kept || (is_unknown && outcome.is_untouched(i))) continue;
+    (is_unknown ? said.unknown : said.lost).push_back({item.address, fate.reason});
+    out.is_certain = out.is_certain || !is_unknown;
+    out.lines.push_back(MoveOutcome::sentence(item.address, fate));
     if (fate.heir != ObjectMatching::none)
-      lines.back() += joined({"; it seems to have moved to ", after.items()[fate.heir].address});
+      out.lines.back() +=
+          joined({"; it seems to have moved to ", after.items()[fate.heir].address});
   }
-  return {std::move(lines), selected};
+  return out;
 }
 
 TFPP_INLINE Losses find_losses(const ComparedVersion& before, const ComparedVersion& after,
                                const std::optional<Target>& target, const ObjectFilter& filter) {
-  const Inventory old_objects(before.root, target, &after.root, !before.is_whole_directory);
-  const Inventory new_objects(after.root, target, &before.root, !after.is_whole_directory);
-  return losses_of(old_objects, new_objects, filter);
+  const RootVersion last =
+      RootVersion{&before.root, target}.borrow_values(after.root, !before.is_whole_directory);
+  const RootVersion next =
+      RootVersion{&after.root, target}.borrow_values(before.root, !after.is_whole_directory);
+  MoveSuggestions said;
+  Losses out = losses_of(Inventory(last), Inventory(next), filter, said);
+  const PossibleLosses possible(last, next);
+  const bool is_counted = out.selected != 0;
+  for (const auto& [address, entry] : possible.entries()) {
+    if (!is_counted && is_selected_by(filter, entry.item)) ++out.selected;
+    if (entry.item.place.is_module() && !filter.selects_calls)
+      out.lines.push_back(
+          joined({"cannot tell what ", address, " holds: ", MoveOutcome::unread_reason}));
+  }
+  for (const auto* entry : possible.missing_from(said)) {
+    if (is_selected_by(filter, entry->item))
+      out.lines.push_back(MoveOutcome::sentence(entry->item.address,
+                                                {MoveOutcome::Kind::unknown, entry->reason()}));
+  }
+  return out;
 }
 
 TFPP_INLINE MoveSuggestions find_moves(const ComparedVersion& before, const ComparedVersion& after,
@@ -80,9 +96,14 @@ TFPP_INLINE MoveSuggestions find_moves(const ComparedVersion& before, const Comp
   const LoadedDirectory new_root =
       after.is_whole_directory ? after.root : placed_like(after.root, old_root);
   const auto compare = [&](bool for_old, bool for_new) {
-    const Inventory old_objects(old_root, target, &new_root, for_old);
-    const Inventory new_objects(new_root, target, &old_root, for_new);
-    return MoveFinder(old_objects, new_objects, {}).suggestions();
+    const RootVersion last = RootVersion{&old_root, target}.borrow_values(new_root, for_old);
+    const RootVersion next = RootVersion{&new_root, target}.borrow_values(old_root, for_new);
+    const Inventory old_objects(last);
+    const Inventory new_objects(next);
+    const MoveFinder finder(old_objects, new_objects, {});
+    MoveSuggestions out = finder.suggestions();
+    PossibleLosses(last, next, finder.added_after({})).add_to(out);
+    return out;
   };
   MoveSuggestions found = compare(!before.is_whole_directory, !after.is_whole_directory);
   // A directory without variable files uses its defaults, or it is a copy that lacks those files.

@@ -23,19 +23,7 @@ namespace detail {
 /// and `each` are replaced with their values, and everything else with a `ValueSymbol`.
 class BlockContents : protected Expansion {
  protected:
-  /// @param values Variable files that count for the variables that `directory` gives no value.
-  /// @param over_defaults Whether they also count for variables that have a default.
-  BlockContents(const LoadedDirectory& directory, const std::optional<Target>& target,
-                const LoadedDirectory* values, bool over_defaults)
-      : Expansion(directory, target) {
-    if (values == nullptr) return;
-    const auto own = values_in(directory);
-    for (const auto& [name, value] : values_in(*values)) {
-      const BlockView variable = root().module.find(grammar::variable_block.name, {name});
-      if (variable && !own.contains(name) && (over_defaults || !variable.get("default")))
-        give(name, value);
-    }
-  }
+  using Expansion::Expansion;
   ~BlockContents() = default;
 
   /// Returns the body of a resource, a data source or a module call, with its providers.
@@ -84,11 +72,8 @@ class BlockContents : protected Expansion {
       result = evaluate_value(value, unknowns);
     }
     if (!result.ok() || !result.value.is_known()) return described(value, symbols);
-    if (!result.value.is_wholly_known()) {
-      std::string text = text_of_value(described(value, symbols));
-      if (text.size() * result.value.weight() > 16 * longest_description) text = fingerprint(text);
-      result.value = filled(result.value, text);
-    }
+    if (!result.value.is_wholly_known())
+      result.value = completed(result.value, text_of_value(described(value, symbols)));
     // These functions hide the errors that come from a symbol's being a string.
     if (symbols.has_met_symbols() && !has_mark(result.value.deep_marks(), ValueSymbol::mark) &&
         (text_in(value).find("try(") != std::string_view::npos ||
@@ -100,22 +85,17 @@ class BlockContents : protected Expansion {
     return result.value;
   }
 
- private:
-  static constexpr std::size_t longest_description = 1U << 14U;
-
-  static std::map<std::string_view, ValueReader> values_in(const LoadedDirectory& directory) {
-    std::map<std::string_view, ValueReader> values;
-    for (const bool is_automatic : {false, true}) {
-      for (const LoadedFile& file : directory.files()) {
-        if (file.document.kind() != FileKind::variables ||
-            FileName(file.path).stem.ends_with(".auto") != is_automatic)
-          continue;
-        for (const ArgumentView& value : DocumentAccess::header(file.document).arguments())
-          values[value.name] = value.value;
-      }
-    }
-    return values;
+  /// Describes what decides the instances of a block.
+  std::string repetition_of(ModuleInstance& module, const BlockView& block) {
+    Scope scope(*this, module);
+    return joined({text_of_value(value_of(block.get("count"), scope)), "\x03",
+                   text_of_value(value_of(block.get("for_each"), scope)), "\x03",
+                   text_of_value(value_of(block.block("lifecycle").get("enabled"), scope))});
   }
+
+  [[nodiscard]] SymbolScope::Cache& cache() noexcept { return cache_; }
+
+  static constexpr std::size_t longest_description = 1U << 14U;
 
   /// Leaves out the meta-arguments, which do not describe the object.
   EvaluatedValue body_value(const BlockView& body, Scope& scope) {
@@ -167,12 +147,16 @@ class BlockContents : protected Expansion {
     });
     out.append(source.substr(done));
     // Each level of local values could double the size.
-    if (out.size() > longest_description) out = fingerprint(out);
+    if (out.size() > longest_description) out = ValueSymbol::digest_of(out);
     return out.starts_with(ValueSymbol::object_begin) ? ValueSymbol::of_text(out)
                                                       : ValueSymbol::described(out);
   }
 
   /// Returns `value` with symbols in place of its unknown parts.
+  static EvaluatedValue completed(const EvaluatedValue& value, const std::string& description) {
+    const bool is_large = description.size() * value.weight() > 16 * longest_description;
+    return filled(value, is_large ? ValueSymbol::digest_of(description) : description);
+  }
   static EvaluatedValue filled(const EvaluatedValue& value, const std::string& description) {
     if (!value.is_known()) return ValueSymbol::described(description);
     if (value.is_wholly_known()) return value;
@@ -252,7 +236,8 @@ class BlockContents : protected Expansion {
     return ValueSymbol::described(joined({"var.", name}));
   }
 
-  EvaluatedValue converted(const EvaluatedValue& value, const TypeConstraint& constraint) override {
+  EvaluatedValue converted(const EvaluatedValue& value, const TypeConstraint& constraint,
+                           const BlockView& /*variable*/) override {
     const Converted result = constraint.convert(value);
     return result.ok() ? result.value : value;
   }
@@ -269,6 +254,7 @@ class BlockContents : protected Expansion {
             found.steps - 1};
   }
 
+ private:
   SymbolScope::Cache cache_{};
   std::map<const CheckedModule*, std::set<NodeRef>> repetitions_{};
   std::map<const CheckedModule*, ModuleProviders> providers_{};

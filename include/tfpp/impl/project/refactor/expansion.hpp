@@ -5,6 +5,7 @@
 #include <tfpp/impl/check/module/referenced_block.hpp>
 #include <tfpp/impl/check/module/scope.hpp>
 #include <tfpp/impl/project/plan/instances.hpp>
+#include <tfpp/impl/project/refactor/root_version.hpp>
 
 #include <cstddef>
 #include <deque>
@@ -59,14 +60,18 @@ class Expansion {
       return base().may_have_function(name);
     }
     bool may_short_circuit() override { return base().may_short_circuit(); }
-    ReferencedFile file_at(std::string_view path) override { return base().file_at(path); }
+    ReferencedFile file_at(std::string_view path) override { return base().file_at(fetched(path)); }
     std::optional<std::vector<DirectoryEntry>> files_in(std::string_view path) override {
-      return base().files_in(path);
+      return base().files_in(fetched(path));
     }
     std::optional<Target> target() override { return base().target(); }
 
    private:
     ModuleScope& base() { return expansion_.base_of(module_.module); }
+    [[nodiscard]] std::string_view fetched(std::string_view path) const {
+      if (expansion_.version_.fetch) expansion_.version_.fetch(path);
+      return path;
+    }
 
     Expansion& expansion_;
     ModuleInstance& module_;
@@ -77,20 +82,11 @@ class Expansion {
   Expansion& operator=(const Expansion&) = delete;
 
  protected:
-  /// @param root Must outlive this object.
-  Expansion(const LoadedDirectory& root, const std::optional<Target>& target)
-      : root_module_(checked_module(root, target)), folders_(root_module_) {
+  explicit Expansion(const RootVersion& version)
+      : version_(version),
+        root_module_(checked_module(*version.directory, version.target)),
+        folders_(root_module_) {
     modules_.push_back({root_module_});
-    // The automatic files override terraform.tfvars, in the order of their names.
-    for (const bool is_automatic : {false, true}) {
-      for (const LoadedFile& file : root.files()) {
-        if (file.document.kind() != FileKind::variables ||
-            FileName(file.path).stem.ends_with(".auto") != is_automatic)
-          continue;
-        for (const ArgumentView& value : DocumentAccess::header(file.document).arguments())
-          give(value.name, value.value);
-      }
-    }
   }
   ~Expansion() = default;
 
@@ -101,14 +97,19 @@ class Expansion {
                                          const ReferenceSteps& steps) = 0;
   /// Returns the value of a root variable that has no given value and no default.
   virtual EvaluatedValue unset_variable(std::string_view name, const EvaluatedType& type) = 0;
+  /// Returns the value of a root variable that replaces both of those, if any.
+  virtual std::optional<EvaluatedValue> assumed_value(std::string_view name) = 0;
+  /// Returns what a call with unknown instances yields. `child` stands for them all.
+  virtual EvaluatedValue unknown_call(ModuleInstance& child, std::string_view output) = 0;
   /// Returns whether a value may decide which instances exist.
   [[nodiscard]] virtual bool is_certain(std::string_view key) const = 0;
 
   static constexpr std::size_t most_instances = 100'000;
 
   [[nodiscard]] ModuleInstance& root() noexcept { return modules_.front(); }
-  /// Sets a root variable. `value` must outlive this object.
-  void give(std::string_view name, const ValueReader& value) { given_[std::string(name)] = value; }
+  [[nodiscard]] const RootVersion& version() const noexcept { return version_; }
+  /// Returns whether a chain of references has been too long.
+  [[nodiscard]] bool is_cut_short() const noexcept { return is_cut_short_; }
 
   /// Returns the instances of a resource or a module call.
   const InstanceList& instances(ModuleInstance& module, const BlockView& block) {
@@ -156,6 +157,7 @@ class Expansion {
     std::tuple key(kind, block, std::string(name));
     if (const auto known = module.values.find(key); known != module.values.end())
       return known->second;
+    is_cut_short_ = is_cut_short_ || chain_ == longest_chain;
     if (chain_ == longest_chain) return {};
     EvaluatedValue& value = module.values[std::move(key)];
     ++chain_;
@@ -173,6 +175,24 @@ class Expansion {
   /// Returns the address of a resource or data source, without an instance key.
   static std::string address_in(const ModuleInstance& module, const BlockView& block) {
     return address_after(module.prefix, block);
+  }
+
+  /// Returns the first attribute after the `steps` that name a block, unless that is an instance
+  /// key.
+  static std::string_view first_attribute(const SyntaxNode& reference, std::size_t steps) {
+    std::size_t index = 1;
+    for (const SyntaxNode step : reference)
+      if (index++ >= steps && step.kind() == SyntaxKind::attribute) return step.text();
+    return {};
+  }
+
+  /// Returns an object with the output `name`, or with all outputs if there is no such output.
+  EvaluatedValue outputs_of(ModuleInstance& module, std::string_view name) {
+    const BlockView only = module.module.find(grammar::output_block.name, {name});
+    std::vector<EvaluatedValue::Member> members;
+    for (const BlockView& block : only ? std::vector{only} : module.module.merged().outputs())
+      members.push_back({std::string(block.label(0)), output(module, block)});
+    return EvaluatedValue::object(std::move(members));
   }
 
  private:
@@ -208,7 +228,9 @@ class Expansion {
   }
 
   [[nodiscard]] InstanceList keyed(const EvaluatedValue& value) const {
-    if (value.size() > most_instances) return InstanceList::unknown();
+    // Terraform rejects sensitive keys, and addresses would show them.
+    if (value.size() > most_instances || has_mark(value.marks(), EvaluatedMarks::sensitive))
+      return InstanceList::unknown();
     InstanceList list = InstanceList::keyed(value);
     for (const Instance& instance : list.all)
       if (list.is_known && !is_certain(instance.index.as_string())) return InstanceList::unknown();
@@ -232,26 +254,12 @@ class Expansion {
     const std::string_view name = first_attribute(steps.node(), found.steps);
     const auto outputs = [&](std::size_t i) { return outputs_of(*(*called)[i], name); };
     return {remembered(module, 'm', found.block.node(), name,
-                       [&] { return instances(module, found.block).collect(outputs); }),
+                       [&] {
+                         const InstanceList& list = instances(module, found.block);
+                         return list.is_known ? list.collect(outputs)
+                                              : unknown_call(*called->front(), name);
+                       }),
             1};
-  }
-
-  /// Returns the first attribute after the `steps` that name a block, unless that is an instance
-  /// key.
-  static std::string_view first_attribute(const SyntaxNode& reference, std::size_t steps) {
-    std::size_t index = 1;
-    for (const SyntaxNode step : reference)
-      if (index++ >= steps && step.kind() == SyntaxKind::attribute) return step.text();
-    return {};
-  }
-
-  /// Returns an object with the output `name`, or with all outputs if there is no such output.
-  EvaluatedValue outputs_of(ModuleInstance& module, std::string_view name) {
-    const BlockView only = module.module.find(grammar::output_block.name, {name});
-    std::vector<EvaluatedValue::Member> members;
-    for (const BlockView& block : only ? std::vector{only} : module.module.merged().outputs())
-      members.push_back({std::string(block.label(0)), output(module, block)});
-    return EvaluatedValue::object(std::move(members));
   }
 
   EvaluatedValue local_value(ModuleInstance& module, std::string_view name) {
@@ -275,15 +283,17 @@ class Expansion {
       }
       if (!value)
         return with_flags(unset_variable(name, constraint.type().without_optional()), block);
-      return with_flags(converted(*value, constraint), block);
+      return with_flags(converted(*value, constraint, block), block);
     });
   }
 
   std::optional<EvaluatedValue> given_value(ModuleInstance& module, std::string_view name) {
     if (module.caller == nullptr) {
-      const auto given = given_.find(name);
+      if (std::optional<EvaluatedValue> assumed = assumed_value(name)) return assumed;
+      const auto given = version_.values.find(name);
       Scope scope(*this, module);
-      return given == given_.end() ? std::nullopt : std::optional(value_of(given->second, scope));
+      return given == version_.values.end() ? std::nullopt
+                                            : std::optional(value_of(given->second, scope));
     }
     const ValueReader argument = module_input(module.call, name);
     Scope scope(*this, *module.caller, module.instance);
@@ -291,20 +301,21 @@ class Expansion {
   }
 
   /// Converts the value of a variable to its type.
-  virtual EvaluatedValue converted(const EvaluatedValue& value,
-                                   const TypeConstraint& constraint) = 0;
+  virtual EvaluatedValue converted(const EvaluatedValue& value, const TypeConstraint& constraint,
+                                   const BlockView& variable) = 0;
 
   static EvaluatedValue with_flags(const EvaluatedValue& value, const BlockView& block) {
     const bool is_sensitive = block.get("sensitive").try_as<bool>().value_or(false);
     return value.with_marks(is_sensitive ? EvaluatedMarks::sensitive : EvaluatedMarks::none);
   }
 
+  RootVersion version_;
   CheckedModule root_module_;
   ModuleFolders folders_;
-  std::map<std::string, ValueReader, std::less<>> given_{};
   std::map<const CheckedModule*, std::unique_ptr<Base>> bases_{};
   std::deque<ModuleInstance> modules_{};
   std::size_t chain_ = 0;
+  bool is_cut_short_ = false;
 };
 
 }  // namespace detail

@@ -3,9 +3,10 @@
 
 #include <tfpp/impl/base/system.hpp>
 #include <tfpp/impl/project/refactor/addresses.hpp>
-#include <tfpp/impl/project/refactor/contents.hpp>
 #include <tfpp/impl/project/refactor/declared_addresses.hpp>
+#include <tfpp/impl/project/refactor/open_contents.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <optional>
 #include <set>
@@ -33,7 +34,7 @@ struct InventoryItem {
   /// Whether Terraform keeps the object in its state, so that it needs a `moved` block.
   bool has_state = false;
   /// What decides the unknown keys in `place`, and the version of an unread module.
-  std::string unknowns{};
+  std::vector<std::string> unknowns{};
   /// The `triggers_replace` of a `terraform_data`, if it is known.
   std::optional<std::string> trigger{};
 
@@ -41,17 +42,16 @@ struct InventoryItem {
 };
 
 /// Lists the objects of a configuration, and what was left out.
-class Inventory final : private BlockContents {
+class Inventory final : private OpenContents {
  public:
-  /// @param directory Loaded without errors. It and `values` must outlive this object.
-  /// @param values Variable files that count for the variables that `directory` gives no value.
-  /// @param over_defaults Whether they also count for variables that have a default.
-  Inventory(const LoadedDirectory& directory, const std::optional<Target>& target,
-            const LoadedDirectory* values = nullptr, bool over_defaults = false)
-      : BlockContents(directory, target, values, over_defaults) {
+  /// @param deployment If given, the items are the objects that may exist in it, without contents.
+  explicit Inventory(const RootVersion& root_version, const Deployment* deployment = nullptr)
+      : OpenContents(root_version, deployment) {
+    const LoadedDirectory& directory = *root_version.directory;
     if (!directory.files().empty())
       root_target_ = DocumentAccess::source(directory.files().front().document).target;
     add_module(root(), {}, {});
+    if (is_open()) return;
     for (const BlockView& block : root().module.merged().outputs()) {
       items_.push_back({{{{block.address()}}},
                         block.address(),
@@ -66,6 +66,10 @@ class Inventory final : private BlockContents {
   /// Returns the `.tofu` files that were skipped, each with the module that has it.
   [[nodiscard]] const std::set<std::string>& skipped_files() const noexcept { return skipped_; }
 
+  using OpenContents::variables;
+  /// Describes an output of the root module, or all if there is none of that name.
+  std::string output_text(std::string_view name) { return text_of_value(outputs_of(root(), name)); }
+
   /// Returns the addresses of the items, as a state has them.
   [[nodiscard]] std::vector<InstanceAddress> state() const {
     std::vector<InstanceAddress> places;
@@ -76,7 +80,7 @@ class Inventory final : private BlockContents {
 
  private:
   void add_module(ModuleInstance& module, const InstanceAddress& place,
-                  const std::string& unknowns) {
+                  const std::vector<std::string>& unknowns) {
     const InstanceAddress pattern = with_any_keys(place);
     const bool is_first = seen_.insert(pattern).second;
     if (is_first) note_skipped_files(module, place);
@@ -114,20 +118,22 @@ class Inventory final : private BlockContents {
   }
 
   void add_block(ModuleInstance& module, const BlockView& block, InstanceAddress place,
-                 std::string unknowns) {
+                 std::vector<std::string> unknowns) {
     const bool is_call = &block.row() == &grammar::module_block;
     place.steps.push_back({address_in(module, block).substr(module.prefix.size())});
     if (&block.row() == &grammar::resource_block && !block.get("for_each"))
       declarations_.is_counted.emplace(place.without_keys(), block.get("count").exists());
     const InstanceList& list = instances(module, block);
     const auto* const called = is_call ? children(module, block) : nullptr;
-    const std::string repetition =
-        !list.is_known || list.all.empty() ? repetition_of(module, block) : "";
-    if (!list.is_known) unknowns += repetition;
+    const std::string repetition = !list.is_known || list.all.empty() ? keys_of(module, block) : "";
+    const bool is_switched = is_open() && !list.is_known && is_zero_or_one(block.get("count"));
+    // It matters at which level keys apply, but not at which an object is switched off.
+    const auto level = std::ranges::count(place.steps, unknown_key, &InstanceAddress::Step::key);
+    if (!list.is_known) unknowns.push_back((is_switched ? "" : std::to_string(level)) + repetition);
     const std::vector<Instance> none = {{std::string(absent_key)}};
     std::size_t index = 0;
     for (const Instance& instance : list.all.empty() ? none : list.all) {
-      place.steps.back().key = instance.key;
+      place.steps.back().key = is_switched ? "[0]" : instance.key;
       declarations_.instances.add(place);
       if (called == nullptr) {
         Scope scope(*this, module, instance);
@@ -138,26 +144,34 @@ class Inventory final : private BlockContents {
     }
   }
 
-  std::string repetition_of(ModuleInstance& module, const BlockView& block) {
-    Scope scope(*this, module);
-    return joined({text_of_value(value_of(block.get("count"), scope)), "\x03",
-                   text_of_value(value_of(block.get("for_each"), scope)), "\x03",
-                   text_of_value(value_of(block.block("lifecycle").get("enabled"), scope))});
+  static bool is_zero_or_one(const ValueReader& count) {
+    bool is_it = false;
+    if (!count) return false;
+    with_syntax_of(count, false, [&](const SyntaxTree& tree) {
+      if (tree.root().kind() != SyntaxKind::conditional) return;
+      is_it = true;
+      for (SyntaxNode::Iterator at = ++tree.root().begin(); at != tree.root().end(); ++at)
+        is_it = is_it && ((*at).text() == "0" || (*at).text() == "1");
+    });
+    return is_it;
   }
 
   InventoryItem& add_item(const BlockView& block, Scope& scope, const InstanceAddress& place,
-                          const std::string& unknowns) {
+                          const std::vector<std::string>& unknowns) {
     const bool is_call = place.is_module();
     InventoryItem item{
         place,
         place.text(),
         joined({block.type(), " ", is_call ? text_in(block.get("source")) : block.label(0)}),
         std::string(block.label(block.label_count() - 1)),
-        content_of(block, scope),
+        is_open() ? "" : content_of(block, scope),
         &block.row() != &grammar::data_block,
         unknowns};
-    if (is_call) item.unknowns += text_in(block.get("version"));
-    if (item.kind == "resource terraform_data" && !block.block("lifecycle").get("ignore_changes")) {
+    if (is_call)
+      item.unknowns.push_back(joined(
+          {text_in(block.get("version")), is_open() ? item.kind + content_of(block, scope) : ""}));
+    if (!is_open() && item.kind == "resource terraform_data" &&
+        !block.block("lifecycle").get("ignore_changes")) {
       const EvaluatedValue trigger = value_of(block.get("triggers_replace"), scope);
       if (!has_mark(trigger.deep_marks(), ValueSymbol::mark)) item.trigger = text_of_value(trigger);
     }

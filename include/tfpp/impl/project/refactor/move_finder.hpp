@@ -46,7 +46,10 @@ class MoveFinder {
 
   /// Returns the existing statements of the new version, followed by the new ones.
   [[nodiscard]] std::vector<MoveStatement> statements() const {
-    std::vector<MoveStatement> all = written_.statements();
+    return added_after(written_.statements());
+  }
+  /// Returns `all`, followed by the new statements.
+  [[nodiscard]] std::vector<MoveStatement> added_after(std::vector<MoveStatement> all) const {
     all.reserve(all.size() + added_.size());
     for (const auto& added : added_) all.push_back(added.first);
     return all;

@@ -23,6 +23,8 @@ struct ValueSymbol {
   static constexpr char object_end = '\x02';
   /// The character before the description of any other value.
   static constexpr char description = '\x05';
+  /// The character in the description of a value whose source tfpp cannot see.
+  static constexpr char unseen = '\x06';
   /// The evaluator passes marks on to results, so this shows what was computed from a symbol.
   static constexpr EvaluatedMarks mark = EvaluatedMarks::ephemeral;
 
@@ -34,6 +36,11 @@ struct ValueSymbol {
   }
   static EvaluatedValue described(std::string_view text) {
     return of_text(joined({{&description, 1}, text}));
+  }
+
+  /// Shortens a description, and keeps `unseen`.
+  static std::string digest_of(std::string_view text) {
+    return fingerprint(text).append(text.find(unseen) == std::string_view::npos ? 0 : 1, unseen);
   }
 
   static bool is_in(std::string_view text) {
@@ -111,6 +118,13 @@ class SymbolScope final : public EvaluationScope {
   }
   std::optional<Target> target() override { return scope_.target(); }
 
+  /// Returns `value` with unknown values in place of symbols.
+  static EvaluatedValue hidden(const EvaluatedValue& value) {
+    if (has_mark(value.marks(), ValueSymbol::mark)) return {};
+    if (!has_mark(value.deep_marks(), ValueSymbol::mark)) return value;
+    return with_elements(value, [&](std::size_t i) { return hidden(value.elements()[i]); });
+  }
+
  private:
   /// Returns the name or key of a step if it is constant within one instance of a block.
   std::optional<std::string> key_of(const SyntaxNode& step) {
@@ -157,12 +171,6 @@ class SymbolScope final : public EvaluationScope {
     }
     return with_elements(
         value, [&](std::size_t i) { return readable(value.elements()[i], steps, at + 1); });
-  }
-
-  static EvaluatedValue hidden(const EvaluatedValue& value) {
-    if (has_mark(value.marks(), ValueSymbol::mark)) return {};
-    if (!has_mark(value.deep_marks(), ValueSymbol::mark)) return value;
-    return with_elements(value, [&](std::size_t i) { return hidden(value.elements()[i]); });
   }
 
   EvaluationScope& scope_;

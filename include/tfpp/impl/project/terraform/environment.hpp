@@ -10,6 +10,7 @@
 #include <tfpp/error.hpp>
 #include <tfpp/grammar/backend_settings.hpp>
 #include <tfpp/impl/base/read_file.hpp>
+#include <tfpp/impl/language/diagnostic/remedies.hpp>
 #include <tfpp/impl/project/terraform/program_run.hpp>
 #include <tfpp/terraform/options.hpp>
 
@@ -137,12 +138,10 @@ inline Diagnostics redirections(std::string_view command, bool uses_state,
           {"take the backend's settings from ", *value, ", which other directories may share"});
     }
     if (effect.empty()) continue;
-    found.add(Diagnostic{
-        .summary = joined({"Inherited environment variable ", name}),
-        .detail =
-            joined({command, " was not run in ", directory.native(), ", because ", name, " would ",
-                    effect, ".\nTo use the variable, set it in ",
-                    "RunOptions::environment. To ignore it, list it there without a value."})});
+    found.add(
+        Diagnostic{.summary = joined({"Inherited environment variable ", name}),
+                   .detail = joined({command, " was not run in ", directory.native(), ", because ",
+                                     name, " would ", effect, ".\n", environment_remedy})});
   }
   return found;
 }

@@ -62,6 +62,7 @@ inline ApplySetup apply_setup(const std::string& folder, const ProjectApplyOptio
   setup.arguments = options.init.run.arguments;
   setup.arguments.insert(setup.arguments.end(), options.apply.run.arguments.begin(),
                          options.apply.run.arguments.end());
+  if (options.init.reconfigure) setup.arguments.emplace_back("-reconfigure");
   setup.variable = [&options](std::string_view name) {
     std::string value = variable_in(options.apply.run, name);
     if (name.starts_with("TF_CLI_ARGS")) value += variable_in(options.init.run, name);

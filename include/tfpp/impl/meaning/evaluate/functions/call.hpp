@@ -6,6 +6,7 @@
 #include <tfpp/impl/meaning/evaluate/linked/linked.hpp>
 #include <tfpp/impl/meaning/evaluate/mismatch.hpp>
 #include <tfpp/impl/meaning/evaluate/number_operations.hpp>
+#include <tfpp/impl/meaning/evaluate/quoted_text.hpp>
 #include <tfpp/impl/meaning/evaluate/unify.hpp>
 
 #include <algorithm>
@@ -39,6 +40,14 @@ struct FunctionCall {
   }
   [[nodiscard]] std::size_t size() const noexcept { return arguments.size(); }
   [[nodiscard]] EvaluationBudget& budget() const noexcept { return evaluator.budget(); }
+  /// Says why `value` does not convert to `type`.
+  [[nodiscard]] std::string why_not(const EvaluatedValue& value, const EvaluatedType& type) const {
+    return evaluator.converted(value, type).problem.value_or(ConversionProblem()).text();
+  }
+  /// Quotes a part of an argument for a message.
+  [[nodiscard]] std::string shown(std::string_view text) const {
+    return shown_text(text, evaluator.secrecy());
+  }
 };
 
 /// An error in one argument of a call, or in the call as a whole.

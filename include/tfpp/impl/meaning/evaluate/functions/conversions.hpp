@@ -18,7 +18,7 @@ namespace detail::functions {
 inline CallResult to_type(const FunctionCall& call, const EvaluatedType& type) {
   const EvaluatedValue& given = call[0];
   Converted result = convert(given, type, call.budget());
-  if (!result.ok()) return fail(result.problem->text(), 0);
+  if (!result.ok()) return fail(call.why_not(given, type), 0);
   // Terraform does not infer the element type of an unknown collection.
   if (!given.is_known()) return {EvaluatedValue::unknown(type).with_marks(given.marks()), {}};
   // The elements may be beyond tfpp, but the kind of collection is certain.

@@ -7,7 +7,6 @@
 #include <tfpp/impl/base/utf8.hpp>
 #include <tfpp/impl/language/grammar/file_function_versions.hpp>
 #include <tfpp/impl/meaning/evaluate/functions/call.hpp>
-#include <tfpp/impl/meaning/evaluate/quoted_text.hpp>
 
 #include <cstddef>
 #include <optional>
@@ -56,19 +55,16 @@ inline CallResult for_unknown_path(const FunctionCall& call, const EvaluatedType
 
 }  // namespace reading
 
-/// Formats a path for a message. Hides a sensitive path.
-inline std::string shown(const EvaluatedValue& path) {
-  return path.marks() == EvaluatedMarks::none ? quoted_text(path.as_string())
-                                              : std::string("at this path");
-}
+/// Formats the path in the first argument for a message.
+inline std::string shown_path(const FunctionCall& call) { return call.shown(call[0].as_string()); }
 
 inline CallResult fail_missing(const FunctionCall& call, std::size_t argument) {
   const EvaluatedValue& path = call[0];
   if (call.file.kind == ReferencedFile::Kind::directory)
-    return fail(shown(path) + " is a directory, not a file", argument);
+    return fail(shown_path(call) + " is a directory, not a file", argument);
   // `${path.module}` starts with a dot. Paths that start with / or ~ need no hint either.
   const bool is_plain = path.as_string().find_first_of("./~") != 0;
-  return fail(joined({"there is no file ", shown(path),
+  return fail(joined({"there is no file ", shown_path(call),
                       is_plain ? "; paths are relative to Terraform's working directory, so start "
                                  "the path with ${path.module}/ for a file of this module"
                                : ""}),
@@ -91,7 +87,7 @@ inline std::optional<CallResult> unless_text(const FunctionCall& call) {
   if (std::optional<CallResult> result = unless_readable(call, 0)) return result;
   if (text::find_invalid_utf8(*call.file.content) == std::string_view::npos) return std::nullopt;
   return fail(joined(
-      {"the file ", shown(call[0]), " is not valid UTF-8; read binary files with filebase64"}));
+      {"the file ", shown_path(call), " is not valid UTF-8; read binary files with filebase64"}));
 }
 
 }  // namespace detail::functions

@@ -7,7 +7,6 @@
 #include <tfpp/impl/meaning/evaluate/functions/file_access.hpp>
 #include <tfpp/impl/meaning/evaluate/functions/file_pattern.hpp>
 #include <tfpp/impl/meaning/evaluate/functions/paths.hpp>
-#include <tfpp/impl/meaning/evaluate/quoted_text.hpp>
 
 #include <cstddef>
 #include <cstdint>
@@ -143,7 +142,7 @@ inline CallResult file_set(const FunctionCall& call) {
     return known(EvaluatedValue::set(EvaluatedType::string(), files.take_files())
                      .with_marks(call[0].marks() | call[1].marks()));
   }
-  const std::string start = joined({"the pattern ", quoted_text(pattern), " is malformed; "});
+  const std::string start = joined({"the pattern ", call.shown(pattern), " is malformed; "});
   if (form_of(pattern) == Form::malformed)
     return fail(start + "check its brackets, braces and backslashes");
   return reading::fail_in_terraform(

@@ -19,7 +19,7 @@ inline CallResult fileexists(const FunctionCall& call) {
   if (!are_known(call)) return reading::for_unknown_path(call, EvaluatedType::boolean());
   const ReferencedFile::Kind kind = call.file.kind;
   if (kind == ReferencedFile::Kind::unknown) return {};
-  if (kind == ReferencedFile::Kind::directory) return fail(shown(call[0]) + " is a directory");
+  if (kind == ReferencedFile::Kind::directory) return fail(shown_path(call) + " is a directory");
   return known(
       EvaluatedValue::boolean(kind == ReferencedFile::Kind::file).with_marks(call[0].marks()));
 }

@@ -7,7 +7,6 @@
 #include <tfpp/impl/meaning/evaluate/functions/format_verb.hpp>
 #include <tfpp/impl/meaning/evaluate/functions/json_text.hpp>
 #include <tfpp/impl/meaning/evaluate/number_format.hpp>
-#include <tfpp/impl/meaning/evaluate/quoted_text.hpp>
 
 #include <cstddef>
 #include <cstdint>
@@ -69,7 +68,7 @@ class Formatter {
   }
 
   bool fail_verb(const Verb& verb, std::string_view reason) {
-    result_ = fail(joined({"cannot format ", quoted_text(verb.written()), ": ", reason}));
+    result_ = fail(joined({"cannot format ", call_.shown(verb.written()), ": ", reason}));
     return false;
   }
 

@@ -73,7 +73,7 @@ inline CallResult lookup_in_map(const FunctionCall& call) {
   const EvaluatedValue& from = call[0];
   const EvaluatedType& type = from.type().element();
   Converted otherwise = call.size() == 3 ? convert(call[2], type, call.budget()) : Converted();
-  if (!otherwise.ok()) return fail(otherwise.problem->text(), 2);
+  if (!otherwise.ok()) return fail(call.why_not(call[2], type), 2);
   if (!from.is_known() || !call[1].is_known()) return unknown(type);
   const std::size_t i = from.find(call[1].as_string());
   if (i != from.size()) return known(from.elements()[i]);

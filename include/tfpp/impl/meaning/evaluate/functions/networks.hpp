@@ -4,7 +4,6 @@
 #include <tfpp/impl/meaning/evaluate/functions/call.hpp>
 #include <tfpp/impl/meaning/evaluate/functions/ip_address.hpp>
 #include <tfpp/impl/meaning/evaluate/number_format.hpp>
-#include <tfpp/impl/meaning/evaluate/quoted_text.hpp>
 
 #include <cstddef>
 #include <cstdint>
@@ -56,12 +55,12 @@ inline std::optional<Prefix> prefix_argument(const FunctionCall& call) {
 inline CallResult fail_prefix(const FunctionCall& call,
                               std::size_t argument = CallProblem::no_argument) {
   return fail(joined({"expected a prefix in CIDR notation, such as 10.0.0.0/16, but found ",
-                      quoted_text(call[0].as_string())}),
+                      call.shown(call[0].as_string())}),
               argument);
 }
 
-inline std::string quoted_number(const EvaluatedValue& value) {
-  return quoted_text(value.as_number().text());
+inline std::string quoted_number(const FunctionCall& call, const EvaluatedValue& value) {
+  return call.shown(value.as_number().text());
 }
 
 inline std::optional<Bits> host_address(const Prefix& network, const Position& position) {
@@ -84,15 +83,15 @@ inline CallResult host(const FunctionCall& call) {
   const std::optional<Position> position = position_of(call[1].as_number());
   const std::optional<Bits> address = position ? host_address(*network, *position) : std::nullopt;
   if (address) return known_string(address_text(network->host(*address)));
-  return fail(joined({"the prefix ", quoted_text(call[0].as_string()),
-                      " has no host with the number ", quoted_number(call[1])}));
+  return fail(joined({"the prefix ", call.shown(call[0].as_string()),
+                      " has no host with the number ", quoted_number(call, call[1])}));
 }
 
 inline CallResult netmask(const FunctionCall& call) {
   const std::optional<Prefix> network = prefix_argument(call);
   if (!network) return fail_prefix(call);
   if (!network->is_v4()) {
-    return fail(joined({quoted_text(call[0].as_string()),
+    return fail(joined({call.shown(call[0].as_string()),
                         " is an IPv6 prefix; only IPv4 prefixes have a netmask"}));
   }
   return known_string(
@@ -123,16 +122,16 @@ inline CallResult subnet(const FunctionCall& call) {
   // Terraform prints a prefix of negative length as Go's null.
   if (length < 0 && call[2].as_number().is_zero()) return known_string("<nil>");
   if (!added || length < 0 || length > std::int64_t{network->width}) {
-    return fail(joined({"the prefix ", quoted_text(call[0].as_string()), " cannot be extended by ",
-                        quoted_number(call[1]), " bits"}));
+    return fail(joined({"the prefix ", call.shown(call[0].as_string()), " cannot be extended by ",
+                        quoted_number(call, call[1]), " bits"}));
   }
   const auto new_length = static_cast<unsigned>(length);
   const std::optional<Position> position = position_of(call[2].as_number());
   const std::optional<Bits> address =
       position ? subnet_address(*network, new_length, *position) : std::nullopt;
   if (address) return known_string(prefix_text({*address, network->width, new_length}));
-  return fail(joined({"extending a prefix by ", quoted_number(call[1]),
-                      " bits gives no subnet with the number ", quoted_number(call[2])}));
+  return fail(joined({"extending a prefix by ", quoted_number(call, call[1]),
+                      " bits gives no subnet with the number ", quoted_number(call, call[2])}));
 }
 
 inline CallResult subnets(const FunctionCall& call) {
@@ -145,7 +144,8 @@ inline CallResult subnets(const FunctionCall& call) {
   for (std::size_t i = 1; i < call.size(); ++i) {
     const std::int64_t added = call[i].as_number().integer().value_or(0);
     if (added < 1 || added > 32)
-      return fail("expected a whole number from 1 to 32, but found " + quoted_number(call[i]), i);
+      return fail("expected a whole number from 1 to 32, but found " + quoted_number(call, call[i]),
+                  i);
     Prefix next{{}, network->width, network->length + static_cast<unsigned>(added)};
     if (next.length > next.width) return fail("the subnet would be longer than an address", i);
     const Prefix before = network->host(last_taken | next.host_mask());
@@ -153,7 +153,7 @@ inline CallResult subnets(const FunctionCall& call) {
     // Terraform takes the address zero for an overflow, and cannot count in mapped addresses.
     if (next.address == Bits() || before.is_mapped() || next.is_mapped() ||
         !network->contains(next)) {
-      return fail(joined({"the prefix ", quoted_text(call[0].as_string()),
+      return fail(joined({"the prefix ", call.shown(call[0].as_string()),
                           " has no room left for a subnet of this size"}),
                   i);
     }
@@ -170,9 +170,9 @@ inline CallResult contains(const FunctionCall& call) {
   const std::string& given = call[1].as_string();
   const std::optional<Prefix> inner =
       given.find('/') == std::string::npos ? parse_address(given) : parse_prefix(given);
-  if (!inner) return fail("expected an IP address or prefix, but found " + quoted_text(given));
+  if (!inner) return fail("expected an IP address or prefix, but found " + call.shown(given));
   if (inner->is_v4() != network->is_v4()) {
-    return fail(joined({quoted_text(call[0].as_string()), " and ", quoted_text(given),
+    return fail(joined({call.shown(call[0].as_string()), " and ", call.shown(given),
                         " must both be IPv4 or both be IPv6"}));
   }
   return known_bool(network->contains(*inner) &&

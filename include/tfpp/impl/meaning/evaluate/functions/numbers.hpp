@@ -6,7 +6,6 @@
 #include <tfpp/impl/meaning/evaluate/functions/call.hpp>
 #include <tfpp/impl/meaning/evaluate/functions/powers.hpp>
 #include <tfpp/impl/meaning/evaluate/number_operations.hpp>
-#include <tfpp/impl/meaning/evaluate/quoted_text.hpp>
 
 #include <cstddef>
 #include <cstdint>
@@ -116,7 +115,7 @@ inline CallResult parseint(const FunctionCall& call) {
     digit = static_cast<char>(digit_value(digit, base));
     is_valid = is_valid && digit < base;
   }
-  if (!is_valid) return fail(joined({quoted_text(text), " is not a whole number in this base"}), 0);
+  if (!is_valid) return fail(joined({call.shown(text), " is not a whole number in this base"}), 0);
   return known_number(call, Numbers::from_digits(digits, base, text.starts_with('-')));
 }
 

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <tfpp/impl/meaning/evaluate/functions/call.hpp>
-#include <tfpp/impl/meaning/evaluate/quoted_text.hpp>
 
 #include <cstddef>
 #include <string>
@@ -95,7 +94,7 @@ inline CallResult expanded_path(const FunctionCall& call) {
   const std::string& path = call[0].as_string();
   if (!path.starts_with('~')) return known(call[0]);
   if (path.size() == 1 || path[1] == '/' || path[1] == '\\') return {};
-  return fail(quoted_text(path) + " names the home directory of a user; only ~/ can be expanded");
+  return fail(call.shown(path) + " names the home directory of a user; only ~/ can be expanded");
 }
 
 }  // namespace pathnames

@@ -7,7 +7,6 @@
 #include <tfpp/impl/meaning/evaluate/functions/characters.hpp>
 #include <tfpp/impl/meaning/evaluate/functions/matches.hpp>
 #include <tfpp/impl/meaning/evaluate/linked/patterns.hpp>
-#include <tfpp/impl/meaning/evaluate/quoted_text.hpp>
 
 #include <cstddef>
 #include <optional>
@@ -42,7 +41,7 @@ inline Compiled compile(const FunctionCall& call, std::string_view pattern, std:
   if (!call.budget().spend(work) || facts.is_undecided) return {};
   if (facts.is_valid()) return {&compiled, {}};
   std::string message = joined({"the regular expression has ", facts.error});
-  if (!facts.culprit.empty()) message += joined({": ", quoted_text(facts.culprit)});
+  if (!facts.culprit.empty()) message += joined({": ", call.shown(facts.culprit)});
   // Newer versions reject some names that older versions accept, such as `\p{Old_Italic}`.
   if (!target && facts.uses_unicode_tables) {
     work = 0;
@@ -101,7 +100,7 @@ inline CallResult regex(const FunctionCall& call) {
     return known(value_of(facts, matches.parts()));
   }
   if (!matches.is_certain()) return unknown(type_of(facts));
-  return fail(joined({"the regular expression ", quoted_text(call[0].as_string()),
+  return fail(joined({"the regular expression ", call.shown(call[0].as_string()),
                       " does not match the string; use can or regexall if that is expected"}));
 }
 

@@ -9,7 +9,6 @@
 #include <tfpp/impl/meaning/evaluate/functions/call.hpp>
 #include <tfpp/impl/meaning/evaluate/functions/file_access.hpp>
 #include <tfpp/impl/meaning/evaluate/functions/template_scope.hpp>
-#include <tfpp/impl/meaning/evaluate/quoted_text.hpp>
 
 #include <cstddef>
 #include <optional>
@@ -55,7 +54,7 @@ inline std::optional<CallResult> unless_variables(const FunctionCall& call) {
   if (!call.budget().spend(variables.size())) return CallResult();
   for (std::size_t i = 0; i < variables.size(); ++i) {
     if (!text::is_identifier(variables.key(i)))
-      return fail(quoted_text(variables.key(i)) + " is not a valid variable name", 1);
+      return fail(call.shown(variables.key(i)) + " is not a valid variable name", 1);
   }
   return std::nullopt;
 }
@@ -97,11 +96,11 @@ inline CallResult render(const FunctionCall& call, const Template& given) {
   }
   if (std::optional<CallResult> result = unless_variables(call)) return std::move(*result);
   if (const std::string_view name = missing_variable(parsed.tree(), call[1]); !name.empty()) {
-    return fail(joined({given.name, " refers to ", quoted_text(name),
-                        ", which is not among its variables"}),
-                1);
+    return fail(
+        joined({given.name, " refers to ", call.shown(name), ", which is not among its variables"}),
+        1);
   }
-  const bool has_secret = have_marks(call);
+  const bool has_secret = have_marks(call) || call.evaluator.secrecy() != EvaluatedMarks::none;
   if (has_secret && !call.budget().spend(call[1].weight())) return {};
   const EvaluatedValue variables = given.keeps_marks ? call[1] : call[1].deeply_unmarked();
   // The call itself takes as much stack as a few levels.
@@ -111,7 +110,11 @@ inline CallResult render(const FunctionCall& call, const Template& given) {
   if (call.budget().is_exhausted()) return {};
   if (!result.ok()) {
     const EvaluationProblem& first = result.TFPP_RENAMED(problems, faults).front();
-    return given.fail_at(first.begin, first.summary, first.detail, CallProblem::no_argument);
+    // The detail quotes names from the template.
+    const bool is_public = call[0].marks() == EvaluatedMarks::none;
+    return given.fail_at(first.begin, first.summary,
+                         is_public ? std::string_view(first.detail) : hidden_text,
+                         CallProblem::no_argument);
   }
   if (result.value.is_null() && reading::has_feature(outer, rejected_null_templates_since))
     return reading::fail_in_terraform(call,
@@ -137,7 +140,7 @@ inline CallResult template_file(const FunctionCall& call) {
     return marked(unless_variables(call).value_or(CallResult()), marks);
   }
   const std::string source = text::normalize(*call.file.content);
-  return marked(render(call, {source, "the template " + shown(call[0])}), marks);
+  return marked(render(call, {source, "the template " + shown_path(call)}), marks);
 }
 
 /// In OpenTofu, the result has any type, and only the marks of the variables that it uses.

@@ -4,7 +4,6 @@
 #include <tfpp/impl/base/text/identifier.hpp>
 #include <tfpp/impl/meaning/evaluate/functions/calendar.hpp>
 #include <tfpp/impl/meaning/evaluate/functions/call.hpp>
-#include <tfpp/impl/meaning/evaluate/quoted_text.hpp>
 
 #include <cstddef>
 #include <cstdint>
@@ -95,7 +94,7 @@ inline bool take_literal(std::string_view& layout, std::string& out) {
   return false;
 }
 
-inline CallResult formatted(const Timestamp& t, std::string_view layout) {
+inline CallResult formatted(const FunctionCall& call, const Timestamp& t, std::string_view layout) {
   std::string out;
   while (!layout.empty()) {
     const char c = layout.front();
@@ -111,7 +110,7 @@ inline CallResult formatted(const Timestamp& t, std::string_view layout) {
     const std::string_view run = layout.substr(0, layout.find_first_not_of(c));
     const std::string field = field_text(t, c, run.size());
     if (field.empty()) {
-      return fail(quoted_text(run) +
+      return fail(call.shown(run) +
                       " is not a placeholder such as YYYY, MM, DD, hh, mm, ss or Z; put literal "
                       "letters in single quotes",
                   0);
@@ -122,9 +121,10 @@ inline CallResult formatted(const Timestamp& t, std::string_view layout) {
   return known_string(out);
 }
 
-inline CallResult fail_timestamp(const EvaluatedValue& given, std::size_t argument) {
+inline CallResult fail_timestamp(const FunctionCall& call, const EvaluatedValue& given,
+                                 std::size_t argument) {
   return fail(joined({"expected an RFC 3339 timestamp, such as 2024-01-31T12:00:00Z, but found ",
-                      quoted_text(given.as_string())}),
+                      call.shown(given.as_string())}),
               argument);
 }
 
@@ -135,30 +135,30 @@ inline bool can_afford(const FunctionCall& call) {
 inline CallResult format_date(const FunctionCall& call) {
   if (!can_afford(call)) return {};
   const std::optional<Timestamp> t = parse_timestamp(call[1].as_string(), Strictness::strict);
-  if (!t) return fail_timestamp(call[1], 1);
+  if (!t) return fail_timestamp(call, call[1], 1);
   // Terraform stops without an error at a token that overflows its buffer.
   if (call[0].as_string().size() >= 0xFFFF) return {};
-  return formatted(*t, call[0].as_string());
+  return formatted(call, *t, call[0].as_string());
 }
 
 inline CallResult add_duration(const FunctionCall& call) {
   if (!can_afford(call)) return {};
   const std::optional<Timestamp> t = parse_timestamp(call[0].as_string(), Strictness::strict);
-  if (!t) return fail_timestamp(call[0], CallProblem::no_argument);
+  if (!t) return fail_timestamp(call, call[0], CallProblem::no_argument);
   const std::optional<std::int64_t> duration = parse_duration(call[1].as_string());
-  if (duration) return formatted(t->after(*duration), "YYYY-MM-DD'T'hh:mm:ssZ");
+  if (duration) return formatted(call, t->after(*duration), "YYYY-MM-DD'T'hh:mm:ssZ");
   return fail(
       joined({"expected a duration such as 1h30m, of at most 292 years and with the units "
               "h, m, s, ms, us or ns, but found ",
-              quoted_text(call[1].as_string())}));
+              call.shown(call[1].as_string())}));
 }
 
 inline CallResult compare_times(const FunctionCall& call) {
   if (!can_afford(call)) return {};
   const std::optional<Timestamp> a = parse_timestamp(call[0].as_string(), Strictness::lenient);
-  if (!a) return fail_timestamp(call[0], 0);
+  if (!a) return fail_timestamp(call, call[0], 0);
   const std::optional<Timestamp> b = parse_timestamp(call[1].as_string(), Strictness::lenient);
-  if (!b) return fail_timestamp(call[1], 1);
+  if (!b) return fail_timestamp(call, call[1], 1);
   std::int64_t difference = a->seconds() - b->seconds();
   if (difference == 0) difference = a->nanosecond - b->nanosecond;
   const std::int32_t order = (difference > 0 ? 1 : 0) - (difference < 0 ? 1 : 0);

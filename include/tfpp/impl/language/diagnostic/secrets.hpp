@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/diagnostic/finding.hpp>
+#include <tfpp/grammar/backend_settings.hpp>
+#include <tfpp/impl/base/function_ref.hpp>
+#include <tfpp/impl/base/text/identifier.hpp>
+
+#include <cstddef>
+#include <string_view>
+
+/// Recognizes secrets in source text, for excerpts and for comparisons.
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Stands for a secret in a message.
+inline constexpr std::string_view hidden_text = "(sensitive value)";
+
+/// Says whether a name is that of a secret.
+using NameTest = FunctionRef<bool(std::string_view)>;
+
+/// Returns the end of the first name in `source` that `is_secret`, or 0.
+/// @param is_assigned Whether `=` or `:` must follow the name.
+inline std::size_t end_of_name(std::string_view source, NameTest is_secret, bool is_assigned) {
+  for (std::size_t at = 0, end = 0; at < source.size(); at = end + 1) {
+    end = text::identifier_end(source, at);
+    if (end == at || !is_secret(source.substr(at, end - at))) continue;
+    const std::size_t next = source.find_first_not_of("\" \t", end);
+    if (!is_assigned || (next < source.size() && (source[next] == '=' || source[next] == ':')))
+      return end;
+  }
+  return 0;
+}
+
+/// Backends keep credentials under these names, and so do providers.
+inline constexpr auto names_credential = [](std::string_view name) noexcept {
+  for (const grammar::BackendRow& row : grammar::backend_rows)
+    if (grammar::has_word(row.credentials, name)) return true;
+  return name == "headers" || name == "exec";
+};
+
+/// Returns whether `source` has a URL with a user and a password.
+inline bool has_password_in_url(std::string_view source) noexcept {
+  for (std::size_t at = 0; (at = source.find("://", at)) != std::string_view::npos;) {
+    at += 3;
+    const std::string_view host = source.substr(at, source.find_first_of("/\" \n", at) - at);
+    if (host.find('@') != std::string_view::npos && host.find(':') < host.rfind('@')) return true;
+  }
+  return false;
+}
+
+/// Returns whether the source of a value, in either syntax, may hold more than references.
+inline bool has_literal(std::string_view value) noexcept {
+  if (value.starts_with("\"${") && value.ends_with("}\""))
+    value = value.substr(3, value.size() - 5);
+  return !value.empty() && (value.find_first_of("\"<}") != std::string_view::npos ||
+                            !text::may_start_identifier(value[0]));
+}
+
+/// Returns whether `source` may pass a literal to the function `sensitive`.
+inline bool marks_literal(std::string_view source) noexcept {
+  constexpr std::string_view call = "sensitive(";
+  for (std::size_t at = 0; (at = source.find(call, at)) != std::string_view::npos;) {
+    const bool is_other = at != 0 && text::may_start_identifier(source[at - 1]);
+    at += call.size();
+    const std::size_t end = is_other ? at : source.find(')', at);
+    if (has_literal(source.substr(at, end - at))) return true;
+    at = end;
+  }
+  return false;
+}
+
+/// Returns advice that quotes nothing, for the causes whose usual detail quotes the source.
+constexpr std::string_view discreet_remedy(Cause cause) noexcept {
+  if (cause == Cause::invalid_keyword)
+    return "expected true, false or null; put strings and keys in double quotes";
+  if (cause == Cause::invalid_number)
+    return "invalid number; write it like -12.5e3, or put it in double quotes";
+  if (cause == Cause::missing_colon) return "expected a colon after the key";
+  return cause == Cause::missing_comma
+             ? "expected a comma or a closing bracket after the previous value"
+             : "";
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,129 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/project/folder_preview.hpp>
+#include <tfpp/impl/project/refactor/possible_losses.hpp>
+#include <tfpp/impl/project/state_location.hpp>
+
+#include <cstddef>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// The roots of one version of a project: where their states are, and what they read.
+class ProjectVersion {
+ public:
+  struct State {
+    /// Equal for equal settings.
+    std::string key{};
+    /// Whether an equal key means the same state.
+    bool is_exact = false;
+    /// Whether the folder has a backend or a state file, which no module has.
+    bool is_evident = false;
+    /// Where the other workspaces are, and whether there may be any.
+    std::string workspaces{};
+    bool may_have_workspaces = false;
+  };
+
+  /// @param saved Must outlive this object.
+  ProjectVersion(SavedFolder& saved, const FileContents& generated,
+                 const std::optional<Target>& target)
+      : saved_(saved), files_(saved, generated, target), target_(target) {
+    for (const auto& [path, content] : generated) {
+      bool is_shared = file_kind(path) == FileKind::variables;
+      for (std::size_t end = 0; is_shared && (end = path.find('/', end + 1)) != std::string::npos;)
+        is_shared = !files_.folders().contains(path.substr(0, end));
+      if (is_shared) shared_values_.insert(path);
+    }
+  }
+
+  [[nodiscard]] FolderPreview& files() noexcept { return files_; }
+  [[nodiscard]] const std::map<std::string, State>& roots() const noexcept { return roots_; }
+
+  void add_root(const std::string& path) {
+    roots_.emplace(path, state_of(path));
+    by_reader_name_.emplace(remote_state_name(path), path);
+  }
+
+  /// Works out which folders were roots before `next`. The manifest does not say.
+  void add_roots_before(ProjectVersion& next) {
+    for (const auto& [path, state] : next.roots_)
+      if (!files_.load(path).files().empty()) add_root(path);
+    for (const std::string& path : files_.folders()) files_.load(path);
+    for (const std::string& path : files_.folders()) {
+      if (!roots_.contains(path) &&
+          (state_of(path).is_evident ||
+           (!files_.is_called(path) && !next.files_.folders().contains(path))))
+        add_root(path);
+    }
+  }
+
+  [[nodiscard]] RootVersion root(const std::string& path) {
+    return {.directory = &files_.load(path),
+            .target = target_,
+            .top = files_.top(),
+            .path_in_project = path,
+            .shared_values = shared_values_,
+            .fetch = [this, path](std::string_view file) { files_.fetch(path, file); },
+            .remote_output =
+                [this, path](std::string_view state, std::string_view name) {
+                  return remote_output(path, std::string(state), std::string(name));
+                }};
+  }
+
+ private:
+  State state_of(const std::string& path) {
+    FolderContent folder{path};
+    folder.documents.emplace("main.tf.json", *files_.load(path));
+    const RootBackend backend(folder, target_);
+    const StateLocation location(BackendSettings(backend), StateContext{saved_.folder()});
+    const auto has = [&](std::string_view name) {
+      return system::type_of(saved_.path_of(path_in(path, name))) != system::FileType::missing;
+    };
+    return {location.key(), location.is_comparable(),
+            backend.block() || has(grammar::default_state_file) ||
+                has(grammar::local_workspaces.fallback),
+            location.workspaces(),
+            backend.type() != "local" || backend.block().get(grammar::local_workspaces.names) ||
+                has(grammar::local_workspaces.fallback)};
+  }
+
+  std::string remote_output(const std::string& reader, const std::string& state,
+                            const std::string& name) {
+    if (const auto read = by_reader_name_.find(state);
+        read != by_reader_name_.end() && read->second != reader)
+      return output(read->second, name);
+    // A block that the project did not write may read any root.
+    std::string out;
+    for (const auto& entry : roots_)
+      if (entry.first != reader) out += output(entry.first, name);
+    return out;
+  }
+
+  const std::string& output(const std::string& path, const std::string& name) {
+    const auto [known, is_new] = outputs_.try_emplace({path, name});
+    const LoadedDirectory& module = files_.load(path);
+    if (is_new && module && !module->outputs(name.empty() ? "*" : name).empty())
+      known->second = described_output(root(path), name);
+    return known->second;
+  }
+
+  SavedFolder& saved_;
+  FolderPreview files_;
+  std::optional<Target> target_;
+  std::set<std::string> shared_values_{};
+  std::map<std::string, State> roots_{};
+  std::map<std::string, std::string> by_reader_name_{};
+  std::map<std::pair<std::string, std::string>, std::string> outputs_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,220 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/expr/visit.hpp>
+#include <tfpp/impl/project/refactor/addresses.hpp>
+#include <tfpp/impl/project/refactor/contents.hpp>
+
+#include <cstddef>
+#include <functional>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// What a deployment is assumed to pass to the variables of a root. Any other variable is open: it
+/// may have any value.
+struct Deployment {
+  VariableSources values{};
+  /// Text that tells the open value of a variable from that in another version.
+  std::map<std::string, std::string, std::less<>> tags{};
+};
+
+/// Describes values for a `Deployment`, so that equal descriptions prove equal values. Each has the
+/// expression and all that it reads, including files, other blocks and other roots. Without a
+/// deployment, this is `BlockContents`, whose descriptions only have to recognize an object.
+class OpenContents : protected BlockContents {
+ protected:
+  /// @param deployment May be null, and must outlive this object.
+  OpenContents(const RootVersion& root_version, const Deployment* deployment)
+      : BlockContents(root_version), deployment_(deployment) {}
+  ~OpenContents() = default;
+
+  [[nodiscard]] bool is_open() const noexcept { return deployment_ != nullptr; }
+  /// Returns the root variables that have been read.
+  [[nodiscard]] const std::set<std::string>& variables() const noexcept { return variables_; }
+
+  /// Describes what decides the keys of a block.
+  std::string keys_of(ModuleInstance& module, const BlockView& block) {
+    if (!is_open()) return repetition_of(module, block);
+    std::string out = text_of_value(remembered(module, 'k', block.node(), {}, [&] {
+      const BlockView leader = leader_of(module, block);
+      return ValueSymbol::of_text(leader ? (block.get("count") ? "length " : "keys ") +
+                                               keys_of(module, leader)
+                                         : repetition_of(module, block));
+    }));
+    if (is_cut_short())
+      for (const ArgumentView& local : module.module.merged().locals()) out += local.value.json();
+    return out;
+  }
+
+  EvaluatedValue value_of(const ValueReader& value, Scope& scope) override {
+    if (!is_open() || !value) return BlockContents::value_of(value, scope);
+    if (value.is_list() || value.is_object()) {
+      const EvaluatedValue all = BlockContents::value_of(value, scope);
+      return has_mark(all.marks(), ValueSymbol::mark) ? ValueSymbol::described(text_of_value(all))
+                                                      : all;
+    }
+    SymbolScope unknowns(scope, cache(), /*hides_symbols=*/true);
+    const EvaluatedArgument result = evaluate_value(value, unknowns);
+    if (result.ok() && result.value.is_wholly_known()) return result.value;
+    SymbolScope symbols(scope, cache());
+    EvaluatedValue same;
+    std::string files;
+    with_syntax_of(value, false, [&](const SyntaxTree& tree) {
+      same = referenced(tree.root(), symbols);
+      visit(tree.root(), [&](const SyntaxNode& node) {
+        files += files_read_by(node, symbols);
+        if (node.text() == "cwd" || node.text() == "abspath") files += version().path_in_project;
+      });
+    });
+    if (same.is_wholly_known()) return same;
+    return completed(result.ok() ? result.value : EvaluatedValue(),
+                     text_of_value(described(value, symbols)) + files);
+  }
+
+ private:
+  /// Returns the resource in `for_each = RESOURCE` or `count = length(RESOURCE)` of a resource.
+  static BlockView leader_of(const ModuleInstance& module, const BlockView& block) {
+    BlockView leader;
+    const ValueReader source = block.get("count") ? block.get("count") : block.get("for_each");
+    if (!source || &block.row() != &grammar::resource_block) return leader;
+    with_syntax_of(source, false, [&](const SyntaxTree& tree) {
+      SyntaxNode node = tree.root();
+      if (node.kind() == SyntaxKind::call && node.text() == "length" && !node.empty())
+        node = *node.begin();
+      if (node.kind() != SyntaxKind::reference) return;
+      if (const ReferenceSteps steps(node); steps.is_whole() && steps.size() == 2)
+        leader = module.module.find(grammar::resource_block.name, {steps[0], steps[1]});
+    });
+    return leader;
+  }
+
+  /// Returns the value of `node` if it is a plain reference, and an unknown value otherwise.
+  static EvaluatedValue referenced(const SyntaxNode& node, SymbolScope& symbols) {
+    if (node.kind() != SyntaxKind::reference) return {};
+    const ReferenceSteps steps(node);
+    const ReferencedValue found = symbols.value_of(node);
+    return steps.is_whole() && found.steps + 1 == steps.size() ? found.value : EvaluatedValue();
+  }
+
+  /// Returns the text of `node`, with `*` for each part that is not known.
+  static std::string pattern_of(const SyntaxNode& node, SymbolScope& symbols) {
+    if (node.kind() == SyntaxKind::text) return std::string(node.text());
+    if (node.kind() != SyntaxKind::template_text) {
+      const EvaluatedValue value = referenced(node, symbols);
+      return value.has_content() && !ValueSymbol::is(value) ? text_of_value(value) : "*";
+    }
+    std::string out;
+    for (const SyntaxNode part : node) out += pattern_of(part, symbols);
+    return out;
+  }
+
+  std::string files_read_by(const SyntaxNode& call, SymbolScope& symbols) {
+    if (call.kind() != SyntaxKind::call || call.empty() ||
+        call.text().find("file") == std::string_view::npos)
+      return {};
+    std::string pattern = pattern_of(*call.begin(), symbols);
+    if (call.text() == "fileset" && ++call.begin() != call.end()) {
+      const std::string names = pattern_of(*++call.begin(), symbols);
+      pattern += "/*" + names.substr(names.find_last_of("*?]}/") + 1);
+    }
+    return digest_of(pattern);
+  }
+
+  std::string digest_of(const std::string& pattern) {
+    if (version().directory->path().empty()) return {ValueSymbol::unseen};
+    const auto [known, is_new] = files_.try_emplace(pattern);
+    if (is_new) known->second = version().digest_of_files(pattern);
+    return known->second;
+  }
+
+  std::optional<EvaluatedValue> assumed_value(std::string_view name) override {
+    if (!is_open()) return std::nullopt;
+    variables_.emplace(name);
+    Scope scope(*this, root());
+    if (const auto given = deployment_->values.find(name);
+        given != deployment_->values.end() && given->second)
+      return value_of(given->second, scope);
+    const BlockView variable = root().module.find(grammar::variable_block.name, {name});
+    const auto tag = deployment_->tags.find(name);
+    return ValueSymbol::described(joined({"var.", name, " ", text_in(variable.get("type")),
+                                          tag == deployment_->tags.end() ? "" : tag->second}));
+  }
+
+  /// The declaration of a variable can add defaults to an open value, or change its keys.
+  EvaluatedValue converted(const EvaluatedValue& value, const TypeConstraint& constraint,
+                           const BlockView& variable) override {
+    std::string changes;
+    if (const std::string_view type = text_in(variable.get("type"));
+        type.find("optional") != std::string_view::npos ||
+        type.find("set") != std::string_view::npos)
+      changes = type;
+    if (variable.get("nullable").try_as<bool>() == false && variable.get("default"))
+      changes += variable.get("default").json();
+    if (!is_open() || changes.empty() || !has_mark(value.deep_marks(), ValueSymbol::mark))
+      return BlockContents::converted(value, constraint, variable);
+    return completed(constraint.convert(SymbolScope::hidden(value)).value,
+                     text_of_value(value) + changes);
+  }
+
+  EvaluatedValue unknown_call(ModuleInstance& child, std::string_view name) override {
+    if (!is_open()) return {};
+    return completed(
+        {}, repetition_of(*child.caller, child.call) + text_of_value(outputs_of(child, name)));
+  }
+
+  ReferencedValue resolve_object(ModuleInstance& module, const ReferencedBlock& found,
+                                 const ReferenceSteps& steps) override {
+    if (!is_open()) return BlockContents::resolve_object(module, found, steps);
+    const BlockView& block = found.block;
+    const bool is_state = block.label(0) == "terraform_remote_state";
+    const std::string_view name = is_state ? steps[steps.skip_key(found.steps) + 1]
+                                           : first_attribute(steps.node(), found.steps);
+    const auto describe = [&] {
+      const InstanceList& list = instances(module, block);
+      std::string more = list.is_known ? "" : repetition_of(module, block);
+      if (is_state)
+        more += version().remote_output ? version().remote_output(block.label(1), name)
+                                        : std::string{ValueSymbol::unseen};
+      const auto one = [&](std::size_t i) {
+        Scope scope(*this, module, list.all[i]);
+        return completed({}, source_of(block, name, scope) + more);
+      };
+      return list.is_known ? list.collect(one) : one(0);
+    };
+    return {remembered(module, 'r', block.node(), name, describe), found.steps - 1};
+  }
+
+  /// Describes what decides an attribute of an object. An empty `name` stands for all.
+  std::string source_of(const BlockView& block, std::string_view name, Scope& scope) {
+    if (&block.row() == &grammar::data_block) {
+      const EvaluatedValue file = value_of(block.get("filename"), scope);
+      return joined(
+          {block.label(0), content_of(block, scope),
+           file.is_null() ? "" : digest_of(ValueSymbol::is(file) ? "*" : text_of_value(file))});
+    }
+    const std::string address = address_in(scope.module(), block);
+    std::string out = ValueSymbol::of_object(block_address_of(address)).as_string();
+    if (&block.row() != &grammar::resource_block)
+      return joined({out, text_in(block.get("version")), content_of(block, scope)});
+    if (name == "id" || name == "arn") return out;
+    return out + (block.get(name) ? text_of_value(value_of(block.get(name), scope))
+                                  : content_of(block, scope));
+  }
+
+  const Deployment* deployment_;
+  std::set<std::string> variables_{};
+  /// The digest for each pattern of paths.
+  std::map<std::string, std::string> files_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

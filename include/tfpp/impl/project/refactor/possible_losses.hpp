@@ -1,0 +1,243 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/project/refactor/inventory.hpp>
+#include <tfpp/impl/project/refactor/move_graph.hpp>
+#include <tfpp/load.hpp>
+#include <tfpp/refactor/suggestions.hpp>
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// The values that a root's own files offer to its variables, by the file that `-var-file` would
+/// name. Those under the empty name apply without that option.
+class OfferedValues {
+ public:
+  explicit OfferedValues(const RootVersion& version) {
+    VariableSources& usual = by_file_[""] = version.values;
+    for (const BlockView& variable : (*version.directory)->variables())
+      usual.emplace(variable.label(0), variable.get("default"));
+    const std::string& folder = version.directory->path();
+    for (const std::string& path : files_below(folder)) {
+      const FileName name(std::string_view(path).substr(path.rfind('/') + 1));
+      if (file_kind(path) != FileKind::variables ||
+          (path.find('/') == std::string::npos &&
+           (name.stem == "terraform" || name.stem.ends_with(".auto"))))
+        continue;
+      add(path, joined({folder, "/", path}));
+    }
+    for (const std::string& path : version.shared_values) add('/' + path, version.top + path);
+  }
+
+  /// Returns the value of a variable with each file.
+  [[nodiscard]] VariableSources of(const std::string& variable) const {
+    VariableSources out;
+    for (const auto& [path, values] : by_file_) {
+      const auto own = values.find(variable);
+      const ValueReader usual = out[""];
+      out[path] = own != values.end() ? own->second : usual;
+    }
+    return out;
+  }
+
+  /// Returns text that changes with any of them.
+  [[nodiscard]] std::string tag_of(const std::string& variable) const {
+    std::string out;
+    for (const auto& [path, value] : of(variable)) out += value ? path + value.json() : "";
+    return fingerprint(out);
+  }
+
+ private:
+  void add(const std::string& name, const std::string& path) {
+    const Loaded file = load_file(path);
+    VariableSources& values = by_file_[name];
+    for (const ArgumentView& value : DocumentAccess::header(*file).arguments())
+      values.emplace(value.name, value.value);
+  }
+
+  std::map<std::string, VariableSources> by_file_{};
+};
+
+/// Returns text that changes if an output of a root may change in any deployment.
+inline std::string described_output(const RootVersion& version, std::string_view name) {
+  const OfferedValues offered(version);
+  Deployment any;
+  for (const BlockView& variable : (*version.directory)->variables())
+    any.tags.emplace(variable.label(0), offered.tag_of(std::string(variable.label(0))));
+  return ValueSymbol::digest_of(Inventory(version, &any).output_text(name));
+}
+
+/// Finds the objects that may lose their address, whatever the variables and the workspace are.
+///
+/// An object is safe if the moves take it to a declared address that depends on nothing new. A
+/// variable is open in both versions, or takes its value from one place that has changed.
+class PossibleLosses {
+ public:
+  enum class Risk : std::uint8_t {
+    none,
+    unseen,     ///< Nothing visible has changed, but it depends on something that is not.
+    forgotten,  ///< A `removed` block takes it out of the state.
+    changed,
+    gone,
+  };
+  struct Entry {
+    InventoryItem item{};
+    Risk risk = Risk::none;
+
+    [[nodiscard]] std::string reason() const {
+      if (risk == Risk::forgotten) return "it may exist, and a removed block names it";
+      if (risk == Risk::gone)
+        return "it may exist with other values of the variables, and its address is no longer "
+               "declared; add a moved block if it has moved";
+      if (risk == Risk::unseen)
+        return "its instances depend on a file or another root that is not part of the comparison; "
+               "saving a project with ProjectOptions::moves compares those too";
+      return "what decides its instances has changed, and depends on values that only a deployment "
+             "has; read the plan of each";
+    }
+  };
+
+  /// @param added The `moved` blocks that `after` does not have yet.
+  PossibleLosses(const RootVersion& before, const RootVersion& after,
+                 std::vector<MoveStatement> added = {})
+      : before_(before), after_(after), added_(std::move(added)) {
+    for (const Deployments& each : deployments_for(compare({}))) compare(each);
+  }
+
+  /// Returns every object that may exist in the earlier version, by address.
+  [[nodiscard]] const std::map<std::string, Entry>& entries() const noexcept { return entries_; }
+
+  /// Returns the objects at risk that a report does not mention yet.
+  [[nodiscard]] std::vector<const Entry*> missing_from(const MoveSuggestions& report) const {
+    std::set<std::string> said;
+    std::set<std::string> lost;
+    for (const MoveWarning& object : report.unknown) said.insert(block_address_of(object.address));
+    for (const MoveWarning& object : report.lost)
+      lost.insert({object.address, block_address_of(object.address)});
+    std::vector<const Entry*> out;
+    for (const auto& [address, entry] : entries_) {
+      const std::string block = entry.item.place.without_keys().text();
+      if (entry.risk != Risk::none && !said.contains(block) &&
+          !lost.contains(entry.risk == Risk::changed ? address : block))
+        out.push_back(&entry);
+    }
+    return out;
+  }
+
+  void add_to(MoveSuggestions& report) const {
+    for (const Entry* entry : missing_from(report))
+      if (entry->risk != Risk::forgotten)
+        report.unknown.push_back({entry->item.address, entry->reason()});
+  }
+
+ private:
+  using Deployments = std::pair<Deployment, Deployment>;
+  static constexpr std::size_t most_deployments = 32;
+
+  /// Returns each way in which some of these variables change their value between the versions.
+  [[nodiscard]] std::vector<Deployments> deployments_for(
+      const std::set<std::string>& variables) const {
+    if (variables.empty()) return {};
+    const OfferedValues old_values(before_);
+    const OfferedValues new_values(after_);
+    std::vector<Deployments> all(1);
+    Deployments coarse;
+    for (const std::string& name : variables) {
+      const std::size_t count = all.size();
+      const VariableSources news = new_values.of(name);
+      std::set<std::string> seen;
+      for (const auto& [path, old_value] : old_values.of(name)) {
+        const ValueReader value = news.contains(path) ? news.at(path) : ValueReader();
+        if (!old_value || !value || old_value.json() == value.json() ||
+            !seen.insert(old_value.json() + ' ' + value.json()).second)
+          continue;
+        coarse.second.tags.emplace(name, " changed");
+        for (std::size_t i = 0; i < count && all.size() <= most_deployments; ++i) {
+          Deployments next = all[i];
+          next.first.values.emplace(name, old_value);
+          next.second.values.emplace(name, value);
+          all.push_back(std::move(next));
+        }
+      }
+    }
+    if (all.size() > most_deployments) return {coarse};
+    all.erase(all.begin());
+    return all;
+  }
+
+  /// Returns the variables that may matter.
+  std::set<std::string> compare(const Deployments& deployments) {
+    const Inventory before(before_, &deployments.first);
+    const Inventory after(after_, &deployments.second);
+    std::vector<MoveStatement> moves = after.declarations().moves;
+    moves.insert(moves.end(), added_.begin(), added_.end());
+    const std::vector<InstanceAddress> places =
+        MoveGraph(after.declarations(), std::move(moves)).apply(before.state());
+    std::map<InstanceAddress, const InventoryItem*> declared;
+    std::set<InstanceAddress> blocks;
+    for (const InventoryItem& item : after.items()) {
+      declared.emplace(item.place, &item);
+      blocks.insert(item.place.without_keys());
+    }
+    renamed_.clear();
+    for (std::size_t i = 0; i < places.size(); ++i)
+      renamed_.emplace(before.items()[i].place.without_keys().text(),
+                       places[i].without_keys().text());
+    for (std::size_t i = 0; i < places.size(); ++i) {
+      const InventoryItem& item = before.items()[i];
+      if (!item.is_object()) continue;
+      Risk risk = blocks.contains(places[i].without_keys()) ? Risk::changed : Risk::gone;
+      if (after.declarations().forgotten.has_around(places[i])) risk = Risk::forgotten;
+      if (const auto heir = declared.find(places[i]); heir != declared.end())
+        risk = risk_between(item, *heir->second);
+      Entry& entry = entries_.try_emplace(item.address, Entry{item}).first->second;
+      entry.risk = std::max(entry.risk, risk);
+    }
+    return before.variables();
+  }
+
+  [[nodiscard]] Risk risk_between(const InventoryItem& item, const InventoryItem& heir) const {
+    std::set<std::string> known;
+    for (const std::string& text : item.unknowns) known.insert(with_new_addresses(text));
+    Risk risk = Risk::none;
+    for (const std::string& text : heir.unknowns) {
+      if (!known.contains(text)) return Risk::changed;
+      if (text.find(ValueSymbol::unseen) != std::string::npos && !item.place.is_module())
+        risk = Risk::unseen;
+    }
+    return risk;
+  }
+
+  [[nodiscard]] std::string with_new_addresses(std::string text) const {
+    for (std::size_t at = 0;
+         (at = text.find(ValueSymbol::object_begin, at)) != std::string::npos;) {
+      ++at;
+      const std::size_t size = text.find(ValueSymbol::object_end, at) - at;
+      if (const auto name = renamed_.find(text.substr(at, size)); name != renamed_.end())
+        text.replace(at, size, name->second);
+    }
+    return text;
+  }
+
+  const RootVersion& before_;
+  const RootVersion& after_;
+  std::vector<MoveStatement> added_;
+  /// The new address of each block, without keys.
+  std::map<std::string, std::string> renamed_{};
+  std::map<std::string, Entry> entries_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

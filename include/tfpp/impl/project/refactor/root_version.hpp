@@ -1,0 +1,142 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/access.hpp>
+#include <tfpp/impl/base/filesystem_path.hpp>
+#include <tfpp/impl/base/fingerprint.hpp>
+#include <tfpp/impl/base/glob.hpp>
+#include <tfpp/impl/base/read_file.hpp>
+#include <tfpp/load/loaded_directory.hpp>
+#include <tfpp/source_map.hpp>
+
+#include <cstddef>
+#include <filesystem>
+#include <functional>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <system_error>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+using VariableSources = std::map<std::string, ValueReader, std::less<>>;
+
+/// Returns the values in the variable files that Terraform reads by itself.
+inline VariableSources automatic_values_in(const LoadedDirectory& directory) {
+  VariableSources values;
+  // The automatic files override terraform.tfvars, in the order of their names.
+  for (const bool is_automatic : {false, true}) {
+    for (const LoadedFile& file : directory.files()) {
+      if (file.document.kind() != FileKind::variables ||
+          FileName(file.path).stem.ends_with(".auto") != is_automatic)
+        continue;
+      for (const ArgumentView& value : DocumentAccess::header(file.document).arguments())
+        values[std::string(value.name)] = value.value;
+    }
+  }
+  return values;
+}
+
+/// Returns the relative paths of the files below `directory`, except hidden ones and states.
+inline std::set<std::string> files_below(const std::string& directory) {
+  namespace fs = std::filesystem;
+  std::set<std::string> paths;
+  std::error_code error;
+  const fs::path start = filesystem_path(directory);
+  for (fs::recursive_directory_iterator at(start, fs::directory_options::skip_permission_denied,
+                                           error);
+       at != fs::recursive_directory_iterator(); at.increment(error)) {
+    const std::string name = PathText(at->path().filename());
+    if (name.starts_with('.') || name.find(".tfstate") != std::string::npos) {
+      at.disable_recursion_pending();
+    } else if (at->is_regular_file(error)) {
+      paths.insert(PathText(at->path().lexically_relative(start)));
+    }
+  }
+  return paths;
+}
+
+/// One version of a root module, and what it can read.
+struct RootVersion {
+  /// Loaded without errors. It must outlive everything that is made from this object.
+  const LoadedDirectory* directory = nullptr;
+  std::optional<Target> target{};
+  VariableSources values = automatic_values_in(*directory);
+  /// The directory that holds all its files.
+  std::string top = directory->path();
+  /// Its path in a project, and the variable files there that belong to no root.
+  std::string path_in_project{};
+  std::set<std::string> shared_values{};
+  /// If set, it is called with the path of each file or directory before that is read.
+  std::function<void(std::string_view)> fetch{};
+  /// If set, it describes an output that the `terraform_remote_state` block of a name reads. An
+  /// empty second name stands for all outputs.
+  std::function<std::string(std::string_view, std::string_view)> remote_output{};
+
+  /// Takes the values of `other` for the variables that have none here.
+  /// @param over_defaults Whether that includes the variables that have a default.
+  RootVersion& borrow_values(const LoadedDirectory& other, bool over_defaults) {
+    for (const auto& [name, value] : automatic_values_in(other))
+      if (over_defaults || !default_of(name)) values.emplace(name, value);
+    return *this;
+  }
+
+  [[nodiscard]] ValueReader default_of(const std::string& name) const {
+    return text::is_identifier(name) ? (*directory)->find("var." + name).get("default")
+                                     : ValueReader();
+  }
+
+  /// Returns a digest of the data files that `pattern` may name. A `*` stands for any text.
+  [[nodiscard]] std::string digest_of_files(const std::string& pattern) const {
+    std::set<std::string> nested;
+    std::string out = digest_of_matches(pattern, nested);
+    std::set<std::string> deeper;
+    for (const std::string& each : nested) out += digest_of_matches(each, deeper);
+    return deeper.empty() ? out : out + digest_of_matches("*", deeper);
+  }
+
+ private:
+  /// Adds a pattern for each file that `text` reads if it is a template.
+  static void add_reads(std::string_view text, std::set<std::string>& patterns) {
+    for (const std::string_view call : {"file(", "fileset(", "fileexists("}) {
+      for (std::size_t at = 0; (at = text.find(call, at)) != std::string_view::npos;) {
+        at += call.size();
+        const std::string_view rest = text.substr(at).starts_with('"') ? text.substr(at + 1) : "";
+        patterns.insert(joined({rest.substr(0, rest.find_first_of("\"$%\\")), "*"}));
+      }
+    }
+  }
+
+  std::string digest_of_matches(const std::string& pattern, std::set<std::string>& nested) const {
+    const auto digest_of = [&](const std::string& path) {
+      if (system::type_of(path) != system::FileType::regular) return std::string();
+      int error = 0;
+      const std::string text = read_file(path, error);
+      add_reads(text, nested);
+      return fingerprint(text);
+    };
+    const std::string path = PathText(filesystem_path(pattern).lexically_normal());
+    if (filesystem_path(path).has_root_path()) return {};
+    const std::size_t star = path.find('*');
+    if (star == std::string::npos) return digest_of(joined({directory->path(), "/", path}));
+    const std::size_t fixed = path.rfind('/', star) + 1;
+    const bool is_anywhere = path == "*" || path.starts_with("*/");
+    const std::string start =
+        is_anywhere ? top + '/' : joined({directory->path(), "/", path.substr(0, fixed)});
+    std::string out;
+    for (const std::string& file : files_below(start)) {
+      if (FileName(file).suffixes == nullptr && !file.ends_with(source_map_suffix) &&
+          matches_glob(path.substr(fixed), is_anywhere ? "./" + file : file))
+        out += file + digest_of(start + file);
+    }
+    return fingerprint(out);
+  }
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

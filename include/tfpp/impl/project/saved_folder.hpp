@@ -1,0 +1,181 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/fingerprint.hpp>
+#include <tfpp/impl/base/leftovers.hpp>
+#include <tfpp/impl/project/assembly.hpp>
+#include <tfpp/impl/project/folder_access.hpp>
+#include <tfpp/impl/project/folder_boundary.hpp>
+#include <tfpp/impl/project/manifest.hpp>
+
+#include <algorithm>
+#include <cerrno>
+#include <charconv>
+#include <cstddef>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// A project's folder as the last complete save left it.
+///
+/// While the manifest is pending, a journal has the former content of each file that has changed
+/// since. An entry is a line with the path, a line with the size, and the bytes. The size is empty
+/// for a file that did not exist.
+class SavedFolder {
+ public:
+  explicit SavedFolder(std::string folder) : folder_(std::move(folder)) {
+    FolderBoundary boundary(folder_);
+    for (const std::string_view name : {manifest_file, journal_file})
+      boundary.claim(std::string(name));
+    const std::string file = path_of(manifest_file);
+    manifest_ = Manifest::parse(read_existing(file), file);
+    if (!manifest_.is_pending) return;
+    read_journal(read_existing(path_of(journal_file)).value_or(""));
+    if (!is_mixed())
+      manifest_.moves =
+          Manifest::parse(former_[std::string(manifest_file)], path_of(journal_file)).moves;
+  }
+
+  [[nodiscard]] const std::string& folder() const noexcept { return folder_; }
+  [[nodiscard]] std::string path_of(std::string_view name) const {
+    return joined({folder_, "/", name});
+  }
+  /// It accepts the files of an interrupted save too.
+  [[nodiscard]] Manifest& manifest() noexcept { return manifest_; }
+  /// Returns whether an interrupted save left no journal, as those of 0.2 and 0.3 did. The manifest
+  /// then has the moves of that save, and the files are of no single version.
+  [[nodiscard]] bool is_mixed() const noexcept { return manifest_.is_pending && former_.empty(); }
+
+  /// Returns the generated files.
+  [[nodiscard]] FileContents files() const {
+    FileContents out;
+    for (const auto& [path, fingerprints] : manifest_.files) {
+      const auto former = former_.find(path);
+      if (auto text = former != former_.end() ? former->second : read_existing(path_of(path)))
+        out[path].text = *std::move(text);
+    }
+    return out;
+  }
+
+  /// Returns `root` with the configuration files that the user keeps in its folder.
+  [[nodiscard]] FolderContent with_own_files(FolderContent root) const {
+    system::for_each_entry(path_of(root.path), [&](std::string_view name) {
+      const std::string path = path_in(root.path, name);
+      if (!FileName(name).is_configuration() || manifest_.files.contains(path) ||
+          root.documents.contains(name))
+        return;
+      if (auto text = read_existing(path_of(path)))
+        root.files.emplace(name, FileContent{*std::move(text)});
+    });
+    return root;
+  }
+
+  /// Returns whether an interrupted save may have written something that `next` does not have.
+  [[nodiscard]] bool has_other_draft(const FileContents& next) const {
+    const auto is_unknown = [&](const auto& file) {
+      return !manifest_.accepts(file.first, fingerprint(file.second.text));
+    };
+    const auto is_other = [&](const auto& entry) {
+      const std::string& path = entry.first;
+      if (path.ends_with(moved_file) || path.ends_with(source_map_suffix)) return false;
+      const auto wanted = next.find(path);
+      if (is_mixed())
+        return wanted != next.end() && !entry.second.empty() &&
+               entry.second.back() != fingerprint(wanted->second.text);
+      const std::optional<std::string> now = read_existing(path_of(path));
+      return former_.contains(path) && now != former_.at(path) &&
+             (wanted == next.end() ? now.has_value() : now != wanted->second.text);
+    };
+    return manifest_.is_pending && (std::ranges::any_of(manifest_.files, is_other) ||
+                                    (is_mixed() && std::ranges::any_of(next, is_unknown)));
+  }
+
+  /// Takes the files that are the source of a `copy` out of the manifest and out of `next`, so that
+  /// no save touches them. Returns those that were in `next`.
+  /// @throws Error if `next` has other bytes for one of them.
+  std::vector<std::string> spare_sources(FileContents& next) {
+    std::set<std::string> sources;
+    for (const auto& [path, content] : next)
+      if (!content.source.empty()) sources.insert(content.source);
+    std::vector<std::string> spared;
+    if (sources.empty()) return spared;
+    const auto real = [&](const std::string& path) -> std::string {
+      return PathText(real_path(filesystem_path(path_of(path))));
+    };
+    for (const auto& [path, content] : next) {
+      const auto text = sources.contains(real(path)) ? read_existing(path_of(path)) : std::nullopt;
+      if (text && text != content.text) {
+        fail({"cannot save the project in ", folder_, ": it would change ", path,
+              ", which is the source of a copy; edit that file by hand, or copy it from outside "
+              "the folder"});
+      }
+      if (text && (content.source == real(path) || !manifest_.files.contains(path)))
+        spared.push_back(path);
+    }
+    for (const std::string& path : spared) next.erase(path);
+    std::erase_if(manifest_.files, [&](const auto& file) {
+      return !next.contains(file.first) && sources.contains(real(file.first));
+    });
+    return spared;
+  }
+
+  /// Puts the files that are about to change into the journal.
+  void begin(std::vector<std::string> paths) {
+    if (is_mixed()) return;
+    paths.emplace_back(manifest_file);
+    for (const std::string& path : paths) former_.try_emplace(path, read_existing(path_of(path)));
+    std::string out;
+    for (const auto& [path, text] : former_)
+      out +=
+          joined({path, "\n", text ? std::to_string(text->size()) : "", "\n", text.value_or("")});
+    replace_file(path_of(journal_file), out, ReplacementFile::Leftovers::removed,
+                 {.withheld = 077});
+  }
+
+  /// Returns false and sets `errno` if that fails.
+  [[nodiscard]] bool remove_journal() const {
+    remove_leftovers_of(path_of(""), journal_file);
+    const std::string path = path_of(journal_file);
+    return system::type_of(path) == system::FileType::missing || system::remove_file(path);
+  }
+
+ private:
+  void read_journal(std::string_view text) {
+    const auto require = [&](bool holds) {
+      if (!holds)
+        fail({"cannot read ", path_of(journal_file),
+              ", which an interrupted save left; restore the folder from version control"});
+    };
+    const auto take = [&](std::size_t size, std::size_t skipped) {
+      require(size <= text.size());
+      std::string part(text.substr(0, size));
+      text.remove_prefix(size + skipped);
+      return part;
+    };
+    while (!text.empty()) {
+      const std::string path = take(text.find('\n'), 1);
+      const std::string digits = take(text.find('\n'), 1);
+      const char* const end = digits.data() + digits.size();
+      std::size_t size = std::string::npos;
+      require(is_project_path(path) && std::from_chars(digits.data(), end, size).ptr == end);
+      former_[path] = digits.empty() ? std::nullopt : std::optional(take(size, 0));
+    }
+    require(former_.empty() || former_.contains(std::string(manifest_file)));
+  }
+
+  std::string folder_;
+  Manifest manifest_{};
+  std::map<std::string, std::optional<std::string>> former_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

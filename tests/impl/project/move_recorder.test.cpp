@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: BSL-1.0
+#include "support/folder_contents.hpp"
+#include "support/written.hpp"
+#include <tfpp/project.hpp>
+#include <tfpp/refactor.hpp>
+#include <tfpp/tfpp.hpp>
+
+#include <boost/test/unit_test.hpp>
+
+#include <string>
+
+namespace move_recorder_tests {
+
+using namespace tfpp;
+using tfpp_test::says;
+using Folder = tfpp_test::ScratchDirectory;
+
+SaveReport save(const Root& root, const Folder& out) {
+  return Project().add(root).save(out.path(), {.moves = MoveHistory{}});
+}
+
+Root root_with(const std::string& path, const std::string& name) {
+  return Root(path).add(Resource("terraform_data", name).set("input", 1));
+}
+
+BOOST_AUTO_TEST_SUITE(move_recorder)
+
+BOOST_AUTO_TEST_CASE(a_renamed_root_with_the_same_state_keeps_its_moves) {
+  const Folder out;
+  const Body state{{"path", "../s.tfstate"}};
+  save(root_with("a", "x").backend("local", state), out);
+  save(root_with("a", "y").backend("local", state), out);
+  const SaveReport report = save(root_with("b", "z").backend("local", state), out);
+  BOOST_TEST(report.moves.size() == 1U, report);
+  BOOST_TEST(says(tfpp_test::read_file(out.path() / "b/moved.tf.json"),
+                  {"terraform_data.x", "terraform_data.y", "terraform_data.z"}));
+}
+
+BOOST_AUTO_TEST_CASE(a_state_that_is_left_behind_is_reported) {
+  const Folder out;
+  save(root_with("a", "x"), out);
+  BOOST_TEST(says(save(root_with("b", "x"), out).text(), {"the state of a", "left behind"}));
+  BOOST_TEST(save(root_with("b", "x"), out).moves.empty());
+  BOOST_TEST(says(save(root_with("b", "x").backend("local", {{"path", "new"}}), out).text(),
+                  {"the state of b"}));
+}
+
+BOOST_AUTO_TEST_CASE(a_data_file_counts_whoever_keeps_it_and_however_large_it_is) {
+  const Root root = Root("a").add(
+      Resource("terraform_data", "x").for_each(expr(R"(jsondecode(file("u.json")))")));
+  const Folder own;
+  own.write({{"a/u.json", R"({"k": 1})"}});
+  save(root, own);
+  BOOST_TEST(save(root, own).moves.empty());
+  const Folder out;
+  const std::string padding(1U << 20U, ' ');
+  for (int i = 0; i < 2; ++i)
+    BOOST_TEST(save(Root(root).file("u.json", R"({"k": 1})" + padding), out).moves.empty());
+  BOOST_TEST(says(save(Root(root).file("u.json", "{}" + padding), out).text(),
+                  {"terraform_data.x[*] cannot be compared"}));
+}
+
+BOOST_AUTO_TEST_CASE(a_renamed_root_may_lose_its_workspaces_and_what_depends_on_its_name) {
+  const auto named = [](const char* path) {
+    return Root(path)
+        .backend("local", {{"path", "../s"}})
+        .add(Resource("terraform_data", "x").for_each(expr("toset([basename(path.cwd)])")));
+  };
+  const Folder out;
+  save(named("a"), out);
+  out.write({{"a/terraform.tfstate.d/p/terraform.tfstate", "{}"}});
+  BOOST_TEST(
+      says(save(named("b"), out).text(), {"any other workspace of a", "terraform_data.x[*]"}));
+}
+
+BOOST_AUTO_TEST_CASE(a_variable_file_beside_the_roots_counts) {
+  const Root root = Root("a").add(Variable("n"), Resource("terraform_data", "x").count(var("n")));
+  const Folder out;
+  const auto with = [&](const char* values) {
+    return Project()
+        .add(root)
+        .file("env/p.tfvars", values)
+        .save(out.path(), {.moves = MoveHistory{}});
+  };
+  with("n = 1");
+  BOOST_TEST(with("n = 2").moves.empty());
+  BOOST_TEST(says(with("n = 1").text(), {"terraform_data.x[1]"}));
+}
+
+BOOST_AUTO_TEST_CASE(an_error_names_the_file_in_the_folder) {
+  const Folder out;
+  SaveReport report = save(Root("a").file("main.tf", "resource {"), out);
+  BOOST_TEST_REQUIRE(report.moves["a"].diagnostics.has_errors());
+  BOOST_TEST(report.moves["a"].diagnostics[0].range.file ==
+             (out.path() / "a/main.tf").generic_string());
+}
+
+BOOST_AUTO_TEST_CASE(a_block_that_follows_another_is_safe_while_their_keys_stay) {
+  const auto version = [](const char* keys, int input) {
+    const auto leader = Resource("t_a", "a").for_each(expr(keys)).set("input", input);
+    return Document().add(Variable("v"), leader, Resource("t_b", "b").for_each(leader.ref()));
+  };
+  const auto guard = [&](const Document& after) {
+    return testing::keeps_addresses(version("var.v.a", 1), after, testing::resources("t_b"));
+  };
+  BOOST_TEST(guard(version("var.v.a", 2)));
+  BOOST_TEST(guard(version("var.v.b", 1)).undecided());
+}
+
+BOOST_AUTO_TEST_SUITE_END()
+
+}  // namespace move_recorder_tests

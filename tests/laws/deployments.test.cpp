@@ -1,0 +1,226 @@
+// SPDX-License-Identifier: BSL-1.0
+// Law S3: if Terraform destroys an object that lost its address, tfpp said so, or said that it
+// cannot tell, whatever the variables and the workspace are. Terraform applies one version of a
+// project in several deployments, and plans the next. A round makes 50 refactorings.
+#include "support/hostile_text.hpp"
+#include "support/terraform.hpp"
+#include "support/without_settings.hpp"
+#include <tfpp/project.hpp>
+#include <tfpp/refactor.hpp>
+#include <tfpp/terraform.hpp>
+
+#include <boost/test/unit_test.hpp>
+
+#include <cstddef>
+#include <filesystem>
+#include <iterator>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace laws_deployments_tests {
+
+using namespace tfpp;
+using tfpp_test::Files;
+using tfpp_test::Random;
+
+/// Ways to get a list of keys. `@` stands for the prefix of the part.
+constexpr const char* sources[] = {
+    "local.@keys",
+    "var.@keys",
+    "var.@given",
+    "[for k, v in var.@given : tostring(k)]",
+    R"(jsondecode(templatefile("@t.tftpl", { env = var.env })))",
+    R"((var.env == "prod" ? var.@keys : []))",
+    "(local.@is_on ? local.@keys : [])",
+    R"((terraform.workspace == "default" ? [] : local.@keys))",
+    R"(jsondecode(file("@${var.env}.json")))",
+    R"(jsondecode(file("${path.module}/@${terraform.workspace}.json")))",
+    R"(jsondecode(file("@all.txt"))[var.env])",
+    "data.terraform_remote_state.net.outputs.@keys",
+    "flatten(module.@lists[*].keys)",
+    "terraform_data.@holder.input"};
+
+/// Ways to repeat a block for the keys `#`.
+constexpr const char* repetitions[] = {"for_each = toset(#)", "count = length(#)",
+                                       "count = length(#) > 1 ? 1 : 0", ""};
+
+std::string with_text(std::string_view pattern, char mark, const std::string& text) {
+  std::string out;
+  for (const char c : pattern) out += c == mark ? text : std::string(1, c);
+  return out;
+}
+
+/// One resource, and everything that decides its instances.
+struct Part {
+  std::string prefix;
+  std::size_t source = 0;
+  std::size_t repetition = 0;
+  bool is_in_module = false;
+  std::string name = "a";
+  std::string keys = R"(["x", "y"])";
+  std::string env = "prod";
+  std::string input = "1";
+  std::string type = "list";
+  bool exists = true;
+  /// Whether its address and what decides its instances are as before.
+  bool is_unchanged = true;
+
+  void change(Random& random) {
+    const int kind = random.between(0, 9);
+    is_unchanged = kind < 2;
+    if (kind == 1) input = "2";
+    if (kind == 2) name = "b";
+    if (kind == 3) exists = false;
+    if (kind == 4) repetition = (repetition + random.between<std::size_t>(1, 3)) % 4;
+    if (kind == 5 || kind == 6) keys = R"(["x"])";
+    if (kind == 7) keys = R"(["x", "y", "z"])";
+    if (kind == 8) env = "production";
+    if (kind == 8) type = "set";
+    if (kind == 9) is_in_module = !is_in_module;
+  }
+
+  void write(Files& app, Files& net) const {
+    const auto add = [&](Files& files, const std::string& path, const std::string& text) {
+      files[with_text(path, '@', prefix)] += with_text(with_text(text, '@', prefix), '~', keys);
+    };
+    add(app, "@main.tf",
+        "variable @keys { default = ~ }\nvariable @given {\ndefault = []\ntype = " + type +
+            "(string)\n}\n"
+            "locals {\n@keys = ~\n@is_on = var.env == \"" +
+            env + "\"\n}\n");
+    add(app, "prod.tfvars", "@given = ~\n");
+    add(app, "@prod.json", "~");
+    add(app, "@t.tftpl", R"(${file("@${env}.json")})");
+    for (const char* file : {"@dev.json", "@default.json"}) add(app, file, "[]");
+    add(app, "@all.txt", R"({"dev": [], "prod": ~})");
+    add(net, "main.tf", "output @keys { value = ~ }\n");
+    const std::string from = sources[source];
+    if (from.find("holder") != std::string::npos)
+      add(app, "@main.tf", "resource terraform_data @holder { input = ~ }\n");
+    if (from.find("lists") != std::string::npos) {
+      add(app, "@main.tf",
+          "module @lists {\nsource = \"./@lists\"\ncount = local.@is_on ? 1 : 0\n}\n");
+      add(app, "@lists/main.tf", "output keys { value = ~ }\n");
+    }
+    if (!exists) return;
+    const std::string block =
+        "resource terraform_data @" + name + " {\ninput = \"@" + input + "\"\n" +
+        with_text(repetitions[repetition], '#', is_in_module ? "var.keys" : from) + "\n}\n";
+    if (!is_in_module) return add(app, "@main.tf", block);
+    add(app, "@main.tf", "module @m {\nsource = \"./@m\"\nkeys = " + from + "\n}\n");
+    add(app, "@m/main.tf", "variable keys {}\n" + block);
+  }
+};
+
+Project project_of(const std::vector<Part>& parts, const std::string& path) {
+  Files app_files{{"main.tf", "variable env { default = \"dev\" }\n"},
+                  {"prod.tfvars", "env = \"prod\"\n"}};
+  Files net_files;
+  for (const Part& part : parts) part.write(app_files, net_files);
+  const Root net = Root("net").file("main.tf", net_files["main.tf"]);
+  Root app(path);
+  app.backend("local", {{"path", "../app.tfstate"}, {"workspace_dir", "../workspaces"}});
+  app.add(Output("read").value(app.read(net)));
+  for (const auto& [name, text] : app_files) app.file(name, text);
+  return Project().add(net, app);
+}
+
+/// The default workspace with the defaults, and two others with a file and with a variable.
+RunOptions deployment(int number) {
+  RunOptions run = tfpp_test::without_settings();
+  if (number == 0) return run;
+  run.environment.push_back({"TF_WORKSPACE", number == 1 ? "prod" : "dev"});
+  run.arguments = {number == 1 ? "-var-file=prod.tfvars" : "-var=env=prod"};
+  return run;
+}
+
+/// Applies the root `net`, and initializes the root `path`.
+WorkingDirectory prepared(const std::filesystem::path& folder, const std::string& path) {
+  const TerraformProgram program(tfpp_test::TerraformJudge::program());
+  BOOST_TEST_REQUIRE(WorkingDirectory(program, folder / "net").apply({.run = deployment(0)}));
+  WorkingDirectory app(program, folder / path);
+  BOOST_TEST_REQUIRE(app.init({.run = deployment(0)}));
+  return app;
+}
+
+std::string addresses_in(const std::vector<MoveWarning>& objects) {
+  std::string out = "\n";
+  for (const MoveWarning& object : objects) out += object.address + '\n';
+  return out;
+}
+
+bool has(const std::string& text, const std::string& part) {
+  return text.find(part) != std::string::npos;
+}
+
+struct Tally {
+  std::size_t harmful = 0;
+  std::size_t harmless = 0;
+  std::size_t doubted = 0;
+};
+
+void try_refactorings(Random& random, const std::string& new_path, Tally& tally) {
+  std::vector<Part> parts;
+  parts.reserve(50);
+  for (std::size_t i = 0; i < 50; ++i)
+    parts.push_back({"r" + std::to_string(i) + '_', i % std::size(sources),
+                     random.between<std::size_t>(0, 6) % 4, random.flip()});
+  const tfpp_test::ScratchDirectory out;
+  const tfpp_test::ScratchDirectory earlier;
+  for (const auto* folder : {&out, &earlier}) project_of(parts, "app").save(folder->path());
+  const WorkingDirectory first = prepared(out.path(), "app");
+  for (int i = 0; i < 3; ++i) BOOST_TEST_REQUIRE(first.apply({.run = deployment(i)}));
+
+  for (Part& part : parts) part.change(random);
+  const MoveSuggestions report =
+      project_of(parts, new_path).save(out.path(), {.moves = MoveHistory{}}).moves[new_path];
+  const std::string guard =
+      testing::keeps_addresses(earlier.path() / "app", out.path() / new_path).message();
+  const std::string doubted = addresses_in(report.unknown);
+  const std::string said = addresses_in(report.lost) + doubted;
+  const WorkingDirectory second = prepared(out.path(), new_path);
+  std::string destroyed;
+  for (int i = 0; i < 3; ++i) {
+    const Plan plan = second.plan({.run = deployment(i)});
+    BOOST_TEST_REQUIRE(plan.ok, plan.diagnostics);
+    for (const ResourceChange& change : plan.changes) {
+      if (change.action != ChangeAction::destroy) continue;
+      const std::string& address =
+          change.previous_address.empty() ? change.address : change.previous_address;
+      const std::string block = address.substr(0, address.find('['));
+      const bool is_gone = !parts[std::stoul(change.name.substr(1))].exists;
+      BOOST_TEST(
+          (has(said, '\n' + address + '\n') || has(said, '\n' + block + (is_gone ? "" : "[*]"))),
+          address << " is destroyed in deployment " << i << '\n'
+                  << report);
+      BOOST_TEST(has(guard, block), address << " is destroyed\n" << guard);
+      destroyed += address + '\n';
+    }
+  }
+  for (const Part& part : parts) {
+    if (part.is_unchanged) BOOST_TEST(!has(said, part.prefix), part.prefix << '\n' << report);
+    if (part.is_unchanged && !has(sources[part.source], "remote"))
+      BOOST_TEST(!has(guard, part.prefix), part.prefix << '\n' << guard);
+    if (part.is_unchanged) continue;
+    ++(has(destroyed, part.prefix) ? tally.harmful : tally.harmless);
+    if (!has(destroyed, part.prefix) && has(doubted, part.prefix)) ++tally.doubted;
+  }
+}
+
+BOOST_AUTO_TEST_SUITE(laws_deployments, *tfpp_test::needs_terraform())
+
+BOOST_AUTO_TEST_CASE(no_deployment_loses_an_object_without_notice, *tfpp_test::random_test()) {
+  Random random(4004);
+  Tally tally;
+  for (std::size_t round = 0; round < tfpp_test::test_rounds(); ++round)
+    try_refactorings(random, round % 2 == 0 ? "web" : "app", tally);
+  BOOST_TEST_MESSAGE(tally.harmful << " changes destroy something; cannot tell about "
+                                   << tally.doubted << " of " << tally.harmless << " others");
+  BOOST_TEST(tally.harmful >= 5 * tfpp_test::test_rounds());
+  BOOST_TEST(tally.doubted < tally.harmless);
+}
+
+BOOST_AUTO_TEST_SUITE_END()
+
+}  // namespace laws_deployments_tests

@@ -1,0 +1,159 @@
+// SPDX-License-Identifier: BSL-1.0
+// Law S4: no message holds a secret. Each place that can be sensitive gets a marked string. Then
+// the files are changed or damaged, and everything that the library and the command say is
+// searched.
+#include "command/sandbox.hpp"
+#include "support/hostile_text.hpp"
+#include <tfpp/edit.hpp>
+#include <tfpp/impl/language/grammar/function_table.hpp>
+#include <tfpp/plan.hpp>
+#include <tfpp/project.hpp>
+#include <tfpp/testing.hpp>
+#include <tfpp/tfpp.hpp>
+
+#include <boost/test/unit_test.hpp>
+
+#include <cstddef>
+#include <string>
+#include <string_view>
+#include <utility>
+
+namespace laws_secrets_tests {
+
+using namespace tfpp;
+using namespace tfpp::testing;
+using tfpp_command_test::has;
+using tfpp_test::Files;
+
+constexpr const char* mark = "hunter";
+
+/// Files in which `#` stands for the secret.
+constexpr std::pair<const char*, const char*> places[] = {
+    {"terraform.tfvars", "pw = \"#\"\n"},
+    {"a.auto.tfvars", "pw = {\n  # = [\"#\"]\n}\n"},
+    {"terraform.tfvars.json", R"({"pw": "#"})"},
+    {"a.tf", "variable v {\n  default = \"#\"\n  ephemeral = true\n}\n"},
+    {"a.tf.json", R"({"variable": {"v": {"default": {"k": "#"}, "sensitive": true}}})"},
+    {"a.tf", "output o {\n  value = \"#${var.none}\"\n  sensitive = true\n}\n"},
+    {"a.tf.json", R"({"output": {"o": {"value": "#", "sensitive": true, "x": 1}}})"},
+    {"a.tf", "locals {\n  l = sensitive(\"#\") + 1\n}\n"},
+    {"a.tf.json", R"j({"locals": {"l": "${sensitive(\"#\") + 1}"}})j"},
+    {"a.tf", "terraform {\n  backend pg {\n    conn_str = \"host=h password=#\"\n  }\n}\n"},
+    {"a.tf.json", R"({"terraform": {"backend": {"s3": {"secret_key": "#", "x": 1}}}})"},
+    {"a.tf", "terraform {\n  backend http {\n    address = \"https://u:#@h.test\"\n  }\n}\n"},
+    {"a.tf", "provider p {\n  token = \"#${var.none}\"\n}\n"},
+    {"a.tf", "module m {\n  source = \"./m\"\n  pin = \"#\"\n}\n"},
+    {"backend.hcl", "secret_key = \"#\"\n"},
+    {"a.tf", "module m {\n  source = \"./m\"\n  pin = \"#\"\n  pin = \"#\"\n}\n"},
+    {"a.tf", "resource t r {\n  for_each = toset([sensitive(\"#\")])\n}\n"},
+    {"a.tftest.hcl", "run r {\n  variables {\n    pw = \"#\"\n  }\n}\n"}};
+
+std::string with_secret(std::string_view pattern, const std::string& secret) {
+  std::string out;
+  for (const char c : pattern) out += c == '#' ? secret : std::string(1, c);
+  return out;
+}
+
+Files module_with(const std::string& name, const std::string& text) {
+  return {{"main.tf", "variable pw {\n  sensitive = true\n  type = number\n}\n"},
+          {"m/main.tf", "variable pin {\n  sensitive = true\n  type = number\n}\n"},
+          {name, text}};
+}
+
+Project project_of(const Files& files) {
+  Root root("r");
+  for (const auto& [name, text] : files) root.file(name, text);
+  return Project().add(root);
+}
+
+std::string messages_about(const Files& before, const Files& after) {
+  const tfpp_test::ScratchDirectory out;
+  project_of(before).save(out.path());
+  const Project project = project_of(after);
+  const Diagnostics found = check(project, {.lint = true});
+  std::string all = found.text() + found.json() + project.is_current(out.path()).message() +
+                    plan_offline(project).at("r").diagnostics.text() +
+                    checks_clean(project).message();
+  all += project.save(out.path(), {.moves = MoveHistory{}}).text();
+  Files both;
+  for (const auto& [name, text] : before) both["old/" + name] = text;
+  for (const auto& [name, text] : after) both["new/" + name] = text;
+  const tfpp_test::ProcessResult run = tfpp_command_test::Sandbox(both).run(
+      "tfpp diff old new; tfpp check --format sarif new; tfpp graph new; tfpp cpp new >/dev/null; "
+      "tfpp fmt --check new");
+  return all + run.out + run.err;
+}
+
+BOOST_AUTO_TEST_SUITE(laws_secrets)
+
+BOOST_AUTO_TEST_CASE(no_message_about_a_changed_or_damaged_file_holds_a_secret,
+                     *tfpp_test::random_test()) {
+  tfpp_test::Random random(4005);
+  for (const auto& [name, pattern] : places) {
+    const std::string text = with_secret(pattern, "hunter2");
+    const auto expect_none = [&, file = name](const std::string& old_text,
+                                              const std::string& next) {
+      const std::string all = messages_about(module_with(file, old_text), module_with(file, next));
+      BOOST_TEST((has(all, "out of date") && !has(all, mark)), next << '\n' << all);
+    };
+    expect_none(with_secret(pattern, "hunter1"), text);
+    expect_none(text[0] == '{' ? "{}" : "", text);
+    expect_none(text, ' ' + text);
+    expect_none(text, std::string(text).erase(text.rfind('"', text.rfind(mark)), 1));
+    for (std::size_t round = 0; round < tfpp_test::test_rounds(); ++round) {
+      const std::size_t at =
+          text.find_last_of("\"{}[]=,", random.between(text.find(mark), text.size()));
+      expect_none(text, std::string(text).erase(at, 1));
+    }
+  }
+}
+
+BOOST_AUTO_TEST_CASE(no_function_or_operator_quotes_a_secret) {
+  std::string text = "variable pw { sensitive = true }\nlocals {\n";
+  std::size_t count = 0;
+  const auto add = [&](const std::string& use) {
+    // A loop takes the mark off its keys and elements.
+    text += 'l' + std::to_string(count++) + " = [for k, v in var.pw : " + use + "]\n";
+  };
+  for (const auto& function : detail::function_table) {
+    for (const char* arguments : {"k", "v", "k, k", "k, v", "v, k", "k, 10", "k, 1, 1", "k, k, k"})
+      add(std::string(function.name) + '(' + arguments + ')');
+  }
+  for (const char* use :
+       {"k + 1", "{}[k]", "true ? v : { a = {} }", "{ for i in [1, 2] : k => i }"})
+    add(use);
+  const Loaded module = load(text + "}\n", {.name = "main.tf"});
+  // `check` stops the plan for calls that are wrong with any values.
+  Document doc = *module;
+  for (const Diagnostic& wrong : check(module)) {
+    if (doc.local(wrong.path)) doc.erase("local." + wrong.path);
+  }
+  const Value secret = Object{{"(%hunter", Object{{"1hunter", List{}}, {"hunter", "hunter"}}}};
+  const Plan plan = plan_offline(doc, {.variables = {{"pw", secret}}});
+  BOOST_TEST(tfpp_command_test::count_of(plan.diagnostics.text(), "(sensitive value)") > 15U);
+  for (const Diagnostic& one : plan.diagnostics) BOOST_TEST(!has(one.text(), mark), one.text());
+}
+
+BOOST_AUTO_TEST_CASE(a_sensitive_output_stays_secret_in_the_root_that_reads_it) {
+  const Root source = Root("source").add(Output("pw").value("hunter2-long").sensitive(true));
+  Root reader("reader");
+  const Expr read = reader.read(source).attr("pw");
+  reader.add(Resource("terraform_data", "a").set("input", read));
+  const Verdict verdict = creates(plan_offline(Project().add(source, reader)).at("reader"),
+                                  "terraform_data.a", with("input", "x"));
+  BOOST_TEST((!verdict && !has(verdict.message(), mark)), verdict);
+  reader.add(Output("o").value(fn::cidrnetmask(read)));
+  const Plan failed = plan_offline(Project().add(source, reader)).at("reader");
+  BOOST_TEST((!failed && !has(failed.diagnostics.text(), mark)), failed.diagnostics);
+}
+
+BOOST_AUTO_TEST_CASE(lint_does_not_quote_the_password_that_it_warns_about) {
+  const Diagnostics found =
+      check(Document().add(Resource("t_db", "a").set("password", "hunter2")), {.lint = true});
+  BOOST_TEST(has_diagnostic(found, "sensitive-literal"));
+  BOOST_TEST(!has(found.text(), mark), found);
+}
+
+BOOST_AUTO_TEST_SUITE_END()
+
+}  // namespace laws_secrets_tests
