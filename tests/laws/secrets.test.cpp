@@ -43,6 +43,7 @@ constexpr std::pair<const char*, const char*> places[] = {
     {"a.tf", "terraform {\n  backend http {\n    address = \"https://u:#@h.test\"\n  }\n}\n"},
     {"a.tf", "provider p {\n  token = \"#${var.none}\"\n}\n"},
     {"a.tf", "module m {\n  source = \"./m\"\n  pin = \"#\"\n}\n"},
+    {"a.tf", "module m {\n  source = \"./m\"\n  pin = [\n\"#\", var.none]\n}\n"},
     {"backend.hcl", "secret_key = \"#\"\n"},
     {"a.tf", "module m {\n  source = \"./m\"\n  pin = \"#\"\n  pin = \"#\"\n}\n"},
     {"a.tf", "resource t r {\n  for_each = toset([sensitive(\"#\")])\n}\n"},

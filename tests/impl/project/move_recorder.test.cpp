@@ -87,6 +87,17 @@ BOOST_AUTO_TEST_CASE(a_variable_file_beside_the_roots_counts) {
   BOOST_TEST(says(with("n = 1").text(), {"terraform_data.x[1]"}));
 }
 
+BOOST_AUTO_TEST_CASE(only_the_files_that_a_pattern_can_match_count) {
+  Root root = Root("a").add(
+      Variable("n"),
+      Resource("terraform_data", "x").for_each(expr(R"(fileset(path.module, "d/${var.n}/*"))")));
+  const Folder out;
+  save(Root(root).file("d/e/f", ""), out);
+  root.file("README.md", "");
+  BOOST_TEST(save(Root(root).file("d/e/f", ""), out).moves.empty());
+  BOOST_TEST(says(save(root, out).text(), {"terraform_data.x"}));
+}
+
 BOOST_AUTO_TEST_CASE(an_error_names_the_file_in_the_folder) {
   const Folder out;
   SaveReport report = save(Root("a").file("main.tf", "resource {"), out);

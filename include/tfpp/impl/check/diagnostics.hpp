@@ -6,6 +6,7 @@
 #include <tfpp/impl/base/stable_sort.hpp>
 #include <tfpp/impl/check/module/document_index.hpp>
 #include <tfpp/impl/check/module/report.hpp>
+#include <tfpp/impl/check/secret_calls.hpp>
 #include <tfpp/impl/document/view/block_walk.hpp>
 #include <tfpp/impl/files/load/summaries.hpp>
 #include <tfpp/impl/files/places/document_places.hpp>
@@ -59,7 +60,8 @@ inline CheckPhase phase_of(const Finding& finding) noexcept {
 /// Converts problems to diagnostics: filters, locates and sorts them.
 class CheckDiagnostics {
  public:
-  explicit CheckDiagnostics(const std::vector<const Document*>& documents) {
+  explicit CheckDiagnostics(const std::vector<const Document*>& documents)
+      : secret_calls_(documents) {
     for (const Document* document : documents) documents_.add(*document);
   }
 
@@ -79,7 +81,7 @@ class CheckDiagnostics {
                 [](const Found& a, const Found& b) { return a.place() < b.place(); });
     if (is_too_long) found.resize(most);
     mark_late(found);
-    for (Found& one : found) one.diagnostic = report(*one.problem);
+    for (Found& one : found) one.diagnostic = report(*one.problem, one.block);
     sort_stably(found.begin(), found.end(),
                 [](const Found& a, const Found& b) { return a.order() < b.order(); });
     Diagnostics out;
@@ -191,10 +193,11 @@ class CheckDiagnostics {
                           "Further problems are not shown. Fix the ones above and check again."});
   }
 
-  [[nodiscard]] Diagnostic report(CheckProblem& problem) {
+  [[nodiscard]] Diagnostic report(CheckProblem& problem, BlockRef block) {
     Diagnostic diagnostic = to_diagnostic(problem);
     locate(diagnostic, problem.part);
-    screen_excerpt(diagnostic, {.is_about_secret = problem.hides_source});
+    screen_excerpt(diagnostic, {.is_about_secret =
+                                    problem.hides_source || secret_calls_.include(problem, block)});
     if (problem.related.node) {
       Diagnostic there;
       locate(there, problem.related);
@@ -247,6 +250,7 @@ class CheckDiagnostics {
   }
 
   DocumentIndex documents_{};
+  SecretCalls secret_calls_;
   std::unordered_map<const Document*, DocumentPlaces> places_{};
   /// The rules that comments silence, by block.
   std::unordered_map<NodeRef, std::vector<std::string>, NodeHash> silenced_{};

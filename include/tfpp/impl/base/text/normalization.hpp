@@ -4,6 +4,7 @@
 // Unicode Normalization Form C (NFC), which Terraform applies to all strings.
 // See https://www.unicode.org/reports/tr15/
 
+#include <tfpp/impl/base/plain_array.hpp>
 #include <tfpp/impl/base/stable_sort.hpp>
 #include <tfpp/impl/base/text/code_point.hpp>
 #include <tfpp/impl/base/text/tables/normalization_table.hpp>
@@ -93,6 +94,21 @@ inline void decompose(std::vector<Decomposed>& out, std::uint32_t code) {
   if (row[2] != 0) decompose(out, row[2]);
 }
 
+inline constexpr unsigned code_bits = 21;
+
+/// Returns the two parts and the result of each composition in one number. If this were a lambda,
+/// g++ would spend a second of each compilation on running it.
+inline PlainArray<std::uint64_t> sorted_compositions() {
+  PlainArray<std::uint64_t> all;
+  for (std::size_t i = 0; i + 3 <= std::size(composing_pairs); i += 3) {
+    const std::uint64_t key =
+        std::uint64_t{composing_pairs[i + 1]} << code_bits | composing_pairs[i + 2];
+    all.push_back(key << code_bits | composing_pairs[i]);
+  }
+  sort(all, [](std::uint64_t a, std::uint64_t b) { return a < b; });
+  return all;
+}
+
 /// Returns the composition of two code points, or 0 if they do not compose.
 inline std::uint32_t compose(std::uint32_t first, std::uint32_t second) {
   const std::uint32_t lead = first - Hangul::leads;
@@ -104,19 +120,11 @@ inline std::uint32_t compose(std::uint32_t first, std::uint32_t second) {
   if (syllable < Hangul::syllable_count && syllable % Hangul::tail_count == 0 && tail != 0 &&
       tail < Hangul::tail_count)
     return first + tail;
-  using Pair = std::pair<std::uint64_t, std::uint32_t>;
-  static const std::vector<Pair> pairs = [] {
-    std::vector<Pair> all;
-    for (std::size_t i = 0; i + 3 <= std::size(composing_pairs); i += 3) {
-      const std::uint64_t key = static_cast<std::uint64_t>(composing_pairs[i + 1]) << 32U;
-      all.emplace_back(key | composing_pairs[i + 2], composing_pairs[i]);
-    }
-    std::sort(all.begin(), all.end());
-    return all;
-  }();
-  const std::uint64_t key = static_cast<std::uint64_t>(first) << 32U | second;
-  const auto found = std::lower_bound(pairs.begin(), pairs.end(), Pair{key, 0});
-  return found != pairs.end() && found->first == key ? found->second : 0;
+  static const PlainArray<std::uint64_t> pairs = sorted_compositions();
+  const std::uint64_t key = std::uint64_t{first} << code_bits | second;
+  const std::uint64_t* const found = std::lower_bound(pairs.begin(), pairs.end(), key << code_bits);
+  if (found == pairs.end() || *found >> code_bits != key) return 0;
+  return static_cast<std::uint32_t>(*found - (key << code_bits));
 }
 
 /// Composes canonically ordered code points in place and returns the new length.

@@ -64,7 +64,7 @@ class NativeSecrets {
   bool fits_body(TokenType type, bool ends_line) {
     using enum TokenType;
     if (depth_ != 1 || !grammar::has_word("variable output", block_)) return true;
-    if (!open_.empty()) return type != equals && !(ends_line && last_.type == equals);
+    if (!open_.empty()) return type != equals && (!ends_line || last_.type != equals);
     if (last_.type == identifier) return type == equals || type == open_brace;
     return ends_line || type == identifier || type == close_brace;
   }

@@ -84,7 +84,8 @@ TFPP_INLINE void screen_excerpt(Diagnostic& diagnostic, const KnownSecrets& know
   // `check` cannot look up the variable of an input that does not load.
   const bool is_malformed_input =
       diagnostic.violates(rules::native_syntax, rules::json_syntax, rules::expression_syntax,
-                          rules::duplicate_argument, rules::duplicate_attribute) &&
+                          rules::duplicate_argument, rules::duplicate_attribute,
+                          rules::redefined_argument) &&
       known.in_file != nullptr && known.in_file->may_be_input(diagnostic.range.start.offset);
   const bool is_secret =
       is_malformed_input || has_password_in_url(diagnostic.snippet) || known.is_about_secret ||

@@ -123,7 +123,10 @@ class OpenContents : protected BlockContents {
     std::string pattern = pattern_of(*call.begin(), symbols);
     if (call.text() == "fileset" && ++call.begin() != call.end()) {
       const std::string names = pattern_of(*++call.begin(), symbols);
-      pattern += "/*" + names.substr(names.find_last_of("*?]}/") + 1);
+      const std::size_t wildcard = names.find_first_of("*?[{\\");
+      pattern += '/' + names.substr(0, wildcard);
+      if (wildcard != std::string::npos)
+        pattern += '*' + names.substr(names.find_last_of("*?]}/\\") + 1);
     }
     return digest_of(pattern);
   }

@@ -131,7 +131,7 @@ struct RootVersion {
     for (const std::string& file : files_below(start)) {
       if (FileName(file).suffixes == nullptr && !file.ends_with(source_map_suffix) &&
           matches_glob(path.substr(fixed), is_anywhere ? "./" + file : file))
-        out += file + digest_of(start + file);
+        out.append(file).append(digest_of(start + file));
     }
     return fingerprint(out);
   }
