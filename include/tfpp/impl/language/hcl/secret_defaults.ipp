@@ -28,12 +28,13 @@ TFPP_INLINE void SecretDefaults::find_inputs(std::string_view source, bool is_na
   bool is_inside = false;
   for (std::size_t at = 0, end = 0; at < source.size(); at = end + 1) {
     end = std::min(source.find(is_native ? '\n' : '"', at), source.size());
+    const std::size_t first = std::min(source.find_first_not_of(" \t", at), end);
     const std::string_view word =
-        source.substr(at, (is_native ? text::identifier_end(source, at) : end) - at);
+        source.substr(first, (is_native ? text::identifier_end(source, first) : end) - first);
     if (grammar::has_word("module run variables", word)) {
-      inputs_.push_back({end, end});
+      inputs_.push_back({std::min(source.substr(0, end).find('=', at), end), end});
       is_inside = true;
-    } else if (grammar::find_block(grammar::module_file, word) != nullptr) {
+    } else if (first == at && grammar::find_block(grammar::module_file, word) != nullptr) {
       is_inside = false;
     }
     if (is_inside) inputs_.back().end = end + 1;
