@@ -98,6 +98,17 @@ BOOST_AUTO_TEST_CASE(only_the_files_that_a_pattern_can_match_count) {
   BOOST_TEST(says(save(root, out).text(), {"terraform_data.x"}));
 }
 
+BOOST_AUTO_TEST_CASE(only_the_files_that_a_template_can_read_count) {
+  const auto keys = expr(R"(jsondecode(templatefile("d/t", { n = var.n })))");
+  Root root = Root("a").add(Variable("n"), Resource("terraform_data", "x").for_each(keys));
+  root.file("d/t", R"(${file("d/${n}.json")})");
+  const Folder out;
+  save(Root(root).file("d/p.json", R"({"k": 1})"), out);
+  root.file("d/README.md", "");
+  BOOST_TEST(save(Root(root).file("d/p.json", R"({"k": 1})"), out).moves.empty());
+  BOOST_TEST(says(save(root.file("d/p.json", "{}"), out).text(), {"terraform_data.x"}));
+}
+
 BOOST_AUTO_TEST_CASE(an_error_names_the_file_in_the_folder) {
   const Folder out;
   SaveReport report = save(Root("a").file("main.tf", "resource {"), out);

@@ -92,21 +92,38 @@ struct RootVersion {
 
   /// Returns a digest of the data files that `pattern` may name. A `*` stands for any text.
   [[nodiscard]] std::string digest_of_files(const std::string& pattern) const {
-    std::set<std::string> nested;
-    std::string out = digest_of_matches(pattern, nested);
-    std::set<std::string> deeper;
-    for (const std::string& each : nested) out += digest_of_matches(each, deeper);
-    return deeper.empty() ? out : out + digest_of_matches("*", deeper);
+    std::set<std::string> pending{pattern};
+    std::set<std::string> done;
+    std::string out;
+    while (!pending.empty()) {
+      const auto [next, is_new] = done.insert(*pending.begin());
+      pending.erase(pending.begin());
+      if (is_new) out += digest_of_matches(*next, pending);
+    }
+    return out;
   }
 
  private:
+  /// Returns a pattern for the quoted path that `rest` starts with, after its opening quote.
+  static std::string pattern_in(std::string_view rest) {
+    const std::string_view path = rest.substr(0, rest.find('"'));
+    const std::string_view start = path.substr(0, path.find_first_of("$%\\"));
+    const bool is_only_argument = rest.substr(path.size()).starts_with("\")");
+    if (start.empty()) return "*";
+    if (is_only_argument && start == path) return std::string(path);
+    const std::string_view end = path.substr(path.rfind('}') + 1);
+    const bool has_plain_end =
+        is_only_argument && end.find_first_of("$%\\") == std::string_view::npos;
+    return joined({start, "*", has_plain_end ? end : std::string_view()});
+  }
+
   /// Adds a pattern for each file that `text` reads if it is a template.
   static void add_reads(std::string_view text, std::set<std::string>& patterns) {
     for (const std::string_view call : {"file(", "fileset(", "fileexists("}) {
       for (std::size_t at = 0; (at = text.find(call, at)) != std::string_view::npos;) {
         at += call.size();
         const std::string_view rest = text.substr(at).starts_with('"') ? text.substr(at + 1) : "";
-        patterns.insert(joined({rest.substr(0, rest.find_first_of("\"$%\\")), "*"}));
+        patterns.insert(pattern_in(rest));
       }
     }
   }
