@@ -195,9 +195,7 @@ class Diagnostics {
   friend bool operator==(const Diagnostics&, const Diagnostics&) = default;
 
  private:
-  static bool is_error(const Diagnostic& diagnostic) noexcept {
-    return diagnostic.severity == Severity::error;
-  }
+  static bool is_error(const Diagnostic& diagnostic) noexcept;
 
   std::vector<Diagnostic> list_;
   std::vector<Diagnostic> notes_;
@@ -211,11 +209,11 @@ Diagnostic to_diagnostic(const Finding& finding);
 /// Returns a diagnostic about a file or directory as a whole.
 Diagnostic diagnostic_for_path(const Finding& finding, std::string path);
 
-constexpr std::string_view word_of(Severity severity) noexcept {
-  if (severity == Severity::note) return "note";
-  return severity == Severity::error ? "error" : "warning";
-}
+std::string_view word_of(Severity severity) noexcept;
 std::string text_of(const SourcePosition& position);
+
+/// Appends each line of `text`, indented and escaped.
+void append_lines(std::string& out, std::string_view text);
 
 }  // namespace detail
 
@@ -245,13 +243,6 @@ template <detail::TextStream Stream>
 Stream& operator<<(Stream& stream, const Diagnostics& diagnostics) {
   return detail::write_text(stream, diagnostics.text());
 }
-
-namespace detail {
-
-/// Appends each line of `text`, indented and escaped.
-void append_lines(std::string& out, std::string_view text);
-
-}  // namespace detail
 
 }  // namespace v1
 }  // namespace tfpp

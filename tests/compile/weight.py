@@ -27,7 +27,8 @@ UNWANTED = {"tfpp": ["algorithm", "filesystem", "functional", "map", "memory", "
 COMPILED_CODE = {"quickstart": 15, "verify": 8, "unit_test": 32}
 HEADER_ONLY_CODE = {"quickstart": 345, "verify": 1030}
 # What a header-only program must not compile, because it does not call it.
-UNCALLED = {"quickstart": ["Loader", "Evaluator", "HclWriter"], "verify": ["BodyParser", "HclLoader", "Evaluator", "DataParser"]}
+UNCALLED = {"quickstart": ["Loader", "Evaluator", "HclWriter"],
+            "verify": ["BodyParser", "HclLoader", "Evaluator", "DataParser"]}
 
 
 def output_of(*command, text=None):

@@ -21,21 +21,7 @@ enum class Severity : std::uint8_t {
 namespace detail {
 
 /// What code needs to know about a finding beyond its rule. The wording of a message may change.
-enum class Cause : std::uint8_t {
-  none,
-  // Malformed JSON.
-  invalid_keyword,
-  invalid_number,
-  missing_colon,
-  missing_comma,
-  unclosed_bracket,
-  // Terraform words these differently for native syntax.
-  unexpected_argument,
-  null_key,
-  // Why a plan leaves a block out.
-  unknown_instances,
-  unread_module,
-};
+enum class Cause : std::uint8_t;
 
 }  // namespace detail
 

@@ -10,6 +10,7 @@
 #include <tfpp/impl/document/view/block_walk.hpp>
 #include <tfpp/impl/files/load/summaries.hpp>
 #include <tfpp/impl/files/places/document_places.hpp>
+#include <tfpp/impl/language/diagnostic/cause.hpp>
 #include <tfpp/impl/meaning/evaluate/value_evaluator.hpp>
 #include <tfpp/rules.hpp>
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/language/diagnostic/cause.hpp>
 #include <tfpp/impl/project/plan/offline_session.hpp>
 #include <tfpp/impl/project/project_check.hpp>
 

@@ -5,6 +5,7 @@
 #include <tfpp/impl/check/module/value_references.hpp>
 #include <tfpp/impl/check/rules/attributes.hpp>
 #include <tfpp/impl/files/load/summaries.hpp>
+#include <tfpp/impl/language/diagnostic/cause.hpp>
 #include <tfpp/impl/meaning/evaluate/argument_rules.hpp>
 #include <tfpp/impl/meaning/evaluate/quoted_text.hpp>
 

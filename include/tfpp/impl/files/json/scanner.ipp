@@ -7,6 +7,7 @@
 #include <tfpp/impl/files/json/messages.hpp>
 #include <tfpp/impl/files/json/number.hpp>
 #include <tfpp/impl/files/json/scanner.hpp>
+#include <tfpp/impl/language/diagnostic/cause.hpp>
 
 #include <cstddef>
 #include <cstdint>

@@ -10,6 +10,7 @@
 #include <tfpp/impl/files/load/node_encoder.hpp>
 #include <tfpp/impl/files/load/reused_stack.hpp>
 #include <tfpp/impl/files/load/seen_names.hpp>
+#include <tfpp/impl/language/diagnostic/cause.hpp>
 #include <tfpp/impl/language/diagnostic/secrets.hpp>
 #include <tfpp/impl/language/hcl/body_parser.hpp>
 

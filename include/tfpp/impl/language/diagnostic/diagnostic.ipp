@@ -19,6 +19,15 @@
 namespace tfpp {
 inline namespace v1 {
 
+TFPP_INLINE std::string_view detail::word_of(Severity severity) noexcept {
+  if (severity == Severity::note) return "note";
+  return severity == Severity::error ? "error" : "warning";
+}
+
+TFPP_INLINE bool Diagnostics::is_error(const Diagnostic& diagnostic) noexcept {
+  return diagnostic.severity == Severity::error;
+}
+
 TFPP_INLINE Diagnostics::Diagnostics() noexcept = default;
 TFPP_INLINE void Diagnostics::add(Diagnostic diagnostic) {
   std::vector<Diagnostic>& list = diagnostic.severity == Severity::note ? notes_ : list_;

@@ -5,6 +5,7 @@
 #include <tfpp/grammar/backend_settings.hpp>
 #include <tfpp/impl/base/function_ref.hpp>
 #include <tfpp/impl/base/text/identifier.hpp>
+#include <tfpp/impl/language/diagnostic/cause.hpp>
 
 #include <cstddef>
 #include <string_view>

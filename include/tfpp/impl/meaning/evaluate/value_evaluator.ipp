@@ -4,6 +4,7 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/text/identifier.hpp>
 #include <tfpp/impl/document/view/text_role.hpp>
+#include <tfpp/impl/language/diagnostic/cause.hpp>
 #include <tfpp/impl/meaning/evaluate/convert.hpp>
 #include <tfpp/impl/meaning/evaluate/number_literal.hpp>
 #include <tfpp/impl/meaning/evaluate/quoted_text.hpp>

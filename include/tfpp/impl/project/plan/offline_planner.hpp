@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/files/load/file_selection.hpp>
+#include <tfpp/impl/language/diagnostic/cause.hpp>
 #include <tfpp/impl/project/plan/plan_conditions.hpp>
 #include <tfpp/impl/project/plan/plan_references.hpp>
 #include <tfpp/impl/project/plan/plan_writer.hpp>

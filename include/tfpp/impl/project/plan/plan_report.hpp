@@ -4,6 +4,7 @@
 #include <tfpp/evaluate/budget.hpp>
 #include <tfpp/impl/check/diagnostics.hpp>
 #include <tfpp/impl/check/presentation.hpp>
+#include <tfpp/impl/language/diagnostic/cause.hpp>
 #include <tfpp/impl/meaning/evaluate/quoted_text.hpp>
 #include <tfpp/impl/project/plan/instances.hpp>
 

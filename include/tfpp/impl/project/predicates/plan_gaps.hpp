@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/check/testing/match_record.hpp>
+#include <tfpp/impl/language/diagnostic/cause.hpp>
 #include <tfpp/impl/language/syntax/address/address_pattern.hpp>
 #include <tfpp/impl/project/predicates/changed_object.hpp>
 #include <tfpp/predicates/plans.hpp>

@@ -67,7 +67,7 @@ class Inventory final : private OpenContents {
   [[nodiscard]] const std::set<std::string>& skipped_files() const noexcept { return skipped_; }
 
   using OpenContents::variables;
-  /// Describes an output of the root module, or all if there is none of that name.
+  /// Describes the named output of the root module. An undeclared name stands for all outputs.
   std::string output_text(std::string_view name) { return text_of_value(outputs_of(root(), name)); }
 
   /// Returns the addresses of the items, as a state has them.

@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/diagnostic/finding.hpp>
+
+#include <cstdint>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+enum class Cause : std::uint8_t {
+  none,
+  // Malformed JSON.
+  invalid_keyword,
+  invalid_number,
+  missing_colon,
+  missing_comma,
+  unclosed_bracket,
+  // Terraform words these differently for native syntax.
+  unexpected_argument,
+  null_key,
+  // Why a plan leaves a block out.
+  unknown_instances,
+  unread_module,
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
