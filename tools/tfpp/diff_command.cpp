@@ -65,6 +65,8 @@ ComparedSide side_at(const std::string& path, const std::optional<tfpp::Target>&
 /// How to compare, and what to hide.
 struct Comparison : tfpp::DiffOptions {
   tfpp::detail::SecretNames secrets{};
+  /// The paths whose modules are read once there is a change to show.
+  std::vector<std::string> unread{};
 
   /// Adds the secrets of the module at or around `path`, and of the local modules that it calls.
   void add_secrets_near(const std::string& path) {
@@ -81,9 +83,10 @@ struct Comparison : tfpp::DiffOptions {
 
 /// Returns the lines that describe the changes, or nothing if there are none.
 std::string changes_between(const tfpp::Document& before, const tfpp::Document& after,
-                            const Comparison& options) {
+                            Comparison& options) {
   const tfpp::Difference difference = tfpp::diff(before, after, options);
   if (difference.empty()) return {};
+  for (const std::string& path : std::exchange(options.unread, {})) options.add_secrets_near(path);
   std::vector<tfpp::Change> changes =
       options.secrets.hidden_in({difference.begin(), difference.end()});
   for (tfpp::Change& change : changes) {
@@ -94,7 +97,7 @@ std::string changes_between(const tfpp::Document& before, const tfpp::Document& 
 }
 
 std::string changes_between(const SeparateFile& before, const SeparateFile& after,
-                            const Comparison& options) {
+                            Comparison& options) {
   // A file that the module does not need may be invalid without harm.
   if (before.name == after.name && read_text(before.path) == read_text(after.path)) return {};
   const tfpp::Document old_file = valid_file(before.path, {});
@@ -113,7 +116,7 @@ std::string lone_file(char sign, const SeparateFile& file) {
 }
 
 std::string changes_in_separate_files(ComparedSide& before, ComparedSide& after,
-                                      const Comparison& options) {
+                                      Comparison& options) {
   for (const auto& entry : after.separate) before.separate.try_emplace(entry.first);
   std::string out;
   for (const auto& [key, old_files] : before.separate) {
@@ -149,8 +152,7 @@ Exit diff(const DiffArguments& arguments) {
   Comparison options{{.comments = !arguments.without_comments,
                       .schemas = arguments.schemas.empty() ? nullptr : &schemas}};
   options.secrets.add(before.configuration).add(after.configuration);
-  for (const std::string& path : {arguments.before, arguments.after})
-    options.add_secrets_near(path);
+  options.unread = {arguments.before, arguments.after};
   std::string changes = changes_between(before.configuration, after.configuration, options);
   changes += changes_in_separate_files(before, after, options);
   print_changes(std::cout, changes);
