@@ -109,8 +109,8 @@ class PostgresConnection {
       if (c == '\'' && !out.ends_with('\\')) is_quoted = !is_quoted;
       if (c == '=') out.resize(out.find_last_not_of(" \t") + 1);
       if ((c != ' ' && c != '\t') ||
-          !(is_quoted ||
-            (out.ends_with('=') && out.find('=', out.find_last_of(" \t\n") + 1) + 1 == out.size())))
+          (!is_quoted &&
+           (!out.ends_with('=') || out.find('=', out.find_last_of(" \t\n") + 1) + 1 != out.size())))
         out += c;
     }
     return out;

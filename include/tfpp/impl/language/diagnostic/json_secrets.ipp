@@ -16,8 +16,8 @@ namespace detail {
 TFPP_INLINE void SecretCollector::add(std::string_view block, bool is_own, std::string_view name,
                                       std::string_view value, SecretSpan span) {
   // A key with an escape may be any word.
-  const auto may_be = [](std::string_view key, std::string_view words) {
-    return grammar::has_word(words, key) || key.find("\\u") != std::string_view::npos;
+  const auto may_be = [](std::string_view key, std::string_view list) {
+    return grammar::has_word(list, key) || key.find("\\u") != std::string_view::npos;
   };
   const bool is_written = value.empty() || has_literal(value);
   if (marks_literal(value) || has_password_in_url(value) ||
