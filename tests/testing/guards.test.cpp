@@ -128,11 +128,36 @@ BOOST_AUTO_TEST_CASE(an_expression_is_not_certainly_set_if_the_configuration_can
       map  = { a = "x", b = null }
     })";
   for (const std::string value : {"var.none", "local.none", "local.map.b", "var.shape.b",
+                                  R"(jsondecode("null"))", R"(jsondecode("[null]")[0])",
                                   R"(var.some == "y" ? "a" : null)", R"(try(local.map.c, null))"})
     BOOST_TEST(matches("name = " + value, with("name"), more) == "??nn", value);
   for (const std::string value : {"var.some", "local.map.a", "var.shape.a", R"(upper(var.some))",
                                   R"(var.none != null ? var.none : "x")"})
     BOOST_TEST(matches("name = " + value, with("name"), more) == "yyyy", value);
+}
+
+BOOST_AUTO_TEST_CASE(an_output_that_can_be_null_does_not_certainly_set_an_argument) {
+  const tfpp_test::ScratchDirectory folder;
+  folder.write(
+      {{"main.tf",
+        "module m { source = \"./m\" }\nresource t_a a {\nx = module.m.x\ny = module.m.y\n}"},
+       {"m/main.tf",
+        "resource t_b b {}\noutput x { value = t_b.b.on ? 1 : null }\noutput y { value = t_b.b.id "
+        "}"}});
+  const LoadedDirectory root = load_directory(folder.path());
+  BOOST_TEST(all(root, resources("t_a"), with("x")).undecided());
+  BOOST_TEST(all(plan_offline(root), creates("t_a"), with("x")).undecided());
+  BOOST_TEST(all(root, resources("t_a"), with("y")));
+  BOOST_TEST(all(plan_offline(root), creates("t_a"), with("y")));
+}
+
+BOOST_AUTO_TEST_CASE(a_guard_sees_an_edited_address_or_says_that_it_did_not_look) {
+  Plan plan = plan_offline(Document().add(Resource("terraform_data", "a").count(600)));
+  const auto guard = [&] { return none(plan, creates("terraform_data.other")); };
+  BOOST_TEST(guard());
+  plan.changes[1].address = "terraform_data.other";
+  for (int i = 0; i < 300; ++i) BOOST_TEST(!guard());
+  BOOST_TEST(says(guard().message(), {"not checked: addresses"}));
 }
 
 BOOST_AUTO_TEST_CASE(a_real_plan_shows_what_nobody_set_in_three_ways) {

@@ -255,8 +255,7 @@ struct Plan {
   bool has_changes = false;
   /// False if the plan leaves out some resources, for example because of `-target`.
   bool is_complete = true;
-  /// All resources and data sources in the plan, including unchanged ones. Predicates index their
-  /// addresses, so to edit one in a large plan that has been tested, edit a copy of the plan.
+  /// All resources and data sources in the plan, including unchanged ones.
   std::vector<ResourceChange> changes{};
   /// The changes that were made outside Terraform.
   std::vector<ResourceChange> drift{};

@@ -69,6 +69,11 @@ std::shared_ptr<const T> recall(const Memo& memo, Stamp stamp, const Arguments&.
   return made.second;
 }
 
+inline void forget(const Memo& memo) {
+  const std::lock_guard lock(memo_mutex());
+  memo.content = Opaque();
+}
+
 }  // namespace detail
 }  // namespace v1
 }  // namespace tfpp

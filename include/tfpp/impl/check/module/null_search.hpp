@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -23,11 +24,18 @@ namespace detail {
 struct TestedModule {
   const Document* document = nullptr;
   std::vector<std::pair<BlockView, const TestedModule*>> callers{};
+  /// The modules that it calls, by the name of the call.
+  std::map<std::string_view, const TestedModule*> called{};
+
+  void add_call(const BlockView& call, TestedModule& child) {
+    child.callers.emplace_back(call, this);
+    called.emplace(call.label(0), &child);
+  }
 };
 
 /// Finds out whether the configuration itself can make an expression null, which leaves an argument
-/// unset. It follows variables, local values, arguments and `each.value` to a `null` or an optional
-/// attribute.
+/// unset. It follows variables, local values, outputs, arguments and `each.value` to a `null`, an
+/// optional attribute or decoded data.
 class NullSearch {
  public:
   /// @param block the top-level block that has the value
@@ -119,6 +127,7 @@ class NullSearch {
       case SyntaxKind::postfix:
         return in_node(parts.front(), site, through(parts.back(), sought));
       case SyntaxKind::call:
+        if (decodes_null(node.text())) return true;
         if (sought) return in_any(0, sought);
         if (node.text() == "one") return true;
         if (node.text() == "lookup" || node.text() == "element")
@@ -146,6 +155,11 @@ class NullSearch {
     return false;
   }
 
+  static bool decodes_null(std::string_view function) noexcept {
+    return function.ends_with("jsondecode") || function.ends_with("yamldecode") ||
+           function.ends_with("decode_tfvars") || function.ends_with("ephemeralasnull");
+  }
+
   static bool passes_null(std::string_view function) noexcept {
     return function == "try" || function.starts_with("to") || function.ends_with("sensitive");
   }
@@ -159,6 +173,7 @@ class NullSearch {
     if (root == "local") return in_value(module.local(name), site, sought);
     if (root == "each" && name == "value")
       return in_value(site.block.get("for_each"), site, sought.value_or(""));
+    if (root == "module") return in_output(site, steps, outer);
     const BlockFinder finder(module);
     if (root != "var") {
       const BlockView resource =
@@ -177,6 +192,17 @@ class NullSearch {
       if (in_value(call.get(name), {call, caller, site.depth}, sought)) return true;
     }
     return uses_default && in_value(variable.get("default"), site, sought);
+  }
+
+  bool in_output(const Site& site, const std::vector<SyntaxNode>& steps, const Sought& outer) {
+    const std::size_t at = steps.size() > 1 && steps[1].kind() != SyntaxKind::attribute ? 2 : 1;
+    const auto child = site.module->called.find(steps.front().text());
+    if (at >= steps.size() || child == site.module->called.end()) return false;
+    const BlockFinder finder(*child->second->document);
+    const BlockView output =
+        finder.view(finder.find(grammar::output_block.name, {steps[at].text()}));
+    return in_value(output.get("value"), {output, child->second, site.depth},
+                    at + 1 < steps.size() ? through(steps.back(), outer) : outer);
   }
 
   /// An optional argument that nobody sets or computes reads as null.

@@ -136,7 +136,7 @@ class ModuleTree {
     if (const auto known = known_.find(folder); known != known_.end()) {
       if (!known->second->is_finished) return "it calls itself";
       caller.children.push_back(known->second);
-      known->second->scope.callers.emplace_back(call, &caller.scope);
+      caller.scope.add_call(call, known->second->scope);
       return {};
     }
     if (std::string problem = held != nullptr ? held->problem : problem_of(*read); !problem.empty())
@@ -146,7 +146,7 @@ class ModuleTree {
         nodes_.emplace_back(TreeNode{.directory = folder, .prefix = joined({address, "."})});
     known_.emplace(folder, &child);
     caller.children.push_back(&child);
-    child.scope.callers.emplace_back(call, &caller.scope);
+    caller.scope.add_call(call, child.scope);
     visit(child, depth + 1);
     return {};
   }

@@ -10,6 +10,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <deque>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -28,6 +29,7 @@ struct PlanWriter {
   std::vector<CheckResult> checks{};
   bool is_complete = true;
   bool has_errors = false;
+  mutable std::map<const PlannedModule*, TestedModule> tested{};
 
   friend void emit_value(ValueSink& sink, const PlanWriter& writer) {
     sink.begin_object();
@@ -129,14 +131,13 @@ struct PlanWriter {
   }
 
   /// Asks the search that guards on documents use, so that a plan gives the same answer.
-  static std::vector<std::string_view> nullable_arguments(const PlannedBlock& block) {
-    std::deque<TestedModule> modules{{&block.module.facts.module.merged()}};
-    for (const PlannedBlock* call = block.module.call; call != nullptr; call = call->module.call) {
-      TestedModule& called = modules.back();
-      modules.push_back({&call->module.facts.module.merged()});
-      called.callers.emplace_back(call->block, &modules.back());
+  std::vector<std::string_view> nullable_arguments(const PlannedBlock& block) const {
+    for (std::size_t i = tested.size(); i < plan.modules.size(); ++i) {
+      const PlannedModule& module = plan.modules[i];
+      TestedModule& own = tested[&module] = {&module.facts.module.merged()};
+      if (module.call != nullptr) tested[&module.call->module].add_call(module.call->block, own);
     }
-    return NullSearch::nullable_names(block.block, modules.front());
+    return NullSearch::nullable_names(block.block, tested[&block.module]);
   }
 
   /// Returns whether `value` holds a whole object with an argument that may have a default.

@@ -8,6 +8,7 @@
 #include <tfpp/plan/values.hpp>
 
 #include <algorithm>
+#include <atomic>
 #include <cstddef>
 #include <functional>
 #include <iterator>
@@ -28,22 +29,27 @@ namespace detail {
 /// The addresses in a plan, so that a predicate about one of them need not read the rest.
 class ChangeIndex {
  public:
-  /// Returns the index that the plan keeps until its changes are replaced or reordered.
+  /// Returns the index that the plan keeps until its addresses change.
   static std::shared_ptr<const ChangeIndex> of(const Plan& plan) {
-    constexpr std::size_t samples = 256;
     Stamp stamp;
     stamp.add(plan.changes.data(), plan.changes.size());
     stamp.add(plan.prior_state.resources.data(), plan.prior_state.resources.size());
     stamp.add(plan.json.node().id(), plan.left_out.size());
-    std::string addresses;
-    for (std::size_t i = 0; i < plan.changes.size(); i += 1 + plan.changes.size() / samples)
-      addresses += plan.changes[i].address;
-    stamp.add(addresses);
+    auto index = recall<ChangeIndex>(plan.memo, stamp, plan);
+    if (index->is_current(plan)) return index;
+    forget(plan.memo);
     return recall<ChangeIndex>(plan.memo, std::move(stamp), plan);
+  }
+
+  /// Returns whether `of` now compares only a sample of the addresses. Nothing signals an edit of a
+  /// string, and comparing all each time would make one predicate for each address quadratic.
+  [[nodiscard]] bool is_sampled() const noexcept {
+    return size_ > most_compared && uses_ > most_compared;
   }
 
   explicit ChangeIndex(const Plan& plan) : size_(plan.changes.size()), sources_(plan) {
     for (std::size_t i = 0; i < size_; ++i) {
+      addresses_.emplace_back(plan.changes[i].address, plan.changes[i].previous_address);
       const std::optional<InstanceAddress> address = add_names(plan.changes[i].address);
       if (!address) unreadable_.push_back(i);
       for (const InstanceAddress::Step& step : address.value_or(InstanceAddress()).steps)
@@ -90,6 +96,18 @@ class ChangeIndex {
   [[nodiscard]] const PlanSources& sources() const noexcept { return sources_; }
 
  private:
+  static constexpr std::size_t most_compared = 256;
+
+  [[nodiscard]] bool is_current(const Plan& plan) const {
+    ++uses_;
+    for (std::size_t i = 0; i < size_; i += is_sampled() ? 1 + size_ / most_compared : 1) {
+      if (plan.changes[i].address != addresses_[i].first ||
+          plan.changes[i].previous_address != addresses_[i].second)
+        return false;
+    }
+    return true;
+  }
+
   void file(const std::string& step, std::size_t position) {
     std::vector<std::size_t>& positions = by_step_[step];
     if (positions.empty() || positions.back() != position) positions.push_back(position);
@@ -113,6 +131,8 @@ class ChangeIndex {
   }
 
   std::size_t size_;
+  mutable std::atomic<std::size_t> uses_ = 0;
+  std::vector<std::pair<std::string, std::string>> addresses_{};
   PlanSources sources_;
   std::map<std::string, std::vector<std::size_t>, std::less<>> by_step_{};
   std::vector<std::size_t> unreadable_{};

@@ -60,7 +60,7 @@ class ChangeSearch {
       if (!doubt.empty()) return testing::Verdict::cannot_tell(std::move(doubt));
     }
     if (verdict && quantifier == Quantifier::some) return verdict;
-    return {static_cast<bool>(verdict), verdict.message() + remark_on_mocks()};
+    return {static_cast<bool>(verdict), verdict.message() + remark_on_mocks() + remark_on_edits()};
   }
 
  private:
@@ -167,6 +167,14 @@ class ChangeSearch {
     for (const auto& [root, plan] : plans_)
       mocked.insert(mocked.end(), plan->mocked_modules.begin(), plan->mocked_modules.end());
     return mocked.empty() ? "" : "\n  not planned, because of mocks: " + first_few(mocked);
+  }
+
+  [[nodiscard]] const char* remark_on_edits() const {
+    const bool is_sampled =
+        std::ranges::any_of(indexes_, [](const auto& one) { return one->is_sampled(); });
+    return is_sampled ? "\n  not checked: addresses that the program has edited since it began to "
+                        "test this plan; test a copy after such an edit"
+                      : "";
   }
 
   /// An address starts at the root module, unlike the name of a block in a directory.
