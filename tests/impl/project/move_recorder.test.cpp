@@ -109,6 +109,35 @@ BOOST_AUTO_TEST_CASE(only_the_files_that_a_template_can_read_count) {
   BOOST_TEST(says(save(root.file("d/p.json", "{}"), out).text(), {"terraform_data.x"}));
 }
 
+BOOST_AUTO_TEST_CASE(an_edit_by_hand_is_reported_once_if_it_can_change_an_address) {
+  const Root root = Root("a").add(
+      Variable("n"), Module("m").source("../m"),
+      Resource("terraform_data", "x").for_each(expr(R"(jsondecode(file("d/${var.n}/k.json")))")));
+  const Folder out;
+  out.write({{"a/d/p/k.json", R"({"k": 1})"}, {"m/main.tf", "resource t_a a {}"}});
+  save(root, out);
+  out.write({{"m/main.tf", "resource t_a a { size = 1 }"}});
+  BOOST_TEST(save(root, out).moves.empty());
+  for (const tfpp_test::Files& edit : {tfpp_test::Files{{"a/d/p/k.json", "{}"}},
+                                       tfpp_test::Files{{"m/main.tf", "resource t_a b {}"}}}) {
+    out.write(edit);
+    BOOST_TEST(says(save(root, out).text(), {"files that the project does not write"}));
+    BOOST_TEST(save(root, out).moves.empty());
+  }
+}
+
+BOOST_AUTO_TEST_CASE(the_unknown_start_of_a_path_may_lead_to_a_shared_file) {
+  const Root root = Root("a").add(
+      Variable("n"),
+      Resource("terraform_data", "x").for_each(expr(R"(jsondecode(file("${var.n}.json")))")));
+  const Folder out;
+  const auto with = [&](const char* text) {
+    return Project().add(root).file("data/k.json", text).save(out.path(), {.moves = MoveHistory()});
+  };
+  with(R"({"k": 1})");
+  BOOST_TEST(says(with("{}").text(), {"terraform_data.x"}));
+}
+
 BOOST_AUTO_TEST_CASE(an_error_names_the_file_in_the_folder) {
   const Folder out;
   SaveReport report = save(Root("a").file("main.tf", "resource {"), out);

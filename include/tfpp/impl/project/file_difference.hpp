@@ -36,7 +36,7 @@ inline std::string file_difference(const std::string& path, const std::string& b
     if (!changes.empty())
       return Difference(secrets.hidden_in({changes.begin(), changes.end()})).text();
     for (const std::string* text : {&before, &after}) {
-      if (secrets.are_in(*text) ||
+      if (secrets.are_in(*text) || (name.kind == FileKind::variables && !secrets.empty()) ||
           SecretDefaults(*text, name.syntax == Syntax::native).overlap(0, text->size()))
         return "its lines are not shown, because they may hold a sensitive value\n";
     }

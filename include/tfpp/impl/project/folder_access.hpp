@@ -48,9 +48,16 @@ class FolderLock {
   FolderLock(const std::string& folder, bool only_reads) {
     constexpr int tries_in_a_minute = 6000;
     if (!only_reads) make_parent_directories(folder + "/.");
+    std::string locked = folder;
     for (int left = tries_in_a_minute; left != 0; --left) {
-      file_.reset(system::lock_directory(folder, only_reads));
-      if (file_ || errno == ENOTSUP || (only_reads && errno != EWOULDBLOCK)) return;
+      file_.reset(system::lock_directory(locked, only_reads));
+      // If the file system has no locks, the directory above its mount point stands in.
+      if (!file_ && errno == ENOTSUP) {
+        locked += "/..";
+        continue;
+      }
+      if (file_ || (only_reads && errno != EWOULDBLOCK)) return;
+      if (errno == ENAMETOOLONG && locked != folder) fail_file("lock", folder, ENOTSUP);
       if (errno != EWOULDBLOCK) fail_file("open the directory", folder, errno);
       system::pause_briefly();
     }

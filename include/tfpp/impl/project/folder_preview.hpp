@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/check/module/folders.hpp>
+#include <tfpp/impl/project/refactor/root_version.hpp>
 #include <tfpp/impl/project/saved_folder.hpp>
 #include <tfpp/temporary_directory.hpp>
 
@@ -52,6 +53,9 @@ class FolderPreview {
   [[nodiscard]] bool is_called(const std::string& folder) const {
     return called_.contains(below(folder_, folder));
   }
+
+  /// Returns whether it has needed a file that no save writes.
+  [[nodiscard]] bool has_own_files() const noexcept { return has_own_files_; }
 
   /// Copies a file that `root` reads, or the entries of a directory that it lists.
   void fetch(const std::string& root, std::string_view path) {
@@ -111,7 +115,7 @@ class FolderPreview {
   }
 
   /// Copies a file that saves leave alone, or creates a directory.
-  void copy(const std::filesystem::path& real) const {
+  void copy(const std::filesystem::path& real) {
     std::error_code error;
     if (std::filesystem::exists(copy_of(real), error) ||
         saved_.manifest().files.contains(PathText(real.lexically_relative(folder_))))
@@ -125,6 +129,7 @@ class FolderPreview {
     if (failure != 0 && (failure != EACCES || FileName(PathText(real)).is_configuration()))
       fail_file("read", PathText(real), failure);
     if (failure == 0) write(real, text);
+    has_own_files_ = has_own_files_ || !is_working_file(PathText(real.filename()));
   }
 
   void write(const std::filesystem::path& real, const std::string& text) const {
@@ -142,6 +147,7 @@ class FolderPreview {
   std::map<std::filesystem::path, LoadedDirectory> loaded_{};
   std::set<std::filesystem::path> called_{};
   std::set<std::filesystem::path> fetched_{};
+  bool has_own_files_ = false;
 };
 
 }  // namespace detail

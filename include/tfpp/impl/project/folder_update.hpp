@@ -71,7 +71,7 @@ class FolderUpdate {
         fail_file("write", file, errno);
     }
     if (manifest_.is_pending) remove_all_leftovers();
-    Manifest finished{{}, manifest_.moves};
+    Manifest finished{{}, manifest_.moves, manifest_.addresses};
     for (const auto& [path, content] : files_) finished.files[path] = {fingerprint(content.text)};
     for (const std::string& path : report_.unchanged) {
       const auto file = files_.find(path);

@@ -26,6 +26,9 @@ struct Manifest {
   /// The fingerprints that each file may have. During a save, a file may be old or new.
   std::map<std::string, std::vector<std::string>, std::less<>> files{};
   std::vector<RecordedMove> moves{};
+  /// For each root, if files that no save writes take part: a digest of its addresses and of what
+  /// decides them.
+  std::map<std::string, std::string> addresses{};
   /// Whether a save has started and not finished.
   bool is_pending = false;
 
@@ -56,6 +59,8 @@ struct Manifest {
            string_in(move, "root"),
            static_cast<unsigned>(count_in(move, "version"))});
     }
+    for (const ObjectMember& root : json["addresses"].members())
+      manifest.addresses.emplace(root.name, text_in(root.value));
     manifest.is_pending = is_true_in(json, "pending");
     return manifest;
   }
@@ -80,6 +85,7 @@ struct Manifest {
                 {"version", move.version}});
     }
     if (!moves.empty()) json.set("moves", list);
+    if (!addresses.empty()) json.set("addresses", addresses);
     return JsonValue(json).json(Layout::pretty) + '\n';
   }
 };

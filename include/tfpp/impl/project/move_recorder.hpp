@@ -66,7 +66,10 @@ class MoveRecorder {
           {path_in(root, moved_file),
            "the root is no longer in the project; its recorded moves apply only at this path"});
     }
-    if (options_.moves) report_abandoned_states();
+    if (options_.moves) {
+      report_abandoned_states();
+      compare_own_files();
+    }
     manifest_.moves = std::move(all);
     return std::move(found_);
   }
@@ -78,6 +81,26 @@ class MoveRecorder {
     const auto own = before_.roots().find(root);
     const bool stays = own != before_.roots().end() && own->second.key == key;
     return stays || by_state_.count(key) != 1 ? root : by_state_.find(key)->second;
+  }
+
+  /// Both versions have today's copy of the files that no save writes, so only a digest from the
+  /// last save can show that those have changed.
+  void compare_own_files() {
+    const std::map<std::string, std::string> saved = std::exchange(manifest_.addresses, {});
+    for (const std::string& root : assembly_.order()) {
+      if (const RootVersion next = after_.root(root); *next.directory)
+        manifest_.addresses[root] = digest_of_addresses(next);
+      const auto digest = saved.find(former_path_of(root));
+      if (digest == saved.end()) continue;
+      if (const RootVersion last = before_.root(digest->first);
+          *last.directory && digest_of_addresses(last) != digest->second) {
+        found_[root].unknown.push_back(
+            {"what " + root + " takes from files that the project does not write",
+             "its addresses, or what decides them, have changed since the last save; read the "
+             "plan"});
+      }
+    }
+    if (!after_.files().has_own_files()) manifest_.addresses.clear();
   }
 
   void report_abandoned_states() {

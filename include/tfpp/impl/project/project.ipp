@@ -237,6 +237,7 @@ TFPP_INLINE SaveReport Project::save(const PathText& folder, const ProjectOption
   SavedFolder saved(folder);
   require_own_states(assembly, saved, options.write.target);
   const std::vector<std::string> spared = saved.spare_sources(files);
+  if (!options.moves) saved.manifest().addresses.clear();
   std::map<std::string, MoveSuggestions> moves;
   if (options.moves || !saved.manifest().moves.empty()) {
     moves = MoveRecorder(assembly, files, saved, options).run();

@@ -39,9 +39,10 @@ class SavedFolder {
     manifest_ = Manifest::parse(read_existing(file), file);
     if (!manifest_.is_pending) return;
     read_journal(read_existing(path_of(journal_file)).value_or(""));
-    if (!is_mixed())
-      manifest_.moves =
-          Manifest::parse(former_[std::string(manifest_file)], path_of(journal_file)).moves;
+    if (is_mixed()) return;
+    Manifest last = Manifest::parse(former_[std::string(manifest_file)], path_of(journal_file));
+    manifest_.moves = std::move(last.moves);
+    manifest_.addresses = std::move(last.addresses);
   }
 
   [[nodiscard]] const std::string& folder() const noexcept { return folder_; }

@@ -65,10 +65,7 @@ class DataParser {
     close();
     for (const SyntaxProblem& problem : parser.problems()) {
       const Finding finding = native_syntax_finding(problem);
-      const bool may_quote = finding.detail.find_first_of("\"`") != none;
-      file_.report_syntax(problem.offset, may_quote
-                                              ? std::string(finding.summary)
-                                              : joined({finding.summary, ". ", finding.detail}));
+      file_.report_syntax(problem.offset, joined({finding.summary, ". ", finding.detail}));
     }
   }
 

@@ -4,6 +4,7 @@
 #include <tfpp/diagnostic/finding.hpp>
 #include <tfpp/grammar/backend_settings.hpp>
 #include <tfpp/impl/base/function_ref.hpp>
+#include <tfpp/impl/base/similar_names.hpp>
 #include <tfpp/impl/base/text/identifier.hpp>
 #include <tfpp/impl/language/diagnostic/cause.hpp>
 
@@ -34,10 +35,21 @@ inline std::size_t end_of_name(std::string_view source, NameTest is_secret, bool
   return 0;
 }
 
+/// Returns whether `name` is `secret`, or may be a misspelling of it.
+constexpr bool resembles(std::string_view name, std::string_view secret) {
+  const std::size_t edits = secret.size() < 8 ? 1 : 2;
+  return name == secret || (secret.size() > 4 && edit_distance(name, secret, edits) <= edits);
+}
+
 /// Backends keep credentials under these names, and so do providers.
 inline constexpr auto names_credential = [](std::string_view name) noexcept {
-  for (const grammar::BackendRow& row : grammar::backend_rows)
-    if (grammar::has_word(row.credentials, name)) return true;
+  for (const grammar::BackendRow& row : grammar::backend_rows) {
+    for (std::size_t at = 0; at < row.credentials.size();) {
+      const std::string_view word = row.credentials.substr(at, row.credentials.find(' ', at) - at);
+      if (resembles(name, word)) return true;
+      at += word.size() + 1;
+    }
+  }
   return name == "headers" || name == "exec";
 };
 

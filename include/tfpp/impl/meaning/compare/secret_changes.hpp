@@ -29,14 +29,18 @@ class SecretNames {
  public:
   SecretNames& add(const Document& document) {
     for (const std::string_view type : {grammar::variable_block.name, grammar::output_block.name}) {
-      for (const BlockView& block : document.blocks(type))
-        if (may_be_true(block.get("sensitive")) || may_be_true(block.get("ephemeral")))
-          addresses_.insert(block.address());
+      for (const BlockView& block : document.blocks(type)) {
+        const bool is_secret =
+            may_be_true(block.get("sensitive")) || may_be_true(block.get("ephemeral"));
+        (is_secret ? addresses_ : others_).insert(block.address());
+      }
     }
     reads_secret_file_ = reads_secret_file_ || DocumentAccess::source(document).text.find(
                                                    "sensitive(file") != std::string::npos;
     return *this;
   }
+
+  [[nodiscard]] bool empty() const noexcept { return addresses_.empty(); }
 
   /// Returns whether `source` mentions a secret variable or a credential.
   [[nodiscard]] bool are_in(std::string_view source) const {
@@ -86,17 +90,29 @@ class SecretNames {
     return addresses_.contains(joined({"var.", name}));
   }
 
+  /// Returns whether no variable has this name, and a secret one may be meant.
+  [[nodiscard]] bool misspells_variable(std::string_view name) const {
+    constexpr std::size_t most_compared = 1000;
+    const std::string address = joined({"var.", name});
+    if (others_.contains(address)) return false;
+    for (const std::string& secret : addresses_)
+      if (addresses_.size() > most_compared || resembles(address, secret)) return true;
+    return false;
+  }
+
   /// Returns whether `name` holds a secret in the block at `address`, or in a file of values.
   [[nodiscard]] bool is_secret_in(const std::string& address, std::string_view name) const {
     if (addresses_.contains(address)) return name == "default" || name == "value";
     const std::string_view block = std::string_view(address).substr(0, address.find_first_of(".["));
-    if ((address.empty() || grammar::has_word("module run variables", block)) && has_variable(name))
+    if ((address.empty() || grammar::has_word("module run variables", block)) &&
+        (has_variable(name) || misspells_variable(name)))
       return true;
     return (address.empty() || grammar::has_word("terraform provider data", block)) &&
            names_credential(name);
   }
 
   std::set<std::string> addresses_{};
+  std::set<std::string> others_{};
   bool reads_secret_file_ = false;
 };
 

@@ -78,6 +78,21 @@ inline std::string described_output(const RootVersion& version, std::string_view
   return ValueSymbol::digest_of(Inventory(version, &any).output_text(name));
 }
 
+/// Returns text that changes with the addresses of a root, and with what decides them.
+inline std::string digest_of_addresses(const RootVersion& version) {
+  const Deployment any;
+  const Inventory inventory(version, &any);
+  std::set<std::string> objects;
+  for (const InventoryItem& item : inventory.items()) {
+    std::string text = item.address;
+    for (const std::string& unknown : item.unknowns) text += unknown;
+    if (item.is_object()) objects.insert(fingerprint(text));
+  }
+  std::string all;
+  for (const std::string& object : objects) all += object;
+  return fingerprint(all);
+}
+
 /// Finds the objects that may lose their address, whatever the variables and the workspace are.
 ///
 /// An object is safe if the moves take it to a declared address that depends on nothing new. A

@@ -41,6 +41,10 @@ inline VariableSources automatic_values_in(const LoadedDirectory& directory) {
   return values;
 }
 
+inline bool is_working_file(const std::string& name) noexcept {
+  return name.starts_with('.') || name.find(".tfstate") != std::string::npos;
+}
+
 /// Returns the relative paths of the files below `directory`, except hidden ones and states.
 inline std::set<std::string> files_below(const std::string& directory) {
   namespace fs = std::filesystem;
@@ -50,8 +54,7 @@ inline std::set<std::string> files_below(const std::string& directory) {
   for (fs::recursive_directory_iterator at(start, fs::directory_options::skip_permission_denied,
                                            error);
        at != fs::recursive_directory_iterator(); at.increment(error)) {
-    const std::string name = PathText(at->path().filename());
-    if (name.starts_with('.') || name.find(".tfstate") != std::string::npos) {
+    if (is_working_file(PathText(at->path().filename()))) {
       at.disable_recursion_pending();
     } else if (at->is_regular_file(error)) {
       paths.insert(PathText(at->path().lexically_relative(start)));
@@ -128,6 +131,32 @@ struct RootVersion {
     }
   }
 
+  /// Fetches the directories that `pattern` may lead into, if each `*` stands for one name.
+  void fetch_matches(const std::string& pattern) const {
+    if (!fetch) return;
+    const std::size_t star = pattern.find('*');
+    const std::string start =
+        star == std::string::npos ? pattern : pattern.substr(0, pattern.rfind('/', star) + 1);
+    fetch(start);
+    const std::size_t rest = pattern.find('/', star);
+    if (rest == std::string::npos) return;
+    system::for_each_entry(joined({directory->path(), "/", start}), [&](std::string_view name) {
+      if (!name.starts_with('.') && name.find('*') == std::string_view::npos)
+        fetch_matches(joined({start, name, pattern.substr(rest)}));
+    });
+  }
+
+  /// Returns the files below `top` that are in no module's directory.
+  [[nodiscard]] std::set<std::string> shared_files() const {
+    std::set<std::string> files = files_below(top);
+    std::set<std::string> modules;
+    for (const std::string& file : files)
+      if (FileName(file).is_configuration()) modules.insert(file.substr(0, file.rfind('/') + 1));
+    for (const std::string& module : modules)
+      files.erase(files.lower_bound(module), files.lower_bound(module + '\xff'));
+    return files;
+  }
+
   std::string digest_of_matches(const std::string& pattern, std::set<std::string>& nested) const {
     const auto digest_of = [&](const std::string& path) {
       if (system::type_of(path) != system::FileType::regular) return std::string();
@@ -139,17 +168,23 @@ struct RootVersion {
     const std::string path = PathText(filesystem_path(pattern).lexically_normal());
     if (filesystem_path(path).has_root_path()) return {};
     const std::size_t star = path.find('*');
+    fetch_matches(path);
     if (star == std::string::npos) return digest_of(joined({directory->path(), "/", path}));
     const std::size_t fixed = path.rfind('/', star) + 1;
     const bool is_anywhere = path == "*" || path.starts_with("*/");
     const std::string start =
         is_anywhere ? top + '/' : joined({directory->path(), "/", path.substr(0, fixed)});
     std::string out;
-    for (const std::string& file : files_below(start)) {
-      if (FileName(file).suffixes == nullptr && !file.ends_with(source_map_suffix) &&
-          matches_glob(path.substr(fixed), is_anywhere ? "./" + file : file))
-        out.append(file).append(digest_of(start + file));
-    }
+    const auto add = [&](const std::string& folder, const std::set<std::string>& files) {
+      for (const std::string& file : files) {
+        if (FileName(file).suffixes == nullptr && !file.ends_with(source_map_suffix) &&
+            matches_glob(path.substr(fixed), is_anywhere ? "./" + file : file))
+          out.append(file).append(digest_of(folder + file));
+      }
+    };
+    add(start, files_below(start));
+    // The unknown start of a path may lead out of the root.
+    if (star == 0 && !is_anywhere) add(top + '/', shared_files());
     return fingerprint(out);
   }
 };
