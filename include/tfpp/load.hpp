@@ -105,7 +105,7 @@ Loaded load_source(Source source, FileKind kind, bool is_override);
 Loaded load_with_schemas(std::string text, const LoadOptions& options);
 
 /// Like `load`, for a text in JSON. A header-only caller does not compile the native loader.
-Loaded load_json(std::string text, const LoadOptions& options);
+Loaded load_json(std::string text, const LoadOptions& options, const SchemasOption& schemas);
 
 }  // namespace detail
 

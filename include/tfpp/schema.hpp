@@ -109,9 +109,12 @@ inline constexpr std::string_view packed_schemas_suffix = ".tfpp-schemas";
 
 namespace detail {
 
+bool attach_schemas(Document& document, const Schemas& schemas);
+
 /// See base/included.hpp.
 struct SchemaHeader {
   static constexpr auto conform = &tfpp::conform;
+  static constexpr auto attach = &attach_schemas;
 };
 
 }  // namespace detail

@@ -139,7 +139,7 @@ class SchemasOption {
   constexpr SchemasOption() noexcept = default;
   template <detail::Included Header = detail::SchemaHeader>
   constexpr SchemasOption(const Schemas* schemas) noexcept
-      : schemas_(schemas), conform_(Header::conform) {}
+      : schemas_(schemas), conform_(Header::conform), attach_(Header::attach) {}
 
   /// Returns the schemas, or null.
   [[nodiscard]] constexpr const Schemas* get() const noexcept { return schemas_; }
@@ -150,9 +150,15 @@ class SchemasOption {
     return schemas_ == nullptr ? use(document) : use(conform_(document, *schemas_));
   }
 
+  /// Internal. Gives a loaded document the schemas, and returns whether they describe a block.
+  bool attach_to(Document& document) const {
+    return schemas_ != nullptr && attach_(document, *schemas_);
+  }
+
  private:
   const Schemas* schemas_ = nullptr;
   Document (*conform_)(const Document&, const Schemas&) = nullptr;
+  bool (*attach_)(Document&, const Schemas&) = nullptr;
 };
 
 /// A `bool` in `SaveOptions`. Only programs that set it compile the code for source maps. Requires

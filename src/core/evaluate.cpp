@@ -17,7 +17,6 @@
 #include <tfpp/impl/meaning/evaluate/operators.ipp>
 #include <tfpp/impl/meaning/evaluate/provider_functions.ipp>
 #include <tfpp/impl/meaning/evaluate/refinements.ipp>
-#include <tfpp/impl/meaning/evaluate/scope.ipp>
 #include <tfpp/impl/meaning/evaluate/set_order.ipp>
 #include <tfpp/impl/meaning/evaluate/steps.ipp>
 #include <tfpp/impl/meaning/evaluate/syntax_place.ipp>

@@ -72,26 +72,29 @@ class EvaluationScope {
 
   /// Resolves a reference. `reference.text()` is its root name and its children are the steps. Not
   /// called for loop variables.
-  virtual ReferencedValue value_of(const SyntaxNode& reference);
+  virtual ReferencedValue value_of([[maybe_unused]] const SyntaxNode& reference) { return {}; }
   /// Returns true if the target may have this function although Terraform 1.11 does not.
-  virtual bool may_have_function(std::string_view name);
+  virtual bool may_have_function([[maybe_unused]] std::string_view name) { return false; }
   /// Returns true if `&&` and `||` may short-circuit, which they do not in Terraform 1.11.
   virtual bool may_short_circuit() { return false; }
   /// Returns false if `required_providers` certainly lacks this local name, so that
   /// `provider::name::function` cannot be called.
-  virtual bool may_have_provider(std::string_view local_name);
+  virtual bool may_have_provider([[maybe_unused]] std::string_view local_name) { return true; }
   /// Looks up a path for `file`, `fileexists` and `templatefile`. The path is relative to
   /// Terraform's working directory.
-  virtual ReferencedFile file_at(std::string_view path);
+  virtual ReferencedFile file_at([[maybe_unused]] std::string_view path) { return {}; }
   /// Returns whether `templatefile` and `templatestring` are allowed. Terraform does not allow
   /// them in a template that one of them renders.
   virtual bool may_render_templates() { return true; }
   /// Returns all functions of the provider with this local name, or null if they are unknown.
-  virtual const detail::ProviderFunctions* functions_of(std::string_view local_name);
+  virtual const detail::ProviderFunctions* functions_of(
+      [[maybe_unused]] std::string_view local_name) {
+    return nullptr;
+  }
 
   /// Returns true if a provider's schema defines this object type. Reading a missing attribute of
   /// such an object is a warning even where Terraform may never evaluate it.
-  virtual bool is_provider_object(const EvaluatedType& type);
+  virtual bool is_provider_object([[maybe_unused]] const EvaluatedType& type) { return false; }
 
   /// Returns the program that evaluates the expression. If it is unknown, an expression is valid
   /// if either program accepts it.
@@ -103,7 +106,7 @@ class EvaluationScope {
 
   /// Called if a result is unknown only because the program does not link `tfpp::functions`.
   /// @param operation the name of a function, or an operator
-  virtual void lacks_library(std::string_view operation);
+  virtual void lacks_library([[maybe_unused]] std::string_view operation) {}
 
   /// Returns true if this scope provides secrets that have no mark. Messages then quote no values.
   virtual bool hides_values() { return false; }
@@ -111,7 +114,10 @@ class EvaluationScope {
   /// Lists a directory for `fileset`, in any order. The path is relative to Terraform's working
   /// directory.
   /// @returns an empty list if there is no such directory, and nothing if the scope cannot tell.
-  virtual std::optional<std::vector<DirectoryEntry>> files_in(std::string_view path);
+  virtual std::optional<std::vector<DirectoryEntry>> files_in(
+      [[maybe_unused]] std::string_view path) {
+    return std::nullopt;
+  }
   /// Returns whether functions such as `file` are allowed. Terraform does not allow them in the
   /// template of `templatestring`.
   virtual bool may_read_files() { return true; }
@@ -123,8 +129,10 @@ class EvaluationScope {
   /// @param computed what tfpp knows of the result, which is usually only its type
   /// @param arguments evaluates the arguments
   virtual EvaluatedValue provider_result(
-      std::string_view name, const EvaluatedValue& computed,
-      detail::FunctionRef<std::vector<EvaluatedValue>()> arguments);
+      [[maybe_unused]] std::string_view name, const EvaluatedValue& computed,
+      [[maybe_unused]] detail::FunctionRef<std::vector<EvaluatedValue>()> arguments) {
+    return computed;
+  }
   /// Internal. Called if a built-in function has known arguments, but no wholly known result.
   virtual void leaves_unknown(std::string_view /*function*/) {}
 };
@@ -144,7 +152,3 @@ struct Evaluated {
 
 }  // namespace v1
 }  // namespace tfpp
-
-#ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/impl/meaning/evaluate/scope.ipp>
-#endif

@@ -3,7 +3,7 @@
 
 #include <tfpp/text/number.hpp>
 
-#include <cmath>
+#include <bit>
 #include <cstddef>
 #include <cstdint>
 #include <limits>
@@ -49,7 +49,7 @@ inline NumberError check_json_number(std::string_view word) noexcept {
       bits += 3.321928094887362;
   }
   if (taken == 0) return NumberError::none;
-  bits += std::floor(std::log2(leading)) + 1;
+  bits += static_cast<double>(std::bit_width(static_cast<std::uint64_t>(leading)));
   const double shift = scale + (negative ? -1.0 : 1.0) * static_cast<double>(exponent);
   const double power = bits + shift;
   const bool fits = power >= std::numeric_limits<std::int32_t>::min() &&

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/base/plain_array.hpp>
 #include <tfpp/impl/base/text/json_string.hpp>
 #include <tfpp/impl/files/json/lexer.hpp>
 #include <tfpp/impl/files/json/messages.hpp>
@@ -16,7 +17,6 @@
 #include <string>
 #include <string_view>
 #include <utility>
-#include <vector>
 
 namespace tfpp {
 inline namespace v1 {
@@ -187,7 +187,7 @@ class JsonScanner {
   // ---- objects and arrays
 
   [[nodiscard]] Lexeme opening_bracket() const {
-    const Open& top = open_.back();
+    const Open& top = open_[open_.size() - 1];
     return {top.is_object ? LexemeType::brace_open : LexemeType::bracket_open, top.begin,
             std::size_t{top.begin} + 1};
   }
@@ -339,7 +339,7 @@ class JsonScanner {
   std::string_view text_;
   JsonLexer lexer_;
   JsonScan scan_{};
-  std::vector<Open> open_{};
+  PlainArray<Open> open_{};
   /// The value that was just read.
   std::optional<Value> value_{};
 };

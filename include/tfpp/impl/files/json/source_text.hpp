@@ -3,13 +3,13 @@
 
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/file_kind.hpp>
+#include <tfpp/impl/base/plain_array.hpp>
 #include <tfpp/impl/files/json/lexer.hpp>
 #include <tfpp/impl/language/hcl/secret_defaults.hpp>
 
 #include <cstddef>
 #include <string>
 #include <string_view>
-#include <vector>
 
 namespace tfpp {
 inline namespace v1 {
@@ -64,7 +64,7 @@ class SourceText {
   std::string_view text_;
   Syntax syntax_;
   SecretDefaults secrets_;
-  std::vector<Cursor> marks_{};
+  PlainArray<Cursor> marks_{};
 };
 
 }  // namespace detail

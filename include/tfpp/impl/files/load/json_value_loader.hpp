@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/base/plain_array.hpp>
 #include <tfpp/impl/files/load/node_encoder.hpp>
 #include <tfpp/impl/files/load/reporter.hpp>
 #include <tfpp/impl/files/load/state.hpp>
@@ -11,7 +12,6 @@
 #include <cstdint>
 #include <string_view>
 #include <utility>
-#include <vector>
 
 namespace tfpp {
 inline namespace v1 {
@@ -168,7 +168,7 @@ class JsonValueLoader {
       if (may_hold_blocks(key.at) && may_hold_blocks(key.before_at)) continue;
       report_duplicate_key(tape_.cursor<ValueRef>(key.at).text(), key.before, key.token);
     }
-    repeated_keys_.resize(first);
+    repeated_keys_.truncate(first);
   }
   /// A syntax error can leave a key without a value.
   [[nodiscard]] bool may_hold_blocks(std::size_t key) const noexcept {
@@ -194,7 +194,7 @@ class JsonValueLoader {
   /// The form of the next value in the innermost list or object.
   LoadedForm next_form_ = LoadedForm::raw;
   /// The repeated keys of all open objects.
-  std::vector<RepeatedKey> repeated_keys_{};
+  PlainArray<RepeatedKey> repeated_keys_{};
   /// The most recent key that was not a valid template, and the number of findings before it.
   TokenIndex invalid_key_ = no_token;
   std::size_t findings_before_key_ = 0;

@@ -69,29 +69,24 @@ inline Loaded load_without_schemas(std::string text, const LoadOptions& options,
               options.kind ? *options.kind : file_kind(options.name), is_override_file(options));
 }
 
-/// Loads the text of `first` again if the schemas describe any of its blocks.
-inline Loaded apply_schemas(Loaded first, const LoadOptions& options, SourceLoader load) {
-  const auto schemas =
-      std::make_shared<const ModuleSchemas>(*first, options.schemas, options.target);
+/// Loads JSON again, after it has been given schemas that describe some of its blocks.
+inline Loaded with_blocks_of_schemas(Loaded first, const LoadOptions& options) {
   Source& source = DocumentAccess::source(*first);
-  set_schemas(source, schemas);
-  if (source.syntax == Syntax::native || !schemas->describes(*first)) return first;
-  return load(std::move(source), first->kind(), is_override_file(options));
-}
-
-inline Loaded load_with(std::string text, const LoadOptions& options, SourceLoader load) {
-  Loaded first = load_without_schemas(std::move(text), options, load);
-  if (options.schemas == nullptr) return first;
-  return apply_schemas(std::move(first), options, load);
+  if (source.syntax == Syntax::native) return first;
+  return load_json_source(std::move(source), first->kind(), is_override_file(options));
 }
 
 TFPP_INLINE Loaded load_with_schemas(std::string text, const LoadOptions& options) {
-  return apply_schemas(load_without_schemas(std::move(text), options, load_source), options,
-                       load_source);
+  Loaded first = load_without_schemas(std::move(text), options, load_source);
+  if (!bind_schemas(*first, options.schemas)) return first;
+  return with_blocks_of_schemas(std::move(first), options);
 }
 
-TFPP_INLINE Loaded load_json(std::string text, const LoadOptions& options) {
-  return load_with(std::move(text), options, load_json_source);
+TFPP_INLINE Loaded load_json(std::string text, const LoadOptions& options,
+                             const SchemasOption& schemas) {
+  Loaded first = load_without_schemas(std::move(text), options, load_json_source);
+  if (!schemas.attach_to(*first)) return first;
+  return with_blocks_of_schemas(std::move(first), options);
 }
 
 TFPP_INLINE Syntax syntax_of(const LoadOptions& options) noexcept {
@@ -101,7 +96,8 @@ TFPP_INLINE Syntax syntax_of(const LoadOptions& options) noexcept {
 }  // namespace detail
 
 TFPP_INLINE Loaded load(std::string text, const LoadOptions& options) {
-  return detail::load_with(std::move(text), options, detail::load_source);
+  if (options.schemas != nullptr) return detail::load_with_schemas(std::move(text), options);
+  return detail::load_without_schemas(std::move(text), options, detail::load_source);
 }
 
 TFPP_INLINE Loaded load_file(const PathText& path, LoadOptions options) {

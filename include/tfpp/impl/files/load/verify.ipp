@@ -20,11 +20,11 @@ TFPP_INLINE Verification verify(const Document& document, const WriteOptions& op
   LoadOptions load_options;
   load_options.kind = document.kind();
   load_options.target = options.target;
-  load_options.schemas = options.schemas.get();
   // Let the loader report missing items instead of having the writer throw.
   WriteOptions write_options = options;
   write_options.override_file = true;
-  Loaded loaded = detail::load_json(to_json(document, write_options), load_options);
+  Loaded loaded =
+      detail::load_json(to_json(document, write_options), load_options, options.schemas);
   Difference differences = diff(document, *loaded, {.schemas = options.schemas});
   return {std::move(loaded).diagnostics(), std::move(differences)};
 }

@@ -137,6 +137,14 @@ inline void set_schemas(Source& source, const std::shared_ptr<const ModuleSchema
   source.schemas = Opaque::of(schemas);
 }
 
+/// Binds schemas to a loaded document, and returns whether they describe any of its blocks.
+inline bool bind_schemas(Document& document, const Schemas* schemas) {
+  Source& source = DocumentAccess::source(document);
+  const auto bound = std::make_shared<const ModuleSchemas>(document, schemas, source.target);
+  set_schemas(source, bound);
+  return bound->describes(document);
+}
+
 /// Returns the schemas with which a text is loaded, or null.
 const ModuleSchemas* schemas_of(const Source& source) noexcept;
 

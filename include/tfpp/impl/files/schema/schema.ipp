@@ -138,5 +138,9 @@ TFPP_INLINE Document conform(const Document& document, const Schemas& schemas) {
 TFPP_INLINE LoadedSchemas::LoadedSchemas(Schemas schemas, Diagnostics diagnostics)
     : schemas_(std::move(schemas)), diagnostics_(std::move(diagnostics)) {}
 
+TFPP_INLINE bool detail::attach_schemas(Document& document, const Schemas& schemas) {
+  return bind_schemas(document, &schemas);
+}
+
 }  // namespace v1
 }  // namespace tfpp

@@ -182,8 +182,8 @@ class TypeCheck {
 
   /// Checks that a default calls no functions and uses no variables except its own `for` variables.
   void constant(const SyntaxNode& value) {
-    std::vector<Task> tasks{{Task::Job::inspect, value.index(), 0}};
-    std::vector<Name> names;
+    PlainArray<Task> tasks(1, {Task::Job::inspect, value.index(), 0});
+    PlainArray<Name> names;
     while (!tasks.empty()) {
       const Task task = tasks.back();
       tasks.pop_back();
@@ -191,7 +191,7 @@ class TypeCheck {
       if (task.job == Task::Job::inspect) {
         inspect(at, tasks, names);
       } else if (task.job == Task::Job::leave) {
-        names.resize(task.names);
+        names.truncate(task.names);
       } else {
         for (const SyntaxNode child : at) {
           if (child.kind() == SyntaxKind::name) names.push_back({child.text(), child.index()});
@@ -200,14 +200,14 @@ class TypeCheck {
     }
   }
 
-  static bool has_name(const std::vector<Name>& names, std::string_view text) noexcept {
+  static bool has_name(const PlainArray<Name>& names, std::string_view text) noexcept {
     for (const Name& name : names) {
       if (name.text == text) return true;
     }
     return false;
   }
 
-  void inspect(const SyntaxNode& at, std::vector<Task>& tasks, const std::vector<Name>& names) {
+  void inspect(const SyntaxNode& at, PlainArray<Task>& tasks, const PlainArray<Name>& names) {
     const SyntaxKind kind = at.kind();
     if (kind == SyntaxKind::call)
       return note(at, "Function calls not allowed",

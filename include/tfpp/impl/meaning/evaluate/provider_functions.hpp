@@ -3,8 +3,8 @@
 
 #include <tfpp/impl/language/grammar/function_signature.hpp>
 
-#include <deque>
 #include <map>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -25,7 +25,7 @@ class ProviderFunctions {
   ~ProviderFunctions() = default;
 
   /// Stores a string for as long as this object exists.
-  std::string_view keep(std::string text) { return texts_.emplace_back(std::move(text)); }
+  std::string_view keep(std::string text) { return *texts_.insert(std::move(text)).first; }
 
   /// Adds a function. All strings must outlive this object.
   /// @param is_variadic whether the last parameter takes the remaining arguments
@@ -49,7 +49,7 @@ class ProviderFunctions {
   std::string_view source_;
   bool may_have_others_;
   std::map<std::string_view, Function> functions_{};
-  std::deque<std::string> texts_{};
+  std::set<std::string> texts_{};
 };
 
 }  // namespace detail
