@@ -30,6 +30,9 @@ class EvaluationBudget {
   /// Returns true if no steps are left.
   [[nodiscard]] bool is_exhausted() const noexcept { return steps_ == 0; }
 
+  /// Internal: returns the steps that are left.
+  [[nodiscard]] std::size_t left() const noexcept { return steps_; }
+
  private:
   std::size_t steps_;
 };

@@ -135,6 +135,11 @@ class EvaluationScope {
   }
   /// Internal. Called if a built-in function has known arguments, but no wholly known result.
   virtual void leaves_unknown(std::string_view /*function*/) {}
+  /// Internal. Passes the bytes of a file that is too large for `file_at` to `use`, if it can.
+  virtual void with_large_file(std::string_view /*path*/,
+                               detail::FunctionRef<void(std::string_view)> /*use*/) {}
+  /// Internal. Returns the absolute path in which Terraform runs, or "" if it is unknown.
+  virtual std::string known_working_directory() { return {}; }
 };
 
 /// The result of evaluating an expression.

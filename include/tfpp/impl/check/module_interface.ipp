@@ -3,7 +3,7 @@
 
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/check/module_interface.hpp>
-#include <tfpp/impl/check/rules/planned_scope.hpp>
+#include <tfpp/impl/check/rules/typed_values.hpp>
 #include <tfpp/impl/files/schema/image_builder.hpp>
 
 #include <algorithm>
@@ -116,11 +116,10 @@ class InterfaceBuilder {
 TFPP_INLINE ModuleInterface interface_of(const LoadedDirectory& directory) {
   // The overrides have been applied, so the merged document can stand for all files.
   const CheckedModule module(*directory, {{&*directory}}, std::nullopt, directory.path());
-  const Overrides overrides(module);
   ModuleFolders folders(module);
-  const ChildModules children(module, overrides, folders);
-  ModuleScope validated(module, overrides);
-  PlannedScope planned(module, overrides, validated, children);
+  CheckProblems ignored;
+  TypedValues tree(module, folders, /*is_root=*/false, ignored);
+  TypedValues::RuleScope planned(tree);
   return InterfaceBuilder().build(*directory, planned);
 }
 

@@ -31,6 +31,7 @@ struct ModulePlace {
   /// Returns the location of the module in `folder`.
   static ModulePlace of(const std::string& folder, const std::string& root) {
     if (folder == root) return {".", root};
+    if (root.empty()) return {};
     std::filesystem::path path = filesystem_path(folder).lexically_normal();
     path = path.lexically_relative(filesystem_path(root).lexically_normal());
     if (!path.has_filename()) path = path.parent_path();

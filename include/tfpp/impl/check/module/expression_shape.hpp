@@ -1,13 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/expr/visit.hpp>
 #include <tfpp/impl/check/module/value_references.hpp>
 #include <tfpp/impl/language/grammar/function_table.hpp>
-
-#include <algorithm>
-#include <cstddef>
-#include <utility>
-#include <vector>
 
 namespace tfpp {
 inline namespace v1 {
@@ -21,33 +17,23 @@ struct ExpressionShape {
   /// Whether it calls a function that may return only a part of its arguments. An unknown result
   /// then has marks that the real one may lack.
   bool has_selection = false;
-  /// How deep its parts nest, which bounds the stack that evaluating it needs.
-  std::size_t depth = 0;
 
   /// Linear.
   static ExpressionShape of(const ValueReader& value) {
     ExpressionShape shape;
-    shape.add(value, false, 1);
+    shape.add(value, false);
     return shape;
   }
 
  private:
-  void add(const ValueReader& value, bool is_key, std::size_t level) {
-    depth = std::max(depth, level);
-    for (const ValueReader element : value) add(element, false, level + 1);
+  void add(const ValueReader& value, bool is_key) {
+    for (const ValueReader element : value) add(element, false);
     for (const ObjectMember& member : value.members()) {
-      add(member.key, true, level + 1);
-      add(member.value, false, level + 1);
+      add(member.key, true);
+      add(member.value, false);
     }
     with_syntax_of(value, is_key, [&](const SyntaxTree& tree) {
-      std::vector<std::pair<SyntaxNode, std::size_t>> pending = {{tree.root(), level}};
-      while (!pending.empty()) {
-        const auto [node, own_level] = pending.back();
-        pending.pop_back();
-        add(node);
-        depth = std::max(depth, own_level);
-        for (const SyntaxNode child : node) pending.emplace_back(child, own_level + 1);
-      }
+      visit(tree.root(), [&](const SyntaxNode& node) { add(node); });
     });
   }
 

@@ -41,6 +41,9 @@ class ModuleScope : public EvaluationScope {
   /// Evaluates a local value and caches the result. Returns null if the value is undeclared, or if
   /// a cycle reaches it while it is being evaluated.
   const EvaluatedArgument* local(std::string_view name);
+  /// Returns an unknown value with the type and the marks of a variable.
+  EvaluatedValue variable(std::string_view name);
+
   /// Returns the definition of a local value, or an absent value if it is not declared.
   ValueReader local_source(std::string_view name);
 
@@ -124,8 +127,6 @@ class ModuleScope : public EvaluationScope {
   static EvaluatedValue applying() {
     return EvaluatedValue::unknown(EvaluatedType::boolean()).with_marks(EvaluatedMarks::ephemeral);
   }
-
-  EvaluatedValue variable(std::string_view name);
 
   const CheckedModule& module_;
   const Overrides& overrides_;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/check/module/root_values.hpp>
+#include <tfpp/impl/check/module/binding.hpp>
 #include <tfpp/impl/check/module/scope.hpp>
 
 #include <optional>
@@ -28,12 +28,7 @@ class StaticScope : public ModuleScope {
               const BlockView& call)
       : StaticScope(module, overrides, false) {
     caller_ = &caller;
-    for (const ArgumentView& argument : call.arguments())
-      arguments_.emplace(argument.name, argument.value);
-    for (const BlockView& escape : call.blocks(grammar::argument_escape_block.name)) {
-      for (const ArgumentView& argument : escape.arguments())
-        arguments_.insert_or_assign(argument.name, argument.value);
-    }
+    arguments_ = CallValues(module, call);
   }
 
   ReferencedValue value_of(const SyntaxNode& reference) override {
@@ -67,9 +62,9 @@ class StaticScope : public ModuleScope {
  private:
   EvaluatedValue value_of_variable(const BlockView& declared) {
     const std::optional<EvaluatedValue> given = given_value(declared.label(0));
-    const bool takes_default =
-        !given || (given->is_null() && declared.get("nullable").try_as<bool>() == false);
-    const EvaluatedValue value = takes_default ? constant(declared.get("default")) : *given;
+    const bool takes_default = binding_of(declared, given ? &*given : nullptr) != Binding::given;
+    const EvaluatedValue value =
+        takes_default ? constant(declared.get("default")) : given.value_or(EvaluatedValue());
     return constraint_of(declared.get("type")).convert(value).value;
   }
 
@@ -78,9 +73,9 @@ class StaticScope : public ModuleScope {
       const ValueReader value = values_.get(name);
       return value ? std::optional(constant(value)) : std::nullopt;
     }
-    const auto found = arguments_.find(name);
-    if (found == arguments_.end()) return std::nullopt;
-    const EvaluatedArgument result = caller_->evaluate(found->second);
+    const ValueReader argument = arguments_.get(name);
+    if (!argument) return std::nullopt;
+    const EvaluatedArgument result = caller_->evaluate(argument);
     return result.ok() ? result.value : EvaluatedValue();
   }
 
@@ -94,7 +89,7 @@ class StaticScope : public ModuleScope {
   bool is_root_;
   bool has_read_variable_ = false;
   StaticScope* caller_ = nullptr;
-  std::unordered_map<std::string_view, ValueReader> arguments_{};
+  CallValues arguments_{};
   std::unordered_map<NodeRef, EvaluatedValue, NodeHash> variables_{};
 };
 

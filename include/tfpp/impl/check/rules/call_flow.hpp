@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/check/rules/evaluation.hpp>
-#include <tfpp/impl/check/rules/flow_values.hpp>
+#include <tfpp/impl/check/instances/move_findings.hpp>
+#include <tfpp/impl/check/instances/triggers.hpp>
+#include <tfpp/impl/check/rules/certain_values.hpp>
 #include <tfpp/impl/check/rules/given_values.hpp>
-#include <tfpp/impl/check/rules/marks.hpp>
 #include <tfpp/impl/check/rules/missing_library.hpp>
 
 #include <cstddef>
@@ -21,12 +21,13 @@ namespace detail {
 
 /// Follows values and marks into called modules and out of their outputs, and reports the errors
 /// that they cause in every plan. A call whose instances are unknown is not followed.
-class CallFlowCheck final : private FlowValues {
+class CallFlowCheck final : private CertainValues {
  public:
+  /// @param called has loaded all modules below `top`
   /// @param earlier what the other rules have found, which is not reported again
-  CallFlowCheck(const CheckedModule& root, ModuleFolders& folders,
+  CallFlowCheck(const CheckedModule& top, ModuleFolders& called,
                 const std::vector<CheckProblem>& earlier, CheckProblems& problems)
-      : FlowValues(root, folders), problems_(problems) {
+      : CertainValues(top, called, /*is_root=*/true, 8 * size_of_all(called)), problems_(problems) {
     for (const CheckProblem& problem : earlier) {
       if (problem.severity == Severity::error || problem.violates(rules::planned_value))
         reported_.insert(problem.part.node);
@@ -34,155 +35,103 @@ class CallFlowCheck final : private FlowValues {
   }
 
   void run() {
-    // Checking an instance can append to `instances()`.
-    for (std::size_t i = 0; i < instances().size();) {
-      FlowInstance& instance = instances()[i++];
-      for (const BlockView& block : instance.module.blocks()) {
-        if (budget().is_exhausted() || problems_.is_full()) return;
-        check_block(instance, block);
+    // Checking an instance can append to `modules()`.
+    for (std::size_t i = 0; i < modules().size();) {
+      ModuleInstance& module = modules()[i++];
+      for (const BlockView& block : module.facts.blocks) {
+        if (problems_.is_full()) return;
+        check_block(module, block);
+        if (budget().is_exhausted())
+          return problems_.add(out_of_steps(module.site(block).in_file(part_of(block)),
+                                            "Following values into all instances of the modules"));
       }
     }
+    MoveFindings::report_all(*this);
   }
 
  private:
-  void check_block(FlowInstance& instance, const BlockView& block) {
+  static std::size_t size_of_all(const ModuleFolders& called) {
+    std::size_t size = 0;
+    for (std::size_t i = 0; i < called.size(); ++i)
+      if (called[i].module() != nullptr) size += size_of(*called[i].module());
+    return size;
+  }
+
+  void check_block(ModuleInstance& module, const BlockView& block) {
     const grammar::BlockType& row = block.row();
-    if (&row == &grammar::module_block) expanded(instance, block);
-    if (&row == &grammar::output_block) output_value(instance, block);
-    if (&row == &grammar::variable_block && instance.caller != nullptr)
-      variable_value(instance, block);
+    if (&row == &grammar::module_block) instances(module, block);
+    if (&row == &grammar::output_block) output(module, block);
+    if (&row == &grammar::variable_block && module.call != nullptr) variable(module, block);
     if (&row == &grammar::resource_block || &row == &grammar::data_block)
-      check_resource(instance, block);
+      check_resource(module, block);
     if (&row != &grammar::locals_block) return;
-    for (const ArgumentView& local : block.arguments()) local_value(instance, local.name);
+    for (const ArgumentView& one : block.arguments()) local(module, one.name);
   }
 
-  // Variables.
+  // Conditions. A value that fails one becomes unknown, so that it causes no further errors.
 
-  /// The parts that are unknown decide which type replaces an `any` inside a collection, and
-  /// whether the default of an optional attribute replaces a part together with its marks.
-  static EvaluatedValue trusted(const Converted& converted, const TypeConstraint& constraint) {
-    const EvaluatedValue& value = converted.value;
-    if (value.is_wholly_known()) return value;
-    const EvaluatedType& type = constraint.type();
-    if (type.has_dynamic() && !type.is_dynamic()) return {};
-    const bool may_lose_marks =
-        value.deep_marks() != value.marks() && type != type.without_optional();
-    return may_lose_marks ? EvaluatedValue::unknown(value.type()).with_marks(value.marks()) : value;
-  }
-
-  /// A value that is rejected becomes unknown, so that it causes no further errors.
-  EvaluatedValue compute_variable(FlowInstance& instance, const BlockView& variable) override {
-    const auto found = instance.siblings->arguments.find(variable.label(0));
-    const bool is_given = found != instance.siblings->arguments.end();
-    const ValueReader argument = is_given ? found->second : ValueReader();
-    const DocumentPart part = argument ? part_of(argument) : part_of(instance.call);
-    const auto reject = [&](Finding finding) {
-      report(instance, {std::move(finding), part, {}, {}, is_secret_variable(variable)});
-      return EvaluatedValue();
-    };
-    const ValueReader fallback = variable.get("default");
-    EvaluatedValue value = is_given ? evaluate(*instance.caller, argument, instance.key)
-                                    : evaluate(instance, fallback);
-    if (has_mark(value.deep_marks(), EvaluatedMarks::ephemeral) &&
-        !is_flag_set(variable, "ephemeral"))
-      return reject(
-          ephemeral_argument(instance.module.checked(), instance.call, variable.label(0)));
-    if (is_given && variable.get("nullable").try_as<bool>() == false) {
-      if (value.is_null() && !fallback) return reject(null_variable(variable.label(0)));
-      // The default replaces null, which an unknown value may turn out to be.
-      if (fallback && !value.has_content())
-        value = value.is_null() ? evaluate(instance, fallback) : EvaluatedValue();
-    }
-    if (!budget().spend(value.weight())) return {};
-    const EvaluatedMarks marks = declared_marks(variable);
-    const TypeConstraint constraint = constraint_of(variable.get("type"));
-    const Converted converted = constraint.convert(value);
-    // `EvaluationCheck` reports a default that does not fit.
-    if (!converted.ok() && !is_given) return {};
-    if (!converted.ok())
-      return reject(wrong_variable_type(variable, constraint, value.with_marks(marks)));
-    value = trusted(converted, constraint).with_marks(marks);
+  Traced accepted(const Site& site, Traced given) override {
+    Traced result = CertainValues::accepted(site, std::move(given));
+    if (site.module->call == nullptr) return result;
     // The validations refer to the variable itself.
-    instance.values[variable.address()] = value;
-    for (const BlockView& validation : variable.blocks(grammar::validation_block.name)) {
-      if (!fails(instance, validation, {}, part)) continue;
-      const bool is_secret = value.deep_marks() != EvaluatedMarks::none;
-      return reject(failed_validation(
-          variable, is_secret ? EvaluatedValue() : message_of(instance, validation, {})));
+    site.module->values[site.block.node()].result = result;
+    for (const BlockView& validation : site.block.blocks(grammar::validation_block.name)) {
+      if (!fails(site, validation)) continue;
+      const bool is_secret = result.value.deep_marks() != EvaluatedMarks::none;
+      reject(site,
+             failed_validation(site.block,
+                               is_secret ? EvaluatedValue() : message_of(site, validation)),
+             {});
+      return {};
     }
-    return value;
+    return result;
   }
 
-  // Conditions.
+  Traced exported(const Site& site) override {
+    return breaks_precondition(site, site.block) ? Traced() : CertainValues::exported(site);
+  }
 
   /// Returns whether the `condition` of a block is false.
-  /// @param part the location of a note that it could not be checked
-  bool fails(FlowInstance& instance, const BlockView& block, const FlowKey& key,
-             const DocumentPart& part) {
+  bool fails(const Site& site, const BlockView& block) {
     const ValueReader condition = block.get("condition");
     // `ConditionCheck` already reports a condition without references.
     if (!condition || !refers_to_anything(condition)) return false;
-    Scope inputs(*this, instance, key);
+    const bool is_validation = &block.row() == &grammar::validation_block;
+    Scope inputs(*this, site);
+    CheckProblems notes;
     const EvaluatedValue result =
-        evaluate_condition(condition, instance.module.scope(), inputs, part, problems_, [&] {
-          return EvaluatedArgument{evaluate(instance, condition, key), {}};
+        evaluate_condition(condition, site.module->facts.scope, inputs, {}, notes, [&] {
+          return EvaluatedArgument{evaluate(site, condition).value, {}};
         }).value;
-    const std::optional<Finding> problem = &block.row() == &grammar::validation_block
-                                               ? check_validation_condition(result)
-                                               : check_condition(result);
-    if (problem) report(instance, {*problem, part_of(condition)});
+    for (CheckProblem& note : notes.list()) {
+      note.part = is_validation ? place_of_value(site) : site.in_file(part_of(condition));
+      problems_.add(std::move(note));
+    }
+    if (const auto problem =
+            is_validation ? check_validation_condition(result) : check_condition(result))
+      report(site, {*problem, part_of(condition)});
     return is_false_condition(result, budget());
   }
 
-  EvaluatedValue message_of(FlowInstance& instance, const BlockView& block, const FlowKey& key) {
-    Scope scope(*this, instance, key);
+  EvaluatedValue message_of(const Site& site, const BlockView& block) {
+    Scope scope(*this, site);
     const EvaluatedArgument message = evaluate_in(scope, block.get("error_message"));
     return message.ok() ? message.value : EvaluatedValue();
   }
 
   /// Reports the first precondition in `body` that is false, and returns whether there is one.
-  bool breaks_precondition(FlowInstance& instance, const BlockView& owner, const BlockView& body,
-                           const FlowKey& key) {
+  bool breaks_precondition(const Site& site, const BlockView& body) {
     for (const BlockView& precondition : body.blocks(grammar::precondition_block.name)) {
-      const DocumentPart part = part_of(precondition.get("condition"));
-      if (!fails(instance, precondition, key, part)) continue;
-      const std::string detail =
-          joined({"The precondition of ", owner.address(), " is false",
-                  with_error_message(message_of(instance, precondition, key))});
-      report(instance, {is_same_block(owner, body)
-                            ? Finding(rules::failed_precondition, detail)
-                            : Finding(rules::planned_value, "Resource precondition failed", detail),
-                        part});
+      if (!fails(site, precondition)) continue;
+      const std::string detail = joined({"The precondition of ", site.block.address(), " is false",
+                                         with_error_message(message_of(site, precondition))});
+      report(site, {is_same_block(site.block, body)
+                        ? Finding(rules::failed_precondition, detail)
+                        : Finding(rules::planned_value, "Resource precondition failed", detail),
+                    part_of(precondition.get("condition"))});
       return true;
     }
     return false;
-  }
-
-  // Outputs.
-
-  EvaluatedValue compute_output(FlowInstance& instance, const BlockView& output) override {
-    if (breaks_precondition(instance, output, output, {})) return {};
-    const ValueReader source = output.get("value");
-    EvaluatedValue value = evaluate(instance, source);
-    if (auto problem = output_mark_problem(instance.module.checked(), instance.caller == nullptr,
-                                           output, source, value)) {
-      report(instance, std::move(*problem));
-      return {};
-    }
-    value = value.with_marks(declared_marks(output));
-    const ValueReader type = output.get("type");
-    if (!type) return value;
-    if (!budget().spend(value.weight())) return {};
-    const TypeConstraint constraint = constraint_of(type);
-    const Converted converted = constraint.convert(value);
-    if (converted.ok()) return trusted(converted, constraint).with_marks(value.marks());
-    report(instance, {wrong_output_type(output, converted),
-                      part_of(source),
-                      {},
-                      {},
-                      is_flag_set(output, "sensitive")});
-    return {};
   }
 
   // Resources.
@@ -219,41 +168,37 @@ class CallFlowCheck final : private FlowValues {
     return text.find(root) != std::string_view::npos || text.find(other) != std::string_view::npos;
   }
 
-  void check_resource(FlowInstance& instance, const BlockView& block) {
+  void check_resource(ModuleInstance& module, const BlockView& block) {
     std::vector<ValueReader> values;
     collect(block, values);
     const BlockView lifecycle = block.block(grammar::resource_lifecycle_block.name);
-    if (instance.caller == nullptr) {
-      // The other rules know the rest of the root module.
-      const auto may_flow = [](const ValueReader& value) {
-        return value && (!holds_text(value) || may_read(value, "module.", "local."));
-      };
-      if (!may_flow(block.get("count")) && !may_flow(block.get("for_each"))) {
-        std::erase_if(values, [&](const ValueReader& value) { return !may_flow(value); });
-        if (values.empty() && !lifecycle) return;
-      }
-    }
-    const std::vector<FlowKey>& keys = expanded(instance, block).keys;
-    for (const FlowKey& key : keys) {
-      if (!budget().spend(values.size()) || breaks_precondition(instance, block, lifecycle, key))
-        return;
-      for (const ValueReader& value : values) {
-        if (&key == &keys.front() || may_read(value, "each", "count"))
-          evaluate(instance, value, key);
-      }
+    if (lifecycle) TriggerFindings::report(*this, module, block);
+    BlockInstances& all = instances(module, block);
+    for (std::size_t i = 0; all.list.is_known && i < all.list.all.size(); ++i) {
+      const Site site = all.site(i);
+      if (!budget().spend(values.size()) || breaks_precondition(site, lifecycle)) return;
+      for (const ValueReader& value : values)
+        if (i == 0 || may_read(value, "each", "count")) evaluate(site, value);
     }
   }
 
-  void report(const FlowInstance& instance, CheckProblem problem) override {
+  void report(const Site& site, const CheckProblem& found) override {
+    CheckProblem problem = found;
+    problem.part = site.in_file(problem.part);
+    if (problem.severity == Severity::note) return problems_.add(std::move(problem));
+    // `EvaluationCheck` reports a default that does not fit.
+    if (problem.violates(rules::invalid_variable_value) &&
+        !site.module->call->arguments.get(site.block.label(0)))
+      return;
     const bool is_about_value = problem.rule->stage == RuleStage::evaluation;
     if (problems_.is_disabled(*problem.rule) || !reported_.insert(problem.part.node).second) return;
     if (is_about_value) problem.rule = &rules::planned_value;
-    if (instance.caller != nullptr) {
-      const FlowInstance* outermost = &instance;
-      while (outermost->caller->caller != nullptr) outermost = outermost->caller;
-      problem.detail += joined({"\nThis happens in ", instance.address, "."});
-      if (!is_within(problem.part, part_of(outermost->call))) {
-        problem.related = part_of(outermost->call);
+    if (const BlockInstances* outermost = site.module->call) {
+      while (outermost->module.call != nullptr) outermost = outermost->module.call;
+      problem.detail += joined({"\nThis happens in ", site.module->address(), "."});
+      if (const DocumentPart call = outermost->site().in_file(part_of(outermost->block));
+          !is_within(problem.part, call)) {
+        problem.related = call;
         problem.related_note = "called from here";
       }
     }

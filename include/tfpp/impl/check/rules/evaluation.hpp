@@ -2,6 +2,8 @@
 #pragma once
 
 #include <tfpp/grammar/provisioner_types.hpp>
+#include <tfpp/impl/check/instances/instances.hpp>
+#include <tfpp/impl/check/module/declared_values.hpp>
 #include <tfpp/impl/check/module/harmless_references.hpp>
 #include <tfpp/impl/check/module/scope.hpp>
 #include <tfpp/impl/check/module/value_problem.hpp>
@@ -21,12 +23,6 @@
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
-
-/// @pre `!converted.ok()`
-inline Finding wrong_output_type(const BlockView& output, const Converted& converted) {
-  return {rules::output_type, joined({"The value does not fit the type of ", output.address(), ": ",
-                                      converted.problem->text(), "."})};
-}
 
 /// Evaluates the expressions that `terraform validate` evaluates, as far as their values are known,
 /// and reports the errors.
@@ -49,7 +45,8 @@ class EvaluationCheck : public RuleCheck {
     }
   }
 
-  /// Like `on_finish`, but for the expressions that `terraform plan` evaluates.
+  /// Like `on_finish`, but for the expressions that `terraform plan` evaluates, except local
+  /// values.
   void check_planned() {
     is_planning_ = true;
     provider_bodies_.check_only_references();
@@ -86,6 +83,7 @@ class EvaluationCheck : public RuleCheck {
   }
 
   void check_locals(const BlockView& block) {
+    if (is_planning_) return;
     for (const ArgumentView& local : block.arguments()) {
       if (overrides_.replace(block, local.name)) continue;
       if (const EvaluatedArgument* result = scope_.local(local.name)) report(result->problems);
@@ -227,15 +225,13 @@ class EvaluationCheck : public RuleCheck {
                                                     const EvaluatedValue& value) const {
     switch (role) {
       case grammar::Role::count:
-        return check_count(value, module_.is_for_opentofu());
       case grammar::Role::for_each:
-        return check_for_each(value);
+      case grammar::Role::enabled:
+        return InstanceList::problem_of(module_, role, value);
       case grammar::Role::dynamic_for_each:
         return check_dynamic_for_each(value);
       case grammar::Role::import_for_each:
         return check_import_for_each(value);
-      case grammar::Role::enabled:
-        return check_enabled(value);
       case grammar::Role::condition:
         return &row == &grammar::validation_block ? check_validation_condition(value)
                                                   : std::nullopt;

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/check/module/inner_scope.hpp>
+#include <tfpp/impl/check/module/binding.hpp>
+#include <tfpp/impl/check/module/declared_values.hpp>
+#include <tfpp/impl/check/module/scope.hpp>
 #include <tfpp/impl/check/module/value_problem.hpp>
 #include <tfpp/impl/check/rules/conditions.hpp>
 #include <tfpp/impl/check/rules/missing_library.hpp>
 #include <tfpp/impl/meaning/evaluate/argument_rules.hpp>
+#include <tfpp/impl/meaning/evaluate/forwarding_scope.hpp>
 
 #include <functional>
 #include <map>
@@ -17,18 +20,18 @@ inline namespace v1 {
 namespace detail {
 
 /// A module's scope in which the value of one variable is known.
-class ScopeWithVariable : public InnerScope {
+class ScopeWithVariable : public ForwardingScope {
  public:
   /// @param is_secret whether the variable is sensitive or ephemeral
   ScopeWithVariable(ModuleScope& module, std::string_view name, const EvaluatedValue& value,
                     bool is_secret = false)
-      : InnerScope(module), name_(name), value_(value), is_secret_(is_secret) {}
+      : ForwardingScope(module), name_(name), value_(value), is_secret_(is_secret) {}
 
   ReferencedValue value_of(const SyntaxNode& reference) override {
     const ReferenceSteps steps(reference);
     if (steps.starts_with(AddressKind::variable) && steps.is_name(1) && steps[1] == name_)
       return {value_, 1};
-    return InnerScope::value_of(reference);
+    return ForwardingScope::value_of(reference);
   }
   bool hides_values() override { return is_secret_; }
 
@@ -37,22 +40,6 @@ class ScopeWithVariable : public InnerScope {
   const EvaluatedValue& value_;
   bool is_secret_;
 };
-
-/// Returns the error for a value that a variable's type rejects.
-/// @param value has the marks of the variable, which keep its parts out of the message
-inline Finding wrong_variable_type(const BlockView& variable, const TypeConstraint& constraint,
-                                   const EvaluatedValue& value) {
-  const Converted shown = constraint.convert(value);
-  return {rules::invalid_variable_value,
-          joined({"The value does not fit the type of ", variable.address(),
-                  shown.ok() ? "" : ": " + shown.problem->text(), "."})};
-}
-
-inline Finding null_variable(std::string_view name) {
-  return {rules::null_module_argument,
-          joined({"The module's variable \"", name,
-                  "\" is not nullable and has no default. Pass a value other than null."})};
-}
 
 /// Returns the end of a sentence about a failed condition, with its `error_message` unless that
 /// might disclose a secret.
@@ -117,14 +104,9 @@ class GivenValues {
           wrong_variable_type(variable.block, constraint, marked(variable, value)), part,
           variable.is_secret);
     }
-    const bool is_nullable =
-        overrides_.get(variable.block, "nullable").try_as<bool>().value_or(true);
-    if (converted.value.is_null() && !is_nullable) {
-      // The default replaces the null value.
-      if (overrides_.get(variable.block, "default").exists())
-        return check_default_of(variable, name, part, problems);
-      return problems.add(null_variable(name), part);
-    }
+    const Binding binding = binding_of(module_.merged_block(variable.block), &converted.value);
+    if (binding == Binding::by_default) return check_default_of(variable, name, part, problems);
+    if (binding == Binding::refused_null) return problems.add(null_variable(name), part);
     check_validations(variable, name, converted.value, part, problems);
   }
 

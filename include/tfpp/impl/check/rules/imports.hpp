@@ -3,8 +3,7 @@
 
 #include <tfpp/grammar/address_words.hpp>
 #include <tfpp/grammar/feature_versions.hpp>
-#include <tfpp/impl/check/module/inner_scope.hpp>
-#include <tfpp/impl/check/module/instances.hpp>
+#include <tfpp/impl/check/instances/instances.hpp>
 #include <tfpp/impl/check/module/scope.hpp>
 #include <tfpp/impl/check/module/value_problem.hpp>
 #include <tfpp/impl/check/module/value_references.hpp>
@@ -22,29 +21,6 @@
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
-
-/// A module's scope in which `each.key` and `each.value` are known.
-class EachScope : public InnerScope {
- public:
-  struct Pair {
-    EvaluatedValue key;
-    EvaluatedValue value;
-  };
-
-  EachScope(ModuleScope& module, const Pair& pair) : InnerScope(module), pair_(pair) {}
-
-  ReferencedValue value_of(const SyntaxNode& reference) override {
-    const ReferenceSteps steps(reference);
-    if (steps.starts_with(AddressKind::each) && steps[1] == "key") return {pair_.key, 1};
-    if (steps.starts_with(AddressKind::each) && steps[1] == "value") return {pair_.value, 1};
-    if (steps.starts_with(AddressKind::each) && !steps.is_name(1))
-      return {EvaluatedValue::object({{"key", pair_.key}, {"value", pair_.value}}), 0};
-    return InnerScope::value_of(reference);
-  }
-
- private:
-  const Pair& pair_;
-};
 
 /// Evaluates the `id` and `to` of `import` blocks, once for each element of `for_each`.
 class ImportCheck {
@@ -71,12 +47,15 @@ class ImportCheck {
       return;
     }
     // Terraform skips the evaluation if any part of any element is unknown.
-    const std::vector<EachScope::Pair> pairs = pairs_of(scope_.evaluate(for_each).value);
-    if (parsed && !pairs.empty() && !check_index_scope(to, parsed->tree().root())) return;
-    for (const EachScope::Pair& pair : pairs) {
-      EachScope each(scope_, pair);
-      if (target && !check_to(to, *target, each)) return;
-      if (!check_id(id, each)) return;
+    const EvaluatedValue all = scope_.evaluate(for_each).value;
+    if (all.size() == 0 || all.size() > InstanceList::most_checked || !all.is_wholly_known() ||
+        all.marks() != EvaluatedMarks::none)
+      return;
+    bool is_valid = !parsed || check_index_scope(to, parsed->tree().root());
+    for (std::size_t i = 0; is_valid && i < all.size(); ++i) {
+      scope_.with_iterator("each", iterator_at(all, i), [&] {
+        is_valid = (!target || check_to(to, *target, scope_)) && check_id(id, scope_);
+      });
     }
   }
 
@@ -162,28 +141,6 @@ class ImportCheck {
                      joined({"identity is null; expected ", schema.type().text(), "."})},
                     part_of(identity));
     }
-  }
-
-  // for_each
-
-  /// Returns the keys and values of a collection, or nothing unless it is wholly known.
-  static std::vector<EachScope::Pair> pairs_of(const EvaluatedValue& value) {
-    using enum EvaluatedKind;
-    std::vector<EachScope::Pair> pairs;
-    const bool is_set = value.kind() == set;
-    const bool is_known = value.has_content() && !value.type().is_primitive() &&
-                          value.marks() == EvaluatedMarks::none &&
-                          value.size() <= Instances::most && value.is_wholly_known();
-    if (!is_known) return pairs;
-    const bool has_names = value.kind() == object || value.kind() == map;
-    for (std::size_t i = 0; i < value.size(); ++i) {
-      const EvaluatedValue& element = value.elements()[i];
-      pairs.push_back({is_set      ? element
-                       : has_names ? EvaluatedValue::string(value.key(i))
-                                   : EvaluatedValue::count(i),
-                       element});
-    }
-    return pairs;
   }
 
   // to

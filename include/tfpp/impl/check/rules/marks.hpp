@@ -3,6 +3,7 @@
 
 #include <tfpp/grammar/feature_versions.hpp>
 #include <tfpp/grammar/version_text.hpp>
+#include <tfpp/impl/check/module/declared_values.hpp>
 #include <tfpp/impl/check/module/overrides.hpp>
 #include <tfpp/impl/check/module/scope.hpp>
 #include <tfpp/impl/check/module/value_references.hpp>
@@ -17,54 +18,6 @@
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
-
-/// Returns the marks that a variable or an output declares.
-inline EvaluatedMarks declared_marks(const BlockView& block) {
-  return (is_flag_set(block, "sensitive") ? EvaluatedMarks::sensitive : EvaluatedMarks::none) |
-         (is_flag_set(block, "ephemeral") ? EvaluatedMarks::ephemeral : EvaluatedMarks::none);
-}
-
-/// Returns the summary of `rules::ephemeral_value` for an "Output" or a "Variable".
-inline std::string ephemeral_summary(const CheckedModule& module, std::string_view receiver) {
-  return module.is_for_opentofu() ? joined({receiver, " does not allow ephemeral value"})
-                                  : std::string(rules::ephemeral_value.summary);
-}
-
-/// Returns the error for an ephemeral value that a call passes to an ordinary variable.
-inline Finding ephemeral_argument(const CheckedModule& module, const BlockView& call,
-                                  std::string_view name) {
-  return {
-      rules::ephemeral_value, ephemeral_summary(module, "Variable"),
-      joined({"The variable \"", name, "\" of the module \"", call.label(0),
-              "\" does not accept ephemeral values. Set ephemeral to true in its declaration."})};
-}
-
-/// Returns the error for a value with a mark that its output does not declare.
-/// @param source the argument that `value` was evaluated from
-inline std::optional<CheckProblem> output_mark_problem(const CheckedModule& module, bool is_root,
-                                                       const BlockView& output,
-                                                       const ValueReader& source,
-                                                       const EvaluatedValue& value) {
-  if (value.deep_marks() == EvaluatedMarks::none) return std::nullopt;
-  const BlockView merged = module.merged_block(output);
-  if (is_root && has_mark(value.deep_marks(), EvaluatedMarks::sensitive) &&
-      !is_flag_set(merged, "sensitive")) {
-    return CheckProblem{{rules::sensitive_output,
-                         joined({output.address(),
-                                 " would expose sensitive values. Set sensitive to true, or "
-                                 "wrap values that are safe to show in nonsensitive()."})},
-                        part_of(output)};
-  }
-  // OpenTofu does not look at the parts of the value.
-  const EvaluatedMarks marks = module.is_for_opentofu() ? value.marks() : value.deep_marks();
-  if (!has_mark(marks, EvaluatedMarks::ephemeral) || is_flag_set(merged, "ephemeral"))
-    return std::nullopt;
-  return CheckProblem{{rules::ephemeral_value, ephemeral_summary(module, "Output"),
-                       joined({output.address(), " is not ephemeral, but its value is. ",
-                               is_root ? "Wrap the value in ephemeralasnull(), or remove it."
-                                       : "Set ephemeral to true."})},
-                      part_of(source)};
-}
 
 /// Finds sensitive and ephemeral values in positions that forbid them. `EvaluationCheck` covers
 /// `count` and `for_each`, and `AttributeCheck` the arguments of resources.

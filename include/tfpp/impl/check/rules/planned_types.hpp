@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/check/instances/instances.hpp>
 #include <tfpp/impl/check/module/harmless_references.hpp>
-#include <tfpp/impl/check/module/instances.hpp>
 #include <tfpp/impl/check/module/overrides.hpp>
 #include <tfpp/impl/check/module/plan_knowledge.hpp>
 #include <tfpp/impl/check/module/scope.hpp>
@@ -58,8 +58,10 @@ class PlannedTypeCheck : public RuleCheck {
                &row == &grammar::module_block) {
       if (!overrides_.replace(block, "count"))
         check_conversion(block.get("count"), EvaluatedType::number(), rules::value_type);
-      const Instances instances = Instances::of(module_.merged_block(block), scope_);
-      if (!instances.is_known || !instances.has_any()) return;
+      const ValueReader source = InstanceList::source_in(module_.merged_block(block));
+      const auto admits = [](std::size_t count) { return count <= InstanceList::most_checked; };
+      if (source && !InstanceList::of(source, scope_.evaluate(source).value, admits).has_any())
+        return;
       check_arguments(block);
       for (const BlockView& lifecycle : block.blocks(grammar::resource_lifecycle_block.name))
         check_preconditions(lifecycle);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/check/module/root_values.hpp>
+#include <tfpp/impl/check/module/binding.hpp>
 #include <tfpp/impl/check/rules/deprecations.hpp>
 #include <tfpp/impl/check/rules/given_values.hpp>
 #include <tfpp/impl/check/rules/rule_check.hpp>

@@ -30,14 +30,14 @@ inline void sort_attributes(std::vector<PlannedAttribute>& attributes) {
 /// Completes the attributes that an object has been given with what its schema says of the others.
 class ObjectShape {
  public:
-  explicit ObjectShape(const PlannedBlock& block)
+  explicit ObjectShape(const BlockInstances& block)
       : types_(block.module.facts.scope.types()),
         // Only the older plugin SDK has defaults that are not computed. It gives each resource an
         // optional `id`, but a data source may declare its own.
         may_have_defaults_(block.schema && (block.is_data() ? !is_built_in(block)
                                                             : block.schema["id"].is_optional())) {}
 
-  static bool is_built_in(const PlannedBlock& block) {
+  static bool is_built_in(const BlockInstances& block) {
     const ModuleSchemas& schemas = block.module.facts.module.schemas();
     return schemas.is_built_in(schemas.local_name(block.block));
   }

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/check/instances/move_findings.hpp>
+#include <tfpp/impl/check/instances/triggers.hpp>
 #include <tfpp/impl/files/load/file_selection.hpp>
 #include <tfpp/impl/language/diagnostic/cause.hpp>
 #include <tfpp/impl/project/plan/plan_conditions.hpp>
-#include <tfpp/impl/project/plan/plan_references.hpp>
+#include <tfpp/impl/project/plan/plan_tree.hpp>
 #include <tfpp/impl/project/plan/plan_writer.hpp>
 #include <tfpp/impl/project/plan/reader.hpp>
 
@@ -27,7 +29,7 @@ class OfflinePlanner {
   /// @param called the modules that are already loaded
   OfflinePlanner(const LoadedDirectory& root, LoadedFolders called, PlanInputs& inputs,
                  const RemoteStates& states)
-      : plan_(root, std::move(called), inputs, states, PlanReference::resolve),
+      : plan_(root, std::move(called), inputs, states),
         is_for_terraform_(is_terraform(inputs.target ? inputs.target : loaded_target(root))) {
     note_unread_files(root.diagnostics());
   }
@@ -35,15 +37,16 @@ class OfflinePlanner {
   [[nodiscard]] Plan run() {
     PlanMocks(plan_).declare_all();
     // Counting comes first, so that too many instances are refused before any is planned.
-    expand(plan_.modules.front());
-    complete(plan_.modules.front());
+    expand(plan_.root());
+    complete(plan_.root());
+    MoveFindings::report_all(plan_);
     Plan plan;
-    if (plan_.report.refusal()) {
-      plan.diagnostics.add(*plan_.report.refusal());
+    if (plan_.findings.refusal()) {
+      plan.diagnostics.add(*plan_.findings.refusal());
       return plan;
     }
     Diagnostics diagnostics = unread_files_;
-    diagnostics.add(plan_.report.finish(plan_.root_module));
+    diagnostics.add(plan_.findings.finish(plan_.root_module, plan_.folders()));
     writer_.checks = conditions_.results();
     writer_.is_complete = left_out_.empty() && unread_files_.empty();
     writer_.has_errors = diagnostics.has_errors();
@@ -72,36 +75,36 @@ class OfflinePlanner {
 
   // The first pass: variables and instances.
 
-  void expand(PlannedModule& module) {
+  void expand(ModuleInstance& module) {
     for (const BlockView& block : module.facts.blocks) {
-      if (!plan_.report.spend(1, module.site(block))) return;
+      if (!plan_.spend(1, module.site(block))) return;
       if (&block.row() != &grammar::variable_block) continue;
-      static_cast<void>(PlanVariable(plan_, module, block).value());
+      plan_.variable(module, block);
       conditions_.check(module, block);
     }
     for (const BlockView& block : module.facts.blocks)
-      for (const BlockView& one : repeatable(block)) expand(planned_block(module, one));
+      for (const BlockView& one : repeatable(block)) expand(plan_.instances(module, one));
   }
 
-  void expand(PlannedBlock& block) {
-    if (plan_.report.refusal()) return;
-    const bool is_known = PlanExpansion::ensure(plan_, block);
+  void expand(BlockInstances& block) {
+    if (plan_.findings.refusal()) return;
+    const bool is_known = block.list.is_known;
+    if (!is_known) plan_.inputs.mocks.excuse(block.site().address(), plan_.findings.budget());
     if (block.is_data()) return;
     if (!is_known)
       return leave_out(block, "Its instances are unknown: " + block.causes.text() + ".");
     if (!block.is_call()) return;
     bool is_left_out = false;
-    for (std::size_t i = 0; i < block.objects.size(); ++i) {
-      const PlannedObject& object = block.objects[i];
-      if (object.mock.is_known())
-        mocked_modules_.push_back(block.module.site(block.block, block.list.all[i].key).address());
-      is_left_out = is_left_out || (object.child == nullptr && !object.mock.is_known());
-      if (object.child == nullptr) continue;
+    for (std::size_t i = 0; i < plan_.planned(block).objects.size(); ++i) {
+      const PlannedObject& object = plan_.planned(block).objects[i];
+      if (object.mock.is_known()) mocked_modules_.push_back(block.site(i).address());
+      is_left_out = is_left_out || (block.children[i] == nullptr && !object.mock.is_known());
+      if (block.children[i] == nullptr) continue;
       if (visited_.insert(block.called).second) {
-        if (const ModuleFolder* const folder = plan_.folders.find(block.called->folder()))
+        if (const ModuleFolder* const folder = plan_.folders().find(block.called->folder()))
           note_unread_files(folder->directory().diagnostics());
       }
-      expand(*object.child);
+      expand(*block.children[i]);
     }
     if (is_left_out) {
       leave_out(block,
@@ -113,65 +116,67 @@ class OfflinePlanner {
 
   // The second pass: everything else.
 
-  void complete(PlannedModule& module) {
+  void complete(ModuleInstance& module) {
     for (const BlockView& block : module.facts.blocks) {
-      if (plan_.report.refusal()) return;
-      for (const BlockView& one : repeatable(block)) complete(planned_block(module, one));
+      if (plan_.findings.refusal()) return;
+      for (const BlockView& one : repeatable(block)) complete(plan_.instances(module, one));
+      TriggerFindings::report(plan_, module, block);
       if (&block.row() == &grammar::check_block) conditions_.check(module, block);
       if (&block.row() == &grammar::output_block) complete_output(module, block);
       if (&block.row() != &grammar::locals_block) continue;
       block.for_each_argument(
-          [&](std::string_view name, const ValueReader&) { local_value(plan_, module, name); });
+          [&](std::string_view name, const ValueReader&) { plan_.local(module, name); });
     }
   }
 
-  void complete(PlannedBlock& block) {
-    const PlanSite site = block.module.site(block.block);
+  void complete(BlockInstances& block) {
+    const Site site = block.site();
     const bool is_resource = &block.block.row() == &grammar::resource_block;
-    if (is_resource && !block.objects.empty()) add_resource(block);
-    for (std::size_t i = 0; i < block.objects.size() && !plan_.report.refusal(); ++i) {
-      const PlannedObject& object = block.objects[i];
+    if (is_resource && !plan_.planned(block).objects.empty()) add_resource(block);
+    for (std::size_t i = 0; i < plan_.planned(block).objects.size() && !plan_.findings.refusal();
+         ++i) {
+      const PlannedObject& object = plan_.planned(block).objects[i];
       if (block.is_call()) {
-        object.child != nullptr ? complete(*object.child) : evaluate_inputs(block, i);
+        block.children[i] != nullptr ? complete(*block.children[i]) : evaluate_inputs(block, i);
         continue;
       }
       conditions_.check(block, i);
       PlanObject(plan_, block, i).ensure();
       if (!is_resource) continue;
-      plan_.report.spend((2 * site.prefix.size() + 2 * block.list.all[i].key.size()) / 16, site);
+      plan_.spend((2 * block.module.prefix.size() + 2 * block.list.all[i].key.size()) / 16, site);
       for (const PlannedAttribute& attribute : object.attributes)
         spend_on(attribute.shown, attribute.causes, site);
     }
   }
 
   /// Charges for the room that a value takes in the plan.
-  void spend_on(const EvaluatedValue& value, const Causes& causes, const PlanSite& site) {
+  void spend_on(const EvaluatedValue& value, const Causes& causes, const Site& site) {
     std::size_t steps = 2 * value.weight();
     for (const Causes::Note* note : causes.notes) steps += note->text.size() / 16;
-    plan_.report.spend(steps, site);
+    plan_.spend(steps, site);
   }
 
-  void add_resource(const PlannedBlock& block) {
+  void add_resource(BlockInstances& block) {
     writer_.resources.push_back(&block);
     const std::string_view type = block.block.label(0);
-    if (block.schema || !plan_.report.is_new(type)) return;
-    plan_.report.warn("Unknown resource type",
-                      joined({"There is no schema for ", type,
-                              ", so only the arguments that the configuration sets are known."}),
-                      block.module.site(block.block), {});
+    if (block.schema || !plan_.findings.is_new(type)) return;
+    plan_.findings.warn("Unknown resource type",
+                        joined({"There is no schema for ", type,
+                                ", so only the arguments that the configuration sets are known."}),
+                        block.site(), {});
   }
 
   /// Finds the errors in the arguments of a module that is not planned.
-  void evaluate_inputs(PlannedBlock& call, std::size_t index) {
-    PlanScope scope(plan_, call, index);
+  void evaluate_inputs(BlockInstances& call, std::size_t index) {
+    PlanScope scope(plan_, call.site(index));
     call.block.for_each_argument([&](std::string_view name, const ValueReader& value) {
       if (grammar::find_argument(grammar::module_block, name) == nullptr) scope.evaluate(value);
     });
   }
 
-  void complete_output(PlannedModule& module, const BlockView& block) {
+  void complete_output(ModuleInstance& module, const BlockView& block) {
     conditions_.check(module, block);
-    Traced output = output_value(plan_, module, block);
+    Traced output = plan_.output(module, block);
     if (module.call != nullptr) return;
     spend_on(output.value, output.causes, module.site(block));
     writer_.outputs.emplace_back(block.label(0), std::move(output));
@@ -185,20 +190,20 @@ class OfflinePlanner {
         unread_files_.add(diagnostic);
   }
 
-  void leave_out(const PlannedBlock& block, std::string_view reason,
+  void leave_out(const BlockInstances& block, std::string_view reason,
                  Cause cause = Cause::unknown_instances) {
     constexpr std::size_t steps = 32;
-    const PlanSite site = block.module.site(block.block);
-    if (!plan_.report.spend(steps, site)) return;
+    const Site site = block.site();
+    if (!plan_.spend(steps, site)) return;
     left_out_.push_back(site.address());
     if (block.causes.has(Causes::error)) return;
-    plan_.report.warn(
+    plan_.findings.warn(
         rules::unplanned.summary,
         text::printable(joined({left_out_.back(), " is left out of the plan. ", reason})), site,
         part_of(block.block), cause);
   }
 
-  PlanContext plan_;
+  PlanTree plan_;
   bool is_for_terraform_;
   PlanConditions conditions_{plan_};
   PlanWriter writer_{plan_};

@@ -2,7 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/meaning/evaluate/argument_rules.hpp>
-#include <tfpp/impl/project/plan/plan_values.hpp>
+#include <tfpp/impl/project/plan/plan_scope.hpp>
 #include <tfpp/plan/values.hpp>
 
 #include <algorithm>
@@ -27,16 +27,16 @@ class PlanConditions {
   [[nodiscard]] const std::vector<CheckResult>& results() const noexcept { return results_; }
 
   /// Checks a variable, an output or a `check` block.
-  void check(PlannedModule& module, const BlockView& block) {
-    PlanScope scope(plan_, module, module.site(block));
+  void check(ModuleInstance& module, const BlockView& block) {
+    PlanScope scope(plan_, module.site(block));
     check_all(scope, block);
   }
 
   /// Checks an instance of a resource or a data source.
-  void check(PlannedBlock& block, std::size_t index) {
+  void check(BlockInstances& block, std::size_t index) {
     const BlockView lifecycle = block.block.block(grammar::resource_lifecycle_block.name);
     if (!lifecycle) return;
-    PlanScope scope(plan_, block, index);
+    PlanScope scope(plan_, block.site(index));
     check_all(scope, lifecycle);
   }
 
@@ -83,9 +83,8 @@ class PlanConditions {
                                 : "The error message is sensitive or unknown.");
     Finding finding = failure(scope.site().block, block, messages.back());
     if (is_validation) {
-      const PlanVariable variable(plan_, scope.module(), scope.site().block);
-      variable.report(std::move(finding),
-                      variable.value().value.deep_marks() != EvaluatedMarks::none);
+      plan_.reject(scope.site(), std::move(finding),
+                   plan_.variable(scope.module(), scope.site().block).value);
     } else {
       scope.report(std::move(finding), source);
     }
@@ -95,10 +94,10 @@ class PlanConditions {
   Status undecided(PlanScope& scope, const BlockView& block, const Causes& causes) {
     if (causes.has(Causes::error)) return Status::error;
     if (!causes.notes.empty() && causes.notes.front()->is_about_library) {
-      plan_.report.warn("Condition is not checked",
-                        joined({"The ", block.type(), " block of ", scope.site().address(),
-                                " is not checked: ", causes.notes.front()->text, "."}),
-                        scope.site(), part_of(block.get("condition")));
+      plan_.findings.warn("Condition is not checked",
+                          joined({"The ", block.type(), " block of ", scope.site().address(),
+                                  " is not checked: ", causes.notes.front()->text, "."}),
+                          scope.site(), part_of(block.get("condition")));
     }
     return Status::unknown;
   }

@@ -14,7 +14,7 @@ namespace detail {
 /// Finds the targets of `import` blocks. The values of an imported object come from the provider.
 class PlanImports {
  public:
-  static PlannedOrigin origin_of(PlanContext& plan, const PlanSite& site) {
+  static PlannedOrigin origin_of(PlanContext& plan, const Site& site) {
     if (plan.imports.empty()) return PlannedOrigin::created;
     const auto address = InstanceAddress::parse(site.address());
     if (!address) return PlannedOrigin::either;
@@ -34,7 +34,7 @@ class PlanImports {
       : imports_(imports),
         for_each_(block.get("for_each")),
         to_(plan.expression(block.get("to"), TextRole::native)),
-        scope_(plan, plan.modules.front(), plan.modules.front().site(block)) {}
+        scope_(plan, plan.root().site(block)) {}
 
   void run() {
     if (!for_each_) return add(PlannedOrigin::imported);
@@ -66,7 +66,7 @@ class PlanImports {
 
   std::string key_of(const SyntaxNode& node) {
     const Evaluated key =
-        TreeEvaluator(to_.source(), scope_, scope_.plan().report.budget()).evaluate(node);
+        TreeEvaluator(to_.source(), scope_, scope_.plan().findings.budget()).evaluate(node);
     if (key.ok() && key.value.has_content() && key.value.marks() == EvaluatedMarks::none) {
       if (key.value.kind() == EvaluatedKind::string)
         return InstanceAddress::text_key(key.value.as_string());

@@ -37,13 +37,13 @@ class PlanMocks {
   explicit PlanMocks(PlanContext& plan) : plan_(plan), table_(plan.inputs.mocks) {}
 
   /// Returns an object with the mocked attributes or outputs of an instance, or an unknown value.
-  EvaluatedValue of(const PlannedBlock& block, std::size_t index) {
+  EvaluatedValue of(BlockInstances& block, std::size_t index) {
     if (table_.empty()) return {};
-    for (const PlannedBlock* call = block.module.call; call != nullptr; call = call->module.call)
+    for (const BlockInstances* call = block.module.call; call != nullptr; call = call->module.call)
       calls_.insert(calls_.begin(), call->block);
     const Misfit misfit_of{block.schema, block.called, block.module.facts.scope.types()};
-    const PlanSite site = block.module.site(block.block, block.list.all[index].key);
-    return table_.values(subject(site), misfit_of, plan_.report.budget());
+    const Site site = block.site(index);
+    return table_.values(subject(site), misfit_of, plan_.findings.budget());
   }
 
   /// Declares all blocks, so that a mock may be meant for one that has no instances in this plan.
@@ -65,7 +65,7 @@ class PlanMocks {
     }
   };
 
-  [[nodiscard]] MockTable::Subject subject(const PlanSite& site) const {
+  [[nodiscard]] MockTable::Subject subject(const Site& site) const {
     const BlockView& block = site.block;
     if (&block.row() == &grammar::module_block)
       return {Mock::Kind::module, site.address(), {}, address_after({}, block), site.key};
@@ -88,29 +88,31 @@ class PlanMocks {
             {}, is_data ? grammar::data_block : grammar::resource_block, {}, mock.pattern, {}));
       });
     }
+    ModuleInstance place{facts, prefix};
     open_.insert(&module);
     for (const BlockView& block : facts.blocks) {
       const grammar::BlockType* const row = &block.row();
       if (row == &grammar::resource_block || row == &grammar::data_block ||
           row == &grammar::module_block)
-        declare(facts, {&module, prefix, block});
+        declare(facts, place.site(block));
       if (row != &grammar::check_block) continue;
       for (const BlockView& data : block.blocks(grammar::scoped_data_block.name))
-        declare(facts, {&module, prefix, data});
+        declare(facts, place.site(data));
     }
     open_.erase(&module);
   }
 
-  void declare(ModuleFacts& facts, const PlanSite& site) {
+  void declare(ModuleFacts& facts, const Site& site) {
     constexpr std::size_t steps_per_block = 64;
-    if (!plan_.report.spend(steps_per_block, site)) return;
+    if (!plan_.spend(steps_per_block, site)) return;
     const bool is_call = &site.block.row() == &grammar::module_block;
     const CheckedModule* const called =
-        is_call ? plan_.folders.child_of(facts.module, site.block) : nullptr;
+        is_call ? plan_.folders().child_of(facts.module, site.block) : nullptr;
     const SchemaItem schema = is_call ? SchemaItem() : facts.module.schemas().of(site.block);
     const Misfit misfit_of{schema, called, facts.scope.types()};
-    table_.declare(subject(site), misfit_of, plan_.report.budget());
-    if (called == nullptr || open_.contains(called)) return;
+    table_.declare(subject(site), misfit_of, plan_.findings.budget());
+    if (called == nullptr || open_.contains(called) || calls_.size() == InstanceTree::deepest_call)
+      return;
     calls_.push_back(site.block);
     declare(*called, site.address() + ".");
     calls_.pop_back();

@@ -2,7 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/project/plan/plan_imports.hpp>
-#include <tfpp/impl/project/plan/plan_values.hpp>
+#include <tfpp/impl/project/plan/plan_scope.hpp>
 #include <tfpp/impl/project/plan/planned_body.hpp>
 
 #include <cstddef>
@@ -20,8 +20,8 @@ namespace detail {
 class PlanObject {
  public:
   /// @pre The instances of `block` are known.
-  PlanObject(PlanContext& plan, PlannedBlock& block, std::size_t index)
-      : plan_(plan), block_(block), index_(index), object_(block.objects[index]) {}
+  PlanObject(PlanContext& plan, BlockInstances& block, std::size_t index)
+      : plan_(plan), block_(block), index_(index), object_(plan.planned(block).objects[index]) {}
 
   /// Evaluates the body of a resource or a data source, once. Returns false in a cycle.
   bool ensure() const {
@@ -58,8 +58,7 @@ class PlanObject {
     Traced result;
     for (const PlannedAttribute& given : object_.attributes) result.causes.add(given.causes);
     result.causes.add(cause({}));
-    if (block_.schema && !is_imported() &&
-        plan_.report.spend(2 * block_.schema.items().size(), site()))
+    if (block_.schema && !is_imported() && plan_.spend(2 * block_.schema.items().size(), site()))
       result.value = ObjectShape(block_).referenced(block_.schema, object_.attributes);
     for (std::size_t i = 0; i < result.value.size(); ++i) {
       const SchemaItem item = block_.schema[result.value.key(i)];
@@ -70,9 +69,7 @@ class PlanObject {
   }
 
  private:
-  [[nodiscard]] PlanSite site() const {
-    return block_.module.site(block_.block, block_.list.all[index_].key);
-  }
+  [[nodiscard]] Site site() const { return block_.site(index_); }
   [[nodiscard]] bool is_imported() const { return object_.origin != PlannedOrigin::created; }
 
   // Resources and data sources.
@@ -91,7 +88,7 @@ class PlanObject {
 
   void evaluate() const {
     object_.origin = PlanImports::origin_of(plan_, site());
-    PlanScope scope(plan_, block_, index_);
+    PlanScope scope(plan_, block_.site(index_));
     const ObjectShape shape(block_);
     PlannedBody body(scope, shape);
     PlannedBody::Attributes given = body.attributes(block_.block, block_.schema, object_.mock);
@@ -147,31 +144,19 @@ class PlanObject {
 
   // Modules.
 
-  [[nodiscard]] std::optional<Traced> output(std::string_view name) const {
-    const BlockView declared = block_.called == nullptr
-                                   ? BlockView()
-                                   : block_.called->find(grammar::output_block.name, {name});
-    if (block_.called != nullptr && !declared) return std::nullopt;
-    if (object_.child != nullptr) return output_value(plan_, *object_.child, declared);
+  [[nodiscard]] Traced output(std::string_view name) const {
     const EvaluatedValue* const mocked = evaluated_member(object_.mock, name);
     if (mocked == nullptr) return unmocked(joined({site().address(), ".", name}));
-    return Traced{mocked->with_marks(declared_marks(declared)), {}};
+    if (block_.called == nullptr) return {*mocked};
+    const BlockView declared = block_.called->find(grammar::output_block.name, {name});
+    return {block_.called->constraint(declared.get("type"))
+                .convert(*mocked)
+                .value.with_marks(declared_marks(declared))};
   }
 
+  /// @pre The module cannot be read.
   [[nodiscard]] Traced outputs() const {
-    if (block_.called == nullptr)
-      return object_.mock.is_known() ? Traced{object_.mock, {}} : unmocked(site().address());
-    Traced all;
-    std::vector<EvaluatedValue::Member> members;
-    for (const BlockView& declared : plan_.facts_of(*block_.called).blocks) {
-      if (!plan_.report.spend(1, site())) return Traced::failed();
-      if (&declared.row() != &grammar::output_block) continue;
-      Traced one = output(declared.label(0)).value_or(Traced());
-      all.causes.add(one.causes);
-      members.push_back({std::string(declared.label(0)), std::move(one.value)});
-    }
-    all.value = EvaluatedValue::object(std::move(members));
-    return all;
+    return object_.mock.is_known() ? Traced{object_.mock, {}} : unmocked(site().address());
   }
 
   [[nodiscard]] Traced unmocked(const std::string& what) const {
@@ -179,7 +164,7 @@ class PlanObject {
   }
 
   PlanContext& plan_;
-  PlannedBlock& block_;
+  BlockInstances& block_;
   std::size_t index_;
   PlannedObject& object_;
 };

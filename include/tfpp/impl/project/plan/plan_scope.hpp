@@ -2,15 +2,18 @@
 #pragma once
 
 #include <tfpp/grammar/built_ins.hpp>
+#include <tfpp/impl/check/instances/instance_scope.hpp>
 #include <tfpp/impl/check/module/value_problem.hpp>
 #include <tfpp/impl/meaning/evaluate/evaluator.hpp>
 #include <tfpp/impl/project/plan/plan_context.hpp>
 
 #include <algorithm>
 #include <cstddef>
+#include <filesystem>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <system_error>
 #include <utility>
 #include <vector>
 
@@ -20,34 +23,22 @@ namespace detail {
 
 /// Evaluates the arguments of one instance of a block, reports their errors, and traces why their
 /// values are unknown.
-class PlanScope final : public EvaluationScope {
+class PlanScope final : public InstanceScope {
  public:
-  /// Creates the scope of a block without instances, or that of `count` and `for_each`.
-  PlanScope(PlanContext& plan, PlannedModule& module, PlanSite site)
-      : plan_(plan), module_(module), site_(std::move(site)) {}
-  /// Creates the scope of an instance.
-  PlanScope(PlanContext& plan, PlannedBlock& block, std::size_t index)
-      : plan_(plan),
-        module_(block.module),
-        site_(block.module.site(block.block, block.list.all[index].key)),
-        block_(&block),
-        index_(index) {}
+  PlanScope(PlanContext& context, const Site& at) : InstanceScope(context, at), plan_(context) {}
 
   [[nodiscard]] PlanContext& plan() const noexcept { return plan_; }
-  [[nodiscard]] PlannedModule& module() const noexcept { return module_; }
-  [[nodiscard]] const PlanSite& site() const noexcept { return site_; }
-  /// Returns the block of the instance, or null.
-  [[nodiscard]] PlannedBlock* block() const noexcept { return block_; }
-  [[nodiscard]] std::size_t index() const noexcept { return index_; }
-  bool spend(std::size_t steps) { return plan_.report.spend(steps, site_); }
+
+  bool spend(std::size_t steps) { return plan_.spend(steps, site()); }
 
   /// Returns the value of an argument. It is unknown after an error.
   Traced evaluate(const ValueReader& value) {
     if (!value || !spend(1)) return Traced::failed();
-    const bool is_repeated = block_ != nullptr && block_->objects.size() > 1;
+    const bool is_repeated = site().owner != nullptr && site().owner->list.all.size() > 1;
+    auto* const invariants = is_repeated ? &plan_.planned(*site().owner).invariants : nullptr;
     if (is_repeated) {
-      const auto known = block_->invariants.find(value.node());
-      if (known != block_->invariants.end()) return known->second;
+      const auto known = invariants->find(value.node());
+      if (known != invariants->end()) return known->second;
     }
     reads_instance_ = false;
     Traced result = evaluated(value, 0);
@@ -56,10 +47,10 @@ class PlanScope final : public EvaluationScope {
       result.causes = {};
     } else if (result.causes.notes.empty() && !result.causes.has(Causes::error)) {
       result.causes.add(plan_.inputs.notes.offline(
-          site_.address() +
+          site().address() +
           " has a value that depends on the machine, or that is too large for tfpp"));
     }
-    if (is_repeated && !reads_instance_) block_->invariants.emplace(value.node(), result);
+    if (is_repeated && !reads_instance_) invariants->emplace(value.node(), result);
     return result;
   }
 
@@ -69,12 +60,12 @@ class PlanScope final : public EvaluationScope {
   /// @param value its value, which decides whether the message may quote anything
   void report(Finding finding, const ValueReader& at, const EvaluatedValue& value = {}) {
     const bool is_secret = has_secret_ || value.deep_marks() != EvaluatedMarks::none;
-    plan_.report.add(std::move(finding), site_, part_of(at), is_secret);
+    plan_.findings.add(std::move(finding), site(), part_of(at), is_secret);
   }
 
   /// Returns the value of a key in the current expression, if it needs no call and no loop
   /// variable.
-  EvaluatedValue simple_value(const SyntaxNode& key) {
+  EvaluatedValue key_of(const SyntaxNode& key) override {
     const bool is_literal = key.kind() == SyntaxKind::text || key.kind() == SyntaxKind::number;
     if (current_ == nullptr || (current_->has_loop() && !is_literal)) return {};
     Evaluated result = TreeEvaluator(current_->source(), *this, budget()).evaluate(key);
@@ -92,7 +83,7 @@ class PlanScope final : public EvaluationScope {
   // What the evaluator asks.
 
   ReferencedValue value_of(const SyntaxNode& reference) override {
-    Resolved resolved = resolve(reference);
+    Resolved resolved = looked_up(reference);
     const EvaluatedValue& value = resolved.found.value;
     has_secret_ = has_secret_ || value.deep_marks() != EvaluatedMarks::none;
     if (!reads_known_part(value, reference, resolved.steps)) causes_.add(resolved.found.causes);
@@ -107,7 +98,7 @@ class PlanScope final : public EvaluationScope {
     // tfpp computes the functions of the built-in provider itself.
     const std::string_view rest = name.substr(name.find("::") + 2);
     if (!result.is_wholly_known() &&
-        !module_.facts.module.schemas().is_built_in(rest.substr(0, rest.find("::")))) {
+        !module().facts.module.schemas().is_built_in(rest.substr(0, rest.find("::")))) {
       causes_.add(plan_.inputs.notes.offline(
           joined({"the result of ", name, " is not mocked (use Mocks::function)"})));
     }
@@ -125,32 +116,29 @@ class PlanScope final : public EvaluationScope {
   void leaves_unknown(std::string_view function) override {
     CauseNotes& notes = plan_.inputs.notes;
     causes_.add(grammar::is_impure_function(function)
-                    ? notes.cause(Causes::other, joined({function, " is called during apply"}))
+                    ? notes.cause(Causes::late, joined({function, " is called during apply"}))
                     : notes.offline(joined({"tfpp cannot compute this call of ", function})));
   }
 
-  bool may_have_function(std::string_view name) override { return base().may_have_function(name); }
-  bool may_short_circuit() override { return base().may_short_circuit(); }
-  bool may_have_provider(std::string_view name) override { return base().may_have_provider(name); }
+  /// Terraform is taken to start in the root module's directory.
+  std::string known_working_directory() override {
+    const std::string& folder = plan_.root_module.folder();
+    std::error_code error;
+    const auto path = std::filesystem::absolute(filesystem_path(folder), error).lexically_normal();
+    if (error || plan_.inputs.is_staged || folder.empty()) return {};
+    return PathText(path.has_filename() ? path : path.parent_path());
+  }
+
   ReferencedFile file_at(std::string_view path) override {
-    ReferencedFile file = base().file_at(path);
+    ReferencedFile file = InstanceScope::file_at(path);
     if (file.kind == ReferencedFile::Kind::unknown ||
         (file.kind == ReferencedFile::Kind::file && !file.content))
       causes_.add(plan_.inputs.notes.offline("tfpp cannot read a file that Terraform reads"));
     return file;
   }
-  std::optional<std::vector<DirectoryEntry>> files_in(std::string_view path) override {
-    return base().files_in(path);
-  }
-  const ProviderFunctions* functions_of(std::string_view local_name) override {
-    return base().functions_of(local_name);
-  }
-  std::optional<Product> product() override { return base().product(); }
-  std::optional<Target> target() override { return base().target(); }
 
  private:
-  [[nodiscard]] ModuleScope& base() const noexcept { return module_.facts.scope; }
-  [[nodiscard]] EvaluationBudget& budget() const noexcept { return plan_.report.budget(); }
+  [[nodiscard]] EvaluationBudget& budget() const noexcept { return plan_.findings.budget(); }
 
   // Values.
 
@@ -218,40 +206,54 @@ class PlanScope final : public EvaluationScope {
     }
     const std::vector<std::string> lacking = std::exchange(lacking_, {});
     if (result.value.is_wholly_known()) return result;
-    result.causes.flags |= source.flags_for(result);
+    const bool has_object = result.causes.has(Causes::whole);
+    if (!source.is_exact() || (has_object && source.mentions(plan_.computed_names)))
+      result.causes.flags |= Causes::other;
+    if (has_object && source.mentions({"id"})) result.causes.flags |= Causes::new_id;
     if (result.causes.has(Causes::unset) && source.mentions(plan_.unset_names))
       result.causes.flags |= Causes::offline;
     for (const std::string& operation : lacking) {
-      if (!plan_.report.is_new("library " + operation)) continue;
-      plan_.report.warn("Value is not computed",
-                        operation +
-                            " needs a library, so its result is unknown. Link the target "
-                            "tfpp::functions.",
-                        site_, part_of(value));
+      if (!plan_.findings.is_new("library " + operation)) continue;
+      plan_.findings.warn("Value is not computed",
+                          operation +
+                              " needs a library, so its result is unknown. Link the target "
+                              "tfpp::functions.",
+                          site(), part_of(value));
     }
     return result;
   }
 
   void report_problem(const ValueProblem& error) {
     const CheckProblem problem = to_check_problem(error);
-    plan_.report.add(problem.finding(), site_, problem.part, has_secret_);
+    plan_.findings.add(problem.finding(), site(), problem.part, has_secret_);
   }
 
   // References.
 
-  Resolved resolve(const SyntaxNode& reference) {
+  Resolved looked_up(const SyntaxNode& reference) {
     for (std::size_t i = iterators_.size(); i-- != 0;) {
       if (iterators_[i].first != reference.text()) continue;
       reads_instance_ = true;
       return {iterators_[i].second, 0};
     }
     const AddressKind kind = root_kind(reference.text());
+    if (reference.text() == "terraform" && ReferenceSteps(reference)[1] == "workspace") {
+      plan_.inputs.has_read_workspace = true;
+      return {{EvaluatedValue::string(plan_.inputs.workspace)}, 1};
+    }
+    if (kind == AddressKind::path && ReferenceSteps(reference)[1] == "cwd") {
+      if (const std::string path = known_working_directory(); !path.empty())
+        return {{EvaluatedValue::string(path)}, 1};
+      return {{EvaluatedValue::unknown(EvaluatedType::string()),
+               plan_.inputs.notes.offline("path.cwd is known only in the plan of a directory")},
+              1};
+    }
     if (is_repetition(kind) || kind == AddressKind::self_) {
       reads_instance_ = true;
     } else if (const std::size_t steps = steps_of_constant_splat(reference)) {
       return splat(reference, steps);
     }
-    return plan_.resolve(*this, reference);
+    return resolve(reference);
   }
 
   /// Returns the number of steps if one is a splat and none is computed, and otherwise 0.
@@ -270,8 +272,8 @@ class PlanScope final : public EvaluationScope {
 
   /// Applies a splat once, so that `element(a.b[*].id, count.index)` takes linear time in all.
   Resolved splat(const SyntaxNode& reference, std::size_t steps) {
-    const char* const place = current_->source().data() + reference.begin_offset();
-    if (const auto known = module_.splats.find(place); known != module_.splats.end())
+    const std::pair place(&module(), current_->source().data() + reference.begin_offset());
+    if (const auto known = plan_.splats.find(place); known != plan_.splats.end())
       return {known->second, steps};
     Causes outer = std::exchange(causes_, {});
     is_in_splat_ = true;
@@ -279,8 +281,8 @@ class PlanScope final : public EvaluationScope {
     is_in_splat_ = false;
     const Traced found{std::move(result.value), std::exchange(causes_, std::move(outer))};
     // The evaluator must find an error itself, because `try` may expect it.
-    if (!result.ok()) return plan_.resolve(*this, reference);
-    module_.splats.emplace(place, found);
+    if (!result.ok()) return resolve(reference);
+    plan_.splats.emplace(place, found);
     return {found, steps};
   }
 
@@ -300,10 +302,6 @@ class PlanScope final : public EvaluationScope {
   }
 
   PlanContext& plan_;
-  PlannedModule& module_;
-  PlanSite site_;
-  PlannedBlock* block_ = nullptr;
-  std::size_t index_ = 0;
   std::vector<std::pair<std::string_view, Traced>> iterators_{};
 
   /// The expression that is being evaluated, and what it has met so far.

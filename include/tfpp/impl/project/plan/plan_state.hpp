@@ -1,12 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/check/module/folders.hpp>
-#include <tfpp/impl/check/module/scope.hpp>
-#include <tfpp/impl/project/plan/causes.hpp>
-#include <tfpp/impl/project/plan/instances.hpp>
+#include <tfpp/impl/check/instances/instance_tree.hpp>
 #include <tfpp/impl/project/plan/mock_table.hpp>
-#include <tfpp/impl/project/plan/on_demand.hpp>
 #include <tfpp/impl/project/plan/plan_report.hpp>
 
 #include <cstddef>
@@ -21,14 +17,6 @@
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
-
-struct PlannedModule;
-
-/// A value that is computed once, when it is first needed.
-struct PlannedValue {
-  OnDemand::State state = OnDemand::State::unseen;
-  Traced result{};
-};
 
 /// An attribute to which the configuration or a mock gives a value.
 struct PlannedAttribute {
@@ -64,74 +52,14 @@ struct PlannedObject {
   std::vector<std::string_view> nested_defaults{};
   /// An object, or unknown if there is no mock.
   EvaluatedValue mock{};
-  /// The module that it calls, unless that is mocked or cannot be read.
-  PlannedModule* child = nullptr;
 };
 
-/// A resource, a data source or a module call in one instance of a module.
+/// What a plan adds to the instances of a block.
 struct PlannedBlock {
-  PlannedModule& module;
-  BlockView block{};
-  SchemaItem schema{};
-
-  OnDemand::State state = OnDemand::State::unseen;
-  InstanceList list{};
-  /// Why the instances, or their `each.value`, are unknown.
-  Causes causes{};
   /// One for each known instance.
   std::vector<PlannedObject> objects{};
-  /// The module that it calls, if that can be read.
-  const CheckedModule* called = nullptr;
-
-  /// What references to all instances yield; see `PlanReference`.
-  std::map<std::string, PlannedValue> collections{};
   /// The arguments that are the same for all instances.
   std::map<NodeRef, Traced> invariants{};
-
-  [[nodiscard]] bool is_call() const noexcept { return &block.row() == &grammar::module_block; }
-  [[nodiscard]] bool is_data() const noexcept { return block.type() == grammar::data_block.name; }
-};
-
-/// What all instances of a module share.
-struct ModuleFacts {
-  ModuleFacts(const CheckedModule& checked, const CheckedModule& root)
-      : module(checked),
-        overrides(checked),
-        scope(checked, overrides, ModulePlace::of(checked.folder(), root.folder())),
-        blocks(checked.merged().blocks()) {}
-
-  const TypeConstraint& constraint(const BlockView& block) {
-    const TypeConstraint*& known = constraints[block.node()];
-    if (known == nullptr) known = &module.constraint(block.get("type"));
-    return *known;
-  }
-
-  const CheckedModule& module;
-  Overrides overrides;
-  /// Resolves `path`, `terraform`, functions and files.
-  ModuleScope scope;
-  std::vector<BlockView> blocks;
-  std::map<NodeRef, const TypeConstraint*> constraints{};
-};
-
-/// One instance of a module.
-struct PlannedModule {
-  ModuleFacts& facts;
-  /// The start of the addresses in it: `module.a[0].`, or nothing in the root module.
-  std::string prefix{};
-  /// The call, and the place of this instance among those of the call.
-  PlannedBlock* call = nullptr;
-  std::size_t index = 0;
-
-  /// Variables and outputs by their blocks, and local values by their expressions.
-  std::map<NodeRef, PlannedValue> values{};
-  std::map<NodeRef, PlannedBlock> blocks{};
-  /// The results of references with splats, by their place in the source.
-  std::map<const char*, Traced> splats{};
-
-  [[nodiscard]] PlanSite site(const BlockView& block, std::string_view key = {}) const {
-    return {&facts.module, prefix, block, key};
-  }
 };
 
 /// The outputs of the roots that a root reads, by the name of the `terraform_remote_state` block.
@@ -152,15 +80,6 @@ struct PlanInputs {
   /// Whether the root reads another with sensitive outputs, which lose their marks on the way.
   bool reads_secrets = false;
 };
-
-/// Returns the block of `module` that a plan keeps instances for.
-inline PlannedBlock& planned_block(PlannedModule& module, const BlockView& block) {
-  const auto known = module.blocks.find(block.node());
-  if (known != module.blocks.end()) return known->second;
-  const bool is_call = &block.row() == &grammar::module_block;
-  const SchemaItem schema = is_call ? SchemaItem() : module.facts.module.schemas().of(block);
-  return module.blocks.emplace(block.node(), PlannedBlock{module, block, schema}).first->second;
-}
 
 }  // namespace detail
 }  // namespace v1

@@ -24,19 +24,19 @@ namespace detail {
 /// Emits a finished offline plan in the format of `terraform show -json`.
 struct PlanWriter {
   PlanContext& plan;
-  std::vector<const PlannedBlock*> resources{};
+  std::vector<BlockInstances*> resources{};
   std::vector<std::pair<std::string_view, Traced>> outputs{};
   std::vector<CheckResult> checks{};
   bool is_complete = true;
   bool has_errors = false;
-  mutable std::map<const PlannedModule*, TestedModule> tested{};
+  mutable std::map<const ModuleInstance*, TestedModule> tested{};
 
   friend void emit_value(ValueSink& sink, const PlanWriter& writer) {
     sink.begin_object();
     text(sink, "format_version", "1.2");
     sink.key("resource_changes");
     sink.begin_list();
-    for (const PlannedBlock* block : writer.resources) writer.emit_changes(sink, *block);
+    for (BlockInstances* block : writer.resources) writer.emit_changes(sink, *block);
     sink.end_list();
     sink.key("output_changes");
     sink.begin_object();
@@ -74,13 +74,13 @@ struct PlanWriter {
     sink.end_list();
   }
 
-  void emit_changes(ValueSink& sink, const PlannedBlock& block) const {
+  void emit_changes(ValueSink& sink, BlockInstances& block) const {
     const std::string_view prefix = block.module.prefix;
     const ObjectShape shape(block);
     std::optional<std::vector<std::string_view>> nullable;
-    for (std::size_t i = 0; i < block.objects.size(); ++i) {
+    for (std::size_t i = 0; i < block.list.all.size(); ++i) {
       const Instance& instance = block.list.all[i];
-      const PlanSite site = block.module.site(block.block, instance.key);
+      const Site site = block.site(i);
       sink.begin_object();
       text(sink, "address", site.address());
       if (!prefix.empty()) text(sink, "module_address", prefix.substr(0, prefix.size() - 1));
@@ -89,7 +89,7 @@ struct PlanWriter {
       text(sink, "name", block.block.label(1));
       if (!instance.key.empty()) part(sink, "index", {instance.index});
       sink.key("change");
-      const PlannedObject& object = block.objects[i];
+      const PlannedObject& object = plan.planned(block).objects[i];
       if (object.origin == PlannedOrigin::created) {
         std::vector<std::string_view> defaults = object.nested_defaults;
         begin_change(sink, shape.shown(block.schema, object.attributes, defaults), "create");
@@ -131,9 +131,9 @@ struct PlanWriter {
   }
 
   /// Asks the search that guards on documents use, so that a plan gives the same answer.
-  std::vector<std::string_view> nullable_arguments(const PlannedBlock& block) const {
-    for (std::size_t i = tested.size(); i < plan.modules.size(); ++i) {
-      const PlannedModule& module = plan.modules[i];
+  std::vector<std::string_view> nullable_arguments(const BlockInstances& block) const {
+    for (std::size_t i = tested.size(); i < plan.modules().size(); ++i) {
+      const ModuleInstance& module = plan.modules()[i];
       TestedModule& own = tested[&module] = {&module.facts.module.merged()};
       if (module.call != nullptr) tested[&module.call->module].add_call(module.call->block, own);
     }

@@ -4,7 +4,7 @@
 #include <tfpp/grammar/type_conversion.hpp>
 #include <tfpp/impl/meaning/evaluate/argument_rules.hpp>
 #include <tfpp/impl/project/plan/object_shape.hpp>
-#include <tfpp/impl/project/plan/plan_values.hpp>
+#include <tfpp/impl/project/plan/plan_scope.hpp>
 #include <tfpp/impl/project/plan/planned_json.hpp>
 #include <tfpp/load/json_value.hpp>
 

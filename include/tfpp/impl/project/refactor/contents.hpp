@@ -3,7 +3,7 @@
 
 #include <tfpp/impl/base/fingerprint.hpp>
 #include <tfpp/impl/check/module/value_references.hpp>
-#include <tfpp/impl/project/refactor/expansion.hpp>
+#include <tfpp/impl/project/refactor/root_version.hpp>
 #include <tfpp/impl/project/refactor/symbols.hpp>
 
 #include <cstddef>
@@ -21,10 +21,54 @@ namespace detail {
 
 /// Describes blocks independently of how they are written: variables, local values, module outputs
 /// and `each` are replaced with their values, and everything else with a `ValueSymbol`.
-class BlockContents : protected Expansion {
+class BlockContents : private RootFolders, protected InstanceTree {
  protected:
-  using Expansion::Expansion;
-  ~BlockContents() = default;
+  /// Fetches the files that an expression reads.
+  class Scope final : public InstanceScope {
+   public:
+    Scope(BlockContents& tree, const Site& at) : InstanceScope(tree, at), version_(tree.version_) {}
+
+    ReferencedFile file_at(std::string_view path) override {
+      if (version_.fetch) version_.fetch(path);
+      return InstanceScope::file_at(path);
+    }
+    std::optional<std::vector<DirectoryEntry>> files_in(std::string_view path) override {
+      if (version_.fetch) version_.fetch(path);
+      return InstanceScope::files_in(path);
+    }
+
+   private:
+    const RootVersion& version_;
+  };
+
+  explicit BlockContents(const RootVersion& root_version)
+      : RootFolders(*root_version.directory, root_version.target),
+        InstanceTree(root_module, root_folders, root_module.folder()),
+        version_(root_version) {}
+
+  [[nodiscard]] const RootVersion& version() const noexcept { return version_; }
+
+  /// Returns whether `block` calls a module that can be read, in all its instances.
+  static bool is_entered(const BlockInstances& block) noexcept {
+    return block.called != nullptr && (block.children.empty() || block.children.back() != nullptr);
+  }
+
+  /// Returns `compute()`, which runs once for each block and topic; see `OnDemand`.
+  template <class Compute>
+  EvaluatedValue remembered(BlockInstances& block, std::string_view topic, const Compute& compute) {
+    return once(block.collections[joined({" ", topic})], block.site(),
+                [compute] { return Traced{compute()}; })
+        .value;
+  }
+
+  /// Returns an object with the output `name`, or with all outputs if there is no such output.
+  EvaluatedValue outputs_of(ModuleInstance& module, std::string_view name) {
+    const BlockView only = module.facts.module.find(grammar::output_block.name, {name});
+    std::vector<EvaluatedValue::Member> members;
+    for (const BlockView& block : only ? std::vector{only} : module.facts.module.merged().outputs())
+      members.push_back({std::string(block.label(0)), output(module, block).value});
+    return EvaluatedValue::object(std::move(members));
+  }
 
   /// Returns the body of a resource, a data source or a module call, with its providers.
   std::string content_of(const BlockView& block, Scope& scope) {
@@ -58,10 +102,12 @@ class BlockContents : protected Expansion {
   }
 
   /// Every value is known here: what cannot be computed becomes a symbol that describes it.
-  EvaluatedValue value_of(const ValueReader& value, Scope& scope) override {
+  virtual EvaluatedValue value_of(const ValueReader& value, Scope& scope) {
     if (!value) return EvaluatedValue::null();
     if (value.is_list() || value.is_object()) {
-      const EvaluatedValue all = collection_of(value, scope);
+      const EvaluatedValue all = value.node().depth() > EvaluatedValue::max_depth
+                                     ? EvaluatedValue()
+                                     : collection_of(value, scope);
       return all.is_known() ? all : ValueSymbol::described(fingerprint(value.json()));
     }
     SymbolScope symbols(scope, cache_);
@@ -79,15 +125,14 @@ class BlockContents : protected Expansion {
         (text_in(value).find("try(") != std::string_view::npos ||
          text_in(value).find("can(") != std::string_view::npos))
       result.value = result.value.with_marks(ValueSymbol::mark);
-    if (has_mark(result.value.marks(), ValueSymbol::mark) &&
-        decides_instances(scope.module(), value))
+    if (has_mark(result.value.marks(), ValueSymbol::mark) && decides_instances(scope.site(), value))
       return described(value, symbols);
     return result.value;
   }
 
   /// Describes what decides the instances of a block.
   std::string repetition_of(ModuleInstance& module, const BlockView& block) {
-    Scope scope(*this, module);
+    Scope scope(*this, module.site(block));
     return joined({text_of_value(value_of(block.get("count"), scope)), "\x03",
                    text_of_value(value_of(block.get("for_each"), scope)), "\x03",
                    text_of_value(value_of(block.block("lifecycle").get("enabled"), scope))});
@@ -168,15 +213,9 @@ class BlockContents : protected Expansion {
   }
 
   /// Returns whether `value` is a `count` or a `for_each`, which a symbol must not decide.
-  bool decides_instances(const ModuleInstance& module, const ValueReader& value) {
-    const auto [nodes, is_new] = repetitions_.try_emplace(&module.module);
-    if (is_new) {
-      for (const BlockView& block : module.module.merged().blocks()) {
-        for (const std::string_view name : {"count", "for_each"})
-          if (const ValueReader argument = block.get(name)) nodes->second.insert(argument.node());
-      }
-    }
-    return nodes->second.contains(value.node());
+  static bool decides_instances(const Site& site, const ValueReader& value) {
+    return site.owner == nullptr && site.block &&
+           InstanceList::source_in(site.block).node() == value.node();
   }
 
   // Providers.
@@ -186,21 +225,21 @@ class BlockContents : protected Expansion {
     const ModuleInstance& module = scope.module();
     const ProviderName provider = provider_name(reference);
     const ModuleProviders& providers =
-        providers_.try_emplace(&module.module, module.module).first->second;
+        providers_.try_emplace(&module.facts.module, module.facts.module).first->second;
     const std::string name = ModuleProviders::joined_name(provider.name, provider.alias);
     // Modules may have different local names for one provider.
     const std::string source = providers.source(std::string(provider.name));
     const std::string common = ModuleProviders::joined_name(
         source.empty() ? provider.name : std::string_view(source).substr(source.rfind('/') + 1),
         provider.alias);
-    if (module.caller == nullptr) return common + provider_key(reference, scope);
+    if (module.call == nullptr) return common + provider_key(reference, scope);
     if (providers.configured().contains(name)) {
-      Scope own(*this, scope.module());
-      const BlockView block = module.module.find_provider(provider.name, provider.alias);
+      Scope own(*this, scope.module().site({}));
+      const BlockView block = module.facts.module.find_provider(provider.name, provider.alias);
       return common + provider_key(reference, scope) + text_of_value(body_value(block, own));
     }
-    Scope outer(*this, *module.caller, module.instance);
-    for (const ObjectMember& passed : module.call.get("providers").members()) {
+    Scope outer(*this, module.call->site(module.index));
+    for (const ObjectMember& passed : module.call->block.get("providers").members()) {
       const ProviderName inner = provider_name(passed.name);
       if (inner.name == provider.name && inner.alias == provider.alias)
         return provider_of(text_in(passed.value), outer);
@@ -220,43 +259,76 @@ class BlockContents : protected Expansion {
       const ParsedSyntax parsed = parse_expression(source);
       if (!parsed.ok()) break;
       SymbolScope symbols(scope, cache_);
-      const EvaluatedValue value = evaluate(parsed.tree(), source, symbols).value;
+      const EvaluatedValue value = tfpp::evaluate(parsed.tree(), source, symbols).value;
       if (value.has_content()) return '\x03' + text_of_value(value);
     }
     return std::string(reference);
   }
 
-  // What the expansion leaves to this class.
+  // What the tree leaves to this class.
 
-  [[nodiscard]] bool is_certain(std::string_view key) const override {
-    return !ValueSymbol::is_in(key);
+  Traced evaluate(const Site& site, const ValueReader& source) override {
+    Scope scope(*this, site);
+    const EvaluatedValue value = value_of(source, scope);
+    if (!decides_instances(site, source)) return {value};
+    for (const Instance& instance : InstanceList::keyed(value).all)
+      if (ValueSymbol::is(instance.index)) return {};
+    return {value};
   }
 
-  EvaluatedValue unset_variable(std::string_view name, const EvaluatedType& /*type*/) override {
-    return ValueSymbol::described(joined({"var.", name}));
-  }
-
-  EvaluatedValue converted(const EvaluatedValue& value, const TypeConstraint& constraint,
-                           const BlockView& /*variable*/) override {
-    const Converted result = constraint.convert(value);
-    return result.ok() ? result.value : value;
-  }
-
-  ReferencedValue resolve_object(ModuleInstance& module, const ReferencedBlock& found,
-                                 const ReferenceSteps& /*steps*/) override {
-    const InstanceList& list = instances(module, found.block);
-    const std::string address = address_in(module, found.block);
-    const auto one = [&](std::size_t i) {
-      return ValueSymbol::of_object(address + list.all[i].key);
+  std::optional<Traced> stand_in(BlockInstances& block, const SyntaxNode& /*reference*/) override {
+    if (is_entered(block)) return std::nullopt;
+    const auto one = [&block](std::size_t i) {
+      return ValueSymbol::of_object(block.site(i).address());
     };
-    if (!list.is_known) return {one(0), found.steps - 1};
-    return {remembered(module, 'r', found.block.node(), {}, [&] { return list.collect(one); }),
-            found.steps - 1};
+    return Traced{block.list.is_known
+                      ? remembered(block, {}, [&block, one] { return block.list.collect(one); })
+                      : one(0)};
+  }
+
+  std::optional<Traced> root_value(const Site& site) override {
+    const auto given = version_.values.find(site.block.label(0));
+    if (given == version_.values.end()) return std::nullopt;
+    return evaluate(site, given->second);
+  }
+
+  Traced missing_value(const Site& site) override {
+    return {ValueSymbol::described(site.block.address())};
+  }
+
+  /// A symbol fits every type.
+  Traced accepted(const Site& site, Traced given) override {
+    const Converted result = site.module->facts.constraint(site.block).convert(given.value);
+    return with_flags(result.ok() ? result.value : given.value, site.block);
+  }
+
+  Traced exported(const Site& site) override {
+    return BlockContents::accepted(site, evaluate(site, site.block.get("value")));
+  }
+
+  static Traced with_flags(const EvaluatedValue& value, const BlockView& block) {
+    return {value.with_marks(is_flag_set(block, "sensitive") ? EvaluatedMarks::sensitive
+                                                             : EvaluatedMarks::none)};
+  }
+
+  bool admits(std::size_t count, const Site& /*site*/) override { return count <= most_instances; }
+
+  bool enters(BlockInstances& /*call*/, std::size_t /*index*/) override {
+    return modules().size() <= most_instances;
+  }
+
+  /// `init` may have run in only one of the two versions that are compared.
+  const CheckedModule* module_of(BlockInstances& call) override {
+    return ModuleFolders::is_local(text_in(call.block.get("source")))
+               ? InstanceTree::module_of(call)
+               : nullptr;
   }
 
  private:
+  static constexpr std::size_t most_instances = 100'000;
+
+  RootVersion version_;
   SymbolScope::Cache cache_{};
-  std::map<const CheckedModule*, std::set<NodeRef>> repetitions_{};
   std::map<const CheckedModule*, ModuleProviders> providers_{};
 };
 

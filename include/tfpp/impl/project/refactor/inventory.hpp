@@ -2,8 +2,8 @@
 #pragma once
 
 #include <tfpp/impl/base/system.hpp>
-#include <tfpp/impl/project/refactor/addresses.hpp>
-#include <tfpp/impl/project/refactor/declared_addresses.hpp>
+#include <tfpp/impl/check/instances/addresses.hpp>
+#include <tfpp/impl/check/instances/declared_addresses.hpp>
 #include <tfpp/impl/project/refactor/open_contents.hpp>
 
 #include <algorithm>
@@ -52,12 +52,12 @@ class Inventory final : private OpenContents {
       root_target_ = DocumentAccess::source(directory.files().front().document).target;
     add_module(root(), {}, {});
     if (is_open()) return;
-    for (const BlockView& block : root().module.merged().outputs()) {
+    for (const BlockView& block : root().facts.module.merged().outputs()) {
       items_.push_back({{{{block.address()}}},
                         block.address(),
                         "output",
                         {},
-                        text_of_value(output(root(), block))});
+                        text_of_value(output(root(), block).value)});
     }
   }
 
@@ -84,7 +84,7 @@ class Inventory final : private OpenContents {
     const InstanceAddress pattern = with_any_keys(place);
     const bool is_first = seen_.insert(pattern).second;
     if (is_first) note_skipped_files(module, place);
-    for (const BlockView& block : module.module.merged().blocks()) {
+    for (const BlockView& block : module.facts.blocks) {
       const grammar::BlockType* row = &block.row();
       if (row == &grammar::module_block || row == &grammar::resource_block ||
           row == &grammar::data_block) {
@@ -119,12 +119,11 @@ class Inventory final : private OpenContents {
 
   void add_block(ModuleInstance& module, const BlockView& block, InstanceAddress place,
                  std::vector<std::string> unknowns) {
-    const bool is_call = &block.row() == &grammar::module_block;
-    place.steps.push_back({address_in(module, block).substr(module.prefix.size())});
+    place.steps.push_back({address_after({}, block)});
     if (&block.row() == &grammar::resource_block && !block.get("for_each"))
       declarations_.is_counted.emplace(place.without_keys(), block.get("count").exists());
-    const InstanceList& list = instances(module, block);
-    const auto* const called = is_call ? children(module, block) : nullptr;
+    BlockInstances& all = instances(module, block);
+    const InstanceList& list = all.list;
     const std::string repetition = !list.is_known || list.all.empty() ? keys_of(module, block) : "";
     const bool is_switched = is_open() && !list.is_known && is_zero_or_one(block.get("count"));
     // It matters at which level keys apply, but not at which an object is switched off.
@@ -135,11 +134,11 @@ class Inventory final : private OpenContents {
     for (const Instance& instance : list.all.empty() ? none : list.all) {
       place.steps.back().key = is_switched ? "[0]" : instance.key;
       declarations_.instances.add(place);
-      if (called == nullptr) {
-        Scope scope(*this, module, instance);
+      if (!is_entered(all)) {
+        Scope scope(*this, list.all.empty() ? all.site() : all.site(index++));
         add_item(block, scope, place, unknowns).content += repetition;
       } else if (!list.all.empty()) {
-        add_module(*(*called)[index++], place, unknowns);
+        add_module(*all.children[index++], place, unknowns);
       }
     }
   }
@@ -186,9 +185,10 @@ class Inventory final : private OpenContents {
 
   void note_skipped_files(const ModuleInstance& module, const InstanceAddress& place) {
     const std::optional<Target>& target =
-        place.steps.empty() ? root_target_ : module.module.target();
-    if (module.module.folder().empty() || (target && target->product == Product::opentofu)) return;
-    system::for_each_entry(module.module.folder(), [&](std::string_view name) {
+        place.steps.empty() ? root_target_ : module.facts.module.target();
+    if (module.facts.module.folder().empty() || (target && target->product == Product::opentofu))
+      return;
+    system::for_each_entry(module.facts.module.folder(), [&](std::string_view name) {
       const FileName file(name);
       if (!file.is_configuration() || !file.suffixes->is_opentofu || name.starts_with('.')) return;
       skipped_.insert(

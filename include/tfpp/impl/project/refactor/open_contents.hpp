@@ -2,7 +2,7 @@
 #pragma once
 
 #include <tfpp/expr/visit.hpp>
-#include <tfpp/impl/project/refactor/addresses.hpp>
+#include <tfpp/impl/check/instances/addresses.hpp>
 #include <tfpp/impl/project/refactor/contents.hpp>
 
 #include <cstddef>
@@ -34,7 +34,6 @@ class OpenContents : protected BlockContents {
   /// @param deployment May be null, and must outlive this object.
   OpenContents(const RootVersion& root_version, const Deployment* deployment)
       : BlockContents(root_version), deployment_(deployment) {}
-  ~OpenContents() = default;
 
   [[nodiscard]] bool is_open() const noexcept { return deployment_ != nullptr; }
   /// Returns the root variables that have been read.
@@ -43,15 +42,12 @@ class OpenContents : protected BlockContents {
   /// Describes what decides the keys of a block.
   std::string keys_of(ModuleInstance& module, const BlockView& block) {
     if (!is_open()) return repetition_of(module, block);
-    std::string out = text_of_value(remembered(module, 'k', block.node(), {}, [&] {
+    return text_of_value(remembered(instances(module, block), "[keys]", [this, &module, block] {
       const BlockView leader = leader_of(module, block);
       return ValueSymbol::of_text(leader ? (block.get("count") ? "length " : "keys ") +
                                                keys_of(module, leader)
                                          : repetition_of(module, block));
     }));
-    if (is_cut_short())
-      for (const ArgumentView& local : module.module.merged().locals()) out += local.value.json();
-    return out;
   }
 
   EvaluatedValue value_of(const ValueReader& value, Scope& scope) override {
@@ -91,7 +87,7 @@ class OpenContents : protected BlockContents {
         node = *node.begin();
       if (node.kind() != SyntaxKind::reference) return;
       if (const ReferenceSteps steps(node); steps.is_whole() && steps.size() == 2)
-        leader = module.module.find(grammar::resource_block.name, {steps[0], steps[1]});
+        leader = module.facts.module.find(grammar::resource_block.name, {steps[0], steps[1]});
     });
     return leader;
   }
@@ -138,61 +134,65 @@ class OpenContents : protected BlockContents {
     return known->second;
   }
 
-  std::optional<EvaluatedValue> assumed_value(std::string_view name) override {
-    if (!is_open()) return std::nullopt;
+  std::optional<Traced> root_value(const Site& site) override {
+    if (!is_open()) return BlockContents::root_value(site);
+    const std::string_view name = site.block.label(0);
     variables_.emplace(name);
-    Scope scope(*this, root());
     if (const auto given = deployment_->values.find(name);
         given != deployment_->values.end() && given->second)
-      return value_of(given->second, scope);
-    const BlockView variable = root().module.find(grammar::variable_block.name, {name});
+      return evaluate(site, given->second);
     const auto tag = deployment_->tags.find(name);
-    return ValueSymbol::described(joined({"var.", name, " ", text_in(variable.get("type")),
-                                          tag == deployment_->tags.end() ? "" : tag->second}));
+    return Traced{
+        ValueSymbol::described(joined({"var.", name, " ", text_in(site.block.get("type")),
+                                       tag == deployment_->tags.end() ? "" : tag->second}))};
   }
 
   /// The declaration of a variable can add defaults to an open value, or change its keys.
-  EvaluatedValue converted(const EvaluatedValue& value, const TypeConstraint& constraint,
-                           const BlockView& variable) override {
+  Traced accepted(const Site& site, Traced given) override {
+    const BlockView& block = site.block;
     std::string changes;
-    if (const std::string_view type = text_in(variable.get("type"));
+    if (const std::string_view type = text_in(block.get("type"));
         type.find("optional") != std::string_view::npos ||
         type.find("set") != std::string_view::npos)
       changes = type;
-    if (variable.get("nullable").try_as<bool>() == false && variable.get("default"))
-      changes += variable.get("default").json();
-    if (!is_open() || changes.empty() || !has_mark(value.deep_marks(), ValueSymbol::mark))
-      return BlockContents::converted(value, constraint, variable);
-    return completed(constraint.convert(SymbolScope::hidden(value)).value,
-                     text_of_value(value) + changes);
+    if (const EvaluatedValue null = EvaluatedValue::null();
+        binding_of(block, &null) == Binding::by_default)
+      changes += block.get("default").json();
+    if (!is_open() || changes.empty() || !has_mark(given.value.deep_marks(), ValueSymbol::mark))
+      return BlockContents::accepted(site, std::move(given));
+    const TypeConstraint& constraint = site.module->facts.constraint(block);
+    return with_flags(completed(constraint.convert(SymbolScope::hidden(given.value)).value,
+                                text_of_value(given.value) + changes),
+                      block);
   }
 
-  EvaluatedValue unknown_call(ModuleInstance& child, std::string_view name) override {
-    if (!is_open()) return {};
-    return completed(
-        {}, repetition_of(*child.caller, child.call) + text_of_value(outputs_of(child, name)));
+  std::optional<Traced> stand_in(BlockInstances& block, const SyntaxNode& reference) override {
+    if (!is_open() || (is_entered(block) && block.list.is_known))
+      return BlockContents::stand_in(block, reference);
+    if (block.state != OnDemand::State::done) return Traced();
+    const ReferenceSteps steps(reference);
+    const std::string name(is_state(block) ? steps[steps.skip_key(3) + 1]
+                                           : first_attribute(reference));
+    return Traced{
+        remembered(block, name, [this, &block, name] { return described_block(block, name); })};
   }
 
-  ReferencedValue resolve_object(ModuleInstance& module, const ReferencedBlock& found,
-                                 const ReferenceSteps& steps) override {
-    if (!is_open()) return BlockContents::resolve_object(module, found, steps);
-    const BlockView& block = found.block;
-    const bool is_state = block.label(0) == "terraform_remote_state";
-    const std::string_view name = is_state ? steps[steps.skip_key(found.steps) + 1]
-                                           : first_attribute(steps.node(), found.steps);
-    const auto describe = [&] {
-      const InstanceList& list = instances(module, block);
-      std::string more = list.is_known ? "" : repetition_of(module, block);
-      if (is_state)
-        more += version().remote_output ? version().remote_output(block.label(1), name)
-                                        : std::string{ValueSymbol::unseen};
-      const auto one = [&](std::size_t i) {
-        Scope scope(*this, module, list.all[i]);
-        return completed({}, source_of(block, name, scope) + more);
-      };
-      return list.is_known ? list.collect(one) : one(0);
+  static bool is_state(const BlockInstances& block) {
+    return block.block.label(0) == "terraform_remote_state";
+  }
+
+  EvaluatedValue described_block(BlockInstances& block, std::string_view name) {
+    std::string more = block.list.is_known ? "" : repetition_of(block.module, block.block);
+    if (is_entered(block))
+      return completed({}, more + text_of_value(outputs_of(*block.children.front(), name)));
+    if (is_state(block))
+      more += version().remote_output ? version().remote_output(block.block.label(1), name)
+                                      : std::string{ValueSymbol::unseen};
+    const auto one = [&](std::size_t i) {
+      Scope scope(*this, block.site(i));
+      return completed({}, source_of(block.block, name, scope) + more);
     };
-    return {remembered(module, 'r', block.node(), name, describe), found.steps - 1};
+    return block.list.is_known ? block.list.collect(one) : one(0);
   }
 
   /// Describes what decides an attribute of an object. An empty `name` stands for all.
@@ -203,7 +203,7 @@ class OpenContents : protected BlockContents {
           {block.label(0), content_of(block, scope),
            file.is_null() ? "" : digest_of(ValueSymbol::is(file) ? "*" : text_of_value(file))});
     }
-    const std::string address = address_in(scope.module(), block);
+    const std::string address = address_after(scope.module().prefix, block);
     std::string out = ValueSymbol::of_object(block_address_of(address)).as_string();
     if (&block.row() != &grammar::resource_block)
       return joined({out, text_in(block.get("version")), content_of(block, scope)});

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/project/refactor/move_graph.hpp>
+#include <tfpp/impl/check/instances/move_graph.hpp>
 #include <tfpp/impl/project/refactor/object_matching.hpp>
 #include <tfpp/refactor/suggestions.hpp>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/check/instances/move_graph.hpp>
 #include <tfpp/impl/project/refactor/inventory.hpp>
-#include <tfpp/impl/project/refactor/move_graph.hpp>
 #include <tfpp/load.hpp>
 #include <tfpp/refactor/suggestions.hpp>
 

@@ -6,6 +6,8 @@
 #include <tfpp/impl/base/fingerprint.hpp>
 #include <tfpp/impl/base/glob.hpp>
 #include <tfpp/impl/base/read_file.hpp>
+#include <tfpp/impl/check/module/binding.hpp>
+#include <tfpp/impl/check/module/folders.hpp>
 #include <tfpp/load/loaded_directory.hpp>
 #include <tfpp/source_map.hpp>
 
@@ -28,16 +30,8 @@ using VariableSources = std::map<std::string, ValueReader, std::less<>>;
 /// Returns the values in the variable files that Terraform reads by itself.
 inline VariableSources automatic_values_in(const LoadedDirectory& directory) {
   VariableSources values;
-  // The automatic files override terraform.tfvars, in the order of their names.
-  for (const bool is_automatic : {false, true}) {
-    for (const LoadedFile& file : directory.files()) {
-      if (file.document.kind() != FileKind::variables ||
-          FileName(file.path).stem.ends_with(".auto") != is_automatic)
-        continue;
-      for (const ArgumentView& value : DocumentAccess::header(file.document).arguments())
-        values[std::string(value.name)] = value.value;
-    }
-  }
+  const RootValues files(checked_module(directory, {}));
+  for (const auto& [name, value] : files.all()) values.emplace(name, value);
   return values;
 }
 

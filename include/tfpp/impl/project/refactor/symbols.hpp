@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/project/refactor/expansion.hpp>
+#include <tfpp/impl/base/fingerprint.hpp>
+#include <tfpp/impl/check/instances/instance_scope.hpp>
 
 #include <cstddef>
 #include <map>
@@ -73,7 +74,7 @@ EvaluatedValue with_elements(const EvaluatedValue& value, const Element& element
 
 /// Lets references read attributes of symbols. `module.m.lb.id` thus has the same value as
 /// `aws_lb.x.id` if the output `lb` is the whole resource.
-class SymbolScope final : public EvaluationScope {
+class SymbolScope final : public ForwardingScope {
  public:
   /// By collection and remaining steps: the collection, and what references yield for it.
   using Cache =
@@ -81,7 +82,7 @@ class SymbolScope final : public EvaluationScope {
 
   /// @param hides_symbols Whether references yield unknown values in place of symbols.
   SymbolScope(EvaluationScope& scope, Cache& cache, bool hides_symbols = false)
-      : scope_(scope), cache_(cache), hides_symbols_(hides_symbols) {}
+      : ForwardingScope(scope), scope_(scope), cache_(cache), hides_symbols_(hides_symbols) {}
 
   [[nodiscard]] bool has_met_symbols() const noexcept { return has_met_symbols_; }
 
@@ -110,13 +111,6 @@ class SymbolScope final : public EvaluationScope {
     }
     return {entry->second.second.with_marks(found.value.marks()), found.steps};
   }
-  bool may_have_function(std::string_view name) override { return scope_.may_have_function(name); }
-  bool may_short_circuit() override { return scope_.may_short_circuit(); }
-  ReferencedFile file_at(std::string_view path) override { return scope_.file_at(path); }
-  std::optional<std::vector<DirectoryEntry>> files_in(std::string_view path) override {
-    return scope_.files_in(path);
-  }
-  std::optional<Target> target() override { return scope_.target(); }
 
   /// Returns `value` with unknown values in place of symbols.
   static EvaluatedValue hidden(const EvaluatedValue& value) {

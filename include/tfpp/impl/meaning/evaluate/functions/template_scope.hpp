@@ -3,6 +3,7 @@
 
 #include <tfpp/evaluate/scope.hpp>
 #include <tfpp/impl/language/grammar/file_function_versions.hpp>
+#include <tfpp/impl/meaning/evaluate/forwarding_scope.hpp>
 #include <tfpp/impl/meaning/evaluate/functions/file_access.hpp>
 
 #include <cstddef>
@@ -27,11 +28,11 @@ struct Setting {
 /// The scope of a template that a function renders. It has the given variables and the module's
 /// functions, but not the module's objects. If the program is unknown, what only OpenTofu allows
 /// is unknown too. `is_provider_object` stays false, because a call cannot pass on warnings.
-class TemplateScope final : public EvaluationScope {
+class TemplateScope final : public ForwardingScope {
  public:
   /// @param variables a map or object
   TemplateScope(EvaluationScope& module, const EvaluatedValue& variables, Setting setting)
-      : module_(module), variables_(variables), setting_(setting) {}
+      : ForwardingScope(module), module_(module), variables_(variables), setting_(setting) {}
 
   ReferencedValue value_of(const SyntaxNode& reference) override {
     const std::size_t i = variables_.find(reference.text());
@@ -52,23 +53,6 @@ class TemplateScope final : public EvaluationScope {
   }
   std::size_t template_depth() override { return setting_.depth; }
   bool hides_values() override { return setting_.has_secret || module_.hides_values(); }
-
-  bool may_have_function(std::string_view name) override { return module_.may_have_function(name); }
-  bool may_have_provider(std::string_view local_name) override {
-    return module_.may_have_provider(local_name);
-  }
-  const ProviderFunctions* functions_of(std::string_view local_name) override {
-    return module_.functions_of(local_name);
-  }
-  bool may_short_circuit() override { return module_.may_short_circuit(); }
-  std::optional<grammar::Product> product() override { return module_.product(); }
-  std::optional<grammar::Target> target() override { return module_.target(); }
-  void lacks_library(std::string_view operation) override { module_.lacks_library(operation); }
-  void leaves_unknown(std::string_view function) override { module_.leaves_unknown(function); }
-  EvaluatedValue provider_result(std::string_view name, const EvaluatedValue& computed,
-                                 FunctionRef<std::vector<EvaluatedValue>()> arguments) override {
-    return module_.provider_result(name, computed, arguments);
-  }
 
  private:
   EvaluationScope& module_;

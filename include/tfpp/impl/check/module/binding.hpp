@@ -4,6 +4,7 @@
 #include <tfpp/file_kind.hpp>
 #include <tfpp/impl/check/module/module.hpp>
 
+#include <cstdint>
 #include <string_view>
 #include <unordered_map>
 
@@ -33,6 +34,8 @@ class RootValues {
     return found == values_.end() ? ValueReader() : found->second;
   }
 
+[[nodiscard]] const auto& all() const noexcept { return values_; }
+
   /// Returns whether a later file replaces a value of `file`.
   [[nodiscard]] bool replace(const Document& file, const ArgumentView& value) const {
     return is_loaded(file) && get(value.name).node() != value.value.node();
@@ -51,6 +54,41 @@ class RootValues {
 
   std::unordered_map<std::string_view, ValueReader> values_{};
 };
+
+/// The values that a `module` block gives to variables.
+class CallValues {
+ public:
+CallValues() = default;
+CallValues(const CheckedModule& module, const BlockView& call) {
+call.for_each_argument([&](std::string_view name, const ValueReader& value) {
+// In an older version, the name of a meta-argument may set a variable.
+const grammar::Argument* const listed = grammar::find_argument(grammar::module_block, name);
+if (listed == nullptr || !module.has(listed->since)) values_.emplace(name, value);
+});
+for (const BlockView& escape : call.blocks(grammar::argument_escape_block.name)) {
+for (const ArgumentView& argument : escape.arguments()) values_.insert_or_assign(argument.name, argument.value);
+}
+}
+
+[[nodiscard]] ValueReader get(std::string_view name) const {
+const auto found = values_.find(name);
+return found == values_.end() ? ValueReader() : found->second;
+}
+
+ private:
+std::unordered_map<std::string_view, ValueReader> values_{};
+};
+
+/// Which value a variable takes.
+enum class Binding : std::uint8_t { given, by_default, missing, refused_null };
+
+/// @param variable has its overrides applied
+/// @param given null if nothing sets the variable
+inline Binding binding_of(const BlockView& variable, const EvaluatedValue* given) {
+if (given != nullptr && (!given->is_null() || variable.get("nullable").try_as<bool>() != false)) return Binding::given;
+if (variable.get("default")) return Binding::by_default;
+return given == nullptr ? Binding::missing : Binding::refused_null;
+}
 
 }  // namespace detail
 }  // namespace v1

@@ -2,8 +2,8 @@
 #pragma once
 
 #include <tfpp/impl/base/graph.hpp>
-#include <tfpp/impl/project/refactor/addresses.hpp>
-#include <tfpp/impl/project/refactor/declared_addresses.hpp>
+#include <tfpp/impl/check/instances/addresses.hpp>
+#include <tfpp/impl/check/instances/declared_addresses.hpp>
 
 #include <algorithm>
 #include <cstddef>
@@ -46,14 +46,20 @@ class MoveGraph {
   /// Returns what is wrong with a statement, next to the first `others` statements of the graph.
   [[nodiscard]] Fault fault_of(const MoveStatement& move, std::size_t others) const {
     if (declarations_.instances.has_within(move.from)) return Fault::declared;
-    Fault fault = declarations_.may_declare(move.from) ? Fault::maybe : Fault::none;
-    const auto compare = [&](std::size_t index) {
-      if (index < others) fault = std::max(fault, conflict_between(move, statements_[index]));
-    };
-    froms_.for_each_around(move.from, compare);
-    tos_.for_each_around(move.to, compare);
-    return fault;
-  }
+return std::max(declarations_.may_declare(move.from) ? Fault::maybe : Fault::none, conflict_of(move, others).first);
+}
+
+/// Returns the worst conflict with one of the first `others` statements, and that statement.
+[[nodiscard]] std::pair<Fault, std::size_t> conflict_of(const MoveStatement& move, std::size_t others) const {
+std::pair<Fault, std::size_t> worst(Fault::none, 0);
+const auto compare = [&](std::size_t index) {
+const Fault fault = index < others ? conflict_between(move, statements_[index]) : Fault::none;
+if (fault > worst.first) worst = {fault, index};
+};
+froms_.for_each_around(move.from, compare);
+tos_.for_each_around(move.to, compare);
+return worst;
+}
 
   /// Returns the addresses that the objects of `state` have after all moves.
   /// @param on_move Called with the object, the statement and the new address.

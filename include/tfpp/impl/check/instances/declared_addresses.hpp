@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/project/refactor/addresses.hpp>
+#include <tfpp/impl/check/instances/addresses.hpp>
 
 #include <cstddef>
 #include <map>

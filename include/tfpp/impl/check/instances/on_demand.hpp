@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/stack.hpp>
+
 #include <cstddef>
 #include <cstdint>
 #include <deque>
@@ -13,9 +15,9 @@ namespace detail {
 
 /// Runs computations when their results are first needed, with a bounded use of the stack.
 ///
-/// If too many are nested, all are abandoned and then run again from the innermost to the
-/// outermost. A computation must therefore have no lasting effect before its last call of `ensure`,
-/// and must not refer to the stack of its caller.
+/// If the nested ones take too much of it, they are abandoned and then run again from the innermost
+/// to the outermost. A computation must therefore have no lasting effect before its last call of
+/// `ensure`, and must not refer to the stack of its caller.
 class OnDemand {
  public:
   enum class State : std::uint8_t { unseen, open, done };
@@ -28,40 +30,47 @@ class OnDemand {
   }
 
  private:
-  static constexpr std::size_t most_nested = 48;
+  /// What waiting computations may take. The innermost one comes on top of that.
+  static constexpr std::size_t most_bytes = std::size_t{48} << 10U;
 
   struct Postponed {};
   struct Task {
     State* state = nullptr;
     std::function<void()> compute{};
+    std::size_t attempts = 0;
   };
 
   void start(State& state, std::function<void()> compute) {
+    const std::size_t waiting = open_.size();
+    if (waiting == 0) base_ = stack_position();
+    const std::size_t used = stack_used_since(base_);
+    // A task that needs many deep values would otherwise start again for each of them.
+    const bool shields_caller =
+        waiting == 0 || (open_.back().attempts > 1 && used < most_bytes / 2);
     state = State::open;
     open_.push_back({&state, std::move(compute)});
-    if (depth_ == most_nested) throw Postponed();
-    if (depth_ != 0) return finish_last();
-    while (!open_.empty()) {
+    if (used > most_bytes) throw Postponed();
+    if (!shields_caller) return finish_last();
+    while (open_.size() != waiting) {
       try {
         finish_last();
       } catch (const Postponed&) {
-        depth_ = 0;
+        continue;
       }
     }
   }
 
   void finish_last() {
-    const Task& task = open_.back();
-    ++depth_;
+    Task& task = open_.back();
+    ++task.attempts;
     task.compute();
-    --depth_;
     *task.state = State::done;
     open_.pop_back();
   }
 
   /// Each task waits for the next.
   std::deque<Task> open_{};
-  std::size_t depth_ = 0;
+  std::uintptr_t base_ = 0;
 };
 
 }  // namespace detail

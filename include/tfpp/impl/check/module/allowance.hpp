@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/evaluate/budget.hpp>
+#include <tfpp/impl/check/module/report.hpp>
+#include <tfpp/impl/check/module/views.hpp>
+
+#include <algorithm>
+#include <cstddef>
+#include <string_view>
+#include <utility>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// A part of a budget, so that one expression cannot use up all of it.
+class BudgetShare {
+ public:
+  BudgetShare(EvaluationBudget& whole, std::size_t most) noexcept
+      : whole_(whole), size_(std::min(whole.left(), most)), own_(size_) {}
+  BudgetShare(const BudgetShare&) = delete;
+  BudgetShare& operator=(const BudgetShare&) = delete;
+  ~BudgetShare() { whole_.spend(size_ - own_.left()); }
+
+  [[nodiscard]] EvaluationBudget& budget() noexcept { return own_; }
+
+ private:
+  EvaluationBudget& whole_;
+  std::size_t size_;
+  EvaluationBudget own_;
+};
+
+/// Returns the note for the place at which `check` has run out of steps.
+inline CheckProblem out_of_steps(const DocumentPart& part, std::string_view what) {
+  Finding finding(rules::evaluation_limit,
+                  joined({what,
+                          " takes more steps than check allows, so errors that depend on it are "
+                          "not found. An offline plan allows more."}));
+  finding.severity = Severity::note;
+  return {std::move(finding), part, {}, {}, /*hides_source=*/true};
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
