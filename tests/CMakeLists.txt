@@ -468,7 +468,8 @@ tfpp_add_test(files_judged JUDGED RANDOM
   conformance/test_files.test.cpp
   conformance/variable_values.test.cpp
   laws/deployments.test.cpp
-  laws/guards.test.cpp)
+  laws/guards.test.cpp
+  laws/modules.test.cpp)
 # judges.sh runs these two again with other versions of Terraform and with OpenTofu.
 tfpp_add_test(functions_judged JUDGED RANDOM
   conformance/functions/collections.test.cpp
