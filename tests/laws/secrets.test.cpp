@@ -46,6 +46,8 @@ constexpr std::pair<const char*, const char*> places[] = {
     {"a.tf", "module m {\n  source = \"./m\"\n  pin = [\n\"#\", var.none]\n}\n"},
     {"terraform.tfvars", "pwd = \"#\"\n"},
     {"a.tf", "terraform {\n  backend s3 {\n    secretkey = \"#\"\n  }\n}\n"},
+    {"a.tf", "module m {\n  source = \"./m\"\n  db_password = \"#\"\n}\n"},
+    {"a.tf", "provider p {\n  tokne = \"#\"\n}\n"},
     {"backend.hcl", "secret_key = \"#\"\n"},
     {"a.tf", "module m {\n  source = \"./m\"\n  pin = \"#\"\n  pin = \"#\"\n}\n"},
     {"a.tf", "resource t r {\n  for_each = toset([sensitive(\"#\")])\n}\n"},

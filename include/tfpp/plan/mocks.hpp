@@ -4,7 +4,6 @@
 #include <tfpp/access.hpp>
 
 #include <cstdint>
-#include <optional>
 #include <source_location>
 #include <string>
 #include <string_view>
@@ -18,18 +17,32 @@ namespace detail {
 /// One mock, as it was given.
 struct Mock {
   enum class Kind : std::uint8_t { resource, data, module, function };
+  /// A call of `Mocks`, or else a block: `mock_resource` or `mock_data`, or an override in that
+  /// place. Each of those replaces the ones before it.
+  enum class Origin : std::uint8_t { call, defaults, provider, file, run };
   Kind kind = Kind::resource;
   std::string pattern{};
   Value values = nullptr;
   /// The list of arguments that a function must be called with, or null for any.
   Value arguments = nullptr;
   std::source_location where{};
-  /// The alias of the `mock_provider` block that it comes from, which is empty by default.
-  std::optional<std::string> alias{};
-  /// Whether it is a `mock_resource` or `mock_data` block, which a configuration need not use.
-  bool is_default = false;
+  /// The `mock_provider` block that it comes from, such as `aws` or `aws.eu`.
+  std::string provider{};
+  Origin origin = Origin::call;
   /// False for a resource with `override_during = apply`.
   bool applies_to_plan = true;
+};
+
+/// The other things that test files and their runs set, in order.
+struct TestSettings {
+  struct Entry {
+    std::string name{};
+    Value value = nullptr;
+    bool is_of_run = false;
+  };
+  std::vector<Entry> variables{};
+  /// The members of a run's `providers`.
+  std::vector<Entry> providers{};
 };
 
 }  // namespace detail
@@ -97,16 +110,17 @@ class Mocks {
                   std::source_location where = std::source_location::current()) TFPP_LIFETIMEBOUND;
 
   /// Adds a `MockProvider`, `MockResource`, `MockData`, `OverrideResource`, `OverrideData` or
-  /// `OverrideModule` block, or the overrides of a `Run`. The values are known in the plan, except
-  /// those of resources with `override_during = apply`. The `source` of a provider is not read.
+  /// `OverrideModule` block, or the overrides, variables and providers of a `Run`. The values are
+  /// known in the plan, except those of resources with `override_during = apply`. The `source` of a
+  /// provider is not read.
   ///
   ///     .add(OverrideResource(web).values({{"id", "i-1"}}))
   ///
   /// @throws Error for any other block.
   Mocks& add(const BlockView& block) TFPP_LIFETIMEBOUND;
 
-  /// Adds the mocks and overrides of a `MockFile` or a `TestFile`, apart from those in `run`
-  /// blocks.
+  /// Adds the mocks, overrides and variables of a `MockFile` or a `TestFile`, apart from those in
+  /// `run` blocks.
   ///
   ///     .add(*load_file("aws.tfmock.hcl"))
   ///
@@ -118,8 +132,14 @@ class Mocks {
     return all_;
   }
 
+  /// Internal.
+  [[nodiscard]] const detail::TestSettings& settings() const noexcept TFPP_LIFETIMEBOUND {
+    return settings_;
+  }
+
  private:
   std::vector<detail::Mock> all_{};
+  detail::TestSettings settings_{};
 };
 
 }  // namespace v1

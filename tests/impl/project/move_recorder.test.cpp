@@ -118,8 +118,9 @@ BOOST_AUTO_TEST_CASE(an_edit_by_hand_is_reported_once_if_it_can_change_an_addres
   save(root, out);
   out.write({{"m/main.tf", "resource t_a a { size = 1 }"}});
   BOOST_TEST(save(root, out).moves.empty());
-  for (const tfpp_test::Files& edit : {tfpp_test::Files{{"a/d/p/k.json", "{}"}},
-                                       tfpp_test::Files{{"m/main.tf", "resource t_a b {}"}}}) {
+  for (const tfpp_test::Files& edit :
+       {tfpp_test::Files{{"a/d/p/k.json", "{}"}}, tfpp_test::Files{{"env/p.tfvars", "n = 1"}},
+        tfpp_test::Files{{"m/main.tf", "resource t_a b {}"}}}) {
     out.write(edit);
     BOOST_TEST(says(save(root, out).text(), {"files that the project does not write"}));
     BOOST_TEST(save(root, out).moves.empty());

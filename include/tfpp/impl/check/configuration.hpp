@@ -11,6 +11,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <set>
 #include <string>
 #include <unordered_set>
 #include <utility>
@@ -40,6 +41,7 @@ class ConfigurationCheck {
     if (folders_.size() != 0 && root_.is_whole() && late.list().empty() &&
         !late.is_disabled(rules::planned_value))
       CallFlowCheck(root_, folders_, problems_, late).run();
+    drop_confirmed(late.list());
     add(late, Scrutiny::full);
     out.sort();
     CheckDiagnostics diagnostics(documents_);
@@ -79,11 +81,12 @@ class ConfigurationCheck {
     ModuleCheck module_check(module, options_.disabled, is_full && options_.lint,
                              is_full ? custom_rules_ : no_rules, folders_, root_);
     CheckProblems found = module_check.run();
-    // `init` lists the modules of a test's run under other keys, so they would seem to be missing.
     if (&module != &root_ && !called_.contains(&module)) {
-      std::erase_if(found.list(), [](const CheckProblem& problem) {
-        return problem.violates(rules::uninstalled_module);
-      });
+      for (CheckProblem& problem : found.list()) {
+        // `init` lists the modules of a test's run under other keys, so running it would not help.
+        if (problem.violates(rules::uninstalled_module))
+          problem.detail = "The call was not checked, because only a test uses its module.";
+      }
     } else {
       for (const ChildModules::Call& call : module_check.child_modules().calls())
         called_.insert(call.child);
@@ -93,6 +96,18 @@ class ConfigurationCheck {
         [&](const std::string& path, const BlockView& call) {
           cycles_.add(module.folder(), path, call);
         });
+  }
+
+  /// Drops the warnings that have turned out to be errors, and the notes that are given again.
+  void drop_confirmed(const std::vector<CheckProblem>& later) {
+    std::set<std::pair<NodeRef, const Rule*>> places;
+    for (const CheckProblem& problem : later)
+      if (!problem.violates(rules::missing_library))
+        places.emplace(problem.part.node, problem.rule);
+    for (std::vector<CheckProblem>* earlier : {&problems_, &notes_})
+      std::erase_if(*earlier, [&](const CheckProblem& one) {
+        return places.contains({one.part.node, one.rule});
+      });
   }
 
   void add(CheckProblems& found, Scrutiny scrutiny) {

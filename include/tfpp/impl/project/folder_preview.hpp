@@ -39,6 +39,7 @@ class FolderPreview {
       if (FileName(path).is_configuration())
         folders_.insert(slash == std::string::npos ? "." : path.substr(0, slash));
     }
+    for (const auto& file : generated) note_if_shared(file.first);
   }
 
   /// Returns the path of the copy.
@@ -66,6 +67,17 @@ class FolderPreview {
     system::for_each_entry(PathText(real),
                            [&](std::string_view name) { copy(real / filesystem_path(name)); });
   }
+
+  /// Copies the files at any depth below a folder whose names match a pattern.
+  void fetch_below(const std::string& folder, const std::string& names) {
+    const std::filesystem::path real = below(folder_, folder);
+    if (!searched_.emplace(real, names).second) return;
+    for (const std::string& file : files_below(PathText(real)))
+      if (matches_glob(names, file)) copy(real / filesystem_path(file));
+  }
+
+  /// Returns the files so far that are in no folder with generated configuration files.
+  [[nodiscard]] const std::set<std::string>& shared_files() const noexcept { return shared_; }
 
   /// Names the user's files in place of their copies.
   [[nodiscard]] Diagnostics located(const Diagnostics& diagnostics) const {
@@ -114,6 +126,18 @@ class FolderPreview {
     return loaded;
   }
 
+  void note_if_shared(const std::string& path) {
+    for (std::size_t end = 0; (end = path.find('/', end + 1)) != std::string::npos;)
+      if (folders_.contains(path.substr(0, end))) return;
+    shared_.insert(path);
+  }
+
+  /// Recognizes the output of `plan -out` and of `show -json`.
+  static bool is_saved_plan(std::string_view text) {
+    return text.starts_with(R"({"format_version":)") ||
+           (text.starts_with("PK") && text.substr(0, 64).find("tfplan") != std::string_view::npos);
+  }
+
   /// Copies a file that saves leave alone, or creates a directory.
   void copy(const std::filesystem::path& real) {
     std::error_code error;
@@ -128,7 +152,9 @@ class FolderPreview {
     // Someone else's private file, such as a state, is no reason to stop.
     if (failure != 0 && (failure != EACCES || FileName(PathText(real)).is_configuration()))
       fail_file("read", PathText(real), failure);
-    if (failure == 0) write(real, text);
+    if (failure != 0 || is_saved_plan(text)) return;
+    write(real, text);
+    note_if_shared(PathText(real.lexically_relative(folder_)));
     has_own_files_ = has_own_files_ || !is_working_file(PathText(real.filename()));
   }
 
@@ -147,6 +173,8 @@ class FolderPreview {
   std::map<std::filesystem::path, LoadedDirectory> loaded_{};
   std::set<std::filesystem::path> called_{};
   std::set<std::filesystem::path> fetched_{};
+  std::set<std::pair<std::filesystem::path, std::string>> searched_{};
+  std::set<std::string> shared_{};
   bool has_own_files_ = false;
 };
 

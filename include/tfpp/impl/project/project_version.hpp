@@ -35,14 +35,7 @@ class ProjectVersion {
   /// @param saved Must outlive this object.
   ProjectVersion(SavedFolder& saved, const FileContents& generated,
                  const std::optional<Target>& target)
-      : saved_(saved), files_(saved, generated, target), target_(target) {
-    for (const auto& [path, content] : generated) {
-      bool is_shared = file_kind(path) == FileKind::variables;
-      for (std::size_t end = 0; is_shared && (end = path.find('/', end + 1)) != std::string::npos;)
-        is_shared = !files_.folders().contains(path.substr(0, end));
-      if (is_shared) shared_values_.insert(path);
-    }
-  }
+      : saved_(saved), files_(saved, generated, target), target_(target) {}
 
   [[nodiscard]] FolderPreview& files() noexcept { return files_; }
   [[nodiscard]] const std::map<std::string, State>& roots() const noexcept { return roots_; }
@@ -66,16 +59,22 @@ class ProjectVersion {
   }
 
   [[nodiscard]] RootVersion root(const std::string& path) {
-    return {.directory = &files_.load(path),
-            .target = target_,
-            .top = files_.top(),
-            .path_in_project = path,
-            .shared_values = shared_values_,
-            .fetch = [this, path](std::string_view file) { files_.fetch(path, file); },
-            .remote_output =
-                [this, path](std::string_view state, std::string_view name) {
-                  return remote_output(path, std::string(state), std::string(name));
-                }};
+    return {
+        .directory = &files_.load(path),
+        .target = target_,
+        .top = files_.top(),
+        .path_in_project = path,
+
+        .fetch = [this, path](std::string_view file) { files_.fetch(path, file); },
+        .fetch_below =
+            [this, path](std::string_view start, std::string_view names) {
+              files_.fetch_below(start.empty() ? "." : path_in(path, start), std::string(names));
+            },
+        .shared_files = [this]() -> const std::set<std::string>& { return files_.shared_files(); },
+        .remote_output =
+            [this, path](std::string_view state, std::string_view name) {
+              return remote_output(path, std::string(state), std::string(name));
+            }};
   }
 
  private:
@@ -118,7 +117,6 @@ class ProjectVersion {
   SavedFolder& saved_;
   FolderPreview files_;
   std::optional<Target> target_;
-  std::set<std::string> shared_values_{};
   std::map<std::string, State> roots_{};
   std::map<std::string, std::string> by_reader_name_{};
   std::map<std::pair<std::string, std::string>, std::string> outputs_{};

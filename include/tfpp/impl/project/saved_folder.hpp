@@ -38,7 +38,7 @@ class SavedFolder {
     const std::string file = path_of(manifest_file);
     manifest_ = Manifest::parse(read_existing(file), file);
     if (!manifest_.is_pending) return;
-    read_journal(read_existing(path_of(journal_file)).value_or(""));
+    if (const auto journal = read_existing(path_of(journal_file))) read_journal(*journal);
     if (is_mixed()) return;
     Manifest last = Manifest::parse(former_[std::string(manifest_file)], path_of(journal_file));
     manifest_.moves = std::move(last.moves);
@@ -169,7 +169,7 @@ class SavedFolder {
       require(is_project_path(path) && std::from_chars(digits.data(), end, size).ptr == end);
       former_[path] = digits.empty() ? std::nullopt : std::optional(take(size, 0));
     }
-    require(former_.empty() || former_.contains(std::string(manifest_file)));
+    require(former_.contains(std::string(manifest_file)));
   }
 
   std::string folder_;

@@ -26,8 +26,8 @@ struct Causes {
 
   /// The `id` of a new resource, which Terraform cannot know either.
   static constexpr unsigned new_id = 1U;
-/// A data source or a function that waits for the apply.
-static constexpr unsigned late = 2U;
+  /// A data source or a function that waits for the apply.
+  static constexpr unsigned late = 2U;
   /// Any other cause, or an operation for which Terraform may know more.
   static constexpr unsigned other = 4U;
   /// Something that Terraform knows when it plans.
@@ -36,8 +36,10 @@ static constexpr unsigned late = 2U;
   static constexpr unsigned error = 16U;
   /// A whole object with arguments that are not set; see `PlanContext::unset_names`.
   static constexpr unsigned unset = 32U;
-/// A whole new object; see `PlanContext::computed_names`.
-static constexpr unsigned whole = 64U;
+  /// A whole new object; see `PlanContext::computed_names`.
+  static constexpr unsigned whole = 64U;
+  /// It holds a mocked module that cannot be read, and so lacks its other outputs.
+  static constexpr unsigned partial = 128U;
 
   unsigned flags = 0;
   /// The first few notes. They belong to a `CauseNotes`.
@@ -45,10 +47,16 @@ static constexpr unsigned whole = 64U;
 
   [[nodiscard]] bool has(unsigned flag) const noexcept { return (flags & flag) != 0; }
   /// Returns whether the unknown parts are certain to be unknown in a real plan too.
-  [[nodiscard]] bool bind_terraform() const noexcept { return has(new_id | late) && !has(other | offline | error); }
+  [[nodiscard]] bool bind_terraform() const noexcept {
+    return has(new_id | late) && !has(other | offline | error);
+  }
 
-/// @pre `bind_terraform()`
-[[nodiscard]] std::string late_source() const { return has(new_id) ? "the id of a resource that does not exist yet" : "a value that is known only after apply: " + text(); }
+  /// @pre `bind_terraform()`
+  [[nodiscard]] const char* late_source() const {
+    return has(new_id) ? "the id of a resource that does not exist yet"
+                       : "a value that is known only after apply, such as the result of a data "
+                         "source that waits for a new resource, or of timestamp";
+  }
 
   void add(const Causes& more) {
     constexpr std::size_t most = 4;

@@ -18,6 +18,12 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
+/// @pre `causes.bind_terraform()`
+inline Finding needed_early(const Rule& rule, const ValueReader& source, const Causes& causes) {
+  return {rule, joined({"Terraform needs ", source.place().name, " to plan, but it depends on ",
+                        causes.late_source(), ". Derive it from values that are known earlier."})};
+}
+
 /// A root module and those that it calls, for a tree that no `check` has loaded them for.
 struct RootFolders {
   RootFolders(const LoadedDirectory& directory, const std::optional<Target>& target,
@@ -260,19 +266,15 @@ class InstanceTree {
     block.list = InstanceList::of(source, problem ? EvaluatedValue() : all.value,
                                   [&](std::size_t count) { return admits(count, site); });
     if (!problem && !block.list.is_known && all.causes.bind_terraform())
-      problem = needed_early(block.list.kind, source, all.causes);
+      problem = needed_early(rule_for(block.list.kind), source, all.causes);
     block.causes = problem ? Causes{Causes::error} : std::move(all.causes);
     if (problem) report(site, {*std::move(problem), part_of(source), {}, {}, is_secret});
   }
 
-  static Finding needed_early(InstanceList::Kind kind, const ValueReader& source,
-                              const Causes& causes) {
-    const Rule& rule = kind == InstanceList::Kind::by_count      ? rules::invalid_count_argument
-                       : kind == InstanceList::Kind::by_for_each ? rules::invalid_for_each_argument
-                                                                 : rules::invalid_enabled_argument;
-    return {rule,
-            joined({"Terraform needs ", source.place().name, " to plan, but it depends on ",
-                    causes.late_source(), ". Derive it from values that are known earlier."})};
+  static const Rule& rule_for(InstanceList::Kind kind) noexcept {
+    if (kind == InstanceList::Kind::single) return rules::invalid_enabled_argument;
+    return kind == InstanceList::Kind::by_count ? rules::invalid_count_argument
+                                                : rules::invalid_for_each_argument;
   }
 
   ModuleFolders& folders_;

@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <string_view>
 #include <unordered_map>
+#include <vector>
 
 namespace tfpp {
 inline namespace v1 {
@@ -15,17 +16,12 @@ namespace detail {
 /// The values that the root module gets from the files that Terraform loads automatically.
 class RootValues {
  public:
-  /// @pre The files of `module` are sorted by name.
-  explicit RootValues(const CheckedModule& module) {
+  /// @param files of a module or a loaded directory, sorted by name
+  template <class File>
+  explicit RootValues(const std::vector<File>& files) {
     // The files named *.auto.tfvars override terraform.tfvars, each in the order of their names.
-    for (const bool is_late : {false, true}) {
-      for (const CheckedFile& file : module.files()) {
-        if (!is_loaded(*file.document) || stem_of(*file.document).ends_with(".auto") != is_late)
-          continue;
-        for (const ArgumentView& value : DocumentAccess::header(*file.document).view().arguments())
-          values_.insert_or_assign(value.name, value.value);
-      }
-    }
+    for (const bool is_late : {false, true})
+      for (const File& file : files) add(file.document, is_late);
   }
 
   /// Returns the effective value of a variable, or an absent value if no file sets it.
@@ -34,7 +30,7 @@ class RootValues {
     return found == values_.end() ? ValueReader() : found->second;
   }
 
-[[nodiscard]] const auto& all() const noexcept { return values_; }
+  [[nodiscard]] const auto& all() const noexcept { return values_; }
 
   /// Returns whether a later file replaces a value of `file`.
   [[nodiscard]] bool replace(const Document& file, const ArgumentView& value) const {
@@ -42,6 +38,13 @@ class RootValues {
   }
 
  private:
+  void add(const Document* file, bool is_late) { add(*file, is_late); }
+  void add(const Document& file, bool is_late) {
+    if (!is_loaded(file) || stem_of(file).ends_with(".auto") != is_late) return;
+    for (const ArgumentView& value : DocumentAccess::header(file).view().arguments())
+      values_.insert_or_assign(value.name, value.value);
+  }
+
   static std::string_view stem_of(const Document& file) {
     const std::string_view path = DocumentAccess::source(file).name;
     return FileName(path.substr(path.find_last_of("/\\") + 1)).stem;
@@ -58,25 +61,26 @@ class RootValues {
 /// The values that a `module` block gives to variables.
 class CallValues {
  public:
-CallValues() = default;
-CallValues(const CheckedModule& module, const BlockView& call) {
-call.for_each_argument([&](std::string_view name, const ValueReader& value) {
-// In an older version, the name of a meta-argument may set a variable.
-const grammar::Argument* const listed = grammar::find_argument(grammar::module_block, name);
-if (listed == nullptr || !module.has(listed->since)) values_.emplace(name, value);
-});
-for (const BlockView& escape : call.blocks(grammar::argument_escape_block.name)) {
-for (const ArgumentView& argument : escape.arguments()) values_.insert_or_assign(argument.name, argument.value);
-}
-}
+  CallValues() = default;
+  CallValues(const CheckedModule& module, const BlockView& call) {
+    call.for_each_argument([&](std::string_view name, const ValueReader& value) {
+      // In an older version, the name of a meta-argument may set a variable.
+      const grammar::Argument* const listed = grammar::find_argument(grammar::module_block, name);
+      if (listed == nullptr || !module.has(listed->since)) values_.emplace(name, value);
+    });
+    for (const BlockView& escape : call.blocks(grammar::argument_escape_block.name)) {
+      for (const ArgumentView& argument : escape.arguments())
+        values_.insert_or_assign(argument.name, argument.value);
+    }
+  }
 
-[[nodiscard]] ValueReader get(std::string_view name) const {
-const auto found = values_.find(name);
-return found == values_.end() ? ValueReader() : found->second;
-}
+  [[nodiscard]] ValueReader get(std::string_view name) const {
+    const auto found = values_.find(name);
+    return found == values_.end() ? ValueReader() : found->second;
+  }
 
  private:
-std::unordered_map<std::string_view, ValueReader> values_{};
+  std::unordered_map<std::string_view, ValueReader> values_{};
 };
 
 /// Which value a variable takes.
@@ -85,9 +89,10 @@ enum class Binding : std::uint8_t { given, by_default, missing, refused_null };
 /// @param variable has its overrides applied
 /// @param given null if nothing sets the variable
 inline Binding binding_of(const BlockView& variable, const EvaluatedValue* given) {
-if (given != nullptr && (!given->is_null() || variable.get("nullable").try_as<bool>() != false)) return Binding::given;
-if (variable.get("default")) return Binding::by_default;
-return given == nullptr ? Binding::missing : Binding::refused_null;
+  if (given != nullptr && (!given->is_null() || variable.get("nullable").try_as<bool>() != false))
+    return Binding::given;
+  if (variable.get("default")) return Binding::by_default;
+  return given == nullptr ? Binding::missing : Binding::refused_null;
 }
 
 }  // namespace detail

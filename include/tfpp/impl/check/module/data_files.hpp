@@ -3,6 +3,7 @@
 
 #include <tfpp/evaluate/scope.hpp>
 #include <tfpp/impl/base/filesystem_path.hpp>
+#include <tfpp/impl/base/mapped_file.hpp>
 #include <tfpp/impl/base/read_file.hpp>
 
 #include <cerrno>
@@ -35,7 +36,24 @@ struct ModulePlace {
     std::filesystem::path path = filesystem_path(folder).lexically_normal();
     path = path.lexically_relative(filesystem_path(root).lexically_normal());
     if (!path.has_filename()) path = path.parent_path();
-    return {PathText(path), root};
+    const std::string written = PathText(path);
+    return {written.starts_with(".terraform/") ? written : through_links(folder, root, path), root};
+  }
+
+ private:
+  /// Terraform resolves the links in the path of a local module. An absolute one makes it absolute.
+  static std::string through_links(const std::string& folder, const std::string& root,
+                                   const std::filesystem::path& written) {
+    namespace fs = std::filesystem;
+    std::error_code error;
+    const fs::path real = fs::canonical(filesystem_path(folder), error);
+    fs::path at = fs::canonical(filesystem_path(root), error);
+    if (real.empty() || at.empty()) return PathText(written);
+    const fs::path relative = real.lexically_relative(at);
+    if (relative == written) return PathText(written);
+    for (const fs::path& name : written)
+      if (fs::read_symlink(at /= name, error).is_absolute()) return PathText(real);
+    return PathText(relative);
   }
 };
 
@@ -64,11 +82,22 @@ class ModuleDataFiles {
   /// Lists a directory, within the same bounds as `find`.
   Listing list(std::string_view path) {
     const auto [at, is_new] = listings_.try_emplace(std::string(path));
-    if (is_new && is_distributed(path)) at->second = entries_of(full_path(path));
+    if (is_new && (is_distributed(path) || is_installed_directory(path)))
+      at->second = entries_of(full_path(path));
     return at->second;
   }
 
+  /// Passes the bytes of a file of any size that `find` has found to `use`.
+  void with_bytes(std::string_view path, FunctionRef<void(std::string_view)> use) const {
+    if (const MappedFile file(full_path(path)); file.error() == 0) use(file.bytes());
+  }
+
  private:
+  [[nodiscard]] bool is_installed_directory(std::string_view path) const {
+    return !root_.empty() && path.starts_with(".terraform") &&
+           system::type_of(full_path(path)) == system::FileType::directory;
+  }
+
   static bool is_from_init(std::string_view path) {
     return path.find(".terraform") != std::string_view::npos;
   }
@@ -122,16 +151,16 @@ class ModuleDataFiles {
                              "terraform.tfstate"}) {
       bool is_listed = false;
       for (const DirectoryEntry& entry : entries) is_listed = is_listed || entry.name == name;
-      if (!is_listed) entries.push_back({name, ReferencedFile::Kind::unknown});
+      if (!is_listed || name == std::string_view(".terraform"))
+        entries.push_back({name, ReferencedFile::Kind::unknown});
     }
   }
 
   static ReferencedFile::Kind kind_of(const std::string& directory, std::string_view name) {
-    if (is_from_init(name)) return ReferencedFile::Kind::unknown;
     const system::FileType type = system::type_of((directory + '/').append(name));
     if (type == system::FileType::directory) return ReferencedFile::Kind::directory;
-    return type == system::FileType::regular ? ReferencedFile::Kind::file
-                                             : ReferencedFile::Kind::unknown;
+    return type == system::FileType::regular && !is_from_init(name) ? ReferencedFile::Kind::file
+                                                                    : ReferencedFile::Kind::unknown;
   }
 
   ReferencedFile look_at(std::string_view path) {

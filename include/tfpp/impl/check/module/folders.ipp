@@ -6,6 +6,7 @@
 #include <tfpp/impl/base/system.hpp>
 #include <tfpp/impl/check/module/folders.hpp>
 #include <tfpp/impl/check/module/source_address.hpp>
+#include <tfpp/impl/check/module/static_scope.hpp>
 #include <tfpp/impl/check/module/unread_parts.hpp>
 #include <tfpp/impl/files/load/directory_with_schemas.hpp>
 #include <tfpp/impl/language/syntax/version_constraint.hpp>
@@ -63,7 +64,11 @@ TFPP_INLINE std::string ModuleFolders::path_of(const std::string& from, std::str
   std::string path = PathText((filesystem_path(from) / filesystem_path(source)).lexically_normal());
   // libstdc++ reduces the two leading separators to one.
   if (system::is_network_path(from) && !system::is_network_path(path)) path.insert(0, 1, '/');
-  return path;
+  if (source.find("..") == std::string_view::npos) return path;
+  // Terraform resolves the links in `from` before it applies `..`.
+  const std::string real = identity_of(
+      PathText((filesystem_path(identity_of(from)) / filesystem_path(source)).lexically_normal()));
+  return identity_of(path) == real ? path : real;
 }
 
 TFPP_INLINE std::string ModuleFolders::identity_of(const std::string& path) {
@@ -116,9 +121,14 @@ TFPP_INLINE CalledFolder ModuleFolders::follow(const CheckedModule& parent, cons
     const std::string path = path_of(parent.folder(), source);
     return {path, load(path, std::move(origin)), {}};
   }
-  // A computed version is not compared: `init` has evaluated it.
-  const std::string constraint =
-      parent.merged_block(call).get("version").try_as<std::string>().value_or("");
+  const ValueReader version = parent.merged_block(call).get("version");
+  std::string constraint(text_in(version));
+  if (version && is_computed_source(parent, version)) {
+    const Overrides overrides(parent);
+    constraint = StaticScope(parent, overrides, parent.folder() == root_folder_)
+                     .text_of_value(version)
+                     .value_or("");
+  }
   ModuleManifest::Found found =
       manifest_->find(key, source, is_version_constraint(constraint) ? constraint : std::string());
   if (found.directory.empty()) return {{}, nullptr, std::move(found.reason)};

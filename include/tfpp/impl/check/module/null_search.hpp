@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/access.hpp>
+#include <tfpp/impl/check/module/binding.hpp>
 #include <tfpp/impl/check/module/open_text.hpp>
 #include <tfpp/impl/document/view/block_finder.hpp>
 #include <tfpp/impl/files/schema/module_schemas.hpp>
@@ -26,6 +27,8 @@ struct TestedModule {
   std::vector<std::pair<BlockView, const TestedModule*>> callers{};
   /// The modules that it calls, by the name of the call.
   std::map<std::string_view, const TestedModule*> called{};
+  /// For a root module, the values in its variable files.
+  const RootValues* files = nullptr;
 
   void add_call(const BlockView& call, TestedModule& child) {
     child.callers.emplace_back(call, this);
@@ -120,7 +123,8 @@ class NullSearch {
         return !sought;
       case SyntaxKind::conditional:
         // `x != null ? x : y` is written to rule it out.
-        if (!sought && has_null(parts[0])) return has_null(node);
+        if (const std::size_t safe = sought ? 0 : guarded_branch(parts))
+          return in_node(parts[3 - safe], site, sought);
         return in_any(1, sought);
       case SyntaxKind::reference:
         return in_reference(node.text(), parts, site, sought);
@@ -128,7 +132,12 @@ class NullSearch {
         return in_node(parts.front(), site, through(parts.back(), sought));
       case SyntaxKind::call:
         if (decodes_null(node.text())) return true;
-        if (sought) return in_any(0, sought);
+        // A group that takes no part in a match is null.
+        if (sought && node.text().starts_with("regex"))
+          return parts.empty() || parts[0].kind() != SyntaxKind::text ||
+                 parts[0].text().find(")?") != std::string_view::npos ||
+                 parts[0].text().find('|') != std::string_view::npos;
+        if (sought) return in_any(0, node.text() == "zipmap" ? "" : sought);
         if (node.text() == "one") return true;
         if (node.text() == "lookup" || node.text() == "element")
           return !parts.empty() && (in_node(parts[0], site, "") || in_any(1, std::nullopt));
@@ -143,16 +152,33 @@ class NullSearch {
       case SyntaxKind::tuple:
       case SyntaxKind::for_tuple:
       case SyntaxKind::for_object:
-        return sought && ((sought->empty() && in_any(0, std::nullopt)) || in_any(0, sought));
+        return sought && (((sought->empty() || node.kind() == SyntaxKind::for_object) &&
+                           in_any(0, std::nullopt)) ||
+                          in_any(0, sought));
       default:
         return false;
     }
   }
 
-  static bool has_null(const SyntaxNode& node) {
-    for (const SyntaxNode child : node)
-      if (child.kind() == SyntaxKind::null) return true;
-    return false;
+  static bool is_same(const SyntaxNode& a, const SyntaxNode& b) {
+    return a.kind() == b.kind() && a.text() == b.text() &&
+           std::ranges::equal(children_of(a), children_of(b), is_same);
+  }
+
+  /// Returns whether `value` is not null if `test` has this `result`.
+  static bool rules_out(const SyntaxNode& test, bool result, const SyntaxNode& value) {
+    const std::vector<SyntaxNode> sides = children_of(test);
+    if (test.op() == (result ? SyntaxOperator::logical_and : SyntaxOperator::logical_or))
+      return rules_out(sides[0], result, value) || rules_out(sides[1], result, value);
+    if (test.op() != (result ? SyntaxOperator::not_equal : SyntaxOperator::equal)) return false;
+    const std::size_t other = sides[0].kind() == SyntaxKind::null ? 1 : 0;
+    return sides[1 - other].kind() == SyntaxKind::null && is_same(sides[other], value);
+  }
+
+  /// Returns the place of the branch that a conditional takes only if it is not null, or 0.
+  static std::size_t guarded_branch(const std::vector<SyntaxNode>& parts) {
+    if (rules_out(parts[0], true, parts[1])) return 1;
+    return rules_out(parts[0], false, parts[2]) ? 2 : 0;
   }
 
   static bool decodes_null(std::string_view function) noexcept {
@@ -186,6 +212,8 @@ class NullSearch {
       const ParsedSyntax parsed = parse_expression(type.try_as<std::string>().value_or(""));
       if (parsed.ok() && is_optional_in(parsed.tree().root(), *sought)) return true;
     }
+    if (site.module->files != nullptr && in_value(site.module->files->get(name), site, sought))
+      return true;
     bool uses_default = site.module->callers.empty();
     for (const auto& [call, caller] : site.module->callers) {
       uses_default = uses_default || !call.get(name);
@@ -197,7 +225,17 @@ class NullSearch {
   bool in_output(const Site& site, const std::vector<SyntaxNode>& steps, const Sought& outer) {
     const std::size_t at = steps.size() > 1 && steps[1].kind() != SyntaxKind::attribute ? 2 : 1;
     const auto child = site.module->called.find(steps.front().text());
-    if (at >= steps.size() || child == site.module->called.end()) return false;
+    if (child == site.module->called.end()) return false;
+    if (at >= steps.size()) {
+      for (const BlockView& output : child->second->document->outputs()) {
+        const Site inner{output, child->second, site.depth};
+        if (outer && ((is_sought(output.label(0), *outer) &&
+                       in_value(output.get("value"), inner, std::nullopt)) ||
+                      in_value(output.get("value"), inner, outer)))
+          return true;
+      }
+      return false;
+    }
     const BlockFinder finder(*child->second->document);
     const BlockView output =
         finder.view(finder.find(grammar::output_block.name, {steps[at].text()}));
@@ -212,9 +250,11 @@ class NullSearch {
     const ModuleSchemas* const schemas = schemas_of(DocumentAccess::source(*site.module->document));
     const SchemaItem item =
         schemas == nullptr ? SchemaItem() : schemas->of(site.block)[steps[at].text()];
-    if (item.is_computed() || item.is_required()) return false;
-    const ValueReader value = site.block.get(steps[at].text());
-    if (!value) return item && !item.is_block();
+    const bool is_input = site.block.label(0) == "terraform_data" &&
+                          (steps[at].text() == "input" || steps[at].text() == "output");
+    if (!is_input && (item.is_computed() || item.is_required())) return false;
+    const ValueReader value = site.block.get(is_input ? "input" : steps[at].text());
+    if (!value) return is_input || (item && !item.is_block());
     return in_value(value, site, at + 1 < steps.size() ? through(steps.back(), outer) : outer);
   }
 

@@ -14,6 +14,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <unordered_map>
@@ -31,10 +32,12 @@ class ModuleScope : public EvaluationScope {
   /// @param place the module's location; files are read only if it is known
   ModuleScope(const CheckedModule& module, const Overrides& overrides, ModulePlace place = {});
 
-  /// Evaluates a value in this module.
-  EvaluatedArgument evaluate(const ValueReader& value) {
-    return evaluate_value(value, *this, budget_);
-  }
+  /// Evaluates a value in this module. If it uses up the budget, the next still gets what an
+  /// ordinary value of its size needs.
+  EvaluatedArgument evaluate(const ValueReader& value);
+  /// Returns the values that have used up the budget.
+  [[nodiscard]] const std::set<NodeRef>& too_costly() const noexcept { return too_costly_; }
+
   /// Returns the budget shared by all evaluations in the module.
   [[nodiscard]] EvaluationBudget& budget() noexcept { return budget_; }
 
@@ -59,6 +62,9 @@ class ModuleScope : public EvaluationScope {
   ReferencedFile file_at(std::string_view path) override { return files_.find(path); }
   ModuleDataFiles::Listing files_in(std::string_view path) override { return files_.list(path); }
 
+  void with_large_file(std::string_view path, FunctionRef<void(std::string_view)> use) override {
+    files_.with_bytes(path, use);
+  }
   const ProviderFunctions* functions_of(std::string_view local_name) override;
 
   void lacks_library(std::string_view operation) override;
@@ -101,6 +107,8 @@ class ModuleScope : public EvaluationScope {
   /// Returns a budget proportional to the module's size, which keeps evaluation linear.
   static EvaluationBudget budget_for(const CheckedModule& module);
 
+  void top_up(std::size_t steps);
+
   Local* find_local(std::string_view name);
 
   /// Evaluates a local value after its dependencies. Iterative, because chains can be very long.
@@ -133,6 +141,9 @@ class ModuleScope : public EvaluationScope {
   ModulePlace place_;
   ModuleDataFiles files_;
   EvaluationBudget budget_;
+  /// What `top_up` may still add.
+  EvaluationBudget reserve_ = budget_;
+  std::set<NodeRef> too_costly_{};
   SchemaTypes types_{};
   ChildLookup child_of_{};
   std::vector<std::pair<std::string_view, EvaluatedValue>> iterators_{};

@@ -38,6 +38,21 @@ TFPP_INLINE ModuleScope::ModuleScope(const CheckedModule& module, const Override
   }
 }
 
+TFPP_INLINE EvaluatedArgument ModuleScope::evaluate(const ValueReader& value) {
+  if (!value) return {};
+  const std::size_t allowance = 4096 + 16 * value.node().byte_size();
+  top_up(allowance);
+  EvaluatedArgument result = evaluate_value(value, *this, budget_);
+  if (budget_.is_exhausted()) too_costly_.insert(value.node());
+  top_up(allowance);
+  return result;
+}
+
+TFPP_INLINE void ModuleScope::top_up(std::size_t steps) {
+  if (budget_.left() < steps && reserve_.spend(steps - budget_.left()))
+    budget_ = EvaluationBudget(steps);
+}
+
 TFPP_INLINE const EvaluatedArgument* ModuleScope::local(std::string_view name) {
   Local* found = find_local(name);
   if (found == nullptr) return nullptr;

@@ -21,7 +21,7 @@ class StaticScope : public ModuleScope {
   StaticScope(const CheckedModule& module, const Overrides& overrides, bool is_root)
       : ModuleScope(module, overrides, {is_root ? "." : "", ""}),
         module_(module),
-        values_(module),
+        values_(module.files()),
         is_root_(is_root) {}
   /// For the module that `call` loads. `caller` must outlive this object.
   StaticScope(const CheckedModule& module, const Overrides& overrides, StaticScope& caller,

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/check/module/binding.hpp>
 #include <tfpp/impl/check/module/module.hpp>
 #include <tfpp/impl/check/module/overrides.hpp>
 #include <tfpp/impl/check/module/used_providers.hpp>
@@ -49,6 +50,8 @@ class UnreadParts {
   /// Returns a sentence that explains why Terraform misses the error, or an empty view.
   std::string_view why_unread(const Diagnostic& error);
 
+  bool is_replaced_value(const SourceRange& range);
+
   static bool is_in_validation_message(const Diagnostic& error, const Position& position);
 
   /// Terraform reads only the meta-arguments of an unused provider configuration.
@@ -78,6 +81,7 @@ class UnreadParts {
   const CheckedModule& module_;
   Overrides overrides_;
   ProviderUsage providers_;
+  RootValues values_{module_.files()};
   std::unordered_map<const Document*, DocumentPlaces> places_{};
   std::unordered_map<std::string_view, const Document*> named_{};
 };

@@ -36,6 +36,8 @@ TFPP_INLINE Diagnostics UnreadParts::downgrade(const Diagnostics& loaded) {
 }
 
 TFPP_INLINE std::string_view UnreadParts::why_unread(const Diagnostic& error) {
+  if (error.violates(rules::not_constant) && is_replaced_value(error.range))
+    return " A later file replaces this value, so Terraform does not evaluate it.";
   if (error.severity != Severity::error || error.address.empty()) return {};
   const Position position = position_of(error.range);
   if (!position.block) return {};
@@ -49,6 +51,22 @@ TFPP_INLINE std::string_view UnreadParts::why_unread(const Diagnostic& error) {
     return " Every provisioner replaces this value, so Terraform does not read it.";
   if (is_in_validation_message(error, position)) return literal_message_note;
   return {};
+}
+
+TFPP_INLINE bool UnreadParts::is_replaced_value(const SourceRange& range) {
+  for (const CheckedFile& file : module_.files()) {
+    const Source& source = DocumentAccess::source(*file.document);
+    if (source.name != range.file || file.document->kind() != FileKind::variables) continue;
+    // An argument starts on the last line before the error that starts with a name.
+    std::size_t line = source.text.rfind('\n', range.start.offset) + 1;
+    while (line > 1 && text::identifier_end(source.text, line) == line)
+      line = source.text.rfind('\n', line - 2) + 1;
+    const std::string name =
+        source.text.substr(line, text::identifier_end(source.text, line) - line);
+    const ValueReader value = DocumentAccess::header(*file.document).view().get(name);
+    return value && values_.replace(*file.document, {name, value});
+  }
+  return false;
 }
 
 TFPP_INLINE bool UnreadParts::is_in_validation_message(const Diagnostic& error,

@@ -2,12 +2,15 @@
 #pragma once
 
 #include <tfpp/impl/check/module/report.hpp>
+#include <tfpp/schema/item.hpp>
 
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <set>
 #include <string>
+#include <string_view>
 #include <tuple>
 #include <utility>
 
@@ -69,6 +72,26 @@ class BodyReport {
   BodyCoverage coverage_ = BodyCoverage::all;
   std::set<std::tuple<NodeRef, std::size_t, std::string>> seen_{};
 };
+
+/// Returns the error if the schema does not allow this many blocks of one type.
+/// @param owner describes the body that has them
+inline std::optional<Finding> block_count_problem(std::string_view owner, SchemaItem schema,
+                                                  std::size_t count) {
+  const bool is_short = count < schema.min_items();
+  if (schema.nesting() == NestingMode::map ||
+      (!is_short && (schema.max_items() == 0 || count <= schema.max_items())))
+    return std::nullopt;
+  const std::size_t limit = is_short ? schema.min_items() : schema.max_items();
+  const std::string summary =
+      schema.type().is_collection()
+          ? joined({is_short ? "Insufficient " : "Too many ", schema.name(), " blocks"})
+          : joined({is_short ? "Missing " : "Duplicate ", schema.name(), " block"});
+  return Finding(
+      rules::block_count, summary,
+      joined({owner, is_short ? " requires at least " : " allows only ", std::to_string(limit),
+              " \"", schema.name(), limit == 1 ? "\" block" : "\" blocks", ", but has ",
+              std::to_string(count), "."}));
+}
 
 }  // namespace detail
 }  // namespace v1

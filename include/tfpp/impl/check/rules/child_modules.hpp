@@ -131,7 +131,7 @@ class ChildModuleCheck : public RuleCheck {
     check_given(call, call.block, false, given);
     for (const BlockView& escape : call.block.blocks(grammar::argument_escape_block.name))
       check_given(call, escape, true, given);
-    if (overrides_.touch(call.block)) return;
+    // An override file cannot supply a required argument.
     for (const BlockView& variable : call.folder->required()) {
       if (given.contains(variable.label(0))) continue;
       const DocumentPart part = part_of(call.block, DocumentPart::closing);

@@ -3,6 +3,7 @@
 
 #include <tfpp/grammar/provisioner_types.hpp>
 #include <tfpp/impl/check/instances/instances.hpp>
+#include <tfpp/impl/check/module/allowance.hpp>
 #include <tfpp/impl/check/module/declared_values.hpp>
 #include <tfpp/impl/check/module/harmless_references.hpp>
 #include <tfpp/impl/check/module/scope.hpp>
@@ -43,6 +44,8 @@ class EvaluationCheck : public RuleCheck {
     for (const CheckedFile& file : module_.files()) {
       if (file.document->kind() == FileKind::query && !is_planning_) check_query(*file.document);
     }
+    for (const NodeRef value : scope_.too_costly())
+      if (module_.around({value}).block()) problems_.add(out_of_steps({value}, "This value"));
   }
 
   /// Like `on_finish`, but for the expressions that `terraform plan` evaluates, except local
@@ -246,7 +249,7 @@ class EvaluationCheck : public RuleCheck {
     if (holds_text(value)) {
       const auto is_harmless = [&](const SyntaxTree& tree, std::string_view text) {
         const Evaluated result = tfpp::evaluate(tree, text, scope_, scope_.budget());
-        return result.ok() && fits_any_template(result.value);
+        return result.ok() && !scope_.budget().is_exhausted() && fits_any_template(result.value);
       };
       if (!harmless_.cover(value, is_harmless)) report(scope_.evaluate(value).problems);
       return;

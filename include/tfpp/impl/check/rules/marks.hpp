@@ -48,11 +48,12 @@ class MarkCheck : public RuleCheck {
     if (&row == &grammar::module_block) check_call(block);
   }
 
-  /// Returns the marks that a value is certain to have. A value with errors has no marks, because
-  /// Terraform reports only the errors.
-  EvaluatedMarks marks_of(const ValueReader& value) {
+  /// Returns the marks that a value is certain to have in a type. A value with errors has no marks,
+  /// because Terraform reports only the errors.
+  EvaluatedMarks marks_of(const ValueReader& value, const TypeConstraint& type) {
     const EvaluatedArgument result = scope_.evaluate(value);
-    return result.ok() ? result.value.deep_marks() : EvaluatedMarks::none;
+    return result.ok() ? result.value.marks() | type.convert(result.value).value.deep_marks()
+                       : EvaluatedMarks::none;
   }
   [[nodiscard]] bool is_set(const BlockView& block, std::string_view flag) const {
     return overrides_.get(block, flag).try_as<bool>().value_or(false);
@@ -122,7 +123,9 @@ class MarkCheck : public RuleCheck {
       const BlockView variable = child->find(grammar::variable_block.name, {argument.name});
       if (!variable || variable.get("ephemeral").try_as<bool>().value_or(false)) continue;
       const ValueReader value = overrides_.get(call, argument);
-      if (!has_mark(marks_of(value), EvaluatedMarks::ephemeral)) continue;
+      if (!has_mark(marks_of(value, child->constraint(variable.get("type"))),
+                    EvaluatedMarks::ephemeral))
+        continue;
       problems_.add(ephemeral_argument(module_, call, argument.name), part_of(value));
     }
   }

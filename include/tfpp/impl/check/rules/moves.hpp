@@ -30,7 +30,15 @@ class MoveCheck : public RuleCheck {
     if (!has_moves) return;
     MoveFindings findings(tree());
     findings.add(tree().root());
-    for (CheckProblem& problem : findings.problems(0)) problems_.add(std::move(problem));
+    for (CheckProblem& problem : findings.problems(0)) {
+      // `CallFlowCheck` reports an error instead if it finds an instance.
+      if (!context_.is_root && problem.severity == Severity::error &&
+          !problem.violates(rules::move_cycle)) {
+        problem.severity = Severity::warning;
+        problem.detail += " A plan fails if this module has an instance.";
+      }
+      problems_.add(std::move(problem));
+    }
   }
 
  private:

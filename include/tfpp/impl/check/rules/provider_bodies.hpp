@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/check/instances/instances.hpp>
 #include <tfpp/impl/check/module/unknown_value.hpp>
 #include <tfpp/impl/check/module/value_references.hpp>
 #include <tfpp/impl/check/rules/attributes.hpp>
@@ -283,13 +284,11 @@ class ProviderBodyCheck {
   void expand(Body& body, const BlockView& dynamic, SchemaItem schema, const EvaluatedValue& all) {
     Use& use = body.uses[schema.name()];
     const BlockView content = dynamic.block(grammar::dynamic_content_block.name);
-    const auto generate = [&](const EvaluatedValue& key, const EvaluatedValue& value) {
-      scope_.with_iterator(iterator_of(dynamic),
-                           EvaluatedValue::object({{"key", key}, {"value", value}}), [&] {
-                             if (schema.nesting() == NestingMode::map)
-                               check_label(body, dynamic, schema);
-                             check_nested(body, schema, content);
-                           });
+    const auto generate = [&](const EvaluatedValue& iterator) {
+      scope_.with_iterator(iterator_of(dynamic), iterator, [&] {
+        if (schema.nesting() == NestingMode::map) check_label(body, dynamic, schema);
+        check_nested(body, schema, content);
+      });
     };
     // Nested dynamic blocks multiply, so each copy counts against the budget.
     const std::size_t bytes = dynamic.node().byte_size();
@@ -297,16 +296,13 @@ class ProviderBodyCheck {
     use.has_unknown_count = use.has_unknown_count || !is_known;
     if (!is_known || all.size() == 0) {
       return report_.with_coverage(is_known ? BodyCoverage::nothing : BodyCoverage::names, [&] {
-        generate({}, EvaluatedValue::unknown(all.type().shared_element()));
+        generate(EvaluatedValue::object(
+            {{"key", {}}, {"value", EvaluatedValue::unknown(all.type().shared_element())}}));
       });
     }
     for (std::size_t i = 0; i < all.size(); ++i) {
-      const EvaluatedValue& element = all.elements()[i];
       use.blocks.push_back(dynamic);
-      generate(all.kind() == EvaluatedKind::set ? element
-               : all.type().is_sequence()       ? EvaluatedValue::count(i)
-                                                : EvaluatedValue::string(all.key(i)),
-               element);
+      generate(iterator_at(all, i).unmarked());
     }
   }
 
@@ -377,30 +373,20 @@ class ProviderBodyCheck {
   }
 
   void check_count(const Body& body, SchemaItem schema, const Use& use) {
-    if (use.has_unknown_count || schema.nesting() == NestingMode::map) return;
-    const std::string_view type = schema.name();
-    const bool is_single = !schema.type().is_collection();
-    const auto finding = [&](std::string_view word, std::string_view relation, std::size_t limit) {
-      return Finding(rules::block_count,
-                     joined({word, " ", type, is_single ? " block" : " blocks"}),
-                     joined({body.noun(), relation, std::to_string(limit), " \"", type,
-                             limit == 1 ? "\" block" : "\" blocks", ", but has ",
-                             std::to_string(use.blocks.size()), "."}));
-    };
+    if (use.has_unknown_count || (use.blocks.empty() && schema.min_items() == 0)) return;
+    const std::optional<Finding> finding =
+        block_count_problem(body.noun(), schema, use.blocks.size());
+    if (!finding) return;
     if (use.blocks.size() < schema.min_items()) {
-      report_.name_error(finding(is_single ? "Missing" : "Insufficient", " requires at least ",
-                                 schema.min_items()),
-                         part_of(body.block, DocumentPart::closing));
-    } else if (const std::size_t most = schema.max_items(); most != 0 && use.blocks.size() > most) {
-      const BlockView& surplus = use.blocks[most];
-      if (is_single)
-        return report_.name_error(finding("Duplicate", " allows only ", most),
-                                  part_of(surplus, DocumentPart::definition));
+      report_.name_error(*finding, part_of(body.block, DocumentPart::closing));
+    } else {
+      const BlockView& surplus = use.blocks[schema.max_items()];
+      if (!schema.type().is_collection())
+        return report_.name_error(*finding, part_of(surplus, DocumentPart::definition));
       const BlockView own = &surplus.row() == &grammar::dynamic_block
                                 ? surplus.block(grammar::dynamic_content_block.name)
                                 : surplus;
-      report_.value_error(finding("Too many", " allows only ", most),
-                          part_of(own ? own : surplus, DocumentPart::closing));
+      report_.value_error(*finding, part_of(own ? own : surplus, DocumentPart::closing));
     }
   }
 

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/check/instances/instances.hpp>
 #include <tfpp/impl/check/module/unread_parts.hpp>
 #include <tfpp/impl/check/module/used_providers.hpp>
 #include <tfpp/impl/check/rules/rule_check.hpp>
 
+#include <algorithm>
 #include <optional>
 #include <set>
 #include <string_view>
@@ -23,6 +25,7 @@ class UnevaluatedParts : public RuleCheck {
   explicit UnevaluatedParts(const RuleContext& context)
       : RuleCheck(context),
         is_root_(context.is_root),
+        scope_(context.scope),
         providers_(context.module, context.children.lookup()) {}
 
   /// Downgrades the errors in unevaluated parts to warnings. Custom rules apply everywhere, so
@@ -73,7 +76,39 @@ class UnevaluatedParts : public RuleCheck {
         DocumentAccess::source(*found.document).syntax == Syntax::json &&
         problem.rule->stage == RuleStage::evaluation && is_in_validation_message(block, part))
       return literal_message_note;
+    if (needs_evaluation(problem) && is_in_latent_content(block, part))
+      return " This is an error as soon as the dynamic block generates a block.";
     return {};
+  }
+
+  /// An offline plan finds these in the blocks that it generates.
+  static bool needs_evaluation(const Finding& finding) noexcept {
+    return finding.rule->stage == RuleStage::evaluation ||
+           finding.violates(rules::undeclared_variable, rules::undeclared_local,
+                            rules::undeclared_module, rules::undeclared_resource,
+                            rules::each_out_of_place, rules::count_out_of_place,
+                            rules::invalid_each, rules::invalid_count, rules::invalid_reference,
+                            rules::missing_instance_key, rules::unexpected_instance_key);
+  }
+
+  bool is_in_latent_content(const BlockView& block, const DocumentPart& part) {
+    const auto [at, is_new] = latent_.try_emplace(block.node());
+    if (is_new) find_latent(block, at->second);
+    const auto next = std::ranges::partition_point(
+        at->second, [&](const DocumentPart& one) { return one.node < part.node; });
+    return next != at->second.begin() && is_within(part, *(next - 1));
+  }
+
+  void find_latent(const BlockView& body, std::vector<DocumentPart>& out) {
+    for_each_block_in(body, [&](const BlockView& nested) {
+      if (&nested.row() != &grammar::dynamic_block) return find_latent(nested, out);
+      const EvaluatedValue all = scope_.evaluate(nested.get("for_each")).value;
+      const BlockView content = nested.block(grammar::dynamic_content_block.name);
+      if (!content) return;
+      if (all.size() == 0) return out.push_back(part_of(content));
+      scope_.with_iterator(iterator_of(nested), iterator_at(all, 0),
+                           [&] { find_latent(content, out); });
+    });
   }
 
   [[nodiscard]] bool is_ignored_import(const Finding& finding) const noexcept {
@@ -146,6 +181,9 @@ class UnevaluatedParts : public RuleCheck {
   }
 
   bool is_root_;
+  ModuleScope& scope_;
+  /// For each top-level block, the contents that may not be generated, in order.
+  std::unordered_map<NodeRef, std::vector<DocumentPart>, NodeHash> latent_{};
   ProviderUsage providers_;
   std::unordered_map<NodeRef, Connections, NodeHash> connections_{};
   /// The providers of the module's resources; collected on first use.

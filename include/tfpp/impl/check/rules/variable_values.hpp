@@ -17,7 +17,7 @@ namespace detail {
 class VariableValueCheck : public RuleCheck {
  public:
   explicit VariableValueCheck(const RuleContext& context)
-      : RuleCheck(context), effective_(context.module) {}
+      : RuleCheck(context), effective_(context.module.files()) {}
 
   void on_finish() override {
     for (const CheckedFile& file : module_.files()) {

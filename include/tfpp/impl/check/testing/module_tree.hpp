@@ -39,7 +39,7 @@ class ModuleTree {
 
   /// @param held has the modules; if it is null, they are read from the disk
   explicit ModuleTree(const LoadedDirectory& root, const HeldSubject* held = nullptr)
-      : held_(held) {
+      : held_(held), values_(root.files()) {
     if (held == nullptr) {
       // Only the settings of the root are needed to load its modules.
       Document settings;
@@ -49,6 +49,7 @@ class ModuleTree {
       folders_.emplace(root_.emplace(checked_module(empty, target_of(root))));
     }
     TreeNode& top = nodes_.emplace_back(TreeNode{.directory = &root, .calls = 1});
+    top.scope.files = &values_;
     visit(top, 0);
     // A module is finished before each of its callers.
     for (std::size_t i = finished_.size(); i-- > 0;) {
@@ -152,6 +153,7 @@ class ModuleTree {
   }
 
   const HeldSubject* held_;
+  RootValues values_;
   std::optional<LoadedDirectory> settings_{};
   std::optional<CheckedModule> root_{};
   std::optional<ModuleFolders> folders_{};

@@ -37,7 +37,10 @@ inline std::size_t end_of_name(std::string_view source, NameTest is_secret, bool
 
 /// Returns whether `name` is `secret`, or may be a misspelling of it.
 constexpr bool resembles(std::string_view name, std::string_view secret) {
-  const std::size_t edits = secret.size() < 8 ? 1 : 2;
+  // Two swapped letters are two edits.
+  const bool has_same_letters = name.find_first_not_of(secret) == std::string_view::npos &&
+                                secret.find_first_not_of(name) == std::string_view::npos;
+  const std::size_t edits = secret.size() < 8 && !has_same_letters ? 1 : 2;
   return name == secret || (secret.size() > 4 && edit_distance(name, secret, edits) <= edits);
 }
 
@@ -50,7 +53,7 @@ inline constexpr auto names_credential = [](std::string_view name) noexcept {
       at += word.size() + 1;
     }
   }
-  return name == "headers" || name == "exec";
+  return name.ends_with("_password") || name == "headers" || name == "exec";
 };
 
 /// Returns whether `source` has a URL with a user and a password.

@@ -107,7 +107,8 @@ class SecretNames {
     if ((address.empty() || grammar::has_word("module run variables", block)) &&
         (has_variable(name) || misspells_variable(name)))
       return true;
-    return (address.empty() || grammar::has_word("terraform provider data", block)) &&
+    return (address.empty() ||
+            grammar::has_word("terraform provider data module run variables", block)) &&
            names_credential(name);
   }
 

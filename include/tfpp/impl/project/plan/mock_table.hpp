@@ -5,11 +5,14 @@
 #include <tfpp/impl/base/function_ref.hpp>
 #include <tfpp/impl/base/glob.hpp>
 #include <tfpp/impl/base/stable_sort.hpp>
+#include <tfpp/impl/check/instances/addresses.hpp>
+#include <tfpp/impl/check/module/module.hpp>
 #include <tfpp/impl/language/syntax/address/address_pattern.hpp>
 #include <tfpp/impl/meaning/evaluate/value_evaluator.hpp>
 #include <tfpp/impl/project/plan/mock_values.hpp>
 #include <tfpp/plan/mocks.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <deque>
 #include <optional>
@@ -34,21 +37,30 @@ class MockTable {
     std::string address{};
     /// Empty for a module.
     std::string_view type{};
-    /// The end of the address without its key, such as `aws_vpc.main`, and the key.
-    std::string name{};
-    std::string_view key{};
-    /// The alias of its provider configuration in the root module.
-    std::string_view alias{};
+    /// Its provider configuration in the root module.
+    std::string provider{};
+    bool is_for_opentofu = false;
+    const CheckedModule* called = nullptr;
   };
-  /// Returns why an attribute cannot have a value, or an empty string.
-  using Misfit = FunctionRef<std::string(std::string_view, const EvaluatedValue&)>;
+  using Misfit = FunctionRef<MockMisfit(const Mock&, std::string_view, const EvaluatedValue&)>;
 
   /// @param mocks must outlive this object
   explicit MockTable(const Mocks& mocks) {
-    for (const Mock& mock : mocks.all()) {
-      Entry& entry = entries_.emplace_back(mock, entries_.size());
-      by_ending_[ending_of(mock)].push_back(&entry);
+    std::unordered_map<std::string, std::size_t> counts;
+    for (const Mock& mock : mocks.all())
+      for (const std::string& word : entries_.emplace_back(mock, entries_.size()).words())
+        ++counts[word];
+    for (Entry& entry : entries_) {
+      const std::vector<std::string> words = entry.words();
+      const auto rarest = std::ranges::min_element(
+          words, {}, [&](const std::string& word) { return counts[word]; });
+      by_word_[entry.mock.kind == Mock::Kind::function ? "::"
+               : words.empty()                         ? ""
+                                                       : *rarest]
+          .push_back(&entry);
     }
+    for (const TestSettings::Entry& passed : mocks.settings().providers)
+      providers_[passed.name] = passed.value.node().text();
   }
 
   [[nodiscard]] bool empty() const noexcept { return entries_.empty(); }
@@ -56,29 +68,27 @@ class MockTable {
   /// Returns an object with the mocked attributes that fit, or an unknown value if there is no
   /// mock.
   EvaluatedValue values(const Subject& subject, Misfit misfit_of, EvaluationBudget& budget) {
-    constexpr std::size_t steps_per_pattern = 16;
-    std::vector<Entry*> found;
-    for (const std::string& ending :
-         {std::string(), subject.name, joined({subject.name, subject.key, " "})}) {
-      const auto candidates = by_ending_.find(ending);
-      if (candidates == by_ending_.end()) continue;
-      for (Entry* entry : candidates->second) {
-        if (entry->mock.kind == subject.kind && budget.spend(steps_per_pattern) &&
-            entry->mock.alias.value_or(std::string(subject.alias)) == subject.alias &&
-            entry->may_have_type(subject.type) &&
-            entry->pattern.selects(subject.address, subject.type))
-          found.push_back(entry);
-      }
-    }
+    const std::vector<Entry*> found = entries_for(subject, budget);
     if (found.empty()) return {};
-    sort_stably(found.begin(), found.end(), is_weaker);
+    // Of the blocks of a test, only the strongest counts, and the outputs that it lacks are null.
+    const Entry* strongest = nullptr;
+    for (const Entry* entry : found)
+      if (entry->is_block() &&
+          (strongest == nullptr || strongest->mock.origin <= entry->mock.origin))
+        strongest = entry;
     std::vector<EvaluatedValue::Member> members;
+    if (strongest != nullptr && subject.called != nullptr) {
+      for (const BlockView& output : subject.called->merged().outputs())
+        members.push_back({std::string(output.label(0)), EvaluatedValue::null()});
+    }
     for (Entry* entry : found) {
       entry->is_matched = true;
       if (!entry->problem.empty() || !budget.spend(entry->values.weight())) continue;
       for (std::size_t i = 0; i < entry->values.size(); ++i) {
         const EvaluatedValue::Member member{entry->values.key(i), entry->values.elements()[i]};
-        if (!entry->note(i, misfit_of(member.name, member.value))) continue;
+        if (!entry->note(i, misfit_of(entry->mock, member.name, member.value)) ||
+            (entry->is_block() && entry != strongest))
+          continue;
         // A value for the apply still hides those of weaker mocks.
         members.push_back(
             {member.name, entry->mock.applies_to_plan ? member.value : EvaluatedValue()});
@@ -92,7 +102,7 @@ class MockTable {
                                        FunctionRef<std::vector<EvaluatedValue>()> arguments,
                                        EvaluationBudget& budget) {
     std::vector<Entry*> found = declare_function(name);
-    if (found.empty() || !budget.spend(entries_.size())) return std::nullopt;
+    if (found.empty() || !budget.spend(by_word_["::"].size())) return std::nullopt;
     sort_stably(found.begin(), found.end(), is_weaker);
     const EvaluatedValue given = EvaluatedValue::tuple(arguments());
     for (std::size_t i = found.size(); i-- != 0;) {
@@ -128,31 +138,43 @@ class MockTable {
     }
   }
 
-  /// Accepts the mocks that may be meant for the unknown instances of the block at `address`.
-  void excuse(const std::string& address, EvaluationBudget& budget) {
-    for (Entry& entry : entries_) {
-      if (budget.spend() && !entry.is_matched && entry.mock.pattern.find('[') != std::string::npos)
-        entry.is_matched = entry.pattern.may_select_in(address);
-    }
+  /// Accepts the mocks that may be meant for the block at `address`, which has no known instances.
+  void excuse(const std::string& address) {
+    const auto parsed = empty() ? std::nullopt : InstanceAddress::parse(address);
+    if (!parsed) return;
+    without_instances_.add(with_last_key(*parsed, any_key));
+    excused_.push_back(address);
   }
 
   /// Accepts the unused defaults for the types that `is_type` knows, as Terraform does.
   void excuse_defaults(FunctionRef<bool(const Mock&)> is_type) {
     for (Entry& entry : entries_)
-      entry.is_matched = entry.is_matched || (entry.mock.is_default && is_type(entry.mock));
+      entry.is_matched =
+          entry.is_matched || (entry.mock.origin == Mock::Origin::defaults && is_type(entry.mock));
   }
 
-  /// Returns an error for each problem of a mock.
+  /// Returns a diagnostic for each problem of a mock.
   /// @param has_seen_all whether all of the configuration has been planned
   [[nodiscard]] Diagnostics problems(bool has_seen_all) const {
     Diagnostics out;
     for (const Entry& entry : entries_) {
       if (!entry.problem.empty()) out.add(error(entry.mock, "is invalid. " + entry.problem));
       if (!has_seen_all) continue;
-      if (!entry.is_matched) out.add(error(entry.mock, unmatched_text(entry.mock)));
-      for (const Entry::Use& use : entry.uses)
-        if (!use.fits && !use.problem.empty())
-          out.add(error(entry.mock, "is invalid. " + use.problem));
+      // Terraform goes on after these, and the user may not own the file.
+      const bool is_loaded = entry.is_block() && entry.mock.where.line() == 0;
+      if (!entry.is_matched && !is_excused(entry))
+        out.add(error(entry.mock, unmatched_text(entry.mock, out.size()), is_loaded));
+      if (entry.lacks_key)
+        out.add(error(entry.mock,
+                      "does not apply in Terraform, because it omits the key of a module.", true));
+      for (const Entry::Use& use : entry.uses) {
+        const bool is_ignored = entry.is_block() && use.problem.is_ignored;
+        if (!use.fits && !use.problem.text.empty())
+          out.add(error(
+              entry.mock,
+              (is_ignored ? "has a value that is ignored. " : "is invalid. ") + use.problem.text,
+              is_ignored));
+      }
     }
     return out;
   }
@@ -162,13 +184,14 @@ class MockTable {
     /// With a pattern, it is enough that an attribute fits one of the objects.
     struct Use {
       bool fits = false;
-      std::string problem{};
+      MockMisfit problem{};
     };
 
     Entry(const Mock& given, std::size_t order)
         : mock(given),
           pattern(given.pattern),
-          rank(given.arguments.kind() == ValueKind::list || !ending_of(given).empty(),
+          rank(given.arguments.kind() == ValueKind::list ||
+                   pattern.last_step(given.kind == Mock::Kind::module),
                pattern.literal_size(), order),
           values(evaluated(given.values)),
           arguments(evaluated(given.arguments)),
@@ -192,17 +215,28 @@ class MockTable {
       return std::move(result.value);
     }
 
-    /// Spares most patterns the parsing of an address.
-    [[nodiscard]] bool may_have_type(std::string_view type) const {
-      return mock.pattern.find_first_of(".*?") != std::string::npos || mock.pattern == type;
+    [[nodiscard]] bool is_block() const noexcept { return mock.origin != Mock::Origin::call; }
+
+    /// Returns names, with the keys that follow them, that each selected address has.
+    [[nodiscard]] std::vector<std::string> words() const {
+      std::vector<std::string> out;
+      if (const auto exact =
+              pattern.has_wildcards() ? std::nullopt : InstanceAddress::parse(mock.pattern))
+        return words_of(*exact);
+      for (const AddressPattern::Part& part : pattern.parts()) {
+        if (!text::is_identifier(part.name)) continue;
+        out.push_back(part.name +
+                      (part.key.find_first_of("*?\\") == std::string::npos ? part.key : ""));
+      }
+      return out;
     }
 
     /// Returns whether the attribute fits.
-    bool note(std::size_t attribute, std::string misfit_text) {
+    bool note(std::size_t attribute, MockMisfit found) {
       Use& use = uses[attribute];
-      const bool fits = misfit_text.empty();
+      const bool fits = found.text.empty();
       use.fits = use.fits || fits;
-      if (use.problem.empty()) use.problem = std::move(misfit_text);
+      if (use.problem.text.empty()) use.problem = std::move(found);
       return fits;
     }
 
@@ -214,15 +248,68 @@ class MockTable {
     EvaluatedValue arguments;
     std::vector<Use> uses;
     bool is_matched = false;
+    bool lacks_key = false;
   };
 
   static bool is_weaker(const Entry* a, const Entry* b) { return a->rank < b->rank; }
 
-  /// Returns the key in `by_ending_`: the last step of an address, with a space after its key.
-  static std::string ending_of(const Mock& mock) {
-    const std::optional<InstanceAddress::Step> step =
-        AddressPattern(mock.pattern).last_step(mock.kind == Mock::Kind::module);
-    return step ? joined({step->name, step->key, step->key.empty() ? "" : " "}) : "";
+  static std::vector<std::string> words_of(const InstanceAddress& address) {
+    std::vector<std::string> out;
+    for (const InstanceAddress::Step& step : address.steps) {
+      for (std::size_t at = 0; at < step.name.size(); at += out.back().size() + 1)
+        out.push_back(step.name.substr(at, step.name.find('.', at) - at));
+      if (!step.key.empty()) out.push_back(out.back() + step.key);
+    }
+    return out;
+  }
+
+  /// Returns the mocks that apply, the weakest first.
+  std::vector<Entry*> entries_for(const Subject& subject, EvaluationBudget& budget) {
+    constexpr std::size_t steps_per_pattern = 16;
+    const InstanceAddress address =
+        InstanceAddress::parse(subject.address).value_or(InstanceAddress());
+    const auto passed = providers_.find(subject.provider);
+    const std::string& provider = passed == providers_.end() ? subject.provider : passed->second;
+    std::set<std::string> words{"", std::string(subject.type)};
+    for (std::string& word : words_of(address)) words.insert(std::move(word));
+    std::vector<Entry*> found;
+    for (const std::string& word : words) {
+      const auto candidates = by_word_.find(word);
+      if (candidates == by_word_.end()) continue;
+      for (Entry* entry : candidates->second) {
+        if (entry->mock.kind == subject.kind && budget.spend(steps_per_pattern) &&
+            (entry->mock.provider.empty() || entry->mock.provider == provider) &&
+            entry->pattern.selects(subject.address, subject.type) &&
+            (subject.is_for_opentofu || names_module_instances(*entry, address)))
+          found.push_back(entry);
+      }
+    }
+    sort_stably(found.begin(), found.end(), is_weaker);
+    return found;
+  }
+
+  /// In Terraform, the target of an override may omit only its last key.
+  static bool names_module_instances(Entry& entry, const InstanceAddress& address) {
+    if (!entry.is_block()) return true;
+    const std::vector<InstanceAddress::Step> steps = entry.pattern.certain_steps();
+    for (std::size_t i = 0; i + 1 < std::min(steps.size(), address.steps.size()); ++i)
+      if (steps[i].key.empty() && !address.steps[i].key.empty()) entry.lacks_key = true;
+    return !entry.lacks_key;
+  }
+
+  /// One test file serves runs with different instances and providers.
+  [[nodiscard]] bool is_excused(const Entry& entry) const {
+    std::optional<InstanceAddress> address = InstanceAddress::parse(entry.mock.pattern);
+    const bool is_declared =
+        names_.contains({entry.mock.kind, block_address_of(entry.mock.pattern)});
+    if (is_declared && entry.is_block()) return true;
+    if (entry.mock.pattern.find('[') == std::string::npos) return false;
+    if (!address || entry.pattern.has_wildcards())
+      return std::ranges::any_of(
+          excused_, [&](const std::string& one) { return entry.pattern.may_select_in(one); });
+    for (InstanceAddress::Step& step : address->steps)
+      if (step.key.empty()) step.key = any_key;
+    return is_declared && without_instances_.has_around(*address);
   }
 
   /// The arguments of a call have been converted to the types of the parameters.
@@ -233,11 +320,10 @@ class MockTable {
 
   std::vector<Entry*> declare_function(std::string_view name) {
     std::vector<Entry*> found;
-    for (Entry& entry : entries_) {
-      if (entry.mock.kind != Mock::Kind::function || !matches_glob(entry.mock.pattern, name))
-        continue;
-      entry.is_matched = true;
-      found.push_back(&entry);
+    for (Entry* entry : by_word_["::"]) {
+      if (!matches_glob(entry->mock.pattern, name)) continue;
+      entry->is_matched = true;
+      found.push_back(entry);
     }
     return found;
   }
@@ -246,18 +332,19 @@ class MockTable {
     return names_.emplace(kind, name).second;
   }
 
-  [[nodiscard]] std::string unmatched_text(const Mock& mock) const {
+  /// @param earlier the number of diagnostics before it; only the first few get a suggestion
+  [[nodiscard]] std::string unmatched_text(const Mock& mock, std::size_t earlier) const {
+    constexpr std::size_t most_suggestions = 20;
     constexpr std::string_view nouns[] = {"resource", "data source", "module call",
                                           "call of a provider's function"};
     SimilarNames similar(mock.pattern);
     // The pattern may lack its module, or have a key that no instance has.
-    const std::optional<InstanceAddress> address = InstanceAddress::parse(mock.pattern);
-    const std::string block = address ? address->without_keys().text() : mock.pattern;
+    const std::string block = block_address_of(mock.pattern);
     std::string hint;
     for (const auto& [kind, name] : names_) {
+      if (earlier >= most_suggestions) break;
       if (kind != mock.kind) continue;
       similar.consider(name);
-      if (name == mock.pattern) return "belongs to a provider configuration that it does not use.";
       if (hint.empty() && (name == block || name.ends_with("." + block)))
         hint = joined({" Did you mean \"", name, "\"?"});
     }
@@ -265,9 +352,10 @@ class MockTable {
                    hint.empty() ? similar.suggestion() : hint});
   }
 
-  static Diagnostic error(const Mock& mock, std::string_view rest) {
+  static Diagnostic error(const Mock& mock, std::string_view rest, bool is_warning = false) {
     Diagnostic diagnostic = to_diagnostic(
         {rules::invalid_mock, text::printable(joined({"The mock of ", mock.pattern, " ", rest}))});
+    if (is_warning) diagnostic.severity = Severity::warning;
     if (mock.where.line() != 0) {
       const SourcePosition position{0, mock.where.line(), 1};
       diagnostic.range = {mock.where.file_name(), position, position};
@@ -276,7 +364,12 @@ class MockTable {
   }
 
   std::deque<Entry> entries_{};
-  std::unordered_map<std::string, std::vector<Entry*>> by_ending_{};
+  /// Each mock is filed under the rarest of its words, and those of functions under `::`.
+  std::unordered_map<std::string, std::vector<Entry*>> by_word_{};
+  /// The configurations that a run passes, by their names in the root module.
+  std::unordered_map<std::string, std::string> providers_{};
+  AddressTree without_instances_{};
+  std::vector<std::string> excused_{};
   /// What could be mocked, for suggestions.
   std::set<std::pair<Mock::Kind, std::string>> names_{};
 };

@@ -73,29 +73,39 @@ inline Converted fitted(const EvaluatedValue& value, const EvaluatedType& type) 
   return {EvaluatedValue::object(std::move(members)).with_marks(value.marks()), {}};
 }
 
-/// Returns why a mock cannot give `value` to the attribute `name` of a body, or an empty string.
-inline std::string misfit(SchemaItem body, std::string_view name, const EvaluatedValue& value,
-                          SchemaTypes& types) {
+/// Why a mock cannot give a value to an attribute. The text is empty if it can.
+struct MockMisfit {
+  std::string text{};
+  /// Whether `terraform test` ignores the value instead of failing.
+  bool is_ignored = false;
+};
+
+/// Compares a mocked value with the attribute `name` of a body.
+/// @param takes_defaults whether an optional argument may be mocked, as if the provider had that
+/// default
+inline MockMisfit misfit(SchemaItem body, std::string_view name, const EvaluatedValue& value,
+                         SchemaTypes& types, bool takes_defaults) {
   const SchemaItem item = body[name];
-  if (!item) {
-    return joined({body.name(), " has no attribute ", quoted_text(name), ".",
-                   suggest_item(name, body.items())});
-  }
-  if (item.is_computed()) {
+  if (!item)
+    return {joined({body.name(), " has no attribute ", quoted_text(name), ".",
+                    suggest_item(name, body.items())}),
+            true};
+  const bool is_plain = !item.is_block() && !item.is_nested_attribute();
+  if (item.is_computed() || (takes_defaults && is_plain && item.is_optional())) {
     const Converted result = fitted(value, types.exact(item.type()));
-    return result.ok() ? "" : result.problem->about(joined({"The value of ", name}));
+    return {result.ok() ? "" : result.problem->about(joined({"The value of ", name}))};
   }
-  if (!item.is_block() && !item.is_nested_attribute()) {
-    return joined({"The attribute ", name, " of ", body.name(),
-                   " is not computed. Set it in the configuration instead."});
-  }
+  if (is_plain)
+    return {joined({"The attribute ", name, " of ", body.name(),
+                    " is not computed. Set it in the configuration instead."}),
+            true};
   for (const EvaluatedValue& one :
        value.type().is_sequence() ? value.elements() : std::vector{value}) {
     if (!one.has_content() || !grammar::has_keys(one.kind()))
-      return joined({"The value of ", name, " must be an object, or a list of objects."});
+      return {joined({"The value of ", name, " must be an object, or a list of objects."})};
     for (std::size_t i = 0; i < one.size(); ++i) {
-      std::string problem = misfit(item, one.key(i), one.elements()[i], types);
-      if (!problem.empty()) return problem;
+      MockMisfit problem = misfit(item, one.key(i), one.elements()[i], types, takes_defaults);
+      if (!problem.text.empty()) return problem;
     }
   }
   return {};

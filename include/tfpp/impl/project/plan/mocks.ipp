@@ -19,14 +19,28 @@ namespace detail {
 
 /// Adds the mocks in a block of a test or mock file. Returns false if it is of another type.
 /// @param mock holds what the enclosing block has decided
-inline bool read_mocks(std::vector<Mock>& out, const BlockView& block, Mock mock = {}) {
+inline bool read_mocks(std::vector<Mock>& out, TestSettings& settings, const BlockView& block,
+                       Mock mock = {.origin = Mock::Origin::file}) {
   using namespace grammar;
   const std::string_view type = block.type();
   if (const ValueReader during = block.get("override_during"))
     mock.applies_to_plan = text_in(during) != "apply";
-  if (type == mock_provider_block.name) mock.alias = text_in(block.get("alias"));
+  if (type == mock_provider_block.name) {
+    mock.origin = Mock::Origin::provider;
+    mock.provider =
+        joined({block.label(0), block.get("alias") ? "." : "", text_in(block.get("alias"))});
+  } else if (type == run_block.name) {
+    mock.origin = Mock::Origin::run;
+    for (const ObjectMember& passed : block.get("providers").members())
+      settings.providers.push_back({std::string(passed.name), text_in(passed.value)});
+  } else if (type == "variables") {
+    for (const ArgumentView& one : block.arguments())
+      settings.variables.push_back(
+          {std::string(one.name), one.value.to_value(), mock.origin == Mock::Origin::run});
+    return true;
+  }
   if (type == mock_provider_block.name || type == run_block.name) {
-    for (const BlockView& nested : block.blocks()) read_mocks(out, nested, mock);
+    for (const BlockView& nested : block.blocks()) read_mocks(out, settings, nested, mock);
     return true;
   }
   if (type == mock_data_block.name || type == override_data_block.name) {
@@ -37,11 +51,12 @@ inline bool read_mocks(std::vector<Mock>& out, const BlockView& block, Mock mock
     return false;
   }
   mock.applies_to_plan = mock.applies_to_plan || mock.kind != Mock::Kind::resource;
-  mock.is_default = type == mock_resource_block.name || type == mock_data_block.name;
+  const bool is_default = type == mock_resource_block.name || type == mock_data_block.name;
+  if (is_default) mock.origin = Mock::Origin::defaults;
   mock.pattern =
-      AddressPattern::literally(mock.is_default ? block.label(0) : text_in(block.get("target")));
+      AddressPattern::literally(is_default ? block.label(0) : text_in(block.get("target")));
   const std::string_view name = mock.kind == Mock::Kind::module ? "outputs" : "values";
-  const ValueReader values = block.get(mock.is_default ? "defaults" : name);
+  const ValueReader values = block.get(is_default ? "defaults" : name);
   mock.values = values.is_null() ? Value(Object()) : values.to_value();
   mock.where = block.where();
   out.push_back(std::move(mock));
@@ -83,7 +98,7 @@ TFPP_INLINE Mocks& Mocks::function(std::string_view name, const List<>& argument
 }
 
 TFPP_INLINE Mocks& Mocks::add(const BlockView& block) TFPP_LIFETIMEBOUND {
-  if (!detail::read_mocks(all_, block)) {
+  if (!detail::read_mocks(all_, settings_, block)) {
     detail::fail({"cannot use a \"", block.type(),
                   "\" block in an offline plan; add a mock or an override of a provider, a "
                   "resource, a data source or a module"});
@@ -94,14 +109,11 @@ TFPP_INLINE Mocks& Mocks::add(const BlockView& block) TFPP_LIFETIMEBOUND {
 TFPP_INLINE Mocks& Mocks::add(const Document& file) TFPP_LIFETIMEBOUND {
   if (file.kind() != FileKind::test && file.kind() != FileKind::mock)
     throw Error("cannot take mocks from this document; it must be a test file or a mock file");
-  // The overrides of the file win over those of its providers.
-  for (const bool is_provider : {true, false}) {
-    for (const BlockView& block : file.blocks()) {
-      if (block.type() != grammar::run_block.name &&
-          (block.type() == grammar::mock_provider_block.name) == is_provider)
-        detail::read_mocks(all_, block);
-    }
-  }
+  detail::Mock outer;
+  outer.origin =
+      file.kind() == FileKind::mock ? detail::Mock::Origin::provider : detail::Mock::Origin::file;
+  for (const BlockView& block : file.blocks())
+    if (block.type() != grammar::run_block.name) detail::read_mocks(all_, settings_, block, outer);
   return *this;
 }
 

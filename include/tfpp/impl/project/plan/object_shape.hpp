@@ -30,17 +30,25 @@ inline void sort_attributes(std::vector<PlannedAttribute>& attributes) {
 /// Completes the attributes that an object has been given with what its schema says of the others.
 class ObjectShape {
  public:
-  explicit ObjectShape(const BlockInstances& block)
-      : types_(block.module.facts.scope.types()),
+  ObjectShape(ModuleFacts& facts, const BlockView& block, SchemaItem schema)
+      : types_(facts.scope.types()),
         // Only the older plugin SDK has defaults that are not computed. It gives each resource an
         // optional `id`, but a data source may declare its own.
-        may_have_defaults_(block.schema && (block.is_data() ? !is_built_in(block)
-                                                            : block.schema["id"].is_optional())) {}
+        may_have_defaults_(schema && (block.type() == grammar::data_block.name
+                                          ? !is_built_in(facts, block)
+                                          : schema["id"].is_optional())) {}
+  explicit ObjectShape(const BlockInstances& block)
+      : ObjectShape(block.module.facts, block.block, block.schema) {}
 
-  static bool is_built_in(const BlockInstances& block) {
-    const ModuleSchemas& schemas = block.module.facts.module.schemas();
-    return schemas.is_built_in(schemas.local_name(block.block));
+  static bool is_built_in(const ModuleFacts& facts, const BlockView& block) {
+    const ModuleSchemas& schemas = facts.module.schemas();
+    return schemas.is_built_in(schemas.local_name(block));
   }
+  static bool is_built_in(const BlockInstances& block) {
+    return is_built_in(block.module.facts, block.block);
+  }
+
+  [[nodiscard]] bool may_have_defaults() const noexcept { return may_have_defaults_; }
 
   static EvaluatedValue marked(const EvaluatedValue& value, SchemaItem item) {
     return item.is_sensitive() ? value.with_marks(EvaluatedMarks::sensitive) : value;

@@ -11,6 +11,7 @@
 #include <tfpp/impl/project/plan/reader.hpp>
 
 #include <cstddef>
+#include <map>
 #include <set>
 #include <string>
 #include <string_view>
@@ -40,9 +41,12 @@ class OfflinePlanner {
     expand(plan_.root());
     complete(plan_.root());
     MoveFindings::report_all(plan_);
+    if (unread_files_.empty()) PlanImports::report_unmatched(plan_, unplanned_);
     Plan plan;
     if (plan_.findings.refusal()) {
       plan.diagnostics.add(*plan_.findings.refusal());
+      for (const Diagnostic& found : plan_.findings.finish(plan_.root_module, plan_.folders()))
+        if (found.severity == Severity::error) plan.diagnostics.add(found);
       return plan;
     }
     Diagnostics diagnostics = unread_files_;
@@ -89,8 +93,13 @@ class OfflinePlanner {
   void expand(BlockInstances& block) {
     if (plan_.findings.refusal()) return;
     const bool is_known = block.list.is_known;
-    if (!is_known) plan_.inputs.mocks.excuse(block.site().address(), plan_.findings.budget());
-    if (block.is_data()) return;
+    if (!block.list.has_any()) plan_.inputs.mocks.excuse(block.site().address());
+    if (block.is_data()) {
+      if (!is_known && !block.causes.has(Causes::error | Causes::offline))
+        warn(block, "Terraform may not know its instances: " + block.causes.text() + ".",
+             Cause::none);
+      return;
+    }
     if (!is_known)
       return leave_out(block, "Its instances are unknown: " + block.causes.text() + ".");
     if (!block.is_call()) return;
@@ -99,14 +108,19 @@ class OfflinePlanner {
       const PlannedObject& object = plan_.planned(block).objects[i];
       if (object.mock.is_known()) mocked_modules_.push_back(block.site(i).address());
       is_left_out = is_left_out || (block.children[i] == nullptr && !object.mock.is_known());
-      if (block.children[i] == nullptr) continue;
+      if (block.children[i] == nullptr) {
+        note_unplanned(block);
+        continue;
+      }
       if (visited_.insert(block.called).second) {
         if (const ModuleFolder* const folder = plan_.folders().find(block.called->folder()))
           note_unread_files(folder->directory().diagnostics());
       }
       expand(*block.children[i]);
     }
-    if (is_left_out) {
+    if (is_left_out && block.module.depth == InstanceTree::deepest_call) {
+      plan_.findings.refuse("Modules are nested more than 128 deep", block.site());
+    } else if (is_left_out) {
       leave_out(block,
                 "Its source is not a local or installed module that loads without errors. Run "
                 "terraform init, or use Mocks::module.",
@@ -120,6 +134,8 @@ class OfflinePlanner {
     for (const BlockView& block : module.facts.blocks) {
       if (plan_.findings.refusal()) return;
       for (const BlockView& one : repeatable(block)) complete(plan_.instances(module, one));
+      if (&block.row() == &grammar::ephemeral_block || is_used_provider(module, block))
+        evaluate_settings(plan_.instances(module, block));
       TriggerFindings::report(plan_, module, block);
       if (&block.row() == &grammar::check_block) conditions_.check(module, block);
       if (&block.row() == &grammar::output_block) complete_output(module, block);
@@ -166,6 +182,23 @@ class OfflinePlanner {
                         block.site(), {});
   }
 
+  bool is_used_provider(const ModuleInstance& module, const BlockView& block) {
+    if (&block.row() != &grammar::provider_block) return false;
+    const CheckedModule& own = module.facts.module;
+    const ChildLookup child_of = [this, &own](const BlockView& call) {
+      return plan_.folders().child_of(own, call);
+    };
+    return providers_.try_emplace(&own, own, child_of).first->second.is_used(block);
+  }
+
+  /// Finds the errors in a provider configuration or an ephemeral resource.
+  void evaluate_settings(BlockInstances& block) {
+    for (std::size_t i = 0; block.list.is_known && i < block.list.all.size(); ++i) {
+      PlanScope scope(plan_, block.site(i));
+      PlannedBody(scope, ObjectShape(block)).attributes(block.block, block.schema, {});
+    }
+  }
+
   /// Finds the errors in the arguments of a module that is not planned.
   void evaluate_inputs(BlockInstances& call, std::size_t index) {
     PlanScope scope(plan_, call.site(index));
@@ -196,11 +229,20 @@ class OfflinePlanner {
     const Site site = block.site();
     if (!plan_.spend(steps, site)) return;
     left_out_.push_back(site.address());
-    if (block.causes.has(Causes::error)) return;
+    note_unplanned(block);
+    if (!block.causes.has(Causes::error)) warn(block, reason, cause);
+  }
+
+  void warn(const BlockInstances& block, std::string_view reason, Cause cause) {
     plan_.findings.warn(
         rules::unplanned.summary,
-        text::printable(joined({left_out_.back(), " is left out of the plan. ", reason})), site,
-        part_of(block.block), cause);
+        text::printable(joined({block.site().address(), " is left out of the plan. ", reason})),
+        block.site(), part_of(block.block), cause);
+  }
+
+  void note_unplanned(const BlockInstances& block) {
+    if (const auto address = InstanceAddress::parse(block.site().address()))
+      unplanned_.add(with_last_key(*address, any_key));
   }
 
   PlanTree plan_;
@@ -208,6 +250,8 @@ class OfflinePlanner {
   PlanConditions conditions_{plan_};
   PlanWriter writer_{plan_};
   std::set<const CheckedModule*> visited_{};
+  AddressTree unplanned_{};
+  std::map<const CheckedModule*, ProviderUsage> providers_{};
   Diagnostics unread_files_{};
   std::vector<std::string> left_out_{};
   std::vector<std::string> mocked_modules_{};

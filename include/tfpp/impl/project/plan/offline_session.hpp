@@ -25,9 +25,12 @@ class OfflineSession {
   /// @param is_staged whether the roots are in a temporary directory
   /// @throws Error if a variable contains an expression.
   explicit OfflineSession(const OfflineOptions& options, bool is_staged = false)
-      : options_(options),
-        variables_(options.variables),
-        inputs_{options.target, {}, options.workspace, MockTable(options.mocks), is_staged} {
+      : options_(options), variables_(options.variables), inputs_{options.target,
+                                                                  {},
+                                                                  options.workspace,
+                                                                  MockTable(options.mocks),
+                                                                  is_staged,
+                                                                  &options.mocks.settings()} {
     for (const ObjectMember& variable : variables_.members())
       inputs_.variables[variable.name] = variable.value;
   }
@@ -109,7 +112,7 @@ class OfflineSession {
            joined({"OfflineOptions::variables sets ", quoted_text(given.first),
                    ", but the root module has no such variable.", similar.suggestion()})}));
     }
-    if (problems.empty()) return;
+    if (!problems.has_errors()) return plan.diagnostics.add(std::move(problems));
     problems.add(std::move(plan.diagnostics));
     plan = {.diagnostics = std::move(problems)};
   }
@@ -164,10 +167,12 @@ class OfflineSession {
     return result;
   }
 
-  /// The options may replace the values in `.tfvars` files. The planner checks those that remain.
+  /// The options may replace the values in `.tfvars` files. The planner checks those that remain. A
+  /// plan does not read tests.
   static Diagnostics without_replaced_values(const Diagnostics& problems) {
     Diagnostics out;
     for (const Diagnostic& problem : problems) {
+      if (file_kind(problem.range.file) == FileKind::test) continue;
       if (file_kind(problem.range.file) != FileKind::variables ||
           !problem.violates(rules::failed_validation, rules::invalid_variable_value,
                             rules::null_module_argument))

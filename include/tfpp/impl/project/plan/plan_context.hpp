@@ -27,8 +27,8 @@ class PlanContext : public RootFolders, public InstanceTree {
         InstanceTree(root_module, root_folders, root_module.folder()),
         inputs(shared),
         remote_states(states),
-        files(root_module) {
-    for (const BlockView& block : root_module.merged().blocks(grammar::import_block.name)) {
+        files(root_module.files()) {
+    for (const BlockView& block : root().facts.written(grammar::import_block)) {
       if (const auto to = InstanceAddress::parse(text_in(block.get("to"))))
         imports[to->without_keys().text()].blocks.push_back(block);
     }

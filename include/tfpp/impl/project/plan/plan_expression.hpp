@@ -3,6 +3,7 @@
 
 #include <tfpp/expr/native.hpp>
 #include <tfpp/impl/check/module/views.hpp>
+#include <tfpp/impl/project/plan/mock_values.hpp>
 
 #include <algorithm>
 #include <set>
@@ -26,6 +27,7 @@ class PlanExpression {
       has_loop_ = has_loop_ || node.kind() == SyntaxKind::name;
       if (node.kind() == SyntaxKind::attribute || node.kind() == SyntaxKind::text)
         names_.emplace_back(node.text());
+      if (node.kind() == SyntaxKind::call) note_lookup(node);
       is_exact_ = is_exact_ && (node.kind() != SyntaxKind::call ||
                                 grammar::has_word(exact_functions, node.text()));
     });
@@ -44,7 +46,30 @@ class PlanExpression {
   /// Returns whether an unknown result is as unknown in Terraform, if its inputs are.
   [[nodiscard]] bool is_exact() const noexcept { return is_exact_; }
 
+  /// Returns whether it looks for a name that `value` has nowhere, and would take a default
+  /// instead.
+  [[nodiscard]] bool may_miss_in(const EvaluatedValue& value) const {
+    return std::ranges::any_of(sought_,
+                               [&](const std::string& name) { return !has_member(value, name); });
+  }
+
  private:
+  static bool has_member(const EvaluatedValue& value, const std::string& name) {
+    return evaluated_member(value, name) != nullptr ||
+           (value.size() != 0 && has_member(value.elements().front(), name));
+  }
+
+  void note_lookup(const SyntaxNode& call) {
+    if (call.empty() || !grammar::has_word("lookup try can", call.text())) return;
+    std::string_view name;
+    if (call.text() != "lookup") {
+      for (const SyntaxNode step : *call.begin()) name = step.text();
+    } else if (++call.begin() != call.end()) {
+      name = (*++call.begin()).text();
+    }
+    sought_.emplace_back(name);
+  }
+
   /// Terraform may get more out of the unknown arguments of other functions than tfpp does.
   static constexpr std::string_view exact_functions =
       "compact concat distinct element flatten formatdate join jsondecode jsonencode keys length "
@@ -55,6 +80,7 @@ class PlanExpression {
   std::string_view source_;
   ParsedSyntax parsed_;
   std::vector<std::string> names_{};
+  std::vector<std::string> sought_{};
   bool has_loop_ = false;
   bool is_exact_ = true;
 };

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/check/instances/addresses.hpp>
 #include <tfpp/impl/project/plan/plan_scope.hpp>
 
 #include <cstddef>
 #include <optional>
 #include <string>
+#include <utility>
 
 namespace tfpp {
 inline namespace v1 {
@@ -21,15 +23,50 @@ class PlanImports {
     const auto found = plan.imports.find(address->without_keys().text());
     if (found == plan.imports.end()) return PlannedOrigin::created;
     PlannedImports& imports = found->second;
-    const auto evaluate = [&plan, &imports] {
-      for (const BlockView& block : imports.blocks) PlanImports(plan, imports, block).run();
-    };
-    if (!plan.ensure(imports.state, site, evaluate)) return PlannedOrigin::either;
+    if (!ensure(plan, imports, site)) return PlannedOrigin::either;
+    imports.unmatched.erase(address->text());
     const auto named = imports.named.find(address->text());
     return named == imports.named.end() ? imports.others : named->second;
   }
 
+  /// Reports the targets that no instance has had, unless they may be among the `unplanned`.
+  static void report_unmatched(PlanContext& plan, const AddressTree& unplanned) {
+    for (auto& [resource, imports] : plan.imports) {
+      ensure(plan, imports, plan.root().site(imports.blocks.front()));
+      for (const auto& [text, block] : imports.unmatched) {
+        if (unplanned.has_around(InstanceAddress::parse(text).value_or(InstanceAddress())))
+          continue;
+        plan.findings.add(
+            {rules::import_target, text::printable("The configuration has no instance " + text +
+                                                   ". Declare it, or remove the import block.")},
+            plan.root().site(block), part_of(block.get("to")));
+      }
+    }
+  }
+
  private:
+  static bool ensure(PlanContext& plan, PlannedImports& imports, const Site& site) {
+    return plan.ensure(imports.state, site, [&plan, &imports] {
+      for (const BlockView& block : imports.blocks) PlanImports(plan, imports, block).run();
+    });
+  }
+
+  /// Evaluates an argument that Terraform must know when it plans.
+  EvaluatedValue needed(const ValueReader& source, const Rule& rule) {
+    const Traced found = scope_.evaluate(source);
+    if (!found.value.is_wholly_known() && found.causes.bind_terraform())
+      scope_.report(needed_early(rule, source, found.causes), source);
+    return found.value;
+  }
+
+  void check_identity() {
+    const BlockView& block = scope_.site().block;
+    needed(block.get("identity"), rules::import_identity);
+    const EvaluatedValue id = needed(block.get("id"), rules::invalid_import_id);
+    if (auto problem = check_import_id(id, scope_.plan().root_module.is_for_opentofu()))
+      scope_.report(*std::move(problem), block.get("id"), id);
+  }
+
   PlanImports(PlanContext& plan, PlannedImports& imports, const BlockView& block)
       : imports_(imports),
         for_each_(block.get("for_each")),
@@ -38,13 +75,16 @@ class PlanImports {
 
   void run() {
     if (!for_each_) return add(PlannedOrigin::imported);
-    const EvaluatedValue all = scope_.evaluate(for_each_).value;
+    const EvaluatedValue all = needed(for_each_, rules::invalid_for_each_argument);
+    if (auto problem = check_import_for_each(all))
+      scope_.report(*std::move(problem), for_each_, all);
     if (!all.is_known() || all.type().is_primitive()) return add(PlannedOrigin::either);
     for (std::size_t i = 0; i < all.size() && scope_.spend(4); ++i)
       scope_.with_iterator("each", {iterator_at(all, i)}, [&] { add(PlannedOrigin::imported); });
   }
 
   void add(PlannedOrigin origin) {
+    if (origin == PlannedOrigin::imported) check_identity();
     const SyntaxNode root = to_.parsed().tree().root();
     InstanceAddress to = InstanceAddress::from(root).value_or(InstanceAddress());
     auto step = to.steps.begin();
@@ -61,7 +101,9 @@ class PlanImports {
       return;
     }
     const auto entry = imports_.named.emplace(to.text(), origin).first;
-    if (origin == PlannedOrigin::imported) entry->second = origin;
+    if (origin != PlannedOrigin::imported) return;
+    entry->second = origin;
+    imports_.unmatched.emplace(entry->first, scope_.site().block);
   }
 
   std::string key_of(const SyntaxNode& node) {

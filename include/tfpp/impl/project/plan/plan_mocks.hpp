@@ -2,21 +2,25 @@
 #pragma once
 
 #include <tfpp/impl/language/syntax/address/provider_name.hpp>
+#include <tfpp/impl/project/plan/object_shape.hpp>
 #include <tfpp/impl/project/plan/plan_context.hpp>
 
 #include <cstddef>
+#include <map>
 #include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Returns the alias that the provider configuration of a block has in the root module.
+/// Returns the name, such as `aws.eu`, that the provider configuration of a block has in the root
+/// module.
 /// @param calls the calls that lead to the block's module, the innermost last
-inline std::string_view root_alias(const BlockView& block, const std::vector<BlockView>& calls) {
+inline std::string root_provider(const BlockView& block, const std::vector<BlockView>& calls) {
   const std::string_view named = text_in(block.get("provider"));
   const std::string_view type = block.label(0);
   ProviderName provider = provider_name(named.empty() ? type.substr(0, type.find('_')) : named);
@@ -28,8 +32,37 @@ inline std::string_view root_alias(const BlockView& block, const std::vector<Blo
       break;
     }
   }
-  return provider.alias;
+  return ModuleProviders::joined_name(provider.name, provider.alias);
 }
+
+/// The variables that a test sets. Those of a run replace those of its file, and can read them.
+class TestValues final : private ForwardingScope {
+ public:
+  TestValues(const TestSettings& test, EvaluationScope& module) : ForwardingScope(module) {
+    for (const bool is_of_run : {false, true}) {
+      auto next = values_;
+      for (const TestSettings::Entry& one : test.variables)
+        if (one.is_of_run == is_of_run)
+          next[one.name] = evaluate_value(ValueReader(one.value.node(), {}), *this).value;
+      values_ = std::move(next);
+    }
+  }
+
+  [[nodiscard]] const EvaluatedValue* find(std::string_view name) const {
+    const auto found = values_.find(name);
+    return found == values_.end() ? nullptr : &found->second;
+  }
+
+ private:
+  ReferencedValue value_of(const SyntaxNode& reference) override {
+    const ReferenceSteps steps(reference);
+    const EvaluatedValue* const value =
+        steps.starts_with(AddressKind::variable) ? find(steps[1]) : nullptr;
+    return value == nullptr ? ReferencedValue() : ReferencedValue{*value, 1};
+  }
+
+  std::map<std::string_view, EvaluatedValue> values_{};
+};
 
 /// Presents the blocks of a configuration to the table of mocks.
 class PlanMocks {
@@ -41,9 +74,11 @@ class PlanMocks {
     if (table_.empty()) return {};
     for (const BlockInstances* call = block.module.call; call != nullptr; call = call->module.call)
       calls_.insert(calls_.begin(), call->block);
-    const Misfit misfit_of{block.schema, block.called, block.module.facts.scope.types()};
+    const Misfit misfit_of{block.schema, block.called, ObjectShape(block)};
     const Site site = block.site(index);
-    return table_.values(subject(site), misfit_of, plan_.findings.budget());
+    MockTable::Subject own = subject(site);
+    own.called = block.called;
+    return table_.values(own, misfit_of, plan_.findings.budget());
   }
 
   /// Declares all blocks, so that a mock may be meant for one that has no instances in this plan.
@@ -55,26 +90,34 @@ class PlanMocks {
   struct Misfit {
     SchemaItem schema;
     const CheckedModule* called;
-    SchemaTypes& types;
+    ObjectShape shape;
 
-    std::string operator()(std::string_view name, const EvaluatedValue& value) const {
-      if (schema) return misfit(schema, name, value, types);
-      if (called == nullptr || called->find(grammar::output_block.name, {name})) return {};
-      return joined({"The module has no output ", quoted_text(name), ".",
-                     called->suggest_label(grammar::output_block, name)});
+    MockMisfit operator()(const Mock& mock, std::string_view name,
+                          const EvaluatedValue& value) const {
+      if (schema)
+        return misfit(schema, name, value, shape.types(),
+                      shape.may_have_defaults() && mock.origin == Mock::Origin::call);
+      if (called == nullptr) return {};
+      const BlockView output = called->find(grammar::output_block.name, {name});
+      if (!output)
+        return {joined({"The module has no output ", quoted_text(name), ".",
+                        called->suggest_label(grammar::output_block, name)}),
+                true};
+      const Converted typed =
+          called->constraint(output.get("type")).convert(value.with_marks(declared_marks(output)));
+      return {typed.ok() ? "" : wrong_output_type(output, typed).detail};
     }
   };
 
   [[nodiscard]] MockTable::Subject subject(const Site& site) const {
     const BlockView& block = site.block;
     if (&block.row() == &grammar::module_block)
-      return {Mock::Kind::module, site.address(), {}, address_after({}, block), site.key};
+      return {
+          Mock::Kind::module, site.address(), {}, {}, site.module->facts.module.is_for_opentofu()};
     return {&block.row() == &grammar::resource_block ? Mock::Kind::resource : Mock::Kind::data,
-            site.address(),
-            block.label(0),
-            address_after({}, block),
-            site.key,
-            root_alias(block, calls_)};
+            site.address(), block.label(0),
+
+            root_provider(block, calls_), site.module->facts.module.is_for_opentofu()};
   }
 
   void declare(const CheckedModule& module, const std::string& prefix) {
@@ -109,7 +152,7 @@ class PlanMocks {
     const CheckedModule* const called =
         is_call ? plan_.folders().child_of(facts.module, site.block) : nullptr;
     const SchemaItem schema = is_call ? SchemaItem() : facts.module.schemas().of(site.block);
-    const Misfit misfit_of{schema, called, facts.scope.types()};
+    const Misfit misfit_of{schema, called, ObjectShape(facts, site.block, schema)};
     table_.declare(subject(site), misfit_of, plan_.findings.budget());
     if (called == nullptr || open_.contains(called) || calls_.size() == InstanceTree::deepest_call)
       return;

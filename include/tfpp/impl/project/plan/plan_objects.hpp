@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/project/plan/pending_changes.hpp>
 #include <tfpp/impl/project/plan/plan_imports.hpp>
 #include <tfpp/impl/project/plan/plan_scope.hpp>
 #include <tfpp/impl/project/plan/planned_body.hpp>
@@ -46,7 +47,8 @@ class PlanObject {
     if (result.value.is_wholly_known()) return result;
     if (result.causes.flags == 0 || (!item && given != nullptr && given->shown.is_known()))
       result.causes.add(cause(name));
-    if (given != nullptr) result.causes.flags |= Causes::other;
+    if (given != nullptr && (!item || item.is_block() || item.is_nested_attribute()))
+      result.causes.flags |= Causes::other;
     if (given != nullptr && item.is_block()) note_unset(result, result.value, item);
     return result;
   }
@@ -76,7 +78,9 @@ class PlanObject {
 
   /// Records the arguments in `value` that are unknown although they are not computed.
   void note_unset(Traced& whole, const EvaluatedValue& value, SchemaItem item) const {
-    if (value.is_wholly_known() || item.is_computed()) return;
+    if (value.is_wholly_known()) return;
+    if (item.is_computed() && item.name() != "id") plan_.computed_names.insert(item.name());
+    if (item.is_computed()) return;
     if (!value.is_known()) {
       plan_.unset_names.insert(item.name());
       whole.causes.flags |= Causes::unset;
@@ -92,13 +96,27 @@ class PlanObject {
     const ObjectShape shape(block_);
     PlannedBody body(scope, shape);
     PlannedBody::Attributes given = body.attributes(block_.block, block_.schema, object_.mock);
-    if (is_imported()) {
+    object_.waits = block_.is_data() ? reason_to_wait(given) : 0;
+    if (object_.waits != 0) {
+      if (object_.mock.is_known()) given = body.attributes(block_.block, block_.schema, {});
+    } else if (is_imported()) {
       given = body.mocked({}, block_.schema, object_.mock);
     } else if (ObjectShape::is_built_in(block_)) {
       PlannedBody::merge(given, built_in(given));
     }
     object_.attributes = std::move(given);
     object_.nested_defaults = body.nested_defaults();
+  }
+
+  [[nodiscard]] unsigned reason_to_wait(const PlannedBody::Attributes& given) const {
+    if (PendingChanges(plan_).precede(block_)) return Causes::late;
+    unsigned flags = 0;
+    for (const PlannedAttribute& one : given) {
+      if (one.shown.is_wholly_known()) continue;
+      if (one.causes.bind_terraform()) return Causes::late;
+      if (one.causes.has(Causes::other) && !one.causes.has(Causes::offline)) flags = Causes::other;
+    }
+    return flags;
   }
 
   /// Returns what the built-in provider adds.
@@ -116,7 +134,7 @@ class PlanObject {
     const EvaluatedValue value = input == nullptr ? EvaluatedValue::null() : input->referenced;
     const EvaluatedValue output = value.is_null() ? EvaluatedValue::null(value.type())
                                                   : EvaluatedValue::unknown(value.type());
-    return {{"output", output, output}};
+    return {{"output", output, output, output.is_known() ? Causes() : cause("output")}};
   }
 
   /// Returns why an attribute is unknown, or why some are if `name` is empty.
@@ -131,14 +149,22 @@ class PlanObject {
     if (item && !item.is_computed() && !is_imported() &&
         find_attribute(object_.attributes, name) == nullptr)
       return notes.offline(what + " is not set, and the provider may have a default");
+    if (object_.waits != 0)
+      return notes.cause(name.empty() ? Causes::other : object_.waits,
+                         what + " is read during apply, because it waits for a new resource");
     if (block_.is_data()) return notes.offline(what + " is not mocked (use Mocks::data)");
     // The older plugin SDK, whose `id` is optional, never plans one.
-    const bool is_new_id = name == "id" && item && !is_imported() &&
-                           (item.is_optional() || ObjectShape::is_built_in(block_));
+    const bool has_new_id = block_.schema["id"] && !is_imported() &&
+                            (block_.schema["id"].is_optional() || ObjectShape::is_built_in(block_));
+    if (has_new_id && (name.empty() || name == "id" || ObjectShape::is_built_in(block_)))
+      return notes.cause(name.empty()   ? Causes::whole
+                         : name == "id" ? Causes::new_id
+                                        : Causes::late,
+                         what + " comes from the provider (use Mocks::resource)");
     // Terraform reads an imported object, and only the schema says what else is computed.
     const unsigned offline =
         is_imported() || (!block_.schema && name != "id") ? Causes::offline : 0U;
-    return notes.cause(is_new_id ? Causes::new_id : Causes::other | offline,
+    return notes.cause(Causes::other | offline,
                        what + " comes from the provider (use Mocks::resource)");
   }
 
@@ -156,7 +182,8 @@ class PlanObject {
 
   /// @pre The module cannot be read.
   [[nodiscard]] Traced outputs() const {
-    return object_.mock.is_known() ? Traced{object_.mock, {}} : unmocked(site().address());
+    return object_.mock.is_known() ? Traced{object_.mock, {Causes::partial}}
+                                   : unmocked(site().address());
   }
 
   [[nodiscard]] Traced unmocked(const std::string& what) const {

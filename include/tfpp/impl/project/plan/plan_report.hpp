@@ -25,20 +25,29 @@ namespace detail {
 class PlanReport {
  public:
   static constexpr std::size_t most_steps = 50'000'000;
+  /// Bounds the memory that one value takes.
+  static constexpr std::size_t most_expression_steps = 8'000'000;
 
   [[nodiscard]] EvaluationBudget& budget() noexcept { return budget_; }
 
   /// Returns false once the budget is exhausted.
   bool spend(std::size_t steps, const Site& site) {
     if (budget_.spend(steps) && !budget_.is_exhausted()) return true;
-    if (refusal_) return false;
-    refusal_ = to_diagnostic({rules::unplanned, "Configuration is too large to plan offline",
-                              "Planning takes more than 50,000,000 steps, which is the limit of "
-                              "plan_offline. Use fewer instances or smaller loops, or plan with "
-                              "Terraform."});
-    refusal_->address = text::printable(site.address());
+    refuse("Planning takes more than 50,000,000 steps", site);
     return false;
   }
+
+  /// Ends the plan.
+  void refuse(std::string_view reason, const Site& site) {
+    if (refusal_) return;
+    budget_.spend(most_steps);
+    refusal_ = to_diagnostic({rules::unplanned, "Configuration is too large to plan offline",
+                              joined({reason,
+                                      ", which is the limit of plan_offline. Use fewer instances "
+                                      "or smaller loops, or plan with Terraform."})});
+    refusal_->address = text::printable(site.address());
+  }
+
   /// Returns the error for an exhausted budget.
   [[nodiscard]] const std::optional<Diagnostic>& refusal() const noexcept { return refusal_; }
 
@@ -47,7 +56,7 @@ class PlanReport {
   void add(Finding finding, const Site& site, const DocumentPart& part, bool is_secret = false) {
     // Errors have room of their own, so that warnings cannot crowd them out.
     std::size_t& count = counts_[finding.severity == Severity::error ? 1 : 0];
-    if (count == most_of_a_severity) return;
+    if (count == most_of_a_severity || budget_.is_exhausted()) return;
     const std::string address = site.address();
     if (!seen_.insert(joined({address, "\n", finding.summary, "\n", finding.detail})).second)
       return;

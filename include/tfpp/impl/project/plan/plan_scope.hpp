@@ -3,8 +3,12 @@
 
 #include <tfpp/grammar/built_ins.hpp>
 #include <tfpp/impl/check/instances/instance_scope.hpp>
+#include <tfpp/impl/check/module/allowance.hpp>
 #include <tfpp/impl/check/module/value_problem.hpp>
+#include <tfpp/impl/language/diagnostic/secrets.hpp>
 #include <tfpp/impl/meaning/evaluate/evaluator.hpp>
+#include <tfpp/impl/meaning/evaluate/functions/paths.hpp>
+#include <tfpp/impl/project/plan/latent_references.hpp>
 #include <tfpp/impl/project/plan/plan_context.hpp>
 
 #include <algorithm>
@@ -40,15 +44,16 @@ class PlanScope final : public InstanceScope {
       const auto known = invariants->find(value.node());
       if (known != invariants->end()) return known->second;
     }
-    reads_instance_ = false;
+    reads_instance_ = is_partial_ = false;
     Traced result = evaluated(value, 0);
     if (!spend(0)) return Traced::failed();
     if (result.value.is_wholly_known()) {
-      result.causes = {};
+      result.causes = {is_partial_ && result.value.size() != 0 ? Causes::partial : 0U};
     } else if (result.causes.notes.empty() && !result.causes.has(Causes::error)) {
-      result.causes.add(plan_.inputs.notes.offline(
-          site().address() +
-          " has a value that depends on the machine, or that is too large for tfpp"));
+      result.causes.add(
+          plan_.inputs.notes.offline(site().address() +
+                                     " has a value that is too large for tfpp, which allows 128 "
+                                     "levels, 67,108,864 parts and numbers up to 2^4096"));
     }
     if (is_repeated && !reads_instance_) invariants->emplace(value.node(), result);
     return result;
@@ -84,6 +89,7 @@ class PlanScope final : public InstanceScope {
 
   ReferencedValue value_of(const SyntaxNode& reference) override {
     Resolved resolved = looked_up(reference);
+    if (resolved.found.causes.has(Causes::partial)) complete_mock(resolved.found);
     const EvaluatedValue& value = resolved.found.value;
     has_secret_ = has_secret_ || value.deep_marks() != EvaluatedMarks::none;
     if (!reads_known_part(value, reference, resolved.steps)) causes_.add(resolved.found.causes);
@@ -130,10 +136,19 @@ class PlanScope final : public InstanceScope {
   }
 
   ReferencedFile file_at(std::string_view path) override {
-    ReferencedFile file = InstanceScope::file_at(path);
-    if (file.kind == ReferencedFile::Kind::unknown ||
-        (file.kind == ReferencedFile::Kind::file && !file.content))
-      causes_.add(plan_.inputs.notes.offline("tfpp cannot read a file that Terraform reads"));
+    ReferencedFile file =
+        InstanceScope::file_at(functions::pathnames::from_working_directory(*this, path));
+    const bool is_found = file.kind == ReferencedFile::Kind::file;
+    if (file.kind == ReferencedFile::Kind::unknown || (is_found && !file.content)) {
+      causes_.add(plan_.inputs.notes.offline(
+          joined({"tfpp cannot read the file ",
+                  hides_values() || current_ == nullptr || marks_literal(current_->source())
+                      ? std::string(hidden_text)
+                      : quoted_text(path),
+                  is_found ? ", because its limit is 1 MiB, and 16 MiB for a module's files"
+                  : plan_.root_module.folder().empty() ? ", because a document has no directory"
+                                                       : ", because it depends on the machine"})));
+    }
     return file;
   }
 
@@ -196,7 +211,13 @@ class PlanScope final : public InstanceScope {
     if (!source.parsed().ok()) return Traced::failed();
     current_ = &source;
     causes_ = {};
-    Evaluated found = tfpp::evaluate(source.parsed().tree(), source.source(), *this, budget());
+    argument_ = value;
+    BudgetShare share(budget(), PlanReport::most_expression_steps);
+    const bool is_whole_share = share.budget().left() == PlanReport::most_expression_steps;
+    Evaluated found =
+        tfpp::evaluate(source.parsed().tree(), source.source(), *this, share.budget());
+    if (is_whole_share && share.budget().is_exhausted())
+      plan_.findings.refuse("An expression takes more than 8,000,000 steps", site());
     current_ = nullptr;
     Traced result{std::move(found.value), std::move(causes_)};
     has_secret_ = has_secret_ || result.value.deep_marks() != EvaluatedMarks::none;
@@ -237,6 +258,12 @@ class PlanScope final : public InstanceScope {
       return {iterators_[i].second, 0};
     }
     const AddressKind kind = root_kind(reference.text());
+    if (auto problem = iterators_.empty() ? std::nullopt : latent_problem(site(), reference)) {
+      report(*std::move(problem), argument_);
+      return {Traced::failed(), 0};
+    }
+    if (kind == AddressKind::terraform && ReferenceSteps(reference)[1] == applying_attribute)
+      causes_.add(plan_.inputs.notes.offline("terraform.applying differs between plan and apply"));
     if (reference.text() == "terraform" && ReferenceSteps(reference)[1] == "workspace") {
       plan_.inputs.has_read_workspace = true;
       return {{EvaluatedValue::string(plan_.inputs.workspace)}, 1};
@@ -254,6 +281,15 @@ class PlanScope final : public InstanceScope {
       return splat(reference, steps);
     }
     return resolve(reference);
+  }
+
+  /// A mocked module that cannot be read may have any other output that the expression looks for.
+  void complete_mock(Traced& module_value) {
+    is_partial_ = true;
+    if (current_ == nullptr || !current_->may_miss_in(module_value.value)) return;
+    module_value = {{},
+                    plan_.inputs.notes.offline("a module that cannot be read may have outputs that "
+                                               "are not mocked (use Mocks::module)")};
   }
 
   /// Returns the number of steps if one is a splat and none is computed, and otherwise 0.
@@ -306,9 +342,11 @@ class PlanScope final : public InstanceScope {
 
   /// The expression that is being evaluated, and what it has met so far.
   const PlanExpression* current_ = nullptr;
+  ValueReader argument_{};
   Causes causes_{};
   std::vector<std::string> lacking_{};
   bool is_in_splat_ = false;
+  bool is_partial_ = false;
   /// Whether the current argument depends on the instance or on an iterator.
   bool reads_instance_ = false;
   /// Whether any value so far has been sensitive or ephemeral.

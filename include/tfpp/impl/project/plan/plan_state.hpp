@@ -39,6 +39,8 @@ struct PlannedImports {
   OnDemand::State state = OnDemand::State::unseen;
   /// By address.
   std::map<std::string, PlannedOrigin> named{};
+  /// The blocks whose target is certain but has not been found, by its address.
+  std::map<std::string, BlockView> unmatched{};
   PlannedOrigin others = PlannedOrigin::created;
 };
 
@@ -46,6 +48,8 @@ struct PlannedImports {
 struct PlannedObject {
   OnDemand::State state = OnDemand::State::unseen;
   PlannedOrigin origin = PlannedOrigin::created;
+  /// If it is a data source that is read during apply, the flags of `Causes` for its attributes.
+  unsigned waits = 0;
   /// Sorted by name. The schema tells the rest, which keeps 100,000 instances small.
   std::vector<PlannedAttribute> attributes{};
   /// The arguments that nested blocks do not set, and that may get a default.
@@ -60,6 +64,9 @@ struct PlannedBlock {
   std::vector<PlannedObject> objects{};
   /// The arguments that are the same for all instances.
   std::map<NodeRef, Traced> invariants{};
+  /// See `PendingChanges`.
+  std::optional<bool> has_changes{};
+  std::optional<bool> follows_changes{};
 };
 
 /// The outputs of the roots that a root reads, by the name of the `terraform_remote_state` block.
@@ -74,6 +81,7 @@ struct PlanInputs {
   MockTable mocks;
   /// Whether the roots are temporary copies, whose place says nothing about `path.cwd`.
   bool is_staged = false;
+  const TestSettings* test = nullptr;
   CauseNotes notes{};
   /// Whether the latest plan has used `terraform.workspace`.
   bool has_read_workspace = false;

@@ -50,6 +50,16 @@ class PlanTree final : public PlanContext {
   std::optional<Traced> root_value(const Site& site) override {
     const auto option = inputs.variables.find(site.block.label(0));
     if (option != inputs.variables.end()) return evaluate(site, option->second);
+    if (!test_values_) test_values_.emplace(*inputs.test, site.module->facts.scope);
+    if (const EvaluatedValue* const value = test_values_->find(site.block.label(0))) {
+      return Traced{
+          *value,
+          value->is_wholly_known()
+              ? Causes()
+              : inputs.notes.offline(
+                    "the test sets " + site.address() +
+                    " to a value that tfpp cannot compute (use OfflineOptions::variables)")};
+    }
     if (const ValueReader value = files.get(site.block.label(0))) return evaluate(site, value);
     return std::nullopt;
   }
@@ -105,6 +115,7 @@ class PlanTree final : public PlanContext {
   }
 
   std::unordered_map<const BlockInstances*, PlannedBlock> blocks_{};
+  std::optional<TestValues> test_values_{};
 };
 
 }  // namespace detail

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/grammar/type_conversion.hpp>
+#include <tfpp/impl/check/rules/body_report.hpp>
 #include <tfpp/impl/meaning/evaluate/argument_rules.hpp>
 #include <tfpp/impl/project/plan/object_shape.hpp>
 #include <tfpp/impl/project/plan/plan_scope.hpp>
@@ -39,7 +40,7 @@ class PlannedBody {
         if (grammar::find_argument(part.row(), name) != nullptr) return;
         if (!schema) return add_as_written(out, name, value);
         if (const SchemaItem item = schema[name])
-          add_argument(out, item, value, part_for(mock, name));
+          add_argument(out, schema, item, value, part_for(mock, name));
       });
       for_each_block_in(part,
                         [&](const BlockView& nested) { add_block(types, nested, schema, mock); });
@@ -47,6 +48,10 @@ class PlannedBody {
     sort_attributes(out);
     Attributes more;
     for (auto& [type, found] : types) {
+      if (auto problem = found.is_known && found.item.is_block()
+                             ? block_count_problem(schema.name(), found.item, found.count)
+                             : std::nullopt)
+        scope_.report(*std::move(problem), found.source);
       // In JSON, an argument of the same name holds more blocks.
       if (const PlannedAttribute* const same = find_attribute(out, type)) {
         out[static_cast<std::size_t>(same - out.data())] = {type, {}, {}, found.causes};
@@ -68,7 +73,9 @@ class PlannedBody {
       if (find_attribute(given, mock.key(i)) != nullptr) continue;
       Converted value{mock.elements()[i], {}};
       if (const SchemaItem item = schema[mock.key(i)]) {
-        if (!item.is_computed() && !(item.is_block() && value.value.type().is_sequence())) continue;
+        if (!item.is_computed() &&
+            (item.is_block() ? !value.value.type().is_sequence() : item.is_nested_attribute()))
+          continue;
         value = fitted(value.value, shape_.types().exact(item.type()));
         value.value = ObjectShape::marked(value.value, item);
       }
@@ -94,11 +101,25 @@ class PlannedBody {
     return found == nullptr ? EvaluatedValue() : *found;
   }
 
+  [[nodiscard]] bool is_stored() const {
+    return scope_.site().owner->is_resource() || scope_.site().owner->is_data();
+  }
+
   // Arguments.
 
-  void add_argument(Attributes& out, SchemaItem item, const ValueReader& source,
+  void add_argument(Attributes& out, SchemaItem body, SchemaItem item, const ValueReader& source,
                     const EvaluatedValue& mock) {
     Traced given = scope_.evaluate(source);
+    // A provider may take its settings from the environment.
+    if (given.value.is_null() && item.is_required() && is_stored() &&
+        !body.is_attribute_as_blocks()) {
+      scope_.report({rules::missing_argument,
+                     shape_.may_have_defaults() ? rules::missing_argument.summary
+                                                : "Missing Configuration for Required Attribute",
+                     joined({body.name(), " requires the argument \"", item.name(),
+                             "\", but its value is null."})},
+                    source);
+    }
     if (item.is_write_only()) return;
     const EvaluatedType& type = shape_.types().constraint(item.type());
     if (given.value.is_null()) {
@@ -127,7 +148,7 @@ class PlannedBody {
 
   /// Reports a value that is ephemeral although the state would keep it, and then returns true.
   bool is_refused(const EvaluatedValue& value, SchemaItem item, const ValueReader& source) {
-    if (!is_surely_marked(value, EvaluatedMarks::ephemeral)) return false;
+    if (!is_stored() || !is_surely_marked(value, EvaluatedMarks::ephemeral)) return false;
     scope_.report({rules::stored_ephemeral_value,
                    joined({"The argument \"", item.name(),
                            "\" is stored in the state, so its value cannot be ephemeral."})},
@@ -231,6 +252,9 @@ class PlannedBody {
     std::vector<EvaluatedValue::Member> unset{};
     /// Whether the `for_each` of a `dynamic` block is unknown, so that `causes` explains it.
     bool lacks_size = false;
+    /// The number of blocks, including equal ones, and the `for_each` that made the last of them.
+    std::size_t count = 0;
+    ValueReader source{};
     /// The JSON of the known blocks in a set.
     std::set<std::string> distinct{};
 
@@ -256,6 +280,7 @@ class PlannedBody {
 
   void add(Blocks& found, std::string_view label, const BlockView& block) {
     const EvaluatedValue mock = mock_for(found.mock, found.shown.size());
+    ++found.count;
     const Attributes given = attributes(block, found.item, mock);
     for (const PlannedAttribute& attribute : given) found.causes.add(attribute.causes);
     std::vector<std::string_view> defaults;
@@ -271,7 +296,7 @@ class PlannedBody {
   }
 
   void generate(Blocks& found, const BlockView& dynamic) {
-    const ValueReader source = dynamic.get("for_each");
+    const ValueReader source = found.source = dynamic.get("for_each");
     const Traced each = scope_.evaluate(source);
     const EvaluatedValue& all = each.value;
     if (std::optional<Finding> problem = check_dynamic_for_each(all))

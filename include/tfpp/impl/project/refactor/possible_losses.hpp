@@ -28,6 +28,7 @@ class OfferedValues {
     VariableSources& usual = by_file_[""] = version.values;
     for (const BlockView& variable : (*version.directory)->variables())
       usual.emplace(variable.label(0), variable.get("default"));
+    if (version.fetch_below) version.fetch_below({}, "*.tfvars*");
     const std::string& folder = version.directory->path();
     for (const std::string& path : files_below(folder)) {
       const FileName name(std::string_view(path).substr(path.rfind('/') + 1));
@@ -37,7 +38,9 @@ class OfferedValues {
         continue;
       add(path, joined({folder, "/", path}));
     }
-    for (const std::string& path : version.shared_values) add('/' + path, version.top + path);
+    if (!version.shared_files) return;
+    for (const std::string& path : version.shared_files())
+      if (file_kind(path) == FileKind::variables) add('/' + path, version.top + path);
   }
 
   /// Returns the value of a variable with each file.
@@ -89,6 +92,12 @@ inline std::string digest_of_addresses(const RootVersion& version) {
     if (item.is_object()) objects.insert(fingerprint(text));
   }
   std::string all;
+  if (!inventory.variables().empty()) {
+    const OfferedValues offered(version);
+    for (const std::string& name : inventory.variables())
+      if (!is_secret_variable((*version.directory)->find("var." + name)))
+        all += offered.tag_of(name);
+  }
   for (const std::string& object : objects) all += object;
   return fingerprint(all);
 }

@@ -7,7 +7,6 @@
 #include <tfpp/impl/base/glob.hpp>
 #include <tfpp/impl/base/read_file.hpp>
 #include <tfpp/impl/check/module/binding.hpp>
-#include <tfpp/impl/check/module/folders.hpp>
 #include <tfpp/load/loaded_directory.hpp>
 #include <tfpp/source_map.hpp>
 
@@ -30,7 +29,7 @@ using VariableSources = std::map<std::string, ValueReader, std::less<>>;
 /// Returns the values in the variable files that Terraform reads by itself.
 inline VariableSources automatic_values_in(const LoadedDirectory& directory) {
   VariableSources values;
-  const RootValues files(checked_module(directory, {}));
+  const RootValues files(directory.files());
   for (const auto& [name, value] : files.all()) values.emplace(name, value);
   return values;
 }
@@ -65,11 +64,15 @@ struct RootVersion {
   VariableSources values = automatic_values_in(*directory);
   /// The directory that holds all its files.
   std::string top = directory->path();
-  /// Its path in a project, and the variable files there that belong to no root.
+  /// Its path in a project.
   std::string path_in_project{};
-  std::set<std::string> shared_values{};
   /// If set, it is called with the path of each file or directory before that is read.
   std::function<void(std::string_view)> fetch{};
+  /// Likewise for all files below a directory whose names match a pattern. An empty path stands for
+  /// `top`.
+  std::function<void(std::string_view, std::string_view)> fetch_below{};
+  /// If set, it returns the files below `top` that are in no module's directory.
+  std::function<const std::set<std::string>&()> shared_files{};
   /// If set, it describes an output that the `terraform_remote_state` block of a name reads. An
   /// empty second name stands for all outputs.
   std::function<std::string(std::string_view, std::string_view)> remote_output{};
@@ -125,49 +128,36 @@ struct RootVersion {
     }
   }
 
-  /// Fetches the directories that `pattern` may lead into, if each `*` stands for one name.
-  void fetch_matches(const std::string& pattern) const {
-    if (!fetch) return;
-    const std::size_t star = pattern.find('*');
-    const std::string start =
-        star == std::string::npos ? pattern : pattern.substr(0, pattern.rfind('/', star) + 1);
-    fetch(start);
-    const std::size_t rest = pattern.find('/', star);
-    if (rest == std::string::npos) return;
-    system::for_each_entry(joined({directory->path(), "/", start}), [&](std::string_view name) {
-      if (!name.starts_with('.') && name.find('*') == std::string_view::npos)
-        fetch_matches(joined({start, name, pattern.substr(rest)}));
-    });
-  }
-
-  /// Returns the files below `top` that are in no module's directory.
-  [[nodiscard]] std::set<std::string> shared_files() const {
-    std::set<std::string> files = files_below(top);
-    std::set<std::string> modules;
-    for (const std::string& file : files)
-      if (FileName(file).is_configuration()) modules.insert(file.substr(0, file.rfind('/') + 1));
-    for (const std::string& module : modules)
-      files.erase(files.lower_bound(module), files.lower_bound(module + '\xff'));
-    return files;
-  }
-
   std::string digest_of_matches(const std::string& pattern, std::set<std::string>& nested) const {
     const auto digest_of = [&](const std::string& path) {
       if (system::type_of(path) != system::FileType::regular) return std::string();
       int error = 0;
-      const std::string text = read_file(path, error);
+      std::string text = read_file(path, error);
+      if (path.ends_with(".json")) std::erase(text, '\r');
       add_reads(text, nested);
       return fingerprint(text);
     };
-    const std::string path = PathText(filesystem_path(pattern).lexically_normal());
+    // What is unknown may have any number of names, so `..` after it may lead anywhere.
+    const std::size_t up = pattern.rfind("../");
+    const std::string path =
+        up != std::string::npos && pattern.find('*') < up
+            ? '*' + pattern.substr(up + 2)
+            : std::string(PathText(filesystem_path(pattern).lexically_normal()));
     if (filesystem_path(path).has_root_path()) return {};
     const std::size_t star = path.find('*');
-    fetch_matches(path);
+    if (fetch && star == std::string::npos) fetch(path);
     if (star == std::string::npos) return digest_of(joined({directory->path(), "/", path}));
     const std::size_t fixed = path.rfind('/', star) + 1;
     const bool is_anywhere = path == "*" || path.starts_with("*/");
     const std::string start =
         is_anywhere ? top + '/' : joined({directory->path(), "/", path.substr(0, fixed)});
+    if (fetch_below && star == 0 && path.ends_with('*')) {
+      for (const char* data : {"*.json", "*.yaml", "*.yml", "*.csv", "*.txt", "*tpl"})
+        fetch_below({}, data);
+    } else if (fetch_below) {
+      fetch_below(star == 0 ? "" : "./" + path.substr(0, fixed),
+                  '*' + path.substr(path.find_last_of("*/") + 1));
+    }
     std::string out;
     const auto add = [&](const std::string& folder, const std::set<std::string>& files) {
       for (const std::string& file : files) {
@@ -178,7 +168,7 @@ struct RootVersion {
     };
     add(start, files_below(start));
     // The unknown start of a path may lead out of the root.
-    if (star == 0 && !is_anywhere) add(top + '/', shared_files());
+    if (star == 0 && !is_anywhere && shared_files) add(top + '/', shared_files());
     return fingerprint(out);
   }
 };

@@ -76,7 +76,9 @@ class FileSearch {
       const Match match = matcher_.match(parts_[part], entry.name);
       if (match == Match::malformed) return Outcome::malformed;
       if (match == Match::no && !is_recursive) continue;
-      if (match == Match::undecided || entry.kind == ReferencedFile::Kind::unknown)
+      if (match == Match::undecided || (entry.kind == ReferencedFile::Kind::unknown &&
+                                        may_matter(entry.name, match == Match::yes && is_last(part),
+                                                   is_recursive || !is_last(part))))
         outcome = Outcome::undecided;
       const std::string path = at.directory + entry.name;
       if (entry.kind == ReferencedFile::Kind::directory) {
@@ -87,6 +89,18 @@ class FileSearch {
       }
     }
     return outcome;
+  }
+
+  /// Returns whether an entry of unknown kind can change the result. Terraform's own files can only
+  /// if the pattern takes their names.
+  bool may_matter(std::string_view name, bool is_match, bool is_entered) {
+    if (name != ".terraform")
+      return is_match || !(name.starts_with(".terraform.") || name == "terraform.tfstate");
+    for (const char* made :
+         {"modules.json", "terraform.tfstate", "environment", "terraform-provider-x", "LICENSE",
+          "LICENSE.txt", "README.md", "CHANGELOG.md"})
+      if (is_entered && matcher_.match(parts_.back(), made) != Match::no) return true;
+    return false;
   }
 
   /// Returns false if a string cannot hold the path.
@@ -126,7 +140,7 @@ inline CallResult file_set(const FunctionCall& call) {
   if (!scope.may_read_files()) return reading::fail_forbidden();
   if (!are_known(call))
     return reading::for_unknown_path(call, EvaluatedType::set(EvaluatedType::string()));
-  const std::string& base = call[0].as_string();
+  const std::string base = pathnames::from_working_directory(scope, call[0].as_string());
   if (base.starts_with('/') || !call.budget().spend(call[0].weight() + call[1].weight())) return {};
   // The directory is part of the pattern, with any special characters that it has.
   const std::string pattern = pathnames::cleaned(joined({"./", base, "/", call[1].as_string()}));

@@ -65,6 +65,16 @@ inline std::string relative_path(const Names& base, const Names& target) {
   return path_of(names);
 }
 
+/// Makes an absolute path relative if it is near a known working directory. Paths elsewhere depend
+/// on the machine.
+inline std::string from_working_directory(EvaluationScope& scope, std::string_view path) {
+  const std::string directory = path.starts_with('/') ? scope.known_working_directory() : "";
+  const Names base = names_of(directory);
+  const Names target = names_of(path);
+  return base.empty() || target.empty() || base[0] != target[0] ? std::string(path)
+                                                                : relative_path(base, target);
+}
+
 inline bool can_compute(const FunctionCall& call) {
   return are_posix && call.budget().spend(call[0].weight());
 }
@@ -83,10 +93,12 @@ inline CallResult directory_name(const FunctionCall& call) {
   return known_string(cleaned(path.substr(0, path.rfind('/') + 1)));
 }
 
-/// A relative path stays unknown, because the working directory depends on the machine.
 inline CallResult absolute_path(const FunctionCall& call) {
-  if (!can_compute(call) || !call[0].as_string().starts_with('/')) return {};
-  return known_string(cleaned(call[0].as_string()));
+  const std::string& path = call[0].as_string();
+  const std::string start =
+      path.starts_with('/') ? "/" : call.evaluator.scope().known_working_directory();
+  return can_compute(call) && !start.empty() ? known_string(cleaned(joined({start, "/", path})))
+                                             : CallResult();
 }
 
 /// A path in the home directory stays unknown.

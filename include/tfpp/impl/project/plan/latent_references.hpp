@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/check/instances/module_instance.hpp>
+#include <tfpp/impl/check/module/referenced_block.hpp>
+
+#include <optional>
+#include <string_view>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Returns what is wrong with a reference in a generated block. `check` only warns of it, because
+/// the `dynamic` block may generate none.
+inline std::optional<Finding> latent_problem(const Site& site, const SyntaxNode& reference) {
+  const CheckedModule& module = site.module->facts.module;
+  const ReferenceSteps steps(reference);
+  const AddressKind kind = root_kind(steps[0]);
+  const auto unless = [&](bool is_valid, const Rule& rule) -> std::optional<Finding> {
+    if (is_valid) return std::nullopt;
+    return Finding(rule, joined({"A generated block refers to ", steps[0],
+                                 steps.is_name(1) ? "." : "", steps[1],
+                                 ", which does not exist here. Correct the name, or use the "
+                                 "iterator of the dynamic block."}));
+  };
+  if (!steps.is_name(1)) return unless(false, rules::invalid_reference);
+  if (kind == AddressKind::local)
+    return unless(module.has_local(steps[1]), rules::undeclared_local);
+  if (kind == AddressKind::variable)
+    return unless(module.find(grammar::variable_block.name, {steps[1]}).exists(),
+                  rules::undeclared_variable);
+  const bool is_key = is_instance_key(steps[0], steps[1]);
+  if (kind == AddressKind::count)
+    return is_key ? unless(module.repetition_of(site.block).has_count, rules::count_out_of_place)
+                  : unless(false, rules::invalid_count);
+  if (kind == AddressKind::each)
+    return is_key || steps[1] == "value"
+               ? unless(module.repetition_of(site.block).has_for_each, rules::each_out_of_place)
+               : unless(false, rules::invalid_each);
+  if (kind != AddressKind::module && !is_resource_mode(kind)) return std::nullopt;
+  return unless(
+      ReferencedBlock::of(module, steps).block.exists(),
+      kind == AddressKind::module ? rules::undeclared_module : rules::undeclared_resource);
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
