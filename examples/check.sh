@@ -10,14 +10,14 @@
 #     validate      `terraform validate` succeeds without warnings
 #     apply         validate and apply succeed, and the outputs equal examples/expected/NAME.outputs
 #     test          validate and `terraform test` succeed
-#     schemas FILE  validate succeeds in each root with recorded provider schemas, using
-#                   `$TFPP_TERRAFORM_OFFLINE -schemas $TFPP_SCHEMAS/FILE COMMAND...`
+#     schemas FILE  validate succeeds in each root with stub providers that replay $TFPP_SCHEMAS/FILE
 #
 # TFPP_TERRAFORM names Terraform or OpenTofu; the default is the `terraform` on PATH.
 # TFPP_UPDATE_GOLDEN=1 rewrites the expected files. The script exits with 77 (skipped) if Terraform
 # is not installed; TFPP_REQUIRE_TERRAFORM=1 makes that a failure.
 set -euo pipefail
-expected=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)/expected
+here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
+expected=$here/expected
 mode=$1
 shift
 if [[ $mode == schemas ]]; then
@@ -59,9 +59,8 @@ skip() {
 
 terraform=("${TFPP_TERRAFORM:-terraform}")
 if [[ $mode == schemas ]]; then
-  [[ -n ${TFPP_TERRAFORM_OFFLINE:-} ]] ||
-    skip 'set TFPP_TERRAFORM_OFFLINE and TFPP_SCHEMAS to recorded provider schemas (docs/test-data.md)'
-  terraform=("$TFPP_TERRAFORM_OFFLINE" -schemas "$TFPP_SCHEMAS/$schemas")
+  [[ -n ${TFPP_SCHEMAS:-} ]] || skip 'set TFPP_SCHEMAS to recorded provider schemas (docs/test-data.md)'
+  terraform=("${TFPP_TERRAFORM_OFFLINE:-$here/../tests/replay/terraform-offline}" -schemas "$TFPP_SCHEMAS/$schemas")
 elif ! command -v "${terraform[0]}" >/dev/null; then
   if [[ ${TFPP_REQUIRE_TERRAFORM:-} == 1 || -n ${TFPP_TERRAFORM:-} ]]; then
     echo "cannot find the program ${terraform[0]}"

@@ -15,6 +15,7 @@ from typing import Any
 from examples import HERE, Example, Recording, read_json, write_json
 from install import Checkouts, NotRecorded, argument, blocks, install
 
+OFFLINE = os.environ.get("TFPP_TERRAFORM_OFFLINE") or str(HERE.parents[1] / "tests/replay/terraform-offline")
 SCHEMA_FILES = {
     "archive": "archive-v2__rebuilt.json",
     "aws": "aws-v6-full__assembled.json",
@@ -95,7 +96,7 @@ def plan(root: Path, schemas: Any) -> tuple[str, Any]:
                        "TFPP_TERRAFORM": os.path.abspath(program), "TFPP_TIMES": str(scratch / "times.json")}
 
         def terraform(*arguments: str) -> str:
-            command = [os.path.abspath(os.environ["TFPP_TERRAFORM_OFFLINE"]), "-schemas", f"{scratch}/schemas.json"]
+            command = [os.path.abspath(OFFLINE), "-schemas", f"{scratch}/schemas.json"]
             done = subprocess.run([*command, *arguments, "-no-color"], cwd=root, env=environment, text=True,
                                   capture_output=True, check=False)
             if done.returncode != 0:

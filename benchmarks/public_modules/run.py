@@ -119,9 +119,8 @@ def compare_all(program: Path, cache: Path, examples: list[Example], details: bo
 
 
 def record_all(checkouts: Checkouts, cache: Path, examples: list[Example]) -> bool:
-    for variable in ("TFPP_TERRAFORM_OFFLINE", "TFPP_SCHEMAS"):
-        if variable not in os.environ:
-            sys.exit(f"set {variable}; see docs/test-data.md")
+    if not os.environ.get("TFPP_SCHEMAS"):
+        sys.exit("set TFPP_SCHEMAS; see docs/test-data.md")
     succeeded = True
     for example in examples:
         recording = Recording(cache, example)

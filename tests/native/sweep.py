@@ -26,6 +26,7 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[2]
 TERRAFORM = os.environ.get("TFPP_TERRAFORM") or "terraform"
 TERRAFORM = os.path.abspath(TERRAFORM) if os.sep in TERRAFORM else TERRAFORM
+OFFLINE = os.environ.get("TFPP_TERRAFORM_OFFLINE") or ROOT / "tests/replay/terraform-offline"
 NATIVE = (".tf", ".tfvars", ".tftest.hcl")
 JSON = (".tf.json", ".tfvars.json", ".tftest.json")
 LOAD_RULES = set(re.findall(r'"([\w-]+)",\s+load,', (ROOT / "include/tfpp/impl/language/diagnostic/rules.def").read_text()))
@@ -185,7 +186,7 @@ class Sweep:
     def plan(self, folder, file):
         """Returns the planned changes, or the step that fails."""
         write(folder / ("main" + suffix_of(file)), read(file))
-        terraform = [os.environ["TFPP_TERRAFORM_OFFLINE"], "-schemas", self.options.schemas.resolve()] if self.schemas else [TERRAFORM]
+        terraform = [OFFLINE, "-schemas", self.options.schemas.resolve()] if self.schemas else [TERRAFORM]
         for step in (["validate"], ["plan", "-input=false", "-out=plan"], ["show", "-json", "plan"]):
             result = run(*terraform, *step, cwd=folder)
             if result.returncode != 0:

@@ -13,6 +13,7 @@ readme=$(realpath "$1")
 cd "$(dirname "${BASH_SOURCE[0]}")"
 source fences.sh
 schemas=$(realpath ../../examples/unit_tested/schemas.json)
+offline=${TFPP_TERRAFORM_OFFLINE:-$PWD/../replay/terraform-offline}
 compile=()
 libraries=()
 for argument in "${@:2}"; do
@@ -34,7 +35,7 @@ mkdir -p "$records"
 
 # validate DIRECTORY
 validate() {
-  local terraform=("$TFPP_TERRAFORM_OFFLINE" -schemas "$TFPP_SCHEMAS/aws-v6-popular__assembled.json" -chdir="$1")
+  local terraform=("$offline" -schemas "$TFPP_SCHEMAS/aws-v6-popular__assembled.json" -chdir="$1")
   "${terraform[@]}" get -no-color && "${terraform[@]}" validate -no-color
 }
 
@@ -67,7 +68,7 @@ for program in [0-9]*; do
     echo "block $number exits with $status; a program exits with 1 if and only if its text block shows error:"
     exit 1
   fi
-  if [[ ${TFPP_TERRAFORM_OFFLINE:-} ]]; then
+  if [[ ${TFPP_SCHEMAS:-} ]]; then
     for file in run/{,*/}main.tf{,.json}; do
       [[ ! -e $file ]] || validate "${file%/*}"
     done

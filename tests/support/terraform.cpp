@@ -112,10 +112,14 @@ Verdict plan_in(const Workspace& workspace) {
   return {.valid = run.status == 0, .diagnostics = diagnostics_of_lines(run.out)};
 }
 
+std::string replay_program() {
+  const std::string chosen = environment_variable("TFPP_TERRAFORM_OFFLINE");
+  return chosen.empty() ? TFPP_TEST_CASES "/../replay/terraform-offline" : chosen;
+}
+
 tfpp::TerraformProgram offline_terraform(const std::string& schemas) {
   const auto file = std::filesystem::path(environment_variable("TFPP_SCHEMAS")) / schemas;
-  return tfpp::TerraformProgram(environment_variable("TFPP_TERRAFORM_OFFLINE"),
-                                {"-schemas", file.string()});
+  return tfpp::TerraformProgram(replay_program(), {"-schemas", file.string()});
 }
 
 /// Extracts the status of each run.
@@ -249,13 +253,12 @@ std::map<std::string, json::value> TerraformJudge::init_and_outputs(const Files&
 }
 
 bool ReplayJudge::available() {
-  return is_program(environment_variable("TFPP_TERRAFORM_OFFLINE")) &&
+  return is_program(replay_program()) &&
          std::filesystem::is_directory(environment_variable("TFPP_SCHEMAS"));
 }
 
 std::string ReplayJudge::skip_message() {
-  return "set TFPP_TERRAFORM_OFFLINE and TFPP_SCHEMAS to a program that replays provider schemas "
-         "and to its schemas (docs/test-data.md)";
+  return "set TFPP_SCHEMAS to recorded provider schemas (docs/test-data.md)";
 }
 
 Verdict ReplayJudge::validate(const Files& files) const {
@@ -286,7 +289,7 @@ boost::unit_test::precondition needs_providers() {
 }
 
 boost::unit_test::precondition needs_recorded_schemas() {
-  return run_if(ReplayJudge::available(), !environment_variable("TFPP_TERRAFORM_OFFLINE").empty(),
+  return run_if(ReplayJudge::available(), !environment_variable("TFPP_SCHEMAS").empty(),
                 ReplayJudge::skip_message());
 }
 

@@ -102,8 +102,8 @@ class TerraformJudge {
 };
 
 /// Runs Terraform with recorded provider schemas, to test real resource types offline.
-/// Environment: TFPP_TERRAFORM_OFFLINE names a program that is called as
-/// `terraform-offline -schemas FILE COMMAND...`, TFPP_SCHEMAS the folder of schema files.
+/// Environment: TFPP_SCHEMAS names the folder of schema files. TFPP_TERRAFORM_OFFLINE replaces
+/// tests/replay/terraform-offline.
 class ReplayJudge {
  public:
   /// @param schemas a file name in the schema directory, or an absolute path. Small files load
@@ -127,7 +127,7 @@ class ReplayJudge {
 
 /// Test decorators: `BOOST_AUTO_TEST_CASE(name, *needs_terraform())`. If Terraform is missing, the
 /// test is skipped with a message, or fails if TFPP_REQUIRE_TERRAFORM=1 or TFPP_TERRAFORM is
-/// set. Recorded schemas are required if TFPP_TERRAFORM_OFFLINE is set.
+/// set. Recorded schemas are required if TFPP_SCHEMAS is set.
 [[nodiscard]] boost::unit_test::precondition needs_terraform();
 [[nodiscard]] boost::unit_test::precondition needs_recorded_schemas();
 

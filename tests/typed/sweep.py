@@ -3,7 +3,7 @@
 """Tests generated classes on whole schemas.
 
 programs  Writes random C++ programs over the typed API and runs them. `tfpp check` must accept
-          their documents, and so must Terraform if TFPP_TERRAFORM_OFFLINE is set.
+          their documents, and so must Terraform if TFPP_SCHEMAS is set.
 headers   Compiles each generated header on its own and instantiates its class.
 """
 import argparse
@@ -20,6 +20,7 @@ from pathlib import Path
 from random_program import RandomProgram
 
 ROOT = Path(__file__).resolve().parents[2]
+OFFLINE = os.environ.get("TFPP_TERRAFORM_OFFLINE") or ROOT / "tests/replay/terraform-offline"
 FLAGS = ["-std=gnu++20", f"-I{ROOT}/include", "-I.", "-Wall", "-Wextra", "-Wpedantic",
          "-Wconversion", "-Wshadow", "-Werror"]
 SECTIONS = {"": "resource_schemas", "data": "data_source_schemas",
@@ -78,9 +79,9 @@ def sweep_programs(options, schema, rng):
     (module / "main.tf.json").write_text(json.dumps(
         {"terraform": {"required_providers": required}, "variable": RandomProgram.VARIABLES}))
     run(options.tfpp, "check", module, f"--schemas={schema}")
-    if not (offline := os.environ.get("TFPP_TERRAFORM_OFFLINE")):
-        return f"{len(programs)} programs pass check; set TFPP_TERRAFORM_OFFLINE to ask Terraform too"
-    run(offline, "-schemas", schema, f"-chdir={module}", "validate", "-no-color")
+    if not os.environ.get("TFPP_SCHEMAS"):
+        return f"{len(programs)} programs pass check; set TFPP_SCHEMAS to ask Terraform too"
+    run(OFFLINE, "-schemas", schema, f"-chdir={module}", "validate", "-no-color")
     return f"{len(programs)} programs pass check and Terraform"
 
 
