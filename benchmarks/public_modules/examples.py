@@ -23,8 +23,9 @@ class Example:
     variables: dict[str, Any] = field(default_factory=dict)
     # A file of variable values in the folder.
     var_file: str = ""
-    # Whether tfpp must know every value, not only 99 % of all.
-    complete: bool = False
+    # How many of Terraform's values tfpp may leave unknown.
+    unknown_in_resources: int = 0
+    unknown_in_outputs: int = 0
 
     @property
     def name(self) -> str:

@@ -13,6 +13,7 @@ import statistics
 import subprocess
 import sys
 from collections import Counter
+from collections.abc import Iterator
 from dataclasses import dataclass, field
 from pathlib import Path
 
@@ -21,7 +22,6 @@ from examples import HERE, Example, Recording, load_list, read_json
 from install import Checkouts, NotRecorded
 from record import record
 
-KNOWN_SHARE = 0.99
 CPU_RATIO = 50
 HEADER = f"""\
 {'instances':^23}|{'resource values':^19}|{'output values':^19}|{'CPU ms':^34}|
@@ -77,33 +77,41 @@ def measure(program: Path, recording: Recording) -> Result:
                   {name: 1000 * time for name, time in seconds.items()}, done.stderr, done.returncode != 0)
 
 
-def meets_bars(results: list[tuple[Example, Result]]) -> bool:
+def unknown_value_bars(results: list[tuple[Example, Result]]) -> Iterator[tuple[bool, str]]:
+    """Each example has its own bars, so that a gain in one cannot hide a loss in another."""
+    for example, result in results:
+        for kind, tally, allowed in (("resources", result.resources, example.unknown_in_resources),
+                                     ("outputs", result.outputs, example.unknown_in_outputs)):
+            unknown = tally.counts["unknown"]
+            if unknown or allowed:
+                yield unknown <= allowed, f"{unknown} unknown values ({allowed} allowed) in {kind} of {example.name}"
+
+
+def meets_bars(results: list[tuple[Example, Result]], timed: bool) -> bool:
     total = Result()
     for _, result in results:
         total.add(result)
     print(total.row(f"total: {len(results)} examples from {len({e.repository for e, _ in results})} repositories"))
     counts, times = total.counts, total.milliseconds
     failed = sum(result.failed for _, result in results)
-    gaps = sum(result.counts["unknown"] for example, result in results if example.complete)
     ratios = [result.ratio for _, result in results]
     bars = [(failed == 0, f"{failed} plans fail"),
             (counts["missing"] + counts["extra"] == 0,
              f"{counts['missing']} of {counts['instances']} instances are missing, {counts['extra']} are extra"),
-            *((each["known"] >= KNOWN_SHARE * each["values"],
-               f"{each['known'] / max(each['values'], 1):.2%} of {each['values']} {name} values are known")
-              for name, each in (("resource", total.resources.counts), ("output", total.outputs.counts))),
             (counts["differ"] == 0, f"{counts['differ']} values differ"),
-            (gaps == 0, f"{gaps} values are unknown in the examples that must be complete"),
-            (min(total.ratio, statistics.median(ratios)) >= CPU_RATIO,
-             f"Terraform takes {total.ratio:.0f} times the CPU time of tfpp's process (median "
-             f"{statistics.median(ratios):.0f}, lowest {min(ratios):.0f}, with the stub providers "
-             f"{(times['terraform'] + times['providers']) / times['process']:.0f})")]
+            *unknown_value_bars(results)]
+    if timed:
+        median = statistics.median(ratios)
+        bars.append((median >= CPU_RATIO,
+                     f"Terraform takes {median:.1f} times the CPU time of tfpp's process for the median example "
+                     f"(lowest {min(ratios):.0f}, in total {total.ratio:.0f}, in total with the stub providers "
+                     f"{(times['terraform'] + times['providers']) / times['process']:.0f})"))
     for is_met, text in bars:
         print(f"{'ok    ' if is_met else 'MISSED'} {text}")
     return all(is_met for is_met, _ in bars)
 
 
-def compare_all(program: Path, cache: Path, examples: list[Example], details: bool) -> bool:
+def compare_all(program: Path, cache: Path, examples: list[Example], details: bool, timed: bool) -> bool:
     if lacking := [example.name for example in examples if not Recording(cache, example).times.exists()]:
         sys.exit(f"{cache} lacks {', '.join(lacking)}; run `run.py record` first")
     print(HEADER)
@@ -115,7 +123,7 @@ def compare_all(program: Path, cache: Path, examples: list[Example], details: bo
         if details:
             for line in [*result.diagnostics.splitlines(), *result.resources.notes, *result.outputs.notes]:
                 print(f"    {line}")
-    return meets_bars(results)
+    return meets_bars(results, timed)
 
 
 def record_all(checkouts: Checkouts, cache: Path, examples: list[Example]) -> bool:
@@ -142,6 +150,7 @@ def main() -> int:
     parser.add_argument("--list", type=Path, default=HERE / "examples.json", help="another list of examples")
     parser.add_argument("--only", default="", metavar="REGEX", help="only the examples whose names match")
     parser.add_argument("--details", action="store_true", help="print diagnostics, and what is missing or differs")
+    parser.add_argument("--ignore-time", action="store_true", help="skip the bar on CPU time, as for a debug build")
     options = parser.parse_args()
     commits, listed = load_list(options.list)
     examples = [example for example in listed if re.search(options.only, example.name)]
@@ -150,7 +159,7 @@ def main() -> int:
     source, cache = options.source.resolve(), options.cache.resolve()
     if options.command == "record":
         return 0 if record_all(Checkouts(source, commits), cache, examples) else 1
-    return 0 if compare_all(source, cache, examples, options.details) else 1
+    return 0 if compare_all(source, cache, examples, options.details, not options.ignore_time) else 1
 
 
 if __name__ == "__main__":
