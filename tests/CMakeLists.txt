@@ -385,6 +385,8 @@ tfpp_add_test(project RANDOM
   plan.test.cpp
   plan/installed_modules.test.cpp
   plan/mocks.test.cpp
+  plan/verdicts.test.cpp
+  plan/overrides.test.cpp
   plan/output_predicates.test.cpp
   plan/predicates.test.cpp
   plan/recorded.test.cpp

@@ -26,6 +26,8 @@ class Example:
     # How many of Terraform's values tfpp may leave unknown.
     unknown_in_resources: int = 0
     unknown_in_outputs: int = 0
+    # The rules of the errors that a real provider reports, but a stub does not.
+    errors: list[str] = field(default_factory=list)
 
     @property
     def name(self) -> str:

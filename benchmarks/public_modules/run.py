@@ -118,6 +118,8 @@ def compare_all(program: Path, cache: Path, examples: list[Example], details: bo
     results = []
     for example in examples:
         result = measure(program, Recording(cache, example))
+        if example.errors:
+            result.failed = re.findall(r"error: .* \[(\S+)\]", result.diagnostics) != example.errors
         results.append((example, result))
         print(result.row(example.name), flush=True)
         if details:

@@ -114,18 +114,15 @@ BOOST_AUTO_TEST_CASE(fail_the_plan_if_they_do_not_fit) {
       {zones().function("provider::a::twice", "x"), "The result is invalid: expected a number"},
       {zones().resource("a_vm.off", {{"zona", "a"}}),
        "no attribute \"zona\". Did you mean \"zone\"?"},
-      {zones().resource("a_vm", {{"size", 1}}), "size of a_vm is not computed"},
+      {zones().resource("a_new", {{"mode", 1}}), "mode of a_new is not computed"},
       {zones().resource("a_vm", {{"id", List{1}}}), "The value of id is invalid"},
       {zones().resource("a_vm", {{"nics", List{Object{{"pord", 1}}}}}), "did you mean \"port\"?"},
       {zones().resource("a_vm", {{"disk", 1}}), "must be an object, or a list of objects"},
-      {zones().resource("a_vm", {{"disk", {{"size", 1}}}}), "size of disk is not computed"},
+      {zones().resource("a_new", {{"rule", {{"port", 1}}}}), "port of rule is not computed"},
       {zones().resource("a_vm", {{"id", var("x")}}), "must not contain references"},
       {zones().resource("a_vm", {{"id", expr("[][0]")}}), "There is no element 0"},
       {zones().add(OverrideResource(expr("a_vm.web")).values(expr("1 + 1"))), "must be an object"},
       {zones().add(MockResource("a_wm")), "Did you mean \"a_vm\"?"},
-      {zones().add(
-           MockProvider("a").alias("b").override_resource(OverrideResource(expr("a_new.db")))),
-       "provider configuration"},
   };
   for (const auto& [mocks, message] : cases) {
     const Plan plan = mocked(mocks);

@@ -78,7 +78,8 @@ class LoneFolder {
     const std::string source =
         joined({text_in(module.find(diagnostic.address).get("source")), "/"});
     return std::any_of(folder_.calls.begin(), folder_.calls.end(), [&](const FolderLink& call) {
-      return ModuleFolders::path_of(folder_.path, source) == ModuleFolders::path_of(call.path, "");
+      return ModuleFolders::written_path_of(folder_.path, source) ==
+             ModuleFolders::written_path_of(call.path, "");
     });
   }
 

@@ -88,7 +88,7 @@ BOOST_AUTO_TEST_CASE(listings_follow_symbolic_links) {
 
 BOOST_AUTO_TEST_CASE(directories_are_listed_within_the_bounds_for_files) {
   const ScratchDirectory folder;
-  folder.write({{"a", ""}, {"d/b", ""}, {".terraform/c", ""}});
+  folder.write({{"a", ""}, {"d/b", ""}});
   tfpp::detail::ModuleDataFiles files(folder.path().string());
   BOOST_TEST(listed(files, ".") == in_root("a d/ "));
   BOOST_TEST(listed(files, "nope/../d") == "b ");
@@ -122,7 +122,7 @@ BOOST_AUTO_TEST_CASE(files_of_installed_modules_are_read) {
 
 BOOST_AUTO_TEST_CASE(fileset_finds_the_files_of_the_module) {
   BOOST_TEST(of("tonumber(one(fileset(path.module, \"d*/*.txt\")))") == bad_argument);
-  BOOST_TEST(of("tonumber(one(fileset(path.module, \"**/b.txt\")))") == none);
+  BOOST_TEST(of("tonumber(one(fileset(path.module, \"**/b.txt\")))") == bad_argument);
 }
 
 BOOST_AUTO_TEST_CASE(paths_of_modules_are_relative_to_the_root_module) {

@@ -202,7 +202,7 @@ BOOST_AUTO_TEST_CASE(text_that_is_parsed_for_each_instance_counts_as_work) {
     return summaries(files_of({call(body), var(rule("validation", "var.x > 0")), ""}));
   };
   BOOST_TEST(last_fails("a") == "Invalid value for variable");
-  BOOST_TEST(last_fails(std::string(50'000, 'a')) == "");
+  BOOST_TEST(last_fails(std::string(100'000, 'a')) == "");
 }
 
 BOOST_AUTO_TEST_CASE(the_right_operand_may_hide_an_error_in_the_left_one) {

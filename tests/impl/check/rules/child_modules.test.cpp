@@ -178,10 +178,10 @@ BOOST_AUTO_TEST_CASE(modules_must_not_call_themselves) {
                           {.disabled = {"module-cycle"}}) == Findings{});
 }
 
-BOOST_AUTO_TEST_CASE(override_files_add_to_calls) {
+BOOST_AUTO_TEST_CASE(override_files_cannot_supply_required_arguments) {
   Files files = call("", "", needy);
   files["x_override.tf.json"] = R"({"module": {"m": {"size": 1, "text": "a"}}})";
-  BOOST_TEST(check_folder(files).empty());
+  BOOST_TEST(!check_folder(files).empty());
   files["x_override.tf.json"] = R"({"module": {"m": {"source": "./d"}}})";
   files["d/main.tf.json"] = "{}";
   BOOST_TEST(check_folder(files).empty());

@@ -45,7 +45,7 @@ BOOST_AUTO_TEST_CASE(distinguishes_instances) {
   BOOST_TEST(reported("", "", "b[0]") == "moved-object-exists");
   BOOST_TEST(reported(R"("count":2)", "[0]", "a[1]") == "moved-object-exists");
   BOOST_TEST(reported(R"("count":2)", "[2]", "a[1]") == "");
-  BOOST_TEST(reported(R"("count":"${length([1])}")", "[0]", "a[1]") == "");
+  BOOST_TEST(reported(R"("count":"${length([1])}")", "[0]", "a[1]") == "moved-object-exists");
   BOOST_TEST(reported(R"("for_each":{"k":1})", R"([\"k\"])", R"(a[\"l\"])") ==
              "moved-object-exists");
   BOOST_TEST(reported(R"("for_each":{"l":1})", R"([\"k\"])", R"(a[\"l\"])") == "");

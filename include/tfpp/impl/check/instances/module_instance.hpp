@@ -42,7 +42,9 @@ class ModuleFacts {
 
   /// The merged module is a copy, which has no lines. Returns the same part of a file.
   DocumentPart in_file(const BlockView& block, const DocumentPart& part) {
-    if (!block || !is_within(part, part_of(block)) || module.around(part).block()) return part;
+    if (!block || block.label_count() == 0 || !is_within(part, part_of(block)) ||
+        module.around(part).block())
+      return part;
     if (!originals_.contains(block.node())) find_originals(block);
     const auto found = originals_.find(part.node);
     return found == originals_.end() ? DocumentPart{originals_[block.node()]}

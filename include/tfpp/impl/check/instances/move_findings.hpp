@@ -139,10 +139,13 @@ class MoveFindings {
                     bool is_certain) const {
     const MoveStatement& move = statements_[later];
     const MoveStatement& first = statements_[earlier];
-    const bool shares_from =
-        first.from.steps.size() == move.from.steps.size() && covers(move.from, first.from);
+    const auto may_meet = [&](const InstanceAddress& outer, const InstanceAddress& inner) {
+      return outer.steps.size() == inner.steps.size() && covers(inner, outer) &&
+             declared_.may_declare(prefix_of(outer, move.depth));
+    };
+    const bool shares_from = may_meet(first.from, move.from);
+    if (!shares_from && !may_meet(first.to, move.to)) return;
     const InstanceAddress module = prefix_of(shares_from ? first.from : first.to, move.depth);
-    if (!is_certain && !declared_.may_declare(module)) return;
     const bool is_nested = move.depth != first.depth;
     Finding finding(
         rules::ambiguous_move,

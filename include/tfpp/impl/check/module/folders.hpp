@@ -128,6 +128,9 @@ class ModuleFolders {
 
   /// Resolves `source` relative to the calling module's directory, `from`.
   static std::string path_of(const std::string& from, std::string_view source);
+  /// Likewise, but without looking for links on the disk.
+  static std::string written_path_of(const std::string& from, std::string_view source);
+
   /// Returns a key that is equal for all paths to the same directory.
   static std::string identity_of(const std::string& path);
 

@@ -60,10 +60,16 @@ TFPP_INLINE void ComputedSource::add(const std::optional<std::string>& text,
   may_differ = may_differ || has_read_root_variable;
 }
 
-TFPP_INLINE std::string ModuleFolders::path_of(const std::string& from, std::string_view source) {
+TFPP_INLINE std::string ModuleFolders::written_path_of(const std::string& from,
+                                                       std::string_view source) {
   std::string path = PathText((filesystem_path(from) / filesystem_path(source)).lexically_normal());
   // libstdc++ reduces the two leading separators to one.
   if (system::is_network_path(from) && !system::is_network_path(path)) path.insert(0, 1, '/');
+  return path;
+}
+
+TFPP_INLINE std::string ModuleFolders::path_of(const std::string& from, std::string_view source) {
+  std::string path = written_path_of(from, source);
   if (source.find("..") == std::string_view::npos) return path;
   // Terraform resolves the links in `from` before it applies `..`.
   const std::string real = identity_of(

@@ -57,7 +57,7 @@ class CertainValues : public InstanceTree {
   CertainValues(const CheckedModule& top, ModuleFolders& called, bool is_root,
                 std::size_t steps = 0)
       : InstanceTree(top, called, is_root ? top.folder() : ""),
-        budget_(2 * EvaluationBudget::default_steps + 128 * size_of(top) + steps) {}
+        budget_(2 * EvaluationBudget::default_steps + 16 * size_of(top) + steps) {}
 
   /// The result is unknown where a plan might give another.
   Traced evaluate(const Site& site, const ValueReader& value) override {

@@ -90,7 +90,7 @@ class HeldSubject {
 
   /// Returns the path in the project that a local `source` leads to.
   static std::string path_of(const std::string& from, std::string_view source) {
-    std::string path = ModuleFolders::path_of(from, source);
+    std::string path = ModuleFolders::written_path_of(from, source);
     std::replace(path.begin(), path.end(), '\\', '/');
     if (path.ends_with('/')) path.pop_back();
     return path;

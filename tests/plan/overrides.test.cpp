@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: BSL-1.0
+#include "support/offline_plans.hpp"
+#include "support/written.hpp"
+#include <tfpp/tfpp.hpp>
+
+#include <boost/test/unit_test.hpp>
+
+#include <string>
+
+namespace plan_overrides_tests {
+
+using namespace tfpp;
+using namespace tfpp::testing;
+using tfpp_test::plan_of;
+using tfpp_test::plan_of_files;
+using tfpp_test::says;
+
+constexpr const char* zones = R"(
+  variable "v" { default = "default" }
+  data "a_zones" "z" {}
+  output "names" { value = data.a_zones.z.names }
+  output "v" { value = var.v })";
+
+Mocks mocks_in(const std::string& test) {
+  const Loaded file = load(test, {.name = "a.tftest.hcl"});
+  BOOST_TEST_REQUIRE(static_cast<bool>(file), file.diagnostics());
+  Mocks mocks = Mocks().add(*file);
+  for (const BlockView& run : file->blocks("run")) mocks.add(run);
+  return mocks;
+}
+
+Plan tested(const std::string& test, const std::string& root = zones) {
+  return plan_of_files({{"main.tf", root}, {"m/main.tf", zones}},
+                       {.schemas = tfpp_test::plan_schemas(), .mocks = mocks_in(test)});
+}
+
+std::string with_values(const std::string& values, const std::string& target = "data.a_zones.z") {
+  return "override_data {\ntarget = " + target + "\nvalues = {" + values + "}\n}\n";
+}
+
+BOOST_AUTO_TEST_SUITE(plan_overrides)
+
+BOOST_AUTO_TEST_CASE(apply_only_to_the_provider_that_the_run_passes) {
+  const std::string aliased =
+      "mock_provider a {\nalias = \"eu\"\n" + with_values("names = []") + "}\n";
+  for (const std::string& unused :
+       {aliased, "mock_provider b {\n" + with_values("names = []") + "}"}) {
+    BOOST_TEST(tested(unused).diagnostics.empty());
+    BOOST_TEST(output_is(tested(unused), "names", List{}).undecided());
+  }
+  BOOST_TEST(output_is(tested(aliased + "run r { providers = { a = a.eu } }"), "names", List{}));
+}
+
+BOOST_AUTO_TEST_CASE(replace_weaker_ones_as_a_whole) {
+  BOOST_TEST(output_is(tested(with_values("names = []") + "run r {\n" + with_values("") + "}"),
+                       "names", List{})
+                 .undecided());
+  const std::string start = "override_module {\ntarget = module.m\noutputs = ";
+  const Plan plan = tested(start + "{ names = 1, v = 1 }\n}\nrun r {\n" + start + "{ v = 2 }\n}\n}",
+                           "module m { source = \"./m\" }\noutput o { value = module.m }");
+  BOOST_TEST(output_is(plan, "o", Object{{"names", nullptr}, {"v", 2}}));
+}
+
+BOOST_AUTO_TEST_CASE(may_have_what_terraform_ignores) {
+  const Plan plan = tested(with_values("names = [], state = 1, other = 2"));
+  BOOST_TEST(output_is(plan, "names", List{}));
+  BOOST_TEST(says(plan.diagnostics.text(), {"ignored", "other", "ignored", "state"}));
+  BOOST_TEST(!tested(with_values("names = 1")).ok);
+  const std::string off = "module m {\nsource = \"./m\"\ncount = 0\n}";
+  BOOST_TEST(tested(with_values("", "module.m[0].data.a_zones.z"), off).diagnostics.empty());
+  BOOST_TEST(!tested(with_values("", "module.m[0].data.a_zones.y"), off).diagnostics.empty());
+}
+
+BOOST_AUTO_TEST_CASE(need_the_key_of_a_module) {
+  const Plan plan =
+      tested(with_values("names = []", "module.m.data.a_zones.z"),
+             "module m {\nsource = \"./m\"\ncount = 1\n}\noutput o { value = module.m[0].names }");
+  BOOST_TEST(output_is(plan, "o", List{}).undecided());
+  BOOST_TEST(says(plan.diagnostics.text(), {"omits the key of a module"}));
+}
+
+BOOST_AUTO_TEST_CASE(come_with_the_variables_of_the_file_and_the_run) {
+  const std::string file = "variables {\nv = \"file\"\nunused = 1\n}\n";
+  BOOST_TEST(output_is(tested(file), "v", "file"));
+  BOOST_TEST(output_is(tested(file + "run r {\nvariables { v = upper(var.v) }\n}"), "v", "FILE"));
+  BOOST_TEST(output_is(tested("run r {\nvariables { v = run.a.b }\n}"), "v", 1).undecided());
+}
+
+BOOST_AUTO_TEST_CASE(a_mock_may_stand_for_a_providers_default) {
+  BOOST_TEST(output_is(plan_of("data a_zones z {}\noutput o { value = data.a_zones.z.state }",
+                               {.schemas = tfpp_test::plan_schemas(),
+                                .mocks = Mocks().data("a_zones", {{"state", "up"}})}),
+                       "o", "up"));
+}
+
+BOOST_AUTO_TEST_CASE(a_mocked_module_keeps_its_types_and_may_have_more_outputs) {
+  const OfflineOptions options{.mocks = Mocks().module("module.m", {{"n", "abc"}})};
+  BOOST_TEST(!plan_of_files({{"main.tf", "module m { source = \"./m\" }"},
+                             {"m/main.tf", "output n {\ntype = number\nvalue = 1\n}"}},
+                            options)
+                  .ok);
+  const Plan plan = plan_of(R"(
+    module m { source = "a/b/c" }
+    locals { m = module.m }
+    output a { value = lookup(local.m, "other", "x") }
+    output b { value = lookup(local.m, "n", "x") })",
+                            options);
+  BOOST_TEST(output_is(plan, "a", "x").undecided());
+  BOOST_TEST(output_is(plan, "b", "abc"));
+}
+
+BOOST_AUTO_TEST_SUITE_END()
+
+}  // namespace plan_overrides_tests

@@ -1,0 +1,153 @@
+// SPDX-License-Identifier: BSL-1.0
+#include "support/offline_plans.hpp"
+#include "support/written.hpp"
+#include <tfpp/check.hpp>
+#include <tfpp/tfpp.hpp>
+
+#include <boost/test/unit_test.hpp>
+
+#include <filesystem>
+#include <string>
+
+namespace plan_verdicts_tests {
+
+using namespace tfpp;
+using namespace tfpp::testing;
+using tfpp_test::plan_of;
+using tfpp_test::plan_of_files;
+using tfpp_test::says;
+
+/// Returns the summary of the first error, or else of the first warning in parentheses.
+std::string verdict_on(const std::string& text, const Mocks& mocks = {},
+                       const Schemas* schemas = tfpp_test::plan_schemas()) {
+  const Plan plan = plan_of(text, {.schemas = schemas, .mocks = mocks});
+  for (const Diagnostic& one : plan.diagnostics)
+    if (one.severity == Severity::error) return one.summary;
+  return plan.diagnostics.empty() ? "" : '(' + plan.diagnostics[0].summary + ')';
+}
+
+BOOST_AUTO_TEST_SUITE(plan_verdicts)
+
+BOOST_AUTO_TEST_CASE(a_mistake_in_dynamic_content_counts_once_it_is_generated) {
+  for (const std::string mistake : {"each.value", "count.index", "var.none", "local.none",
+                                    "a_vm.none.id", "module.none.o", "[][0]", "none"}) {
+    const auto text = [&](const std::string& disks) {
+      return "variable d { default = " + disks +
+             " }\nresource a_vm v {\ndynamic disk {\nfor_each = var.d\ncontent { size = " +
+             mistake + " }\n}\n}";
+    };
+    const Diagnostics found = check(load(text("[]"), {.name = "main.tf"}));
+    BOOST_TEST((!found.empty() && !found.has_errors()), mistake << found);
+    BOOST_TEST(verdict_on(text("[]")) == "", mistake);
+    BOOST_TEST(!plan_of(text("[1]")).ok, mistake);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_data_source_that_waits_for_a_new_resource_is_not_mocked) {
+  const auto with = [](const std::string& argument) {
+    return verdict_on(
+        "resource a_vm v {}\nresource a_vm off { count = 0 }\nlocals { id = a_vm.v.id }\ndata "
+        "a_zones z { " +
+            argument + " }\nresource a_vm w { count = length(data.a_zones.z.names) }",
+        Mocks().data("a_zones", {{"names", List{"a"}}}));
+  };
+  for (const char* waits : {"depends_on = [a_vm.v]", "state = a_vm.v.zone", "state = local.id"})
+    BOOST_TEST(with(waits) == "Invalid count argument", waits);
+  BOOST_TEST(with("depends_on = [a_vm.off]") == "");
+}
+
+BOOST_AUTO_TEST_CASE(instances_cannot_depend_on_what_the_apply_decides) {
+  const auto with = [](const std::string& argument) {
+    return verdict_on("resource a_vm v { for_each = { a = 1 } }\ndata a_zones z { " + argument +
+                      " }");
+  };
+  for (const std::string keys :
+       {"{ for v in a_vm.v : v.id => v }", "toset(values(a_vm.v)[*].id)", "toset([timestamp()])"})
+    BOOST_TEST(with("for_each = " + keys) == "Invalid for_each argument", keys);
+  BOOST_TEST(with("count = a_vm.v.a.id != null ? 1 : 0") == "Invalid count argument");
+  BOOST_TEST(with("for_each = { for k, v in a_vm.v : k => v.id }") == "");
+  BOOST_TEST(with("for_each = { for v in a_vm.v : v.zone => v.id }") == "(Object is not planned)");
+}
+
+BOOST_AUTO_TEST_CASE(values_must_fit_the_schema) {
+  const Schemas schemas = *parse_schemas(R"({"format_version": "1.0", "provider_schemas": {
+    "registry.terraform.io/hashicorp/a": {"resource_schemas": {"a_b": {"block": {
+      "attributes": {"n": {"type": "number", "required": true}},
+      "block_types": {"c": {"nesting_mode": "list", "min_items": 1, "max_items": 1, "block": {}}}}}}}}})");
+  const auto with = [&](const std::string& values) {
+    return verdict_on("variable v { default = " + values +
+                          " }\nresource a_b b {\nn = var.v[0]\ndynamic c {\nfor_each = "
+                          "range(var.v[1])\ncontent {}\n}\n}",
+                      {}, &schemas);
+  };
+  BOOST_TEST(with("[1, 1]") == "");
+  BOOST_TEST(with("[null, 1]") == "Missing Configuration for Required Attribute");
+  BOOST_TEST(with("[1, 0]") == "Insufficient c blocks");
+  BOOST_TEST(with("[1, 2]") == "Too many c blocks");
+}
+
+BOOST_AUTO_TEST_CASE(a_provider_is_evaluated_if_it_is_used) {
+  const std::string provider = "variable k { default = 1 }\nprovider p { x = [1][var.k] }\n";
+  BOOST_TEST(verdict_on(provider) == "");
+  BOOST_TEST(verdict_on(provider + "resource p_r r {}") == "Invalid index");
+}
+
+BOOST_AUTO_TEST_CASE(a_plan_reads_no_tests_and_no_replaced_values) {
+  const Plan plan =
+      plan_of_files({{"main.tf", "variable v {}\noutput o { value = var.v }"},
+                     {"terraform.tfvars", "v = var.x"},
+                     {"a.auto.tfvars", "v = 1"},
+                     {"a.tftest.hcl",
+                      "run r {\nassert {\ncondition = output.none\nerror_message = \"m\"\n}\n}"}});
+  BOOST_TEST(output_is(plan, "o", 1));
+}
+
+BOOST_AUTO_TEST_CASE(a_type_may_drop_an_ephemeral_member) {
+  BOOST_TEST(plan_of_files({{"main.tf",
+                             "variable e {\nephemeral = true\ndefault = 1\n}\nmodule m {\nsource = "
+                             "\"./m\"\nv = { a = 1, e = var.e }\n}"},
+                            {"m/main.tf", "variable v { type = object({ a = number }) }"}})
+                 .ok);
+}
+
+BOOST_AUTO_TEST_CASE(a_costly_value_hides_no_other_error) {
+  const Diagnostics found = check(load(R"(
+    locals { pairs = [for a in range(700) : [for b in range(700) : b if a == b]] }
+    output y { value = "a" + 1 })",
+                                       {.name = "main.tf"}));
+  BOOST_TEST(says(found.text(), {"Invalid operand", "evaluation-limit"}));
+}
+
+#ifndef _WIN32
+BOOST_AUTO_TEST_CASE(files_are_found_from_the_working_directory) {
+  const auto value_of = [](const std::string& expression) {
+    return plan_of_files({{"main.tf", "output o { value = " + expression + " }"},
+                          {"data/app.yaml", "a"},
+                          {"large", std::string(std::size_t{2} << 20U, 'a')}});
+  };
+  for (const char* call :
+       {R"(one(fileset(path.module, "**/*.yaml")))", R"(one(fileset(path.cwd, "*/app.yaml")))"})
+    BOOST_TEST(output_is(value_of(call), "o", "data/app.yaml"));
+  BOOST_TEST(output_is(value_of(R"(file(abspath("data/app.yaml")))"), "o", "a"));
+  BOOST_TEST(output_is(value_of(R"(length(fileset(".", "**/*.json")))"), "o", 0).undecided());
+  BOOST_TEST(
+      says(output_is(value_of(R"(file("large"))"), "o", "").message(), {"\"large\"", "1 MiB"}));
+}
+
+BOOST_AUTO_TEST_CASE(a_link_is_resolved_before_the_source_of_a_module) {
+  const tfpp_test::ScratchDirectory folder;
+  const auto passing_on = [](const std::string& source) {
+    return "module m { source = \"" + source + "\" }\noutput o { value = module.m.o }";
+  };
+  folder.write({{"env/main.tf", passing_on("./app")},
+                {"lib/app/main.tf", passing_on("../net")},
+                {"lib/net/main.tf", "output o { value = path.module }"},
+                {"env/net/main.tf", "output o { value = 0 }"}});
+  std::filesystem::create_directory_symlink("../lib/app", folder.path() / "env/app");
+  BOOST_TEST(output_is(plan_offline(load_directory(folder.path() / "env")), "o", "../lib/net"));
+}
+#endif
+
+BOOST_AUTO_TEST_SUITE_END()
+
+}  // namespace plan_verdicts_tests
