@@ -7,7 +7,6 @@
 #include <tfpp/grammar.hpp>
 #include <tfpp/impl/base/text/identifier.hpp>
 #include <tfpp/impl/document/model/block_node.hpp>
-#include <tfpp/impl/language/grammar/common_version.hpp>
 
 #include <cstddef>
 #include <string>
@@ -16,6 +15,9 @@
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
+
+/// The version assumed without a target. Labels that only later versions reject are accepted.
+inline constexpr grammar::Version newest_common_version{1, 11};
 
 /// The row of a moved-from block. It allows nothing.
 inline constexpr grammar::BlockType moved_from_row{.name = ""};

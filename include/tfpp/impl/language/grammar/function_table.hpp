@@ -119,6 +119,34 @@ inline std::string_view similar_function(std::string_view name) {
   return similar.best();
 }
 
+// The versions that changed what a function does, each as `{Terraform, OpenTofu}`.
+
+/// `element` counts a negative index from the end of a list.
+inline constexpr grammar::Since negative_list_index_since{{1, 10}, {1, 10}};
+/// `element` does so for a tuple too, rather than fail.
+inline constexpr grammar::Since negative_tuple_index_since{{1, 12}, {1, 10}};
+/// `format` and `formatlist` look at an argument that has no type, such as a plain `null`. Earlier
+/// versions return an unknown value of unknown type.
+inline constexpr grammar::Since untyped_format_arguments_since{{1, 12}, {1, 10}};
+/// The name in `\p{NAME}` may have any case, or be an alias such as `Letter`. These are the first
+/// versions built with Go 1.25.
+inline constexpr grammar::Since loose_class_names_since{{1, 14}, {1, 11}};
+/// `jsonencode` writes `\b` and `\f` instead of `\u0008` and `\u000c`.
+inline constexpr grammar::Since short_json_escapes_since{{1, 8}, {1, 10}};
+/// `jsondecode` rejects a key that appears twice with values of different types.
+inline constexpr grammar::Since strict_json_keys_since{{1, 15}, {1, 11}};
+/// `yamldecode` reads `1_000` and `-0x1` as strings.
+inline constexpr grammar::Since strict_yaml_integers_since{{1, 11}, {1, 11}};
+/// The first versions that may have another compressor, YAML reader or Unicode version than those
+/// that tfpp was compared with.
+inline constexpr grammar::Since uncompared_encodings_since{{1, 16}, {1, 12}};
+/// The unknown result of a function such as `file` has the marks of its path.
+inline constexpr grammar::Since marked_unknown_files_since{{1, 10}, grammar::never};
+/// A rendered template may call `templatefile` and `templatestring`.
+inline constexpr grammar::Since nested_templates_since{grammar::never, {1, 7}};
+/// A template that evaluates to null is an error.
+inline constexpr grammar::Since rejected_null_templates_since{{1, 11}, grammar::never};
+
 }  // namespace detail
 }  // namespace v1
 }  // namespace tfpp

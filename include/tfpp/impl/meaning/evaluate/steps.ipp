@@ -5,7 +5,6 @@
 #include <tfpp/grammar.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/similar_names.hpp>
-#include <tfpp/impl/language/grammar/collection_versions.hpp>
 #include <tfpp/impl/meaning/evaluate/evaluator.hpp>
 #include <tfpp/impl/meaning/evaluate/mismatch.hpp>
 #include <tfpp/impl/meaning/evaluate/quoted_text.hpp>
@@ -22,6 +21,9 @@
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
+
+/// An index into an unknown object has the type of the attribute, which must exist.
+inline constexpr grammar::Since typed_object_index_since{{1, 15}, grammar::never};
 
 /// A range of a node's steps.
 struct TreeEvaluator::Steps {

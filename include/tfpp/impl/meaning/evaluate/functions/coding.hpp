@@ -3,7 +3,7 @@
 
 #include <tfpp/grammar.hpp>
 #include <tfpp/impl/base/utf8.hpp>
-#include <tfpp/impl/language/grammar/encoding_versions.hpp>
+#include <tfpp/impl/language/grammar/function_table.hpp>
 #include <tfpp/impl/meaning/evaluate/functions/call.hpp>
 
 #include <cstddef>

@@ -3,7 +3,7 @@
 
 #include <tfpp/grammar.hpp>
 #include <tfpp/impl/base/text/grapheme_cluster.hpp>
-#include <tfpp/impl/language/grammar/collection_versions.hpp>
+#include <tfpp/impl/language/grammar/function_table.hpp>
 #include <tfpp/impl/meaning/evaluate/convert.hpp>
 #include <tfpp/impl/meaning/evaluate/functions/call.hpp>
 #include <tfpp/impl/meaning/evaluate/open_types.hpp>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include <tfpp/grammar.hpp>
-#include <tfpp/impl/language/grammar/string_function_versions.hpp>
+#include <tfpp/impl/language/grammar/function_table.hpp>
 #include <tfpp/impl/meaning/evaluate/functions/call.hpp>
 #include <tfpp/impl/meaning/evaluate/functions/formatter.hpp>
 
@@ -26,8 +26,7 @@ inline CallResult for_target(const FunctionCall& call, Behavior::Body body,
   for (const EvaluatedValue& argument : call.arguments)
     has_untyped = has_untyped || argument.type().is_dynamic();
   const std::optional<grammar::Target> target = call.evaluator.scope().target();
-  if (has_untyped && target &&
-      !grammar::available(grammar::untyped_format_arguments_since, *target))
+  if (has_untyped && target && !grammar::available(untyped_format_arguments_since, *target))
     return unknown();
   CallResult result = call[0].is_known() ? body(call) : CallResult();
   // Older versions report no error here.

@@ -2,7 +2,7 @@
 #pragma once
 
 #include <tfpp/grammar.hpp>
-#include <tfpp/impl/language/grammar/string_function_versions.hpp>
+#include <tfpp/impl/language/grammar/function_table.hpp>
 #include <tfpp/impl/meaning/evaluate/functions/call.hpp>
 #include <tfpp/impl/meaning/evaluate/functions/characters.hpp>
 #include <tfpp/impl/meaning/evaluate/functions/matches.hpp>
@@ -33,7 +33,7 @@ inline Compiled compile(const FunctionCall& call, std::string_view pattern, std:
   if (library == nullptr) return {nullptr, are_known(call) ? without_library() : CallResult()};
   if (!strings::may_read(call)) return {};
   const std::optional<grammar::Target> target = call.evaluator.scope().target();
-  const bool is_loose = !target || grammar::available(grammar::loose_class_names_since, *target);
+  const bool is_loose = !target || grammar::available(loose_class_names_since, *target);
   std::size_t work = 0;
   const CompiledPattern& compiled =
       library->compile(pattern, is_loose ? ClassNames::loose : ClassNames::exact, work);
