@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/check_folder.hpp"
 #include "support/process.hpp"
+#include "support/scoped_variable.hpp"
 #include <tfpp/check.hpp>
 #include <tfpp/impl/check/module/installed_source.hpp>
 #include <tfpp/impl/check/rules/missing_library.hpp>
@@ -87,6 +88,9 @@ BOOST_AUTO_TEST_CASE(shorthands_equal_what_init_records) {
       {"b.s3-eu.amazonaws.com/m.zip", "s3::https://s3-eu.amazonaws.com/b/m.zip"},
       {"www.googleapis.com/storage/v1/b/m.zip",
        "gcs::https://www.googleapis.com/storage/v1/b/m.zip"},
+      {"example.com:443/a/b/c", "example.com/a/b/c"},
+      {"bitbucket.org/a/b/x", "git::https://bitbucket.org/a/b/x.git"},
+      {"git::git@h.example:v3/My%20P/b", "git::ssh://git@h.example/v3/My%2520P/b"},
       {"/a/b", "file:///a/b"}};
   for (const auto& [written, recorded] : same) {
     BOOST_TEST((InstalledSource(written) == InstalledSource(recorded)), written);
@@ -145,6 +149,24 @@ BOOST_AUTO_TEST_CASE(a_condition_that_lacks_only_a_library_gets_a_note) {
   }
   BOOST_TEST((has(problems.list()[0].detail, "regex") &&
               has(problems.list()[0].detail, "tfpp::functions")));
+}
+
+BOOST_AUTO_TEST_CASE(prereleases_and_long_numbers_are_compared_as_terraform_does) {
+  using tfpp::detail::allows_module_version;
+  BOOST_TEST(!allows_module_version(">= 2.0.0-rc2", "2.0.0-rc1"));
+  BOOST_TEST(!allows_module_version("~> 2.0.0-beta", "2.0.1"));
+  BOOST_TEST(!allows_module_version(">= 1.0.0-a", "1.1.0-a"));
+  BOOST_TEST(!allows_module_version("0.0.20240101120000", "0.0.20240101120001"));
+  BOOST_TEST(allows_module_version("> 2.0.0-rc1", "2.0.0"));
+  BOOST_TEST(allows_module_version("!= 1.0.0", "1.1.0-a"));
+  BOOST_TEST(allows_module_version("> 1.0.0-rc.9", "1.0.0-rc.10"));
+}
+
+BOOST_AUTO_TEST_CASE(tf_data_dir_selects_the_manifest) {
+  const ScopedVariable data("TF_DATA_DIR", "dd");
+  BOOST_TEST(found_in(call("m", "a/b/c"), listing(entry("m"))).notes().size() == 1U);
+  BOOST_TEST(found_in(call("m", "a/b/c"), "{", {{"dd/modules/modules.json", listing(entry("m"))}})
+                 .error_count() == 1U);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/filesystem_path.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/read_file.hpp>
 #include <tfpp/impl/check/module/installed_source.hpp>
@@ -8,6 +9,7 @@
 #include <tfpp/load/json_value.hpp>
 
 #include <algorithm>
+#include <cstdlib>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -17,8 +19,11 @@ inline namespace v1 {
 namespace detail {
 
 TFPP_INLINE ModuleManifest::ModuleManifest(const std::string& root) {
-  constexpr std::string_view name = ".terraform/modules/modules.json";
-  const std::string problem = read(joined({root, "/", name}));
+  const char* const data = std::getenv("TF_DATA_DIR");  // NOLINT(concurrency-mt-unsafe)
+  const std::string name =
+      joined({data == nullptr || *data == '\0' ? ".terraform" : data, "/modules/modules.json"});
+  const std::string problem =
+      read(filesystem_path(name).has_root_path() ? name : joined({root, "/", name}));
   if (problem.empty()) return;
   entries_.clear();
   damage_ = joined({name, " is damaged: ", problem, ". Delete it"});

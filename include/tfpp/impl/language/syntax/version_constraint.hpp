@@ -59,15 +59,14 @@ struct ParsedVersion {
 constexpr ParsedVersion parse_version(std::string_view text) noexcept {
   // Terraform stores each number in 64 bits.
   constexpr std::size_t most_digits = 19;
-  // Larger than any real version number, but small enough not to overflow.
-  constexpr std::uint64_t most = 1'000'000'000'000;
+  // Larger than any valid number, but small enough not to overflow.
+  constexpr std::uint64_t most = std::uint64_t{1} << 63U;
   ParsedVersion out;
   for (std::size_t at = text.starts_with('v') ? 1 : 0;; ++at) {
     const std::size_t first = at;
     std::uint64_t number = 0;
     for (; at < text.size() && is_version_digit(text[at]); ++at) {
-      number = number * 10 + static_cast<std::uint64_t>(text[at] - '0');
-      if (number > most) number = most;
+      number = number > most / 10 ? most : number * 10 + static_cast<std::uint64_t>(text[at] - '0');
     }
     if (at == first || (at - first > most_digits && text[first] != '0'))
       out.has_invalid_number = true;
