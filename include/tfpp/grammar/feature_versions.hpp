@@ -81,6 +81,11 @@ inline constexpr Since caller_since{{1, 16}, never};
 /// constants. An entry that is only a version string stays literal.
 inline constexpr Since provider_requirement_expressions_since{{1, 17}, never};
 
+/// The namespace of a provider may contain underscores.
+inline constexpr Since namespace_underscores_since{{1, 16}, never};
+/// A connection of the type `winrm` fails.
+inline constexpr Since removed_winrm_since{never, {1, 13}};
+
 /// The `chain` of a key provider may name another key provider without `${ }`.
 inline constexpr Since bare_chain_since{never, {1, 12}};
 

@@ -195,6 +195,21 @@ BOOST_AUTO_TEST_CASE(terraform_data_accepts_a_store_block_in_terraform_1_16) {
                               {.target = tfpp::target(tfpp::terraform, "1.16")}) == "");
 }
 
+BOOST_AUTO_TEST_CASE(a_namespace_may_have_underscores_from_terraform_1_16_on) {
+  const std::string text =
+      R"({"terraform":{"required_providers":{"x":{"source":"example.com/my_org/x"}}}})";
+  BOOST_TEST(reported(text, target(terraform, "1.15")).starts_with("provider-source"));
+  BOOST_TEST(reported(text, target(terraform, "1.16")) == "");
+  BOOST_TEST(tfpp::check(load(text)).empty());
+}
+
+BOOST_AUTO_TEST_CASE(winrm_gets_a_warning_from_opentofu_1_13_on) {
+  const std::string text = R"({"resource":{"terraform_data":{"a":{"provisioner":{"remote-exec":{
+      "inline":["a"],"connection":{"type":"winrm","host":"h"}}}}}}})";
+  BOOST_TEST(reported(text, target(opentofu, "1.13")).starts_with("deprecated"));
+  BOOST_TEST(reported(text, target(terraform, "1.16")) == "");
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace check_features_tests

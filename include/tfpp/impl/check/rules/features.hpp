@@ -31,6 +31,7 @@ class FeatureCheck : public RuleCheck {
 
   /// Checks a value that some targets read as a template and others as a literal string.
   void on_value(const ValuePosition& position) override {
+    check_connection(position);
     using grammar::Reading;
     const Reading reading = position.value.place().reading;
     const bool is_import_id = position.value.place().role() == grammar::Role::import_id;
@@ -67,6 +68,16 @@ class FeatureCheck : public RuleCheck {
     if (!text::has_template_markers(text)) return false;
     const ParsedSyntax parsed = parse_template(text);
     return parsed.ok() && parsed.tree().root().kind() != SyntaxKind::text;
+  }
+
+  void check_connection(const ValuePosition& position) {
+    if (position.nested.empty() || &position.nested.back().row() != &grammar::connection_block ||
+        position.value.place().name != "type" || position.value.try_as<std::string>() != "winrm" ||
+        !module_.has(grammar::removed_winrm_since))
+      return;
+    problems_.add({rules::deprecated, "Provisioners no longer support WinRM",
+                   "Since OpenTofu 1.13, this connection fails during the apply. Use SSH."},
+                  part_of(position.value), Severity::warning);
   }
 
   void check_type(const BlockView& variable) {

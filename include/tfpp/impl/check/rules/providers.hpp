@@ -86,7 +86,8 @@ class ProviderCheck : public RuleCheck {
 
   void check_source(std::string_view name, const ValueReader& value) {
     if (!value.is_string() || is_computed(text_in(value))) return;
-    const ProviderSource source = ProviderSource::parse(text_in(value));
+    const ProviderSource source =
+        ProviderSource::parse(text_in(value), module_.has(grammar::namespace_underscores_since));
     if (source.error) {
       return problems_.add(*source.error, part_of(value));
     }

@@ -41,12 +41,12 @@ struct ProviderSource {
   /// Returns the provider that a local name implies when it has no `source`.
   static ProviderSource implied(std::string_view local_name);
 
-  static ProviderSource parse(std::string_view text);
+  static ProviderSource parse(std::string_view text, bool allows_underscores = true);
 
  private:
   ProviderSource& failed(std::string_view summary, std::string_view why);
 
-  void check_namespace();
+  void check_namespace(bool allows_underscores);
   [[nodiscard]] bool is_default_host() const noexcept {
     return host.empty() || host == "registry.terraform.io" || host == "registry.opentofu.org";
   }

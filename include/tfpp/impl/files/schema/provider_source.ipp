@@ -71,7 +71,7 @@ TFPP_INLINE ProviderSource ProviderSource::implied(std::string_view local_name) 
   return {"", "hashicorp", lower_case(local_name)};
 }
 
-TFPP_INLINE ProviderSource ProviderSource::parse(std::string_view text) {
+TFPP_INLINE ProviderSource ProviderSource::parse(std::string_view text, bool allows_underscores) {
   std::vector<std::string_view> parts;
   bool has_empty = false;
   for (std::size_t begin = 0; parts.size() <= 3;) {
@@ -97,7 +97,7 @@ TFPP_INLINE ProviderSource ProviderSource::parse(std::string_view text) {
         "The provider type (the last part of the source) must consist of letters and digits, "
         "optionally separated by single dashes. Expressions are not allowed here.");
   }
-  if (count > 1) out.check_namespace();
+  if (count > 1) out.check_namespace(allows_underscores);
   return out;
 }
 
@@ -106,9 +106,12 @@ TFPP_INLINE ProviderSource& ProviderSource::failed(std::string_view summary, std
   return *this;
 }
 
-TFPP_INLINE void ProviderSource::check_namespace() {
+TFPP_INLINE void ProviderSource::check_namespace(bool allows_underscores) {
+  std::string plain = name_space;
+  for (std::size_t i = 1; allows_underscores && i + 1 < plain.size(); ++i)
+    if (plain[i] == '_') plain[i] = 'a';
   const bool is_legacy = name_space == "-";
-  if (!is_legacy && !is_provider_part(name_space)) {
+  if (!is_legacy && !is_provider_part(plain)) {
     failed("Invalid provider namespace",
            "The provider namespace (the part before the type) must consist of letters and "
            "digits, optionally separated by single dashes.");

@@ -125,6 +125,12 @@ inline std::string_view similar_function(std::string_view name) {
 inline constexpr grammar::Since negative_list_index_since{{1, 10}, {1, 10}};
 /// `element` does so for a tuple too, rather than fail.
 inline constexpr grammar::Since negative_tuple_index_since{{1, 12}, {1, 10}};
+/// `contains` can search for null.
+inline constexpr grammar::Since null_search_since{{1, 16}, {1, 13}};
+/// `cidrsubnets` can extend a prefix by more than 32 bits.
+inline constexpr grammar::Since wide_subnets_since{grammar::never, {1, 13}};
+/// `yamldecode` merges a sequence of mappings.
+inline constexpr grammar::Since yaml_merge_lists_since{grammar::never, {1, 12}};
 /// `format` and `formatlist` look at an argument that has no type, such as a plain `null`. Earlier
 /// versions return an unknown value of unknown type.
 inline constexpr grammar::Since untyped_format_arguments_since{{1, 12}, {1, 10}};

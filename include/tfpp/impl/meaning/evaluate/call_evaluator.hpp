@@ -232,6 +232,12 @@ class CallEvaluator {
 
   // ---- arguments
 
+  [[nodiscard]] bool takes_null(const FunctionSignature& signature, std::size_t index) const {
+    if (signature.name != "contains" || index == 0) return signature.parameter(index).is_nullable;
+    const std::optional<grammar::Target> target = evaluator_.scope().target();
+    return target && grammar::available(null_search_since, *target);
+  }
+
   /// Fills `arguments_`, with `...` expanded. Returns false if the expansion is unknown or fails.
   bool collect_arguments() {
     arguments_.reserve(4);
@@ -321,7 +327,7 @@ class CallEvaluator {
     bool has_dynamic = false;
     for (std::size_t i = 0; i < values.size(); ++i) {
       const FunctionParameter& wanted = signature.parameter(i);
-      if (values[i].is_null() && !wanted.is_nullable && !has_dynamic) {
+      if (values[i].is_null() && !takes_null(signature, i) && !has_dynamic) {
         fail_argument(arguments_[i], wanted, "expected a value, but found null");
         return {};
       }

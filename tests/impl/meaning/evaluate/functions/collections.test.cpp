@@ -188,6 +188,15 @@ BOOST_AUTO_TEST_CASE(a_value_that_the_budget_cannot_walk_is_unknown) {
   BOOST_TEST(evaluated("${" + doubled + "}").value.weight() <= EvaluationBudget::default_steps);
 }
 
+BOOST_AUTO_TEST_CASE(contains_searches_for_null_from_terraform_1_16_on) {
+  test_cases({{"contains([null], tostring(null))", argument_error}});
+  test_cases({{"contains([null], tostring(null))", "true"},
+              {"contains([1], tonumber(null))", "false"},
+              {"contains([null], null)", "unknown(dynamic)"},
+              {"contains(null, 1)", argument_error}},
+             grammar::Target{grammar::Product::terraform, {1, 16}});
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace evaluate_collections_tests

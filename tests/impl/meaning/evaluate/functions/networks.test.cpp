@@ -117,6 +117,13 @@ BOOST_AUTO_TEST_CASE(messages_hide_sensitive_prefixes) {
              std::string::npos);
 }
 
+BOOST_AUTO_TEST_CASE(opentofu_1_13_extends_a_prefix_by_more_than_32_bits) {
+  const char* const call = R"(cidrsubnets("fd00::/16", 48, 48)[1])";
+  test_cases({{call, argument_error}});
+  test_cases({{call, R"("fd00:0:0:1::/64")"}},
+             tfpp::grammar::Target{tfpp::grammar::Product::opentofu, {1, 13}});
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace evaluate_network_functions_tests

@@ -88,7 +88,7 @@ BOOST_AUTO_TEST_CASE(yamldecode_is_unknown_where_parsers_or_versions_differ) {
     BOOST_TEST(result_with("yamldecode(x)", text) == "unknown(dynamic)", text);
   BOOST_TEST(result_with("yamldecode(x)", "1_0", Target{Product::terraform, {1, 5}}) ==
              "unknown(dynamic)");
-  BOOST_TEST(result_with("yamldecode(x)", "<<: [{}]", Target{Product::opentofu, {1, 12}}) ==
+  BOOST_TEST(result_with("yamldecode(x)", "<<: [{}]", Target{Product::terraform, {1, 16}}) ==
              "unknown(dynamic)");
 }
 
@@ -101,6 +101,13 @@ BOOST_AUTO_TEST_CASE(yaml_functions_bound_their_work) {
   CallScope scope;
   scope.text = repeated("a\n", 10'000);
   BOOST_TEST(exhausts(scope, nested, 10'000));
+}
+
+BOOST_AUTO_TEST_CASE(opentofu_1_12_merges_a_sequence_of_mappings) {
+  const tfpp::grammar::Target newer{tfpp::grammar::Product::opentofu, {1, 12}};
+  BOOST_TEST(result_with("yamldecode(x)", "<<: [{a: 1, b: 1}, {b: 2}]", newer) ==
+             R"({"a" = 1, "b" = 2})");
+  BOOST_TEST(result_with("yamldecode(x)", "<<: [[{}]]", newer) == call_error);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

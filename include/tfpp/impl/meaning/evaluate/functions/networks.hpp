@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/meaning/evaluate/functions/call.hpp>
+#include <tfpp/impl/meaning/evaluate/functions/coding.hpp>
 #include <tfpp/impl/meaning/evaluate/functions/ip_address.hpp>
 #include <tfpp/impl/meaning/evaluate/number_format.hpp>
 
@@ -140,11 +141,13 @@ inline CallResult subnets(const FunctionCall& call) {
   if (!call.budget().spend(call.size())) return {};
   const Bits all = Bits::ones(network->width);
   Bits last_taken = (network->address + all) & all;
+  const int most = coding::is_target_from(call, wide_subnets_since) ? 128 : 32;
   std::vector<EvaluatedValue> taken;
   for (std::size_t i = 1; i < call.size(); ++i) {
     const std::int64_t added = call[i].as_number().integer().value_or(0);
-    if (added < 1 || added > 32)
-      return fail("expected a whole number from 1 to 32, but found " + quoted_number(call, call[i]),
+    if (added < 1 || added > most)
+      return fail(joined({"expected a whole number from 1 to ", std::to_string(most),
+                          ", but found ", quoted_number(call, call[i])}),
                   i);
     Prefix next{{}, network->width, network->length + static_cast<unsigned>(added)};
     if (next.length > next.width) return fail("the subnet would be longer than an address", i);

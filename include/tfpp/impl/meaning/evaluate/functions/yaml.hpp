@@ -6,6 +6,7 @@
 #include <tfpp/impl/meaning/evaluate/functions/yaml_scalars.hpp>
 #include <tfpp/impl/meaning/evaluate/linked/yaml.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <optional>
 #include <string>
@@ -129,11 +130,16 @@ class YamlDecoder {
 
   bool merge(const YamlEvent& key, Members& members) {
     const EvaluatedValue merged = node();
-    if (is_tuple(merged)) {
-      reject_newer(key, "<< takes one mapping; repeat the key for each");
-    } else if (merged.is_known() && !is_object(merged)) {
-      reject(key, "<< takes a mapping");
-    }
+    const auto add = [&](const EvaluatedValue& one) { return merge_mapping(key, one, members); };
+    if (!is_tuple(merged)) return add(merged);
+    if (coding::is_target_from(call_, yaml_merge_lists_since))
+      return std::all_of(merged.elements().begin(), merged.elements().end(), add);
+    reject_newer(key, "<< takes one mapping; repeat the key for each");
+    return false;
+  }
+
+  bool merge_mapping(const YamlEvent& key, const EvaluatedValue& merged, Members& members) {
+    if (merged.is_known() && !is_object(merged)) reject(key, "<< takes a mapping");
     if (!is_object(merged) || !call_.budget().spend(merged.size())) return false;
     for (std::size_t i = 0; i < merged.size(); ++i)
       members.push_back({merged.key(i), merged.elements()[i]});
