@@ -88,6 +88,12 @@ BOOST_AUTO_TEST_CASE(an_exhausted_budget_causes_no_errors) {
   }
 }
 
+BOOST_AUTO_TEST_CASE(a_plain_scope_follows_terraform_1_15) {
+  BOOST_TEST(yields("convert(1, string)") == "\"1\"");
+  BOOST_TEST(yields("try(false && [][0], 1)") == "false");
+  BOOST_TEST(yields("try(urldecode(1), 2)") == "2");
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace evaluate_tests

@@ -74,9 +74,13 @@ class EvaluationScope {
   /// called for loop variables.
   virtual ReferencedValue value_of([[maybe_unused]] const SyntaxNode& reference) { return {}; }
   /// Returns true if the target may have this function although Terraform 1.11 does not.
-  virtual bool may_have_function([[maybe_unused]] std::string_view name) { return false; }
+  /// The default follows `target()`, or else Terraform 1.15.
+  virtual bool may_have_function(std::string_view name) {
+    return detail::has_function(target(), name);
+  }
   /// Returns true if `&&` and `||` may short-circuit, which they do not in Terraform 1.11.
-  virtual bool may_short_circuit() { return false; }
+  /// The default follows `target()`, or else Terraform 1.15.
+  virtual bool may_short_circuit() { return detail::has_short_circuits(target()); }
   /// Returns false if `required_providers` certainly lacks this local name, so that
   /// `provider::name::function` cannot be called.
   virtual bool may_have_provider([[maybe_unused]] std::string_view local_name) { return true; }

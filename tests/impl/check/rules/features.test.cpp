@@ -210,6 +210,16 @@ BOOST_AUTO_TEST_CASE(winrm_gets_a_warning_from_opentofu_1_13_on) {
   BOOST_TEST(reported(text, target(terraform, "1.16")) == "");
 }
 
+BOOST_AUTO_TEST_CASE(try_catches_the_call_of_a_function_that_the_target_lacks) {
+  const auto fails = [](const char* text) {
+    return tfpp::check(load(value(text)), {.target = target(terraform, "1.15")}).has_errors();
+  };
+  BOOST_TEST(!fails("try(urldecode(1), [1])[0]"));
+  BOOST_TEST(!fails("can(urldecode(1)) ? [][0] : 1"));
+  BOOST_TEST(fails("try(urldecode(1))"));
+  BOOST_TEST(fails("[try(1), urldecode(1)]"));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace check_features_tests

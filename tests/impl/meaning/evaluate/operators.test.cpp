@@ -45,18 +45,20 @@ BOOST_AUTO_TEST_CASE(operands_that_do_not_convert_are_errors) {
 BOOST_AUTO_TEST_CASE(null_is_not_a_valid_operand) {
   BOOST_TEST(yields("(1 + null)") == "Operation failed `1 + null`");
   BOOST_TEST(detail_of("1 + null") == "An operand is null. Use coalesce() to provide a fallback.");
-  BOOST_TEST(yields("true || null") == "Operation failed `true || null`");
+  BOOST_TEST(yields("1 < null") == "Operation failed `1 < null`");
   BOOST_TEST(yields("local.a < null") == "Operation failed `local.a < null`");
 }
 
 BOOST_AUTO_TEST_CASE(both_sides_are_evaluated_without_short_circuiting) {
-  BOOST_TEST(yields("false && [][0]") == "Invalid index `[0]`");
-  BOOST_TEST(yields("local.a || {}.x") == "Unsupported attribute `.x`");
+  NamedValues scope;
+  BOOST_TEST(yields("true || null", scope) == "Operation failed `true || null`");
+  BOOST_TEST(yields("false && [][0]", scope) == "Invalid index `[0]`");
+  BOOST_TEST(yields("local.a || {}.x", scope) == "Unsupported attribute `.x`");
 }
 
 BOOST_AUTO_TEST_CASE(an_unknown_value_stays_unknown_and_has_a_type) {
   BOOST_TEST(yields("local.a + 1") == "unknown(number)");
-  BOOST_TEST(yields("false && local.a") == "unknown(bool)");
+  BOOST_TEST(yields("true && local.a") == "unknown(bool)");
   BOOST_TEST(yields("local.a == 1") == "unknown(bool)");
   BOOST_TEST(yields("(local.a + 1).b") == "Unsupported attribute `.b`");
 }

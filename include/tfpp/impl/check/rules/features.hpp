@@ -44,8 +44,14 @@ class FeatureCheck : public RuleCheck {
   }
 
   void on_expression(const CheckedExpression& expression) override {
+    std::size_t caught_until = 0;
     visit(expression.tree.root(), [&](const SyntaxNode& node) {
-      if (node.kind() == SyntaxKind::call) check_call(expression, node);
+      if (node.kind() != SyntaxKind::call) return;
+      const bool is_caught = node.begin_offset() < caught_until;
+      check_call(expression, node, is_caught);
+      if (!is_caught && !node.expands() &&
+          function_traits(without_core(node.text())).catches_errors)
+        caught_until = node.end_offset();
     });
     for_each_reference(expression.tree, expression.position.local_names,
                        [&](const SyntaxNode& node, const std::vector<std::string_view>&) {
@@ -101,13 +107,18 @@ class FeatureCheck : public RuleCheck {
            joined({"the resource type ", built_in->type}), built_in->since);
   }
 
-  void check_call(const CheckedExpression& expression, const SyntaxNode& call) {
+  void check_call(const CheckedExpression& expression, const SyntaxNode& call, bool is_caught) {
     const std::string_view name = call.text();
     const grammar::Since since = grammar::function_since(name);
     if (module_.has(since)) return;
     DocumentPart part = expression.part(call);
     part.size = name.size();
-    report(part, "Call to unknown function", joined({"the function ", name}), since);
+    // `try` and `can` catch neither a syntax error nor a type that is read as a reference.
+    const bool is_valid =
+        is_caught && !function_traits(without_core(name)).takes_type &&
+        (name.find(':') == std::string_view::npos || module_.has(grammar::scoped_functions_since));
+    report(part, "Call to unknown function", joined({"the function ", name}), since,
+           is_valid ? Severity::warning : Severity::error);
   }
 
   void check_reference(const CheckedExpression& expression, const SyntaxNode& node) {

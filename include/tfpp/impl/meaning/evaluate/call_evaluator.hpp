@@ -34,6 +34,10 @@ class CallEvaluator {
   EvaluatedValue evaluate() {
     const std::string_view name = without_core(node_.text());
     const BuiltInFunction* function = find_function(name);
+    if (function != nullptr && evaluator_.checks_versions()) {
+      const std::optional<grammar::Target> target = evaluator_.scope().target();
+      if (target && !grammar::available(function->since, *target)) return call_other(name);
+    }
     if (function == nullptr || function->traits.is_newer) {
       if (!evaluator_.scope().may_have_function(name)) return call_other(name);
       if (function == nullptr || function->result.empty()) return call_unknown();
@@ -73,7 +77,8 @@ class CallEvaluator {
     if (separator == std::string_view::npos) {
       std::string detail = joined({"There is no function ", quoted_text(name), "."});
       const std::string_view similar = similar_function(name);
-      if (!similar.empty()) detail += joined({" Did you mean ", quoted_text(similar), "?"});
+      if (!similar.empty() && similar != name)
+        detail += joined({" Did you mean ", quoted_text(similar), "?"});
       evaluator_.report(name_place(), rules::unknown_function, std::move(detail));
       return {};
     }

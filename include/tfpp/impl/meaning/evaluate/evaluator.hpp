@@ -54,12 +54,17 @@ class TreeEvaluator {
   /// Evaluates another text, such as a template that a function renders, with the same budget.
   Evaluated evaluate_nested(const SyntaxTree& tree, std::string_view source,
                             EvaluationScope& scope) {
-    return TreeEvaluator(source, scope, budget_, evaluate_call_).evaluate(tree.root());
+    TreeEvaluator nested(source, scope, budget_, evaluate_call_);
+    nested.checks_versions_ = true;
+    return nested.evaluate(tree.root());
   }
 
   [[nodiscard]] EvaluationScope& scope() const noexcept { return scope_; }
   [[nodiscard]] EvaluationBudget& budget() const noexcept { return budget_; }
   [[nodiscard]] const SyntaxPlaces& places() const noexcept { return places_; }
+  /// Returns true inside `try`, `can` and rendered templates. Elsewhere, a rule of `check` reports
+  /// the functions that the target lacks.
+  [[nodiscard]] bool checks_versions() const noexcept { return checks_versions_; }
 
   // ---- Child nodes
 
@@ -198,6 +203,7 @@ class TreeEvaluator {
   Problems latent_{};
   /// Whether a sensitive or ephemeral value has been computed. Its parts lose the mark in loops.
   bool has_secret_;
+  bool checks_versions_ = false;
   std::vector<Variable> variables_{};
   std::size_t depth_ = 0;
 };

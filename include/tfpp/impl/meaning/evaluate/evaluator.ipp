@@ -147,7 +147,9 @@ TFPP_INLINE TreeEvaluator::Outcome TreeEvaluator::attempt(const SyntaxNode& node
 
 TFPP_INLINE TreeEvaluator::Outcome TreeEvaluator::attempt_expecting_errors(const SyntaxNode& node) {
   Problems before = std::exchange(latent_, {});
+  const bool checked_versions = std::exchange(checks_versions_, true);
   Outcome outcome = attempt(node);
+  checks_versions_ = checked_versions;
   latent_ = std::move(before);
   return outcome;
 }

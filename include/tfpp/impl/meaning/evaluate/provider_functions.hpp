@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/grammar/types.hpp>
 #include <tfpp/impl/language/grammar/function_signature.hpp>
 
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -51,6 +53,10 @@ class ProviderFunctions {
   std::map<std::string_view, Function> functions_{};
   std::set<std::string> texts_{};
 };
+
+/// The defaults of `EvaluationScope`.
+bool has_function(std::optional<grammar::Target> target, std::string_view name);
+bool has_short_circuits(std::optional<grammar::Target> target);
 
 }  // namespace detail
 }  // namespace v1

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/grammar/function_versions.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/similar_names.hpp>
 #include <tfpp/impl/meaning/evaluate/provider_functions.hpp>
@@ -35,6 +36,16 @@ TFPP_INLINE std::string ProviderFunctions::suggestion(std::string_view name) con
   SimilarNames similar(name);
   for (const auto& entry : functions_) similar.consider(entry.first);
   return similar.suggestion();
+}
+
+TFPP_INLINE bool has_function(std::optional<grammar::Target> target, std::string_view name) {
+  constexpr grammar::Target assumed{grammar::Product::terraform, {1, 15}};
+  const BuiltInFunction* function = find_function(name);
+  return function != nullptr && grammar::available(function->since, target.value_or(assumed));
+}
+
+TFPP_INLINE bool has_short_circuits(std::optional<grammar::Target> target) {
+  return !target || grammar::available(grammar::short_circuit_since, *target);
 }
 
 }  // namespace detail
