@@ -42,6 +42,7 @@ struct BlockOverride {
 
 inline constexpr BlockOverride block_overrides[] = {
     {&resource_block, OverrideEffect::merges, "Missing resource to override"},
+    {&action_block, OverrideEffect::merges, "Missing resource to override"},
     {&data_block, OverrideEffect::merges, "Missing data resource to override"},
     {&module_block, OverrideEffect::merges, "Missing module call to override"},
     {&variable_block, OverrideEffect::merges, "Missing base variable declaration to override"},
@@ -62,6 +63,7 @@ struct NestedBlockOverride {
 inline constexpr NestedBlockOverride nested_block_overrides[] = {
     {schema_escape_block.name, OverrideEffect::merges},
     {resource_lifecycle_block.name, OverrideEffect::merges},
+    {config_block.name, OverrideEffect::merges},
     {validation_block.name, OverrideEffect::rejected},
     {precondition_block.name, OverrideEffect::rejected},
     {postcondition_block.name, OverrideEffect::rejected},

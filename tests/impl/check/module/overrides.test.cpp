@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
+#include "support/check_folder.hpp"
 #include "support/checked.hpp"
 
 #include <boost/test/unit_test.hpp>
@@ -126,6 +127,19 @@ BOOST_AUTO_TEST_CASE(checks_a_default_in_its_own_file_and_after_merging) {
              "override:18 invalid-default; ");
   BOOST_TEST(variable(R"("default":1)", R"("default":null,"nullable":false)") ==
              "override:18 invalid-default; override:29 invalid-default; ");
+}
+
+BOOST_AUTO_TEST_CASE(the_config_of_an_action_is_overridden_argument_by_argument) {
+  const auto action = [](const std::string& argument) {
+    return "action \"local_command\" \"a\" {\nconfig { " + argument + " }\n}\n";
+  };
+  const auto errors = [&](const std::string& base) {
+    return check_folder_fully({{"main.tf", base}, {"override.tf", action("command = 1")}})
+        .error_count();
+  };
+  BOOST_TEST(errors(action("command = var.none")) == 0U);
+  BOOST_TEST(errors(action("stdin = var.none")) == 1U);
+  BOOST_TEST(errors("") == 1U);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

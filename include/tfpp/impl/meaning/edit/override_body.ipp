@@ -68,6 +68,12 @@ TFPP_INLINE void OverriddenBody::apply(ItemRef item) {
   const grammar::BlockType& row = block.row();
   // The constructor merges the escape block.
   if (&row == &grammar::schema_escape_block || &row == &grammar::argument_escape_block) return;
+  if (&row == &grammar::config_block) {
+    const BlockView over(block);
+    return body_.edit_block(type, over.where(), [&](BodyStore& config) {
+      config = OverriddenBody(config, over, problems_).take();
+    });
+  }
   const grammar::OverrideEffect effect = grammar::nested_block_override(row);
   if (effect == grammar::OverrideEffect::merges) return apply_lifecycle(BlockView(block));
   if (effect == grammar::OverrideEffect::rejected) return reject_condition(type);
