@@ -25,6 +25,12 @@ namespace detail {
 /// An index into an unknown object has the type of the attribute, which must exist.
 inline constexpr grammar::Since typed_object_index_since{{1, 15}, grammar::never};
 
+/// Explains a missing attribute that is the first column of a spreadsheet's CSV file.
+inline std::string_view byte_order_hint(const EvaluatedType& object, std::string_view name) {
+  if (object.find(joined({"\xEF\xBB\xBF", name})) == object.attributes().size()) return {};
+  return " A byte order mark precedes that name; save the data file without it.";
+}
+
 /// A range of a node's steps.
 struct TreeEvaluator::Steps {
   SyntaxNode node;
@@ -140,8 +146,8 @@ TFPP_INLINE EvaluatedValue TreeEvaluator::attribute(const SyntaxNode& step,
 
 TFPP_INLINE EvaluatedValue TreeEvaluator::fail_missing_attribute(const SyntaxNode& step,
                                                                  const EvaluatedType& object) {
-  std::string detail =
-      joined({"There is no attribute ", quoted_text(step.text()), " in the object."});
+  std::string detail = joined({"There is no attribute ", quoted_text(step.text()),
+                               " in the object.", byte_order_hint(object, step.text())});
   if (!scope_.is_provider_object(object))
     return fail_step(step, rules::unsupported_attribute, std::move(detail));
   SimilarNames similar(step.text());
@@ -244,10 +250,11 @@ TFPP_INLINE EvaluatedValue TreeEvaluator::member(const SyntaxNode& step, const E
     return from.elements()[i].with_marks(from.marks() |
                                          (is_map ? key.marks() : EvaluatedMarks::none));
   }
-  return fail_missing_element(step, from.marks() | key.marks(),
-                              (is_map ? "There is no key " : "There is no attribute ") +
-                                  quoted_text(text) +
-                                  (is_map ? " in the map." : " in the object."));
+  return fail_missing_element(
+      step, from.marks() | key.marks(),
+      is_map ? joined({"There is no key ", quoted_text(text), " in the map."})
+             : joined({"There is no attribute ", quoted_text(text), " in the object.",
+                       byte_order_hint(from.type(), text)}));
 }
 
 TFPP_INLINE EvaluatedValue TreeEvaluator::fail_index(const SyntaxNode& step, std::string detail) {

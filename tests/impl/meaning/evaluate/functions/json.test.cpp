@@ -78,6 +78,13 @@ BOOST_AUTO_TEST_CASE(csvdecode_pays_for_the_names_in_each_row) {
   BOOST_TEST(result_with("csvdecode(x)", text) == "unknown(dynamic)");
 }
 
+BOOST_AUTO_TEST_CASE(an_error_names_the_byte_order_mark_that_caused_it) {
+  test_details({{R"(jsondecode("\ufeff{}"))", "byte order mark"},
+                {R"(csvdecode("\ufeffa\n1")[0].a)", "byte order mark"},
+                {R"(csvdecode("\ufeffa\n1")[0]["a"])", "byte order mark"},
+                {R"(csvdecode("\ufeff\"a\"\n1"))", "byte order mark"}});
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace json_function_tests

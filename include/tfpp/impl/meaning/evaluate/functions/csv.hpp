@@ -51,6 +51,8 @@ class CsvRecords {
   std::string plain_field() {
     const std::size_t begin = std::exchange(at_, text_.find_first_of(",\n\"", at_));
     if (text_[at_] == '"') problem_ = "a field that contains a quote must be in quotes";
+    if (begin == 0 && text_.starts_with("\xEF\xBB\xBF\""))
+      problem_ = "the text starts with a byte order mark; save the file without it";
     return text_.substr(begin, at_ - begin);
   }
 

@@ -22,13 +22,14 @@ inline namespace v1 {
 namespace detail::functions {
 
 /// Reads the argument of `jsondecode`. The scanner of configuration files cannot serve here: it
-/// needs Boost, and it follows the deviations of Terraform's own scanner, which this function
-/// lacks.
+/// follows the deviations of Terraform's own scanner, which this function lacks.
 class JsonDecoder {
  public:
   explicit JsonDecoder(const FunctionCall& call) : call_(call), text_(call[0].as_string()) {}
 
   CallResult decode() {
+    if (text_.starts_with("\xEF\xBB\xBF"))
+      return fail("the JSON starts with a byte order mark; save the file without it");
     EvaluatedValue result = value(0);
     // Terraform ignores everything from a closing bracket that follows the value.
     if (!is_stopped_ && !take(']') && !take('}') && at_ != text_.size())
