@@ -35,6 +35,19 @@ sub table {
   print "\n    U\"$line\";\n";
 }
 
+# Go counts the marks of the compatibility decomposition, and takes anything that composes with the
+# code point before it for a mark.
+sub has_class { Unicode::Normalize::getCombinClass($_[0]) ? 1 : 0 }
+sub is_mark { has_class($_[0]) || Unicode::Normalize::isComp2nd($_[0]) ? 1 : 0 }
+my @counts;
+for my $code (0x80 .. 0xABFF, 0xF900 .. 0x2FFFF) {
+  my $marks = join '', map { is_mark(ord) } split //, Unicode::Normalize::NFKD(chr $code);
+  my $count = 4 * length($marks =~ s/0.*//r) || length($marks =~ s/.*0//r);
+  next if $count == (4 * has_class($code) || length(Unicode::Normalize::NFD(chr $code)) - 1);
+  if (@counts && $counts[-1][1] == $code - 1 && $counts[-1][2] == $count) { $counts[-1][1] = $code }
+  else { push @counts, [$code, $code, $count] }
+}
+
 my $version = Unicode::UCD::UnicodeVersion();
 print <<"END";
 // SPDX-License-Identifier: BSL-1.0
@@ -55,4 +68,6 @@ print "\n/// A code point that is excluded from composition, and its two parts (
 table('lone_decompositions', @other);
 print "\n/// The first and last code point of a range, and its canonical combining class.\n";
 table('combining_classes', @classes);
+print "\n/// A range whose marks Go counts differently: 4 for each leading mark, or else 1 for each trailing.\n";
+table('mark_counts', @counts);
 print "// clang-format on\n\n}  // namespace detail::text\n}  // namespace v1\n}  // namespace tfpp\n";

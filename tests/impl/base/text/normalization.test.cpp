@@ -50,6 +50,15 @@ BOOST_AUTO_TEST_CASE(many_marks_do_not_take_long) {
 
 BOOST_AUTO_TEST_CASE(replaces_invalid_utf8) { BOOST_TEST(normalize("a\xFF") == "a\uFFFD"); }
 
+BOOST_AUTO_TEST_CASE(a_joiner_follows_thirty_marks_in_a_row) {
+  for (const std::string mark : {"\u0301", "\u3160", "\uFF9E"}) {
+    std::string text = "x";
+    for (int i = 0; i < 30; ++i) text += mark;
+    BOOST_TEST(normalize(text) == text);
+    BOOST_TEST(normalize(text + mark) == text + "\u034F" + mark);
+  }
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace text_normalization_tests

@@ -5,7 +5,6 @@
 // See https://www.unicode.org/reports/tr15/
 
 #include <tfpp/impl/base/plain_array.hpp>
-#include <tfpp/impl/base/stable_sort.hpp>
 #include <tfpp/impl/base/text/code_point.hpp>
 #include <tfpp/impl/base/text/tables/normalization_table.hpp>
 #include <tfpp/impl/base/utf8.hpp>
@@ -36,36 +35,27 @@ struct Hangul {
 };
 
 /// Returns the row of the three-column `table` that starts with `code`, or null.
+/// @param last 1 if the first two columns are a range
 template <std::size_t Size>
-constexpr const char32_t* find_row(const char32_t (&table)[Size], std::uint32_t code) noexcept {
+constexpr const char32_t* find_row(const char32_t (&table)[Size], std::uint32_t code,
+                                   std::size_t last = 0) noexcept {
   std::size_t low = 0;
   std::size_t high = (Size - 1) / 3;
   while (low < high) {
     const std::size_t middle = (low + high) / 2;
-    if (table[3 * middle] < code) {
+    if (table[3 * middle + last] < code) {
       low = middle + 1;
     } else {
       high = middle;
     }
   }
-  const bool is_found = low < (Size - 1) / 3 && table[3 * low] == code;
+  const bool is_found = low < (Size - 1) / 3 && table[3 * low] <= code;
   return is_found ? table + 3 * low : nullptr;
 }
 
 constexpr std::uint32_t combining_class(std::uint32_t code) noexcept {
-  std::size_t low = 0;
-  std::size_t high = std::size(combining_classes) / 3;
-  while (low < high) {
-    const std::size_t middle = (low + high) / 2;
-    if (combining_classes[3 * middle + 1] < code) {
-      low = middle + 1;
-    } else {
-      high = middle;
-    }
-  }
-  const bool is_found =
-      low < std::size(combining_classes) / 3 && combining_classes[3 * low] <= code;
-  return is_found ? static_cast<std::uint32_t>(combining_classes[3 * low + 2]) : 0;
+  const char32_t* row = find_row(combining_classes, code, 1);
+  return row == nullptr ? 0 : row[2];
 }
 
 struct Decomposed {
@@ -162,40 +152,50 @@ constexpr bool is_surely_normal(std::string_view text) noexcept {
   return true;
 }
 
+/// Orders and composes a letter and its marks, and moves them to `out`.
+inline void move_composed(std::vector<Decomposed>& codes, std::string& out) {
+  for (std::size_t i = 1; i < codes.size(); ++i) {
+    const std::uint32_t own = codes[i].combining_class;
+    for (std::size_t at = i; own != 0 && at != 0 && codes[at - 1].combining_class > own; --at)
+      std::swap(codes[at - 1], codes[at]);
+  }
+  codes.resize(compose(codes));
+  for (const Decomposed& code : codes) encode_utf8(code.code, [&](char c) { out += c; });
+  codes.clear();
+}
+
 /// Returns `text` in NFC, where a letter and its accent are one code point. Replaces invalid UTF-8
-/// with U+FFFD. Takes linear time, or O(n log n) for long runs of combining marks.
+/// with U+FFFD. Like Terraform, inserts U+034F after 30 marks in a row. Takes linear time.
 ///
 ///     normalize("e\u0301")   // "\u00e9"
 inline std::string normalize(std::string_view text) {
   if (is_surely_normal(text)) return std::string(text);
+  constexpr std::size_t max_marks = 30;
+  std::string out;
   std::vector<Decomposed> codes;
-  codes.reserve(text.size());
+  std::size_t marks = 0;
   for (std::size_t at = 0; at < text.size();) {
-    const CodePoint code = decode_utf8(text, at);
-    if (code.length == 0) {
-      codes.push_back({0xFFFD, 0});
-      ++at;
-    } else {
-      decompose(codes, code.value);
-      at += code.length;
-    }
-  }
-  for (auto begin = codes.begin(); begin != codes.end();) {
-    if (begin->combining_class == 0) {
-      ++begin;
+    const CodePoint read = decode_utf8(text, at);
+    const std::uint32_t code = read.length == 0 ? 0xFFFD : read.value;
+    at += read.length == 0 ? 1 : read.length;
+    if (code < 0x300 && is_surely_normal(text.substr(at, 1))) {
+      if (!codes.empty()) move_composed(codes, out);
+      encode_utf8(code, [&](char c) { out += c; });
       continue;
     }
-    const auto end = std::find_if(begin, codes.end(),
-                                  [](const Decomposed& c) { return c.combining_class == 0; });
-    sort_stably(begin, end, [](const Decomposed& a, const Decomposed& b) {
-      return a.combining_class < b.combining_class;
-    });
-    begin = end;
+    const char32_t* const counts = find_row(mark_counts, code, 1);
+    const std::size_t leading =
+        counts != nullptr ? counts[2] / 4 : std::size_t{combining_class(code) != 0};
+    if (leading == 0 || marks + leading > max_marks) {
+      move_composed(codes, out);
+      if (leading != 0) out += "\xCD\x8F";
+      marks = 0;
+    }
+    decompose(codes, code);
+    marks += leading;
+    if (leading == 0) marks = counts != nullptr ? counts[2] : codes.size() - 1;
   }
-  codes.resize(compose(codes));
-  std::string out;
-  out.reserve(text.size());
-  for (const Decomposed& code : codes) encode_utf8(code.code, [&](char c) { out += c; });
+  move_composed(codes, out);
   return out;
 }
 
