@@ -121,12 +121,13 @@ class PatternCache {
     if (exact_.size() + loose_.size() == max_count || work_ > max_work) *this = {};
     const Pattern& added = patterns.try_emplace(std::string(pattern), pattern, names).first->second;
     work_ += added.work();
-    work += added.work();
+    work += steps_per_work * added.work();
     return added;
   }
 
  private:
   using Patterns = std::map<std::string, Pattern, std::less<>>;
+  static constexpr std::size_t steps_per_work = 12;
   static constexpr std::size_t max_count = 256;
   /// The memory of a pattern grows with the work of compiling it.
   static constexpr std::size_t max_work = 1U << 18U;

@@ -4,6 +4,7 @@
 #include <tfpp/compat/macros.hpp>
 
 #include <cstddef>
+#include <string_view>
 
 namespace tfpp {
 inline namespace v1 {
@@ -37,6 +38,22 @@ class EvaluationBudget {
   std::size_t steps_;
 };
 
+/// The steps that building a part of a value costs. A step stands for at most 50 bytes and 180 ns.
+namespace detail::cost {
+
+inline constexpr std::size_t collection = 8;
+inline constexpr std::size_t element = 3;
+inline constexpr std::size_t member = 7;
+inline constexpr std::size_t string = 2;
+
+/// Returns the steps for copying and normalizing `text`.
+constexpr std::size_t of_text(std::string_view text) noexcept {
+  std::size_t steps = text.size() / 16;
+  for (const char c : text) steps += static_cast<unsigned char>(c) >= 0xCC ? 2U : 0U;
+  return steps;
+}
+
+}  // namespace detail::cost
 }  // namespace v1
 }  // namespace tfpp
 

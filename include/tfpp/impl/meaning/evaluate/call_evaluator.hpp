@@ -260,7 +260,8 @@ class CallEvaluator {
                                 is_expandable ? "null" : with_article(all.type().name()), "."}));
       return false;
     }
-    if (!all.is_known() || !all.has_known_order() || !evaluator_.budget().spend(all.size()))
+    if (!all.is_known() || !all.has_known_order() ||
+        !evaluator_.budget().spend(cost::member * all.size()))
       return false;
     for (const EvaluatedValue& element : all.elements())
       arguments_.push_back({last, element.with_marks(all.marks())});
@@ -339,7 +340,7 @@ class CallEvaluator {
       // Terraform stops checking at the first argument of unknown type.
       has_dynamic = has_dynamic || values[i].type().is_dynamic();
     }
-    if (!evaluator_.budget().spend()) return {};
+    if (!evaluator_.budget().spend(cost::collection)) return {};
     const EvaluatedMarks marks = inherited_marks(traits.marks, values);
     if (has_dynamic && !traits.takes_unknown_type) return EvaluatedValue().with_marks(marks);
     functions::CallResult result = run(signature.name, traits, behavior, values, marks);

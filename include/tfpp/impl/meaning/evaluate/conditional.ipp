@@ -71,7 +71,7 @@ TFPP_INLINE EvaluatedValue TreeEvaluator::conditional(const SyntaxNode& node) {
     if (!converted(choice, EvaluatedType::boolean()).ok())
       return EvaluatedValue().with_marks(marks);
     const EvaluatedValue result = either(yes.value, no.value, common.type);
-    budget_.spend(result.size());
+    budget_.spend(cost::element * result.size());
     return result.with_marks(marks);
   }
   Converted converted_choice = converted(choice, EvaluatedType::boolean());

@@ -93,7 +93,10 @@ class Converter {
   std::optional<EvaluatedValue> apply(const EvaluatedValue& value, const EvaluatedType& type) {
     using enum EvaluatedKind;
     if (type.is_dynamic() || value.type() == type) return value;
-    if (!budget_.spend()) return EvaluatedValue::unknown();
+    std::size_t steps = type.is_primitive() ? cost::string : cost::collection + value.size();
+    for (std::size_t i = 0; grammar::has_keys(value.kind()) && i < value.size(); ++i)
+      steps += cost::of_text(value.key(i));
+    if (!budget_.spend(steps)) return EvaluatedValue::unknown();
     if (!value.has_content()) {
       EvaluatedType exact = rules_.replace_dynamic(value.type(), type.without_optional());
       EvaluatedValue out = value.is_null() ? EvaluatedValue::null(std::move(exact))

@@ -135,7 +135,7 @@ class TreeEvaluator {
   EvaluatedValue evaluated(const SyntaxNode& node);
   EvaluatedValue tuple(const SyntaxNode& node);
   EvaluatedValue object(const SyntaxNode& node);
-  [[nodiscard]] bool is_affordable(const EvaluatedValue& built) const noexcept;
+  [[nodiscard]] bool is_affordable(const EvaluatedValue& built) noexcept;
   void report(Problems problems);
 
   // ---- operators.ipp

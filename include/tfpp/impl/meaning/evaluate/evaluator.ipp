@@ -37,10 +37,12 @@ TFPP_INLINE EvaluatedValue TreeEvaluator::value(const SyntaxNode& node) {
 
 /// Values share their parts, so a few steps can build a huge one. Refusing what the remaining
 /// budget could not walk bounds the work of code that walks values without a budget.
-TFPP_INLINE bool TreeEvaluator::is_affordable(const EvaluatedValue& built) const noexcept {
+TFPP_INLINE bool TreeEvaluator::is_affordable(const EvaluatedValue& built) noexcept {
   constexpr std::size_t always = 1U << 18U;
   const std::size_t weight = built.weight();
-  return weight <= always || EvaluationBudget(budget_).spend(weight);
+  if (weight <= always || EvaluationBudget(budget_).spend(weight)) return true;
+  budget_ = EvaluationBudget(0);
+  return false;
 }
 
 TFPP_INLINE EvaluatedMarks TreeEvaluator::lasting_marks(const SyntaxNode& node,
@@ -66,7 +68,7 @@ TFPP_INLINE EvaluatedValue TreeEvaluator::evaluated(const SyntaxNode& node) {
     case SyntaxKind::number:
       return number_literal(node.text(), scope_, budget_);
     case SyntaxKind::text:
-      budget_.spend(node.text().size() / 16);
+      budget_.spend(1 + cost::of_text(node.text()));
       return EvaluatedValue::string(node.text());
     case SyntaxKind::reference:
       return reference(node);
@@ -101,6 +103,7 @@ TFPP_INLINE EvaluatedValue TreeEvaluator::evaluated(const SyntaxNode& node) {
 TFPP_INLINE EvaluatedValue TreeEvaluator::tuple(const SyntaxNode& node) {
   std::vector<EvaluatedValue> elements;
   for (const SyntaxNode element : node) elements.push_back(value(element));
+  budget_.spend(cost::collection + cost::element * elements.size());
   return EvaluatedValue::tuple(std::move(elements));
 }
 
@@ -128,13 +131,14 @@ TFPP_INLINE EvaluatedValue TreeEvaluator::object(const SyntaxNode& node) {
     lasting = lasting | lasting_marks(key_node, key);
     const Converted name = converted(key.unmarked(), EvaluatedType::string());
     if (!name.ok()) report(key_node, rules::key_type, name.problem->about("The key"));
-    if (name.ok() && name.value.is_known()) {
+    if (name.ok() && name.value.is_known() &&
+        budget_.spend(cost::element + cost::of_text(name.value.as_string()))) {
       members.push_back({name.value.as_string(), std::move(content)});
     } else {
       is_known = false;
     }
   }
-  if (!is_known) return EvaluatedValue().with_marks(lasting);
+  if (!is_known || !budget_.spend(cost::collection)) return EvaluatedValue().with_marks(lasting);
   return EvaluatedValue::object(std::move(members)).with_marks(marks);
 }
 
@@ -157,7 +161,7 @@ TFPP_INLINE TreeEvaluator::Outcome TreeEvaluator::attempt_expecting_errors(const
 TFPP_INLINE EvaluationProblem& TreeEvaluator::report(SyntaxPlace place, const Rule& rule,
                                                      std::string detail) {
   // Errors use memory, so they count against the budget.
-  budget_.spend(16);
+  budget_.spend(16 + detail.size() / 8);
   problems_.push_back({{rule, std::move(detail)}, place.begin, place.end});
   return problems_.back();
 }

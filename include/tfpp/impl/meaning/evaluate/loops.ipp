@@ -55,9 +55,10 @@ class LoopEvaluator {
     if (!all.is_known() || !all.has_known_order()) return EvaluatedValue().with_marks(marks_);
     for (std::size_t i = 0; i < all.size(); ++i) {
       if (!evaluator_.budget().spend()) return {};
-      iterate(key_of(all, i), all.elements()[i]);
+      iterate(names_.size() == 2 ? key_of(all, i) : EvaluatedValue(), all.elements()[i]);
     }
-    if (!is_known_) return EvaluatedValue().with_marks(marks_);
+    if (!is_known_ || !evaluator_.budget().spend(cost::collection))
+      return EvaluatedValue().with_marks(marks_);
     return (key_ ? collected() : EvaluatedValue::tuple(std::move(elements_))).with_marks(marks_);
   }
 
@@ -65,12 +66,13 @@ class LoopEvaluator {
   static constexpr std::string_view null_condition =
       "The condition is null; it must be true or false.";
 
-  static EvaluatedValue key_of(const EvaluatedValue& collection, std::size_t index) {
+  EvaluatedValue key_of(const EvaluatedValue& collection, std::size_t index) {
     switch (collection.kind()) {
       case EvaluatedKind::set:
         return collection.elements()[index];
       case EvaluatedKind::map:
       case EvaluatedKind::object:
+        evaluator_.budget().spend(cost::of_text(collection.key(index)));
         return EvaluatedValue::string(collection.key(index));
       default:
         return EvaluatedValue::count(index);
@@ -118,6 +120,7 @@ class LoopEvaluator {
     set_variables(variables, std::move(key), std::move(element));
     if (condition_ && !is_included()) return;
     if (!key_) {
+      evaluator_.budget().spend();
       elements_.push_back(evaluator_.value(*result_));
       return;
     }
@@ -163,6 +166,8 @@ class LoopEvaluator {
 
   void add_member(const std::string& name, EvaluatedValue member) {
     std::vector<EvaluatedValue>& group = members_[name];
+    evaluator_.budget().spend(cost::member + cost::of_text(name) +
+                              (groups_ && group.empty() ? cost::collection : 0));
     if (groups_ || group.empty()) {
       group.push_back(std::move(member));
       return;

@@ -86,7 +86,7 @@ TFPP_INLINE std::size_t Numbers::cost(const EvaluatedNumber& number) noexcept {
   if (number.state_.form != EvaluatedNumber::Form::wide) return 0;
   const DecimalDigits& shortest = number.state_.payload.wide->shortest;
   const int places = shortest.size() + (shortest.point < 0 ? -shortest.point : shortest.point);
-  return 8 + static_cast<std::size_t>(places) / 8;
+  return 48 + static_cast<std::size_t>(places) / 2;
 }
 
 TFPP_INLINE BigNumber Numbers::operand(const EvaluatedNumber& number) {

@@ -242,6 +242,7 @@ TFPP_INLINE EvaluatedValue TreeEvaluator::member(const SyntaxNode& step, const E
         .with_marks(from.marks());
   }
   const std::string& text = name.value.as_string();
+  budget_.spend(text.size() / 256);
   if (!from.is_known()) {
     const std::vector<EvaluatedType::Attribute>& all = from.type().attributes();
     if (const std::size_t i = from.type().find(text); i != all.size())
@@ -286,14 +287,15 @@ TFPP_INLINE EvaluatedValue TreeEvaluator::splat(const EvaluatedValue& from,
     const EvaluatedValue all = EvaluatedValue::unknown(splat_type(from.type(), each))
                                    .within(from.bounds().value_or(EvaluatedValue::Bounds()))
                                    .never_null();
-    budget_.spend(all.size());
+    budget_.spend(cost::element * all.size());
     return all.with_marks(from.marks());
   }
+  budget_.spend(cost::collection);
   const std::vector<EvaluatedValue> alone{from};
   std::vector<EvaluatedValue> results;
   const std::size_t before = problems_.size();
   for (const EvaluatedValue& element : is_sequence ? from.elements() : alone) {
-    if (!budget_.spend()) return {};
+    if (!budget_.spend(cost::element)) return {};
     results.push_back(steps(element, {each.node, each.first, each.end, problems_.size()}));
   }
   // An unknown scalar may be null, so the result has zero or one elements.

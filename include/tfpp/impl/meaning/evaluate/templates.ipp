@@ -37,7 +37,7 @@ TFPP_INLINE EvaluatedValue TreeEvaluator::template_text(const SyntaxNode& node) 
     if (!converted_piece.ok()) {
       report(part, rules::invalid_interpolation, converted_piece.problem->about("The value"));
     } else if (!converted_piece.value.is_known() ||
-               !budget_.spend(converted_piece.value.weight())) {
+               !budget_.spend(cost::string + cost::of_text(converted_piece.value.as_string()))) {
       is_known = false;
     } else if (is_known && problems_.size() == before) {
       text += converted_piece.value.as_string();
@@ -52,7 +52,8 @@ TFPP_INLINE EvaluatedValue TreeEvaluator::template_loop(const SyntaxNode& node) 
   std::string text;
   bool is_known = texts.is_known();
   for (const EvaluatedValue& piece : texts.elements()) {
-    is_known = is_known && piece.is_known() && budget_.spend(piece.weight());
+    is_known = is_known && piece.is_known() &&
+               budget_.spend(cost::string + cost::of_text(piece.as_string()));
     if (is_known) text += piece.as_string();
   }
   // Terraform keeps no prefix of a loop.

@@ -197,6 +197,17 @@ BOOST_AUTO_TEST_CASE(contains_searches_for_null_from_terraform_1_16_on) {
              grammar::Target{grammar::Product::terraform, {1, 16}});
 }
 
+BOOST_AUTO_TEST_CASE(building_a_value_costs_steps_in_proportion_to_its_memory) {
+  CallScope scope;
+  scope.text = repeated("a", 2'000);
+  // Each result takes more than 250 kB, which is 50 bytes for each step.
+  for (const char* text : {"[for a in range(1000) : [a]]", "[for a in range(200) : { (x) = 1 }]",
+                           "[for a in range(200) : { for k in [x] : k => 1 }]",
+                           "chunklist(range(1000), 1)", "setproduct(range(30), range(30))",
+                           R"(split("", x))", "indent(2e9, x)", R"(format("%2000000000s", x))"})
+    BOOST_TEST(exhausts(scope, text, 5'000), text);
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace evaluate_collections_tests

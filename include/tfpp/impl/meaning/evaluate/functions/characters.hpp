@@ -21,19 +21,26 @@ namespace detail::functions::strings {
 /// Pays for reading all arguments once.
 inline bool may_read(const FunctionCall& call) {
   std::size_t weight = 0;
-  for (const EvaluatedValue& argument : call.arguments) weight += argument.weight();
+  for (const EvaluatedValue& argument : call.arguments) {
+    weight += argument.weight();
+    weight += cost::of_text(argument.known_prefix());
+  }
   return call.budget().spend(weight);
 }
 
 /// Pays for making `out` longer. Returns false if that exceeds the budget or `max_string_size`.
 inline bool may_grow(const FunctionCall& call, const std::string& out, std::uint64_t added) {
-  if (added > max_string_size - out.size()) return false;
+  if (added > max_string_size - out.size()) {
+    call.budget().spend(EvaluatedValue::max_weight);
+    return false;
+  }
   const std::size_t size = out.size() + static_cast<std::size_t>(added);
   return call.budget().spend(size / bytes_per_step - out.size() / bytes_per_step);
 }
 
 inline bool append(const FunctionCall& call, std::string& out, std::string_view piece) {
-  if (!may_grow(call, out, piece.size())) return false;
+  if (!may_grow(call, out, piece.size()) || !call.budget().spend(cost::of_text(piece)))
+    return false;
   out += piece;
   return true;
 }
@@ -71,7 +78,7 @@ class Finder {
  public:
   explicit Finder(std::string_view wanted) : wanted_(wanted), borders_(wanted.size()) {
     for (std::size_t i = 1; i < wanted.size(); ++i)
-      borders_[i] = advanced(borders_[i - 1], wanted[i]);
+      borders_[i] = static_cast<std::uint32_t>(advanced(borders_[i - 1], wanted[i]));
   }
 
   /// Returns the first offset from `at` on, or `npos`.
@@ -92,7 +99,7 @@ class Finder {
 
   std::string_view wanted_;
   /// For each prefix, the length of the longest shorter prefix that it ends with.
-  std::vector<std::size_t> borders_;
+  std::vector<std::uint32_t> borders_;
 };
 
 /// Replaces each occurrence of `old`. An empty string occurs around every character.

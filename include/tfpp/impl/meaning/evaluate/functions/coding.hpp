@@ -17,7 +17,7 @@ namespace detail::functions::coding {
 
 /// Charges the budget for reading or writing `bytes`. Returns false if it is exhausted.
 inline bool pay_for(const FunctionCall& call, std::string_view bytes) {
-  return call.budget().spend(bytes.size() / bytes_per_step);
+  return call.budget().spend(cost::of_text(bytes));
 }
 
 /// Returns a limit for a result whose size is not known in advance. It is less than twice what the
@@ -48,7 +48,7 @@ inline bool has_known_orders(const EvaluatedValue& value) {
 
 /// Charges the budget for the first argument. Returns whether its text can be written.
 inline bool may_encode(const FunctionCall& call) {
-  return call.budget().spend(call[0].weight()) && has_known_orders(call[0]);
+  return call.budget().spend(cost::element * call[0].weight()) && has_known_orders(call[0]);
 }
 
 /// Returns whether there is a target and it is at least as new as `since`.

@@ -69,7 +69,7 @@ inline EvaluatedValue without_ephemeral(const EvaluatedValue& value, EvaluationB
                              : EvaluatedValue::unknown(value.type()))
         .with_marks(without_mark(value.marks(), EvaluatedMarks::ephemeral));
   }
-  if (!budget.spend(value.size())) return {};
+  if (!budget.spend(cost::collection + cost::element * value.size())) return {};
   std::vector<EvaluatedValue> parts;
   parts.reserve(value.size());
   for (const EvaluatedValue& part : value.elements())

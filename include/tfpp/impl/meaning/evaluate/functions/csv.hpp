@@ -4,6 +4,7 @@
 #include <tfpp/impl/meaning/evaluate/functions/call.hpp>
 #include <tfpp/impl/meaning/evaluate/functions/coding.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <string>
 #include <string_view>
@@ -89,12 +90,14 @@ inline EvaluatedValue csv_row(const std::vector<std::string>& names,
 }
 
 inline CallResult csvdecode(const FunctionCall& call) {
-  if (!coding::pay_for(call, call[0].as_string())) return {};
-  CsvRecords records(call[0].as_string());
+  const std::string& csv = call[0].as_string();
+  const auto commas = static_cast<std::size_t>(std::count(csv.begin(), csv.end(), ','));
+  if (!call.budget().spend(cost::of_text(csv) + cost::element * commas)) return {};
+  CsvRecords records(csv);
   std::vector<std::string> names;
   if (!records.read(names))
     return records.failure(records.problem().empty() ? "expected a header" : records.problem());
-  if (!call.budget().spend(names.size())) return {};
+  if (!call.budget().spend(cost::member * names.size())) return {};
   const EvaluatedValue header = csv_row(names, names);
   if (!header.is_known()) return {};
   if (header.size() != names.size()) return records.failure("two columns have the same name");
@@ -103,7 +106,7 @@ inline CallResult csvdecode(const FunctionCall& call) {
     if (fields.size() != names.size())
       return records.failure("the number of fields differs from that of the header");
     // Each row repeats the names.
-    if (!call.budget().spend(header.weight())) return {};
+    if (!call.budget().spend(cost::collection + header.weight())) return {};
     rows.push_back(csv_row(names, fields));
     if (!rows.back().is_known()) return {};
   }

@@ -23,7 +23,8 @@ namespace detail::functions {
 
 inline CallResult base64encode(const FunctionCall& call) {
   const std::string& given = call[0].as_string();
-  return coding::pay_for(call, given) ? known_string(text::to_base64(given)) : CallResult();
+  return coding::pay_for(call, given) ? coding::paid_string(call, text::to_base64(given))
+                                      : CallResult();
 }
 
 inline CallResult base64decode(const FunctionCall& call) {
@@ -32,7 +33,7 @@ inline CallResult base64decode(const FunctionCall& call) {
   if (!bytes) return fail("the text is not valid Base64");
   if (text::find_invalid_utf8(*bytes) != std::string_view::npos)
     return fail("the decoded bytes are not valid UTF-8; keep binary data in Base64");
-  return known_string(*bytes);
+  return coding::paid_string(call, *bytes);
 }
 
 inline CallResult filebase64(const FunctionCall& call) {
@@ -42,7 +43,7 @@ inline CallResult filebase64(const FunctionCall& call) {
 
 /// Known only for short texts. For others, Go's compressor and zlib write different bytes.
 inline CallResult base64gzip(const FunctionCall& call) {
-  if (coding::is_target_uncompared(call)) return {};
+  if (coding::is_target_uncompared(call) || !call.budget().spend(32)) return {};
   if (linked<CompressionLibrary> == nullptr) return without_library();
   const std::optional<std::string> packed = linked<CompressionLibrary>->gzip(call[0].as_string());
   return packed ? coding::paid_string(call, text::to_base64(*packed)) : CallResult();

@@ -23,7 +23,7 @@ inline CallResult list_like(const EvaluatedValue& like, Values elements) {
 }
 
 inline CallResult compact(const FunctionCall& call) {
-  if (!call.budget().spend(call[0].size())) return {};
+  if (!call.budget().spend(cost::element * call[0].size())) return {};
   Values kept;
   for (const EvaluatedValue& one : call[0].elements())
     if (!one.is_null() && !one.as_string().empty()) kept.push_back(one);
@@ -32,7 +32,8 @@ inline CallResult compact(const FunctionCall& call) {
 
 inline CallResult distinct(const FunctionCall& call) {
   const EvaluatedValue& from = call[0];
-  if (!from.is_wholly_known() || !from.has_known_type() || !call.budget().spend(from.weight()))
+  if (!from.is_wholly_known() || !from.has_known_type() ||
+      !call.budget().spend(cost::element * from.weight()))
     return unknown(from.type());
   const std::vector<std::size_t> firsts = first_equals(from.elements(), Zeros::are_equal);
   Values kept;
@@ -43,7 +44,7 @@ inline CallResult distinct(const FunctionCall& call) {
 
 inline CallResult sorted(const FunctionCall& call) {
   const EvaluatedValue& from = call[0];
-  if (!call.budget().spend(from.weight())) return {};
+  if (!call.budget().spend(cost::element * from.weight())) return {};
   if (!from.is_wholly_known()) {
     return known(EvaluatedValue::unknown(from.type())
                      .within(from.bounds().value_or(EvaluatedValue::Bounds())));

@@ -114,6 +114,7 @@ class Formatter {
   }
 
   bool write_json(const Verb& verb, const EvaluatedValue& value) {
+    if (!call_.budget().spend(cost::element * value.weight())) return false;
     const std::optional<std::string> json = json_text_of(value);
     return json ? write_padded(verb, *json) : fail_verb(verb, "JSON has no infinite numbers");
   }

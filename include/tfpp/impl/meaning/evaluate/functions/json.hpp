@@ -59,7 +59,8 @@ class JsonDecoder {
   }
 
   EvaluatedValue value(std::size_t depth) {
-    if (depth == EvaluatedValue::max_depth || !call_.budget().spend()) return stop();
+    if (depth == EvaluatedValue::max_depth || !call_.budget().spend(cost::element + cost::string))
+      return stop();
     if (take('[')) return array(depth);
     if (take('{')) return object(depth);
     if (take('"')) return EvaluatedValue::string(rest_of_string());
@@ -92,6 +93,7 @@ class JsonDecoder {
   }
 
   EvaluatedValue array(std::size_t depth) {
+    call_.budget().spend(cost::collection);
     std::vector<EvaluatedValue> elements;
     while (!take(']')) {
       if (!elements.empty() && !take(',')) return stop("expected a comma or ]");
@@ -102,6 +104,7 @@ class JsonDecoder {
   }
 
   EvaluatedValue object(std::size_t depth) {
+    call_.budget().spend(cost::collection);
     std::vector<Member> members;
     while (!take('}')) {
       if (!members.empty() && !take(',')) return stop("expected a comma or }");
@@ -111,6 +114,7 @@ class JsonDecoder {
       if (!text::is_surely_normal(key) && text::normalize(key) != key)
         return stop("the key is not in Unicode normalization form C");
       if (!take(':')) return stop("expected a colon");
+      call_.budget().spend(cost::element);
       members.push_back({std::move(key), value(depth + 1)});
       if (is_stopped_) return {};
     }

@@ -84,7 +84,9 @@ inline CallResult concat(const FunctionCall& call) {
     marks = marks | one.marks();
     are_lists = are_lists && is_list(one);
     types.push_back(one.type());
-    if (!call.budget().spend(is_tuple(one) ? one.type().elements().size() : one.size())) return {};
+    if (!call.budget().spend(cost::element *
+                             (is_tuple(one) ? one.type().elements().size() : one.size())))
+      return {};
   }
   if (!are_lists) return concat_tuples(call, marks);
   const Unified common = unify(call.arguments, std::move(types), call.budget());
@@ -101,7 +103,7 @@ struct Flattened {
   void add(const EvaluatedValue& sequence, EvaluationBudget& budget) {
     marks = marks | sequence.marks();
     if (!sequence.has_known_size() || !sequence.has_known_order() ||
-        !budget.spend(sequence.size())) {
+        !budget.spend(cost::element * sequence.size())) {
       is_known = false;
       return;
     }
@@ -132,7 +134,7 @@ inline CallResult reverse(const FunctionCall& call) {
   const EvaluatedValue& from = call[0];
   if (!from.type().is_sequence()) return fail_type("a list or tuple", from, 0);
   const std::vector<EvaluatedType>& types = from.type().elements();
-  if (!call.budget().spend(from.size() + types.size())) return {};
+  if (!call.budget().spend(cost::element * from.size() + types.size())) return {};
   if (from.is_known() && from.has_known_order())
     return sequence_like(from, {from.elements().rbegin(), from.elements().rend()});
   return unknown(is_tuple(from) ? EvaluatedType::tuple({types.rbegin(), types.rend()})
@@ -159,7 +161,7 @@ inline CallResult slice(const FunctionCall& call) {
     return unknown(is_list(from) ? from.type() : EvaluatedType());
   if (ends[0] > ends[1]) return fail("it is beyond the end of the slice", 1);
   if (!is_size_known) return unknown(from.type());
-  if (!call.budget().spend(ends[1] - ends[0])) return {};
+  if (!call.budget().spend(cost::element * (ends[1] - ends[0]))) return {};
   if (!from.is_known())
     return unknown(EvaluatedType::tuple(part(from.type().elements(), ends[0], ends[1])));
   return sequence_like(from, part(from.elements(), ends[0], ends[1]));
@@ -171,11 +173,12 @@ inline CallResult chunklist(const FunctionCall& call) {
   const std::optional<std::int64_t> wanted = call[1].as_number().integer();
   if (!wanted) return fail("the size is a fraction or too large; it must be a whole number");
   if (*wanted < 0) return fail("the size must not be negative");
-  if (!call.budget().spend(from.size())) return {};
+  if (!call.budget().spend(cost::element * from.size())) return {};
   const std::size_t size = *wanted == 0 ? from.size() : static_cast<std::size_t>(*wanted);
   Values chunks;
   for (std::size_t begin = 0, end = 0; begin < from.size(); begin = end) {
     end = from.size() - begin > size ? begin + size : from.size();
+    if (!call.budget().spend(cost::collection)) return {};
     chunks.push_back(
         EvaluatedValue::list(from.type().element(), part(from.elements(), begin, end)));
   }

@@ -30,7 +30,7 @@ inline CallResult keys(const FunctionCall& call) {
   const std::size_t size = is_map(given) ? given.size() : given.type().attributes().size();
   Values names;
   for (std::size_t i = 0; i < size; ++i) {
-    if (!call.budget().spend(1 + given.key(i).size() / 16)) return {};
+    if (!call.budget().spend(cost::element + cost::string + cost::of_text(given.key(i)))) return {};
     names.push_back(EvaluatedValue::string(given.key(i)));
   }
   EvaluatedValue all = EvaluatedValue::unknown(EvaluatedType::list(EvaluatedType::string()));
@@ -45,7 +45,8 @@ inline CallResult keys(const FunctionCall& call) {
 inline CallResult values(const FunctionCall& call) {
   const EvaluatedValue& given = call[0];
   if (!has_members(given)) return fail_type("a map or object", given);
-  if (!call.budget().spend(is_map(given) ? given.size() : given.type().attributes().size()))
+  if (!call.budget().spend(cost::element *
+                           (is_map(given) ? given.size() : given.type().attributes().size())))
     return {};
   if (!given.is_known()) {
     return unknown(is_map(given)
@@ -105,7 +106,7 @@ inline EvaluatedType merged_type(const FunctionCall& call) {
     if (!has_members(part) || (is_map(part) && !part.is_known())) return {};
     if (part.is_null()) continue;
     const std::vector<EvaluatedType::Attribute>& own = part.type().attributes();
-    if (!call.budget().spend(own.size() + part.size())) return {};
+    if (!call.budget().spend(cost::element * (part.type().weight() + part.size()))) return {};
     attributes.insert(attributes.end(), own.begin(), own.end());
     for (std::size_t k = 0; is_map(part) && k < part.size(); ++k)
       attributes.push_back({part.key(k), part.type().element(), false});
@@ -124,7 +125,7 @@ inline CallResult merged(const FunctionCall& call, bool are_same) {
       return fail_type("a map or object", part);
     marks = marks | part.marks();
     for (std::size_t i = 0; i < part.size(); ++i) {
-      if (!call.budget().spend(1 + part.key(i).size() / 16)) return {};
+      if (!call.budget().spend(cost::member + cost::of_text(part.key(i)))) return {};
       members.push_back({part.key(i), part.elements()[i]});
     }
   }
@@ -165,10 +166,11 @@ inline CallResult zipmap(const FunctionCall& call) {
     return fail(joined({"there are ", std::to_string(names.size()), " keys and ",
                         std::to_string(size), " values; expected the same number of each"}));
   }
-  if (!call.budget().spend(names.weight())) return {};
   Members members;
   for (std::size_t i = 0; i < size; ++i) {
     if (names.elements()[i].is_null()) return fail("a key is null");
+    if (!call.budget().spend(cost::member + cost::of_text(names.elements()[i].as_string())))
+      return {};
     members.push_back({names.elements()[i].as_string(),
                        from.is_known() ? from.elements()[i]
                                        : EvaluatedValue::unknown(from.type().elements()[i])});
@@ -193,6 +195,8 @@ inline CallResult transpose(const FunctionCall& call) {
     const EvaluatedValue name = EvaluatedValue::string(from.key(i));
     for (const EvaluatedValue& one : from.elements()[i].elements()) {
       if (one.is_null()) return fail_null();
+      if (!call.budget().spend(cost::member + cost::collection + cost::of_text(one.as_string())))
+        return {};
       pairs.push_back({one.as_string(), name});
     }
   }

@@ -6,6 +6,7 @@
 #include <tfpp/impl/meaning/evaluate/linked/patterns.hpp>
 #include <tfpp/impl/meaning/evaluate/linked/unicode.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <string>
 #include <string_view>
@@ -35,6 +36,10 @@ class Matches {
       is_certain_ = budget_.spend(search_cost());
       if (!is_certain_ || !pattern_.find(subject_, from_, parts_)) return false;
       const std::size_t end = begin() + parts_.front().size();
+      // Finding the groups may run the whole pattern on each byte of the match.
+      if (parts_.size() > 1)
+        budget_.spend(parts_.front().size() / 4 *
+                      std::min<std::size_t>(pattern_.facts().size, 256) / 2);
       const bool is_new = end != previous_end_;
       from_ = previous_end_ = end;
       if (parts_.front().empty())
@@ -46,8 +51,8 @@ class Matches {
 
   /// Pays for a copy of each part. Nested groups can add up to much more than the string.
   bool pay_for_copies() {
-    std::size_t steps = 0;
-    for (const std::string_view part : parts_) steps += part.size() / bytes_per_step;
+    std::size_t steps = cost::collection;
+    for (const std::string_view part : parts_) steps += cost::element + cost::of_text(part);
     return budget_.spend(steps) && steps <= 2 * EvaluatedValue::max_weight;
   }
 

@@ -139,7 +139,7 @@ inline CallResult range(const FunctionCall& call) {
   while ((step.is_negative() ? *next > limit : *next < limit) && *next != limit) {
     if (numbers.size() == most)
       return fail("a range has at most 1024 numbers; use a larger step or a closer limit");
-    if (!call.budget().spend(1 + Numbers::cost(*next) + Numbers::cost(limit))) return {};
+    if (!call.budget().spend(2 + Numbers::cost(*next) + Numbers::cost(limit))) return {};
     if (!Numbers::failure('+', *next, step).empty())
       return fail("an infinite step cannot follow an infinite start");
     numbers.push_back(EvaluatedValue::number(*next));

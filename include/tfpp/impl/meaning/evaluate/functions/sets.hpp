@@ -38,7 +38,8 @@ inline CallResult combine(const FunctionCall& call, Operation operation,
   Values all;
   for (std::size_t i = 0; i < call.size(); ++i) {
     const EvaluatedValue next = convert(call[i], type, call.budget()).value;
-    if (!next.is_known() || next.type() != type || !call.budget().spend(next.weight()))
+    if (!next.is_known() || next.type() != type ||
+        !call.budget().spend(cost::element * next.weight()))
       return unknown(type);
     if (is_union || i == 0) {
       all.insert(all.end(), next.elements().begin(), next.elements().end());
@@ -108,6 +109,7 @@ inline EvaluatedValue product(const FunctionCall& call, EvaluatedKind kind,
   }
   Values all;
   for (std::size_t number = 0; number < count; ++number) {
+    if (!call.budget().spend(cost::collection + factors.size())) return {};
     Values parts(factors.size());
     for (std::size_t i = factors.size(), rest = number; i > 0; rest /= factors[i].size()) {
       --i;

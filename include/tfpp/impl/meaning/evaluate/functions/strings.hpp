@@ -184,7 +184,9 @@ inline CallResult split(const FunctionCall& call) {
   const Finder finder(separator);
   std::vector<EvaluatedValue> parts;
   for (std::size_t at = 0; at < given.size() || (at == given.size() && !separator.empty());) {
-    if (!call.budget().spend() || parts.size() > EvaluatedValue::max_weight) return {};
+    if (!call.budget().spend(cost::element + cost::string) ||
+        parts.size() > EvaluatedValue::max_weight)
+      return {};
     const std::size_t end =
         separator.empty() ? at + character_at(given, at).length : finder.find(given, at);
     parts.push_back(EvaluatedValue::string(given.substr(at, end - at)));

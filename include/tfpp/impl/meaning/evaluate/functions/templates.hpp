@@ -86,7 +86,7 @@ inline CallResult render(const FunctionCall& call, const Template& given) {
   // Each template has an evaluator of its own, so this sum is what bounds the stack.
   const std::size_t depth = outer.template_depth();
   if (depth > TreeEvaluator::max_depth / 2 || (depth != 0 && !reading::program_of(outer)) ||
-      !call.budget().spend(given.source.size() / 16))
+      !call.budget().spend(given.source.size() / 2))
     return {};
   const ParsedSyntax parsed = parse_template(given.source);
   if (!parsed.ok()) {

@@ -140,7 +140,7 @@ class YamlDecoder {
 
   bool merge_mapping(const YamlEvent& key, const EvaluatedValue& merged, Members& members) {
     if (merged.is_known() && !is_object(merged)) reject(key, "<< takes a mapping");
-    if (!is_object(merged) || !call_.budget().spend(merged.size())) return false;
+    if (!is_object(merged) || !call_.budget().spend(cost::member * merged.size())) return false;
     for (std::size_t i = 0; i < merged.size(); ++i)
       members.push_back({merged.key(i), merged.elements()[i]});
     return true;
@@ -155,11 +155,14 @@ class YamlDecoder {
 
 inline CallResult yamldecode(const FunctionCall& call) {
   using Parsed = YamlLibrary::Parsed;
+  constexpr std::size_t steps_per_event = 12;
   if (linked<YamlLibrary> == nullptr) return without_library();
-  if (!coding::pay_for(call, call[0].as_string())) return {};
-  const Parsed parsed = linked<YamlLibrary>->parse(call[0].as_string(), EvaluatedValue::max_depth,
-                                                   coding::byte_limit(call) / bytes_per_step);
-  if (!call.budget().spend(parsed.events.size()) || parsed.status == Parsed::Status::unsure)
+  if (!call.budget().spend(2 * cost::of_text(call[0].as_string()))) return {};
+  const Parsed parsed =
+      linked<YamlLibrary>->parse(call[0].as_string(), EvaluatedValue::max_depth,
+                                 coding::byte_limit(call) / bytes_per_step / steps_per_event + 1);
+  if (!call.budget().spend(steps_per_event * parsed.events.size()) ||
+      parsed.status == Parsed::Status::unsure)
     return {};
   if (parsed.status == Parsed::Status::invalid)
     return YamlDecoder::failure(parsed.line, parsed.problem);
